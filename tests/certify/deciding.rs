@@ -170,7 +170,7 @@ fn a_lot_settles_a_tie_among_options_as_found_and_votes_against_all_elect_nobody
     says(&certified(AGAINST_ALL, by, with_lot), &["Ben is elected"]);
     assert_eq!(certified(AGAINST_ALL, by, |toml| toml + &lot.replace("Ben", "Bem")).code, Some(2));
     let misspelt = certified(AGAINST_ALL, by, |toml| toml.replace("Against all", "Against al"));
-    says(&misspelt, &["no file names the option `Against al`", "did you mean `Against all`?"]);
+    says(&misspelt, &["no file contains the option `Against al`", "did you mean `Against all`?"]);
 }
 
 #[test]

@@ -187,7 +187,7 @@ fn audits_and_corrections_refuse_a_ranked_count() {
     let corrections =
         "date,author,reason,contest,station,figure,old,new\n2024-06-11,Commission,Recount,seat,North,Ash,7,9\n";
     fs::write(place.0.path().join("corrections.csv"), corrections).unwrap();
-    place.refuses("certify @ --out @result", 2, "no figure of it can be corrected");
+    place.refuses("certify @ --out @result", 2, "the figures of a ranked count cannot be corrected");
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Merges the readers' output into one count per polling station. Every row is either counted once or set aside.
+//! Merges the readers' output into one count per polling station. Every row is either counted once or set aside
+//! (excluded from the count and listed in the result).
 //!
 //! Rows are sorted by (file, source, line) before any two are compared, so which of two duplicates comes first does not
 //! depend on the order in which the files were read.
@@ -16,18 +17,18 @@ use saylau_tally::text::Id;
 
 use crate::inputs::Inputs;
 use crate::rankings;
-use crate::readers::long::{ProtocolLine, repeated};
+use crate::readers::long::{ProtocolLine, duplicate_figure_reason};
 use crate::readers::source_rows::{
     IdentifiedBy, LongProtocol, NumberedBallot, Origin, Protocol, SetAsideRow, SourceRows, Tally, is_placeholder,
 };
-use crate::readers::versions::chosen;
+use crate::readers::versions::select_version;
 use crate::scope::{Located, Scope};
 use saylau_definition::{FILE, Purpose, Rank, Version};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::form::Keep;
 use saylau_sheets::reason::Reason;
 
-/// A pair of an input file and a `[[source]]` that reads it. Several sources may read one file.
+/// An input file paired with a `[[source]]` that reads it. Several sources may read the same file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Usage {
     /// Index into `Inputs::files`, which is sorted by path.
@@ -38,23 +39,25 @@ pub(crate) struct Usage {
 
 /// A polling station's count, with the location of its first row.
 pub(crate) struct StationEntry {
-    /// The first row's usage counted from 1, its line and its offset. There may be a million entries, and an `Option<Origin>` is much longer.
+    /// The first row's 1-based usage index, line and byte offset. This is much smaller than an `Option<Origin>`, which
+    /// matters because there may be a million entries.
     first_row: Option<(NonZeroUsize, u64, usize)>,
     /// The station's votes and ballot accounts.
     pub count: StationCount,
 }
 
 impl StationEntry {
-    /// Whether the source of its protocol asks for the rules that stored elections were counted without.
+    /// Returns `true` if the station's source opts in to the revised rules. Older stored elections were counted without
+    /// them.
     pub(crate) fn is_revised(&self, scope: &Scope, inputs: &Inputs) -> bool {
         self.origin().is_some_and(|origin| scope.settings.sources[inputs.usages[origin.usage].source].is_revised())
     }
 
-    pub(crate) fn of_protocol(Origin { usage, place }: Origin, count: StationCount) -> Self {
+    pub(crate) fn from_protocol(Origin { usage, place }: Origin, count: StationCount) -> Self {
         Self { first_row: Some((NonZeroUsize::MIN.saturating_add(usage), place.line, place.start)), count }
     }
 
-    /// Where the station's first row begins; `None` for a station counted from ballots.
+    /// Returns the location of the station's first row, or `None` if the station was counted from ballots.
     pub(crate) fn origin(&self) -> Option<Origin> {
         self.first_row
             .map(|(usage, line, start)| Origin { usage: usage.get() - 1, place: RowPlace { line, start, end: start } })
@@ -70,17 +73,17 @@ pub(crate) enum SourceGroup {
     Check(usize),
 }
 
-/// The merged counts of all stations, with the rows set aside and the findings.
+/// The merged counts of all stations, together with the excluded rows and the findings.
 pub(crate) struct Assembled {
     /// The stations of each (source group, contest index), sorted by constituency and station.
     pub stations: BTreeMap<(SourceGroup, usize), Vec<StationEntry>>,
-    /// The rankings of the ballots that are counted.
+    /// The rankings on the counted ballots.
     pub rankings: rankings::RankingTotals,
     /// The number of rows counted, indexed by usage.
-    pub taken: Vec<u64>,
-    /// Rows not counted.
+    pub rows_counted: Vec<u64>,
+    /// The rows excluded from the count.
     pub aside: Vec<SetAsideRow>,
-    /// The findings made while reading and merging.
+    /// The findings reported while reading and merging.
     pub findings: Vec<Finding>,
 }
 
@@ -89,15 +92,15 @@ pub(crate) fn assemble(scope: &Scope, inputs: &Inputs, readings: Vec<SourceRows>
     let assembled = Assembled {
         stations: BTreeMap::new(),
         rankings: rankings::RankingTotals::default(),
-        taken: vec![0; inputs.usages.len()],
+        rows_counted: vec![0; inputs.usages.len()],
         aside: Vec::new(),
         findings: Vec::new(),
     };
-    let mut work = Assembler { scope, inputs, assembled };
+    let mut state = Assembler { scope, inputs, assembled };
     let mut groups: BTreeMap<SourceGroup, Vec<SourceRows>> = BTreeMap::new();
     for mut reading in readings {
-        work.assembled.aside.append(&mut reading.aside);
-        work.assembled.findings.append(&mut reading.findings);
+        state.assembled.aside.append(&mut reading.aside);
+        state.assembled.findings.append(&mut reading.findings);
         let source = inputs.usages[reading.usage].source;
         let group = match scope.settings.sources[source].purpose {
             Purpose::Count => SourceGroup::Count,
@@ -106,9 +109,9 @@ pub(crate) fn assemble(scope: &Scope, inputs: &Inputs, readings: Vec<SourceRows>
         groups.entry(group).or_default().push(reading);
     }
     for (group, readings) in groups {
-        work.assemble_group(group, readings)?;
+        state.assemble_group(group, readings)?;
     }
-    Ok(work.assembled)
+    Ok(state.assembled)
 }
 
 /// The working state of [`assemble`].
@@ -122,7 +125,7 @@ impl Assembler<'_> {
     /// Merges the readings of one source group and stores the resulting stations.
     fn assemble_group(&mut self, group: SourceGroup, mut readings: Vec<SourceRows>) -> Result<(), Error> {
         readings.sort_by_key(|reading| reading.usage);
-        self.remove_repeated_ballots(&mut readings)?;
+        self.remove_duplicate_ballots(&mut readings)?;
         let mut protocols = Vec::new();
         let mut long = Vec::new();
         let mut tallies = Vec::new();
@@ -132,22 +135,22 @@ impl Assembler<'_> {
             protocols.append(&mut reading.protocols);
             long.append(&mut reading.long);
             entries.append(&mut reading.stations);
-            self.assembled.taken[reading.usage] +=
-                reading.counted_apart.unwrap_or_else(|| reading.tallies.iter().map(ballots).sum());
+            self.assembled.rows_counted[reading.usage] +=
+                reading.rows_counted.unwrap_or_else(|| reading.tallies.iter().map(ballots).sum());
             tallies.append(&mut reading.tallies);
         }
         let long = self.merge_long(long);
         protocols.extend(self.complete_protocols(long));
-        entries.append(&mut self.one_of_each_station(protocols));
+        entries.append(&mut self.deduplicate_protocols(protocols));
         if group == SourceGroup::Count {
             for tally in &mut tallies {
-                self.assembled.rankings.take(self.scope, tally);
+                self.assembled.rankings.add_tally(self.scope, tally);
             }
         }
         for (contest, mut tallied) in self.merge_tallies(tallies) {
             if let Some(protocols) = entries.remove(&contest) {
-                if !self.are_beside(&protocols, &tallied) {
-                    return Err(self.counted_twice(contest));
+                if !self.can_combine(&protocols, &tallied) {
+                    return Err(self.mixed_sources_error(contest));
                 }
                 tallied.extend(protocols);
             }
@@ -167,67 +170,72 @@ impl Assembler<'_> {
         Ok(())
     }
 
-    /// Whether `protocols` are of other stations than the `ballots`, and their sources say so.
-    fn are_beside(&self, protocols: &[StationEntry], ballots: &[StationEntry]) -> bool {
+    /// Returns `true` if `protocols` and `ballots` have no station in common and the source of every protocol sets
+    /// `beside_ballots`.
+    fn can_combine(&self, protocols: &[StationEntry], ballots: &[StationEntry]) -> bool {
         let counted: BTreeSet<&Id> = ballots.iter().map(|entry| &entry.count.station).collect();
-        let is_said = |origin: Origin| {
+        let is_allowed = |origin: Origin| {
             self.scope.settings.sources[self.inputs.usages[origin.usage].source].ballots.beside_ballots
         };
-        protocols.iter().all(|entry| entry.origin().is_some_and(is_said) && !counted.contains(&entry.count.station))
+        protocols.iter().all(|entry| entry.origin().is_some_and(is_allowed) && !counted.contains(&entry.count.station))
     }
 
-    /// The error for a contest that would be counted both from protocols and from ballots.
-    fn counted_twice(&self, contest: usize) -> Error {
+    /// Returns the error for a contest that has both protocols and ballots as counted sources.
+    fn mixed_sources_error(&self, contest: usize) -> Error {
         let contest = self.scope.contest_id(contest);
         Error::new(ErrorKind::Setting, FILE, say!("`{contest}` would be counted from protocols and from ballots"))
             .help(say!("set `use = \"check\"` in one of the sources"))
     }
 
-    /// Subtracts from the tallies the ballots that repeat a voter or a ballot number.
-    fn remove_repeated_ballots(&mut self, readings: &mut [SourceRows]) -> Result<(), Error> {
+    /// Removes ballots with a duplicate voter or ballot number from the tallies.
+    fn remove_duplicate_ballots(&mut self, readings: &mut [SourceRows]) -> Result<(), Error> {
         let mut numbered: Vec<(usize, usize, NumberedBallot)> = Vec::new();
-        for (at, reading) in readings.iter_mut().enumerate() {
-            numbered
-                .extend(std::mem::take(&mut reading.numbered).into_iter().map(|ballot| (ballot.contest, at, ballot)));
+        for (index, reading) in readings.iter_mut().enumerate() {
+            numbered.extend(
+                std::mem::take(&mut reading.numbered).into_iter().map(|ballot| (ballot.contest, index, ballot)),
+            );
         }
-        // Voters first: an answer replaced by the voter's later one must not count as a repeated number.
+        // Deduplicate voters first, so that a superseded response is not also reported as a duplicate number.
         let (by_number, by_voter): (Vec<_>, Vec<_>) =
             numbered.into_iter().partition(|(.., ballot)| ballot.identified_by == IdentifiedBy::Number);
-        let removed = self.remove_repeats(by_voter, readings)?;
+        let removed = self.remove_duplicates(by_voter, readings)?;
         let by_number = by_number.into_iter().filter(|(.., ballot)| !removed.contains(&ballot.origin)).collect();
-        self.remove_repeats(by_number, readings).map(drop)
+        self.remove_duplicates(by_number, readings).map(drop)
     }
 
     /// Keeps one ballot per number or voter, sets the duplicates aside and returns their rows. Each item of `numbered`
     /// is (contest index, index into `readings`, ballot).
-    fn remove_repeats(
+    fn remove_duplicates(
         &mut self,
         mut numbered: Vec<(usize, usize, NumberedBallot)>,
         readings: &mut [SourceRows],
     ) -> Result<BTreeSet<Origin>, Error> {
         let mut removed = BTreeSet::new();
         numbered.sort_by(|(contest, _, a), (other, _, b)| {
-            let by_order = || self.order(a.origin).cmp(&self.order(b.origin));
+            let by_order = || self.sort_key(a.origin).cmp(&self.sort_key(b.origin));
             (contest, &a.within, &a.number).cmp(&(other, &b.within, &b.number)).then_with(by_order)
         });
-        for same in numbered
+        for duplicates in numbered
             .chunk_by(|(contest, _, a), (other, _, b)| (contest, &a.within, &a.number) == (other, &b.within, &b.number))
-            .filter(|same| same.len() > 1)
+            .filter(|duplicates| duplicates.len() > 1)
         {
-            let counted =
-                if same[0].2.identified_by == IdentifiedBy::Voter(Some(Keep::Last)) { same.len() - 1 } else { 0 };
-            let kept = self.location_text(same[counted].2.origin);
-            for (contest, reading, ballot) in same[..counted].iter().chain(&same[counted + 1..]) {
-                let never = || Error::internal("a ballot was never counted");
+            let counted = if duplicates[0].2.identified_by == IdentifiedBy::Voter(Some(Keep::Last)) {
+                duplicates.len() - 1
+            } else {
+                0
+            };
+            let kept = self.format_location(duplicates[counted].2.origin);
+            for (contest, reading, ballot) in duplicates[..counted].iter().chain(&duplicates[counted + 1..]) {
+                let not_counted = || Error::internal("a ballot was never counted");
                 let tallies = &mut readings[*reading].tallies;
                 for (tally, mark) in &ballot.entered {
-                    tallies[*tally].remove(mark, ballot.times).ok_or_else(never)?;
+                    tallies[*tally].remove(mark, ballot.weight).ok_or_else(not_counted)?;
                 }
-                let first = ballot.entered.first().ok_or_else(never)?;
+                let first = ballot.entered.first().ok_or_else(not_counted)?;
                 let station = tallies[first.0].located.station.clone();
                 let counted = readings.iter_mut().find(|reading| reading.usage == ballot.origin.usage);
-                if let Some(counted) = counted.and_then(|reading| reading.counted_apart.as_mut()) {
-                    *counted -= u64::from(ballot.whole);
+                if let Some(counted) = counted.and_then(|reading| reading.rows_counted.as_mut()) {
+                    *counted -= u64::from(ballot.is_fully_counted);
                 }
                 let reason = match ballot.identified_by {
                     IdentifiedBy::Number => Reason::new(Code::BallotRepeated)
@@ -238,7 +246,7 @@ impl Assembler<'_> {
                     }
                     IdentifiedBy::Voter(_) => Reason::new(Code::VoterRepeated).text("counted", &kept),
                 };
-                self.refuse(&[ballot.origin], *contest, &station, &reason);
+                self.reject(&[ballot.origin], *contest, &station, &reason);
                 removed.insert(ballot.origin);
                 if let Some(place) = self.assembled.findings.last_mut().and_then(|finding| finding.place.as_mut()) {
                     place.column = ballot.column;
@@ -248,8 +256,9 @@ impl Assembler<'_> {
         Ok(removed)
     }
 
-    /// Orders the rows of a voter. Those of a revised form go by their lines, even if several sources share the file.
-    fn order(&self, origin: Origin) -> (usize, Option<u64>, Origin) {
+    /// Returns the sort key for a voter's rows. The rows of a form under the revised rules are ordered by line, even if
+    /// several sources share the file.
+    fn sort_key(&self, origin: Origin) -> (usize, Option<u64>, Origin) {
         let Usage { file, source } = self.inputs.usages[origin.usage];
         let source = &self.scope.settings.sources[source];
         (file, (source.ballots.form.is_some() && source.is_revised()).then_some(origin.place.line), origin)
@@ -261,7 +270,7 @@ impl Assembler<'_> {
             let Located { contest, station, .. } = &protocol.located;
             (*contest, station, protocol.version.as_ref().map(|version| version.rank))
         }
-        // The sort is stable, and the protocols came in the order of the files.
+        // The sort is stable, so equal keys stay in file order.
         long.sort_by(|a, b| key(a).cmp(&key(b)));
         let mut merged: Vec<LongProtocol> = Vec::new();
         for protocol in long {
@@ -275,32 +284,42 @@ impl Assembler<'_> {
         merged
     }
 
-    /// Adds the figures of `later` to `first`, setting aside rows that repeat a figure or place the station elsewhere.
+    /// Adds the figures of `later` to `first`. Rejects rows with a duplicate figure or a different region or
+    /// constituency.
     fn merge_into(&mut self, first: &mut LongProtocol, later: &LongProtocol) {
         let Located { contest, ref station, .. } = later.located;
         if let Some(reason) = location_conflict(&first.located, &later.located) {
-            return self.refuse(&later.rows(), contest, station, &reason);
+            return self.reject(&later.rows(), contest, station, &reason);
         }
         first.empty_is_zero |= later.empty_is_zero;
-        first.unread = first.unread.or(later.unread);
+        first.error_code = first.error_code.or(later.error_code);
         let options = later.votes.iter().enumerate();
         let options = options.filter_map(|(option, figure)| Some((ProtocolLine::Option(option), (*figure)?)));
         let accounts = later.accounts.iter().map(|(account, figure)| (ProtocolLine::Account(*account), *figure));
         for (line, figure) in options.chain(accounts) {
-            let more: Vec<Origin> =
-                later.more.iter().filter(|(of, _)| *of == line).map(|(_, origin)| *origin).collect();
+            let extra_rows: Vec<Origin> = later
+                .extra_rows
+                .iter()
+                .filter(|(other_line, _)| *other_line == line)
+                .map(|(_, origin)| *origin)
+                .collect();
             if let Some(earlier) = first.add(line, figure, &later.parts) {
-                let place = self.location_text(earlier);
-                let rows: Vec<Origin> = [figure.origin].into_iter().chain(more).collect();
-                self.refuse(&rows, contest, station, &repeated(self.scope, &later.located, &line, place));
+                let place = self.format_location(earlier);
+                let rows: Vec<Origin> = [figure.origin].into_iter().chain(extra_rows).collect();
+                self.reject(
+                    &rows,
+                    contest,
+                    station,
+                    &duplicate_figure_reason(self.scope, &later.located, &line, place),
+                );
             } else {
-                first.more.extend(more.into_iter().map(|origin| (line, origin)));
+                first.extra_rows.extend(extra_rows.into_iter().map(|origin| (line, origin)));
             }
         }
     }
 
-    /// Returns the long-layout protocols that have a figure for every option. All rows of the others are set aside,
-    /// because a protocol is counted whole or not at all.
+    /// Returns the long-layout protocols that have a figure for every option. Incomplete protocols are rejected
+    /// entirely, because a protocol is never counted in part.
     fn complete_protocols(&mut self, long: Vec<LongProtocol>) -> Vec<Protocol> {
         let mut protocols = Vec::new();
         for mut protocol in long {
@@ -309,7 +328,7 @@ impl Assembler<'_> {
             rows.sort();
             let missing = protocol.votes.iter().position(|figure| figure.is_none() && !protocol.empty_is_zero);
             let located = protocol.located;
-            if let Some(code) = protocol.unread {
+            if let Some(code) = protocol.error_code {
                 let about = (Some(located.contest), Some(located.station));
                 let aside =
                     rows.into_iter().map(|origin| SetAsideRow { origin, code, about: about.clone(), row: None });
@@ -323,20 +342,20 @@ impl Assembler<'_> {
                 (_, Some(_)) if is_placeholder(protocol.votes.iter().flatten().next().is_some(), &accounts) => {
                     let reason = Reason::new(Code::ProtocolWithoutFigures);
                     let reason = reason.text("station", located.station.as_str());
-                    self.refuse(&rows, located.contest, &located.station, &reason);
+                    self.reject(&rows, located.contest, &located.station, &reason);
                 }
                 (Some(option), Some(_)) => {
-                    let option = &self.scope.ballot(located.contest, located.ballot)[option].id;
+                    let option = &self.scope.ballot_paper(located.contest, located.ballot)[option].id;
                     let reason = Reason::new(Code::CellEmpty);
                     let reason = reason.text("column", option.as_str());
-                    self.refuse(&rows, located.contest, &located.station, &reason);
+                    self.reject(&rows, located.contest, &located.station, &reason);
                 }
                 (None, Some(&origin)) => {
                     let number =
                         |figure: &Option<crate::readers::source_rows::Figure>| figure.and_then(|figure| figure.number);
                     protocols.push(Protocol {
                         origin,
-                        more: rows.split_off(1),
+                        extra_rows: rows.split_off(1),
                         located,
                         version: protocol.version,
                         votes: protocol.votes.iter().map(|figure| number(figure).unwrap_or(0)).collect(),
@@ -348,65 +367,65 @@ impl Assembler<'_> {
         protocols
     }
 
-    /// Keeps one protocol per station, sets the others aside and returns the stations by contest index. The version
-    /// chosen in `election.toml` wins, or else the first: the program does not guess which figure is right.
-    fn one_of_each_station(&mut self, mut protocols: Vec<Protocol>) -> BTreeMap<usize, Vec<StationEntry>> {
+    /// Keeps one protocol per station, rejects the others and returns the stations by contest index. The version
+    /// selected in `election.toml` is kept, or the first protocol if none is selected.
+    fn deduplicate_protocols(&mut self, mut protocols: Vec<Protocol>) -> BTreeMap<usize, Vec<StationEntry>> {
         protocols.sort_by_key(|protocol| protocol.origin);
         let counted = self.counted_indices(&protocols);
-        let mut of_contest: BTreeMap<usize, usize> = BTreeMap::new();
+        let mut count_by_contest: BTreeMap<usize, usize> = BTreeMap::new();
         for protocol in &protocols {
-            *of_contest.entry(protocol.located.contest).or_default() += 1;
+            *count_by_contest.entry(protocol.located.contest).or_default() += 1;
         }
         let mut entries: BTreeMap<usize, Vec<StationEntry>> =
-            of_contest.into_iter().map(|(contest, protocols)| (contest, Vec::with_capacity(protocols))).collect();
-        for (at, counted) in counted.iter().enumerate() {
-            if *counted != Some(at) {
-                self.refuse_version(&protocols[at], counted.map(|counted| &protocols[counted]));
+            count_by_contest.into_iter().map(|(contest, protocols)| (contest, Vec::with_capacity(protocols))).collect();
+        for (index, counted) in counted.iter().enumerate() {
+            if *counted != Some(index) {
+                self.reject_version(&protocols[index], counted.map(|counted| &protocols[counted]));
             }
         }
-        for (_, protocol) in protocols.into_iter().enumerate().filter(|(at, _)| counted[*at] == Some(*at)) {
+        for (_, protocol) in protocols.into_iter().enumerate().filter(|(index, _)| counted[*index] == Some(*index)) {
             let Located { contest, station, region, constituency, .. } = protocol.located;
-            for origin in [protocol.origin].iter().chain(&protocol.more) {
-                self.assembled.taken[origin.usage] += 1;
+            for origin in [protocol.origin].iter().chain(&protocol.extra_rows) {
+                self.assembled.rows_counted[origin.usage] += 1;
             }
             let count = Count::of_station(protocol.votes, protocol.accounts);
             let count = StationCount { station, region, constituency, count };
-            entries.entry(contest).or_default().push(StationEntry::of_protocol(protocol.origin, count));
+            entries.entry(contest).or_default().push(StationEntry::from_protocol(protocol.origin, count));
         }
         entries.retain(|_, entries| !entries.is_empty());
         entries
     }
 
-    /// Returns, for each protocol, the index of the protocol counted for its station; `None` if the station lacks the
-    /// requested version.
+    /// Returns, for each protocol, the index of the protocol counted for its station, or `None` if the station lacks
+    /// the requested version.
     fn counted_indices(&self, protocols: &[Protocol]) -> Vec<Option<usize>> {
-        let mut first_of: HashMap<(usize, &Id), usize> = HashMap::with_capacity(protocols.len());
+        let mut first_by_station: HashMap<(usize, &Id), usize> = HashMap::with_capacity(protocols.len());
         // Most stations have one protocol; any others are listed under the index of the first.
-        let mut further: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
+        let mut duplicates: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
         let mut firsts = Vec::with_capacity(protocols.len());
-        for (at, Protocol { located, .. }) in protocols.iter().enumerate() {
-            match *first_of.entry((located.contest, &located.station)).or_insert(at) {
-                first if first == at => firsts.push(at),
-                first => further.entry(first).or_default().push(at),
+        for (index, Protocol { located, .. }) in protocols.iter().enumerate() {
+            match *first_by_station.entry((located.contest, &located.station)).or_insert(index) {
+                first if first == index => firsts.push(index),
+                first => duplicates.entry(first).or_default().push(index),
             }
         }
         let mut counted = vec![None; protocols.len()];
         for first in firsts {
             let mut group = vec![first];
-            group.append(&mut further.remove(&first).unwrap_or_default());
+            group.append(&mut duplicates.remove(&first).unwrap_or_default());
             let source = &self.scope.settings.sources[self.inputs.usages[protocols[group[0]].origin.usage].source];
             let choose = source.versions.as_ref().map(|versions| &versions.choose);
-            let versions: Vec<_> = group.iter().map(|at| protocols[*at].version.as_ref()).collect();
-            let chosen = chosen(&versions, choose).map(|chosen| group[chosen]);
-            for at in group {
-                counted[at] = chosen;
+            let versions: Vec<_> = group.iter().map(|index| protocols[*index].version.as_ref()).collect();
+            let chosen = select_version(&versions, choose).map(|chosen| group[chosen]);
+            for index in group {
+                counted[index] = chosen;
             }
         }
         counted
     }
 
-    /// Sets aside a protocol that is superseded by `counted`, or whose station lacks the requested version.
-    fn refuse_version(&mut self, protocol: &Protocol, counted: Option<&Protocol>) {
+    /// Rejects a protocol that is superseded by `counted`, or whose station lacks the requested version.
+    fn reject_version(&mut self, protocol: &Protocol, counted: Option<&Protocol>) {
         let Located { contest, station, region, .. } = &protocol.located;
         let reason = |code| Reason::new(code).text("station", station.as_str());
         let rank = |version: &Option<Version>| version.as_ref().map(|version| version.rank);
@@ -419,35 +438,37 @@ impl Assembler<'_> {
                 reason.values.push(("difference", Value::Number(difference)));
                 reason
                     .text("counted", counted.version.as_ref().map_or("", |version| version.text.as_str()))
-                    .text("place", self.location_text(counted.origin))
+                    .text("place", self.format_location(counted.origin))
             }
             Some(counted) => {
                 let code = match (region, &counted.located.region) {
-                    (Some(ours), Some(theirs)) if ours != theirs => Code::StationInTwoRegions,
+                    (Some(rejected_region), Some(counted_region)) if rejected_region != counted_region => {
+                        Code::StationInTwoRegions
+                    }
                     _ => Code::StationRepeated,
                 };
-                let reason = reason(code).text("first", self.location_text(counted.origin));
+                let reason = reason(code).text("first", self.format_location(counted.origin));
                 match (code, region, &counted.located.region) {
-                    (Code::StationInTwoRegions, Some(ours), Some(theirs)) => {
-                        reason.text("region", ours.as_str()).text("other", theirs.as_str())
+                    (Code::StationInTwoRegions, Some(rejected_region), Some(counted_region)) => {
+                        reason.text("region", rejected_region.as_str()).text("other", counted_region.as_str())
                     }
                     _ => reason,
                 }
             }
         };
-        let rows: Vec<Origin> = [protocol.origin].into_iter().chain(protocol.more.iter().copied()).collect();
-        self.refuse(&rows, *contest, station, &reason);
+        let rows: Vec<Origin> = [protocol.origin].into_iter().chain(protocol.extra_rows.iter().copied()).collect();
+        self.reject(&rows, *contest, station, &reason);
     }
 
-    /// Adds up the tallies of each station, by contest.
+    /// Sums the tallies of each station and groups the results by contest.
     fn merge_tallies(&mut self, mut tallies: Vec<Tally>) -> BTreeMap<usize, Vec<StationEntry>> {
         fn key(tally: &Tally) -> (usize, &Id, &Id) {
             let Located { contest, constituency, station, .. } = &tally.located;
             (*contest, constituency, station)
         }
         tallies.retain(|tally| ballots(tally) > 0);
-        // Within a contest they are mostly in order already. Both sorts are stable, so the first tally of a station stays
-        // the first.
+        // Tallies within a contest are usually sorted already. Both sorts are stable, so a station's first tally stays
+        // first.
         tallies.sort_by_cached_key(|tally| tally.located.contest);
         tallies.sort_by(|a, b| key(a).cmp(&key(b)));
         let mut entries: BTreeMap<usize, Vec<StationEntry>> = BTreeMap::new();
@@ -455,7 +476,7 @@ impl Assembler<'_> {
         while let Some(mut sum) = tallies.next() {
             while let Some(tally) = tallies.next_if(|tally| key(tally) == key(&sum)) {
                 self.check_region(&mut sum, &tally);
-                add(&mut sum, &tally);
+                add_tally(&mut sum, &tally);
             }
             let contest = sum.located.contest;
             let votes_each = self.scope.settings.election.contests[contest].votes_each;
@@ -497,10 +518,10 @@ impl Assembler<'_> {
         });
     }
 
-    /// Sets rows aside for one reason, with one finding at the first of them.
-    fn refuse(&mut self, rows: &[Origin], contest: usize, station: &Id, reason: &Reason) {
+    /// Excludes `rows` from the count and reports a single finding at the first row.
+    fn reject(&mut self, rows: &[Origin], contest: usize, station: &Id, reason: &Reason) {
         let Some(first) = rows.first() else { return };
-        // Only a note: `election.toml` itself asks for another version or answer to be counted.
+        // These are only notes, because `election.toml` explicitly selects another version or response.
         let severity = if matches!(reason.code, Code::VersionNotCounted | Code::AnswerNotCounted) {
             Severity::Note
         } else {
@@ -529,46 +550,46 @@ impl Assembler<'_> {
     }
 
     /// Formats a row's location as `path:line`.
-    fn location_text(&self, origin: Origin) -> String {
+    fn format_location(&self, origin: Origin) -> String {
         format!("{}:{}", self.inputs.path(origin.usage), origin.place.line)
     }
 }
 
 /// Sums the absolute differences between two protocols' votes, option by option.
-fn vote_difference(one: &[u64], other: &[u64]) -> u64 {
-    let options = 0..one.len().max(other.len());
+fn vote_difference(left: &[u64], right: &[u64]) -> u64 {
+    let options = 0..left.len().max(right.len());
     let votes = |votes: &[u64], option: usize| votes.get(option).copied().unwrap_or(0);
-    options.fold(0_u64, |sum, option| sum.saturating_add(votes(one, option).abs_diff(votes(other, option))))
+    options.fold(0_u64, |sum, option| sum.saturating_add(votes(left, option).abs_diff(votes(right, option))))
 }
 
-/// The file and line of a row, for a finding.
+/// Returns the file and line of a row, for use in a finding.
 pub(crate) fn place(inputs: &Inputs, origin: Origin) -> Place {
     Place { file: inputs.path(origin.usage).to_owned(), line: origin.place.line, column: None }
 }
 
 /// Returns the reason to reject a station's later row if its constituency or region differs from the first row's.
 pub(crate) fn location_conflict(first: &Located, later: &Located) -> Option<Reason> {
-    let differs = |code, name, ours: &Id, theirs: &Id| {
+    let differs = |code, name, found: &Id, expected: &Id| {
         let reason = Reason::new(code);
-        Some(reason.text(name, ours.as_str()).text("register", theirs.as_str()))
+        Some(reason.text(name, found.as_str()).text("register", expected.as_str()))
     };
     if first.constituency != later.constituency {
         return differs(Code::ConstituencyDiffers, "constituency", &later.constituency, &first.constituency);
     }
     match (&later.region, &first.region) {
-        (Some(ours), Some(theirs)) if ours != theirs => differs(Code::RegionDiffers, "region", ours, theirs),
+        (Some(found), Some(expected)) if found != expected => differs(Code::RegionDiffers, "region", found, expected),
         _ => None,
     }
 }
 
-/// How many ballots a tally holds.
+/// Returns the number of ballots in a tally.
 pub(crate) fn ballots(tally: &Tally) -> u64 {
     tally.valid + tally.blank + tally.invalid + tally.overvoted
 }
 
-fn add(sum: &mut Tally, tally: &Tally) {
-    for (ours, theirs) in sum.votes.iter_mut().zip(&tally.votes) {
-        *ours += theirs;
+fn add_tally(sum: &mut Tally, tally: &Tally) {
+    for (total, votes) in sum.votes.iter_mut().zip(&tally.votes) {
+        *total += votes;
     }
     sum.valid += tally.valid;
     sum.blank += tally.blank;
@@ -578,7 +599,7 @@ fn add(sum: &mut Tally, tally: &Tally) {
 
 /// Converts a tally of ballots into a station's votes and ballot accounts.
 fn station_count(tally: Tally, votes_each: u64) -> StationCount {
-    // Where a voter has several votes, the votes do not say how many ballots are valid.
+    // If voters have several votes, the number of valid ballots cannot be derived from the votes.
     let valid = (votes_each > 1).then_some((Account::Valid, tally.valid));
     let accounts = [
         (Account::InBoxes, ballots(&tally)),

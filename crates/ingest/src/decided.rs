@@ -11,9 +11,9 @@ use saylau_tally::law::{self, ContestResult, Edition, decide_election, keep_path
 
 use crate::Loaded;
 
-/// A loaded election with its edition of the law and its outcomes.
+/// A loaded election, together with the edition of the law applied to it and the resulting outcomes.
 pub struct Decided {
-    /// What was read and counted.
+    /// The election's definition, counts and findings.
     pub loaded: Loaded,
     edition: Cow<'static, Edition>,
     sums: Vec<ContestSums>,
@@ -29,8 +29,8 @@ impl AsRef<[ContestCount]> for Decided {
 }
 
 impl Loaded {
-    /// Returns the edition that `election.toml` names, or else the one in force on the day of voting. Custom rules hold
-    /// on any day and use no edition, so the first one stands in for them.
+    /// Returns the edition of the law named in `election.toml`, or the one in force on election day if none is named.
+    /// Custom rules do not depend on an edition, so they fall back to the first edition.
     #[doc(hidden)]
     pub fn edition(&self) -> Option<&'static Edition> {
         let is_custom = self.election.contests.iter().all(|contest| matches!(contest.kind, ContestKind::Custom(_)));
@@ -39,11 +39,12 @@ impl Loaded {
 }
 
 impl Decided {
-    /// Decides every contest by `edition`. If the law cannot be applied, its error comes with an election that has no
-    /// results, whose findings may show the cause.
+    /// Determines the outcome of every contest under `edition`. If the law cannot be applied, returns that error
+    /// alongside an election without results, whose findings may show the cause.
     ///
     /// # Errors
-    /// Fails if a sum overflows.
+    ///
+    /// Returns an error if a sum overflows.
     pub fn new(
         loaded: Loaded,
         edition: &'static Edition,
@@ -58,27 +59,31 @@ impl Decided {
         Ok((Self { loaded, edition, sums, results, previous }, error))
     }
 
-    /// The election.
+    /// Returns the election's definition.
     pub fn election(&self) -> &Election {
         &self.loaded.election
     }
 
-    /// The edition it was decided by.
+    /// Returns the edition of the law that was applied.
     pub fn edition(&self) -> &Edition {
         &self.edition
     }
 
-    /// The sums of each contest.
+    /// Returns the sums of each contest.
     pub fn sums(&self) -> &[ContestSums] {
         &self.sums
     }
 
-    /// The outcomes of each contest.
+    /// Returns the outcomes of each contest.
     pub fn results(&self) -> &[ContestResult] {
         &self.results
     }
 
-    /// The certification, or the provisional result.
+    /// Returns the input for certifying this election, or for publishing a provisional result if `provisional` is set.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the edition's parameters cannot be serialised to canonical JSON.
     pub fn certification(&self, provisional: bool) -> Result<Certification<'_>, saylau_record::error::Error> {
         Ok(Certification {
             election: &self.loaded.election,

@@ -1,5 +1,5 @@
-//! Ballot files whose identical rows the scanner has grouped. The code that drafts an election from the groups passes
-//! them on, so the files are not read twice.
+//! Ballot files whose identical rows have been grouped by the scanner. The code that generates `election.toml` from the
+//! groups passes them to the loader, so the files are not read twice.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -27,7 +27,7 @@ pub struct BallotFile {
     pub path: InputPath,
     /// The options for opening the file, such as its encoding and delimiter.
     pub opening: Wanted,
-    /// The file's text up to the first data row, under the name that the file has in the election.
+    /// The file's text before the first data row. Its path is the file's name in the election.
     pub head: Bytes,
     /// The columns that distinguish one group of rows from another.
     pub grouping: Grouping,
@@ -42,7 +42,7 @@ pub enum Digests {
     Unseen,
 }
 
-/// What the drafting of an election passes on to loading, so that no file is read twice.
+/// Data passed from generating `election.toml` to loading it, so that no file is read twice.
 #[derive(Clone, Copy)]
 pub struct DraftHints<'a> {
     pub(crate) grouped: Option<&'a Grouped>,
@@ -51,16 +51,17 @@ pub struct DraftHints<'a> {
 }
 
 impl<'a> DraftHints<'a> {
-    /// No preceding draft: all files are read and all digests computed.
+    /// Empty hints: all files are read and all digests are computed.
     pub const NONE: Self = Self { grouped: None, coded: &[], digests: Digests::Wanted };
 
-    /// Ballots that are `grouped` and tables that are `coded`. Groups know best which `digests` are needed.
+    /// Creates hints from `grouped` ballots and dictionary-encoded tables. If `grouped` is present, its digest setting
+    /// overrides `digests`.
     pub fn new(grouped: Option<&'a Grouped>, coded: &'a [Arc<CodedFile>], digests: Digests) -> Self {
         Self { grouped, coded, digests: grouped.map_or(digests, |grouped| grouped.digests) }
     }
 
-    /// Among several files, only the digests show a copy.
-    pub(crate) fn digests_of(self, inputs: &Inputs) -> Digests {
+    /// Returns whether digests are needed for `inputs`. With several inputs they always are, to detect duplicate files.
+    pub(crate) fn digests_for(self, inputs: &Inputs) -> Digests {
         if inputs.usages.len() > 1 { Digests::Wanted } else { self.digests }
     }
 }
@@ -72,22 +73,26 @@ pub struct Grouped {
     /// The grouped rows of all files.
     pub groups: Groups,
     unpacked: Vec<Option<Arc<Unpacked>>>,
-    /// Whether their digests were taken. A reader that goes through them again takes none otherwise.
+    /// Whether the files' digests were computed. If not, a reader that rereads the files skips them too.
     pub(crate) digests: Digests,
 }
 
 impl Grouped {
     /// Reads the files once, in parallel, and groups their identical rows.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a file cannot be read or changes while it is read, or if the scanner's limits are exceeded.
     pub fn of(files: Vec<BallotFile>, options: &Options, digests: Digests) -> Result<Self, Error> {
-        let digests = if may_be_copies(&files) { Digests::Wanted } else { digests };
+        let digests = if may_have_duplicates(&files) { Digests::Wanted } else { digests };
         let input = |BallotFile { path, opening, head, grouping }: &BallotFile| {
-            let (again, unpacked) = if head.read_as.is_none() {
+            let (reopen, unpacked) = if head.read_as.is_none() {
                 (unpacked::plain(path), None)
             } else {
-                let (open, unpacked) = Unpacked::with(&head.path, path.clone(), opening, digests);
+                let (open, unpacked) = Unpacked::from_input(&head.path, path.clone(), opening, digests);
                 (Again::Open(open), Some(unpacked))
             };
-            let content = Content::Seen(head.content[..head.content.len().min(SEEN)].to_vec(), again);
+            let content = Content::Seen(head.content[..head.content.len().min(SEEN)].to_vec(), reopen);
             ((Input { name: head.path.clone(), content }, grouping.clone()), unpacked)
         };
         let (inputs, unpacked) = files.iter().map(input).unzip();
@@ -99,27 +104,31 @@ impl Grouped {
             set_aside_limit: SET_ASIDE_LIMIT,
             ..Settings::default()
         };
-        let told = AtomicU64::new(0);
-        let progress = |so_far: u64| {
-            let before = told.fetch_max(so_far, Ordering::Relaxed);
+        let reported = AtomicU64::new(0);
+        let progress = |total: u64| {
+            let previous = reported.fetch_max(total, Ordering::Relaxed);
             if let Some(progress) = options.progress {
-                progress(so_far.saturating_sub(before));
+                progress(total.saturating_sub(previous));
             }
         };
-        // Any other file is copied below its unpacking.
+        // Compressed or re-encoded files are copied by the layer below the decoder instead.
         let begin_copy = |file: &BallotFile| file.head.read_as.is_none().then(|| file.path.begin_copy())?;
         let copies: Vec<_> = files.iter().map(begin_copy).collect();
         let copy = |input: usize, offset, bytes: &[u8]| copies[input].iter().for_each(|copy| copy.write(offset, bytes));
         Ok(Self { groups: group(inputs, &settings, &progress, &copy).map_err(cannot_count)?, files, unpacked, digests })
     }
 
-    /// Each file and its input index, by the file's name in the election and its sheet.
+    /// Returns each file and its input index, keyed by the file's name in the election and its sheet.
     pub(crate) fn by_name(&self) -> BTreeMap<(&String, &Option<String>), (usize, &BallotFile)> {
         let files = self.files.iter().enumerate();
         files.map(|(input, file)| ((&file.head.path, &file.opening.sheet), (input, file))).collect()
     }
 
-    /// The digest, length and encoding of the file with this index.
+    /// Returns the digest, length and encoding of the file with this index.
+    ///
+    /// # Errors
+    ///
+    /// Returns an internal error if a compressed or re-encoded file was not read to the end.
     pub fn read(&self, input: usize) -> Result<ReadFile, Error> {
         let file = match (&self.unpacked[input], self.groups.digest(input)) {
             (Some(unpacked), _) => unpacked.file(),
@@ -131,8 +140,8 @@ impl Grouped {
     }
 }
 
-/// Whether two of these files could be duplicates, judging by their lengths alone.
-fn may_be_copies(files: &[BallotFile]) -> bool {
+/// Returns `true` if two of these files could be duplicates, judging by their lengths alone.
+fn may_have_duplicates(files: &[BallotFile]) -> bool {
     let mut lengths = BTreeSet::new();
     let length = |file: &BallotFile| file.path.length().filter(|_| file.head.read_as.is_none());
     files.len() > 1 && !files.iter().all(|file| length(file).is_some_and(|length| lengths.insert(length)))

@@ -1,4 +1,4 @@
-//! Reads CSV files of ballots or totals into a checked count.
+//! Reads CSV files of ballots or vote totals, counts them and validates the count.
 //!
 //! ```
 //! use saylau_ingest::{Column, ContestKind, CsvFile, Import, Verdict};
@@ -19,18 +19,20 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! [`Import`] guesses nothing and repairs nothing. A file that cannot be read as described is an [`Error`]. A bad row or
-//! contradictory figures give a [`Finding`], and everything else is still read. The count depends neither on the number
-//! of threads nor on the order of the files. To certify a [`Count`], pass it to `saylau_report::certify`.
+//! [`Import`] never guesses or repairs data. A file that cannot be read as described is an [`Error`]. An invalid row or
+//! contradictory figures produce a [`Finding`], and the rest of the data is still read. The count does not depend on
+//! the number of threads or the order of the files. To certify a [`Count`], pass it to `saylau_report::certify`.
 //!
-//! # An election's folder
+//! # Election folders
 //!
-//! [`load()`] reads a folder with an `election.toml`, which can also describe workbooks, forms, cast vote records,
-//! ranked ballots and corrections. [`Import`] writes such a description, so both run the same steps, in `load.rs`:
-//! `scope` indexes the contests, options and stations, `inputs` resolves the files, `described` and `readers` read them,
-//! `assemble` builds one count per station, and `doubts` checks for contradictions and gaps.
+//! [`load()`] reads a folder that contains an `election.toml`, which can also describe workbooks, forms, cast vote
+//! records, ranked ballots and corrections. [`Import`] generates such a file, so both run the same pipeline, in
+//! `load.rs`: `scope` indexes the contests, options and stations, `inputs` resolves the files, `described` and
+//! `readers` read them, `assemble` builds one count per station, and `doubts` checks for contradictions and missing
+//! data.
 
 #![deny(unsafe_code)]
+#![warn(clippy::missing_errors_doc)]
 
 mod assemble;
 #[doc(hidden)]

@@ -1,4 +1,5 @@
-//! Validates the names in the list settings against the ballot papers, and marks the options for other lists.
+//! Validates the names in the party list settings against the ballot papers, and marks the options that aggregate other
+//! lists.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,15 +12,15 @@ use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Id, Language, Text};
 use toml::Spanned;
 
-/// The name of the option for other lists, where a ballot paper has only one.
+/// The name given to the "other lists" option, if a ballot paper has only one such option.
 const OTHER_LISTS: Message = say!("Other lists");
 
-/// Returns the settings of each contest that has any.
-pub(crate) fn enter(file: &ElectionFile, election: &mut Election) -> Result<BTreeMap<Id, ListSettings>, Error> {
+/// Applies the party list settings to `election` and returns them for each contest that has any.
+pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<BTreeMap<Id, ListSettings>, Error> {
     let mut all = BTreeMap::new();
     let is_part = election.part.is_some();
     for (contest, stated) in election.contests.iter_mut().zip(&file.premises().list_settings) {
-        // A list need not stand in every part of an election.
+        // A list need not be on the ballot in every part of an election.
         if !is_part {
             validate(file, contest, stated)?;
         }
@@ -38,7 +39,8 @@ fn other_lists() -> Text {
     Text { kk: name(Language::Kazakh), ru: name(Language::Russian), en: name(Language::English) }
 }
 
-/// An option that was renamed and then written back into `election.toml` has lost the name that `others` gives.
+/// Returns `true` if `option` is the "other lists" option called `name`. The standard name also matches, because an
+/// option that was renamed and written back to `election.toml` no longer has its original name.
 fn is_others(option: &BallotOption, name: &str) -> bool {
     matches!(option.role, Role::Contender | Role::WriteIn)
         && (option.is_called(name) || (option.role == Role::WriteIn && option.name == other_lists()))
@@ -46,15 +48,15 @@ fn is_others(option: &BallotOption, name: &str) -> bool {
 
 fn validate(file: &ElectionFile, contest: &Contest, stated: &StatedLists) -> Result<(), Error> {
     let options = || contest.constituencies.iter().flat_map(|paper| &paper.options);
-    let unknown = |name: &Spanned<String>| {
+    let unknown_name = |name: &Spanned<String>| {
         let meant = did_you_mean(name.get_ref(), options().map(|option| option.name.get(Language::English)));
         let error = file.complain(name.span(), say!("no candidate or list is called “{}”", name.get_ref()));
-        error.help(say!("{meant}write the name as the ballot paper has it"))
+        error.help(say!("{meant}spell the name as on the ballot paper"))
     };
     if let Some(name) = stated.others.iter().find(|name| !options().any(|option| is_others(option, name.get_ref()))) {
-        return Err(unknown(name));
+        return Err(unknown_name(name));
     }
-    let mut taken = BTreeSet::new();
+    let mut seen = BTreeSet::new();
     for (name, _) in &stated.thresholds {
         let is_list = |option: &&BallotOption| {
             option.role == Role::Contender && !stated.others.iter().any(|others| is_others(option, others.get_ref()))
@@ -62,17 +64,17 @@ fn validate(file: &ElectionFile, contest: &Contest, stated: &StatedLists) -> Res
         let lists = options().filter(is_list).filter(|option| option.is_called(name.get_ref()));
         let lists: BTreeSet<&str> = lists.map(BallotOption::list_key).collect();
         if lists.is_empty() {
-            return Err(unknown(name));
+            return Err(unknown_name(name));
         }
-        if !lists.into_iter().all(|list| taken.insert(list)) {
+        if !lists.into_iter().all(|list| seen.insert(list)) {
             return Err(file.complain(name.span(), say!("the list “{}” has two thresholds", name.get_ref())));
         }
     }
     Ok(())
 }
 
-/// Gives the options for others the role of names that are not on the ballot paper, and returns settings with their
-/// final names. A ranked count needs only the role.
+/// Assigns the write-in role to the "other lists" options and returns settings with their final names. A ranked count
+/// needs only the role.
 fn mark_others(contest: &mut Contest, stated: &StatedLists) -> ListSettings {
     let (has_lists, is_ranked) = (contest.may_have_lists(), contest.ranked_reading().is_some());
     let mut settings = ListSettings::new();

@@ -1,4 +1,4 @@
-//! Enters the candidates of the party lists.
+//! Adds the candidates of party lists to an election.
 
 use saylau_definition::{ElectionFile, PartyList};
 use saylau_record::deputies;
@@ -7,22 +7,24 @@ use saylau_tally::election::Election;
 use saylau_tally::finding::Finding;
 use saylau_tally::message::say;
 
-/// Gives each list its length, beyond which seats stay vacant, and returns a note with its names.
-pub(crate) fn enter(file: &ElectionFile, election: &mut Election) -> Result<Vec<Finding>, Error> {
+/// Sets the length of each list and returns a note with its candidates' names. Seats beyond a list's length stay
+/// vacant.
+pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<Vec<Finding>, Error> {
     let mut notes = Vec::new();
-    for written in &file.premises().lists {
-        let PartyList { contest, constituency, option, names, chosen } = written.get_ref();
-        let contests = election.contests.iter_mut().filter(|one| one.id == *contest);
-        let papers = contests.flat_map(|one| &mut one.constituencies).filter(|paper| paper.id == *constituency);
-        let Some(list) = papers.flat_map(|paper| &mut paper.options).find(|one| one.id == *option) else {
-            let why =
+    for spanned in &file.premises().lists {
+        let PartyList { contest, constituency, option, names, chosen } = spanned.get_ref();
+        let contests = election.contests.iter_mut().filter(|entry| entry.id == *contest);
+        let papers = contests.flat_map(|entry| &mut entry.constituencies).filter(|paper| paper.id == *constituency);
+        let Some(list) = papers.flat_map(|paper| &mut paper.options).find(|entry| entry.id == *option) else {
+            let message =
                 say!("the list `{option}` is not on this ballot paper; check `contest`, `constituency` and `option`");
-            return Err(file.complain(written.span(), why));
+            return Err(file.complain(spanned.span(), message));
         };
         let length = names.len() as u64;
         if let Some(stated) = list.candidates.replace(length).filter(|stated| *stated != length) {
-            let why = say!("the length of the list `{option}` is stated as {stated}, and its names make {length}");
-            return Err(file.complain(written.span(), why).help(say!("correct the number that is wrong")));
+            let message =
+                say!("the length of the list `{option}` is stated as {stated}, but the number of names is {length}");
+            return Err(file.complain(spanned.span(), message).help(say!("correct the number that is wrong")));
         }
         notes.push(deputies::candidates((contest, constituency, option), names, chosen));
     }

@@ -1,4 +1,5 @@
-//! The note that says what a result rests on. It also takes the law that `election.toml` names to whoever decides.
+//! Builds the note that lists a result's premises. The note also carries the edition of the law named in
+//! `election.toml` to the code that determines outcomes.
 
 use std::borrow::Cow;
 
@@ -16,8 +17,8 @@ use crate::Loaded;
 use crate::doubts::controls::{self, Reconciled};
 use crate::scope::Scope;
 
-/// Checks the control figures, and adds the note and those about earlier results. `lists` is the value of the
-/// parameter with the list settings.
+/// Checks the control figures, then adds the premises note and the notes on earlier results. `lists` is the serialised
+/// party list settings.
 pub(crate) fn check(
     scope: &Scope,
     election: &Election,
@@ -27,16 +28,17 @@ pub(crate) fn check(
 ) {
     let (differences, reconciled) = controls::check(&scope.file.premises().controls, election, counts);
     findings.retain(|finding| reconciled != Reconciled::All || finding.code != Code::VotesUnchecked);
-    findings.extend(differences.into_iter().chain(finding(scope, reconciled, lists)));
+    findings.extend(differences.into_iter().chain(premises_note(scope, reconciled, lists)));
     if let Some(Earlier { results, outcomes }) = &scope.file.premises().earlier {
-        // If `replaces` was edited by hand, the outcomes are those of another result.
+        // If `replaces` was edited manually, the stored outcomes belong to a different result.
         let outcomes = outcomes.as_deref().filter(|_| results.last() == scope.settings.replaces.as_ref());
         findings.extend(replaced::notes(results, outcomes));
     }
 }
 
-/// The note; `None` if `election.toml` says nothing of all this, so that a stored election keeps its findings.
-fn finding(scope: &Scope, reconciled: Reconciled, lists: Option<&str>) -> Option<Finding> {
+/// Builds the premises note. Returns `None` if `election.toml` sets no premise, so that the findings of older stored
+/// elections do not change.
+fn premises_note(scope: &Scope, reconciled: Reconciled, lists: Option<&str>) -> Option<Finding> {
     let Premises { edition, quorum, has_guessed_columns, has_found_paper, controls, .. } = scope.file.premises();
     if edition.is_none() && quorum.is_none() && lists.is_none() && has_guessed_columns.is_none() && controls.is_empty()
     {
@@ -65,32 +67,32 @@ fn finding(scope: &Scope, reconciled: Reconciled, lists: Option<&str>) -> Option
 }
 
 impl Scope<'_> {
-    /// The edition that `election.toml` names, or else that of the day of voting.
+    /// Returns the edition of the law named in `election.toml`, or the one in force on election day if none is named.
     pub(crate) fn edition(&self) -> Option<&'static Edition> {
         self.file.premises().edition.or_else(|| Edition::on(self.settings.election.date))
     }
 }
 
 impl Loaded {
-    /// The edition that `election.toml` names.
+    /// Returns the edition of the law named in `election.toml`, if any.
     #[doc(hidden)]
     pub fn named_edition(&self) -> Option<&'static Edition> {
         Edition::named(self.premise("edition")?)
     }
 
-    /// An edition with the quorum and the list settings of `election.toml`.
+    /// Returns `edition` with the quorum and party list settings from `election.toml` applied.
     #[doc(hidden)]
     pub fn law<'e>(&self, edition: &'e Edition) -> Cow<'e, Edition> {
         edition.with_own(self.quorum(), self.premise("lists"))
     }
 
-    /// The list settings of a contest.
+    /// Returns the list settings of a contest.
     #[doc(hidden)]
     pub fn list_settings(&self, contest: &Contest) -> ListSettings {
         Edition::all().first().map(|edition| self.law(edition).list_settings(contest).clone()).unwrap_or_default()
     }
 
-    /// That quorum, such as `> 1/2`.
+    /// Returns the quorum set in `election.toml`, such as `> 1/2`.
     #[doc(hidden)]
     pub fn quorum(&self) -> Option<&str> {
         self.premise("quorum")

@@ -13,24 +13,24 @@ use crate::assemble::ballots;
 use crate::readers::source_rows::Tally;
 use crate::scope::Scope;
 
-/// Running totals of rankings per (contest, constituency); `None` if some ballot there has no ranking.
+/// Running totals of rankings per (contest, constituency). An entry is `None` if any of its ballots has no ranking.
 #[derive(Default)]
-pub(crate) struct RankingTotals(BTreeMap<(usize, Id), Option<ByRanking>>);
+pub(crate) struct RankingTotals(BTreeMap<(usize, Id), Option<BallotsByRanking>>);
 
 /// Ballots per ranking. Signed, because one tally may remove a ballot before another has added it.
-type ByRanking = FxHashMap<Arc<Ranking>, i128>;
+type BallotsByRanking = FxHashMap<Arc<Ranking>, i128>;
 
 impl RankingTotals {
     /// Moves a tally's rankings into the totals, if its contest is counted in rounds.
-    pub(crate) fn take(&mut self, scope: &Scope, tally: &mut Tally) {
+    pub(crate) fn add_tally(&mut self, scope: &Scope, tally: &mut Tally) {
         if scope.settings.election.contests[tally.located.contest].ranked_reading().is_none() {
             return;
         }
         let key = (tally.located.contest, tally.located.constituency.clone());
-        match (self.0.entry(key).or_insert_with(|| Some(ByRanking::default())), tally.rankings.take()) {
+        match (self.0.entry(key).or_insert_with(|| Some(BallotsByRanking::default())), tally.rankings.take()) {
             (sum, None) if ballots(tally) > 0 => *sum = None,
-            (Some(sum), Some(held)) => {
-                for (rankings, sign) in [(held.entered, 1), (held.removed, -1)] {
+            (Some(sum), Some(changes)) => {
+                for (rankings, sign) in [(changes.entered, 1), (changes.removed, -1)] {
                     for (ranking, ballots) in rankings {
                         *sum.entry(ranking).or_default() += sign * i128::from(ballots);
                     }
@@ -40,7 +40,7 @@ impl RankingTotals {
         }
     }
 
-    /// Returns the sorted rankings of the contests in `ranked`. Files with one choice per ballot do not qualify: the
+    /// Returns the sorted rankings of the contests in `ranked`. Files with one choice per ballot are excluded, because
     /// later preferences may be in columns that were not read.
     pub(crate) fn finish(self, scope: &Scope, ranked: &BTreeSet<usize>) -> Rankings {
         let mut all = Rankings::new();

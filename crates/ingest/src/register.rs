@@ -17,31 +17,31 @@ use saylau_sheets::sheet::{Row, Shape, Sheet, Skipped, text};
 
 /// The register of polling stations, indexed by name.
 pub(crate) struct Register {
-    /// The file, relative to the folder.
+    /// The path of the register file, relative to the election folder.
     pub path: String,
     /// The stations in the order of the file.
-    pub stations: Vec<Registered>,
+    pub stations: Vec<RegisteredStation>,
     index: HashMap<Id, usize>,
 }
 
-/// A station of the register.
-pub(crate) struct Registered {
-    /// The station.
+/// A station listed in the register.
+pub(crate) struct RegisteredStation {
+    /// The station's identifier.
     pub station: Id,
-    /// Its region, where the register says it.
+    /// The station's region, if specified.
     pub region: Option<Id>,
-    /// For each contest its constituency, where the register says it.
+    /// The station's constituency in each contest, if specified.
     pub constituencies: Vec<Option<Id>>,
-    /// Voters on its list, where the register says it.
+    /// The number of registered voters, if specified.
     pub on_list: Option<u64>,
     /// The station's line and column in the register file.
     pub place: (u64, Option<u64>),
 }
 
 impl Register {
-    /// The station of this name.
-    pub(crate) fn station(&self, name: &str) -> Option<&Registered> {
-        self.index.get(name).map(|&at| &self.stations[at])
+    /// Looks up a station by name.
+    pub(crate) fn station(&self, name: &str) -> Option<&RegisteredStation> {
+        self.index.get(name).map(|&index| &self.stations[index])
     }
 }
 
@@ -49,7 +49,7 @@ impl Register {
 struct RegisterColumns {
     station: Vec<usize>,
     region: Option<usize>,
-    /// For each contest the column of its constituencies.
+    /// The constituency column of each contest.
     constituencies: Vec<Option<usize>>,
     on_list: Option<usize>,
 }
@@ -58,17 +58,17 @@ impl RegisterColumns {
     /// Builds the column mapping that the result reports.
     fn mapping(&self, scope: &Scope, settings: &RegisterSettings, sheet: &Sheet) -> Mapping {
         let mut mapping = Mapping::new(Layout::Register);
-        mapping::enter(&mut mapping, sheet, Meaning::Station, self.station.iter().copied());
-        mapping::enter(&mut mapping, sheet, Meaning::Region, self.region);
-        let of_contests = self.constituencies.iter().enumerate().filter_map(|(at, column)| Some((at, (*column)?)));
+        mapping::add_columns(&mut mapping, sheet, Meaning::Station, self.station.iter().copied());
+        mapping::add_columns(&mut mapping, sheet, Meaning::Region, self.region);
+        let by_contest = self.constituencies.iter().enumerate().filter_map(|(index, column)| Some((index, (*column)?)));
         match settings.constituency {
             None => {}
             Some(ForContests::All(_)) => {
-                let column = of_contests.map(|(_, column)| column).next();
-                mapping::enter(&mut mapping, sheet, Meaning::Constituency, column);
+                let column = by_contest.map(|(_, column)| column).next();
+                mapping::add_columns(&mut mapping, sheet, Meaning::Constituency, column);
             }
             Some(ForContests::Each(_)) => {
-                let each = of_contests.map(|(at, column)| (scope.contest_id(at).clone(), sheet.mapped(column)));
+                let each = by_contest.map(|(index, column)| (scope.contest_id(index).clone(), sheet.mapped(column)));
                 mapping.constituencies = each.collect();
             }
         }
@@ -77,9 +77,9 @@ impl RegisterColumns {
     }
 }
 
-/// Why a row of the register is invalid: a message and the offending column.
+/// An error in a row of the register, with the offending column.
 ///
-/// The count is checked against the register, so a mistake in it is a fatal error rather than a row set aside.
+/// The count is validated against the register, so an invalid row is a fatal error rather than a finding.
 struct InvalidRow {
     column: Option<usize>,
     message: Message,
@@ -107,7 +107,7 @@ pub(crate) struct LoadedRegister {
 pub(crate) fn read(scope: &Scope, settings: &RegisterSettings, bytes: &Bytes) -> Result<LoadedRegister, Error> {
     let shape = Shape { delimiter: settings.opening.delimiter, header_rows: settings.header_rows };
     let mut sheet = Sheet::open_by(bytes, shape, &settings.rules, scope.file)?;
-    let columns = columns(scope, settings, &sheet)?;
+    let columns = resolve_columns(scope, settings, &sheet)?;
     let mapping = columns.mapping(scope, settings, &sheet);
     let lines = sheet.lines();
     let (stations, index) = (Vec::with_capacity(lines), HashMap::with_capacity(lines));
@@ -117,23 +117,23 @@ pub(crate) fn read(scope: &Scope, settings: &RegisterSettings, bytes: &Bytes) ->
     while let Some(row) = sheet.next_row()? {
         rows += 1;
         let place = row.place;
-        let region_before = register.stations.last().and_then(|before| before.region.clone());
+        let previous_region = register.stations.last().and_then(|previous| previous.region.clone());
         let registered = require_well_formed(&row)
-            .and_then(|()| station_name(&columns, &row, &mut name))
+            .and_then(|()| parse_station_name(&columns, &row, &mut name))
             .and_then(|()| match register.index.get(name.as_str()) {
                 Some(&first) => {
                     let line = register.stations[first].place.0;
-                    let message = say!("the station `{name}` is in line {line} already");
+                    let message = say!("the station `{name}` is already listed on line {line}");
                     Err(InvalidRow::at(columns.station[0], message))
                 }
-                None => station(scope, &columns, &row, &name, region_before.as_ref()),
+                None => parse_station(scope, &columns, &row, &name, previous_region.as_ref()),
             })
-            .map_err(|wrong| {
-                Error::new(ErrorKind::Register, sheet.path(), wrong.message).spot(sheet.spot(place, wrong.column))
+            .map_err(|invalid| {
+                Error::new(ErrorKind::Register, sheet.path(), invalid.message).spot(sheet.spot(place, invalid.column))
             })?;
         register.index.insert(registered.station.clone(), register.stations.len());
         let place = sheet.line_and_column(place, columns.station.first().copied());
-        register.stations.push(Registered { place, ..registered });
+        register.stations.push(RegisteredStation { place, ..registered });
     }
     Ok(LoadedRegister { register, rows, skipped: sheet.skipped(), mapping })
 }
@@ -142,7 +142,7 @@ fn require_well_formed(row: &Row) -> Result<(), InvalidRow> {
     row.malformed.map_or(Ok(()), |malformed| Err(InvalidRow { column: None, message: malformed.to_message() }))
 }
 
-fn columns(scope: &Scope, settings: &RegisterSettings, sheet: &Sheet) -> Result<RegisterColumns, Error> {
+fn resolve_columns(scope: &Scope, settings: &RegisterSettings, sheet: &Sheet) -> Result<RegisterColumns, Error> {
     let contests = &scope.settings.contests;
     let column = |name| sheet.column(name, scope.file);
     let mut constituencies = vec![None; contests.len()];
@@ -170,13 +170,13 @@ fn columns(scope: &Scope, settings: &RegisterSettings, sheet: &Sheet) -> Result<
     })
 }
 
-fn station_name(columns: &RegisterColumns, row: &Row, name: &mut String) -> Result<(), InvalidRow> {
+fn parse_station_name(columns: &RegisterColumns, row: &Row, name: &mut String) -> Result<(), InvalidRow> {
     name.clear();
-    for (at, &column) in columns.station.iter().enumerate() {
+    for (index, &column) in columns.station.iter().enumerate() {
         if row.cell(column).is_empty() {
             return Err(InvalidRow::at(column, say!("the station has no name")));
         }
-        if at > 0 {
+        if index > 0 {
             name.push('/');
         }
         name.push_str(text(row.cell(column)));
@@ -184,44 +184,49 @@ fn station_name(columns: &RegisterColumns, row: &Row, name: &mut String) -> Resu
     Ok(())
 }
 
-fn station(
+fn parse_station(
     scope: &Scope,
     columns: &RegisterColumns,
     row: &Row,
     name: &str,
-    before: Option<&Id>,
-) -> Result<Registered, InvalidRow> {
+    previous_region: Option<&Id>,
+) -> Result<RegisteredStation, InvalidRow> {
     let station = Id::new(name).map_err(|error| InvalidRow::at(columns.station[0], error.to_message()))?;
     let constituencies = columns.constituencies.iter().enumerate();
     let constituencies = constituencies
-        .map(|(contest, column)| column.map_or(Ok(None), |column| constituency(scope, contest, column, row)))
+        .map(|(contest, column)| column.map_or(Ok(None), |column| parse_constituency(scope, contest, column, row)))
         .collect::<Result<_, _>>()?;
-    Ok(Registered {
+    Ok(RegisteredStation {
         station,
-        region: region(scope, columns, row, before)?,
+        region: parse_region(scope, columns, row, previous_region)?,
         constituencies,
-        on_list: on_list(columns, row)?,
+        on_list: parse_voters(columns, row)?,
         place: (0, None),
     })
 }
 
-/// Parses a row's region. `before` is the previous row's, which is reused if it is the same.
-fn region(scope: &Scope, columns: &RegisterColumns, row: &Row, before: Option<&Id>) -> Result<Option<Id>, InvalidRow> {
+/// Parses a row's region. `previous` is the previous row's region, which is reused if it is the same.
+fn parse_region(
+    scope: &Scope,
+    columns: &RegisterColumns,
+    row: &Row,
+    previous: Option<&Id>,
+) -> Result<Option<Id>, InvalidRow> {
     let Some(column) = columns.region else { return Ok(None) };
     let name = text(row.cell(column));
     if name.is_empty() {
         return Ok(None);
     }
-    if let Some(before) = before.filter(|before| before.as_str() == name) {
-        return Ok(Some(before.clone()));
+    if let Some(previous) = previous.filter(|previous| previous.as_str() == name) {
+        return Ok(Some(previous.clone()));
     }
-    if !scope.knows_region(name) {
+    if !scope.is_known_region(name) {
         return Err(InvalidRow::at(column, say!("there is no region `{name}` in the election")));
     }
     Id::new(name).map(Some).map_err(|error| InvalidRow::at(column, error.to_message()))
 }
 
-fn constituency(scope: &Scope, contest: usize, column: usize, row: &Row) -> Result<Option<Id>, InvalidRow> {
+fn parse_constituency(scope: &Scope, contest: usize, column: usize, row: &Row) -> Result<Option<Id>, InvalidRow> {
     let name = text(row.cell(column));
     if name.is_empty() {
         return Ok(None);
@@ -237,15 +242,15 @@ fn constituency(scope: &Scope, contest: usize, column: usize, row: &Row) -> Resu
     }
 }
 
-fn on_list(columns: &RegisterColumns, row: &Row) -> Result<Option<u64>, InvalidRow> {
+fn parse_voters(columns: &RegisterColumns, row: &Row) -> Result<Option<u64>, InvalidRow> {
     let Some(column) = columns.on_list else { return Ok(None) };
     let cell = row.cell(column);
     if cell.is_empty() {
         return Ok(None);
     }
-    let wrong = || {
-        let setting = Numbers::setting_for(cell).map(|setting| say!("; with `{setting}` it would be one"));
+    let invalid = || {
+        let setting = Numbers::setting_for(cell).map(|setting| say!("; set `{setting}` to accept this format"));
         InvalidRow::at(column, say!("`{}` is not a whole number{}", text(cell), setting.unwrap_or_default()))
     };
-    row.whole_number(cell).map(Some).ok_or_else(wrong)
+    row.whole_number(cell).map(Some).ok_or_else(invalid)
 }

@@ -20,13 +20,13 @@ use saylau_sheets::sheet::{Row, Sheet, one_line, text};
 
 /// The election's settings and register, with lookup tables for contests, constituencies and options.
 pub(crate) struct Scope<'a> {
-    /// What `election.toml` says.
+    /// The parsed settings from `election.toml`.
     pub settings: &'a Settings,
     /// The source text of `election.toml`, for error locations.
     pub file: &'a ElectionFile,
-    /// The register of stations, where there is one.
+    /// The register of stations, if any.
     pub register: Option<&'a Register>,
-    /// The results of lower commissions that count.
+    /// The accepted results of lower commissions.
     pub parts: Parts<'a>,
     contests: FxHashMap<&'a str, usize>,
     /// For each contest, the index of each listed constituency.
@@ -36,7 +36,7 @@ pub(crate) struct Scope<'a> {
     /// For each contest, the index of each option on the ballot paper that constituencies share.
     shared: Vec<FxHashMap<&'a str, usize>>,
     /// For each contest and constituency with its own ballot paper, the index of each option on it.
-    own: Vec<BTreeMap<usize, FxHashMap<&'a str, usize>>>,
+    own_papers: Vec<BTreeMap<usize, FxHashMap<&'a str, usize>>>,
     regions: Option<HashSet<&'a str>>,
 }
 
@@ -50,65 +50,70 @@ impl<'a> Scope<'a> {
             file,
             register,
             parts: Parts::new(),
-            contests: contests.iter().enumerate().map(|(at, contest)| (contest.id.as_str(), at)).collect(),
+            contests: contests.iter().enumerate().map(|(index, contest)| (contest.id.as_str(), index)).collect(),
             constituencies: contests
                 .iter()
                 .map(|contest| {
-                    contest.constituencies.iter().enumerate().map(|(at, one)| (one.id.as_str(), at)).collect()
+                    contest.constituencies.iter().enumerate().map(|(index, item)| (item.id.as_str(), index)).collect()
                 })
                 .collect(),
             options: contests
                 .iter()
                 .zip(&settings.contests)
-                .map(|(contest, more)| {
-                    let listed = contest.constituencies.iter().flat_map(|one| &one.options);
-                    listed.chain(&more.shared).map(|option| (option.id.as_str(), &option.id)).collect()
+                .map(|(contest, contest_settings)| {
+                    let listed = contest.constituencies.iter().flat_map(|item| &item.options);
+                    listed.chain(&contest_settings.shared).map(|option| (option.id.as_str(), &option.id)).collect()
                 })
                 .collect(),
-            shared: settings.contests.iter().map(|more| places(&more.shared)).collect(),
-            own: contests.iter().zip(&settings.contests).map(|(contest, more)| own_places(contest, more)).collect(),
+            shared: settings.contests.iter().map(|contest_settings| index_options(&contest_settings.shared)).collect(),
+            own_papers: contests
+                .iter()
+                .zip(&settings.contests)
+                .map(|(contest, contest_settings)| index_own_papers(contest, contest_settings))
+                .collect(),
             regions: (!regions.is_empty()).then(|| regions.iter().map(|region| region.id.as_str()).collect()),
         }
     }
 
-    /// The index of the contest with this identifier.
+    /// Returns the index of the contest with this identifier.
     pub(crate) fn contest(&self, name: &str) -> Option<usize> {
         self.contests.get(name).copied()
     }
 
-    /// The identifier of a contest.
+    /// Returns the identifier of a contest.
     pub(crate) fn contest_id(&self, contest: usize) -> &'a Id {
         &self.settings.election.contests[contest].id
     }
 
-    /// The option with this identifier on any ballot paper of a contest.
+    /// Returns the option with this identifier on any ballot paper of a contest.
     pub(crate) fn option(&self, contest: usize, name: &str) -> Option<&'a Id> {
         self.options[contest].get(name).copied()
     }
 
-    /// The index of the option with this identifier on a contest's ballot paper number `ballot`.
+    /// Returns the index of the option with this identifier on a contest's ballot paper number `ballot`.
     pub(crate) fn option_index(&self, contest: usize, ballot: usize, name: &str) -> Option<usize> {
-        self.own[contest].get(&ballot).unwrap_or(&self.shared[contest]).get(name).copied()
+        self.own_papers[contest].get(&ballot).unwrap_or(&self.shared[contest]).get(name).copied()
     }
 
-    /// The number of ballot papers of a contest: one per listed constituency, or one in all if they are as found.
-    pub(crate) fn ballots(&self, contest: usize) -> usize {
+    /// Returns the number of ballot papers in a contest: one per listed constituency, or a single one if the
+    /// constituencies are discovered in the files.
+    pub(crate) fn ballot_paper_count(&self, contest: usize) -> usize {
         match self.settings.contests[contest].constituencies {
             Constituencies::AsFound => 1,
             _ => self.settings.election.contests[contest].constituencies.len(),
         }
     }
 
-    /// The options of one of the ballot papers of a contest.
-    pub(crate) fn ballot(&self, contest: usize, ballot: usize) -> &'a [BallotOption] {
+    /// Returns the options on the contest's ballot paper with index `ballot`.
+    pub(crate) fn ballot_paper(&self, contest: usize, ballot: usize) -> &'a [BallotOption] {
         match self.settings.contests[contest].constituencies {
             Constituencies::AsFound => &self.settings.contests[contest].shared,
             _ => &self.settings.election.contests[contest].constituencies[ballot].options,
         }
     }
 
-    /// Whether the election lists this region; true for any name if it lists none.
-    pub(crate) fn knows_region(&self, region: &str) -> bool {
+    /// Returns `true` if the election lists this region, or lists no regions at all.
+    pub(crate) fn is_known_region(&self, region: &str) -> bool {
         self.regions.as_ref().is_none_or(|known| known.contains(region))
     }
 
@@ -123,18 +128,21 @@ impl<'a> Scope<'a> {
 }
 
 /// Maps each option's identifier to its index on the ballot paper.
-fn places(options: &[BallotOption]) -> FxHashMap<&str, usize> {
-    options.iter().enumerate().map(|(place, option)| (option.id.as_str(), place)).collect()
+fn index_options(options: &[BallotOption]) -> FxHashMap<&str, usize> {
+    options.iter().enumerate().map(|(index, option)| (option.id.as_str(), index)).collect()
 }
 
 /// Maps option identifiers to indices for each constituency whose ballot paper differs from the shared one.
-fn own_places<'a>(contest: &'a Contest, settings: &ContestSettings) -> BTreeMap<usize, FxHashMap<&'a str, usize>> {
+fn index_own_papers<'a>(
+    contest: &'a Contest,
+    settings: &ContestSettings,
+) -> BTreeMap<usize, FxHashMap<&'a str, usize>> {
     if settings.constituencies == Constituencies::AsFound {
         return BTreeMap::new();
     }
     let constituencies = contest.constituencies.iter().enumerate();
     let own = constituencies.filter(|(_, constituency)| constituency.options != settings.shared);
-    own.map(|(at, constituency)| (at, places(&constituency.options))).collect()
+    own.map(|(index, constituency)| (index, index_options(&constituency.options))).collect()
 }
 
 /// A row's resolved contest, station, region, constituency and ballot paper.
@@ -142,11 +150,11 @@ fn own_places<'a>(contest: &'a Contest, settings: &ContestSettings) -> BTreeMap<
 pub(crate) struct Located {
     /// The contest's index.
     pub contest: usize,
-    /// The station.
+    /// The station's identifier.
     pub station: Id,
-    /// Its region, where one is known.
+    /// The station's region, if known.
     pub region: Option<Id>,
-    /// Its constituency.
+    /// The station's constituency.
     pub constituency: Id,
     /// The index of the constituency's ballot paper.
     pub ballot: usize,
@@ -154,7 +162,7 @@ pub(crate) struct Located {
 
 /// Resolves a row's contest, station, region and constituency from the columns that name them.
 pub(crate) struct Locator {
-    contest: ContestIn,
+    contest: ContestSource,
     station: Vec<usize>,
     station_else: Vec<usize>,
     region: Option<usize>,
@@ -164,10 +172,10 @@ pub(crate) struct Locator {
 }
 
 /// Where a row's contest comes from: the source's settings, columns, or the file's own structure.
-enum ContestIn {
+enum ContestSource {
     Source(usize),
     Columns(Vec<usize>),
-    /// Each row holds several contests, as in cast vote records.
+    /// Each row covers several contests, as in cast vote records.
     File,
 }
 
@@ -175,25 +183,25 @@ impl Locator {
     /// Resolves a source's location columns against a sheet's header.
     pub(crate) fn new(source: &SourceSettings, sheet: &Sheet, file: &ElectionFile) -> Result<Self, Error> {
         use saylau_definition::ContestOf;
-        let one =
+        let optional =
             |column: &Option<Spanned<ColumnName>>| column.as_ref().map(|name| sheet.column(name, file)).transpose();
         Ok(Self {
             contest: match &source.contest {
-                ContestOf::Source(contest) => ContestIn::Source(*contest),
+                ContestOf::Source(contest) => ContestSource::Source(*contest),
                 ContestOf::Columns(names) => {
-                    ContestIn::Columns(names.iter().map(|name| sheet.column(name, file)).collect::<Result<_, _>>()?)
+                    ContestSource::Columns(names.iter().map(|name| sheet.column(name, file)).collect::<Result<_, _>>()?)
                 }
-                ContestOf::File => ContestIn::File,
+                ContestOf::File => ContestSource::File,
             },
             station: source.station.iter().map(|name| sheet.column(name, file)).collect::<Result<_, _>>()?,
             station_else: source.station_else.iter().map(|name| sheet.column(name, file)).collect::<Result<_, _>>()?,
-            region: one(&source.region)?,
-            constituency: one(&source.constituency)?,
+            region: optional(&source.region)?,
+            constituency: optional(&source.constituency)?,
             spellings: source.ballots.places.clone(),
         })
     }
 
-    /// The canonical name of the place in a cell.
+    /// Returns the canonical name of the place in a cell.
     fn place<'r>(&'r self, row: &'r Row, column: usize) -> &'r str {
         let cell = text(row.cell(column));
         self.spellings.get(cell).map_or(cell, String::as_str)
@@ -202,9 +210,9 @@ impl Locator {
     /// Resolves a row's contest index. A name in several columns is their non-empty cells joined by `/`.
     pub(crate) fn contest(&self, scope: &Scope, row: &Row) -> Result<usize, Reason> {
         let columns = match &self.contest {
-            ContestIn::Source(contest) => return Ok(*contest),
-            ContestIn::File => return Err(Reason::new(Code::ContestUnknown)),
-            ContestIn::Columns(columns) => columns,
+            ContestSource::Source(contest) => return Ok(*contest),
+            ContestSource::File => return Err(Reason::new(Code::ContestUnknown)),
+            ContestSource::Columns(columns) => columns,
         };
         let name = match columns.as_slice() {
             [only] => Cow::Borrowed(text(row.cell(*only))),
@@ -217,35 +225,35 @@ impl Locator {
         scope.contest(&name).ok_or_else(unknown)
     }
 
-    /// The contest of all rows, if the source fixes one.
-    pub(crate) fn only_contest(&self) -> Option<usize> {
+    /// Returns the contest of all rows, if the source has a fixed contest.
+    pub(crate) fn fixed_contest(&self) -> Option<usize> {
         match self.contest {
-            ContestIn::Source(contest) => Some(contest),
-            ContestIn::Columns(_) | ContestIn::File => None,
+            ContestSource::Source(contest) => Some(contest),
+            ContestSource::Columns(_) | ContestSource::File => None,
         }
     }
 
-    /// The indices of all contest, station, region and constituency columns.
+    /// Returns the indices of all contest, station, region and constituency columns.
     pub(crate) fn columns(&self) -> Vec<usize> {
         self.meanings().into_iter().flat_map(|(_, columns)| columns).collect()
     }
 
-    /// The location columns, grouped by meaning.
+    /// Returns the location columns, grouped by meaning.
     pub(crate) fn meanings(&self) -> [(Meaning, Vec<usize>); 4] {
         let contest = match &self.contest {
-            ContestIn::Source(_) | ContestIn::File => Vec::new(),
-            ContestIn::Columns(columns) => columns.clone(),
+            ContestSource::Source(_) | ContestSource::File => Vec::new(),
+            ContestSource::Columns(columns) => columns.clone(),
         };
-        let one = |column: Option<usize>| column.into_iter().collect();
+        let to_vec = |column: Option<usize>| column.into_iter().collect();
         [
             (Meaning::Contest, contest),
             (Meaning::Station, self.station.iter().chain(&self.station_else).copied().collect()),
-            (Meaning::Region, one(self.region)),
-            (Meaning::Constituency, one(self.constituency)),
+            (Meaning::Region, to_vec(self.region)),
+            (Meaning::Constituency, to_vec(self.constituency)),
         ]
     }
 
-    /// The first column of the station's name, for findings to point at.
+    /// Returns the first column of the station's name, for findings to point at.
     pub(crate) fn station_column(&self) -> Option<usize> {
         self.station.first().copied()
     }
@@ -253,23 +261,23 @@ impl Locator {
     /// Writes a row's station name into the reusable buffer `name`, joining several cells with `/`.
     pub(crate) fn station_name(&self, row: &Row, name: &mut String) -> Result<(), Reason> {
         let is_empty = |column: &usize| text(row.cell(*column)).is_empty();
-        let without = self.station.iter().any(is_empty) && !self.station_else.is_empty();
+        let use_fallback = self.station.iter().any(is_empty) && !self.station_else.is_empty();
         name.clear();
-        let columns = if without { &self.station_else } else { &self.station };
-        for (at, &column) in columns.iter().enumerate() {
-            if at > 0 {
+        let columns = if use_fallback { &self.station_else } else { &self.station };
+        for (index, &column) in columns.iter().enumerate() {
+            if index > 0 {
                 name.push('/');
             }
             let part = self.place(row, column);
-            // Middle parts may be empty: a town may have no wards between itself and its stations.
-            if part.is_empty() && (at == 0 || at + 1 == columns.len()) {
+            // Middle components may be empty. For example, a town may have no wards.
+            if part.is_empty() && (index == 0 || index + 1 == columns.len()) {
                 return Err(Reason::at(Code::CellEmpty, column));
             }
-            // A cell with line breaks becomes a single line in the name.
+            // Collapse any line breaks in the cell.
             name.push_str(&one_line(part));
         }
         if self.station.is_empty() {
-            name.push_str(ONE_STATION);
+            name.push_str(DEFAULT_STATION);
         }
         Ok(())
     }
@@ -277,18 +285,18 @@ impl Locator {
     /// Resolves the constituency, region and ballot paper of a row whose contest and station name are known.
     pub(crate) fn locate(&self, scope: &Scope, contest: usize, name: &str, row: &Row) -> Result<Located, Reason> {
         let cell = |column: Option<usize>| column.map(|column| (column, self.place(row, column)));
-        let told = PlaceCells {
+        let cells = PlaceCells {
             station: self.station_column(),
             constituency: cell(self.constituency),
             region: cell(self.region),
         };
-        told.locate(scope, contest, name).map_err(|reason| match self.column_with_control_character(row) {
+        cells.locate(scope, contest, name).map_err(|reason| match self.column_with_control_character(row) {
             Some(column) if reason.code == Code::StationUnknown => Reason::at(Code::NameUnusable, column),
             _ => reason,
         })
     }
 
-    /// The column of the station's name that holds a control character, such as a line break.
+    /// Returns the first station name column whose cell contains a control character, such as a line break.
     fn column_with_control_character(&self, row: &Row) -> Option<usize> {
         self.station.iter().copied().find(|&column| text(row.cell(column)).chars().any(is_control))
     }
@@ -298,15 +306,15 @@ impl Locator {
 pub(crate) struct PlaceCells<'t> {
     /// The first column of the station's name, for findings to point at.
     pub station: Option<usize>,
-    /// The constituency, where a column names it.
+    /// The constituency column and its value, if there is one.
     pub constituency: Option<(usize, &'t str)>,
-    /// The region, where a column names it.
+    /// The region column and its value, if there is one.
     pub region: Option<(usize, &'t str)>,
 }
 
 impl PlaceCells<'_> {
-    /// Resolves a station's constituency and region from these cells and the register; fails if they are unknown or
-    /// disagree.
+    /// Resolves a station's constituency and region from these cells and the register. Returns an error if they are
+    /// unknown or disagree.
     pub(crate) fn locate(&self, scope: &Scope, contest: usize, name: &str) -> Result<Located, Reason> {
         let unknown = || {
             let reason = Reason { code: Code::StationUnknown, column: self.station, values: Vec::new() };
@@ -346,7 +354,7 @@ impl PlaceCells<'_> {
                     let reason = Reason::at(Code::ConstituencyDiffers, column).text("constituency", name);
                     return Err(reason.text("register", registered.as_str()));
                 }
-                known(name).ok_or_else(|| unknown(Code::ConstituencyUnknown, column, "constituency", name))
+                known(name).ok_or_else(|| unknown_name_reason(Code::ConstituencyUnknown, column, "constituency", name))
             }
             (None, Some(registered)) => known(registered.as_str())
                 .ok_or_else(|| self.no_constituency().text("constituency", registered.as_str())),
@@ -370,15 +378,15 @@ impl PlaceCells<'_> {
             }
             None if name.is_empty() => Ok(None),
             None => match Id::new(name) {
-                Ok(region) if scope.knows_region(name) => Ok(Some(region)),
-                _ => Err(unknown(Code::RegionUnknown, column, "region", name)),
+                Ok(region) if scope.is_known_region(name) => Ok(Some(region)),
+                _ => Err(unknown_name_reason(Code::RegionUnknown, column, "region", name)),
             },
         }
     }
 }
 
-/// The reason for rejecting a name: `NameUnusable` if it has control characters, otherwise `code`.
-fn unknown(code: Code, column: usize, what: &'static str, name: &str) -> Reason {
+/// Returns the reason for rejecting a name: `NameUnusable` if it has control characters, otherwise `code`.
+fn unknown_name_reason(code: Code, column: usize, what: &'static str, name: &str) -> Reason {
     if name.chars().any(is_control) {
         return Reason::at(Code::NameUnusable, column);
     }
@@ -386,4 +394,4 @@ fn unknown(code: Code, column: usize, what: &'static str, name: &str) -> Reason 
 }
 
 /// The station identifier used for ballots that name no station.
-pub(crate) const ONE_STATION: &str = "all";
+pub(crate) const DEFAULT_STATION: &str = "all";

@@ -1,6 +1,6 @@
-//! Fills in figures that the files lack from what `election.toml` declares about them.
+//! Fills in figures missing from the input files, using the declarations in `election.toml`.
 //!
-//! Afterwards they are ordinary figures, so the law, the record and its verifiers need no special case.
+//! The filled-in values are ordinary figures, so the law, the record and its verifiers need no special case.
 
 use std::collections::BTreeSet;
 
@@ -12,23 +12,23 @@ use saylau_tally::message::say;
 use saylau_tally::relations;
 
 use crate::assemble::{Assembled, SourceGroup};
-use crate::doubts::assumed::message_finding;
+use crate::doubts::assumptions::message_finding;
 use crate::scope::Scope;
 
-/// Enters the number of electors present, from `election.toml`, at each constituency's single station. Fails if there
-/// are several stations or the files state another number.
+/// Sets the number of electors present at each constituency's only station, from `election.toml`. Returns an error if
+/// there are several stations or the files report a different number.
 pub(crate) fn fill_in_present(scope: &Scope, assembled: &mut Assembled) -> Result<(), Error> {
     for (contest, unstated) in scope.file.unstated().iter().enumerate() {
         let Some(entries) = assembled.stations.get_mut(&(SourceGroup::Count, contest)) else { continue };
         for (constituency, present, span) in &unstated.present {
             let mut stations = entries.iter_mut().filter(|entry| entry.count.constituency == *constituency);
             let Some(sitting) = stations.next() else { continue };
-            // Splitting the number among several stations would publish figures that nobody stated.
+            // Splitting the number among several stations would publish figures that were never reported.
             if stations.next().is_some() {
                 let message = say!(
-                    "the electors present are those of one sitting, and the constituency `{constituency}` has several stations"
+                    "the number of electors present applies to a single sitting, but the constituency `{constituency}` has several stations"
                 );
-                let help = say!("give all its rows the same station, or leave out the number of those present");
+                let help = say!("use the same station in all its rows, or omit the number of electors present");
                 return Err(scope.file.complain(span.clone(), message).help(help));
             }
             let stated = sitting.count.count.accounts.get_or_insert(Account::Present, station_figure(*present)).sum;
@@ -41,8 +41,8 @@ pub(crate) fn fill_in_present(scope: &Scope, assembled: &mut Assembled) -> Resul
     Ok(())
 }
 
-/// From revision 2, adds the blank and overvoted ballots to the invalid ones at each station where they cannot be among
-/// them. Returns a note for each contest in which that raises a stated figure.
+/// Adds the blank and overvoted ballots to the invalid ballots at each station where they cannot already be included.
+/// Applies from revision 2. Returns a note for each contest in which this increases a reported figure.
 pub(crate) fn add_blank_to_invalid(scope: &Scope, assembled: &mut Assembled) -> Vec<Finding> {
     let mut notes = Vec::new();
     let stations = assembled.stations.iter_mut().filter(|_| scope.file.premises().revision > 1);
@@ -63,48 +63,54 @@ pub(crate) fn add_blank_to_invalid(scope: &Scope, assembled: &mut Assembled) -> 
     notes
 }
 
-/// The invalid ballots assumed for a station that reports none: its blank plus overvoted ballots. `None` if the station
-/// has the figure or `election.toml` asks for no assumption.
+/// Returns the invalid ballots assumed for a station that does not report them, which is the sum of its blank and
+/// overvoted ballots. Returns `None` if the station has the figure or `election.toml` does not enable the assumption.
 pub(crate) fn assumed_invalid(scope: &Scope, contest: usize, count: &Count) -> Option<u64> {
-    let asked = scope.file.unstated().get(contest).is_some_and(|unstated| unstated.invalid_is_zero);
+    let is_enabled = scope.file.unstated().get(contest).is_some_and(|unstated| unstated.invalid_is_zero);
     let stated = [Account::Invalid, Account::InBoxes].iter().any(|account| count.accounts.contains_key(account));
     let part = |account| count.account(account).unwrap_or(0);
-    (asked && !stated).then(|| part(Account::Blank).saturating_add(part(Account::Overvoted)))
+    (is_enabled && !stated).then(|| part(Account::Blank).saturating_add(part(Account::Overvoted)))
 }
 
-/// Enters the assumed invalid ballots at stations that report none. Returns those stations' indices per contest.
+/// Sets the assumed invalid ballots at stations that do not report them. Returns the indices of those stations per
+/// contest.
 pub(crate) fn fill_in_invalid(scope: &Scope, assembled: &mut Assembled, corrections: &[Correction]) -> Vec<Vec<usize>> {
-    // If a correction removed the figure, the record says there is none, so the station must stay without it.
-    let is_struck = |correction: &&Correction| {
+    // If a correction removed the figure, the record shows it as missing, so it must not be filled in.
+    let is_removal = |correction: &&Correction| {
         correction.new.is_none() && matches!(correction.figure, Corrected::Account(Account::Invalid | Account::InBoxes))
     };
-    let struck: BTreeSet<_> =
-        corrections.iter().filter(is_struck).map(|one| (&one.contest, &one.constituency, &one.station)).collect();
+    let removed: BTreeSet<_> = corrections
+        .iter()
+        .filter(is_removal)
+        .map(|correction| (&correction.contest, &correction.constituency, &correction.station))
+        .collect();
     let mut filled = vec![Vec::new(); scope.settings.contests.len()];
-    for (number, contest) in scope.settings.election.contests.iter().enumerate() {
-        let Some(entries) = assembled.stations.get_mut(&(SourceGroup::Count, number)) else { continue };
-        // Shares need a line that all stations have; if some report only ballots in the boxes, fill that in too.
-        let by_boxes = entries
+    for (contest_index, contest) in scope.settings.election.contests.iter().enumerate() {
+        let Some(entries) = assembled.stations.get_mut(&(SourceGroup::Count, contest_index)) else { continue };
+        // Vote shares need an account that every station has. If some stations report only `in_boxes`, fill that in
+        // too.
+        let needs_in_boxes = entries
             .iter()
             .map(|entry| &entry.count.count.accounts)
             .any(|accounts| accounts.contains_key(&Account::InBoxes) && !accounts.contains_key(&Account::Invalid));
-        for (at, station) in entries.iter_mut().map(|entry| &mut entry.count).enumerate() {
-            let Some(invalid) = assumed_invalid(scope, number, &station.count) else { continue };
-            if struck.contains(&(&contest.id, &station.constituency, &station.station)) {
+        for (index, station) in entries.iter_mut().map(|entry| &mut entry.count).enumerate() {
+            let Some(invalid) = assumed_invalid(scope, contest_index, &station.count) else { continue };
+            if removed.contains(&(&contest.id, &station.constituency, &station.station)) {
                 continue;
             }
             let count = &mut station.count;
             count.accounts.insert(Account::Invalid, station_figure(invalid));
-            if by_boxes && (contest.votes_each == 1 || count.accounts.contains_key(&Account::Valid)) {
+            if needs_in_boxes && (contest.votes_each == 1 || count.accounts.contains_key(&Account::Valid)) {
                 count.accounts.insert(Account::InBoxes, station_figure(ballots(count, contest.votes_each)));
             }
-            filled[number].push(at);
+            filled[contest_index].push(index);
         }
     }
     filled
 }
 
-/// A station's number of ballots: those in its boxes, or else the minimum that its other figures imply.
+/// Returns a station's number of ballots: the number in its ballot boxes if reported, and otherwise the minimum implied
+/// by its other figures.
 pub fn ballots(count: &Count, votes_each: u64) -> u64 {
     count.account(Account::InBoxes).unwrap_or_else(|| {
         let line = |account| count.account(account).unwrap_or(0);

@@ -1,4 +1,4 @@
-//! The result does not depend on the layout, the split into files, their order or the number of threads.
+//! Tests that the result does not depend on the layout, the split into files, the file order or the thread count.
 
 use std::fmt::Write as _;
 
@@ -9,14 +9,14 @@ use saylau_ballots::Scanner;
 use saylau_ingest::{Loaded, Options, load};
 use saylau_tally::finding::Finding;
 
-/// A protocol: the votes of a, b and c, and the invalid ballots where they are reported.
+/// A protocol: the votes for a, b and c, and the invalid ballots if reported.
 type Protocol = ([u64; 3], Option<u64>);
 
 fn protocols() -> impl Strategy<Value = Vec<Protocol>> {
     prop::collection::vec(([0..1_000_u64, 0..1_000, 0..1_000], prop::option::of(0..50_u64)), 1..30)
 }
 
-fn wide(protocols: &[(usize, Protocol)]) -> String {
+fn wide_csv(protocols: &[(usize, Protocol)]) -> String {
     let mut csv = "station,invalid,a,b,c\n".to_owned();
     for (station, (votes, invalid)) in protocols {
         let invalid = invalid.map_or(String::new(), |invalid| invalid.to_string());
@@ -25,8 +25,8 @@ fn wide(protocols: &[(usize, Protocol)]) -> String {
     csv
 }
 
-/// The rows of the long layout, without a header.
-fn long(protocols: &[(usize, Protocol)]) -> Vec<String> {
+/// Formats protocols as long-layout rows, without a header.
+fn long_rows(protocols: &[(usize, Protocol)]) -> Vec<String> {
     let mut rows = Vec::new();
     for (station, (votes, invalid)) in protocols {
         rows.extend(["a", "b", "c"].iter().zip(votes).map(|(option, votes)| format!("{station},{option},{votes}\n")));
@@ -35,23 +35,23 @@ fn long(protocols: &[(usize, Protocol)]) -> Vec<String> {
     rows
 }
 
-fn source(layout: &str, more: &str) -> String {
+fn source(layout: &str, extra: &str) -> String {
     let columns = if layout == "wide" { "" } else { ", option = 2, votes = 3" };
     format!(
-        "{LISTS}[[source]]\nkind = \"protocols\"\nlayout = \"{layout}\"\nfiles = [\"*.csv\"]\ncontest = \"lists\"\n{more}columns = {{ station = 1{columns} }}\n"
+        "{LISTS}[[source]]\nkind = \"protocols\"\nlayout = \"{layout}\"\nfiles = [\"*.csv\"]\ncontest = \"lists\"\n{extra}columns = {{ station = 1{columns} }}\n"
     )
 }
 
 fn load_files(toml: &str, files: &[String], threads: usize) -> Loaded {
     let named: Vec<(String, &str)> =
-        files.iter().enumerate().map(|(at, file)| (format!("{at:02}.csv"), file.as_str())).collect();
+        files.iter().enumerate().map(|(index, file)| (format!("{index:02}.csv"), file.as_str())).collect();
     let mut all = vec![("election.toml", toml)];
     all.extend(named.iter().map(|(name, text)| (name.as_str(), *text)));
     load(folder(&all).path(), &Options { threads: Some(threads), ..Options::default() }).unwrap()
 }
 
-/// The findings without their locations, which do depend on the split into files.
-fn without_places(loaded: &Loaded) -> Vec<Finding> {
+/// Returns the findings without their locations, which depend on how the data is split into files.
+fn findings_without_locations(loaded: &Loaded) -> Vec<Finding> {
     let mut findings: Vec<Finding> =
         loaded.findings.iter().map(|finding| Finding { place: None, ..finding.clone() }).collect();
     findings.sort_by_key(|finding| (finding.code.clone(), finding.station.clone(), format!("{:?}", finding.values)));
@@ -62,32 +62,32 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 40, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn wide_and_long_protocols_give_the_same_counts(protocols in protocols(), seed in any::<u64>()) {
+    fn wide_and_long_layouts_agree(protocols in protocols(), seed in any::<u64>()) {
         let numbered: Vec<(usize, Protocol)> = protocols.into_iter().enumerate().collect();
-        let mut rows = long(&numbered);
+        let mut rows = long_rows(&numbered);
         shuffle(&mut rows, seed);
         let long_csv = "station,option,votes\n".to_owned() + &rows.concat();
-        let from_wide = load_files(&source("wide", ""), &[wide(&numbered)], 1);
+        let from_wide = load_files(&source("wide", ""), &[wide_csv(&numbered)], 1);
         let from_long = load_files(&source("long", ""), &[long_csv], 1);
         prop_assert_eq!(&from_wide.counts, &from_long.counts);
-        prop_assert_eq!(without_places(&from_wide), without_places(&from_long));
+        prop_assert_eq!(findings_without_locations(&from_wide), findings_without_locations(&from_long));
     }
 
     #[test]
-    fn any_split_into_files_in_any_order_with_any_threads_gives_the_same(
+    fn count_ignores_split_order_and_threads(
         protocols in protocols(), cuts in 1..6_usize, seed in any::<u64>(), threads in 1..5_usize,
     ) {
         let mut numbered: Vec<(usize, Protocol)> = protocols.into_iter().enumerate().collect();
-        let whole = load_files(&source("wide", ""), &[wide(&numbered)], 1);
+        let whole = load_files(&source("wide", ""), &[wide_csv(&numbered)], 1);
         shuffle(&mut numbered, seed);
         let size = numbered.len().div_ceil(cuts);
-        let parts: Vec<String> = numbered.chunks(size).map(wide).collect();
+        let parts: Vec<String> = numbered.chunks(size).map(wide_csv).collect();
         let split = load_files(&source("wide", ""), &parts, threads);
         prop_assert_eq!(&whole.counts, &split.counts);
         prop_assert_eq!(&whole.election, &split.election);
-        prop_assert_eq!(without_places(&whole), without_places(&split));
+        prop_assert_eq!(findings_without_locations(&whole), findings_without_locations(&split));
 
-        let rows = long(&numbered);
+        let rows = long_rows(&numbered);
         let size = rows.len().div_ceil(cuts);
         let parts: Vec<String> =
             rows.chunks(size).map(|rows| "station,option,votes\n".to_owned() + &rows.concat()).collect();
@@ -96,16 +96,16 @@ proptest! {
     }
 
     #[test]
-    fn no_bytes_whatever_make_the_reader_lose_a_row_or_fall(
+    fn arbitrary_bytes_never_panic_or_lose_rows(
         bytes in prop::collection::vec(prop::sample::select(b"1,2\"\n\r;a \xd0\x90\0".to_vec()), 0..200),
         layout in prop::sample::select(vec!["wide", "long"]),
     ) {
-        // Without a declared encoding, loading asks for one.
+        // Without a declared encoding, loading would fail and ask for one.
         let options = if layout == "wide" { "options = { a = 2, b = 3, c = 4 }\n" } else { "" };
         let toml = source(layout, &format!("encoding = \"utf-8\"\n{options}"));
         let mut csv = b"station,option,votes,x\n".to_vec();
         csv.extend(bytes);
-        let dir = crate::folder::folder_of_bytes(&[("election.toml", toml.as_bytes()), ("1.csv", &csv)]);
+        let dir = crate::folder::folder_from_bytes(&[("election.toml", toml.as_bytes()), ("1.csv", &csv)]);
         let loaded = load(dir.path(), &Options { threads: Some(1), ..Options::default() }).unwrap();
         let mut reference = csv::ReaderBuilder::new().flexible(true).from_reader(csv.as_slice());
         // A row without any filled cell is not a data row.
@@ -124,7 +124,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 40, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn the_scanner_the_csv_crate_and_the_reader_of_single_rows_count_the_same_ballots(
+    fn all_ballot_readers_agree(
         ballots in prop::collection::vec((0..40_u32, 0..4_u32, 0..11_usize), 0..60), cut in 0..60_usize, threads in 1..4_usize,
     ) {
         let words = ["a", "b", "c", "", "INVALID", "OVERVOTED", "a|c", "z", "a|z", "\"a\"", " a"];
@@ -134,18 +134,18 @@ proptest! {
         };
         let (first, second) = ballots.split_at(cut.min(ballots.len()));
         let file = |ballots: &[_]| "ballot,station,choice,region\n".to_owned() + &ballots.iter().map(row).collect::<String>();
-        let source = |more: &str| format!(
-            "{LISTS}[[source]]\nkind = \"ballots\"\nlayout = \"choice\"\nfiles = [\"*.csv\"]\ncontest = \"lists\"\ncolumns = {{ ballot = 1, station = 2, choice = 3{more} }}\n"
+        let source = |extra: &str| format!(
+            "{LISTS}[[source]]\nkind = \"ballots\"\nlayout = \"choice\"\nfiles = [\"*.csv\"]\ncontest = \"lists\"\ncolumns = {{ ballot = 1, station = 2, choice = 3{extra} }}\n"
         );
-        let with = |more: &str, scanner| {
-            let (first, second, toml) = (file(first), file(second), source(more));
+        let load_with = |extra: &str, scanner| {
+            let (first, second, toml) = (file(first), file(second), source(extra));
             let dir = folder(&[("election.toml", &toml), ("1.csv", &first), ("2.csv", &second)]);
             let mut loaded = load(dir.path(), &Options { threads: Some(threads), scanner, ..Options::default() }).unwrap();
             loaded.sources.retain(|source| source.path != "election.toml");
-            // Only files held in memory can show their lines, and one of the three also reads the region.
+            // Lines are only kept for in-memory files, and only one of the three runs maps the region column.
             loaded.lines.clear();
             loaded.mappings.clear();
-            // The reader of single rows names the contest and the station of a row set aside where it knows them.
+            // Only the row-by-row reader attaches the contest and station to a rejected row.
             for finding in &mut loaded.findings {
                 if let Some(place) = &mut finding.place {
                     (finding.contest, finding.station, place.column) = (None, None, None);
@@ -153,17 +153,17 @@ proptest! {
             }
             loaded
         };
-        let scanned = with("", Scanner::Fastest);
-        prop_assert_eq!(&scanned, &with("", Scanner::Csv));
-        prop_assert_eq!(&scanned, &with(", region = 4", Scanner::Fastest));
+        let scanned = load_with("", Scanner::Fastest);
+        prop_assert_eq!(&scanned, &load_with("", Scanner::Csv));
+        prop_assert_eq!(&scanned, &load_with(", region = 4", Scanner::Fastest));
     }
 }
 
-/// Shuffles by a linear congruential generator: enough to bring rows out of order.
+/// Shuffles `items` with a linear congruential generator, which is random enough to reorder rows.
 fn shuffle<T>(items: &mut [T], seed: u64) {
     let mut state = seed;
-    for at in (1..items.len()).rev() {
+    for index in (1..items.len()).rev() {
         state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        items.swap(at, usize::try_from(state >> 33).unwrap() % (at + 1));
+        items.swap(index, usize::try_from(state >> 33).unwrap() % (index + 1));
     }
 }

@@ -1,4 +1,4 @@
-//! The commission in `election.toml`: it is parsed, and rejected if it could not sign a result.
+//! Tests parsing and validating the commission in `election.toml`.
 
 use crate::folder::{LISTS, WIDE, folder};
 use saylau_ingest::{Loaded, Options, load};
@@ -16,7 +16,7 @@ const RSA: &str = include_str!("../../record/tests/signatures/rsa.pub");
 const WEAK: &str = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAEAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
 
 /// Rewrites a public key line in the format of a key held in a hardware token.
-fn in_a_token(line: &str) -> String {
+fn to_hardware_key(line: &str) -> String {
     let point = PublicKey::read(line).unwrap().point().to_vec();
     let mut wire = Vec::new();
     for part in [&b"sk-ssh-ed25519@openssh.com"[..], &point, b"ssh:"] {
@@ -42,12 +42,12 @@ fn commission(members: &[String]) -> String {
 }
 
 #[test]
-fn an_election_without_a_commission_has_none() {
+fn commission_is_optional() {
     assert_eq!(read("").unwrap().commission, None);
 }
 
 #[test]
-fn keys_of_every_type_that_signs_are_taken_without_their_comment() {
+fn accepts_supported_keys_and_strips_comments() {
     let commented = format!("{} Somebody's key, with a comment", ED.trim_end());
     let members = [
         member("a", "chairperson", &commented),
@@ -61,31 +61,31 @@ fn keys_of_every_type_that_signs_are_taken_without_their_comment() {
     let plain = |line: &str| Some(line.split_whitespace().take(2).collect::<Vec<_>>().join(" "));
     assert_eq!(keys, [plain(ED), plain(P256), plain(SK_ED), plain(SK_P256), None]);
     assert_eq!(read.members[0].role, Role::Chairperson);
-    assert_eq!(read.must_sign, 3, "a majority of all five, the one without a key included");
+    assert_eq!(read.must_sign, 3, "a majority of all five, including the member without a key");
 }
 
 #[test]
-fn a_commission_says_itself_how_many_must_sign() {
+fn must_sign_is_configurable_and_validated() {
     let members = [member("a", "member", ED), member("b", "member", P256), member("c", "member", "")];
-    let of = |number: u64| {
+    let with_must_sign = |number: u64| {
         let text = commission(&members);
         read(&text.replacen("[[", &format!("must_sign = {number}\n[["), 1))
     };
-    assert_eq!(of(2).unwrap().commission.unwrap().must_sign, 2);
-    let error = of(3).unwrap_err();
+    assert_eq!(with_must_sign(2).unwrap().commission.unwrap().must_sign, 2);
+    let error = with_must_sign(3).unwrap_err();
     assert_eq!(error.message(), "3 members must sign, and only 2 of 3 have a key");
-    // Fewer than a majority of all decide nothing (Law on Elections, Art. 20).
+    // A decision requires a majority of all members (Law on Elections, Art. 20).
     for number in [0, 1, 4] {
-        let error = of(number).unwrap_err();
+        let error = with_must_sign(number).unwrap_err();
         assert_eq!(error.message(), format!("`must_sign` cannot be {number} of 3 members"));
     }
 }
 
 #[test]
-fn a_commission_that_cannot_sign_as_it_stands_is_an_error_at_its_line() {
+fn rejects_invalid_commission_with_location() {
     let long = "a".repeat(33);
     let lines = format!("{LISTS}{WIDE}").lines().count();
-    // What is wrong, its line inside the commission, and what the message says.
+    // Each case is an invalid commission, the error's line within it, and the expected message.
     let cases = [
         (commission(&[]), 1, "the commission has no members"),
         (commission(&[member("a", "member", "ssh-ed25519 AAAA")]), 7, "not an OpenSSH public key"),
@@ -94,7 +94,7 @@ fn a_commission_that_cannot_sign_as_it_stands_is_an_error_at_its_line() {
         (commission(&[member("a", "member", "-----BEGIN OPENSSH PRIVATE KEY-----")]), 7, "this is a private key"),
         (commission(&[member("a", "member", ED), member("b", "member", ED)]), 12, "this is also the key of `a`"),
         (
-            commission(&[member("a", "member", ED), member("b", "member", &in_a_token(ED))]),
+            commission(&[member("a", "member", ED), member("b", "member", &to_hardware_key(ED))]),
             12,
             "this is also the key of `a`",
         ),

@@ -6,7 +6,7 @@ use saylau_ingest::{Loaded, Options, load};
 use saylau_sheets::error::Error;
 use tempfile::TempDir;
 
-/// The head of an election with one contest, lists `a`, `b` and `c`; sources follow.
+/// The start of an `election.toml` with one contest between lists `a`, `b` and `c`. Tests append the sources.
 pub const LISTS: &str = r#"id = "test"
 date = 2004-09-19
 title = "Test"
@@ -16,7 +16,7 @@ kind = "majilis-list"
 option = [{ id = "a" }, { id = "b" }, { id = "c" }]
 "#;
 
-/// A wide-layout source that reads `p.csv`, without accounts; its sub-tables may follow.
+/// A wide-layout source that reads `p.csv`, without accounts. Tests may append keys and sub-tables.
 pub const WIDE: &str = r#"[[source]]
 kind = "protocols"
 layout = "wide"
@@ -28,11 +28,11 @@ columns.station = "station"
 /// Creates a temporary folder with these (name, text) files.
 pub fn folder(files: &[(&str, &str)]) -> TempDir {
     let bytes: Vec<(&str, &[u8])> = files.iter().map(|(name, text)| (*name, text.as_bytes())).collect();
-    folder_of_bytes(&bytes)
+    folder_from_bytes(&bytes)
 }
 
 /// Creates a temporary folder with these (name, bytes) files.
-pub fn folder_of_bytes(files: &[(&str, &[u8])]) -> TempDir {
+pub fn folder_from_bytes(files: &[(&str, &[u8])]) -> TempDir {
     let dir = tempfile::tempdir().unwrap();
     for (name, bytes) in files {
         let path = dir.path().join(name);
@@ -49,31 +49,31 @@ pub fn loaded(files: &[(&str, &str)]) -> Loaded {
 
 /// Loads the list election with this text as `p.csv`.
 pub fn lists(csv: &str) -> Loaded {
-    lists_of_bytes(csv.as_bytes())
+    lists_from_bytes(csv.as_bytes())
 }
 
 /// Loads the list election with these bytes as `p.csv`.
-pub fn lists_of_bytes(csv: &[u8]) -> Loaded {
+pub fn lists_from_bytes(csv: &[u8]) -> Loaded {
     let toml = format!("{LISTS}{WIDE}");
-    let dir = folder_of_bytes(&[("election.toml", toml.as_bytes()), ("p.csv", csv)]);
+    let dir = folder_from_bytes(&[("election.toml", toml.as_bytes()), ("p.csv", csv)]);
     load(dir.path(), &Options::default()).unwrap()
 }
 
-/// Loads a folder with these files and returns the error that is expected.
+/// Loads a folder with these files and returns the error. Panics if loading succeeds.
 pub fn error(files: &[(&str, &str)]) -> Error {
     load(folder(files).path(), &Options::default()).unwrap_err()
 }
 
-/// The votes of the first contest, summed over its constituencies.
+/// Returns the votes of the first contest, summed over its constituencies.
 pub fn votes(loaded: &Loaded) -> Vec<u64> {
     let sums = loaded.counts[0].sums().unwrap();
     let mut votes = sums.constituencies.into_values().map(|count| count.votes);
     let first = votes.next().unwrap_or_default();
-    votes.fold(first, |sum, more| sum.iter().zip(&more).map(|(a, b)| a + b).collect())
+    votes.fold(first, |sum, next| sum.iter().zip(&next).map(|(a, b)| a + b).collect())
 }
 
-/// The code, line and column of each finding; line 0 if it has no location, column 0 for a whole line. The note on
-/// unverifiable votes is left out, since most of these protocols hold nothing but votes.
+/// Returns the code, line and column of each finding, with 0 for a missing line or column. The `votes-unchecked` note
+/// is omitted, since most test protocols contain only votes.
 pub fn findings(loaded: &Loaded) -> Vec<(&str, u64, u64)> {
     loaded
         .findings
@@ -87,7 +87,7 @@ pub fn findings(loaded: &Loaded) -> Vec<(&str, u64, u64)> {
         .collect()
 }
 
-/// Read, counted and set aside rows of a file.
+/// Returns the numbers of rows read, counted and set aside in a file.
 pub fn rows(loaded: &Loaded, path: &str) -> (u64, u64, u64) {
     let source = loaded.sources.iter().find(|source| source.path == path).unwrap();
     (source.rows_read, source.rows_counted, source.rows_set_aside)

@@ -1,4 +1,4 @@
-//! `Import` reads CSV as it is described, and guesses nothing.
+//! Tests for the `Import` API.
 
 use saylau_ingest::{Column, ContestKind, Count, CsvFile, ErrorKind, Import, Rule, Severity, Undecided, Verdict};
 use saylau_tally::{Base, ListSettings, Method, Threshold, ThresholdIn};
@@ -11,7 +11,7 @@ fn president(text: &str) -> Import {
     import(ContestKind::President, text)
 }
 
-/// Each constituency with its votes, such as `nation: Ash 3, Elm 1`.
+/// Formats each constituency with its votes, such as `nation: Ash 3, Elm 1`.
 fn votes(import: &Import) -> Vec<String> {
     let outcomes = import.read().unwrap().outcomes().unwrap();
     let line = |outcome: &saylau_ingest::Outcome| {
@@ -25,14 +25,14 @@ fn verdict(import: &Import) -> Verdict {
     import.read().unwrap().outcomes().unwrap().pop().unwrap().verdict
 }
 
-/// The code and the line of the finding that prevents an outcome.
-fn blocked(count: &Count) -> (String, u64) {
+/// Returns the code and the line of the finding that prevents an outcome.
+fn blocking_finding(count: &Count) -> (String, u64) {
     let Err(Undecided::Finding(finding)) = count.outcomes() else { panic!("{count:?}") };
     (finding.code, finding.place.map_or(0, |place| place.line))
 }
 
 #[test]
-fn ballots_and_both_kinds_of_totals_give_the_same_count() {
+fn ballots_and_totals_give_same_count() {
     let ballots = "ballot,station,choice\n1,1,Ash\n2,1,Elm\n3,2,Ash\n4,2,Spoilt\n";
     let long = "station,candidate,votes\n1,Ash,1\n1,Elm,1\n1,Spoilt,0\n2,Ash,1\n2,Elm,0\n2,Spoilt,1\n";
     let wide = "station,Ash,ELM,invalid\n1,1,1,0\n2,1,0,1\nTotal,2,1,1\n";
@@ -40,13 +40,13 @@ fn ballots_and_both_kinds_of_totals_give_the_same_count() {
     let as_found = [ballots, long].map(president);
     for import in with_paper.iter().chain(&as_found) {
         assert_eq!(votes(import), ["nation: Ash 2, Elm 1"]);
-        // The invalid ballot is in the base, so two of four votes do not elect.
+        // The invalid ballot counts towards the total, so two votes out of four are not a majority.
         assert_eq!(verdict(import), Verdict::Runoff("Ash".into(), "Elm".into()));
     }
 }
 
 #[test]
-fn the_caller_names_columns_words_and_the_delimiter() {
+fn accepts_custom_columns_keywords_and_delimiter() {
     let named = president("\u{feff}nr;for;note\r\n1;Ash;x\r\n2;void;y\r\n3;Ash;\r\n4;Elm;\r\n5;Ash;\r\n")
         .delimiter(b';')
         .column("nr", Column::Ballot)
@@ -61,7 +61,7 @@ fn the_caller_names_columns_words_and_the_delimiter() {
 }
 
 #[test]
-fn paths_readers_and_files_of_the_same_name_add_up() {
+fn combines_files_from_paths_and_readers() {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("a.csv"), "station,choice\n2,Elm\n2,Ash\n").unwrap();
     let read = CsvFile::reader("b.csv", &b"station,choice\n3,Ash\n"[..]).unwrap();
@@ -71,7 +71,7 @@ fn paths_readers_and_files_of_the_same_name_add_up() {
 }
 
 #[test]
-fn each_constituency_has_its_own_ballot_paper_and_voters() {
+fn ballot_papers_and_voters_are_per_constituency() {
     let text = "region,candidate,votes\nAkmola,Ash,30\nAkmola,Elm,21\nAktobe,Oak,30\nAktobe,Fir,20\n";
     let senate = import(ContestKind::Senate, text).voters_in("Akmola", 100).voters_in("Aktobe", 100);
     let verdicts = senate.read().unwrap().outcomes().unwrap().into_iter().map(|outcome| outcome.verdict);
@@ -81,11 +81,11 @@ fn each_constituency_has_its_own_ballot_paper_and_voters() {
     let seats = import(ContestKind::Custom(Rule::Plurality { seats: 1 }), ballots);
     assert_eq!(votes(&seats), ["1: Ash 2, Elm 1", "2: Fir 2, Oak 1"]);
     let swapped = seats.candidates_in("1", ["Ash", "Elm", "Oak"]).candidates_in("2", ["Fir", "Yew"]);
-    assert_eq!(blocked(&swapped.read().unwrap()).1, 3);
+    assert_eq!(blocking_finding(&swapped.read().unwrap()).1, 3);
 }
 
 #[test]
-fn a_runoff_follows_its_first_round() {
+fn runoff_follows_first_round() {
     let with_runoff = |first: &str| {
         let second = CsvFile::bytes("b.csv", "candidate,votes\nAsh,44\nElm,47\n");
         president(first).candidates(["Ash", "Elm", "Oak"]).runoff("1999-01-24".parse().unwrap(), second)
@@ -96,7 +96,7 @@ fn a_runoff_follows_its_first_round() {
 }
 
 #[test]
-fn documented_words_keep_their_meaning() {
+fn recognises_documented_keywords() {
     let against_all = president("candidate,votes\nAsh,3\nElm,2\nAgainst all,9\n");
     assert_eq!(verdict(&against_all), Verdict::Runoff("Ash".into(), "Elm".into()));
     let kind = ContestKind::Referendum { amends_constitution: Some(false), announced_regions: None };
@@ -104,7 +104,7 @@ fn documented_words_keep_their_meaning() {
 }
 
 #[test]
-fn a_bad_row_is_a_finding_with_its_line() {
+fn bad_row_is_reported_with_line() {
     for (text, code, line) in [
         ("ballot,choice\n1,Ash\n2,Eln\n3,Elm\n", "choice-unknown", 3),
         ("ballot,choice\n1,Ash\n2\n3,Elm\n", "row-length", 3),
@@ -112,23 +112,26 @@ fn a_bad_row_is_a_finding_with_its_line() {
         ("candidate,votes\nAsh,5\nElm,4O\n", "votes-not-a-number", 3),
         ("station,ballots,Ash,Elm,invalid\n1,10,5,4,1\n2,10,5,4,2\n", "boxes-not-accounted", 3),
     ] {
-        assert_eq!(blocked(&president(text).candidates(["Ash", "Elm"]).read().unwrap()), (code.to_owned(), line));
+        assert_eq!(
+            blocking_finding(&president(text).candidates(["Ash", "Elm"]).read().unwrap()),
+            (code.to_owned(), line)
+        );
     }
-    assert_eq!(blocked(&president("candidate,votes\nAsh,5\nElm,4\nTotal,9\n").read().unwrap()).1, 4);
+    assert_eq!(blocking_finding(&president("candidate,votes\nAsh,5\nElm,4\nTotal,9\n").read().unwrap()).1, 4);
     let too_few = president("choice\nAsh\nAsh\nElm\n").expect_ballots(4).read().unwrap();
-    assert_eq!(blocked(&too_few).0, "control-figure-differs");
+    assert_eq!(blocking_finding(&too_few).0, "control-figure-differs");
 }
 
 #[test]
-fn a_column_of_figures_that_is_not_on_the_ballot_paper_is_reported() {
+fn reports_numeric_column_not_on_ballot_paper() {
     let text = "station,ballots,Ash,Elm,Oak\n1,30,5,4,21\n2,40,6,4,30\n";
     let count = president(text).candidates(["Ash", "Elm"]).read().unwrap();
     assert!(count.findings().iter().any(|finding| finding.severity != Severity::Note), "{count:?}");
 }
 
 #[test]
-fn what_would_need_a_guess_is_an_error() {
-    for (import, kind, says) in [
+fn ambiguous_input_is_an_error() {
+    for (import, kind, fragment) in [
         (president("station,Ash,Elm\n1,5,4\n"), ErrorKind::ColumnMissing, "give the ballot paper"),
         (president("candidate,n\nAsh,5\n"), ErrorKind::ColumnMissing, "name the column of votes"),
         (president("ballot,choice,status\n1,Ash,void\n"), ErrorKind::Setting, "“status”"),
@@ -140,13 +143,13 @@ fn what_would_need_a_guess_is_an_error() {
         (president("choice\nAsh\n").file("no/such.csv"), ErrorKind::Missing, "no/such.csv"),
     ] {
         let error = import.read().unwrap_err();
-        assert!(error.kind() == kind && error.to_string().contains(says), "{:?}: {error}", error.kind());
+        assert!(error.kind() == kind && error.to_string().contains(fragment), "{:?}: {error}", error.kind());
         assert!(!error.to_string().contains("election.toml:"), "{error}");
     }
 }
 
 #[test]
-fn constituencies_allocate_their_seats_under_a_national_threshold() {
+fn allocates_constituency_seats_under_national_threshold() {
     let text = "constituency,party,votes\nNorth,River,60\nNorth,Marsh,1\nNorth,Others,39\nSouth,River,50\nSouth,Marsh,38\nSouth,Others,12\n";
     let bar = Some(Threshold::percent(20).unwrap());
     let rule = Rule::PartyList { seats: 1, bar, base: Base::Valid, method: Method::DHondt };

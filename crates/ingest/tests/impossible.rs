@@ -1,5 +1,5 @@
-//! Impossible figures block certification: too many ballots, electors, regions or constituencies, and a runoff with
-//! fewer stations than its first round.
+//! Tests that impossible figures block certification: too many ballots, electors, regions or constituencies, or a
+//! runoff with fewer stations than its first round.
 
 use crate::folder::loaded;
 use crate::unstated::{ANSWERS, PAIR, read, toml};
@@ -9,9 +9,9 @@ use saylau_tally::outcome::Value;
 
 const NONE: [&str; 0] = [];
 
-/// Each blocking finding: its code, and its values in the order of their names.
+/// Formats each blocking finding as its code followed by its values, sorted by name.
 fn blocking(loaded: &Loaded) -> Vec<String> {
-    let said = |finding: &Finding| {
+    let describe = |finding: &Finding| {
         let values = finding.values.iter().filter(|(name, _)| *name != "names").map(|(_, value)| match value {
             Value::Number(number) => number.to_string(),
             Value::Text(text) => text.clone(),
@@ -19,22 +19,22 @@ fn blocking(loaded: &Loaded) -> Vec<String> {
         });
         [finding.code.clone()].into_iter().chain(values).collect::<Vec<_>>().join(" ")
     };
-    loaded.findings.iter().filter(|finding| finding.severity == Severity::Blocking).map(said).collect()
+    loaded.findings.iter().filter(|finding| finding.severity == Severity::Blocking).map(describe).collect()
 }
 
-fn found(contest: &str, table: &str) -> Vec<String> {
+fn blocking_for(contest: &str, table: &str) -> Vec<String> {
     blocking(&read("2004-09-19", &format!("{contest}\n{PAIR}"), table))
 }
 
-/// A CSV table with `number` places named in `column`, each with one station.
+/// Returns a CSV table with `number` places named in `column`, each with one station.
 fn places(column: &str, number: u64) -> String {
     let rows = (1..=number).map(|place| format!("p{place},{place},{},{place}\n", place * place + 100));
     format!("{column},station,a,b\n{}", rows.collect::<Vec<_>>().concat())
 }
 
 #[test]
-fn there_are_no_more_ballots_than_voters() {
-    let president = |more: &str, table| found(&format!("kind = \"president\"\n{more}"), table);
+fn ballots_cannot_exceed_voters() {
+    let president = |more: &str, table| blocking_for(&format!("kind = \"president\"\n{more}"), table);
     assert_eq!(president("entitled = 100", "station,a,b,invalid\n1,60,30,10\n"), NONE);
     assert_eq!(president("entitled = 99", "station,a,b,invalid\n1,60,30,10\n"), ["more-ballots-than-voters 100 99"]);
     assert_eq!(president("entitled = 99", "station,a,b,in_boxes\n1,60,30,100\n"), ["more-ballots-than-voters 100 99"]);
@@ -43,29 +43,32 @@ fn there_are_no_more_ballots_than_voters() {
     assert_eq!(president("", "station,a,b,on_list\n1,60,30,80\n2,5,4,\n"), NONE);
     assert_eq!(president("", "station,a,b,on_list\n1,60,30,0\n"), NONE);
     let two_votes = "kind = \"custom\"\nrule = { rule = \"plurality\", seats = 2 }\nvotes_each = 2\nentitled = 50";
-    assert_eq!(found(two_votes, "station,a,b\n1,50,50\n"), NONE);
-    assert_eq!(found(two_votes, "station,a,b\n1,50,51\n"), ["more-ballots-than-voters 51 50"]);
+    assert_eq!(blocking_for(two_votes, "station,a,b\n1,50,50\n"), NONE);
+    assert_eq!(blocking_for(two_votes, "station,a,b\n1,50,51\n"), ["more-ballots-than-voters 51 50"]);
 }
 
 #[test]
-fn a_region_is_held_against_its_voters_under_the_law_and_told_once() {
+fn region_exceeding_voters_is_reported_once() {
     let table = "region,station,a,b,on_list\nx,1,60,30,80\ny,2,5,4,100\n";
-    assert_eq!(found("kind = \"president\"", table), ["more-ballots-than-voters 90 x 80"]);
-    assert_eq!(found("kind = \"custom\"\nrule = { rule = \"count\" }", table), NONE);
+    assert_eq!(blocking_for("kind = \"president\"", table), ["more-ballots-than-voters 90 x 80"]);
+    assert_eq!(blocking_for("kind = \"custom\"\nrule = { rule = \"count\" }", table), NONE);
     let table = "region,constituency,station,a,b,on_list\nx,7,1,60,30,80\ny,8,2,5,4,100\n";
-    assert_eq!(found("kind = \"senate\"\nconstituencies = \"as-found\"", table), ["more-ballots-than-voters 90 7 80"]);
+    assert_eq!(
+        blocking_for("kind = \"senate\"\nconstituencies = \"as-found\"", table),
+        ["more-ballots-than-voters 90 7 80"]
+    );
 }
 
 #[test]
-fn a_sitting_has_no_more_ballots_than_electors_present_and_no_more_of_these_than_there_are() {
-    let senate = |table| found("kind = \"senate\"\nconstituency = [{ id = \"x\", present = 30 }]", table);
+fn senate_ballots_and_attendance_are_bounded() {
+    let senate = |table| blocking_for("kind = \"senate\"\nconstituency = [{ id = \"x\", present = 30 }]", table);
     assert_eq!(senate("station,a,b,on_list\n1,20,10,30\n"), NONE);
     assert_eq!(senate("station,a,b,on_list\n1,20,11,40\n"), ["more-ballots-than-present 31 x 30"]);
     assert_eq!(senate("station,a,b,on_list\n1,20,5,29\n"), ["more-present-than-electors x 29 30"]);
 }
 
 #[test]
-fn there_are_no_more_regions_than_the_republic_had() {
+fn regions_cannot_exceed_official_count() {
     let referendum = |date, amends: bool, regions| {
         let contest = format!("kind = \"referendum\"\namends_constitution = {amends}\n{ANSWERS}");
         blocking(&read(date, &contest, &places("region", regions)))
@@ -77,12 +80,15 @@ fn there_are_no_more_regions_than_the_republic_had() {
 }
 
 #[test]
-fn there_are_no_more_constituencies_than_the_law_has_unless_the_commission_accepts_it() {
+fn excess_constituencies_block_unless_accepted() {
     let contest =
         |kind: &str| format!("kind = \"{kind}\"\nconstituencies = \"as-found\"\nassumed = [\"constituencies\"]");
-    assert_eq!(found(&contest("senate"), &places("constituency", 16)), NONE);
-    assert_eq!(found(&contest("senate"), &places("constituency", 17)), ["too-many-constituencies 16 17"]);
-    assert_eq!(found(&contest("majilis-constituency"), &places("constituency", 68)), ["too-many-constituencies 67 68"]);
+    assert_eq!(blocking_for(&contest("senate"), &places("constituency", 16)), NONE);
+    assert_eq!(blocking_for(&contest("senate"), &places("constituency", 17)), ["too-many-constituencies 16 17"]);
+    assert_eq!(
+        blocking_for(&contest("majilis-constituency"), &places("constituency", 68)),
+        ["too-many-constituencies 67 68"]
+    );
     let acceptance =
         "[[acceptance]]\ncode = \"too-many-constituencies\"\nauthor = \"A\"\ndate = 2004-09-20\nreason = \"R\"";
     let accepted =
@@ -91,7 +97,7 @@ fn there_are_no_more_constituencies_than_the_law_has_unless_the_commission_accep
 }
 
 #[test]
-fn a_runoff_has_the_stations_or_else_the_regions_of_its_first_round() {
+fn runoff_must_cover_first_round_places() {
     let runoff = |assumed: &str, second: &str| {
         let contests = format!(
             "kind = \"president\"\nround = 2\nfollows = \"first\"\nassumed = [{assumed}]\n{PAIR}\

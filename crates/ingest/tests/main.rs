@@ -1,21 +1,21 @@
-//! Integration tests of loading election folders: counts, findings and errors.
+//! Integration tests for loading election folders: counts, findings and errors.
 
-// In a test an unwrap that fails is a failed test.
+// In tests, a failed unwrap is just a test failure.
 #![allow(clippy::unwrap_used)]
 
 mod agreement;
 mod ballots;
-mod broken;
 mod calendar;
 mod commission;
 mod corrections;
 mod described;
+mod errors;
 mod folder;
 mod import;
 mod impossible;
+mod legacy_keys;
 mod mappings;
 mod mutated;
 mod protocols;
 mod register;
-mod spellings;
 mod unstated;

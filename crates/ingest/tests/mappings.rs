@@ -1,5 +1,4 @@
-//! A result reports which column each figure was read from. The expected mappings are written by hand from the
-//! fixtures.
+//! Tests that a result reports which column each figure was read from.
 
 use std::path::Path;
 
@@ -8,22 +7,22 @@ use saylau_ballots::Scanner;
 use saylau_ingest::{Loaded, Options, load};
 use serde_json::{Value, json};
 
-fn of_fixture(name: &str) -> Loaded {
+fn load_fixture(name: &str) -> Loaded {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fixtures/inputs").join(name);
     load(&folder, &Options::default()).unwrap()
 }
 
-/// The one mapping of a fixture.
-fn only(name: &str) -> Value {
-    let loaded = of_fixture(name);
+/// Returns the only mapping of a fixture, as JSON.
+fn only_mapping(name: &str) -> Value {
+    let loaded = load_fixture(name);
     assert_eq!(loaded.mappings.len(), 1, "{name}");
     serde_json::to_value(&loaded.mappings[0]).unwrap()
 }
 
 #[test]
-fn a_wide_table_tells_the_column_of_every_option_and_account() {
+fn wide_layout_maps_options_and_accounts() {
     assert_eq!(
-        only("headers-in-kazakh-and-russian"),
+        only_mapping("headers-in-kazakh-and-russian"),
         json!({
             "layout": "wide",
             "contest": "lists",
@@ -39,7 +38,7 @@ fn a_wide_table_tells_the_column_of_every_option_and_account() {
 }
 
 #[test]
-fn a_position_one_too_far_is_to_be_seen_by_its_header() {
+fn mapping_reveals_off_by_one_position() {
     let toml = format!("{LISTS}{WIDE}[source.options]\na = 3\nb = 4\nc = 5\n");
     let loaded = loaded(&[("election.toml", &toml), ("p.csv", "station,Otan,Asar,Ak Zhol,AIST\n1,9,5,3,2\n")]);
     let mapping = serde_json::to_value(&loaded.mappings[0]).unwrap();
@@ -47,10 +46,10 @@ fn a_position_one_too_far_is_to_be_seen_by_its_header() {
 }
 
 #[test]
-fn a_table_with_a_column_a_station_tells_rows_by_their_names() {
+fn transposed_layout_maps_rows_by_name() {
     let row = |header: &str, position: u64| json!({ "position": position, "header": header });
     assert_eq!(
-        only("a-column-a-station"),
+        only_mapping("a-column-a-station"),
         json!({
             "layout": "columns",
             "contest": "lists",
@@ -68,11 +67,11 @@ fn a_table_with_a_column_a_station_tells_rows_by_their_names() {
 }
 
 #[test]
-fn a_dominion_export_is_told_by_its_own_titles() {
+fn dominion_export_maps_its_titles() {
     let column = |header: &str, position: u64| json!({ "position": position, "header": header });
     let columns = json!({ "ballot": [column("CvrNumber", 1)], "station": [column("PrecinctPortion", 7)] });
     assert_eq!(
-        only("a-dominion-cast-vote-record"),
+        only_mapping("a-dominion-cast-vote-record"),
         json!({
             "layout": "cvr",
             "contests": { "Majilis lists": "lists" },
@@ -83,9 +82,9 @@ fn a_dominion_export_is_told_by_its_own_titles() {
 }
 
 #[test]
-fn cast_vote_records_have_members_and_no_columns() {
+fn json_records_map_fields_without_positions() {
     assert_eq!(
-        only("nist-cast-vote-records-in-json"),
+        only_mapping("nist-cast-vote-records-in-json"),
         json!({
             "layout": "cvr",
             "contests": { "Majilis lists": "lists" },
@@ -96,8 +95,8 @@ fn cast_vote_records_have_members_and_no_columns() {
 }
 
 #[test]
-fn many_files_with_the_same_columns_share_one_mapping() {
-    let loaded = of_fixture("stations-by-the-names-of-files");
+fn identical_files_share_one_mapping() {
+    let loaded = load_fixture("stations-by-the-names-of-files");
     let mapping = serde_json::to_value(&loaded.mappings).unwrap();
     let column = |header: &str, position: u64| json!({ "position": position, "header": header });
     assert_eq!(
@@ -116,7 +115,7 @@ fn many_files_with_the_same_columns_share_one_mapping() {
 }
 
 #[test]
-fn the_register_the_rows_chosen_and_the_spellings_are_told_too() {
+fn maps_register_filters_and_spellings() {
     let toml = format!(
         r#"{LISTS}[register]
 file = "stations.csv"
@@ -176,11 +175,11 @@ columns.station = "station"
     );
     assert_eq!(by_path("check.csv")["check"], json!(true));
     let numbers: Vec<u64> = loaded.sources.iter().flat_map(|source| source.mappings.clone()).collect();
-    assert_eq!(numbers, [0, 1, 2], "in the order of the sources, which is that of their paths");
+    assert_eq!(numbers, [0, 1, 2], "mappings follow the sources, which are sorted by path");
 }
 
 #[test]
-fn ballots_are_told_alike_by_either_scanner() {
+fn both_scanners_report_same_mapping() {
     let toml = format!(
         r#"{LISTS}[[source]]
 kind = "ballots"

@@ -1,18 +1,18 @@
-//! Reading protocols: which rows are counted, and which are set aside with what location.
+//! Tests which protocol rows are counted, which are rejected, and the locations reported.
 
-use crate::folder::{LISTS, WIDE, findings, folder, folder_of_bytes, lists, lists_of_bytes, loaded, rows, votes};
+use crate::folder::{LISTS, WIDE, findings, folder, folder_from_bytes, lists, lists_from_bytes, loaded, rows, votes};
 use saylau_ingest::{Loaded, Options, load};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Severity;
 use saylau_tally::outcome::Value;
 
-/// The first value with this name among the findings.
-fn said(loaded: &Loaded, name: &str) -> Value {
+/// Returns the first value with this name among the findings.
+fn finding_value(loaded: &Loaded, name: &str) -> Value {
     loaded.findings.iter().find_map(|finding| finding.values.get(name)).unwrap().clone()
 }
 
-/// Asserts that of a bad `row` between two good ones only it is set aside, with this code and column.
-fn only_the_bad_row_is_set_aside(row: &str, code: &str, column: u64) {
+/// Asserts that a bad `row` between two good rows is the only one rejected, with the given code and column.
+fn assert_only_row_rejected(row: &str, code: &str, column: u64) {
     let loaded = lists(&format!("station,a,b,c\n1,10,20,30\n{row}\n3,1,2,3\n"));
     assert_eq!(findings(&loaded), [(code, 3, column)], "{row}");
     assert_eq!(votes(&loaded), [11, 22, 33], "{row}");
@@ -22,74 +22,74 @@ fn only_the_bad_row_is_set_aside(row: &str, code: &str, column: u64) {
 }
 
 #[test]
-fn a_figure_that_is_not_digits_sets_its_row_aside_at_its_column() {
-    only_the_bad_row_is_set_aside("2,4l2,5,6", "votes-not-a-number", 3);
-    only_the_bad_row_is_set_aside("2,4,-5,6", "votes-not-a-number", 5);
-    only_the_bad_row_is_set_aside("2,4,5,1e9", "votes-not-a-number", 7);
-    only_the_bad_row_is_set_aside("2,4,5,98765432109876543210", "votes-too-large", 7);
-    only_the_bad_row_is_set_aside("2,4,\"1 000\",6", "votes-written-otherwise", 5);
-    only_the_bad_row_is_set_aside("2,4,5.0,6", "votes-written-otherwise", 5);
-    only_the_bad_row_is_set_aside("2,4,5\0,6", "votes-not-a-number", 5);
-    only_the_bad_row_is_set_aside("2,4,٥,6", "votes-not-a-number", 5);
+fn rejects_row_with_invalid_number() {
+    assert_only_row_rejected("2,4l2,5,6", "votes-not-a-number", 3);
+    assert_only_row_rejected("2,4,-5,6", "votes-not-a-number", 5);
+    assert_only_row_rejected("2,4,5,1e9", "votes-not-a-number", 7);
+    assert_only_row_rejected("2,4,5,98765432109876543210", "votes-too-large", 7);
+    assert_only_row_rejected("2,4,\"1 000\",6", "votes-written-otherwise", 5);
+    assert_only_row_rejected("2,4,5.0,6", "votes-written-otherwise", 5);
+    assert_only_row_rejected("2,4,5\0,6", "votes-not-a-number", 5);
+    assert_only_row_rejected("2,4,٥,6", "votes-not-a-number", 5);
 }
 
 #[test]
-fn a_cell_that_must_be_filled_and_is_not_sets_its_row_aside() {
-    only_the_bad_row_is_set_aside("2,4,,6", "cell-empty", 5);
-    only_the_bad_row_is_set_aside(",4,5,6", "cell-empty", 1);
+fn rejects_row_with_empty_required_cell() {
+    assert_only_row_rejected("2,4,,6", "cell-empty", 5);
+    assert_only_row_rejected(",4,5,6", "cell-empty", 1);
 }
 
 #[test]
-fn a_row_without_a_filled_cell_is_none() {
+fn ignores_blank_rows() {
     let loaded = lists("station,a,b,c\n1,10,20,30\n,,,\n, ,,,,\n3,1,2,3\n");
     assert_eq!((findings(&loaded), rows(&loaded, "p.csv")), (Vec::new(), (2, 2, 0)));
 }
 
 #[test]
-fn files_that_lack_the_same_columns_are_told_of_once() {
+fn shared_unused_columns_are_reported_once() {
     let toml = format!("{LISTS}{WIDE}").replace("\"p.csv\"", "\"p-*.csv\"");
     let csv = |station: u64| format!("station,a,b,c,seats\n{station},1,2,3,4\n");
     let files = [("election.toml", toml), ("p-1.csv", csv(1)), ("p-2.csv", csv(2)), ("p-3.csv", csv(3))];
     let loaded = crate::folder::loaded(&files.each_ref().map(|(name, text)| (*name, text.as_str())));
     assert_eq!(findings(&loaded), [("columns-unused", 1, 0)]);
-    assert_eq!(said(&loaded, "files"), Value::Number(3));
+    assert_eq!(finding_value(&loaded, "files"), Value::Number(3));
 }
 
 #[test]
-fn a_row_of_another_length_is_set_aside_whole() {
-    only_the_bad_row_is_set_aside("2,4,5", "row-length", 0);
-    only_the_bad_row_is_set_aside("2,4,5,6,7", "row-length", 0);
+fn rejects_row_of_wrong_length() {
+    assert_only_row_rejected("2,4,5", "row-length", 0);
+    assert_only_row_rejected("2,4,5,6,7", "row-length", 0);
     let loaded = lists("station,a,b,c\n1,2,3\n");
     let finding = loaded.findings.iter().find(|finding| finding.code == "row-length").unwrap();
     assert_eq!((&finding.values["cells"], &finding.values["expected"]), (&Value::Number(3), &Value::Number(4)));
 }
 
 #[test]
-fn a_station_that_stands_twice_is_counted_where_it_stands_first() {
-    only_the_bad_row_is_set_aside("1,4,5,6", "station-repeated", 1);
+fn duplicate_station_keeps_first() {
+    assert_only_row_rejected("1,4,5,6", "station-repeated", 1);
     let loaded = lists("station,a,b,c\n1,10,20,30\n1,4,5,6\n");
-    assert_eq!(said(&loaded, "first"), Value::Text("p.csv:2".to_owned()));
+    assert_eq!(finding_value(&loaded, "first"), Value::Text("p.csv:2".to_owned()));
 }
 
 #[test]
-fn a_name_over_two_lines_is_one_and_a_control_character_in_it_makes_it_unusable() {
+fn names_allow_newlines_but_not_control_characters() {
     let broken = lists("station,a,b,c\n1,10,20,30\n\"2\n3\",4,5,6\n4,1,2,3\n");
     assert_eq!((findings(&broken).len(), votes(&broken)), (0, vec![15, 27, 39]));
     let loaded = lists("station,a,b,c\n1,10,20,30\n2\u{7}3,4,5,6\n4,1,2,3\n");
     assert_eq!(findings(&loaded), [("name-unusable", 3, 1)]);
-    assert_eq!(said(&loaded, "column"), Value::Text("station".to_owned()));
+    assert_eq!(finding_value(&loaded, "column"), Value::Text("station".to_owned()));
 }
 
 #[test]
-fn a_row_that_is_not_utf_8_is_set_aside_and_shown_with_replacement_characters() {
-    let loaded = lists_of_bytes(b"station,a,b,c\n1,10,20,30\n\xd0,4,5,6\n3,1,2,3\n");
+fn non_utf8_row_is_quoted_lossily() {
+    let loaded = lists_from_bytes(b"station,a,b,c\n1,10,20,30\n\xd0,4,5,6\n3,1,2,3\n");
     assert_eq!(findings(&loaded), [("row-not-utf8", 3, 0)]);
     assert_eq!(loaded.set_aside[0].row, "\u{fffd},4,5,6");
     assert_eq!(votes(&loaded), [11, 22, 33]);
 }
 
 #[test]
-fn a_quote_that_is_never_closed_swallows_the_rest_and_is_told() {
+fn unclosed_quote_rejects_rest_of_file() {
     let loaded = lists("station,a,b,c\n1,10,20,30\n\"2,4,5,6\n3,1,2,3\n");
     assert_eq!(findings(&loaded), [("quote-unclosed", 3, 0)]);
     assert_eq!(loaded.set_aside[0].row, "\"2,4,5,6\n3,1,2,3");
@@ -97,7 +97,7 @@ fn a_quote_that_is_never_closed_swallows_the_rest_and_is_told() {
 }
 
 #[test]
-fn lines_and_columns_are_right_behind_line_breaks_in_cells_and_names_in_cyrillic() {
+fn locations_handle_multiline_and_cyrillic_cells() {
     let toml = format!("{LISTS}{WIDE}");
     let csv = "station,name,a,b,c\n1,\"Мектеп\n№ 1\",1,2,3\n2,\"Мектеп\n№ 2\",4l2,5,6\n3,Үй,7,8,х\n";
     let loaded = loaded(&[("election.toml", &toml), ("p.csv", csv)]);
@@ -107,7 +107,7 @@ fn lines_and_columns_are_right_behind_line_breaks_in_cells_and_names_in_cyrillic
 }
 
 #[test]
-fn marks_before_the_text_and_ends_of_lines_and_spaces_change_nothing() {
+fn ignores_bom_line_endings_and_whitespace() {
     let plain = lists("station,a,b,c\n1,10,20,30\n2,4,5,6\n");
     for csv in [
         "\u{feff}station,a,b,c\n1,10,20,30\n2,4,5,6\n",
@@ -125,13 +125,13 @@ fn marks_before_the_text_and_ends_of_lines_and_spaces_change_nothing() {
 }
 
 #[test]
-fn empty_lines_and_crlf_do_not_shift_the_line_of_a_finding() {
+fn line_numbers_handle_blank_lines_and_crlf() {
     let loaded = lists("station,a,b,c\r\n\r\n1,10,20,30\r\n\r\n2,4,x,6\r\n");
     assert_eq!(findings(&loaded), [("votes-not-a-number", 5, 5)]);
 }
 
 #[test]
-fn a_byte_order_mark_does_not_count_as_a_column() {
+fn bom_does_not_shift_column() {
     let toml =
         format!("{LISTS}{WIDE}header_rows = 0\n").replace("\"station\"", "1") + "options = { a = 2, b = 3, c = 4 }\n";
     let loaded = loaded(&[("election.toml", &toml), ("p.csv", "\u{feff}1,x,20,30\n2,4,5,6\n")]);
@@ -139,14 +139,14 @@ fn a_byte_order_mark_does_not_count_as_a_column() {
 }
 
 #[test]
-fn a_file_with_a_header_only_leaves_the_contest_without_rows() {
+fn header_only_file_leaves_contest_empty() {
     let loaded = lists("station,a,b,c\n");
     assert_eq!(findings(&loaded), [("contest-without-rows", 0, 0)]);
     assert_eq!(rows(&loaded, "p.csv"), (0, 0, 0));
 }
 
 #[test]
-fn separators_other_than_the_comma_are_read() {
+fn reads_other_delimiters() {
     for (name, separator) in [(";", ";"), ("tab", "\t"), ("|", "|")] {
         let toml = format!("{LISTS}{WIDE}delimiter = \"{name}\"\n");
         let csv = "station,a,b,c\n1,10,20,30\n2,x,5,6\n".replace(',', separator);
@@ -156,7 +156,7 @@ fn separators_other_than_the_comma_are_read() {
 }
 
 #[test]
-fn an_account_may_be_the_sum_of_columns_and_an_empty_cell_is_not_reported() {
+fn summed_account_requires_every_cell() {
     let toml = format!("{LISTS}{WIDE}accounts = {{ issued = [\"early\", \"inside\"], invalid = \"invalid\" }}\n");
     let csv = "station,early,inside,invalid,a,b,c\n1,1,2,3,10,20,30\n2,4,,5,1,1,1\n3,6,7,,1,1,1\n";
     let loaded = loaded(&[("election.toml", &toml), ("p.csv", csv)]);
@@ -167,7 +167,7 @@ fn an_account_may_be_the_sum_of_columns_and_an_empty_cell_is_not_reported() {
 }
 
 #[test]
-fn columns_named_like_accounts_are_accounts_where_no_table_says_otherwise() {
+fn account_columns_are_detected_by_name() {
     let loaded = lists("station,in_boxes,invalid,a,b,c\n1,61,1,10,20,30\n2,9,2,1,2,3\n");
     assert_eq!(findings(&loaded), [("boxes-not-accounted", 3, 3)]);
     assert_eq!(loaded.findings[0].values["difference"], Value::Number(1));
@@ -175,7 +175,7 @@ fn columns_named_like_accounts_are_accounts_where_no_table_says_otherwise() {
 }
 
 #[test]
-fn a_sum_of_columns_that_no_number_holds_sets_its_row_aside() {
+fn rejects_row_whose_account_sum_overflows() {
     let toml = format!("{LISTS}{WIDE}accounts = {{ issued = [\"x\", \"y\"] }}\n");
     let csv = format!("station,x,y,a,b,c\n1,{},1,1,2,3\n", u64::MAX);
     let loaded = loaded(&[("election.toml", &toml), ("p.csv", &csv)]);
@@ -183,7 +183,7 @@ fn a_sum_of_columns_that_no_number_holds_sets_its_row_aside() {
 }
 
 #[test]
-fn empty_votes_are_zeros_where_the_source_says_so() {
+fn empty_votes_can_mean_zero() {
     let toml = format!("{LISTS}{WIDE}empty_votes = \"zero\"\n");
     let loaded = loaded(&[("election.toml", &toml), ("p.csv", "station,a,b,c\n1,,20,\n")]);
     assert_eq!(votes(&loaded), [0, 20, 0]);
@@ -191,14 +191,14 @@ fn empty_votes_are_zeros_where_the_source_says_so() {
 }
 
 #[test]
-fn doubled_headers_and_several_header_rows_are_read_by_position() {
+fn reads_duplicate_headers_by_position() {
     let toml = format!("{LISTS}{WIDE}header_rows = 2\noptions = {{ a = 2, b = 3, c = 4 }}\n");
     let csv = "Лист 1,,,\nstation,votes,votes,votes\n1,10,20,30\n";
     assert_eq!(votes(&loaded(&[("election.toml", &toml), ("p.csv", csv)])), [10, 20, 30]);
 }
 
 #[test]
-fn a_station_may_be_named_by_several_columns() {
+fn station_name_can_span_columns() {
     let toml = format!("{LISTS}{WIDE}").replace("columns.station = \"station\"", "columns.station = [\"region\", 2]");
     let csv = "region,uik,a,b,c\nAKM,1,1,2,3\nAST,1,1,2,3\nAKM,,1,2,3\n";
     let loaded = loaded(&[("election.toml", &toml), ("p.csv", csv)]);
@@ -208,7 +208,7 @@ fn a_station_may_be_named_by_several_columns() {
 }
 
 #[test]
-fn regions_are_as_found_and_sorted_unless_they_are_listed() {
+fn unlisted_regions_are_discovered_and_sorted() {
     let toml = format!("{LISTS}{WIDE}columns.region = \"region\"\n");
     let csv = "station,region,a,b,c\n1,R10,1,2,3\n2,R9,1,2,3\n3,,1,2,3\n";
     let found = loaded(&[("election.toml", &toml), ("p.csv", csv)]);
@@ -221,8 +221,8 @@ fn regions_are_as_found_and_sorted_unless_they_are_listed() {
     assert_eq!(findings(&listed), [("stations-without-region", 0, 0), ("region-unknown", 3, 3)]);
 }
 
-/// The `election.toml` of the list election in the long layout.
-fn long(more: &str) -> String {
+/// Returns the `election.toml` of the list election in the long layout.
+fn long_toml(extra: &str) -> String {
     format!(
         r#"{LISTS}
 [[source]]
@@ -230,7 +230,7 @@ kind = "protocols"
 layout = "long"
 files = ["*.csv"]
 contest = "lists"
-{more}
+{extra}
 columns = {{ station = "station", option = "party", votes = "votes" }}
 choices = {{ "Отан" = "a", "бүлінген" = "invalid" }}
 "#
@@ -238,9 +238,9 @@ choices = {{ "Отан" = "a", "бүлінген" = "invalid" }}
 }
 
 #[test]
-fn a_row_a_figure_makes_the_same_protocol_as_a_row_a_station() {
+fn reads_long_layout() {
     let csv = "station,party,votes\n1,Отан,10\n1,b,20\n2,c,6\n1,c,30\n1,бүлінген,1\n2,a,4\n2,invalid,\n2,b,5\n";
-    let loaded = loaded(&[("election.toml", &long("")), ("p.csv", csv)]);
+    let loaded = loaded(&[("election.toml", &long_toml("")), ("p.csv", csv)]);
     assert_eq!(votes(&loaded), [14, 25, 36]);
     assert_eq!(loaded.counts[0].stations[0].count.account(Account::Invalid), Some(1));
     assert_eq!(loaded.counts[0].stations[1].count.account(Account::Invalid), None);
@@ -248,32 +248,32 @@ fn a_row_a_figure_makes_the_same_protocol_as_a_row_a_station() {
 }
 
 #[test]
-fn a_figure_that_stands_twice_is_counted_where_it_stands_first() {
-    let one = "station,party,votes\n1,a,10\n1,b,20\n1,c,30\n1,invalid,1\n";
+fn duplicate_figure_keeps_first() {
+    let item = "station,party,votes\n1,a,10\n1,b,20\n1,c,30\n1,invalid,1\n";
     let two = "station,party,votes\n1,b,20\n1,бүлінген,7\n";
-    let loaded = loaded(&[("election.toml", &long("")), ("1.csv", one), ("2.csv", two)]);
+    let loaded = loaded(&[("election.toml", &long_toml("")), ("1.csv", item), ("2.csv", two)]);
     assert_eq!(findings(&loaded), [("figure-repeated", 2, 0), ("figure-repeated", 3, 0)]);
-    assert_eq!(said(&loaded, "first"), Value::Text("1.csv:3".to_owned()));
+    assert_eq!(finding_value(&loaded, "first"), Value::Text("1.csv:3".to_owned()));
     assert_eq!((votes(&loaded), rows(&loaded, "2.csv")), (vec![10, 20, 30], (2, 0, 2)));
 }
 
 #[test]
-fn a_station_without_a_figure_for_every_option_is_set_aside_whole() {
+fn rejects_incomplete_station_entirely() {
     let csv = "station,party,votes\n1,a,10\n1,b,20\n1,c,30\n2,a,1\n2,b,x\n2,c,3\n3,a,1\n3,z,1\n3,b,5\n3,c,6\n";
-    let loaded = loaded(&[("election.toml", &long("")), ("p.csv", csv)]);
+    let loaded = loaded(&[("election.toml", &long_toml("")), ("p.csv", csv)]);
     // The unreadable figure is reported once, and not also as missing.
     assert_eq!(findings(&loaded), [("votes-not-a-number", 6, 5), ("option-unknown", 9, 3)]);
     assert_eq!((votes(&loaded), rows(&loaded, "p.csv")), (vec![11, 25, 36], (10, 6, 4)));
 }
 
 #[test]
-fn options_without_a_row_have_no_votes_where_the_source_says_so() {
+fn missing_rows_can_mean_zero() {
     let csv = "station,party,votes\n1,a,10\n1,b,\n";
-    let loaded = loaded(&[("election.toml", &long("empty_votes = \"zero\"")), ("p.csv", csv)]);
+    let loaded = loaded(&[("election.toml", &long_toml("empty_votes = \"zero\"")), ("p.csv", csv)]);
     assert_eq!((votes(&loaded), rows(&loaded, "p.csv")), (vec![10, 0, 0], (2, 2, 0)));
 }
 
-/// Two constituencies, `1` with the options a and b, `2` with b and c.
+/// An election with two constituencies: `1` with options a and b, and `2` with b and c.
 const CONSTITUENCIES: &str = r#"id = "test"
 date = 2004-09-19
 title = "Test"
@@ -306,14 +306,14 @@ fn each_constituency_has_its_own_ballot_paper() {
 }
 
 #[test]
-fn a_listed_constituency_without_a_station_is_told() {
+fn reports_constituency_without_stations() {
     let loaded = loaded(&[("election.toml", CONSTITUENCIES), ("p.csv", "station,okrug,a,b,c\n1,1,10,20,\n")]);
     assert_eq!(findings(&loaded), [("constituency-without-stations", 0, 0)]);
     assert_eq!(loaded.findings[0].values["constituency"], Value::Text("2".to_owned()));
 }
 
 #[test]
-fn constituencies_as_found_are_sorted_as_people_sort_numbers() {
+fn discovered_constituencies_sort_naturally() {
     let toml = r#"id = "test"
 date = 2004-09-19
 title = "Test"
@@ -332,13 +332,13 @@ columns = { station = "station", constituency = "okrug", region = "region" }
     let csv = "station,okrug,region,a\n1,10,R,1\n2,9,R,2\n3,9,S,3\n";
     let loaded = loaded(&[("election.toml", toml), ("p.csv", csv)]);
     let found = &loaded.election.contests[0].constituencies;
-    let ids: Vec<_> = found.iter().map(|one| (one.id.as_str(), one.region.as_ref().map(AsRef::as_ref))).collect();
+    let ids: Vec<_> = found.iter().map(|item| (item.id.as_str(), item.region.as_ref().map(AsRef::as_ref))).collect();
     assert_eq!(ids, [("9", None), ("10", Some("R"))]);
     assert_eq!(found[0].options[0].id.as_str(), "a");
 }
 
 #[test]
-fn rows_may_name_their_contest() {
+fn reads_contest_from_column() {
     let toml = LISTS.to_owned()
         + r#"
 [[contest]]
@@ -358,7 +358,7 @@ columns = { station = "station", contest = "contest" }
 }
 
 #[test]
-fn one_file_may_serve_several_sources_and_is_read_once() {
+fn shared_file_is_read_once() {
     let toml = LISTS.to_owned()
         + r#"
 [[contest]]
@@ -380,16 +380,16 @@ fn every_file_is_listed_with_its_digest() {
     let loaded = load(dir.path(), &Options::default()).unwrap();
     let paths: Vec<&str> = loaded.sources.iter().map(|source| source.path.as_str()).collect();
     assert_eq!(paths, ["election.toml", "p.csv"]);
-    // The digest was taken with sha256sum.
+    // The digest was computed with `sha256sum`.
     let digest = "a426fc17c506f332d62e137e76c13f12e30609da024085b9c5cfaebcb1c06bd5";
     assert_eq!((loaded.sources[1].sha256.as_str(), loaded.sources[1].bytes), (digest, 22));
 }
 
 #[test]
-fn the_progress_adds_up_to_the_bytes_of_the_files() {
+fn progress_sums_to_file_size() {
     use std::sync::atomic::{AtomicU64, Ordering};
     let toml = format!("{LISTS}{WIDE}");
-    let dir = folder_of_bytes(&[("election.toml", toml.as_bytes()), ("p.csv", b"station,a,b,c\n1,1,2,3\n")]);
+    let dir = folder_from_bytes(&[("election.toml", toml.as_bytes()), ("p.csv", b"station,a,b,c\n1,1,2,3\n")]);
     let read = AtomicU64::new(0);
     let progress = |bytes| {
         read.fetch_add(bytes, Ordering::Relaxed);
@@ -399,41 +399,41 @@ fn the_progress_adds_up_to_the_bytes_of_the_files() {
 }
 
 #[test]
-fn votes_with_nothing_to_check_them_by_are_told() {
-    let codes = |loaded: &Loaded| loaded.findings.iter().map(|one| one.code.clone()).collect::<Vec<_>>();
+fn reports_unverifiable_votes() {
+    let codes = |loaded: &Loaded| loaded.findings.iter().map(|item| item.code.clone()).collect::<Vec<_>>();
     assert_eq!(codes(&lists("station,a,b,c\n1,1,2,3\n")), ["votes-unchecked"]);
-    // One station that reports one of the two is enough; other accounts do not bound the votes.
+    // It is enough for one station to report `in_boxes` or `valid`. Other accounts do not bound the votes.
     assert_eq!(codes(&lists("station,in_boxes,a,b,c\n1,6,1,2,3\n2,,1,2,3\n")), [""; 0]);
     assert_eq!(codes(&lists("station,valid,a,b,c\n1,6,1,2,3\n")), [""; 0]);
     assert_eq!(codes(&lists("station,invalid,a,b,c\n1,6,1,2,3\n")), ["votes-unchecked"]);
 }
 
 #[test]
-fn columns_of_numbers_that_no_source_uses_are_told_once_a_file() {
+fn unused_columns_are_reported_once_per_file() {
     let csv = "station,id,url,note,total,share,a,b,c,seats\n1,7,http://x,,6,1.5,1,2,3,4\n2,8,9,,x,2,1,2,3,4\n3,,,,6,,1,2,3,\n";
     let loaded = lists(csv);
     assert_eq!(findings(&loaded), [("columns-unused", 1, 0)]);
-    assert_eq!(said(&loaded, "columns"), Value::Text("total, seats".to_owned()));
+    assert_eq!(finding_value(&loaded, "columns"), Value::Text("total, seats".to_owned()));
     // A column counts as used if either source of the file uses it.
     let again = WIDE.replace("contest = \"lists\"", "contest = \"lists\"\nuse = \"check\"");
     let toml = format!("{LISTS}{WIDE}{again}accounts = {{ valid = \"total\" }}\n");
     let loaded = crate::folder::loaded(&[("election.toml", &toml), ("p.csv", "station,total,x,a,b,c\n1,6,6,1,2,3\n")]);
-    assert_eq!(said(&loaded, "columns"), Value::Text("x".to_owned()));
+    assert_eq!(finding_value(&loaded, "columns"), Value::Text("x".to_owned()));
 }
 
 #[test]
-fn of_many_columns_that_are_not_used_the_first_twenty_are_listed() {
+fn lists_at_most_twenty_unused_columns() {
     let names: Vec<String> = (1..=21).map(|number| format!("n{number}")).collect();
     let csv = format!("station,a,b,c,{}\n1,1,2,3{}\n", names.join(","), ",5".repeat(21));
     let listed = format!("{}, …", names[..20].join(", "));
-    assert_eq!(said(&lists(&csv), "columns"), Value::Text(listed));
+    assert_eq!(finding_value(&lists(&csv), "columns"), Value::Text(listed));
 }
 
-/// The severity of the finding that an extra column with this `header` may hold votes. The first column names the
-/// station.
-fn may_be_votes(header: &str, rows: &str, more: &str) -> Option<Severity> {
+/// Returns the severity of the finding that an extra column with this `header` may contain votes. The first column
+/// names the station.
+fn may_be_votes(header: &str, rows: &str, extra: &str) -> Option<Severity> {
     let toml = format!(
-        "id = \"t\"\ndate = 2024-06-09\ntitle = \"T\"\n[[contest]]\nid = \"lists\"\nkind = \"custom\"\nrule = {{ rule = \"plurality\", seats = 1 }}\noption = [{{ id = \"a\" }}, {{ id = \"b\" }}]\n{WIDE}{more}"
+        "id = \"t\"\ndate = 2024-06-09\ntitle = \"T\"\n[[contest]]\nid = \"lists\"\nkind = \"custom\"\nrule = {{ rule = \"plurality\", seats = 1 }}\noption = [{{ id = \"a\" }}, {{ id = \"b\" }}]\n{WIDE}{extra}"
     );
     let csv = format!("station,{header},a,b,valid\n{rows}");
     let loaded = crate::folder::loaded(&[("election.toml", &toml), ("p.csv", &csv)]);
@@ -442,7 +442,7 @@ fn may_be_votes(header: &str, rows: &str, more: &str) -> Option<Severity> {
 }
 
 #[test]
-fn a_column_that_nobody_counts_stops_the_count_where_it_could_change_who_wins() {
+fn unused_column_blocks_if_it_could_change_winner() {
     let rows = "1,31,20,10,\n2,12,20,10,\n3,42,20,10,\n";
     assert_eq!(may_be_votes("Village Voice", rows, ""), Some(Severity::Blocking));
     let few = "1,11,20,10,\n2,1,20,10,\n3,12,20,10,\n";
@@ -454,12 +454,13 @@ fn a_column_that_nobody_counts_stops_the_count_where_it_could_change_who_wins() 
 }
 
 #[test]
-fn a_column_that_cannot_be_votes_stops_nothing() {
+fn non_vote_column_does_not_block() {
     let rows = "1,31,20,10,\n2,12,20,10,\n3,42,20,10,\n";
     for header in ["Turnout %", "Registered voters", "Code", "Явка"] {
         assert_eq!(may_be_votes(header, rows, ""), None, "{header}");
     }
-    // Not votes: all valid ballots are accounted for; the column is the sum of the votes; it is sorted, as codes are.
+    // The column cannot be votes if all valid ballots are accounted for, if it is the sum of the votes, or if it is
+    // sorted like a code.
     let accounted = "1,31,20,10,30\n2,12,20,10,30\n3,42,20,10,30\n";
     assert_eq!(may_be_votes("x", accounted, ""), None);
     assert_eq!(may_be_votes("x", "1,30,20,10,\n2,31,20,11,\n3,7,5,2,\n", ""), None);

@@ -1,4 +1,4 @@
-//! Counts are checked against a register of stations and against cross-check sources.
+//! Tests validating counts against a register of stations and against cross-check sources.
 
 use crate::folder::{LISTS, WIDE, findings, loaded, rows, votes};
 use saylau_ingest::Loaded;
@@ -6,17 +6,17 @@ use saylau_tally::count::Account;
 use saylau_tally::outcome::Value;
 
 /// Loads the list election with `stations` as its register.
-fn registered(stations: &str, csv: &str) -> Loaded {
+fn load_with_register(stations: &str, csv: &str) -> Loaded {
     let register = "[register]\nfile = \"s.csv\"\ncolumns = { station = \"station\", region = \"region\", on_list = \"voters\" }\n";
     let toml = format!("{LISTS}{WIDE}columns.region = \"region\"\n{register}");
     loaded(&[("election.toml", &toml), ("p.csv", csv), ("s.csv", stations)])
 }
 
 #[test]
-fn stations_unknown_missing_and_in_another_region_are_told() {
+fn reports_unknown_missing_and_misplaced_stations() {
     let stations = "station,region,voters\n1,AKM,100\n2,AST,200\n3,AST,300\n4,AST,\n";
     let csv = "station,region,a,b,c\n1,AKM,1,2,3\n2,AKM,1,2,3\n4,,1,2,3\n5,AST,1,2,3\n";
-    let loaded = registered(stations, csv);
+    let loaded = load_with_register(stations, csv);
     let expected = [("region-differs", 3, 3), ("station-unknown", 5, 1), ("station-missing", 4, 1)];
     assert_eq!(findings(&loaded), expected);
     let missing = loaded.findings.iter().find(|finding| finding.code == "station-missing").unwrap();
@@ -28,17 +28,17 @@ fn stations_unknown_missing_and_in_another_region_are_told() {
 }
 
 #[test]
-fn the_register_gives_regions_and_lists_where_the_protocol_does_not() {
+fn register_fills_in_region_and_voters() {
     let stations = "station,region,voters\n1,AKM,100\n4,AST,\n";
-    let loaded = registered(stations, "station,region,on_list,a,b,c\n1,,,1,2,3\n4,AST,7,1,2,3\n");
-    let station = |at: usize| &loaded.counts[0].stations[at];
+    let loaded = load_with_register(stations, "station,region,on_list,a,b,c\n1,,,1,2,3\n4,AST,7,1,2,3\n");
+    let station = |index: usize| &loaded.counts[0].stations[index];
     assert_eq!(station(0).region.as_ref().unwrap().as_str(), "AKM");
     assert_eq!(station(0).count.account(Account::OnList), Some(100));
     assert_eq!(station(1).count.account(Account::OnList), Some(7));
 }
 
 #[test]
-fn a_registered_station_lies_in_the_constituency_of_each_contest() {
+fn register_assigns_constituency_per_contest() {
     let toml = r#"id = "test"
 date = 2004-09-19
 title = "Test"
@@ -73,7 +73,7 @@ columns = { station = "station", constituency = "okrug" }
     let loaded = loaded(&[("election.toml", toml), ("s.csv", stations), ("p.csv", p), ("q.csv", q)]);
     let ids = |contest: usize| {
         let found = &loaded.election.contests[contest].constituencies;
-        found.iter().map(|one| one.id.to_string()).collect::<Vec<_>>()
+        found.iter().map(|constituency| constituency.id.to_string()).collect::<Vec<_>>()
     };
     assert_eq!((ids(0), ids(1)), (vec!["A".to_owned(), "B".to_owned()], vec!["X".to_owned(), "Y".to_owned()]));
     let expected =
@@ -82,7 +82,7 @@ columns = { station = "station", constituency = "okrug" }
 }
 
 #[test]
-fn constituencies_decided_in_the_first_round_are_not_missed_in_the_second() {
+fn runoff_does_not_expect_decided_constituencies() {
     let toml = r#"id = "test"
 date = 1999-10-10
 title = "Test"
@@ -116,7 +116,7 @@ columns = { station = "station", contest = "contest" }
 }
 
 #[test]
-fn a_source_that_checks_is_compared_and_never_counted() {
+fn check_source_is_compared_but_not_counted() {
     let check = WIDE.replace("p.csv", "q.csv") + "use = \"check\"\n";
     let toml = format!("{LISTS}{WIDE}{}", check.replace("columns", "accounts.invalid = \"bad\"\ncolumns"));
     let counted = "station,invalid,valid,a,b,c\n1,5,6,1,2,3\n2,5,6,1,2,3\n3,5,6,1,2,3\n";
@@ -140,7 +140,7 @@ fn a_source_that_checks_is_compared_and_never_counted() {
 }
 
 #[test]
-fn protocols_may_be_checked_by_the_ballots_themselves() {
+fn ballots_can_cross_check_protocols() {
     let ballots = "[[source]]\nkind = \"ballots\"\nlayout = \"choice\"\nfiles = [\"b.csv\"]\ncontest = \"lists\"\nuse = \"check\"\ncolumns = { station = 1, choice = 2 }\n";
     let toml = format!("{LISTS}{WIDE}{ballots}");
     let protocols = "station,in_boxes,invalid,a,b,c\n1,4,1,1,1,1\n2,2,0,1,0,1\n";

@@ -1,4 +1,4 @@
-//! Figures that `election.toml` supplies where the files state none: invalid ballots, and the electors present.
+//! Tests for figures that `election.toml` supplies when the files lack them: invalid ballots and electors present.
 
 use crate::folder::{error, loaded};
 use saylau_ingest::Loaded;
@@ -9,17 +9,17 @@ use saylau_tally::outcome::Value;
 pub const PAIR: &str = "option = [{ id = \"a\" }, { id = \"b\" }]\n";
 pub const ANSWERS: &str = "option = [{ id = \"a\", role = \"yes\" }, { id = \"b\", role = \"no\" }]\n";
 
-/// An election of one contest, whose table has the columns of its header.
+/// Returns an `election.toml` with one contest and a source for the columns in the header of `table`.
 pub fn toml(date: &str, contest: &str, table: &str) -> String {
     let headers = table.lines().next().unwrap().split(',');
-    let (about, figures): (Vec<_>, Vec<_>) =
+    let (locations, figures): (Vec<_>, Vec<_>) =
         headers.partition(|name| ["station", "region", "constituency"].contains(name));
     let named =
         |names: Vec<&str>| names.iter().map(|name| format!("{name} = \"{name}\"")).collect::<Vec<_>>().join(", ");
     format!(
         "id = \"e\"\ndate = {date}\ntitle = \"E\"\n[[contest]]\nid = \"c\"\n{contest}\n\
          [[source]]\nfiles = \"p.csv\"\ncontest = \"c\"\ncolumns = {{ {} }}\nfigures = {{ {} }}\n",
-        named(about),
+        named(locations),
         named(figures)
     )
 }
@@ -28,19 +28,20 @@ pub fn read(date: &str, contest: &str, table: &str) -> Loaded {
     loaded(&[("election.toml", &toml(date, contest, table)), ("p.csv", table)])
 }
 
-fn zero(date: &str, kind: &str, more: &str, table: &str) -> Loaded {
-    read(date, &format!("kind = \"{kind}\"\nunstated_invalid = \"zero\"\n{more}"), table)
+fn load_assuming_zero(date: &str, kind: &str, extra: &str, table: &str) -> Loaded {
+    read(date, &format!("kind = \"{kind}\"\nunstated_invalid = \"zero\"\n{extra}"), table)
 }
 
-fn said(loaded: &Loaded, severity: Severity) -> Vec<&str> {
-    let findings = loaded.findings.iter().filter(|one| one.code == "reading-assumed" && one.severity == severity);
-    findings.map(|one| if let Value::Text(text) = &one.values["en"] { text.as_str() } else { "" }).collect()
+fn assumption_texts(loaded: &Loaded, severity: Severity) -> Vec<&str> {
+    let findings =
+        loaded.findings.iter().filter(|finding| finding.code == "reading-assumed" && finding.severity == severity);
+    findings.map(|finding| if let Value::Text(text) = &finding.values["en"] { text.as_str() } else { "" }).collect()
 }
 
-/// How many invalid ballots each warning says would change an outcome.
-fn fewest(loaded: &Loaded) -> Vec<u64> {
+/// Returns, for each warning, the number of invalid ballots that would change the outcome.
+fn tipping_points(loaded: &Loaded) -> Vec<u64> {
     let number = |text: &str| text.rsplit("; ").next().unwrap().split(' ').next().unwrap().parse().unwrap();
-    said(loaded, Severity::Warning).into_iter().map(number).collect()
+    assumption_texts(loaded, Severity::Warning).into_iter().map(number).collect()
 }
 
 fn accounts(loaded: &Loaded, account: Account) -> Vec<Option<u64>> {
@@ -48,37 +49,44 @@ fn accounts(loaded: &Loaded, account: Account) -> Vec<Option<u64>> {
 }
 
 #[test]
-fn only_stations_that_state_nothing_are_counted_without_invalid_ballots() {
-    let all = zero("1999-01-10", "president", PAIR, "station,a,b\n1,900,100\n");
+fn assumes_zero_invalid_only_if_unreported() {
+    let all = load_assuming_zero("1999-01-10", "president", PAIR, "station,a,b\n1,900,100\n");
     assert_eq!(accounts(&all, Account::Invalid), [Some(0)]);
-    assert_eq!(said(&all, Severity::Note), ["The tables state no invalid ballots, so none are counted."]);
-    assert_eq!(fewest(&all), [0; 0]);
+    assert_eq!(assumption_texts(&all, Severity::Note), ["The tables state no invalid ballots, so none are counted."]);
+    assert_eq!(tipping_points(&all), [0; 0]);
 
-    let some = zero("1999-01-10", "president", PAIR, "station,a,b,invalid,blank\n1,90,10,4,\n2,80,10,,\n3,70,10,,2\n");
+    let some = load_assuming_zero(
+        "1999-01-10",
+        "president",
+        PAIR,
+        "station,a,b,invalid,blank\n1,90,10,4,\n2,80,10,,\n3,70,10,,2\n",
+    );
     assert_eq!(accounts(&some, Account::Invalid), [Some(4), Some(0), Some(2)]);
     let note = "2 of 3 stations state no invalid ballots, so none are counted there but the blank and overvoted ones.";
-    assert_eq!(said(&some, Severity::Note)[0], note);
+    assert_eq!(assumption_texts(&some, Severity::Note)[0], note);
 
-    let boxes = zero("1999-01-10", "president", PAIR, "station,a,b,in_boxes\n1,90,10,104\n2,80,10,\n");
+    let boxes = load_assuming_zero("1999-01-10", "president", PAIR, "station,a,b,in_boxes\n1,90,10,104\n2,80,10,\n");
     assert_eq!(accounts(&boxes, Account::InBoxes), [Some(104), Some(90)]);
 
-    let stated = zero("1999-01-10", "president", PAIR, "station,a,b,invalid\n1,51,49,0\n");
-    assert_eq!((said(&stated, Severity::Note).len(), fewest(&stated).len()), (0, 0));
+    let stated = load_assuming_zero("1999-01-10", "president", PAIR, "station,a,b,invalid\n1,51,49,0\n");
+    assert_eq!((assumption_texts(&stated, Severity::Note).len(), tipping_points(&stated).len()), (0, 0));
     let unasked = read("1999-01-10", &format!("kind = \"president\"\n{PAIR}"), "station,a,b\n1,900,100\n");
     assert_eq!(accounts(&unasked, Account::Invalid), [None]);
 }
 
 #[test]
-fn several_votes_say_nothing_of_the_boxes() {
+fn multi_vote_contest_leaves_in_boxes_unset() {
     let rule = format!("rule = {{ rule = \"plurality\", seats = 2 }}\nvotes_each = 2\nentitled = 100\n{PAIR}");
-    let loaded = zero("2020-01-10", "custom", &rule, "station,a,b\n1,90,80\n");
+    let loaded = load_assuming_zero("2020-01-10", "custom", &rule, "station,a,b\n1,90,80\n");
     assert_eq!((accounts(&loaded, Account::Invalid), accounts(&loaded, Account::InBoxes)), (vec![Some(0)], vec![None]));
     assert!(loaded.findings.iter().all(|finding| finding.severity == Severity::Note));
 }
 
 #[test]
-fn a_majority_of_all_ballots_hangs_on_the_invalid_ones_until_2004() {
-    let president = |date, more: &str, table| fewest(&zero(date, "president", &format!("{more}{PAIR}"), table));
+fn majority_depends_on_invalid_ballots_before_2004() {
+    let president = |date, more: &str, table| {
+        tipping_points(&load_assuming_zero(date, "president", &format!("{more}{PAIR}"), table))
+    };
     // 510 is not more than half of 1,020.
     assert_eq!(president("1999-01-10", "", "station,a,b\n1,510,490\n"), [20]);
     assert_eq!(president("1991-12-01", "", "station,a,b\n1,510,490\n"), [20]);
@@ -91,34 +99,44 @@ fn a_majority_of_all_ballots_hangs_on_the_invalid_ones_until_2004() {
 }
 
 #[test]
-fn the_warning_names_its_constituency() {
+fn warning_names_constituency() {
     let table = "constituency,station,a,b\n1,1,900,100\n2,2,51,49\n";
-    let loaded = zero("1999-10-10", "majilis-constituency", &format!("constituencies = \"as-found\"\n{PAIR}"), table);
+    let loaded = load_assuming_zero(
+        "1999-10-10",
+        "majilis-constituency",
+        &format!("constituencies = \"as-found\"\n{PAIR}"),
+        table,
+    );
     let warning = "This outcome holds if no invalid ballots were left out in constituency 2; 2 would change it.";
-    assert_eq!(said(&loaded, Severity::Warning), [warning]);
+    assert_eq!(assumption_texts(&loaded, Severity::Warning), [warning]);
 }
 
 #[test]
-fn a_threshold_and_a_quorum_hang_on_the_invalid_ballots() {
+fn threshold_and_quorum_depend_on_invalid_ballots() {
     // 72 is 7 % of 1,028.57.
-    assert_eq!(fewest(&zero("1999-10-10", "majilis-list", PAIR, "station,a,b\n1,928,72\n")), [29]);
-    let referendum = |date, table| fewest(&zero(date, "referendum", &format!("entitled = 2000\n{ANSWERS}"), table));
+    assert_eq!(
+        tipping_points(&load_assuming_zero("1999-10-10", "majilis-list", PAIR, "station,a,b\n1,928,72\n")),
+        [29]
+    );
+    let referendum = |date, table| {
+        tipping_points(&load_assuming_zero(date, "referendum", &format!("entitled = 2000\n{ANSWERS}"), table))
+    };
     assert_eq!(referendum("2000-01-09", "station,a,b\n1,900,90\n"), [11]);
     assert_eq!(referendum("2000-01-09", "station,a,b\n1,610,590\n"), [20]);
     assert_eq!(referendum("2026-12-06", "station,a,b\n1,900,90\n").len(), 1);
     let college = format!("constituency = [{{ id = \"1\", entitled = 100 }}]\n{PAIR}");
-    assert_eq!(fewest(&zero("1999-09-17", "senate", &college, "station,a,b\n1,40,9\n")), [2]);
+    assert_eq!(tipping_points(&load_assuming_zero("1999-09-17", "senate", &college, "station,a,b\n1,40,9\n")), [2]);
 }
 
 #[test]
-fn the_invalid_ballots_may_lie_in_the_one_region_that_decides() {
+fn invalid_ballots_can_tip_one_region() {
     let table = "region,station,a,b\nx,1,900,100\ny,2,505,495\nz,3,400,600\n";
     let question = format!("entitled = 4000\namends_constitution = true\n{ANSWERS}");
-    assert_eq!(fewest(&zero("2022-06-05", "referendum", &question, table)), [10]);
+    assert_eq!(tipping_points(&load_assuming_zero("2022-06-05", "referendum", &question, table)), [10]);
 }
 
 #[test]
-fn a_correction_may_call_the_old_figure_empty_or_zero() {
+fn correction_accepts_empty_or_zero_old_value() {
     let table = "station,a,b\n1,90,10\n2,80,10\n3,70,10\n4,60,10\n5,50,10\n";
     let contest = format!("kind = \"president\"\nunstated_invalid = \"zero\"\n{PAIR}[corrections]\nfile = \"c.csv\"");
     let rows =
@@ -127,24 +145,24 @@ fn a_correction_may_call_the_old_figure_empty_or_zero() {
     let loaded =
         loaded(&[("election.toml", &toml("1999-01-10", &contest, table)), ("p.csv", table), ("c.csv", &corrections)]);
     assert_eq!(accounts(&loaded, Account::Invalid), [3, 4, 0, 0, 0].map(Some));
-    assert!(said(&loaded, Severity::Note)[0].starts_with("2 of 5 stations"));
-    assert_eq!(loaded.corrections.unwrap().iter().map(|one| one.old).collect::<Vec<_>>(), [Some(0), Some(0), None]);
+    assert!(assumption_texts(&loaded, Severity::Note)[0].starts_with("2 of 5 stations"));
+    assert_eq!(loaded.corrections.unwrap().iter().map(|item| item.old).collect::<Vec<_>>(), [Some(0), Some(0), None]);
 }
 
 #[test]
-fn the_electors_present_are_those_of_one_sitting() {
+fn electors_present_require_single_sitting() {
     let college = |kind: &str, present: u64| {
         format!("kind = \"{kind}\"\n{PAIR}constituency = [{{ id = \"1\", entitled = 40, present = {present} }}]")
     };
-    let one = "station,a,b\n1,20,5\n";
-    assert_eq!(accounts(&read("2014-10-01", &college("senate", 30), one), Account::Present), [Some(30)]);
+    let item = "station,a,b\n1,20,5\n";
+    assert_eq!(accounts(&read("2014-10-01", &college("senate", 30), item), Account::Present), [Some(30)]);
     for (contest, table, fragment) in [
-        (college("maslikhat", 30), one, "only the Senate"),
-        (college("senate", 41), one, "41 electors are present, but there are only 40"),
+        (college("maslikhat", 30), item, "only the Senate"),
+        (college("senate", 41), item, "41 electors are present, but there are only 40"),
         (college("senate", 30), "station,a,b\n1,10,5\n2,9,1\n", "several stations"),
         (college("senate", 30), "station,a,b,present\n1,20,5,29\n", "29 electors were present"),
     ] {
-        let said = error(&[("election.toml", &toml("2014-10-01", &contest, table)), ("p.csv", table)]).to_string();
-        assert!(said.contains(fragment), "{said}");
+        let message = error(&[("election.toml", &toml("2014-10-01", &contest, table)), ("p.csv", table)]).to_string();
+        assert!(message.contains(fragment), "{message}");
     }
 }

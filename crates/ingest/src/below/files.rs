@@ -1,4 +1,4 @@
-//! Opens the result of a lower commission, and holds it against the commission that was published.
+//! Opens the result of a lower commission and verifies it against that commission's published members and keys.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -22,7 +22,7 @@ use toml::Spanned;
 
 use crate::load::source;
 
-/// What the level above needs of a result.
+/// The files of a result that a higher commission needs to import it.
 pub struct ResultFiles {
     path: String,
     record: Bytes,
@@ -31,13 +31,17 @@ pub struct ResultFiles {
 }
 
 impl ResultFiles {
-    /// Reads the result at `path` in a folder.
+    /// Reads the result at `path` in `folder`.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if `record.json`, `results.csv` or the signature files cannot be read.
     pub fn open(folder: &Folder, path: &str) -> Result<Self, Error> {
         let read = |name: &str| folder.read(&format!("{path}/{name}"));
         let (record, results_sha256) = (read("record.json")?, read("results.csv")?.sha256);
-        let lies = folder.input(&record.path)?;
-        let signatures = if lies.is_on_disk() {
-            SignatureFiles::read(lies.parent().unwrap_or(Path::new("")))
+        let record_path = folder.input(&record.path)?;
+        let signatures = if record_path.is_on_disk() {
+            SignatureFiles::read(record_path.parent().unwrap_or(Path::new("")))
                 .map_err(|error| Error::new(ErrorKind::Setting, path, error.to_message()))?
         } else {
             let names = folder.matching(&format!("{path}/{FOLDER}/*")).unwrap_or_default();
@@ -48,8 +52,8 @@ impl ResultFiles {
         Ok(Self { path: path.to_owned(), record, results_sha256, signatures })
     }
 
-    /// Reads the `result` that `election.toml` names, and adds its record to the `sources`.
-    pub(super) fn named(
+    /// Reads the `result` named in `election.toml` and adds its record to `sources`.
+    pub(super) fn open_named(
         folder: &Folder,
         file: &ElectionFile,
         result: &Spanned<String>,
@@ -63,26 +67,30 @@ impl ResultFiles {
         Ok(files)
     }
 
-    pub(super) fn given<'g>(&'g self, commission: &'g str) -> Given<'g> {
+    pub(super) fn to_given<'g>(&'g self, commission: &'g str) -> Given<'g> {
         let Self { path, record, results_sha256, signatures } = self;
         Given { path, record: &record.content, results_csv: results_sha256, signatures, commission }
     }
 
     /// Parses the record.
+    ///
+    /// # Errors
+    ///
+    /// Returns a finding if the file is not a readable record.
     pub fn read(self) -> Result<Received, Box<Finding>> {
         Ok(Received { record: Below::read(&self.path, &self.record.content)?, files: self })
     }
 }
 
-/// A result that can be read. Nothing in it is to be believed before it is [checked](Self::check).
+/// A parsed result. Its contents must not be trusted until it has been [verified](Self::check).
 pub struct Received {
-    /// Its record.
+    /// The parsed record.
     pub record: Record,
     files: ResultFiles,
 }
 
 impl Received {
-    /// The SHA-256 digest of its record.
+    /// Returns the SHA-256 digest of the record.
     pub fn sha256(&self) -> &str {
         &self.files.record.sha256
     }
@@ -91,17 +99,17 @@ impl Received {
         &self.files.results_sha256
     }
 
-    /// Whether it replaces `earlier`, directly or through other results.
+    /// Returns `true` if this result replaces `earlier`, directly or transitively.
     pub fn supersedes(&self, earlier: &Self) -> bool {
         self.part() == earlier.part() && replaced::superseded(&self.record).any(|digest| digest == earlier.sha256())
     }
 
-    /// The name of its part.
+    /// Returns the name of the part of the election that this result covers.
     pub fn part(&self) -> Option<&str> {
         self.record.election.part.as_ref().map(|part| part.get(Language::English))
     }
 
-    /// The day on which one of its contests was held.
+    /// Returns the date on which `contest` was held.
     pub fn day(&self, contest: &Contest) -> Date {
         let mut days = self.record.listed(Code::SecondRoundDay.name());
         match days.find(|day| day.contest.as_ref() == Some(&contest.id)).and_then(|day| day.values.get("date")) {
@@ -110,37 +118,42 @@ impl Received {
         }
     }
 
-    /// Whether it assumes of some stations of a contest that they had no invalid ballots.
+    /// Returns `true` if this result assumes zero invalid ballots for some stations of `contest`.
     pub fn assumes_no_invalid(&self, contest: &Contest) -> bool {
         let mut notes = self.record.listed(Code::ReadingAssumed.name());
         notes.any(|note| note.says_no_invalid(&contest.id))
     }
 
-    /// Checks that it is final, and that enough members of this commission signed exactly it.
+    /// Verifies that this result is final and that enough members of the `published` commission signed it.
+    ///
+    /// # Errors
+    ///
+    /// Returns a finding if the record's members or keys differ from the published ones, or if the result lacks the
+    /// required signatures, has been modified, is not final or has merged station rows.
     pub fn check(&self, published: &LowerCommission) -> Result<Below, Box<Finding>> {
-        let (code, own) = (Code::BelowOtherCommission, self.record.commission.as_ref());
-        let members = own.map_or(&[][..], |own| &own.members);
+        let (code, recorded) = (Code::BelowOtherCommission, self.record.commission.as_ref());
+        let members = recorded.map_or(&[][..], |recorded| &recorded.members);
         if members.len() != published.members {
-            return Err(self.differs(code, "commission.members", published.members, members.len()));
+            return Err(self.mismatch(code, "commission.members", published.members, members.len()));
         }
         let keys: BTreeSet<&str> = members.iter().filter_map(|member| member.key.as_deref()).collect();
         let known: BTreeSet<&str> = published.keys.iter().map(String::as_str).collect();
         if keys != known {
-            let [lacking, strange] =
+            let [missing, unexpected] =
                 [known.difference(&keys).next(), keys.difference(&known).next()].map(|key| *key.unwrap_or(&"–"));
-            return Err(self.differs(code, "commission.members.key", lacking, strange));
+            return Err(self.mismatch(code, "commission.members.key", missing, unexpected));
         }
-        let digest = own.and_then(|own| commission_sha256(own).ok()).unwrap_or_default();
-        Below::of_record(&self.files.given(&digest), &self.record)
+        let digest = recorded.and_then(|recorded| commission_sha256(recorded).ok()).unwrap_or_default();
+        Below::of_record(&self.files.to_given(&digest), &self.record)
     }
 
-    pub(super) fn differs(
+    pub(super) fn mismatch(
         &self,
         code: Code,
-        at: &str,
+        field: &str,
         expected: impl ToMessage,
         found: impl ToMessage,
     ) -> Box<Finding> {
-        differs(code, &self.files.path, &difference("record.json", at, expected, found))
+        differs(code, &self.files.path, &difference("record.json", field, expected, found))
     }
 }

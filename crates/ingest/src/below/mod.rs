@@ -1,7 +1,7 @@
 //! Imports the signed results of lower-level commissions, whose station rows are counted like protocols.
 
-mod acts;
 mod files;
+mod notes;
 pub(crate) mod papers;
 pub(crate) mod parts;
 pub(crate) mod stations;
@@ -24,48 +24,53 @@ use saylau_definition::{
     BelowSettings, Constituencies, ContestOf, ElectionFile, Layout, Purpose, Settings, SourceSettings, WideLayout,
 };
 
-/// Verifies each result whose commission is named by its digest, adds the valid ones to `settings` as sources and
-/// returns findings for the rest.
+/// Verifies each result whose commission is identified by a digest. Adds the valid results to `settings` as sources and
+/// returns findings for the others.
 pub(crate) fn import_results(
     folder: &Folder,
     file: &ElectionFile,
     settings: &mut Settings,
     sources: &mut Vec<Source>,
 ) -> Result<Vec<Finding>, Error> {
-    let (mut counted, mut places, mut findings) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut counted, mut spans, mut findings) = (Vec::new(), Vec::new(), Vec::new());
     for BelowSettings { result, commission } in &settings.below {
-        let files = ResultFiles::named(folder, file, result, sources)?;
-        match Below::of(&files.given(commission), |below| expected_definition(settings, below)) {
+        let files = ResultFiles::open_named(folder, file, result, sources)?;
+        match Below::of(&files.to_given(commission), |below| expected_definition(settings, below)) {
             Ok(below) => {
                 counted.push(below);
-                places.push(result.span());
+                spans.push(result.span());
             }
             Err(finding) => findings.push(finding.at(file.place(result.span()))),
         }
     }
-    for (at, place) in places.into_iter().enumerate() {
-        if let Some(finding) = Below::beside(&counted, at) {
-            findings.push(finding.at(file.place(place)));
+    for (index, span) in spans.into_iter().enumerate() {
+        if let Some(finding) = Below::beside(&counted, index) {
+            findings.push(finding.at(file.place(span)));
         } else {
             let contests = settings.election.contests.iter().zip(&settings.contests);
-            let options = contests.flat_map(|(contest, more)| {
-                contest.constituencies.iter().flat_map(|one| &one.options).chain(&more.shared)
+            let options = contests.flat_map(|(contest, contest_settings)| {
+                contest
+                    .constituencies
+                    .iter()
+                    .flat_map(|constituency| &constituency.options)
+                    .chain(&contest_settings.shared)
             });
-            let rows = results_csv_source(options, &Spanned::new(place, format!("{}/results.csv", counted[at].path)));
+            let rows = results_csv_source(options, &Spanned::new(span, format!("{}/results.csv", counted[index].path)));
             settings.sources.push(rows);
         }
     }
     Ok(findings)
 }
 
-/// The election definition that a lower-level result must match: this level's own, except that as-found constituencies
-/// are taken from `below`.
+/// Returns the election definition that a lower-level result must match. This is the current definition, except that
+/// unlisted constituencies are taken from `below`.
 fn expected_definition(settings: &Settings, below: &Election) -> Election {
     let mut contests = settings.election.contests.clone();
-    for (contest, more) in contests.iter_mut().zip(&settings.contests) {
-        if more.constituencies == Constituencies::AsFound {
+    for (contest, contest_settings) in contests.iter_mut().zip(&settings.contests) {
+        if contest_settings.constituencies == Constituencies::AsFound {
             let found = below.contest(&contest.id).into_iter().flat_map(|contest| &contest.constituencies);
-            let found = found.map(|one| Constituency { options: more.shared.clone(), ..one.clone() });
+            let found = found
+                .map(|constituency| Constituency { options: contest_settings.shared.clone(), ..constituency.clone() });
             contest.constituencies = found.collect();
         }
     }
@@ -78,7 +83,7 @@ fn results_csv_source<'o>(
     options: impl IntoIterator<Item = &'o BallotOption>,
     file: &Spanned<String>,
 ) -> SourceSettings {
-    let at = |text: &str| Spanned::new(file.span(), text.to_owned());
+    let spanned = |text: &str| Spanned::new(file.span(), text.to_owned());
     let column = |name: &str| Spanned::new(file.span(), ColumnName::Header(name.to_owned()));
     SourceSettings {
         files: vec![file.clone()],
@@ -92,13 +97,13 @@ fn results_csv_source<'o>(
         station_else: Vec::new(),
         region: Some(column("region")),
         constituency: Some(column("constituency")),
-        only: vec![(at("level"), vec![at("station")])],
+        only: vec![(spanned("level"), vec![spanned("station")])],
         not_votes: Vec::new(),
         versions: None,
         layout: Layout::Wide(WideLayout {
             accounts: None,
             options: Some(
-                options.into_iter().map(|option| (at(option.id.as_str()), column(&heading(&option.id)))).collect(),
+                options.into_iter().map(|option| (spanned(option.id.as_str()), column(&heading(&option.id)))).collect(),
             ),
             empty_is_zero: false,
         }),

@@ -1,5 +1,5 @@
-//! Lays the ballot papers of a part beside those of the whole. Each commission drafts its own election, so options are
-//! matched by name, never by identifier or position.
+//! Matches a lower commission's ballot papers to those of the combined election. Each commission defines its election
+//! independently, so options are matched by name rather than by identifier or position.
 
 use std::collections::BTreeMap;
 
@@ -12,125 +12,140 @@ use saylau_tally::text::{Id, Language};
 
 use super::Received;
 
-/// A ballot paper of a part.
+/// A lower commission's ballot paper, mapped to the combined election.
 pub(crate) struct Paper {
-    /// The identifiers of its contest and constituency in the part.
-    pub theirs: (Id, Id),
-    /// The index of the contest here.
+    /// The contest and constituency identifiers used by the lower commission.
+    pub source_ids: (Id, Id),
+    /// The index of the contest in the combined election.
     pub contest: usize,
-    /// The index of the constituency here.
+    /// The index of the constituency in the combined election.
     pub constituency: usize,
-    /// For each option here, its column in `results.csv`, counted from the end, if the part has it.
+    /// The `results.csv` column of each option of the combined election, counted from the last column. `None` if the
+    /// lower commission's result lacks the option.
     pub columns: Vec<Option<usize>>,
-    /// For each of its options, the identifier here.
+    /// A map from the lower commission's option identifiers to those of the combined election.
     pub options: BTreeMap<Id, Id>,
-    /// The voters that the part states apart from its protocols.
+    /// The number of eligible voters, if stated separately from the protocols.
     pub entitled: Option<u64>,
-    /// The voters in its protocols.
+    /// The sum of the registered voters in the protocols.
     pub on_list: Option<u64>,
-    /// Whether a station's 0 invalid ballots may be an assumption.
+    /// Whether a station's count of zero invalid ballots may be assumed rather than reported.
     pub assumes_no_invalid: bool,
 }
 
-/// Whether two contests fill the same kind of office by the same rule.
-pub fn is_same_vote(one: &Contest, other: &Contest) -> bool {
-    let is_same_kind = match (&one.kind, &other.kind) {
-        // What else these kinds say matters only to the commission that decides.
+/// Returns `true` if two contests elect the same kind of office under the same rule.
+pub fn is_same_vote(first: &Contest, second: &Contest) -> bool {
+    let is_same_kind = match (&first.kind, &second.kind) {
+        // The other fields of these variants only affect the commission that determines the outcome.
         (ContestKind::Referendum { .. }, ContestKind::Referendum { .. }) => true,
-        (ContestKind::Maslikhat { .. }, ContestKind::Maslikhat { .. }) => one.is_of_lists() == other.is_of_lists(),
-        (one, other) => one == other,
+        (ContestKind::Maslikhat { .. }, ContestKind::Maslikhat { .. }) => first.is_of_lists() == second.is_of_lists(),
+        (first, second) => first == second,
     };
-    is_same_kind && (one.votes_each, one.ranked) == (other.votes_each, other.ranked)
+    is_same_kind && (first.votes_each, first.ranked) == (second.votes_each, second.ranked)
 }
 
-/// Whether an option is known by its role, in whatever words it stands on the ballot paper.
+/// Returns `true` if an option is identified by its role rather than by its wording on the ballot paper.
 pub fn is_unnamed(option: &BallotOption) -> bool {
     !matches!(option.role, Role::Contender | Role::Withdrawn)
 }
 
-/// All ballot papers of a result, or the finding that one of them is not of this election.
-pub(super) fn of(received: &Received, part: &PartSettings, settings: &Settings) -> Result<Vec<Paper>, Box<Finding>> {
+/// Matches all ballot papers of a result. Returns a finding if one does not belong to this election.
+pub(super) fn match_papers(
+    received: &Received,
+    part: &PartSettings,
+    settings: &Settings,
+) -> Result<Vec<Paper>, Box<Finding>> {
     let (contests, mut columns) = (&received.record.election.contests, BTreeMap::new());
     for option in contests.iter().flat_map(|contest| &contest.constituencies).flat_map(|paper| &paper.options) {
         let next = columns.len();
         columns.entry(&option.id).or_insert(next);
     }
     let mut papers = Vec::new();
-    for theirs in contests {
-        let contest = contest_here(received, theirs, part, settings)?;
-        let ours = &settings.election.contests[contest].constituencies;
-        for paper in &theirs.constituencies {
-            let is_it = |own: &Constituency| own.id.as_str() == part.spelt(paper.id.as_str());
-            let constituency =
-                ours.iter().position(is_it).ok_or_else(|| strange(received, "constituencies", paper.id.as_str()))?;
-            let (own, count) = (&ours[constituency], received.record.count_of(&theirs.id, &paper.id));
-            if let Some((here, there)) = own.seats.zip(paper.seats).filter(|(here, there)| here != there) {
-                return Err(received.differs(Code::BelowOtherElection, "seats", here, there));
+    for part_contest in contests {
+        let contest = match_contest(received, part_contest, part, settings)?;
+        let constituencies = &settings.election.contests[contest].constituencies;
+        for paper in &part_contest.constituencies {
+            let has_same_id = |target: &Constituency| target.id.as_str() == part.spelt(paper.id.as_str());
+            let constituency = constituencies
+                .iter()
+                .position(has_same_id)
+                .ok_or_else(|| unknown_value(received, "constituencies", paper.id.as_str()))?;
+            let (target, count) =
+                (&constituencies[constituency], received.record.count_of(&part_contest.id, &paper.id));
+            if let Some((local, remote)) = target.seats.zip(paper.seats).filter(|(local, remote)| local != remote) {
+                return Err(received.mismatch(Code::BelowOtherElection, "seats", local, remote));
             }
-            let (mut found, mut options) = (vec![None; own.options.len()], BTreeMap::new());
-            for (at, option) in paper.options.iter().enumerate() {
-                match option_here(option, own, part).filter(|here| found[*here].is_none()) {
-                    Some(here) => {
-                        found[here] = Some(columns.len() - columns[&option.id]);
-                        options.insert(option.id.clone(), own.options[here].id.clone());
+            let (mut found, mut options) = (vec![None; target.options.len()], BTreeMap::new());
+            for (index, option) in paper.options.iter().enumerate() {
+                match match_option(option, target, part).filter(|local| found[*local].is_none()) {
+                    Some(local) => {
+                        found[local] = Some(columns.len() - columns[&option.id]);
+                        options.insert(option.id.clone(), target.options[local].id.clone());
                     }
-                    None if count.is_none_or(|count| count.votes[at] == 0) => {}
-                    None => return Err(strange(received, "options", option.name.get(Language::English))),
+                    None if count.is_none_or(|count| count.votes[index] == 0) => {}
+                    None => return Err(unknown_value(received, "options", option.name.get(Language::English))),
                 }
             }
             papers.push(Paper {
-                theirs: (theirs.id.clone(), paper.id.clone()),
+                source_ids: (part_contest.id.clone(), paper.id.clone()),
                 contest,
                 constituency,
                 columns: found,
                 options,
                 entitled: paper.entitled,
                 on_list: count.and_then(|count| count.account(Account::OnList)),
-                assumes_no_invalid: received.assumes_no_invalid(theirs),
+                assumes_no_invalid: received.assumes_no_invalid(part_contest),
             });
         }
     }
     Ok(papers)
 }
 
-pub(super) fn strange(received: &Received, at: &str, found: &str) -> Box<Finding> {
-    received.differs(Code::BelowOtherElection, at, say!("one of this election"), found)
+pub(super) fn unknown_value(received: &Received, field: &str, found: &str) -> Box<Finding> {
+    received.mismatch(Code::BelowOtherElection, field, say!("one of this election"), found)
 }
 
-fn contest_here(
+fn match_contest(
     received: &Received,
-    theirs: &Contest,
+    part_contest: &Contest,
     part: &PartSettings,
     settings: &Settings,
 ) -> Result<usize, Box<Finding>> {
-    let (election, id) = (&settings.election, theirs.id.as_str());
+    let (election, id) = (&settings.election, part_contest.id.as_str());
     let id = part.contests.get(id).map_or(id, String::as_str);
-    let at = election.contests.iter().position(|own| own.id.as_str() == id);
-    let day = at.and_then(|at| settings.contests[at].date).unwrap_or(election.date);
-    if day != received.day(theirs) {
-        return Err(received.differs(Code::BelowOtherElection, "date", day, received.day(theirs)));
+    let index = election.contests.iter().position(|target| target.id.as_str() == id);
+    let day = index.and_then(|index| settings.contests[index].date).unwrap_or(election.date);
+    if day != received.day(part_contest) {
+        return Err(received.mismatch(Code::BelowOtherElection, "date", day, received.day(part_contest)));
     }
-    // A commission may have counted the runoff as a vote of its own. Its day tells what it was.
-    let is_same_round =
-        |own: &Contest| (own.round == Round::First) == (theirs.round == Round::First) || day > election.date;
-    at.filter(|at| is_same_vote(&election.contests[*at], theirs) && is_same_round(&election.contests[*at])).ok_or_else(
-        || {
-            received.differs(
+    // A commission may have counted the runoff as a standalone contest, in which case the date identifies it.
+    let is_same_round = |target: &Contest| {
+        (target.round == Round::First) == (part_contest.round == Round::First) || day > election.date
+    };
+    index
+        .filter(|index| {
+            is_same_vote(&election.contests[*index], part_contest) && is_same_round(&election.contests[*index])
+        })
+        .ok_or_else(|| {
+            received.mismatch(
                 Code::BelowOtherElection,
                 "contests",
                 say!("the same kind, rule and round"),
                 say!("another"),
             )
-        },
-    )
+        })
 }
 
-fn option_here(theirs: &BallotOption, paper: &Constituency, part: &PartSettings) -> Option<usize> {
-    let name = part.spelt(theirs.name.get(Language::English));
-    let is_it = |own: &BallotOption| {
-        if is_unnamed(theirs) { own.role == theirs.role } else { own.name.get(Language::English) == name }
+fn match_option(part_option: &BallotOption, paper: &Constituency, part: &PartSettings) -> Option<usize> {
+    let name = part.spelt(part_option.name.get(Language::English));
+    let is_match = |target: &BallotOption| {
+        if is_unnamed(part_option) {
+            target.role == part_option.role
+        } else {
+            target.name.get(Language::English) == name
+        }
     };
-    let alike: Vec<usize> = (0..paper.options.len()).filter(|at| is_it(&paper.options[*at])).collect();
-    // Only their identifiers tell namesakes apart.
-    alike.iter().copied().find(|at| alike.len() == 1 || paper.options[*at].id == theirs.id)
+    let candidates: Vec<usize> = (0..paper.options.len()).filter(|index| is_match(&paper.options[*index])).collect();
+    // Options with the same name are distinguished by identifier.
+    candidates.iter().copied().find(|index| candidates.len() == 1 || paper.options[*index].id == part_option.id)
 }

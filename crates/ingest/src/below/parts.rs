@@ -1,4 +1,4 @@
-//! Decides which results of the lower commissions count, and finds the parts that have none.
+//! Selects the lower commissions' results to count, and reports the parts of the election that have no result.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,26 +15,26 @@ use saylau_tally::text::Id;
 use toml::Spanned;
 
 use super::papers::{self, Paper};
-use super::{ResultFiles, acts, results_csv_source};
+use super::{ResultFiles, notes, results_csv_source};
 
-/// The results that count, by the index of the source that reads each.
+/// The results to count, keyed by the index of the source that reads each.
 pub(crate) type Parts<'f> = BTreeMap<usize, Part<'f>>;
 
-/// A result that its commission has signed.
+/// A lower commission's result with verified signatures.
 pub(crate) struct Part<'f> {
     pub commission: &'f LowerCommission,
     pub settings: &'f PartSettings,
     pub below: Below,
-    /// The SHA-256 digest of the `results.csv` that was signed.
+    /// The SHA-256 digest of the signed `results.csv`.
     pub results_sha256: String,
     pub papers: Vec<Paper>,
-    /// The codes of its warnings and accepted errors.
-    doubts: Vec<String>,
-    /// The notes on what its commission corrected and accepted.
-    acts: Vec<Finding>,
+    /// The codes of the result's warnings and accepted errors.
+    warning_codes: Vec<String>,
+    /// Notes on the commission's corrections and accepted findings.
+    notes: Vec<Finding>,
 }
 
-/// Adds a source to `settings` for each result that counts, and a finding for each that does not.
+/// Adds a source to `settings` for each accepted result, and a finding for each rejected result.
 pub(crate) fn import<'f>(
     folder: &Folder,
     file: &'f ElectionFile,
@@ -42,9 +42,9 @@ pub(crate) fn import<'f>(
     sources: &mut Vec<Source>,
     findings: &mut Vec<Finding>,
 ) -> Result<Parts<'f>, Error> {
-    let (commissions, given) = (&file.premises().lower_commissions, &file.premises().parts);
-    let files = given.iter().map(|part| ResultFiles::named(folder, file, &part.result, sources));
-    let files = files.collect::<Result<Vec<_>, _>>()?.into_par_iter().zip(given);
+    let (commissions, part_settings) = (&file.premises().lower_commissions, &file.premises().parts);
+    let files = part_settings.iter().map(|part| ResultFiles::open_named(folder, file, &part.result, sources));
+    let files = files.collect::<Result<Vec<_>, _>>()?.into_par_iter().zip(part_settings);
     let checked: Vec<_> = files.map(|(files, part)| Part::new(files, part, commissions, settings)).collect();
     let mut signed = Vec::new();
     for part in checked {
@@ -54,13 +54,13 @@ pub(crate) fn import<'f>(
         }
     }
     let all: Vec<Below> = signed.iter().map(|part| part.below.clone()).collect();
-    let refusals = (0..all.len()).map(|at| Below::beside(&all, at)).collect();
-    refuse(&mut signed, refusals, findings);
-    let refusals = signed.iter().map(|part| part.rival(&signed)).collect();
-    refuse(&mut signed, refusals, findings);
+    let rejections = (0..all.len()).map(|index| Below::beside(&all, index)).collect();
+    remove_rejected(&mut signed, rejections, findings);
+    let rejections = signed.iter().map(|part| part.find_conflict(&signed)).collect();
+    remove_rejected(&mut signed, rejections, findings);
 
-    findings.extend(missing(commissions, &signed, &settings.election));
-    add_up_voters(&signed, &mut settings.election);
+    findings.extend(missing_parts(commissions, &signed, &settings.election));
+    sum_eligible_voters(&signed, &mut settings.election);
     let mut parts = Parts::new();
     for part in signed {
         findings.extend(part.findings(&settings.election));
@@ -71,11 +71,11 @@ pub(crate) fn import<'f>(
     Ok(parts)
 }
 
-/// Takes out the parts that have a refusal in the same place.
-fn refuse(parts: &mut Vec<Part>, refusals: Vec<Option<Finding>>, findings: &mut Vec<Finding>) {
-    let mut each = refusals.iter();
-    parts.retain(|_| each.next().is_some_and(Option::is_none));
-    findings.extend(refusals.into_iter().flatten());
+/// Removes each part whose corresponding entry in `rejections` is `Some`, and appends those findings to `findings`.
+fn remove_rejected(parts: &mut Vec<Part>, rejections: Vec<Option<Finding>>, findings: &mut Vec<Finding>) {
+    let mut iter = rejections.iter();
+    parts.retain(|_| iter.next().is_some_and(Option::is_none));
+    findings.extend(rejections.into_iter().flatten());
 }
 
 pub(super) fn finding(code: LaterCode, severity: Severity, commission: &LowerCommission) -> Finding {
@@ -87,34 +87,38 @@ impl<'f> Part<'f> {
         files: ResultFiles,
         settings: &'f PartSettings,
         commissions: &'f [LowerCommission],
-        whole: &Settings,
+        combined: &Settings,
     ) -> Result<Self, Box<Finding>> {
         let received = files.read()?;
         let name = received.part().map(|name| settings.spelt(name));
-        let commission = commissions.iter().find(|one| Some(one.part.as_str()) == name);
-        let commission = commission.ok_or_else(|| papers::strange(&received, "part", name.unwrap_or("–")))?;
+        let commission = commissions.iter().find(|candidate| Some(candidate.part.as_str()) == name);
+        let commission = commission.ok_or_else(|| papers::unknown_value(&received, "part", name.unwrap_or("–")))?;
         let (record, is_first_revision) = (&received.record, settings.revision < 2);
         let below = received.check(commission)?;
         let below = if is_first_revision { below.under_law_in_force(record)? } else { below };
-        let papers = papers::of(&received, settings, whole)?;
-        let acts = if is_first_revision {
+        let papers = papers::match_papers(&received, settings, combined)?;
+        let notes = if is_first_revision {
             Vec::new()
         } else {
-            acts::notes(commission.part.as_str(), record, &papers, &whole.election)
+            notes::build(commission.part.as_str(), record, &papers, &combined.election)
         };
         let results_sha256 = received.results_sha256().to_owned();
-        Ok(Self { commission, settings, below, results_sha256, papers, doubts: doubts(record), acts })
+        Ok(Self { commission, settings, below, results_sha256, papers, warning_codes: warning_codes(record), notes })
     }
 
-    /// The finding that the part has another result for one of its ballot papers. Nothing says which is right.
-    fn rival(&self, all: &[Self]) -> Option<Finding> {
-        let is_own = |paper: &Paper| {
-            self.papers.iter().any(|own| (own.contest, own.constituency) == (paper.contest, paper.constituency))
+    /// Returns a finding if another result of the same part covers one of the same ballot papers. There is no way to
+    /// determine which result is correct.
+    fn find_conflict(&self, all: &[Self]) -> Option<Finding> {
+        let is_shared = |paper: &Paper| {
+            self.papers
+                .iter()
+                .any(|own_paper| (own_paper.contest, own_paper.constituency) == (paper.contest, paper.constituency))
         };
         let mut others = all
             .iter()
             .filter(|other| other.commission.part == self.commission.part && other.below.sha256 != self.below.sha256);
-        let mut paths = [self, others.find(|other| other.papers.iter().any(is_own))?].map(|one| one.below.path.clone());
+        let mut paths =
+            [self, others.find(|other| other.papers.iter().any(is_shared))?].map(|part| part.below.path.clone());
         paths.sort();
         let [result, other] = paths.map(Value::Text);
         Some(
@@ -124,42 +128,48 @@ impl<'f> Part<'f> {
         )
     }
 
-    /// What the commission above must know of it. A name that it lacks had no votes there, or is spelt otherwise.
+    /// Returns the findings that the higher commission must review. An option missing from the result either received
+    /// no votes there or is spelt differently.
     fn findings(&self, election: &Election) -> Vec<Finding> {
-        let lacks = |paper: &Paper| {
+        let missing_options = |paper: &Paper| {
             let contest = &election.contests[paper.contest];
             let options = contest.constituencies[paper.constituency].options.iter().zip(&paper.columns);
-            let lacking: Vec<Id> =
-                options.filter(|(_, column)| column.is_none()).map(|(one, _)| one.id.clone()).collect();
+            let missing_ids: Vec<Id> =
+                options.filter(|(_, column)| column.is_none()).map(|(option, _)| option.id.clone()).collect();
             let finding = finding(LaterCode::PartLacksOption, Severity::Blocking, self.commission).about(&contest.id);
-            (!lacking.is_empty()).then(|| finding.with("options", Value::Options(lacking)))
+            (!missing_ids.is_empty()).then(|| finding.with("options", Value::Options(missing_ids)))
         };
-        let doubts = (!self.doubts.is_empty()).then(|| {
+        let warning_codes = (!self.warning_codes.is_empty()).then(|| {
             finding(LaterCode::PartHasFindings, Severity::Warning, self.commission)
-                .with("codes", Value::Text(self.doubts.join(", ")))
+                .with("codes", Value::Text(self.warning_codes.join(", ")))
         });
-        self.papers.iter().filter_map(lacks).chain(doubts).chain(self.acts.iter().cloned()).collect()
+        self.papers.iter().filter_map(missing_options).chain(warning_codes).chain(self.notes.iter().cloned()).collect()
     }
 }
 
-/// The warnings about the secret ballot are left out: the same rows raise them here.
-fn doubts(record: &Record) -> Vec<String> {
-    let grave = record.findings.counts.iter().filter(|count| count.severity != Severity::Note);
-    grave.map(|count| count.code.clone()).filter(|code| *code != Code::FewBallots && *code != Code::OneChoice).collect()
+/// Returns the codes of a record's warnings and errors. Ballot secrecy warnings are omitted, because the same rows
+/// trigger them again in the combined result.
+fn warning_codes(record: &Record) -> Vec<String> {
+    let serious = record.findings.counts.iter().filter(|count| count.severity != Severity::Note);
+    serious
+        .map(|count| count.code.clone())
+        .filter(|code| *code != Code::FewBallots && *code != Code::OneChoice)
+        .collect()
 }
 
-fn missing(commissions: &[LowerCommission], parts: &[Part], election: &Election) -> Vec<Finding> {
-    // A runoff in constituencies, and a seat of the Senate, need not concern every part.
-    let is_everywhere = |contest: &Contest| {
+fn missing_parts(commissions: &[LowerCommission], parts: &[Part], election: &Election) -> Vec<Finding> {
+    // Constituency runoffs and Senate elections need not involve every part.
+    let involves_every_part = |contest: &Contest| {
         contest.constituency(&Id::nation()).is_some()
             || (contest.round == Round::First && contest.kind != ContestKind::Senate)
     };
     let mut findings = Vec::new();
     for commission in commissions {
-        let own = parts.iter().filter(|part| part.commission.part == commission.part);
-        let counted: BTreeSet<usize> = own.flat_map(|part| &part.papers).map(|paper| paper.contest).collect();
-        for (at, contest) in election.contests.iter().enumerate() {
-            if counted.is_empty() || (is_everywhere(contest) && !counted.contains(&at)) {
+        let commission_parts = parts.iter().filter(|part| part.commission.part == commission.part);
+        let counted: BTreeSet<usize> =
+            commission_parts.flat_map(|part| &part.papers).map(|paper| paper.contest).collect();
+        for (index, contest) in election.contests.iter().enumerate() {
+            if counted.is_empty() || (involves_every_part(contest) && !counted.contains(&index)) {
                 let vote = if counted.is_empty() { "any" } else { contest.id.as_str() };
                 let finding = finding(LaterCode::PartMissing, Severity::Blocking, commission).about(&contest.id);
                 findings.push(finding.with("vote", Value::Text(vote.to_owned())));
@@ -169,8 +179,9 @@ fn missing(commissions: &[LowerCommission], parts: &[Part], election: &Election)
     findings
 }
 
-/// Gives a constituency the voters of its parts, if some state them apart from the protocols and all of them know them.
-fn add_up_voters(parts: &[Part], election: &mut Election) {
+/// Sets each constituency's eligible voters to the sum over its parts. This applies only if every part has a figure and
+/// at least one states it separately from the protocols.
+fn sum_eligible_voters(parts: &[Part], election: &mut Election) {
     let mut papers: BTreeMap<_, Vec<&Paper>> = BTreeMap::new();
     for paper in parts.iter().flat_map(|part| &part.papers) {
         papers.entry((paper.contest, paper.constituency)).or_default().push(paper);

@@ -1,4 +1,5 @@
-//! Keeps each station to one part, and adds up the stations of each part for the summary table.
+//! Ensures that each station belongs to only one lower commission, and sums each commission's stations for the summary
+//! table.
 
 use std::collections::BTreeMap;
 
@@ -15,23 +16,27 @@ use crate::inputs::Inputs;
 use crate::readers::source_rows::{SetAsideRow, SourceRows};
 use crate::scope::{Located, Scope};
 
-/// The pieces of a station's name from the last. One commission may write `12` for another's `North/012`.
-fn pieces(station: &Id) -> impl Iterator<Item = &str> {
+/// Returns the components of a station's name in reverse order, without leading zeros. One commission may write `12`
+/// where another writes `North/012`.
+fn name_components(station: &Id) -> impl Iterator<Item = &str> {
     station.as_str().rsplit('/').map(|piece| piece.trim_start_matches('0'))
 }
 
-/// Sets aside the stations that an earlier part has too.
-pub(crate) fn set_shared_aside(scope: &Scope, inputs: &Inputs, readings: &mut [SourceRows]) {
+/// Rejects stations that also appear in an earlier commission's result.
+pub(crate) fn reject_shared_stations(scope: &Scope, inputs: &Inputs, readings: &mut [SourceRows]) {
     let mut seen: FxHashMap<(usize, String), Vec<(Id, &Id)>> = FxHashMap::default();
     for SourceRows { usage, protocols, aside, findings, .. } in readings {
         let Some(part) = scope.parts.get(&inputs.usages[*usage].source) else { continue };
-        let own = &part.commission.part;
+        let part_id = &part.commission.part;
         protocols.retain(|protocol| {
             let (Located { contest, station, .. }, origin) = (&protocol.located, protocol.origin);
-            let alike = seen.entry((*contest, pieces(station).take(1).collect())).or_default();
-            let is_it = |other: &Id| pieces(other).zip(pieces(station)).all(|(one, other)| one == other);
-            let Some((_, other)) = alike.iter().find(|(other, part)| *part != own && is_it(other)) else {
-                alike.push((station.clone(), own));
+            let candidates = seen.entry((*contest, name_components(station).take(1).collect())).or_default();
+            let is_same_station = |other: &Id| {
+                name_components(other).zip(name_components(station)).all(|(component, other)| component == other)
+            };
+            let Some((_, other)) = candidates.iter().find(|(other, part)| *part != part_id && is_same_station(other))
+            else {
+                candidates.push((station.clone(), part_id));
                 return true;
             };
             let shared = finding(LaterCode::StationInTwoParts, Severity::Blocking, part.commission)
@@ -48,7 +53,8 @@ pub(crate) fn set_shared_aside(scope: &Scope, inputs: &Inputs, readings: &mut [S
     }
 }
 
-/// The rows of the summary table; `None` unless every station is of a part, for they would not add up to the total.
+/// Returns the rows of the summary table. Returns `None` if any station is not from a lower commission, because the
+/// rows would then not add up to the total.
 pub(crate) fn summary(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Option<Vec<Finding>> {
     let mut sums = BTreeMap::new();
     for ((_, contest), stations) in assembled.stations.iter().filter(|((group, _), _)| *group == SourceGroup::Count) {
@@ -70,6 +76,6 @@ pub(crate) fn summary(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> 
     });
     let mut rows: Vec<PartRow> = rows.collect();
     let commissions = &scope.file.premises().lower_commissions;
-    rows.sort_by_cached_key(|row| commissions.iter().position(|one| one.part.as_str() == row.part));
+    rows.sort_by_cached_key(|row| commissions.iter().position(|commission| commission.part.as_str() == row.part));
     Some(rows.iter().map(PartRow::note).collect())
 }

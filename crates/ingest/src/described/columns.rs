@@ -27,17 +27,17 @@ pub(super) struct PlaceColumns {
 }
 
 impl PlaceColumns {
-    /// The index of the rightmost of these columns.
+    /// Returns the index of the rightmost of these columns.
     pub(super) fn last(&self) -> usize {
         let Self { contest, station, region, constituency } = self;
         contest.iter().chain(station).chain(region).chain(constituency).copied().max().unwrap_or(0)
     }
 }
 
-/// The columns that together name one choice, and the columns that hold its votes.
+/// The columns that together name one choice, and the columns that contain its votes.
 pub(super) struct ChoiceColumns {
     pub choice: Vec<usize>,
-    /// Each column with its "subtract" flag, which is always false here.
+    /// Each vote column with its "subtract" flag, which is always `false` here.
     pub votes: Vec<(usize, bool)>,
 }
 
@@ -56,17 +56,17 @@ pub(super) struct DescribedColumns {
     pub sums: Vec<SummedColumns>,
     pub empty: Vec<String>,
     pub empty_is_zero: bool,
-    /// The number of cells up to the last one that is read or known to hold a number.
+    /// The number of cells up to the last one that is read or is known to be numeric.
     pub width: usize,
     /// Whether the source maps an empty choice cell to an option or account.
-    pub takes_nameless: bool,
+    pub allows_empty_choice: bool,
     pub keep: Vec<(usize, Vec<String>)>,
     pub drop: Vec<(usize, Vec<String>)>,
     pub total: Vec<(usize, Vec<String>)>,
 }
 
 impl DescribedColumns {
-    /// The indices of all columns that are read, including `merged`.
+    /// Returns the indices of all columns that are read, including `merged`.
     pub(super) fn used(&self, merged: &[usize]) -> Vec<usize> {
         let PlaceColumns { contest, station, region, constituency } = &self.place;
         let votes = |group: &ChoiceColumns| group.votes.iter().map(|(column, _)| *column).collect::<Vec<_>>();
@@ -79,7 +79,7 @@ impl DescribedColumns {
     }
 }
 
-/// The index of the first column that matches a name or pattern.
+/// Returns the index of the first column that matches a name or pattern.
 pub(super) fn first_column(sheet: &Sheet, name: &Spanned<ColumnName>, file: &ElectionFile) -> Result<usize, Error> {
     Ok(select(sheet, name, file, &BTreeSet::new())?[0].1)
 }
@@ -91,19 +91,19 @@ pub(super) fn columns(
     texts: &mut Interner,
 ) -> Result<(DescribedColumns, Mapping), Error> {
     let Context { file, settings, source, description } = *given;
-    let all = |names: &[Spanned<ColumnName>]| {
+    let resolve_all = |names: &[Spanned<ColumnName>]| {
         names.iter().map(|name| first_column(sheet, name, file)).collect::<Result<Vec<_>, _>>()
     };
-    let first =
+    let resolve_optional =
         |name: &Option<Spanned<ColumnName>>| name.as_ref().map(|name| first_column(sheet, name, file)).transpose();
     let contest = match &source.contest {
-        ContestOf::Columns(names) => all(names)?,
+        ContestOf::Columns(names) => resolve_all(names)?,
         ContestOf::Source(_) | ContestOf::File => Vec::new(),
     };
-    let (region, constituency) = (first(&source.region)?, first(&source.constituency)?);
-    let place = PlaceColumns { contest, station: all(&source.station)?, region, constituency };
-    let parts = all(&description.parts)?;
-    let groups = groups(given, sheet)?;
+    let (region, constituency) = (resolve_optional(&source.region)?, resolve_optional(&source.constituency)?);
+    let place = PlaceColumns { contest, station: resolve_all(&source.station)?, region, constituency };
+    let parts = resolve_all(&description.parts)?;
+    let groups = resolve_groups(given, sheet)?;
     let rules = |rules: &[Rule]| {
         let rule = |(name, texts): &Rule| Ok((first_column(sheet, name, file)?, texts.clone()));
         rules.iter().map(rule).collect::<Result<Vec<_>, Error>>()
@@ -114,17 +114,17 @@ pub(super) fn columns(
     if let ContestOf::Source(contest) = source.contest {
         mapping.contest = Some(settings.election.contests[contest].id.clone());
     }
-    let told =
+    let mapped =
         |columns: &mut dyn Iterator<Item = usize>| columns.map(|column| sheet.mapped(column)).collect::<Vec<_>>();
     let votes = &mut groups.iter().flat_map(|group| group.votes.iter().map(|(column, _)| *column));
     let choice = &mut groups.iter().flat_map(|group| group.choice.iter().copied());
     for (meaning, columns) in [
-        (Meaning::Contest, told(&mut place.contest.iter().copied())),
-        (Meaning::Station, told(&mut place.station.iter().copied())),
-        (Meaning::Region, told(&mut place.region.into_iter())),
-        (Meaning::Constituency, told(&mut place.constituency.into_iter())),
-        (Meaning::Option, told(choice)),
-        (Meaning::Votes, told(votes)),
+        (Meaning::Contest, mapped(&mut place.contest.iter().copied())),
+        (Meaning::Station, mapped(&mut place.station.iter().copied())),
+        (Meaning::Region, mapped(&mut place.region.into_iter())),
+        (Meaning::Constituency, mapped(&mut place.constituency.into_iter())),
+        (Meaning::Option, mapped(choice)),
+        (Meaning::Votes, mapped(votes)),
     ] {
         if !columns.is_empty() {
             mapping.columns.insert(meaning, columns);
@@ -142,17 +142,20 @@ pub(super) fn columns(
         sums: Vec::new(),
         empty: description.empty.clone(),
         empty_is_zero: description.empty_is_zero,
-        takes_nameless: description.choices.contains_key(""),
+        allows_empty_choice: description.choices.contains_key(""),
     };
-    columns.sums = sums(given, sheet, texts, &columns, &mut mapping)?;
-    let cells = columns.used(&not_votes(given, sheet)?).into_iter().filter(|at| sheet.mapped(*at).position.is_some());
+    columns.sums = resolve_sums(given, sheet, texts, &columns, &mut mapping)?;
+    let cells = columns
+        .used(&non_vote_columns(given, sheet)?)
+        .into_iter()
+        .filter(|index| sheet.mapped(*index).position.is_some());
     columns.width = cells.max().map_or(0, |last| last + 1);
     Ok((columns, mapping))
 }
 
 /// Resolves the `choice` and `votes` columns. A pattern that matches several columns yields one choice for each text
 /// that its `*` matches.
-fn groups(given: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, Error> {
+fn resolve_groups(given: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, Error> {
     let Context { file, description, .. } = *given;
     let none = BTreeSet::new();
     let selected = |names: &[Spanned<ColumnName>]| {
@@ -172,38 +175,38 @@ fn groups(given: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, Error> {
             votes: all(&votes).map(|column| (column, false)).collect(),
         }]);
     }
-    let stars: Vec<&str> = match choice.iter().chain(&votes).find(|columns| columns.len() > 1) {
-        Some(several) => several.iter().map(|(star, _)| star.as_str()).collect(),
+    let captures: Vec<&str> = match choice.iter().chain(&votes).find(|columns| columns.len() > 1) {
+        Some(matches) => matches.iter().map(|(star, _)| star.as_str()).collect(),
         None => vec![""],
     };
-    let of = |columns: &[Vec<MatchedColumn>], star: &str, names: &[Spanned<ColumnName>]| {
+    let columns_for = |columns: &[Vec<MatchedColumn>], star: &str, names: &[Spanned<ColumnName>]| {
         let column = |(columns, name): (&Vec<MatchedColumn>, &Spanned<ColumnName>)| {
             match columns.as_slice() {
             // A column named without `*` is shared by all choices.
-            [(_, only)] if stars.len() == 1 || !name.get_ref().is_pattern(sheet.headers()) => Ok(*only),
-            several => several.iter().find(|(other, _)| other == star).map(|(_, column)| *column).ok_or_else(|| {
-                file.complain(name.span(), say!("no column is {} with `{star}` for `*`", name.get_ref()))
-                    .help(say!("the columns of each choice are found by what stands for `*`, which must be the same in all of them"))
+            [(_, only)] if captures.len() == 1 || !name.get_ref().is_pattern(sheet.headers()) => Ok(*only),
+            matches => matches.iter().find(|(other, _)| other == star).map(|(_, column)| *column).ok_or_else(|| {
+                file.complain(name.span(), say!("no column matches {} with `{star}` in place of `*`", name.get_ref()))
+                    .help(say!("a choice's columns are matched by the text in place of `*`, which must be the same in all of them"))
             }),
         }
         };
         columns.iter().zip(names).map(column).collect::<Result<Vec<_>, Error>>()
     };
     let group = |star: &&str| {
-        let votes = of(&votes, star, &description.votes)?.into_iter().map(|column| (column, false)).collect();
-        Ok(ChoiceColumns { choice: of(&choice, star, &description.choice)?, votes })
+        let votes = columns_for(&votes, star, &description.votes)?.into_iter().map(|column| (column, false)).collect();
+        Ok(ChoiceColumns { choice: columns_for(&choice, star, &description.choice)?, votes })
     };
-    stars.iter().map(group).collect()
+    captures.iter().map(group).collect()
 }
 
-/// The indices of the numeric columns that the source declares not to be votes.
-pub(super) fn not_votes(given: &Context, sheet: &Sheet) -> Result<Vec<usize>, Error> {
+/// Returns the indices of the numeric columns that the source declares not to be votes.
+pub(super) fn non_vote_columns(given: &Context, sheet: &Sheet) -> Result<Vec<usize>, Error> {
     let selected = given.source.not_votes.iter().map(|name| select(sheet, name, given.file, &BTreeSet::new()));
     Ok(selected.collect::<Result<Vec<_>, _>>()?.into_iter().flatten().map(|(_, column)| column).collect())
 }
 
 /// Resolves the columns of `[source.figures]` and records them in `mapping`.
-fn sums(
+fn resolve_sums(
     given: &Context,
     sheet: &Sheet,
     texts: &mut Interner,
@@ -211,60 +214,59 @@ fn sums(
     mapping: &mut Mapping,
 ) -> Result<Vec<SummedColumns>, Error> {
     let Context { file, description, .. } = *given;
-    let mut taken: BTreeSet<usize> = columns.used(&[]).into_iter().chain(not_votes(given, sheet)?).collect();
+    let mut used: BTreeSet<usize> = columns.used(&[]).into_iter().chain(non_vote_columns(given, sheet)?).collect();
     let mut sums = Vec::new();
-    let (each, named): (Vec<_>, Vec<_>) = description.figures.iter().partition(|(name, _)| name.get_ref() == "*");
+    let (wildcards, named): (Vec<_>, Vec<_>) = description.figures.iter().partition(|(name, _)| name.get_ref() == "*");
     let mut unique: FxHashMap<&str, Option<usize>> = FxHashMap::default();
-    for (at, header) in sheet.headers().iter().enumerate() {
-        unique.entry(header).and_modify(|known| *known = None).or_insert(Some(at));
+    for (index, header) in sheet.headers().iter().enumerate() {
+        unique.entry(header).and_modify(|known| *known = None).or_insert(Some(index));
     }
-    for (name, written) in named {
-        let mut of_sum = Vec::new();
-        for one in written {
-            // A search of the header for each of thousands of candidates would take too long.
-            if let ColumnName::Header(header) = one.get_ref()
+    for (name, terms_spec) in named {
+        let mut terms = Vec::new();
+        for term in terms_spec {
+            // Use the index, because a linear search of the header is too slow with thousands of candidates.
+            if let ColumnName::Header(header) = term.get_ref()
                 && !header.starts_with('-')
                 && let Some(Some(column)) = unique.get(header.trim())
             {
-                of_sum.push((*column, false));
+                terms.push((*column, false));
                 continue;
             }
-            let (one, minus) = strip_minus(sheet, one)?;
-            of_sum.extend(select(sheet, &one, file, &BTreeSet::new())?.into_iter().map(|(_, column)| (column, minus)));
+            let (term, minus) = strip_minus(sheet, term)?;
+            terms.extend(select(sheet, &term, file, &BTreeSet::new())?.into_iter().map(|(_, column)| (column, minus)));
         }
-        taken.extend(of_sum.iter().map(|(column, _)| *column));
-        let called = description.choices.get(name.get_ref()).unwrap_or(name.get_ref());
-        let account = Account::from_name(called);
-        let told: Vec<Column> = of_sum.iter().map(|(column, _)| sheet.mapped(*column)).collect();
-        match (account, Id::new(called.as_str()), told.as_slice()) {
-            (Some(account), ..) => drop(mapping.accounts.insert(account, told)),
+        used.extend(terms.iter().map(|(column, _)| *column));
+        let label = description.choices.get(name.get_ref()).unwrap_or(name.get_ref());
+        let account = Account::from_name(label);
+        let mapped: Vec<Column> = terms.iter().map(|(column, _)| sheet.mapped(*column)).collect();
+        match (account, Id::new(label.as_str()), mapped.as_slice()) {
+            (Some(account), ..) => drop(mapping.accounts.insert(account, mapped)),
             (None, Ok(id), [only]) => drop(mapping.options.insert(id, only.clone())),
             _ => {}
         }
         sums.push(SummedColumns {
             choice: texts.intern(name.get_ref()),
             is_account: account.is_some(),
-            columns: of_sum,
+            columns: terms,
         });
     }
-    for name in each.iter().flat_map(|(_, written)| written) {
-        for (star, column) in
-            select(sheet, name, file, &taken)?.into_iter().filter(|(_, column)| !taken.contains(column))
+    for name in wildcards.iter().flat_map(|(_, terms_spec)| terms_spec) {
+        for (star, column) in select(sheet, name, file, &used)?.into_iter().filter(|(_, column)| !used.contains(column))
         {
-            let called = if star.is_empty() { sheet.column_name(column) } else { star };
-            let meant = description.choices.get(&called).unwrap_or(&called);
-            if let Ok(id) = Id::new(meant.as_str()) {
+            let label = if star.is_empty() { sheet.column_name(column) } else { star };
+            let canonical = description.choices.get(&label).unwrap_or(&label);
+            if let Ok(id) = Id::new(canonical.as_str()) {
                 mapping.options.entry(id).or_insert_with(|| sheet.mapped(column));
             }
-            let is_account = Account::from_name(meant).is_some();
-            sums.push(SummedColumns { choice: texts.intern(&called), is_account, columns: vec![(column, false)] });
+            let is_account = Account::from_name(canonical).is_some();
+            sums.push(SummedColumns { choice: texts.intern(&label), is_account, columns: vec![(column, false)] });
         }
     }
     Ok(sums)
 }
 
-/// Strips the leading `-` that marks a column to subtract, and returns whether there was one. A header that really
-/// starts with `-` is left alone.
+/// Strips the leading `-` that marks a column to subtract, and returns whether it was present. The name is unchanged if
+/// a header actually starts with `-`.
 fn strip_minus(sheet: &Sheet, name: &Spanned<ColumnName>) -> Result<(Spanned<ColumnName>, bool), Error> {
     if let ColumnName::Header(header) = name.get_ref()
         && let Some(rest) = header.strip_prefix('-')

@@ -1,4 +1,5 @@
-//! Brings the rows of a described file to their reader: whole, block by block, or from the codes of an earlier pass.
+//! Feeds the rows of a described file to its reader: all at once, in blocks, or from the dictionary-encoded rows of an
+//! earlier pass.
 
 use saylau_definition::Description;
 use saylau_sheets::blocks::Blocks;
@@ -27,7 +28,7 @@ pub(super) fn read(
     usage: usize,
     folder: &Folder,
     input: &InputFile,
-    drafted: DraftHints,
+    hints: DraftHints,
     texts: &mut Interner,
 ) -> Result<Extract, Error> {
     let Description { each, tables, turned, .. } = given.description;
@@ -36,29 +37,29 @@ pub(super) fn read(
         && !turned
         && let Some(opened) = folder.stream_text(&input.path, &input.opening, STREAMING_THRESHOLD as u64)
     {
-        if drafted.digests == Digests::Unseen {
+        if hints.digests == Digests::Unseen {
             opened.stamp.forgo();
         }
         let path = folder.input(&input.path)?;
-        let coded = drafted.coded.iter().find(|coded| coded.path == *path && coded.read_as == opened.read_as);
+        let coded = hints.coded.iter().find(|coded| coded.path == *path && coded.read_as == opened.read_as);
         if let Some(extract) = read_in_blocks(given, usage, &input.path, opened, coded.map(AsRef::as_ref), texts)? {
             return Ok(extract);
         }
     }
     let mut bytes = folder.read_text(&input.path, &input.opening)?;
     mend_line_ends(&mut bytes.content);
-    let reshaped = shape::reshaped(&bytes, given.source, given.description)?;
+    let reshaped = shape::reshape(&bytes, given.source, given.description)?;
     let (mut table, mut sheet) = TableReader::open(given, &bytes, reshaped.as_ref(), texts)?;
     table.read(&mut sheet, 0)?;
     let file =
         ReadFile { sha256: bytes.sha256.clone(), length: bytes.length, read_as: bytes.read_as.clone(), bytes: None };
-    let mut extract = table.extract(&sheet, usage, file);
+    let mut extract = table.into_extract(&sheet, usage, file);
     extract.file.bytes = Some(bytes);
     Ok(extract)
 }
 
-/// Streams a large file block by block; `None` if its header or encoding cannot be determined from the first block, so
-/// that the caller must read it whole.
+/// Streams a large file block by block. Returns `None` if the header or encoding cannot be determined from the first
+/// block, in which case the caller must read the entire file.
 fn read_in_blocks(
     given: &Context,
     usage: usize,
@@ -79,14 +80,14 @@ fn read_in_blocks(
         return Ok(None);
     }
     table.read(&mut sheet, 0)?;
-    let beginning = first.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&first.content);
-    let mut before = beginning.len();
-    let whole = |Digest { sha256, length }| ReadFile { sha256, length, read_as, bytes: None };
-    if let Some(coded) = coded.filter(|coded| coded.rows.stand_for(beginning, given.source.opening.delimiter)) {
-        if table.read_coded(&mut sheet, &coded.rows, before) {
-            return Ok(Some(table.extract(&sheet, usage, whole(coded.digest.clone()))));
+    let prefix = first.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&first.content);
+    let mut offset = prefix.len();
+    let to_read_file = |Digest { sha256, length }| ReadFile { sha256, length, read_as, bytes: None };
+    if let Some(coded) = coded.filter(|coded| coded.rows.stand_for(prefix, given.source.opening.delimiter)) {
+        if table.read_coded(&mut sheet, &coded.rows, offset) {
+            return Ok(Some(table.into_extract(&sheet, usage, to_read_file(coded.digest.clone()))));
         }
-        // A row that is set aside is shown as it is written, which only the text can tell.
+        // Rejected rows are quoted verbatim, so fall back to parsing the text.
         drop(table);
         (table, sheet) = TableReader::open(given, &first, None, texts)?;
         table.read(&mut sheet, 0)?;
@@ -94,11 +95,11 @@ fn read_in_blocks(
     let (mut block, mut next) = (Vec::new(), Vec::new());
     fill(&mut block)?;
     while !block.is_empty() && sheet.is_utf8() {
-        let (taken, filled) = rayon::join(|| sheet.go_on(&block, |rows| table.read(rows, before)), || fill(&mut next));
-        taken.and(filled)?;
-        before += block.len();
+        let (parsed, filled) = rayon::join(|| sheet.go_on(&block, |rows| table.read(rows, offset)), || fill(&mut next));
+        parsed.and(filled)?;
+        offset += block.len();
         std::mem::swap(&mut block, &mut next);
     }
 
-    Ok(stamp.take().filter(|_| sheet.is_utf8()).map(|digest| table.extract(&sheet, usage, whole(digest))))
+    Ok(stamp.take().filter(|_| sheet.is_utf8()).map(|digest| table.into_extract(&sheet, usage, to_read_file(digest))))
 }

@@ -9,8 +9,8 @@ use unicode_normalization::{UnicodeNormalization, is_nfc};
 /// Stores each distinct string once under a `u32` id; the empty string is 0. Canonically equivalent Unicode strings
 /// share an id and keep the first spelling.
 pub(crate) struct Interner {
-    numbers: HashMap<Arc<str>, u32>,
-    all: Vec<Arc<str>>,
+    ids: HashMap<Arc<str>, u32>,
+    strings: Vec<Arc<str>>,
     /// For each id, the id that most recently followed it.
     next: Vec<u32>,
 }
@@ -18,27 +18,27 @@ pub(crate) struct Interner {
 impl Default for Interner {
     fn default() -> Self {
         let empty: Arc<str> = "".into();
-        Self { numbers: HashMap::from([(Arc::clone(&empty), 0)]), all: vec![empty], next: vec![0] }
+        Self { ids: HashMap::from([(Arc::clone(&empty), 0)]), strings: vec![empty], next: vec![0] }
     }
 }
 
 impl Interner {
     /// Interns a string and returns its id.
     pub(super) fn intern(&mut self, text: &str) -> u32 {
-        if let Some(number) = self.numbers.get(text) {
-            return *number;
+        if let Some(id) = self.ids.get(text) {
+            return *id;
         }
         let composed = (!text.is_ascii() && !is_nfc(text)).then(|| text.nfc().collect::<String>());
-        let held: Arc<str> = text.into();
+        let shared: Arc<str> = text.into();
         let known = composed.as_deref().and_then(|composed| self.lookup(composed));
-        let number = known.unwrap_or_else(|| {
-            self.all.push(Arc::clone(&held));
+        let id = known.unwrap_or_else(|| {
+            self.strings.push(Arc::clone(&shared));
             self.next.push(0);
-            u32::try_from(self.all.len() - 1).unwrap_or(u32::MAX)
+            u32::try_from(self.strings.len() - 1).unwrap_or(u32::MAX)
         });
-        self.numbers.extend(composed.map(|composed| (composed.into(), number)));
-        self.numbers.insert(held, number);
-        number
+        self.ids.extend(composed.map(|composed| (composed.into(), id)));
+        self.ids.insert(shared, id);
+        id
     }
 
     /// Interns a string and remembers it as the successor of `last`, to speed up repeating sequences.
@@ -46,9 +46,9 @@ impl Interner {
         if let Some(known) = self.predict_after(last, text.as_bytes()) {
             return known;
         }
-        let number = self.intern(text);
-        self.next[last as usize] = number;
-        number
+        let id = self.intern(text);
+        self.next[last as usize] = id;
+        id
     }
 
     /// Fast path: returns the id if `text` equals `last` or its usual successor, without checking UTF-8.
@@ -57,24 +57,24 @@ impl Interner {
         [self.next[last as usize], last].into_iter().find(|known| self.text(*known).as_bytes() == text)
     }
 
-    /// The number of distinct strings.
+    /// Returns the number of distinct strings.
     pub(super) fn count(&self) -> usize {
-        self.all.len()
+        self.strings.len()
     }
 
     /// Looks up a string's id without interning it.
     pub(crate) fn lookup(&self, text: &str) -> Option<u32> {
-        self.numbers.get(text).copied()
+        self.ids.get(text).copied()
     }
 
-    /// The interned string as an [`Id`] that shares its allocation; `None` if it is not a valid identifier.
+    /// Returns the interned string as an [`Id`] that shares its allocation, or `None` if it is not a valid identifier.
     pub(super) fn id(&self, number: u32) -> Option<Id> {
-        Id::new(Arc::clone(&self.all[number as usize])).ok()
+        Id::new(Arc::clone(&self.strings[number as usize])).ok()
     }
 
-    /// The string with this id.
+    /// Returns the string with this id.
     pub(crate) fn text(&self, number: u32) -> &str {
-        &self.all[number as usize]
+        &self.strings[number as usize]
     }
 }
 
@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_letter_is_the_same_with_its_mark_stored_apart() {
+    fn composed_and_decomposed_forms_share_id() {
         for names in [["Байжанов", "Баи\u{306}жанов"], ["Баи\u{306}жанов", "Байжанов"]]
         {
             let mut texts = Interner::default();
@@ -92,15 +92,15 @@ mod tests {
     }
 
     #[test]
-    fn a_text_has_one_number_whatever_comes_before_it() {
+    fn id_is_independent_of_predecessor() {
         let mut texts = Interner::default();
         let mut last = 0;
-        let mut of = |text| {
+        let mut intern = |text| {
             last = texts.intern_after(last, text);
             last
         };
         assert_eq!(
-            ["", "Ash", "Birch", "Birch", "Ash", "", "Birch", "Ash", "Cedar"].map(&mut of),
+            ["", "Ash", "Birch", "Birch", "Ash", "", "Birch", "Ash", "Cedar"].map(&mut intern),
             [0, 1, 2, 2, 1, 0, 2, 1, 3]
         );
         assert_eq!(

@@ -14,11 +14,13 @@ use saylau_tally::finding::Code;
 use saylau_tally::mapping::Mapping;
 use saylau_tally::text::Id;
 
-use super::columns::{ChoiceColumns, DescribedColumns, PlaceColumns, SummedColumns, columns, first_column, not_votes};
-use super::found::{Figure, PackedRows, PlaceKey};
+use super::code_cache::{CodeCache, CodedRow};
+use super::columns::{
+    ChoiceColumns, DescribedColumns, PlaceColumns, SummedColumns, columns, first_column, non_vote_columns,
+};
 use super::interner::Interner;
-use super::known::RowCache;
-use super::known_codes::{CodeCache, CodedRow};
+use super::packed::{Figure, PackedRows, PlaceKey};
+use super::row_cache::RowCache;
 use super::select::match_wildcard;
 use super::shape;
 use crate::readers::source_rows::{CellPlace, malformed, not_a_number};
@@ -34,7 +36,7 @@ pub(super) struct Context<'a> {
 
 /// A row that cannot be counted, with its location, its text and the reason.
 pub(super) struct RejectedRow {
-    pub at: RowPlace,
+    pub location: RowPlace,
     pub cell: CellPlace,
     pub place: Option<PlaceKey>,
     pub reason: Reason,
@@ -50,28 +52,28 @@ pub(crate) struct Extract {
     pub(super) found: PackedRows,
     /// The total and subtotal rows.
     pub(super) totals: PackedRows,
-    pub(super) refused: Vec<RejectedRow>,
+    pub(super) rejected: Vec<RejectedRow>,
     pub(super) skipped: Skipped,
     pub(super) selected: Option<Vec<bool>>,
     pub(super) unused: UnusedColumns,
 }
 
-/// How many line numbers of skipped rows are listed in the finding.
+/// The maximum number of skipped rows whose line numbers are listed in a finding.
 const MAX_LISTED_LINES: usize = 10;
 
 /// Maps a row of a reshaped table back to its location in the original file.
-fn place_in_file(reshaped: Option<&Reshaped>, at: RowPlace) -> RowPlace {
-    let Some(reshaped) = reshaped else { return at };
-    usize::try_from(at.line - 1).ok().and_then(|line| reshaped.places.get(line)).copied().unwrap_or_default()
+fn place_in_file(reshaped: Option<&Reshaped>, location: RowPlace) -> RowPlace {
+    let Some(reshaped) = reshaped else { return location };
+    usize::try_from(location.line - 1).ok().and_then(|line| reshaped.places.get(line)).copied().unwrap_or_default()
 }
 
-/// What became of a row.
-enum Taken {
+/// The outcome of processing a row.
+enum RowOutcome {
     Counted(PlaceKey),
-    /// It is to be set aside, and its station with it if it has a place.
-    Refused(Option<PlaceKey>, Reason),
-    /// It is a total, is skipped, or belongs to another source.
-    Passed,
+    /// The row is rejected. If its place is known, its whole station is rejected too.
+    Rejected(Option<PlaceKey>, Reason),
+    /// The row is a total, is skipped, or belongs to another source.
+    Ignored,
 }
 
 /// Reads the rows of one described table and accumulates their figures.
@@ -82,16 +84,16 @@ pub(super) struct TableReader<'a> {
     reshaped: Option<&'a Reshaped>,
     texts: &'a mut Interner,
     unused: UnusedTracker,
-    known: Option<RowCache>,
+    row_cache: Option<RowCache>,
     found: PackedRows,
     totals: PackedRows,
-    refused: Vec<RejectedRow>,
+    rejected: Vec<RejectedRow>,
     skipped: Skipped,
     selected: Option<Vec<bool>>,
-    /// The place and the figures of the last row that had any.
-    above: PlaceKey,
+    /// The place of the previous row. `figures` contains the figures of the last row that had any.
+    previous: PlaceKey,
     figures: Vec<Figure>,
-    /// Room for a name of several cells.
+    /// A scratch buffer for names that span several cells.
     name: String,
 }
 
@@ -108,14 +110,14 @@ impl<'a> TableReader<'a> {
         let merged = merged.collect::<Result<Vec<_>, _>>()?;
         let is_plain = reshaped.is_none() && merged.is_empty() && given.description.lines.is_none();
         let table = Self {
-            known: RowCache::new(&columns, given.source.opening.delimiter).filter(|_| is_plain),
-            unused: UnusedTracker::new(&sheet, &[columns.used(&merged), not_votes(given, &sheet)?].concat()),
+            row_cache: RowCache::new(&columns, given.source.opening.delimiter).filter(|_| is_plain),
+            unused: UnusedTracker::new(&sheet, &[columns.used(&merged), non_vote_columns(given, &sheet)?].concat()),
             selected: (!columns.keep.is_empty() || given.source.leaves_out_others).then(Vec::new),
             found: PackedRows::default(),
             totals: PackedRows::default(),
-            refused: Vec::new(),
+            rejected: Vec::new(),
             skipped: Skipped::default(),
-            above: PlaceKey::default(),
+            previous: PlaceKey::default(),
             figures: Vec::new(),
             name: String::new(),
             given,
@@ -127,67 +129,78 @@ impl<'a> TableReader<'a> {
         Ok((table, sheet.with_merged(merged)))
     }
 
-    /// Reads every row of `sheet`, which starts at byte offset `before` in its file.
-    pub fn read(&mut self, sheet: &mut Sheet, before: usize) -> Result<(), Error> {
-        let (reshaped, last_of_place) = (self.reshaped, self.columns.place.last());
-        let in_file =
-            |at: RowPlace| place_in_file(reshaped, RowPlace { start: before + at.start, end: before + at.end, ..at });
+    /// Reads every row of `sheet`, which starts at byte `offset` in its file.
+    pub fn read(&mut self, sheet: &mut Sheet, offset: usize) -> Result<(), Error> {
+        let (reshaped, last_place_column) = (self.reshaped, self.columns.place.last());
+        let in_file = |location: RowPlace| {
+            place_in_file(reshaped, RowPlace { start: offset + location.start, end: offset + location.end, ..location })
+        };
         let mut header = self.given.description.header.last;
-        if before == 0 && header == 1 && sheet.shares_first_line() {
+        if offset == 0 && header == 1 && sheet.shares_first_line() {
             sheet.next_row()?;
             header = 0;
         }
         let (lines, mut place_is_known) = (self.lines(header), false);
         while let Some(mut row) = sheet.next_row()? {
             // In a sorted table most rows have the same place as the row above.
-            let place = (std::mem::take(&mut place_is_known) && row.repeats(last_of_place)).then_some(self.above);
-            let at = row.place;
-            if !lines.contains(&at.line) {
+            let place =
+                (std::mem::take(&mut place_is_known) && row.repeats(last_place_column)).then_some(self.previous);
+            let location = row.place;
+            if !lines.contains(&location.line) {
                 continue;
             }
-            match self.take(&mut row, in_file(at), place) {
-                Taken::Counted(place) => {
+            match self.process_row(&mut row, in_file(location), place) {
+                RowOutcome::Counted(place) => {
                     place_is_known = true;
-                    if let (Some(known), [figure]) = (&mut self.known, &mut self.figures[..]) {
-                        known.follow(sheet, at, figure, &mut self.unused, |at, figure| {
-                            self.found.push(in_file(at), place, &[figure]);
-                            select(&mut self.selected, true);
+                    if let (Some(known), [figure]) = (&mut self.row_cache, &mut self.figures[..]) {
+                        known.read_cached_rows(sheet, location, figure, &mut self.unused, |location, figure| {
+                            self.found.push(in_file(location), place, &[figure]);
+                            record_selection(&mut self.selected, true);
                         });
                     }
                 }
-                Taken::Refused(place, reason) => {
-                    let mut cell = CellPlace::new(sheet, at, reason.column);
+                RowOutcome::Rejected(place, reason) => {
+                    let mut cell = CellPlace::new(sheet, location, reason.column);
                     if reshaped.is_some() {
-                        (cell.place.line, cell.place.column) = (in_file(at).line, None);
+                        (cell.place.line, cell.place.column) = (in_file(location).line, None);
                     }
-                    self.refused.push(RejectedRow { at: in_file(at), cell, place, reason, text: sheet.text(at) });
+                    self.rejected.push(RejectedRow {
+                        location: in_file(location),
+                        cell,
+                        place,
+                        reason,
+                        text: sheet.text(location),
+                    });
                 }
-                Taken::Passed => {}
+                RowOutcome::Ignored => {}
             }
         }
         Ok(())
     }
 
-    /// Reads the rows of a coded `table` from the byte offset `before` on. Gives up with `false` at a row that is to be set aside.
-    pub fn read_coded(&mut self, sheet: &mut Sheet, table: &CodedRows, before: usize) -> bool {
+    /// Reads the rows of a dictionary-encoded `table`, starting at byte `offset`. Stops and returns `false` if a row
+    /// has to be rejected.
+    pub fn read_coded(&mut self, sheet: &mut Sheet, table: &CodedRows, offset: usize) -> bool {
         let (description, dictionaries) = (self.given.description, table.dictionaries());
         let (lines, usual_width) = (self.lines(description.header.last), sheet.width());
         let mut known = CodeCache::new(&self.columns, dictionaries).filter(|_| description.merged.is_empty());
         for block in table.blocks() {
             let columns: Vec<Vec<u32>> = (0..dictionaries.len()).map(|column| block.codes(column)).collect();
-            for (row, (at, width)) in block.rows().enumerate().skip_while(|(_, (at, _))| at.start < before) {
-                let (codes, is_data) = (CodedRow { columns: &columns, row }, lines.contains(&at.line));
+            for (row, (location, width)) in
+                block.rows().enumerate().skip_while(|(_, (location, _))| location.start < offset)
+            {
+                let (codes, is_data) = (CodedRow { columns: &columns, row }, lines.contains(&location.line));
                 let known = known.as_mut().filter(|_| is_data && Some(width) == usual_width);
-                if let Some((place, figure)) = known.as_ref().and_then(|known| known.recall(codes, &mut self.unused)) {
-                    self.found.push(at, place, &[figure]);
-                    select(&mut self.selected, true);
+                if let Some((place, figure)) = known.as_ref().and_then(|known| known.lookup(codes, &mut self.unused)) {
+                    self.found.push(location, place, &[figure]);
+                    record_selection(&mut self.selected, true);
                     continue;
                 }
                 let cells = (0..width).map(|column| dictionaries[column].cell(codes.code(column)));
-                let Some(mut row) = sheet.next_row_of(cells, at).filter(|_| is_data) else { continue };
-                match (self.take(&mut row, at, None), known, &self.figures[..]) {
-                    (Taken::Refused(..), ..) => return false,
-                    (Taken::Counted(place), Some(known), [figure]) => known.learn(codes, &row, place, *figure),
+                let Some(mut row) = sheet.next_row_of(cells, location).filter(|_| is_data) else { continue };
+                match (self.process_row(&mut row, location, None), known, &self.figures[..]) {
+                    (RowOutcome::Rejected(..), ..) => return false,
+                    (RowOutcome::Counted(place), Some(known), [figure]) => known.insert(codes, &row, place, *figure),
                     _ => {}
                 }
             }
@@ -195,106 +208,107 @@ impl<'a> TableReader<'a> {
         true
     }
 
-    /// The lines of the data, below a header that ends in the line `header`.
+    /// Returns the range of data lines, given that the header ends on line `header`.
     fn lines(&self, header: u64) -> RangeInclusive<u64> {
         self.given.description.lines.map_or(header + 1..=u64::MAX, |lines| lines.first..=lines.last)
     }
 
-    /// Takes the figures of a row that stands `at` a line of the file, and whose `place` may be known.
-    fn take(&mut self, row: &mut Row, at: RowPlace, place: Option<PlaceKey>) -> Taken {
+    /// Extracts the figures from the row at `location`. `place` is the row's place key, if already known.
+    fn process_row(&mut self, row: &mut Row, location: RowPlace, place: Option<PlaceKey>) -> RowOutcome {
         let Context { settings, source, .. } = *self.given;
         let Self { columns, texts, name, figures, .. } = self;
         if row.malformed.is_some() && source.is_revised() && has_used_cells(row, columns.width) {
             row.malformed = None;
         }
-        let any = |rules: &[(usize, Vec<String>)]| rules.iter().any(|rule| matches_rule(rule, row));
-        let is_dropped = any(&columns.drop);
-        let is_total = !is_dropped && any(&columns.total);
+        let matches_any = |rules: &[(usize, Vec<String>)]| rules.iter().any(|rule| matches_rule(rule, row));
+        let is_dropped = matches_any(&columns.drop);
+        let is_total = !is_dropped && matches_any(&columns.total);
         if is_dropped || (is_total && row.malformed.is_some() && !source.is_revised()) {
-            return self.skip(at);
+            return self.skip(location);
         }
-        // A total need not sum the last columns. If a cell is lost before them, its figures will not add up.
+        // A total row may omit the last columns. If an earlier cell is missing instead, the totals will not match.
         if is_total && matches!(row.malformed, Some(Malformed::Length { cells, expected }) if cells < expected) {
             row.malformed = None;
         }
-        let place = place.unwrap_or_else(|| columns.place(row, self.above, texts, name));
-        self.above = place;
+        let place = place.unwrap_or_else(|| columns.place(row, self.previous, texts, name));
+        self.previous = place;
         let known = !source.leaves_out_others
             || matches!(source.contest, ContestOf::Source(_))
-            || contest_named(settings, texts.text(place.contest)).is_some();
-        let is_own = (columns.keep.iter().all(|rule| matches_rule(rule, row)) && known) || row.malformed.is_some();
+            || find_contest(settings, texts.text(place.contest)).is_some();
+        let is_selected = (columns.keep.iter().all(|rule| matches_rule(rule, row)) && known) || row.malformed.is_some();
         if !is_total {
-            select(&mut self.selected, is_own);
+            record_selection(&mut self.selected, is_selected);
         }
-        if !is_own {
-            return if is_total { self.skip(at) } else { Taken::Passed };
+        if !is_selected {
+            return if is_total { self.skip(location) } else { RowOutcome::Ignored };
         }
-        let taken = match malformed(row) {
+        let result = match malformed(row) {
             Some(reason) => Err((None, reason)),
             // A total row needs no station.
             None if place.station == 0 && !is_total => {
                 Err((None, Reason::at(Code::CellEmpty, columns.place.station[0])))
             }
             None => {
-                let taken = columns.figures(row, is_total && source.is_revised(), texts, name, figures);
-                taken.map_err(|reason| ((!is_total).then_some(place), reason))
+                let result = columns.figures(row, is_total && source.is_revised(), texts, name, figures);
+                result.map_err(|reason| ((!is_total).then_some(place), reason))
             }
         };
         if !is_total {
             self.unused.observe(row);
         }
-        match taken {
+        match result {
             Ok(()) if is_total => {
-                self.totals.push(at, place, figures);
-                self.skip(at)
+                self.totals.push(location, place, figures);
+                self.skip(location)
             }
             Ok(()) => {
-                self.found.push(at, place, figures);
+                self.found.push(location, place, figures);
                 if columns.groups.is_empty() {
                     assess_unused(self.given, texts, &mut self.unused, row, place, figures);
                 }
-                Taken::Counted(place)
+                RowOutcome::Counted(place)
             }
-            Err(_) if is_total && !source.is_revised() => self.skip(at),
+            Err(_) if is_total && !source.is_revised() => self.skip(location),
             Err((place, reason)) => {
                 if is_total {
-                    select(&mut self.selected, true);
+                    record_selection(&mut self.selected, true);
                 }
-                Taken::Refused(place, reason)
+                RowOutcome::Rejected(place, reason)
             }
         }
     }
 
-    fn skip(&mut self, row: RowPlace) -> Taken {
+    fn skip(&mut self, row: RowPlace) -> RowOutcome {
         self.skipped.rows += 1;
         if self.skipped.first.len() < MAX_LISTED_LINES {
             self.skipped.first.push(row.line);
         }
-        Taken::Passed
+        RowOutcome::Ignored
     }
 
-    pub fn extract(self, sheet: &Sheet, usage: usize, file: ReadFile) -> Extract {
-        let Self { columns, mapping, unused, found, totals, refused, skipped, selected, .. } = self;
+    pub fn into_extract(self, sheet: &Sheet, usage: usize, file: ReadFile) -> Extract {
+        let Self { columns, mapping, unused, found, totals, rejected, skipped, selected, .. } = self;
         let (columns, unused) = (columns.place, unused.columns(sheet));
-        Extract { usage, file, mapping, columns, found, totals, refused, skipped, selected, unused }
+        Extract { usage, file, mapping, columns, found, totals, rejected, skipped, selected, unused }
     }
 }
 
-/// Notes whether a row belongs to the source, unless all do.
-fn select(selected: &mut Option<Vec<bool>>, is_own: bool) {
+/// Records whether a row belongs to the source. Does nothing if the source has no row filter.
+fn record_selection(selected: &mut Option<Vec<bool>>, is_selected: bool) {
     if let Some(selected) = selected {
-        selected.push(is_own);
+        selected.push(is_selected);
     }
 }
 
-/// Whether a row of the wrong length has its first `used` cells in place: it only lacks unused cells at its end, or has
-/// further ones that are empty or continue a remark.
+/// Returns `true` if the first `used` cells of a row of the wrong length are intact. That is the case if the row only
+/// lacks unused trailing cells, or if its extra cells are empty or continue a free-text remark.
 fn has_used_cells(row: &Row, used: usize) -> bool {
     let Some(Malformed::Length { cells, expected }) = row.malformed else { return false };
-    let is_harmless = |at: usize| row.cell(at).first().is_none_or(|first| used < expected && !first.is_ascii_digit());
+    let is_harmless =
+        |index: usize| row.cell(index).first().is_none_or(|first| used < expected && !first.is_ascii_digit());
     row.cells.iter().all(|cell| std::str::from_utf8(cell).is_ok())
         && if cells < expected {
-            // An empty last cell may be the unused one, moved left by a lost figure.
+            // An empty last cell may be the unused cell, shifted left by a missing figure.
             cells >= used && !row.cell(cells - 1).is_empty()
         } else {
             (used.max(expected - 1)..cells).all(is_harmless)
@@ -309,7 +323,7 @@ pub(super) fn open<'b>(given: &Context, bytes: &'b Bytes, reshaped: Option<&'b R
     shape::open(table, Shape { delimiter, header_rows: 0 }, source, description, file)
 }
 
-/// Feeds a station's row to the heuristic that detects unused columns which may hold votes.
+/// Feeds a station's row to the heuristic that detects unused columns which may contain votes.
 fn assess_unused(
     given: &Context,
     texts: &Interner,
@@ -320,13 +334,13 @@ fn assess_unused(
 ) {
     let contest = match given.source.contest {
         ContestOf::Source(contest) => Some(contest),
-        ContestOf::Columns(_) | ContestOf::File => contest_named(given.settings, texts.text(place.contest)),
+        ContestOf::Columns(_) | ContestOf::File => find_contest(given.settings, texts.text(place.contest)),
     };
     let constituency = Id::new(texts.text(place.constituency)).unwrap_or_else(|_| Id::nation());
     let (mut votes, mut accounts) = (0_u64, Vec::new());
     for figure in figures {
-        let written = texts.text(figure.choice);
-        match Account::from_name(given.description.choices.get(written).map_or(written, String::as_str)) {
+        let spelling = texts.text(figure.choice);
+        match Account::from_name(given.description.choices.get(spelling).map_or(spelling, String::as_str)) {
             Some(account) => accounts.push((account, figure.number)),
             None => votes = votes.saturating_add(figure.number),
         }
@@ -336,12 +350,12 @@ fn assess_unused(
     }
 }
 
-/// The index of the contest with this identifier.
-fn contest_named(settings: &Settings, name: &str) -> Option<usize> {
+/// Returns the index of the contest with this identifier.
+fn find_contest(settings: &Settings, name: &str) -> Option<usize> {
     settings.election.contests.iter().position(|contest| contest.id.as_str() == name)
 }
 
-/// Whether the row's cell in the rule's column matches one of the rule's `*` patterns.
+/// Returns `true` if the row's cell in the rule's column matches one of the rule's `*` patterns.
 fn matches_rule((column, texts): &(usize, Vec<String>), row: &Row) -> bool {
     let cell = text(row.cell(*column));
     texts.iter().any(|text| match_wildcard(text, cell).is_some())
@@ -349,23 +363,23 @@ fn matches_rule((column, texts): &(usize, Vec<String>), row: &Row) -> bool {
 
 impl DescribedColumns {
     /// Interns a row's contest, constituency, region and station; the station is 0 if the row names none.
-    fn place(&self, row: &Row, above: PlaceKey, texts: &mut Interner, name: &mut String) -> PlaceKey {
+    fn place(&self, row: &Row, previous: PlaceKey, texts: &mut Interner, name: &mut String) -> PlaceKey {
         let PlaceColumns { contest, station, region, constituency } = &self.place;
-        let mut cell = |above: u32, column: &Option<usize>| {
+        let mut cell = |previous: u32, column: &Option<usize>| {
             let Some(column) = column else { return 0 };
             let cell = row.cell(*column);
-            texts.predict_after(above, cell).unwrap_or_else(|| texts.intern_after(above, text(cell)))
+            texts.predict_after(previous, cell).unwrap_or_else(|| texts.intern_after(previous, text(cell)))
         };
         PlaceKey {
-            region: cell(above.region, region),
-            constituency: cell(above.constituency, constituency),
-            contest: intern_cells(row, contest, above.contest, texts, name),
-            station: intern_cells(row, station, above.station, texts, name),
+            region: cell(previous.region, region),
+            constituency: cell(previous.constituency, constituency),
+            contest: intern_cells(row, contest, previous.contest, texts, name),
+            station: intern_cells(row, station, previous.station, texts, name),
         }
     }
 
-    /// Replaces the contents of `figures` with this row's figures. Those repeated in every row of a station come last.
-    /// A row that `is_total` may lack its name or its figure.
+    /// Replaces the contents of `figures` with this row's figures. Figures repeated in every row of a station come
+    /// last. If `is_total` is set, the name or the figure may be missing.
     fn figures(
         &self,
         row: &Row,
@@ -378,17 +392,17 @@ impl DescribedColumns {
         figures.clear();
         let part = if self.parts.is_empty() { 0 } else { intern_cells(row, &self.parts, last.0, texts, name) };
         for ChoiceColumns { choice, votes } in &self.groups {
-            let called = intern_cells(row, choice, last.1, texts, name);
+            let choice_id = intern_cells(row, choice, last.1, texts, name);
             let Some(number) = self.sum(row, votes, false)? else {
                 if self.groups.len() == 1 && !self.empty_is_zero && !is_total {
                     return Err(Reason::at(Code::CellEmpty, votes[0].0));
                 }
                 continue;
             };
-            if called == 0 && !self.takes_nameless && !is_total {
+            if choice_id == 0 && !self.allows_empty_choice && !is_total {
                 return Err(Reason::at(Code::CellEmpty, choice[0]));
             }
-            figures.push(Figure { choice: called, part, number, repeats: false });
+            figures.push(Figure { choice: choice_id, part, number, repeats: false });
         }
         let repeats = !self.groups.is_empty();
         for SummedColumns { choice, is_account, columns } in &self.sums {
@@ -399,8 +413,8 @@ impl DescribedColumns {
         Ok(())
     }
 
-    /// Sums cells, subtracting the flagged ones. `None` if all are empty or, for an account, if any is: a partial sum
-    /// is not the figure.
+    /// Sums the cells in `columns`, subtracting the flagged ones. Returns `None` if all cells are empty or, for an
+    /// account, if any cell is empty, since a partial sum would be misleading.
     fn sum(&self, row: &Row, columns: &[(usize, bool)], is_account: bool) -> Result<Option<u64>, Reason> {
         let number = |column: usize| {
             let cell = row.cell(column);
@@ -421,17 +435,19 @@ impl DescribedColumns {
         if filled == 0 || (is_account && filled < columns.len()) {
             return Ok(None);
         }
-        let wrong = || Reason::at(Code::VotesNotANumber, columns[0].0).text("cell", sum.to_string());
-        u64::try_from(sum).map(Some).map_err(|_| wrong())
+        let out_of_range = || Reason::at(Code::VotesNotANumber, columns[0].0).text("cell", sum.to_string());
+        u64::try_from(sum).map(Some).map_err(|_| out_of_range())
     }
 }
 
-/// Interns the non-empty cells of `columns`, joined by `/`. `above` is the previous row's id, used as a hint, and
+/// Interns the non-empty cells of `columns`, joined by `/`. `previous` is the previous row's id, used as a hint, and
 /// `name` is a scratch buffer.
-fn intern_cells(row: &Row, columns: &[usize], above: u32, texts: &mut Interner, name: &mut String) -> u32 {
+fn intern_cells(row: &Row, columns: &[usize], previous: u32, texts: &mut Interner, name: &mut String) -> u32 {
     if let [only] = columns {
         let cell = row.cell(*only);
-        return texts.predict_after(above, cell).unwrap_or_else(|| texts.intern_after(above, &one_line(text(cell))));
+        return texts
+            .predict_after(previous, cell)
+            .unwrap_or_else(|| texts.intern_after(previous, &one_line(text(cell))));
     }
     name.clear();
     for cell in columns.iter().map(|column| text(row.cell(*column))).filter(|cell| !cell.is_empty()) {
@@ -440,5 +456,5 @@ fn intern_cells(row: &Row, columns: &[usize], above: u32, texts: &mut Interner, 
         }
         name.push_str(&one_line(cell));
     }
-    texts.intern_after(above, name)
+    texts.intern_after(previous, name)
 }

@@ -11,35 +11,35 @@ use toml::Spanned;
 /// The text that `*` matched (the whole header if there is no `*`), and the column's index.
 pub(super) type MatchedColumn = (String, usize);
 
-/// Returns all columns that match a header, position, range or pattern; no match is an error. Patterns skip the `taken`
-/// columns.
+/// Returns all columns that match a header, position, range or pattern, or an error if none does. Patterns skip the
+/// `used` columns.
 pub(super) fn select(
     sheet: &Sheet,
     name: &Spanned<ColumnName>,
     file: &ElectionFile,
-    taken: &BTreeSet<usize>,
+    used: &BTreeSet<usize>,
 ) -> Result<Vec<MatchedColumn>, Error> {
     let headers = sheet.headers();
-    let ColumnName::Header(wanted) = name.get_ref() else {
+    let ColumnName::Header(pattern) = name.get_ref() else {
         let column = sheet.column(name, file)?;
         return Ok(vec![(headers.get(column).cloned().unwrap_or_default(), column)]);
     };
-    if let Some(column) = sheet.named(wanted)? {
-        return Ok(vec![(wanted.clone(), column)]);
+    if let Some(column) = sheet.named(pattern)? {
+        return Ok(vec![(pattern.clone(), column)]);
     }
     let named = || headers.iter().enumerate().filter(|(_, header)| !header.is_empty());
-    let found: Vec<MatchedColumn> = match range(wanted) {
+    let found: Vec<MatchedColumn> = match range(pattern) {
         Some((first, last)) => named()
-            .filter(|(at, _)| (first..=last).contains(&(at + 1)))
-            .map(|(at, header)| (header.clone(), at))
+            .filter(|(index, _)| (first..=last).contains(&(index + 1)))
+            .map(|(index, header)| (header.clone(), index))
             .collect(),
         None => named()
-            .filter(|(at, _)| !taken.contains(at))
-            .filter_map(|(at, header)| Some((match_wildcard(wanted, header)?.to_owned(), at)))
+            .filter(|(index, _)| !used.contains(index))
+            .filter_map(|(index, header)| Some((match_wildcard(pattern, header)?.to_owned(), index)))
             .collect(),
     };
     // With no match, let the sheet build the error: it lists the columns and suggests the closest.
-    if found.is_empty() { sheet.column(name, file).map(|column| vec![(wanted.clone(), column)]) } else { Ok(found) }
+    if found.is_empty() { sheet.column(name, file).map(|column| vec![(pattern.clone(), column)]) } else { Ok(found) }
 }
 
 /// Parses an inclusive, 1-based range of positions such as `19-30`, or `12-` for an open end.
@@ -54,9 +54,9 @@ pub(super) fn range(text: &str) -> Option<(usize, usize)> {
 pub(super) fn match_wildcard<'t>(pattern: &str, text: &'t str) -> Option<&'t str> {
     let Some((before, after)) = pattern.split_once('*') else { return (pattern == text).then_some(text) };
     let rest = text.strip_prefix(before)?;
-    let ends = rest.char_indices().map(|(at, _)| at).chain([rest.len()]);
-    let mut fits = ends.filter(|end| match_wildcard(after, &rest[*end..]).is_some());
-    fits.next().map(|end| &rest[..end])
+    let ends = rest.char_indices().map(|(index, _)| index).chain([rest.len()]);
+    let mut matches = ends.filter(|end| match_wildcard(after, &rest[*end..]).is_some());
+    matches.next().map(|end| &rest[..end])
 }
 
 #[cfg(test)]
@@ -64,7 +64,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_star_stands_for_as_little_as_possible() {
+    fn wildcard_matches_shortest_text() {
         assert_eq!(match_wildcard("Nom *", "Nom 12"), Some("12"));
         assert_eq!(match_wildcard("*/Second votes/*", "Party/Second votes/Final"), Some("Party"));
         assert_eq!(match_wildcard("*a", "banana"), Some("banan"));
@@ -76,10 +76,10 @@ mod tests {
     }
 
     #[test]
-    fn a_range_has_a_first_position_and_may_have_a_last() {
+    fn parses_closed_and_open_ranges() {
         assert_eq!((range("19-30"), range("12-")), (Some((19, 30)), Some((12, usize::MAX))));
-        for none in ["12", "-3", "3-1", "0-3", "a-b", "PAN-PRI"] {
-            assert_eq!(range(none), None, "{none}");
+        for invalid in ["12", "-3", "3-1", "0-3", "a-b", "PAN-PRI"] {
+            assert_eq!(range(invalid), None, "{invalid}");
         }
     }
 }

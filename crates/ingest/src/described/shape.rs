@@ -1,4 +1,4 @@
-//! Normalises a file into a plain table: it may be transposed, be XML, or have a multi-row header.
+//! Converts transposed tables, XML and tables with multi-row headers into plain tables.
 
 use saylau_definition::{Description, ElectionFile, SourceSettings};
 use saylau_sheets::column_name::numbered;
@@ -10,8 +10,8 @@ use saylau_sheets::sheet::{Shape, Sheet, one_line, text};
 use saylau_sheets::width::refuse_columns;
 use saylau_tally::message::say;
 
-/// Converts XML, stacked tables or a transposed table into a plain table; `None` if the file already is one.
-pub(super) fn reshaped(
+/// Converts XML, stacked tables or a transposed table into a plain table. Returns `None` if the file already is one.
+pub(super) fn reshape(
     bytes: &Bytes,
     source: &SourceSettings,
     description: &Description,
@@ -19,7 +19,7 @@ pub(super) fn reshaped(
     let delimiter = source.opening.delimiter;
     match (&description.each, &description.tables) {
         (Some(each), _) => elements(bytes, each.get_ref()).map(Some),
-        (None, Some(begins)) => stacked(bytes, delimiter, begins).map(Some),
+        (None, Some(first_header)) => stacked(bytes, delimiter, first_header).map(Some),
         (None, None) if description.turned => turned(bytes, delimiter).map(Some),
         (None, None) => Ok(None),
     }
@@ -37,14 +37,14 @@ pub(super) fn open<'b>(
     if description.header.last == 0 {
         return open();
     }
-    let headers = headers(open()?, description)?;
+    let headers = build_headers(open()?, description)?;
     let width = headers.len();
     Ok(open()?.with_headers(&headers, width))
 }
 
 /// Builds column names by joining the header rows with `/`. In all but the last row an empty cell inherits from its
 /// left, like a merged cell. Duplicate names are numbered.
-fn headers(mut sheet: Sheet, description: &Description) -> Result<Vec<String>, Error> {
+fn build_headers(mut sheet: Sheet, description: &Description) -> Result<Vec<String>, Error> {
     let lines = description.header;
     let as_found = description.figures.iter().any(|(name, _)| name.get_ref() == "*");
     let mut rows: Vec<Vec<String>> = Vec::new();
@@ -55,16 +55,17 @@ fn headers(mut sheet: Sheet, description: &Description) -> Result<Vec<String>, E
         }
         if row.place.line >= lines.first {
             if as_found {
-                // Any column could become a choice without being named, so limit their number.
+                // With a wildcard, any column can become a choice, so limit the number of columns.
                 refuse_columns(path, row.cells.len(), row.place.end - row.place.start)?;
             }
-            let mark = |cell: &str| cell.trim_start_matches('\u{feff}').trim().to_owned();
-            rows.push(row.cells.iter().map(|cell| one_line(&mark(text(cell))).into_owned()).collect());
+            let clean = |cell: &str| cell.trim_start_matches('\u{feff}').trim().to_owned();
+            rows.push(row.cells.iter().map(|cell| one_line(&clean(text(cell))).into_owned()).collect());
         }
     }
     let Some((last, above)) = rows.split_last_mut() else {
-        let message = say!("the file has no header in line {}", lines.first);
-        return Err(Error::new(ErrorKind::Empty, path, message).help(say!("say in which lines it stands: header = 3")));
+        let message = say!("the file has no header on line {}", lines.first);
+        return Err(Error::new(ErrorKind::Empty, path, message)
+            .help(say!("specify the header's lines, for example: header = 3")));
     };
     for row in &mut *above {
         row.resize(last.len(), String::new());
@@ -77,8 +78,8 @@ fn headers(mut sheet: Sheet, description: &Description) -> Result<Vec<String>, E
             }
         }
     }
-    let joined = |at: usize| {
-        let parts = above.iter().map(|row| &row[at]).chain([&last[at]]).filter(|part| !part.is_empty());
+    let joined = |index: usize| {
+        let parts = above.iter().map(|row| &row[index]).chain([&last[index]]).filter(|part| !part.is_empty());
         parts.map(String::as_str).collect::<Vec<_>>().join("/")
     };
     let joined: Vec<String> = (0..last.len()).map(joined).collect();

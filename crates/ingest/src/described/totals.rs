@@ -9,7 +9,7 @@ use saylau_tally::count::Account;
 use saylau_tally::finding::Finding;
 use saylau_tally::text::Id;
 
-use super::found::PlaceKey;
+use super::packed::PlaceKey;
 use super::{Extract, Interner};
 
 /// A total that is not the sum of its rows.
@@ -20,46 +20,50 @@ pub(super) struct Mismatch<'t> {
     pub stated: u128,
     pub counted: u128,
     totals: Vec<Entry>,
-    /// Each set of figures that the totals may be the sum of.
-    tried: Vec<Vec<Entry>>,
+    /// The candidate sets of figures that the totals may be the sum of.
+    candidates: Vec<Vec<Entry>>,
 }
 
-/// A figure as a correction names it: by its contest, constituency and station.
+/// A figure identified as in a correction: by contest, constituency, station and protocol line.
 pub(super) type FigureName = ([Id; 3], Corrected);
 
-/// A wrong total with its figures, to be checked again once they are corrected.
-pub(crate) struct WrongTotal {
+/// A mismatched total with its figures, kept so that it can be checked again after corrections are applied.
+pub(crate) struct PendingMismatch {
     pub finding: Finding,
     totals: Vec<Entry>,
-    tried: Vec<Vec<(Entry, Option<FigureName>)>>,
+    candidates: Vec<Vec<(Entry, Option<FigureName>)>>,
 }
 
 impl Mismatch<'_> {
-    pub fn with_names(self, finding: Finding, name: impl Fn(PlaceKey, u32) -> Option<FigureName>) -> WrongTotal {
+    pub fn with_names(self, finding: Finding, name: impl Fn(PlaceKey, u32) -> Option<FigureName>) -> PendingMismatch {
         let named = |rows: Vec<Entry>| rows.into_iter().map(|row| (row, name(row.place, row.choice))).collect();
-        WrongTotal { finding, totals: self.totals, tried: self.tried.into_iter().map(named).collect() }
+        PendingMismatch { finding, totals: self.totals, candidates: self.candidates.into_iter().map(named).collect() }
     }
 }
 
-impl WrongTotal {
-    /// Whether the corrected figures add up to it, and still to each subtotal that was right.
-    pub fn is_settled_by(&self, corrections: &[Correction]) -> bool {
-        let name =
-            |one: &Correction| ([&one.contest, &one.constituency, &one.station].map(Id::clone), one.figure.clone());
+impl PendingMismatch {
+    /// Returns `true` if the corrected figures add up to this total and to every subtotal that matched before.
+    pub fn is_resolved_by(&self, corrections: &[Correction]) -> bool {
+        let name = |correction: &Correction| {
+            (
+                [&correction.contest, &correction.constituency, &correction.station].map(Id::clone),
+                correction.figure.clone(),
+            )
+        };
         let latest: BTreeMap<FigureName, u64> =
-            corrections.iter().map(|one| (name(one), one.new.unwrap_or(0))).collect();
-        self.tried.iter().any(|rows| {
-            // Where several rows make up a figure, the first takes all of the new one.
-            let mut left = latest.clone();
+            corrections.iter().map(|correction| (name(correction), correction.new.unwrap_or(0))).collect();
+        self.candidates.iter().any(|rows| {
+            // If several rows make up one figure, assign the entire corrected value to the first row.
+            let mut remaining = latest.clone();
             let corrected = rows.iter().map(|(row, name)| {
-                let new = name.as_ref().and_then(|name| left.get_mut(name)).map(std::mem::take);
+                let new = name.as_ref().and_then(|name| remaining.get_mut(name)).map(std::mem::take);
                 Entry { number: new.map_or(row.number, u128::from), ..*row }
             });
             let corrected: Vec<Entry> = corrected.collect();
-            let wrong_lines =
+            let mismatched_lines =
                 |rows| unmatched(&self.totals, rows).map(|(total, _)| total.line).collect::<BTreeSet<_>>();
-            wrong_lines(corrected.clone()).is_subset(&wrong_lines(rows.iter().map(|(row, _)| *row).collect()))
-                && first_wrong(&self.totals, corrected).is_none()
+            mismatched_lines(corrected.clone()).is_subset(&mismatched_lines(rows.iter().map(|(row, _)| *row).collect()))
+                && first_mismatch(&self.totals, corrected).is_none()
         })
     }
 }
@@ -73,7 +77,7 @@ struct Entry {
     number: u128,
 }
 
-/// The totals that do not add up. Unless the source `is_revised`, it may have totals of one level only.
+/// Returns the totals that do not match their rows. Nested subtotals are supported only if `is_revised` is set.
 pub(super) fn mismatches<'t>(
     extract: &Extract,
     description: &Description,
@@ -83,9 +87,9 @@ pub(super) fn mismatches<'t>(
     if extract.totals.runs.is_empty() {
         return Vec::new();
     }
-    let meant = |choice: u32| {
-        let written = texts.text(choice);
-        description.choices.get(written).map_or(written, String::as_str)
+    let canonical = |choice: u32| {
+        let spelling = texts.text(choice);
+        description.choices.get(spelling).map_or(spelling, String::as_str)
     };
     let mut rows: BTreeMap<(u32, u32), Vec<Entry>> = BTreeMap::new();
     let (mut repeated, mut constituencies) = (FxHashSet::default(), FxHashSet::default());
@@ -102,7 +106,7 @@ pub(super) fn mismatches<'t>(
     });
     let mut stated: BTreeMap<(u32, u32, u32), Vec<Entry>> = BTreeMap::new();
     extract.totals.for_each_figure(|place, row, figure| {
-        // The word for a total may stand in the column of constituencies.
+        // The constituency column may contain a label such as "Total" instead of a constituency.
         let constituency =
             if is_revised && !constituencies.contains(&place.constituency) { 0 } else { place.constituency };
         stated.entry((place.contest, constituency, figure.choice)).or_default().push(Entry {
@@ -114,17 +118,17 @@ pub(super) fn mismatches<'t>(
     });
 
     let mismatch = |((contest, constituency, choice), totals): ((u32, u32, u32), Vec<Entry>)| {
-        let rows_of = |fits: &dyn Fn(u32) -> bool| {
-            // A total of all contests names none.
+        let select_rows = |is_match: &dyn Fn(u32) -> bool| {
+            // A total over all contests has no contest name.
             let last = if is_revised && contest == 0 { u32::MAX } else { contest };
-            let named = rows.range((contest, 0)..=(last, u32::MAX)).filter(|((_, other), _)| fits(*other));
-            let own =
+            let named = rows.range((contest, 0)..=(last, u32::MAX)).filter(|((_, other), _)| is_match(*other));
+            let matching =
                 named.flat_map(|(_, rows)| rows).filter(|row| [0, row.place.constituency].contains(&constituency));
-            own.copied().collect::<Vec<_>>()
+            matching.copied().collect::<Vec<_>>()
         };
-        let own = rows_of(&|other| other == choice);
+        let matching = select_rows(&|other| other == choice);
         if !is_revised {
-            let (stated, counted) = (sum(&totals), sum(&own));
+            let (stated, counted) = (sum(&totals), sum(&matching));
             let adds_up = stated == counted || totals.iter().all(|total| total.number == counted);
             return (!adds_up).then_some(Mismatch {
                 contest,
@@ -133,30 +137,30 @@ pub(super) fn mismatches<'t>(
                 stated,
                 counted,
                 totals,
-                tried: vec![own],
+                candidates: vec![matching],
             });
         }
-        let has_rows = !own.is_empty();
-        first_wrong(&totals, own)?;
-        let mut tried = Vec::new();
+        let has_rows = !matching.is_empty();
+        first_mismatch(&totals, matching)?;
+        let mut candidates = Vec::new();
         let mut compare = |rows: Vec<Entry>| {
-            tried.push(rows.clone());
-            first_wrong(&totals, rows)
+            candidates.push(rows.clone());
+            first_mismatch(&totals, rows)
         };
-        let (mut total, mut counted) = compare(rows_of(&|other| meant(other) == meant(choice)))?;
-        // A total that names no choice of the rows may sum them all, with or without the ballots that count for nobody.
+        let (mut total, mut counted) = compare(select_rows(&|other| canonical(other) == canonical(choice)))?;
+        // A total whose name matches no choice may be the sum of all choices, with or without the invalid ballots.
         if !has_rows {
-            let account = |choice| Account::from_name(meant(choice));
-            compare(rows_of(&|other| {
+            let account = |choice| Account::from_name(canonical(choice));
+            compare(select_rows(&|other| {
                 matches!(account(other), None | Some(Account::Invalid | Account::Blank | Account::Overvoted))
             }))?;
-            let of_votes = compare(rows_of(&|other| account(other).is_none()))?;
+            let votes_only = compare(select_rows(&|other| account(other).is_none()))?;
             if choice == 0 {
-                (total, counted) = of_votes;
+                (total, counted) = votes_only;
             }
         }
         let name = texts.text(if choice == 0 { total.place.station } else { choice });
-        Some(Mismatch { contest, name, line: total.line, stated: total.number, counted, totals, tried })
+        Some(Mismatch { contest, name, line: total.line, stated: total.number, counted, totals, candidates })
     };
     stated.into_iter().filter_map(mismatch).collect()
 }
@@ -165,10 +169,10 @@ fn sum(entries: &[Entry]) -> u128 {
     entries.iter().map(|entry| entry.number).sum()
 }
 
-/// The first of `totals` that the `rows` contradict, with the sum that it should be.
-fn first_wrong(totals: &[Entry], rows: Vec<Entry>) -> Option<(Entry, u128)> {
+/// Returns the first total that does not match `rows`, together with the expected sum.
+fn first_mismatch(totals: &[Entry], rows: Vec<Entry>) -> Option<(Entry, u128)> {
     let all = sum(&rows);
-    // Subtotals that stand apart from their rows can only be checked together.
+    // Subtotals that are not adjacent to their rows can only be checked in aggregate.
     let subtotals: u128 = totals.iter().map(|total| total.number).filter(|number| *number != all).sum();
     if subtotals == all {
         return None;
@@ -181,8 +185,8 @@ fn first_wrong(totals: &[Entry], rows: Vec<Entry>) -> Option<(Entry, u128)> {
     unmatched(totals, rows).next()
 }
 
-/// Each of `totals` that sums neither all `rows`, nor those of its region, nor those between it and another total; and
-/// the nearest such sum.
+/// Returns each total that matches no candidate sum, together with the closest candidate. The candidates are the sum of
+/// all `rows`, of the total's region, and of the rows between it and any other total.
 fn unmatched(totals: &[Entry], mut rows: Vec<Entry>) -> impl Iterator<Item = (Entry, u128)> {
     let all = sum(&rows);
     rows.sort_by_key(|row| row.line);
@@ -191,15 +195,15 @@ fn unmatched(totals: &[Entry], mut rows: Vec<Entry>) -> impl Iterator<Item = (En
         *regions.entry(row.place.region).or_default() += row.number;
         running.push(running[running.len() - 1] + row.number);
     }
-    let above = move |total: &Entry| rows.partition_point(|row| row.line < total.line);
-    let bounds: BTreeSet<usize> = totals.iter().map(&above).chain([0, running.len() - 1]).collect();
+    let rows_above = move |total: &Entry| rows.partition_point(|row| row.line < total.line);
+    let bounds: BTreeSet<usize> = totals.iter().map(&rows_above).chain([0, running.len() - 1]).collect();
     totals.iter().filter_map(move |total| {
-        let own = above(total);
+        let position = rows_above(total);
         let blocks = bounds
-            .range(..own)
+            .range(..position)
             .rev()
-            .chain(bounds.range(own + 1..))
-            .map(|other| running[own].abs_diff(running[*other]));
+            .chain(bounds.range(position + 1..))
+            .map(|other| running[position].abs_diff(running[*other]));
         let sums = regions.get(&total.place.region).copied().into_iter().chain([all]).chain(blocks);
         if sums.clone().any(|sum| sum == total.number) {
             return None;

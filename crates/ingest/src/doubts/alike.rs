@@ -1,7 +1,7 @@
-//! Warns of confusable names and of stations that appear in two regions. Nothing is ever merged.
+//! Warns about confusable names and about stations that appear in two regions. Nothing is merged automatically.
 //!
-//! A party with two spellings is two parties to the program, and a station with two spellings is counted twice. Only
-//! people can say whether two names mean the same thing; the program only reports that they look alike.
+//! A party spelt in two ways is treated as two parties, and a station spelt in two ways is counted twice. Only a person
+//! can decide whether two names are the same, so this module only reports that they look similar.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -16,32 +16,32 @@ use crate::scope::Scope;
 use saylau_definition::Layout;
 use saylau_sheets::alike::fold;
 
-/// Warns of look-alike names of options, constituencies, regions and stations, and of stations in two regions.
+/// Warns about confusable names of options, constituencies, regions and stations, and about stations in two regions.
 /// `election` includes the constituencies and regions found in the files.
 pub(crate) fn check(scope: &Scope, election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
     let mut findings = Vec::new();
     for contest in &election.contests {
-        let mut of_contest = BTreeSet::new();
+        let mut contest_groups = BTreeSet::new();
         let mut seen: Option<&[BallotOption]> = None;
         for constituency in &contest.constituencies {
             // Most constituencies share one ballot paper.
             if seen != Some(&constituency.options) {
-                let names = constituency.options.iter().map(|option| named(&option.id, &option.name));
-                of_contest.extend(confusable_groups(&names.collect::<Vec<_>>()));
+                let names = constituency.options.iter().map(|option| named_item(&option.id, &option.name));
+                contest_groups.extend(confusable_groups(&names.collect::<Vec<_>>()));
             }
             seen = Some(&constituency.options);
         }
         let constituencies: Vec<NamedItem> =
-            contest.constituencies.iter().map(|one| named(&one.id, &one.name)).collect();
-        of_contest.extend(confusable_groups(&constituencies));
-        findings.extend(of_contest.into_iter().map(|names| finding(&names).about(&contest.id)));
+            contest.constituencies.iter().map(|item| named_item(&item.id, &item.name)).collect();
+        contest_groups.extend(confusable_groups(&constituencies));
+        findings.extend(contest_groups.into_iter().map(|names| finding(&names).about(&contest.id)));
     }
-    let regions: Vec<NamedItem> = election.regions.iter().map(|region| named(&region.id, &region.name)).collect();
-    let mut everywhere: BTreeSet<String> = confusable_groups(&regions).into_iter().collect();
-    everywhere.extend(confusable_groups(&stations(scope, counts)));
-    everywhere.extend(spellings(scope));
-    findings.extend(everywhere.iter().map(|names| finding(names)));
-    findings.extend(in_two_regions(counts));
+    let regions: Vec<NamedItem> = election.regions.iter().map(|region| named_item(&region.id, &region.name)).collect();
+    let mut global_groups: BTreeSet<String> = confusable_groups(&regions).into_iter().collect();
+    global_groups.extend(confusable_groups(&station_names(scope, counts)));
+    global_groups.extend(confusable_spellings(scope));
+    findings.extend(global_groups.iter().map(|names| finding(names)));
+    findings.extend(check_station_regions(counts));
     findings
 }
 
@@ -52,17 +52,20 @@ fn finding(names: &str) -> Finding {
 /// An item's label for messages, and all of its names, folded for comparison.
 type NamedItem = (String, Vec<String>);
 
-fn named(id: &Id, name: &Text) -> NamedItem {
+fn named_item(id: &Id, name: &Text) -> NamedItem {
     let names = [&name.kk, &name.ru, &name.en].into_iter().flatten();
     (id.to_string(), names.map(String::as_str).chain([id.as_str()]).map(fold).collect())
 }
 
-/// The names of the stations in the register or, without one, of the counted stations.
-fn stations(scope: &Scope, counts: &[ContestCount]) -> Vec<NamedItem> {
+/// Returns the names of the stations in the register or, without one, of the counted stations.
+fn station_names(scope: &Scope, counts: &[ContestCount]) -> Vec<NamedItem> {
     let registered = scope.register.into_iter().flat_map(|register| &register.stations);
     let mut ids: Vec<&Id> = registered.map(|registered| &registered.station).collect();
     if ids.is_empty() {
-        let new = counts.iter().enumerate().filter(|(at, count)| *at == 0 || !same_stations(&counts[at - 1], count));
+        let new = counts
+            .iter()
+            .enumerate()
+            .filter(|(index, count)| *index == 0 || !have_same_stations(&counts[index - 1], count));
         ids.extend(new.flat_map(|(_, count)| &count.stations).map(|station| &station.station));
     }
     ids.par_sort_unstable();
@@ -71,7 +74,7 @@ fn stations(scope: &Scope, counts: &[ContestCount]) -> Vec<NamedItem> {
 }
 
 /// Finds spellings within one source that look alike but map to different options.
-fn spellings(scope: &Scope) -> Vec<String> {
+fn confusable_spellings(scope: &Scope) -> Vec<String> {
     let choices = scope.settings.sources.iter().filter_map(|source| match &source.layout {
         Layout::Long { choices, .. } | Layout::Choice { choices, .. } | Layout::Cvr { choices, .. } => Some(choices),
         Layout::Described(description) => Some(&description.choices),
@@ -81,44 +84,45 @@ fn spellings(scope: &Scope) -> Vec<String> {
     for choices in choices {
         let mut meanings: BTreeMap<&str, NamedItem> = BTreeMap::new();
         for (spelling, meaning) in choices {
-            let thing = meanings.entry(meaning).or_insert_with(|| (String::new(), Vec::new()));
-            let more = if thing.0.is_empty() { spelling.clone() } else { format!("{}, {spelling}", thing.0) };
-            thing.0 = more;
-            thing.1.push(fold(spelling));
+            let item = meanings.entry(meaning).or_insert_with(|| (String::new(), Vec::new()));
+            let label = if item.0.is_empty() { spelling.clone() } else { format!("{}, {spelling}", item.0) };
+            item.0 = label;
+            item.1.push(fold(spelling));
         }
-        let told = |(meaning, (told, names)): (&str, NamedItem)| (format!("{told} = {meaning}"), names);
-        found.extend(confusable_groups(&meanings.into_iter().map(told).collect::<Vec<_>>()));
+        let to_item = |(meaning, (text, names)): (&str, NamedItem)| (format!("{text} = {meaning}"), names);
+        found.extend(confusable_groups(&meanings.into_iter().map(to_item).collect::<Vec<_>>()));
     }
     found
 }
 
 /// Finds groups of distinct items that share a folded name, and formats each group as one line.
-fn confusable_groups(things: &[NamedItem]) -> Vec<String> {
+fn confusable_groups(items: &[NamedItem]) -> Vec<String> {
     let names =
-        things.iter().enumerate().flat_map(|(at, (_, names))| names.iter().map(move |name| (name.as_str(), at)));
+        items.iter().enumerate().flat_map(|(index, (_, names))| names.iter().map(move |name| (name.as_str(), index)));
     let mut names: Vec<(&str, usize)> = names.filter(|(name, _)| !name.is_empty()).collect();
     names.par_sort_unstable();
     names.dedup();
-    let same = names.chunk_by(|(one, _), (next, _)| one == next).filter(|same| same.len() > 1);
-    let groups: BTreeSet<Vec<usize>> = same.map(|same| same.iter().map(|(_, at)| *at).collect()).collect();
-    let told = |group: Vec<usize>| group.iter().map(|at| format!("“{}”", things[*at].0)).collect::<Vec<_>>().join(", ");
-    groups.into_iter().map(told).collect()
+    let same = names.chunk_by(|(previous, _), (next, _)| previous == next).filter(|same| same.len() > 1);
+    let groups: BTreeSet<Vec<usize>> = same.map(|same| same.iter().map(|(_, index)| *index).collect()).collect();
+    let format_group =
+        |group: Vec<usize>| group.iter().map(|index| format!("“{}”", items[*index].0)).collect::<Vec<_>>().join(", ");
+    groups.into_iter().map(format_group).collect()
 }
 
-/// Whether two contests have the same stations in the same regions, as contests on one ballot do.
-fn same_stations(one: &ContestCount, other: &ContestCount) -> bool {
-    let places = one.stations.iter().zip(&other.stations);
-    one.stations.len() == other.stations.len()
-        && places.into_iter().all(|(one, other)| (&one.station, &one.region) == (&other.station, &other.region))
+/// Returns `true` if two contests have the same stations in the same regions, as contests on one ballot do.
+fn have_same_stations(left: &ContestCount, right: &ContestCount) -> bool {
+    let places = left.stations.iter().zip(&right.stations);
+    left.stations.len() == right.stations.len()
+        && places.into_iter().all(|(left, right)| (&left.station, &left.region) == (&right.station, &right.region))
 }
 
-/// Warns of stations that are assigned to different regions, in different contests or within one.
-fn in_two_regions(counts: &[ContestCount]) -> Vec<Finding> {
+/// Warns about stations that are assigned to different regions, in different contests or within one.
+fn check_station_regions(counts: &[ContestCount]) -> Vec<Finding> {
     let mut first: HashMap<&Id, (&Id, &Id)> =
         HashMap::with_capacity(counts.first().map_or(0, |count| count.stations.len()));
     let mut findings = Vec::new();
-    for (at, count) in counts.iter().enumerate() {
-        if at > 0 && findings.is_empty() && same_stations(&counts[at - 1], count) {
+    for (index, count) in counts.iter().enumerate() {
+        if index > 0 && findings.is_empty() && have_same_stations(&counts[index - 1], count) {
             continue;
         }
         for station in &count.stations {
@@ -146,8 +150,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_station_may_lie_in_two_regions_within_one_contest() {
-        // Ballots are added up by constituency, so a station can have two rows there.
+    fn reports_two_regions_within_one_contest() {
+        // Ballots are tallied per constituency, so a station can have two rows in one contest.
         let id = |text: &str| Id::new(text).unwrap();
         let row = |constituency, region| StationCount {
             station: id("17"),
@@ -156,8 +160,9 @@ mod tests {
             count: Count::of_station(vec![1], []),
         };
         let count = |second| ContestCount { contest: id("c"), stations: vec![row("1", "AKM"), row("2", second)] };
-        let found =
-            |second| in_two_regions(&[count(second)]).iter().map(|finding| finding.code.clone()).collect::<Vec<_>>();
+        let found = |second| {
+            check_station_regions(&[count(second)]).iter().map(|finding| finding.code.clone()).collect::<Vec<_>>()
+        };
         assert_eq!((found("ALM"), found("AKM")), (vec!["station-in-two-regions".to_owned()], vec![]));
     }
 }

@@ -1,4 +1,4 @@
-//! Points findings about a protocol's figures at the exact cell, so that readers need not search for it.
+//! Adds the exact cell to findings about a protocol's figures, so that users need not search for it.
 //!
 //! Contradictions are detected after all files are read, when only row locations remain. Findings are few, so their
 //! cells are looked up afterwards in the text that is still in memory.
@@ -16,61 +16,62 @@ use saylau_definition::Layout;
 use saylau_sheets::folder::ReadFile;
 use saylau_sheets::sheet::Sheet;
 
-/// Which cell of a row a finding is about.
+/// The cell of a row that a finding refers to.
 #[derive(Clone, Copy)]
-enum CellOf {
+enum TargetCell {
     Station,
     Account(Account),
 }
 
-fn cell_of(code: &str) -> Option<CellOf> {
+fn target_cell(code: &str) -> Option<TargetCell> {
     Some(match Code::from_name(code)? {
         Code::StationRepeated | Code::StationInTwoRegions | Code::VersionMissing | Code::VersionNotCounted => {
-            CellOf::Station
+            TargetCell::Station
         }
-        Code::ValidNotVotes | Code::VotesNotOfBallots => CellOf::Account(Account::Valid),
+        Code::ValidNotVotes | Code::VotesNotOfBallots => TargetCell::Account(Account::Valid),
         Code::BoxesNotAccounted
         | Code::MoreVotesThanBallots
         | Code::MoreInBoxesThanIssued
-        | Code::MoreInBoxesThanOnList => CellOf::Account(Account::InBoxes),
-        Code::ReceivedNotAccounted => CellOf::Account(Account::Received),
-        Code::MoreIssuedThanReceived | Code::MoreIssuedThanOnList => CellOf::Account(Account::Issued),
-        Code::MoreInMobileBoxesThanIssuedOutside => CellOf::Account(Account::InMobileBoxes),
-        Code::MoreBlankAndOvervotedThanInvalid => CellOf::Account(Account::Invalid),
+        | Code::MoreInBoxesThanOnList => TargetCell::Account(Account::InBoxes),
+        Code::ReceivedNotAccounted => TargetCell::Account(Account::Received),
+        Code::MoreIssuedThanReceived | Code::MoreIssuedThanOnList => TargetCell::Account(Account::Issued),
+        Code::MoreInMobileBoxesThanIssuedOutside => TargetCell::Account(Account::InMobileBoxes),
+        Code::MoreBlankAndOvervotedThanInvalid => TargetCell::Account(Account::Invalid),
         _ => return None,
     })
 }
 
 /// Adds the column of the offending cell to findings that point only at a row of a wide table.
 pub(crate) fn add_columns(scope: &Scope, inputs: &Inputs, files: &[ReadFile], findings: &mut [Finding]) {
-    let mut of_file: BTreeMap<String, Vec<&mut Finding>> = BTreeMap::new();
+    let mut by_file: BTreeMap<String, Vec<&mut Finding>> = BTreeMap::new();
     for finding in findings {
         let Some(place) = finding.place.as_ref().filter(|place| place.column.is_none()) else { continue };
-        if cell_of(&finding.code).is_some() {
-            of_file.entry(place.file.clone()).or_default().push(finding);
+        if target_cell(&finding.code).is_some() {
+            by_file.entry(place.file.clone()).or_default().push(finding);
         }
     }
-    if of_file.is_empty() {
+    if by_file.is_empty() {
         return;
     }
     for usage in &inputs.usages {
         let (source, read) = (&scope.settings.sources[usage.source], &files[usage.file]);
         let (Layout::Wide(layout), Some(bytes)) = (&source.layout, &read.bytes) else { continue };
-        let Some(findings) = of_file.get_mut(&inputs.files[usage.file].path) else { continue };
-        // The file was parsed once, so this should not fail; if it does, the finding just has no cell.
+        let Some(findings) = by_file.get_mut(&inputs.files[usage.file].path) else { continue };
+        // The file has already been parsed, so this should not fail. If it does, the finding is left without a cell.
         let Ok(sheet) = Sheet::open_by(bytes, source.shape(), &source.rules, scope.file) else { continue };
         let Ok(columns) = WideColumns::new(scope, source, layout, &sheet) else { continue };
         let lines: BTreeSet<u64> = findings.iter().filter_map(|finding| Some(finding.place.as_ref()?.line)).collect();
         let rows = sheet.rows_at(&lines);
         for finding in findings {
             let Some(place) = finding.place.as_ref().filter(|place| place.column.is_none()) else { continue };
-            let column = match cell_of(&finding.code) {
-                Some(CellOf::Station) => columns.station_column(),
-                Some(CellOf::Account(account)) => columns.account(account),
+            let column = match target_cell(&finding.code) {
+                Some(TargetCell::Station) => columns.station_column(),
+                Some(TargetCell::Account(account)) => columns.account(account),
                 None => None,
             };
-            let about = finding.contest.as_ref().and_then(|contest| scope.contest(contest.as_str()));
-            let (Some(column), Some(row)) = (column.filter(|_| columns.may_hold_contest(about)), rows.get(&place.line))
+            let contest_index = finding.contest.as_ref().and_then(|contest| scope.contest(contest.as_str()));
+            let (Some(column), Some(row)) =
+                (column.filter(|_| columns.may_contain_contest(contest_index)), rows.get(&place.line))
             else {
                 continue;
             };

@@ -11,7 +11,7 @@ use saylau_tally::text::Id;
 
 use crate::doubts::{expected, runoff};
 use crate::readers::source_rows::SetAsideRow;
-use crate::register::Registered;
+use crate::register::RegisteredStation;
 use crate::scope::Scope;
 use saylau_definition::{Assumption, Constituencies};
 
@@ -32,11 +32,11 @@ pub(crate) fn check(
         findings.extend(missing_stations(scope, contest, election, count, aside));
         findings.extend(empty_constituencies(contest, election, count));
         findings.extend(empty_regions(scope, contest, count));
-        findings.extend(regions_as_found(scope, contest, election, count));
-        findings.extend(too_many_constituencies(scope, contest, election));
+        findings.extend(check_region_count(scope, contest, election, count));
+        findings.extend(check_constituency_count(scope, contest, election));
         findings.extend(runoff::missing_since_first_round(scope, contest, election, counts, aside));
-        findings.extend(expected::not_as_stated(scope, contest, count));
-        findings.extend(one_candidate(scope, contest, election));
+        findings.extend(expected::check_station_count(scope, contest, count));
+        findings.extend(check_sole_candidates(scope, contest, election));
         findings.extend(options_without_votes(scope, contest, election, count));
         findings.extend(stations_without_region(election, count));
         findings.extend(unverifiable_votes(count));
@@ -54,26 +54,26 @@ fn missing_stations(
 ) -> Vec<Finding> {
     let Some(register) = scope.register else { return Vec::new() };
     let counted: HashSet<&Id> = count.stations.iter().map(|station| &station.station).collect();
-    let refused = stations_set_aside(contest, aside);
+    let rejected = rejected_stations(contest, aside);
     let settings = &scope.settings.contests[contest];
     let takes_part = |constituency: Option<&Id>| match constituency {
         _ if settings.constituencies == Constituencies::Nation => true,
         Some(constituency) => election.contests[contest].constituency(constituency).is_some(),
-        // If the register gives no constituency for this contest, the station may not take part in it.
+        // A station with no registered constituency for this contest might not take part in it.
         None => false,
     };
     register
         .stations
         .iter()
         .filter(|registered| takes_part(registered.constituencies[contest].as_ref()))
-        .filter(|registered| !counted.contains(&registered.station) && !refused.contains(&registered.station))
-        .map(|Registered { station, place, constituencies, on_list, .. }| {
+        .filter(|registered| !counted.contains(&registered.station) && !rejected.contains(&registered.station))
+        .map(|RegisteredStation { station, place, constituencies, on_list, .. }| {
             let finding = Finding::new(Code::StationMissing, Severity::Blocking)
                 .at(Place { file: register.path.clone(), line: place.0, column: place.1 })
                 .about(&count.contest)
                 .station(station)
                 .with("station", Value::Text(station.to_string()));
-            // A commission that decides without this station must state how many voters are affected.
+            // A commission that certifies without this station must state how many voters are affected.
             let nation = (settings.constituencies == Constituencies::Nation).then(Id::nation);
             let values = [
                 (
@@ -88,12 +88,12 @@ fn missing_stations(
         .collect()
 }
 
-/// The stations of a contest that have at least one row set aside.
-pub(crate) fn stations_set_aside(contest: usize, aside: &[SetAsideRow]) -> HashSet<&Id> {
+/// Returns the stations of a contest that have at least one row set aside.
+pub(crate) fn rejected_stations(contest: usize, aside: &[SetAsideRow]) -> HashSet<&Id> {
     aside.iter().filter(|aside| aside.about.0 == Some(contest)).filter_map(|aside| aside.about.1.as_ref()).collect()
 }
 
-/// The regions in which the stations of a contest lie.
+/// Returns the regions that contain a station of the contest.
 pub(crate) fn regions(count: &ContestCount) -> BTreeSet<&Id> {
     let mut regions = BTreeSet::new();
     // Regions are few, so inserting is faster than `collect`, which sorts all stations.
@@ -104,7 +104,7 @@ pub(crate) fn regions(count: &ContestCount) -> BTreeSet<&Id> {
 }
 
 fn empty_constituencies(contest: usize, election: &Election, count: &ContestCount) -> Vec<Finding> {
-    let counted: BTreeSet<&Id> = in_constituencies(count).map(|(constituency, _)| constituency).collect();
+    let counted: BTreeSet<&Id> = group_by_constituency(count).map(|(constituency, _)| constituency).collect();
     election.contests[contest]
         .constituencies
         .iter()
@@ -123,8 +123,8 @@ fn empty_regions(scope: &Scope, contest: usize, count: &ContestCount) -> Vec<Fin
     let counted = regions(count);
     let nation = scope.settings.contests[contest].constituencies == Constituencies::Nation;
     // With a register, missing stations are reported individually instead.
-    let asked = nation && scope.register.is_none() && !counted.is_empty();
-    let listed = scope.settings.election.regions.iter().filter(|_| asked);
+    let applies = nation && scope.register.is_none() && !counted.is_empty();
+    let listed = scope.settings.election.regions.iter().filter(|_| applies);
     listed
         .filter(|region| !counted.contains(&region.id))
         .map(|region| {
@@ -135,18 +135,18 @@ fn empty_regions(scope: &Scope, contest: usize, count: &ContestCount) -> Vec<Fin
         .collect()
 }
 
-/// The number of regions of the Republic from each date on: the capital becomes a city of republican significance
-/// (1998), so does Shymkent (2018), and three oblasts are created (2022).
-const REGIONS: [(Date, usize); 3] = [(date(1998, 5, 6), 16), (date(2018, 6, 19), 17), (date(2022, 6, 8), 20)];
+/// The number of Kazakhstan's regions, by effective date. The capital became a city of republican significance in 1998,
+/// Shymkent followed in 2018, and three oblasts were created in 2022.
+const REGION_COUNTS: [(Date, usize); 3] = [(date(1998, 5, 6), 16), (date(2018, 6, 19), 17), (date(2022, 6, 8), 20)];
 
-/// How many regions the Republic had on a day.
-pub(crate) fn regions_on(day: Date) -> Option<usize> {
-    REGIONS.iter().rev().find(|(from, _)| *from <= day).map(|(_, regions)| *regions)
+/// Returns the number of Kazakhstan's regions on the given date.
+pub(crate) fn region_count_on(day: Date) -> Option<usize> {
+    REGION_COUNTS.iter().rev().find(|(from, _)| *from <= day).map(|(_, regions)| *regions)
 }
 
 /// Blocks a referendum that needs a majority of regions if the regions are not listed and their number differs from the
-/// Republic's: one region more or less could change the outcome.
-fn regions_as_found(scope: &Scope, contest: usize, election: &Election, count: &ContestCount) -> Option<Finding> {
+/// official number. A single extra or missing region could change the outcome.
+fn check_region_count(scope: &Scope, contest: usize, election: &Election, count: &ContestCount) -> Option<Finding> {
     let ContestKind::Referendum { amends_constitution, announced_regions } = &election.contests[contest].kind else {
         return None;
     };
@@ -154,9 +154,11 @@ fn regions_as_found(scope: &Scope, contest: usize, election: &Election, count: &
     if *amends_constitution == Some(false) || !scope.settings.election.regions.is_empty() {
         return None;
     }
-    let (found, all) = (regions(count), regions_on(election.date)?);
-    // A part has only some of the regions. A stored one may have had to accept that, and keeps its finding.
-    let is_accepted = scope.settings.acceptances.iter().any(|(_, one)| one.code == Code::RegionsNotListed);
+    let (found, all) = (regions(count), region_count_on(election.date)?);
+    // A partial result covers only some regions. If a stored result has accepted this finding, it must still be
+    // reported.
+    let is_accepted =
+        scope.settings.acceptances.iter().any(|(_, acceptance)| acceptance.code == Code::RegionsNotListed);
     let needs_all = announced_regions.is_none() && (election.part.is_none() || is_accepted);
     let finding = if found.len() > all {
         let names = found.iter().map(|region| region.as_str()).collect::<Vec<_>>().join(", ");
@@ -169,22 +171,22 @@ fn regions_as_found(scope: &Scope, contest: usize, election: &Election, count: &
     Some(finding.about(&count.contest).with("found", found.len() as u64).with("regions", all as u64))
 }
 
-/// The number of constituencies that the law prescribes for a contest on a date, if it does.
-pub(crate) fn constituencies_by_law(contest: &Contest, scope: &Scope) -> Option<u64> {
+/// Returns the number of constituencies that the law prescribes for a contest, if any.
+pub(crate) fn prescribed_constituencies(contest: &Contest, scope: &Scope) -> Option<u64> {
     match contest.kind {
         ContestKind::MajilisConstituency => Some(scope.edition()?.constituency_seats().value),
-        ContestKind::Senate => Some(regions_on(scope.settings.election.date)? as u64),
+        ContestKind::Senate => Some(region_count_on(scope.settings.election.date)? as u64),
         _ => None,
     }
 }
 
-/// Blocks a contest whose unconfirmed constituencies outnumber those in the law. A second round is exempt, as it only
-/// has those of its first round.
-fn too_many_constituencies(scope: &Scope, contest: usize, election: &Election) -> Option<Finding> {
+/// Blocks a contest that has more unconfirmed constituencies than the law prescribes. Second rounds are exempt, because
+/// their constituencies come from the first round.
+fn check_constituency_count(scope: &Scope, contest: usize, election: &Election) -> Option<Finding> {
     let is_assumed = scope.settings.contests[contest].assumed.contains(&Assumption::Constituencies);
     let contest = &election.contests[contest];
     // If the law has no constituencies at all, the election is rejected for that reason instead.
-    let all = constituencies_by_law(contest, scope).filter(|all| *all > 0)?;
+    let all = prescribed_constituencies(contest, scope).filter(|all| *all > 0)?;
     let found = contest.constituencies.len() as u64;
     (is_assumed && contest.first_round().is_none() && found > all).then(|| {
         let finding = LaterCode::TooManyConstituencies.finding(Severity::Blocking);
@@ -194,42 +196,43 @@ fn too_many_constituencies(scope: &Scope, contest: usize, election: &Election) -
 
 /// Blocks first rounds with a single candidate. The law postpones such an election (Law on Elections, Art. 61, 76, 93),
 /// so nobody may be declared elected before the commission has reviewed it.
-fn one_candidate(scope: &Scope, contest: usize, election: &Election) -> Vec<Finding> {
+fn check_sole_candidates(scope: &Scope, contest: usize, election: &Election) -> Vec<Finding> {
     let Contest { id, kind, round, constituencies, .. } = &election.contests[contest];
-    let foreseen = !matches!(kind, ContestKind::President | ContestKind::MajilisConstituency | ContestKind::Senate);
-    if foreseen || *round != Round::First {
+    let is_permitted = !matches!(kind, ContestKind::President | ContestKind::MajilisConstituency | ContestKind::Senate);
+    if is_permitted || *round != Round::First {
         return Vec::new();
     }
     let place = |option: &Id| {
-        let (_, span) = scope.settings.contests[contest].options_at.iter().find(|(at, _)| *at == option.as_str())?;
+        let (_, span) =
+            scope.settings.contests[contest].options_at.iter().find(|(index, _)| *index == option.as_str())?;
         Some(scope.file.place(span.clone()))
     };
-    let alone = constituencies.iter().filter_map(|constituency| {
+    let sole_candidates = constituencies.iter().filter_map(|constituency| {
         let mut contenders = constituency.options.iter().filter(|option| option.role == Role::Contender);
         contenders.next().filter(|_| contenders.next().is_none())
     });
-    alone
-        .map(|only| {
+    sole_candidates
+        .map(|candidate| {
             let finding =
-                Finding::new(Code::OneCandidate, Severity::Blocking).about(id).with("option", only.id.clone());
-            Finding { place: place(&only.id), ..finding }
+                Finding::new(Code::OneCandidate, Severity::Blocking).about(id).with("option", candidate.id.clone());
+            Finding { place: place(&candidate.id), ..finding }
         })
         .collect()
 }
 
 /// Groups a contest's stations by constituency, relying on their sort order.
-pub(crate) fn in_constituencies(count: &ContestCount) -> impl Iterator<Item = (&Id, &[StationCount])> {
-    let together = |one: &StationCount, next: &StationCount| one.constituency == next.constituency;
-    count.stations.chunk_by(together).filter_map(|stations| Some((&stations.first()?.constituency, stations)))
+pub(crate) fn group_by_constituency(count: &ContestCount) -> impl Iterator<Item = (&Id, &[StationCount])> {
+    let same_constituency = |previous: &StationCount, next: &StationCount| previous.constituency == next.constituency;
+    count.stations.chunk_by(same_constituency).filter_map(|stations| Some((&stations.first()?.constituency, stations)))
 }
 
-/// The stations of one constituency.
-pub(crate) fn stations_of<'a>(count: &'a ContestCount, constituency: &Id) -> &'a [StationCount] {
+/// Returns the stations of one constituency.
+pub(crate) fn stations_in<'a>(count: &'a ContestCount, constituency: &Id) -> &'a [StationCount] {
     let from = &count.stations[count.stations.partition_point(|station| station.constituency < *constituency)..];
     &from[..from.partition_point(|station| station.constituency == *constituency)]
 }
 
-/// Notes a contest whose votes cannot be cross-checked, because no protocol reports valid ballots or ballots in the
+/// Reports a contest whose votes cannot be cross-checked, because no protocol reports valid ballots or ballots in the
 /// boxes.
 fn unverifiable_votes(count: &ContestCount) -> Option<Finding> {
     let reported = |account| count.stations.iter().any(|station| station.count.accounts.contains_key(&account));
@@ -237,20 +240,23 @@ fn unverifiable_votes(count: &ContestCount) -> Option<Finding> {
     (!checked).then(|| Finding::new(Code::VotesUnchecked, Severity::Note).about(&count.contest))
 }
 
-/// Notes options with zero votes: across the contest for a shared ballot paper, or within the constituency for one with
-/// its own.
+/// Reports options with zero votes. A shared ballot paper is checked across the contest, and a constituency's own
+/// ballot paper within that constituency.
 fn options_without_votes(scope: &Scope, contest: usize, election: &Election, count: &ContestCount) -> Vec<Finding> {
     let settings = &scope.settings.contests[contest];
     let mut votes: BTreeMap<(Option<&Id>, &Id), bool> = BTreeMap::new();
-    let mut own = BTreeMap::new();
-    for (at, constituency) in election.contests[contest].constituencies.iter().enumerate() {
-        own.insert(&constituency.id, (settings.own_ballot.get(at).copied().unwrap_or(false), &constituency.options));
+    let mut papers = BTreeMap::new();
+    for (index, constituency) in election.contests[contest].constituencies.iter().enumerate() {
+        papers.insert(
+            &constituency.id,
+            (settings.own_ballot.get(index).copied().unwrap_or(false), &constituency.options),
+        );
     }
-    for (constituency, stations) in in_constituencies(count) {
-        let Some((own, options)) = own.get(constituency) else { continue };
-        for (at, option) in options.iter().enumerate() {
-            let cast = stations.iter().any(|station| station.count.votes.get(at).is_some_and(|cast| *cast > 0));
-            *votes.entry((own.then_some(constituency), &option.id)).or_default() |= cast;
+    for (constituency, stations) in group_by_constituency(count) {
+        let Some((papers, options)) = papers.get(constituency) else { continue };
+        for (index, option) in options.iter().enumerate() {
+            let cast = stations.iter().any(|station| station.count.votes.get(index).is_some_and(|cast| *cast > 0));
+            *votes.entry((papers.then_some(constituency), &option.id)).or_default() |= cast;
         }
     }
     votes

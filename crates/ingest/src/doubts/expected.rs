@@ -1,4 +1,4 @@
-//! Works out how many stations are expected and which are still missing.
+//! Computes how many stations are expected and which are still missing.
 
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
@@ -13,8 +13,8 @@ use saylau_tally::text::Id;
 use crate::scope::Scope;
 use saylau_definition::{Constituencies, ContestOf, Purpose, SourceSettings};
 
-/// Works out each contest's expected and missing stations from the blocking findings. A station stops being missing
-/// once the commission accepts that it has no protocol; one whose protocol has no figures stays missing.
+/// Computes each contest's expected and missing stations from the blocking findings. A station is no longer missing
+/// once the commission accepts that it has no protocol. A station whose protocol has no figures remains missing.
 pub(crate) fn expected(
     scope: &Scope,
     election: &Election,
@@ -22,26 +22,26 @@ pub(crate) fn expected(
     findings: &[Finding],
     acceptances: &[Acceptance],
 ) -> Vec<Expected> {
-    let open = |finding: &&Finding| {
+    let is_open = |finding: &&Finding| {
         let accepted = || acceptances.iter().any(|acceptance| acceptance.covers(finding));
         finding.severity == Severity::Blocking && (finding.lacks_figures() || !accepted())
     };
-    let mut of_contests: BTreeMap<&Id, Vec<&Finding>> = BTreeMap::new();
-    for finding in findings.iter().filter(open) {
+    let mut by_contest: BTreeMap<&Id, Vec<&Finding>> = BTreeMap::new();
+    for finding in findings.iter().filter(is_open) {
         if let Some(contest) = &finding.contest {
-            of_contests.entry(contest).or_default().push(finding);
+            by_contest.entry(contest).or_default().push(finding);
         }
     }
     let contests = counts.iter().enumerate();
     contests
         .filter_map(|(contest, count)| {
-            let open = of_contests.get(&count.contest).map_or(&[][..], Vec::as_slice);
-            expected_in_contest(scope, contest, election, count, open)
+            let unaccepted = by_contest.get(&count.contest).map_or(&[][..], Vec::as_slice);
+            expected_in_contest(scope, contest, election, count, unaccepted)
         })
         .collect()
 }
 
-/// The expected and missing stations of one contest, given its `open` (unaccepted) blocking findings.
+/// Returns the expected and missing stations of one contest, given its `open` (unaccepted) blocking findings.
 fn expected_in_contest(
     scope: &Scope,
     contest: usize,
@@ -51,45 +51,46 @@ fn expected_in_contest(
 ) -> Option<Expected> {
     let counted: LazyCell<HashSet<&Id>, _> =
         LazyCell::new(|| count.stations.iter().map(|station| &station.station).collect());
-    // A rejected protocol makes its station missing; a rejected ballot does not.
+    // A station is missing if its protocol is rejected, but not if only one of its ballots is.
     let names_stations = |finding: &&&Finding| {
         scope.register.is_some() || finding.code == Code::StationMissing || !is_counted_from_ballots(scope, contest)
     };
     let absent = open.iter().filter(names_stations).filter_map(|finding| finding.station.as_ref());
     let absent = absent.filter(|station| !counted.contains(station));
-    let missing: BTreeSet<MissingStation> = absent.filter_map(|station| missing(scope, contest, station)).collect();
+    let missing: BTreeSet<MissingStation> =
+        absent.filter_map(|station| missing_station(scope, contest, station)).collect();
     let regions = open.iter().filter(|finding| finding.code == Code::RegionWithoutStations);
-    // Nobody knows how many stations a missing part has, so it is awaited like a region.
+    // The number of stations in a missing part is unknown, so the part is listed like a missing region.
     let parts = open.iter().filter(|finding| finding.code == LaterCode::PartMissing.name());
     let regions: Vec<Id> = regions
         .filter_map(|finding| match finding.values.get("region") {
-            Some(Value::Text(region)) => election.regions.iter().find(|one| one.id.as_str() == region),
+            Some(Value::Text(region)) => election.regions.iter().find(|listed| listed.id.as_str() == region),
             _ => None,
         })
         .map(|region| region.id.clone())
         .chain(parts.filter_map(|finding| Id::new(finding.text("part")?).ok()))
         .collect();
-    let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
-    let all = number(count.stations.len()).saturating_add(number(missing.len()));
+    let to_u64 = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
+    let total = to_u64(count.stations.len()).saturating_add(to_u64(missing.len()));
     let mut reported = None;
     let (stated_by, stations) = if register_lists_stations(scope, contest) {
-        (StatedBy::Register, Some(all))
+        (StatedBy::Register, Some(total))
     } else if let Some(stations) = stated_stations(scope, contest) {
         reported = scope.settings.reported;
-        let all = reported.map_or(all, |reported| reported.saturating_add(number(missing.len())));
+        let total = reported.map_or(total, |reported| reported.saturating_add(to_u64(missing.len())));
         let differs = open.iter().any(|finding| finding.code == Code::StationsNotAsStated);
-        (StatedBy::Number, Some(if differs { stations.max(all) } else { all }))
+        (StatedBy::Number, Some(if differs { stations.max(total) } else { total }))
     } else if missing.is_empty() && regions.is_empty() {
         return None;
     } else {
-        (StatedBy::Files, regions.is_empty().then_some(all))
+        (StatedBy::Files, regions.is_empty().then_some(total))
     };
     let missing = missing.into_iter().collect();
     Some(Expected { contest: count.contest.clone(), stations, reported, stated_by, missing, regions })
 }
 
-/// Describes an uncounted station with its details from the register; `None` if a register exists and lacks it.
-fn missing(scope: &Scope, contest: usize, station: &Id) -> Option<MissingStation> {
+/// Describes an uncounted station with its details from the register. Returns `None` if a register exists and lacks it.
+fn missing_station(scope: &Scope, contest: usize, station: &Id) -> Option<MissingStation> {
     let nation = scope.settings.contests[contest].constituencies == Constituencies::Nation;
     let registered = match scope.register {
         Some(register) => Some(register.station(station.as_str())?),
@@ -104,26 +105,27 @@ fn missing(scope: &Scope, contest: usize, station: &Id) -> Option<MissingStation
     })
 }
 
-/// Whether a contest is counted from ballots.
+/// Returns `true` if a contest is counted from ballots.
 fn is_counted_from_ballots(scope: &Scope, contest: usize) -> bool {
     let sources = scope.settings.sources.iter().filter(|source| source.purpose == Purpose::Count);
-    let of_contest = |source: &&SourceSettings| match source.contest {
+    let covers_contest = |source: &&SourceSettings| match source.contest {
         ContestOf::Source(only) => only == contest,
         ContestOf::Columns(_) | ContestOf::File => true,
     };
-    sources.filter(of_contest).any(|source| source.layout.is_of_ballots())
+    sources.filter(covers_contest).any(|source| source.layout.is_of_ballots())
 }
 
-/// Whether the register says which stations take part in a contest.
+/// Returns `true` if the register specifies which stations take part in a contest.
 pub(crate) fn register_lists_stations(scope: &Scope, contest: usize) -> bool {
     let nation = scope.settings.contests[contest].constituencies == Constituencies::Nation;
-    let says = |register: &crate::register::Register| {
+    let lists_stations = |register: &crate::register::Register| {
         nation || register.stations.iter().any(|station| station.constituencies[contest].is_some())
     };
-    scope.register.is_some_and(says)
+    scope.register.is_some_and(lists_stations)
 }
 
-/// The number of stations stated in `election.toml`; `None` for a second round in which only some constituencies vote.
+/// Returns the number of stations stated in `election.toml`, or `None` for a second round in which only some
+/// constituencies vote.
 fn stated_stations(scope: &Scope, contest: usize) -> Option<u64> {
     let settings = &scope.settings.contests[contest];
     let all_vote = settings.constituencies == Constituencies::Nation || !settings.second_round;
@@ -131,7 +133,7 @@ fn stated_stations(scope: &Scope, contest: usize) -> Option<u64> {
 }
 
 /// Returns a blocking finding if the number of counted stations differs from the one in `election.toml`.
-pub(crate) fn not_as_stated(scope: &Scope, contest: usize, count: &ContestCount) -> Option<Finding> {
+pub(crate) fn check_station_count(scope: &Scope, contest: usize, count: &ContestCount) -> Option<Finding> {
     let stated = stated_stations(scope, contest)?;
     let rows = u64::try_from(count.stations.len()).unwrap_or(u64::MAX);
     let counted = scope.settings.reported.unwrap_or(rows);

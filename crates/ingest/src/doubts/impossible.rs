@@ -1,7 +1,7 @@
 //! Detects impossible totals: more ballots than voters, or more electors present at a sitting than exist.
 //!
-//! A single station with more ballots than registered voters gets only a warning, because voters from elsewhere may
-//! vote there. Over many stations this evens out.
+//! A single station with more ballots than registered voters only causes a warning, because voters from elsewhere may
+//! vote there. The effect cancels out over many stations.
 
 use std::collections::BTreeMap;
 
@@ -11,39 +11,45 @@ use saylau_tally::finding::{Finding, LaterCode, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
-use crate::doubts::completeness::stations_of;
+use crate::doubts::completeness::stations_in;
 use crate::unstated;
 
-/// Returns a finding for each constituency or region with impossible totals, and from `revision` 2 for each station.
+/// Returns a finding for each constituency or region with impossible totals. From `revision` 2, individual stations are
+/// checked too.
 pub(crate) fn check(election: &Election, counts: &[ContestCount], revision: u64) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (contest, count) in election.contests.iter().zip(counts) {
         let mut found = Vec::new();
         for constituency in &contest.constituencies {
             let voters = voters(election, counts, contest, constituency);
-            let here = in_constituency(contest, stations_of(count, &constituency.id), voters);
-            found.extend(here.map(|finding| with_constituency(finding, &constituency.id)));
+            let constituency_findings = check_constituency(contest, stations_in(count, &constituency.id), voters);
+            found.extend(constituency_findings.map(|finding| with_constituency(finding, &constituency.id)));
         }
         // In a custom contest a "region" may be anything, such as the postal ballots.
         if !matches!(contest.kind, ContestKind::Custom(_)) {
-            found.extend(in_regions(contest, count, &found));
+            found.extend(check_regions(contest, count, &found));
         }
-        let over: Vec<_> =
-            count.stations.iter().filter(|_| revision > 1).filter_map(|station| at_station(contest, station)).collect();
-        // If most stations have more, the cause is the same for all, such as several votes for each voter.
-        let reported = if 2 * over.len() > count.stations.len() { 1 } else { over.len() };
-        found.extend(over.into_iter().take(reported));
+        let station_findings: Vec<_> = count
+            .stations
+            .iter()
+            .filter(|_| revision > 1)
+            .filter_map(|station| check_station(contest, station))
+            .collect();
+        // If most stations exceed their voters, they share a cause (such as several votes per voter), so report only
+        // one.
+        let reported = if 2 * station_findings.len() > count.stations.len() { 1 } else { station_findings.len() };
+        found.extend(station_findings.into_iter().take(reported));
         findings.extend(found.into_iter().map(|finding| finding.about(&contest.id)));
     }
     findings
 }
 
-/// Reports more votes than a station's ballots less the invalid ones can hold. Where a voter has several votes, the
-/// relations of a protocol check this only if the valid ballots are stated.
+/// Reports a station with more votes than its valid ballots (all ballots minus invalid ones) allow. If voters have
+/// several votes, the protocol consistency checks only detect this when the valid ballots are reported explicitly.
 pub(crate) fn excess_votes(count: &Count, votes_each: u64) -> Option<Finding> {
     let valid = count.account(Account::InBoxes)?.saturating_sub(count.account(Account::Invalid)?);
-    let most = valid.checked_mul(votes_each).filter(|_| votes_each > 1 && count.account(Account::Valid).is_none());
-    check_at_most(LaterCode::MoreVotesThanValidBallots, ("votes", count.votes_cast().ok()), ("most", most))
+    let max_votes = valid.checked_mul(votes_each).filter(|_| votes_each > 1 && count.account(Account::Valid).is_none());
+    check_at_most(LaterCode::MoreVotesThanValidBallots, ("votes", count.votes_cast().ok()), ("most", max_votes))
         .map(|finding| finding.with("valid", valid))
 }
 
@@ -56,34 +62,39 @@ pub(crate) fn with_constituency(finding: Finding, constituency: &Id) -> Finding 
     }
 }
 
-/// The number of eligible voters in a constituency, if known. A Senate second round is held on the same day, so it
-/// falls back to the first round's electors.
+/// Returns the number of eligible voters in a constituency, if known. A Senate second round is held on the same day, so
+/// it falls back to the first round's electors.
 pub(crate) fn voters(
     election: &Election,
     counts: &[ContestCount],
     contest: &Contest,
     constituency: &Constituency,
 ) -> Option<u64> {
-    let of = |contest: &Id, constituency: &Constituency| {
+    let eligible = |contest: &Id, constituency: &Constituency| {
         let count = || counts.iter().find(|count| count.contest == *contest);
-        constituency.entitled.or_else(|| on_list(stations_of(count()?, &constituency.id)))
+        constituency.entitled.or_else(|| registered_voters(stations_in(count()?, &constituency.id)))
     };
-    of(&contest.id, constituency).or_else(|| {
+    eligible(&contest.id, constituency).or_else(|| {
         let first = contest.first_round().filter(|_| contest.kind == ContestKind::Senate)?;
-        of(first, election.contest(first)?.constituency(&constituency.id)?)
+        eligible(first, election.contest(first)?.constituency(&constituency.id)?)
     })
 }
 
-/// Warns of more ballots than voters at a station. The relations of a protocol do so where the ballots are stated.
-fn at_station(contest: &Contest, station: &StationCount) -> Option<Finding> {
-    let voters = on_list([station]).filter(|_| station.count.account(Account::InBoxes).is_none());
+/// Warns if a station has more ballots than voters. Stations that report their ballot total are covered by the protocol
+/// consistency checks instead.
+fn check_station(contest: &Contest, station: &StationCount) -> Option<Finding> {
+    let voters = registered_voters([station]).filter(|_| station.count.account(Account::InBoxes).is_none());
     let ballots = voters.map(|_| ballots(contest, [station]));
     let finding = check_at_most(LaterCode::StationOverVoters, ("ballots", ballots), ("voters", voters))?;
     let finding = finding.station(&station.station).with("station", Value::Text(station.station.to_string()));
     Some(Finding { severity: Severity::Warning, ..finding })
 }
 
-fn in_constituency(contest: &Contest, stations: &[StationCount], voters: Option<u64>) -> impl Iterator<Item = Finding> {
+fn check_constituency(
+    contest: &Contest,
+    stations: &[StationCount],
+    voters: Option<u64>,
+) -> impl Iterator<Item = Finding> {
     let ballots = Some(ballots(contest, stations));
     let present = sum(stations, Account::Present).filter(|_| contest.kind == ContestKind::Senate);
     [
@@ -95,9 +106,8 @@ fn in_constituency(contest: &Contest, stations: &[StationCount], voters: Option<
     .flatten()
 }
 
-/// Reports regions with more ballots than voters, except those with the same figures as a constituency finding in
-/// `told`.
-fn in_regions(contest: &Contest, count: &ContestCount, told: &[Finding]) -> Vec<Finding> {
+/// Reports regions with more ballots than voters, unless a finding in `reported` already has the same figures.
+fn check_regions(contest: &Contest, count: &ContestCount, reported: &[Finding]) -> Vec<Finding> {
     let mut regions: BTreeMap<&Id, Vec<&StationCount>> = BTreeMap::new();
     for station in &count.stations {
         if let Some(region) = &station.region {
@@ -105,32 +115,35 @@ fn in_regions(contest: &Contest, count: &ContestCount, told: &[Finding]) -> Vec<
         }
     }
     let too_many = regions.into_iter().filter_map(|(region, stations)| {
-        let (ballots, voters) = (ballots(contest, stations.iter().copied()), on_list(stations));
+        let (ballots, voters) = (ballots(contest, stations.iter().copied()), registered_voters(stations));
         let finding = check_at_most(LaterCode::MoreBallotsThanVoters, ("ballots", Some(ballots)), ("voters", voters))?;
         let is_same =
             |other: &Finding| finding.values.iter().all(|(name, value)| other.values.get(name) == Some(value));
-        (!told.iter().any(is_same)).then(|| finding.clone().with("region", Value::Text(region.to_string())))
+        (!reported.iter().any(is_same)).then(|| finding.clone().with("region", Value::Text(region.to_string())))
     });
     too_many.collect()
 }
 
 /// Returns a blocking finding if the named figure `part` exceeds `whole` and both are known.
 fn check_at_most(code: LaterCode, part: (&str, Option<u64>), whole: (&str, Option<u64>)) -> Option<Finding> {
-    let (more, less) = (part.1?, whole.1?);
-    (more > less).then(|| code.finding(Severity::Blocking).with(part.0, more).with(whole.0, less))
+    let (value, limit) = (part.1?, whole.1?);
+    (value > limit).then(|| code.finding(Severity::Blocking).with(part.0, value).with(whole.0, limit))
 }
 
-/// The total number of ballots cast at these stations.
+/// Returns the total number of ballots cast at these stations.
 pub(crate) fn ballots<'a>(contest: &Contest, stations: impl IntoIterator<Item = &'a StationCount>) -> u64 {
-    stations.into_iter().map(|one| unstated::ballots(&one.count, contest.votes_each)).fold(0, u64::saturating_add)
+    stations
+        .into_iter()
+        .map(|station| unstated::ballots(&station.count, contest.votes_each))
+        .fold(0, u64::saturating_add)
 }
 
-/// The total of registered voters; `None` if it is unknown or 0, which some publishers write for unknown.
-fn on_list<'a>(stations: impl IntoIterator<Item = &'a StationCount>) -> Option<u64> {
+/// Returns the total number of registered voters, or `None` if it is unknown or 0. Some publishers write 0 for unknown.
+fn registered_voters<'a>(stations: impl IntoIterator<Item = &'a StationCount>) -> Option<u64> {
     sum(stations, Account::OnList).filter(|voters| *voters > 0)
 }
 
-/// Sums an account over stations; `None` unless every station reports it.
+/// Sums an account over stations. Returns `None` unless every station reports it.
 fn sum<'a>(stations: impl IntoIterator<Item = &'a StationCount>, account: Account) -> Option<u64> {
     let mut figures = stations.into_iter().map(|station| station.count.account(account));
     let first = figures.next()??;

@@ -1,4 +1,4 @@
-//! Fetches the text of the file lines that findings point at, for display.
+//! Reads the lines that findings refer to, for display.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufRead, BufReader, Read};
@@ -11,10 +11,10 @@ use saylau_definition::{ElectionFile, FILE, Settings, SourceSettings};
 use saylau_sheets::folder::{Folder, ReadFile, is_meant};
 use saylau_sheets::opening::Wanted;
 
-/// Lines are truncated to this many bytes; nobody reads more of one.
+/// The maximum number of bytes kept per line. Longer lines are truncated.
 const MAX_LINE_BYTES: u64 = 1 << 16;
 
-/// Reads the text of the lines at `places` from an election's folder, keyed by (file, line number). Lines that cannot
+/// Reads the text of the lines at `places` from an election folder, keyed by (file, line number). Lines that cannot
 /// be read are omitted; their locations can still be shown.
 pub fn lines_at<'p>(folder: &Path, places: impl IntoIterator<Item = &'p Place>) -> BTreeMap<(String, u64), String> {
     let mut wanted: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
@@ -23,20 +23,22 @@ pub fn lines_at<'p>(folder: &Path, places: impl IntoIterator<Item = &'p Place>) 
     }
     let mut found = BTreeMap::new();
     let Ok(folder) = Folder::open(folder) else { return found };
-    let Some(settings) = settings(&folder) else { return found };
+    let Some(settings) = read_settings(&folder) else { return found };
     for (file, lines) in wanted {
-        for (line, text) in lines_of(&folder, file, &opening_of(&settings, file), &lines).unwrap_or_default() {
+        for (line, text) in
+            read_file_lines(&folder, file, &opening_options(&settings, file), &lines).unwrap_or_default()
+        {
             found.insert((file.to_owned(), line), text);
         }
     }
     found
 }
 
-/// For how many findings of each code the line text is kept.
+/// The maximum number of findings per code whose line text is kept.
 const MAX_LINES_PER_CODE: usize = 100;
 
-/// The text of the lines that the first findings of each code point at, from files still in memory. Ballots are
-/// secret; the text of streamed ballot files is not kept, but other ballot files are not filtered out here.
+/// Returns the lines that the first findings of each code refer to, from files still in memory. Ballots are secret. The
+/// text of streamed ballot files is not retained, but this function does not filter out other ballot files.
 pub(crate) fn for_findings(
     inputs: &Inputs,
     files: &[ReadFile],
@@ -54,23 +56,23 @@ pub(crate) fn for_findings(
     }
     let mut found = BTreeMap::new();
     for (file, read) in inputs.files.iter().zip(files) {
-        // If several sheets of a workbook are in use, take the first.
+        // If several sheets of a workbook are in use, use the first.
         let Some(lines) = wanted.remove(file.path.as_str()) else { continue };
         let text = read.bytes.as_ref().map(|bytes| bytes.content.as_slice()).unwrap_or_default();
-        for (number, text) in lines_in(text, &lines).unwrap_or_default() {
+        for (number, text) in read_lines(text, &lines).unwrap_or_default() {
             found.insert((file.path.clone(), number), text);
         }
     }
     found
 }
 
-fn settings(folder: &Folder) -> Option<Settings> {
+fn read_settings(folder: &Folder) -> Option<Settings> {
     let toml = folder.read(FILE).ok()?;
     ElectionFile::new(&toml.content).ok()?.settings().ok()
 }
 
-/// The opening options (encoding, delimiter, sheet) for a file. If sources disagree, the first one wins.
-fn opening_of(settings: &Settings, file: &str) -> Wanted {
+/// Returns the opening options (encoding, delimiter, sheet) for a file. If sources disagree, the first one wins.
+fn opening_options(settings: &Settings, file: &str) -> Wanted {
     let register = settings.register.iter().filter(|register| register.file.get_ref() == file);
     let register = register.map(|register| &register.opening);
     let names = |source: &&SourceSettings| source.files.iter().any(|pattern| is_meant(pattern.get_ref(), file));
@@ -79,13 +81,13 @@ fn opening_of(settings: &Settings, file: &str) -> Wanted {
     openings.next().cloned().unwrap_or_default()
 }
 
-fn lines_of(folder: &Folder, file: &str, wanted: &Wanted, lines: &BTreeSet<u64>) -> Option<Vec<(u64, String)>> {
+fn read_file_lines(folder: &Folder, file: &str, wanted: &Wanted, lines: &BTreeSet<u64>) -> Option<Vec<(u64, String)>> {
     let path = folder.input(file).ok()?;
-    lines_in(BufReader::with_capacity(1 << 16, path.stream(file, wanted).ok()?.text), lines)
+    read_lines(BufReader::with_capacity(1 << 16, path.stream(file, wanted).ok()?.text), lines)
 }
 
 /// Reads the lines with these 1-based numbers, ignoring numbers past the end of the text.
-fn lines_in(mut reader: impl BufRead, lines: &BTreeSet<u64>) -> Option<Vec<(u64, String)>> {
+fn read_lines(mut reader: impl BufRead, lines: &BTreeSet<u64>) -> Option<Vec<(u64, String)>> {
     let mut found = Vec::new();
     let mut number = 0;
     let last = *lines.last()?;

@@ -1,4 +1,4 @@
-//! Checks a second round against its first, which serves as the list of stations if there is no other.
+//! Checks a second round against the first round, whose stations serve as the reference if there is no other list.
 
 use std::collections::{BTreeSet, HashSet};
 
@@ -9,7 +9,7 @@ use saylau_tally::finding::{Finding, LaterCode, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
-use crate::doubts::completeness::{in_constituencies, stations_of, stations_set_aside};
+use crate::doubts::completeness::{group_by_constituency, rejected_stations, stations_in};
 use crate::doubts::expected::register_lists_stations;
 use crate::doubts::impossible::with_constituency;
 use crate::readers::source_rows::SetAsideRow;
@@ -29,26 +29,31 @@ pub(crate) fn missing_since_first_round(
         election.contests[contest].first_round().filter(|_| is_assumed && !register_lists_stations(scope, contest));
     let Some(first) = counts.iter().find(|count| Some(&count.contest) == first) else { return Vec::new() };
     let second = &counts[contest];
-    let counted: HashSet<(&Id, &Id)> = second.stations.iter().map(|one| (&one.constituency, &one.station)).collect();
-    let is_counted = |one: &StationCount| counted.contains(&(&one.constituency, &one.station));
+    let counted: HashSet<(&Id, &Id)> =
+        second.stations.iter().map(|entry| (&entry.constituency, &entry.station)).collect();
+    let is_counted = |entry: &StationCount| counted.contains(&(&entry.constituency, &entry.station));
     let by_name = first.stations.iter().any(is_counted);
-    let refused = stations_set_aside(contest, aside);
+    let rejected = rejected_stations(contest, aside);
     let mut findings = Vec::new();
-    for (constituency, now) in in_constituencies(second) {
-        let before = stations_of(first, constituency);
-        let lacking: Vec<Finding> = if by_name {
-            before
+    for (constituency, current) in group_by_constituency(second) {
+        let previous = stations_in(first, constituency);
+        let missing: Vec<Finding> = if by_name {
+            previous
                 .iter()
-                .filter(|one| !is_counted(one) && !refused.contains(&one.station))
+                .filter(|entry| !is_counted(entry) && !rejected.contains(&entry.station))
                 .map(missing_station)
                 .collect()
         } else {
-            // A round without regions is a bare total, which cannot show what is missing.
-            let now = regions(now);
-            regions(before).difference(&now).filter(|_| !now.is_empty()).map(|region| missing_region(region)).collect()
+            // A round without regions is only a grand total, so missing regions cannot be detected.
+            let current = regions(current);
+            regions(previous)
+                .difference(&current)
+                .filter(|_| !current.is_empty())
+                .map(|region| missing_region(region))
+                .collect()
         };
         findings
-            .extend(lacking.into_iter().map(|finding| with_constituency(finding, constituency).about(&second.contest)));
+            .extend(missing.into_iter().map(|finding| with_constituency(finding, constituency).about(&second.contest)));
     }
     findings
 }

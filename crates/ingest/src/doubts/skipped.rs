@@ -1,4 +1,4 @@
-//! Reports the rows that `election.toml` says to skip, so that none is dropped unnoticed.
+//! Reports the rows skipped by rules in `election.toml`, so that no row is dropped silently.
 
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
@@ -12,7 +12,7 @@ pub(crate) fn findings(inputs: &Inputs, readings: &[SourceRows]) -> Vec<Finding>
     readings.iter().filter_map(|reading| finding(inputs.path(reading.usage), &reading.skipped)).collect()
 }
 
-/// A note with the number and first lines of a file's skipped rows; `None` if there are none.
+/// Returns a note with the count and first line numbers of a file's skipped rows, or `None` if no rows were skipped.
 pub(crate) fn finding(path: &str, skipped: &Skipped) -> Option<Finding> {
     let first = *skipped.first.first()?;
     let mut lines = skipped.first.iter().map(u64::to_string).collect::<Vec<_>>().join(", ");

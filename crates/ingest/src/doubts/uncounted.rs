@@ -9,39 +9,44 @@ use saylau_tally::outcome::Value;
 use saylau_tally::rules::Rule;
 use saylau_tally::text::Id;
 
-use crate::readers::unused::UnusedOfFiles;
+use crate::readers::unused::UnusedColumnSet;
 use saylau_definition::Settings;
 
-/// How many headers a finding lists.
+/// The maximum number of headers listed in a finding.
 const MAX_LISTED_HEADERS: usize = 20;
 
-/// The code of the note on unused columns. Accepting it means that the commission has explained them.
-const NOTE: Code = Code::ColumnsUnused;
+/// The code of the note on unused columns. A commission accepts it to confirm that the columns are not votes.
+const UNUSED_COLUMNS_CODE: Code = Code::ColumnsUnused;
 
-/// Notes the unused columns of each set of similar files, and warns of those that may hold votes. The warning blocks
-/// certification if those votes could change the winner.
+/// Reports the unused columns of each set of similar files, and warns about those that may contain votes. The finding
+/// blocks certification if those votes could change the winner.
 pub(crate) fn findings(
-    unused: &[UnusedOfFiles],
+    unused: &[UnusedColumnSet],
     settings: &Settings,
     election: &Election,
     counts: &[ContestCount],
 ) -> Vec<Finding> {
-    let explained = settings.acceptances.iter().any(|(_, acceptance)| acceptance.code == NOTE);
+    let explained = settings.acceptances.iter().any(|(_, acceptance)| acceptance.code == UNUSED_COLUMNS_CODE);
     let mut findings = Vec::new();
     for files in unused {
         let names: Vec<&str> = files.columns.keys().map(|(_, name)| name.as_str()).collect();
-        findings.push(finding(if files.turned { Code::LinesUnused } else { NOTE }, Severity::Note, files, &names));
+        findings.push(finding(
+            if files.is_transposed { Code::LinesUnused } else { UNUSED_COLUMNS_CODE },
+            Severity::Note,
+            files,
+            &names,
+        ));
         let may_be_votes = files.columns.iter().filter_map(|(column, votes)| Some((column, votes.as_ref()?)));
         let may_be_votes: Vec<_> = may_be_votes.filter(|(_, votes)| !votes.is_empty() && !explained).collect();
         if may_be_votes.is_empty() {
             continue;
         }
         let sums: Vec<_> = counts.iter().map(ContestCount::sums).collect();
-        let decides = may_be_votes.iter().flat_map(|(_, votes)| *votes).any(|((contest, constituency), votes)| {
+        let is_decisive = may_be_votes.iter().flat_map(|(_, votes)| *votes).any(|((contest, constituency), votes)| {
             let sums = sums[*contest].as_ref();
-            sums.is_ok_and(|sums| could_change(&election.contests[*contest], constituency, sums, *votes))
+            sums.is_ok_and(|sums| could_change_winner(&election.contests[*contest], constituency, sums, *votes))
         });
-        let severity = if decides { Severity::Blocking } else { Severity::Warning };
+        let severity = if is_decisive { Severity::Blocking } else { Severity::Warning };
         let positions: BTreeSet<usize> = may_be_votes.iter().map(|((position, _), _)| position + 1).collect();
         let names: Vec<&str> = may_be_votes.iter().map(|((_, name), _)| name.as_str()).collect();
         let choices = files.with_choices(&positions);
@@ -53,7 +58,7 @@ pub(crate) fn findings(
     findings
 }
 
-fn finding(code: Code, severity: Severity, files: &UnusedOfFiles, names: &[&str]) -> Finding {
+fn finding(code: Code, severity: Severity, files: &UnusedColumnSet, names: &[&str]) -> Finding {
     let mut listed = names.iter().take(MAX_LISTED_HEADERS).copied().collect::<Vec<_>>().join(", ");
     if names.len() > MAX_LISTED_HEADERS {
         listed.push_str(", …");
@@ -76,15 +81,15 @@ fn format_ranges(positions: &BTreeSet<usize>) -> String {
     runs.iter().map(run).collect::<Vec<_>>().join(",")
 }
 
-/// Whether `votes` for a candidate missing from the ballot paper could change who wins a constituency.
-fn could_change(contest: &Contest, constituency: &Id, sums: &ContestSums, votes: u64) -> bool {
+/// Returns `true` if `votes` for a candidate missing from the ballot paper could change who wins a constituency.
+fn could_change_winner(contest: &Contest, constituency: &Id, sums: &ContestSums, votes: u64) -> bool {
     let Some(count) = sums.constituencies.get(constituency).filter(|_| votes > 0) else { return false };
     let mut all: Vec<u128> = count.votes.iter().map(|votes| u128::from(*votes)).collect();
     all.sort_unstable_by(|a, b| b.cmp(a));
     let place = |place: usize| all.get(place).copied().unwrap_or_default();
     let (votes, cast) = (u128::from(votes), all.iter().sum::<u128>());
     match &contest.kind {
-        // Every vote moves the threshold and the quota.
+        // Every vote affects the threshold and the quota.
         ContestKind::MajilisList
         | ContestKind::Maslikhat { by: Some(FilledBy::Lists), .. }
         | ContestKind::Custom(Rule::PartyList { .. }) => true,

@@ -11,7 +11,7 @@ use saylau_tally::text::Id;
 
 use crate::{Decided, Loaded};
 
-/// The counted and checked files of an [`Import`](crate::Import).
+/// The validated count produced by an [`Import`](crate::Import).
 pub struct Count {
     decided: Arc<Decided>,
     law_error: Option<law::Error>,
@@ -25,27 +25,27 @@ pub struct Count {
 pub struct Outcome {
     /// Whether this is the runoff.
     pub is_runoff: bool,
-    /// The constituency; `nation` if the contest has no others.
+    /// The constituency, or `nation` for a nationwide contest.
     pub constituency: String,
     /// Each name with its votes, in the order of the ballot paper.
     pub votes: Vec<(String, u64)>,
-    /// What the votes decide.
+    /// The result of the vote, such as the winner or the seat allocation.
     pub verdict: Verdict,
 }
 
-/// Why a [`Count`] has no outcome.
+/// The reason that a [`Count`] has no outcome.
 #[derive(Clone, Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum Undecided {
-    /// A row was not counted, or figures contradict each other. This is the first such [finding](Count::findings).
-    #[error("{}the count has the blocking finding `{}`", place(.0), .0.code)]
+    /// A row was not counted, or figures contradict each other. Contains the first such [finding](Count::findings).
+    #[error("{}the count has the blocking finding `{}`", location_prefix(.0), .0.code)]
     Finding(Box<Finding>),
-    /// The law cannot be applied: the first round calls for no runoff, for example.
+    /// The law cannot be applied, for example because a runoff was supplied but the first round already had a winner.
     #[error(transparent)]
     Law(Box<law::Error>),
 }
 
-fn place(finding: &Finding) -> String {
+fn location_prefix(finding: &Finding) -> String {
     finding.place.as_ref().map(|place| format!("{}:{}: ", place.file, place.line)).unwrap_or_default()
 }
 
@@ -64,11 +64,12 @@ impl Count {
         &self.decided.loaded.findings
     }
 
-    /// Returns the outcome in each constituency, those of the first round first. Show the warnings among the
-    /// [`findings`](Self::findings) beside them.
+    /// Returns the outcome in each constituency, first round first. Callers should display any warnings from
+    /// [`findings`](Self::findings) alongside the outcomes.
     ///
     /// # Errors
-    /// Fails if a finding is blocking or the law cannot be applied. A tie is an outcome, not an error.
+    ///
+    /// Returns an error if there is a blocking finding or the law cannot be applied. A tie is an outcome, not an error.
     pub fn outcomes(&self) -> Result<Vec<Outcome>, Undecided> {
         let blocking = || self.findings().iter().filter(|finding| finding.severity == Severity::Blocking);
         if let Some(finding) = blocking().find(|finding| !finding.is_caused_by(blocking())) {
@@ -99,12 +100,12 @@ impl Count {
         Ok(outcomes)
     }
 
-    /// Returns all that was read, with the figures of each polling station and the rows that were not counted.
+    /// Returns all loaded data, including the figures of each polling station and the rows that were not counted.
     pub fn loaded(&self) -> &Loaded {
         &self.decided.loaded
     }
 
-    /// Returns the `election.toml` by which the files were counted.
+    /// Returns the generated `election.toml` that was used to count the files.
     pub fn election_toml(&self) -> &str {
         &self.toml
     }
@@ -114,7 +115,7 @@ impl Count {
         &self.decided
     }
 
-    /// Each file with its name in the election's folder.
+    /// Returns each file with its name in the election folder.
     #[doc(hidden)]
     pub fn files(&self) -> &[(InputPath, String)] {
         &self.files

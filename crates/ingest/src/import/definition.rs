@@ -1,4 +1,4 @@
-//! Writes the `election.toml` of an [`Import`].
+//! Generates the `election.toml` for an [`Import`].
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,12 +19,12 @@ use super::table::Table;
 const FIRST_ROUND: &str = "contest";
 const RUNOFF: &str = "runoff";
 
-/// Builds a table from its keys, without those that have no value.
+/// Builds a TOML table from key-value pairs, omitting those whose value is `None`.
 fn table<'k>(keys: impl IntoIterator<Item = (&'k str, Option<Value>)>) -> Toml {
     keys.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))).collect()
 }
 
-#[expect(clippy::unnecessary_wraps, reason = "it makes the optional values of `table`")]
+#[expect(clippy::unnecessary_wraps, reason = "`table` takes optional values")]
 fn some(value: impl Into<Value>) -> Option<Value> {
     Some(value.into())
 }
@@ -34,7 +34,7 @@ fn list(values: impl IntoIterator<Item = impl Into<Value>>) -> Option<Value> {
     (!values.is_empty()).then_some(values.into())
 }
 
-/// Numbers beyond TOML's range become its largest, which the definition rejects.
+/// Converts a number to a TOML integer. Out-of-range numbers saturate to `i64::MAX`, which validation later rejects.
 fn number(number: u64) -> Value {
     i64::try_from(number).unwrap_or(i64::MAX).into()
 }
@@ -44,7 +44,7 @@ fn date(date: Date) -> Option<Value> {
 }
 
 /// Returns the text of `election.toml` for the tables of the first round and of the runoff.
-pub(super) fn write(import: &Import, (first, runoff): (&[Table], &[Table])) -> Result<String, Error> {
+pub(super) fn generate(import: &Import, (first, runoff): (&[Table], &[Table])) -> Result<String, Error> {
     let mut contests = vec![contest(import, first, None)?];
     contests.extend(import.runoff.as_ref().map(|(day, _)| contest(import, runoff, Some(*day))).transpose()?);
     let sources = first.iter().map(|file| source(import, file, FIRST_ROUND));
@@ -66,15 +66,15 @@ pub(super) fn write(import: &Import, (first, runoff): (&[Table], &[Table])) -> R
     Ok(election.to_string())
 }
 
-/// Removes the line of the generated file from an error, because the caller has not seen that file.
-pub(super) fn without_place(error: Error) -> Error {
+/// Removes the location from an error in the generated `election.toml`, because the caller has never seen that file.
+pub(super) fn strip_location(error: Error) -> Error {
     if error.file() != saylau_definition::FILE {
         return error;
     }
     Error::new(error.kind(), "", Message::in_each_language(|language| error.message_in(language).to_owned()))
 }
 
-/// The first round, or the runoff on `runoff_day`.
+/// Builds the contest table for the first round, or for the runoff if `runoff_day` is set.
 fn contest(import: &Import, files: &[Table], runoff_day: Option<Date>) -> Result<Toml, Error> {
     let is_runoff = runoff_day.is_some();
     let mut papers = papers(import, files, is_runoff);
@@ -87,8 +87,9 @@ fn contest(import: &Import, files: &[Table], runoff_day: Option<Date>) -> Result
     {
         return Err(Error::new(ErrorKind::Setting, "", say!("no seats are given for the constituency “{lacking}”")));
     }
-    // A runoff need not have a row for the others.
-    let is_listed = |name: &&str| !is_runoff || shared.iter().chain(papers.values().flatten()).any(|own| own == name);
+    // A runoff need not have a row for other lists.
+    let is_listed =
+        |name: &&str| !is_runoff || shared.iter().chain(papers.values().flatten()).any(|listed| listed == name);
     let others = import.list_settings.other_names().filter(is_listed);
     let constituency = |(id, names): (&Option<String>, &Vec<String>)| {
         let entitled = import.voters.get(id).copied().map(number);
@@ -114,7 +115,7 @@ fn contest(import: &Import, files: &[Table], runoff_day: Option<Date>) -> Result
         ("follows", is_runoff.then(|| FIRST_ROUND.into())),
         ("date", runoff_day.and_then(date)),
         ("entitled", import.voters.get(&None).copied().map(number)),
-        ("assumed", list(assumed.into_iter().filter_map(|(name, holds)| holds.then_some(name)))),
+        ("assumed", list(assumed.into_iter().filter_map(|(name, applies)| applies.then_some(name)))),
         ("unstated_invalid", files.iter().any(|file| file.shape != Shape::Ballots).then(|| "zero".into())),
         ("constituencies", (has_constituencies && papers.is_empty()).then(|| "as-found".into())),
         ("others", list(others)),
@@ -141,12 +142,12 @@ fn contest(import: &Import, files: &[Table], runoff_day: Option<Date>) -> Result
     Ok(contest)
 }
 
-/// Returns the ballot paper of each constituency; `None` is that of all. A runoff has those of the given names that
-/// occur in its files.
+/// Returns the ballot paper of each constituency, with the shared one under the key `None`. A runoff includes only the
+/// configured names that occur in its files.
 fn papers(import: &Import, files: &[Table], is_runoff: bool) -> BTreeMap<Option<String>, Vec<String>> {
     let mut found: BTreeMap<Option<String>, BTreeSet<&String>> = BTreeMap::new();
     for file in files {
-        let headers = file.statement.columns(Role::Option).into_iter().map(|at| &file.headers[at]);
+        let headers = file.statement.columns(Role::Option).into_iter().map(|index| &file.headers[index]);
         found.entry(None).or_default().extend(headers);
         for (constituency, choices) in &file.choices {
             found
@@ -156,11 +157,12 @@ fn papers(import: &Import, files: &[Table], is_runoff: bool) -> BTreeMap<Option<
         }
     }
     if import.papers.is_empty() || is_runoff {
-        let given = |constituency| import.papers.get(constituency).or(import.papers.get(&None));
+        let configured = |constituency| import.papers.get(constituency).or(import.papers.get(&None));
         let paper = |(constituency, names): (_, &BTreeSet<&String>)| {
-            let is_given =
-                |name: &&String| import.papers.is_empty() || given(constituency).is_some_and(|all| all.contains(name));
-            (constituency.clone(), names.iter().copied().filter(is_given).cloned().collect())
+            let is_configured = |name: &&String| {
+                import.papers.is_empty() || configured(constituency).is_some_and(|all| all.contains(name))
+            };
+            (constituency.clone(), names.iter().copied().filter(is_configured).cloned().collect())
         };
         return found.iter().map(paper).collect();
     }
@@ -171,7 +173,8 @@ fn papers(import: &Import, files: &[Table], is_runoff: bool) -> BTreeMap<Option<
     papers
 }
 
-/// Returns `true` if a cell may name a candidate. The engine counts any other cell as it is documented, or reports it.
+/// Returns `true` if a cell may be a candidate's name. Any other cell is either a documented keyword or is reported as
+/// a finding.
 fn is_option(import: &Import, cell: &str) -> bool {
     let is_reserved = cell == "OVERVOTED" || cell.contains('|') || Account::from_name(cell).is_some();
     let is_total = Meaning::of_word(cell) == Some(Meaning::Total);
@@ -195,10 +198,10 @@ fn options(import: &Import, names: &[String]) -> Option<Value> {
     }))
 }
 
-/// The keys of a contest that say what it decides.
+/// Returns the TOML keys that specify a contest's kind and rule.
 fn kind(kind: &ContestKind) -> Result<Toml, Error> {
     let unsupported = || Error::new(ErrorKind::Setting, "", say!("this kind of election needs an election.toml"));
-    let (name, more) = match kind {
+    let (name, extra) = match kind {
         ContestKind::President => ("president", None),
         ContestKind::MajilisList => ("majilis-list", None),
         ContestKind::MajilisConstituency => ("majilis-constituency", None),
@@ -209,7 +212,7 @@ fn kind(kind: &ContestKind) -> Result<Toml, Error> {
         ContestKind::Custom(custom) => ("custom", Some(("rule", some(rule(custom).ok_or_else(unsupported)?)))),
         ContestKind::Referendum { .. } | ContestKind::Maslikhat { .. } => return Err(unsupported()),
     };
-    Ok(table([("kind", some(name))].into_iter().chain(more)))
+    Ok(table([("kind", some(name))].into_iter().chain(extra)))
 }
 
 fn threshold(bar: &Bar) -> Option<Value> {
@@ -217,21 +220,22 @@ fn threshold(bar: &Bar) -> Option<Value> {
     some(table([(key, some(format!("{}/{}", bar.ratio().numerator(), bar.ratio().denominator())))]))
 }
 
-/// Returns `None` for a rule of ranked ballots.
+/// Converts a custom rule to a TOML table. Returns `None` for ranked-choice rules.
 fn rule(rule: &Rule) -> Option<Toml> {
     let base = |base: &Base| ("base", some(base.name()));
     let (name, keys) = match rule {
         Rule::Count => ("count", Vec::new()),
         Rule::Plurality { seats } => ("plurality", vec![("seats", Some(number(*seats)))]),
-        Rule::Majority { bar, base: of, runoff } => {
-            ("majority", vec![("bar", threshold(bar)), base(of), ("runoff", some(*runoff))])
+        Rule::Majority { bar, base: rule_base, runoff } => {
+            ("majority", vec![("bar", threshold(bar)), base(rule_base), ("runoff", some(*runoff))])
         }
-        Rule::Question { quorum, bar, base: of } => {
-            ("question", vec![("quorum", quorum.as_ref().and_then(threshold)), ("bar", threshold(bar)), base(of)])
-        }
-        Rule::PartyList { seats, bar, base: of, method } => {
+        Rule::Question { quorum, bar, base: rule_base } => (
+            "question",
+            vec![("quorum", quorum.as_ref().and_then(threshold)), ("bar", threshold(bar)), base(rule_base)],
+        ),
+        Rule::PartyList { seats, bar, base: rule_base, method } => {
             let (seats, bar) = (Some(number(*seats)), bar.as_ref().and_then(threshold));
-            ("party-list", vec![("seats", seats), ("bar", bar), base(of), ("method", some(method.name()))])
+            ("party-list", vec![("seats", seats), ("bar", bar), base(rule_base), ("method", some(method.name()))])
         }
         Rule::InstantRunoff { .. } | Rule::Stv { .. } => return None,
     };
@@ -239,7 +243,7 @@ fn rule(rule: &Rule) -> Option<Toml> {
 }
 
 fn source(import: &Import, file: &Table, contest: &str) -> Toml {
-    let position = |column: Option<usize>| column.map(|at| number(at as u64 + 1));
+    let position = |column: Option<usize>| column.map(|index| number(index as u64 + 1));
     let delimiter = if import.delimiter == b'\t' { "tab".to_owned() } else { char::from(import.delimiter).to_string() };
     let mut source = table([
         ("files", list([file.name.as_str()])),
@@ -256,7 +260,7 @@ fn source(import: &Import, file: &Table, contest: &str) -> Toml {
     if file.shape == Shape::Ballots {
         columns.extend(table([("ballot", position(file.column(Role::Ballot)))]));
         let invalid: BTreeSet<String> =
-            spoilt_words().flat_map(spellings).chain(import.invalid.clone()).chain(found).collect();
+            spoilt_words().flat_map(case_variants).chain(import.invalid.clone()).chain(found).collect();
         let marks = table([("invalid", list(invalid))]);
         source.extend(table([("kind", some("ballots")), ("layout", some("choice")), ("marks", some(marks))]));
     } else {
@@ -267,10 +271,12 @@ fn source(import: &Import, file: &Table, contest: &str) -> Toml {
             .statement
             .columns(Role::Option)
             .into_iter()
-            .map(|at| (option_id(import, &file.headers[at]), position(Some(at))));
+            .map(|index| (option_id(import, &file.headers[index]), position(Some(index))));
         let choices: Toml = found.map(|cell| (cell, Account::Invalid.name().into())).collect();
-        let total =
-            file.station().zip(list(file.totals.clone())).map(|(at, names)| table([(&*file.headers[at], Some(names))]));
+        let total = file
+            .station()
+            .zip(list(file.totals.clone()))
+            .map(|(index, names)| table([(&*file.headers[index], Some(names))]));
         source.extend(table([
             ("revision", some(2)),
             ("total", total.map(Value::from)),
@@ -283,14 +289,14 @@ fn source(import: &Import, file: &Table, contest: &str) -> Toml {
     source
 }
 
-/// Returns the name on the ballot paper that a header spells, ignoring case.
+/// Returns the name on the ballot paper that matches `header`, ignoring case, or `header` itself if none does.
 fn option_id<'a>(import: &'a Import, header: &'a str) -> &'a str {
     let fold = saylau_sheets::alike::fold;
     import.papers.values().flatten().find(|name| fold(name) == fold(header)).map_or(header, String::as_str)
 }
 
-/// A word in lower case, capitalized, and in upper case.
-fn spellings(word: &str) -> [String; 3] {
+/// Returns a word in lower case, title case and upper case.
+fn case_variants(word: &str) -> [String; 3] {
     let (first, rest) = word.split_at(word.chars().next().map_or(0, char::len_utf8));
     [word.to_owned(), first.to_uppercase() + rest, word.to_uppercase()]
 }

@@ -1,4 +1,4 @@
-//! A CSV file on disk or in memory.
+//! The [`CsvFile`] input type.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -8,26 +8,27 @@ use std::sync::Arc;
 
 use saylau_sheets::input::{InputPath, ReadAt, Store};
 
-/// A CSV file on disk or in memory. A path converts into it.
+/// A CSV file on disk or in memory. Any path can be converted into a `CsvFile`.
 #[derive(Clone)]
 pub struct CsvFile(InputPath);
 
 impl CsvFile {
-    /// A file on disk. Ballots are streamed from it, so it need not fit into memory.
+    /// Creates a `CsvFile` from a path. Ballots are streamed, so the file need not fit in memory.
     pub fn path(path: impl AsRef<Path>) -> Self {
         Self(InputPath::on_disk(path.as_ref()))
     }
 
-    /// A file in memory. Findings and the report call it `name`.
+    /// Creates a `CsvFile` from bytes in memory. `name` identifies it in findings and in the report.
     pub fn bytes(name: &str, bytes: impl Into<Vec<u8>>) -> Self {
         let bytes: Arc<dyn ReadAt> = Arc::new(bytes.into());
         Self(Store::new([(PathBuf::from(name), bytes)], false).at(name))
     }
 
-    /// Reads all of `reader` into memory.
+    /// Creates a `CsvFile` by reading all of `reader` into memory.
     ///
     /// # Errors
-    /// Returns the error of `reader`.
+    ///
+    /// Returns any I/O error from `reader`.
     pub fn reader(name: &str, mut reader: impl Read) -> io::Result<Self> {
         let mut bytes = Vec::new();
         reader.read_to_end(&mut bytes)?;
@@ -47,14 +48,14 @@ impl fmt::Debug for CsvFile {
     }
 }
 
-/// Pairs each file with its name in the election's folder. The second `ballots.csv` is `2/ballots.csv`.
-pub(super) fn name_all<'f>(files: impl Iterator<Item = &'f CsvFile>) -> Vec<(InputPath, String)> {
+/// Assigns each file a unique name in the election folder. For example, a second `ballots.csv` becomes `2/ballots.csv`.
+pub(super) fn assign_names<'f>(files: impl Iterator<Item = &'f CsvFile>) -> Vec<(InputPath, String)> {
     let mut seen = BTreeMap::from([(saylau_definition::FILE.to_owned(), 1)]);
     let name = |CsvFile(path): &CsvFile| {
         // In `election.toml`, a `*` is a pattern and names that begin with a dot are skipped.
         let name = path.file_name().unwrap_or_default().to_string_lossy().trim_start_matches('.').replace('*', "_");
-        let times = seen.entry(name.to_lowercase()).and_modify(|times| *times += 1).or_insert(1);
-        (path.clone(), if *times == 1 { name } else { format!("{times}/{name}") })
+        let occurrences = seen.entry(name.to_lowercase()).and_modify(|occurrences| *occurrences += 1).or_insert(1);
+        (path.clone(), if *occurrences == 1 { name } else { format!("{occurrences}/{name}") })
     };
     files.map(name).collect()
 }

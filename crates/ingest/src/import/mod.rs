@@ -1,4 +1,4 @@
-//! Reads CSV files as the caller describes them. The description becomes an `election.toml`, which the engine counts.
+//! Reads CSV files as described by the caller. The description is converted to an `election.toml` and then loaded.
 
 mod count;
 mod definition;
@@ -20,10 +20,10 @@ use self::table::Table;
 use crate::grouped::{Digests, DraftHints};
 use crate::{Decided, Options};
 
-/// The description of an election and its CSV files. Nothing is read before [`read`](Self::read).
+/// A builder that describes an election and its CSV files. No file is read until [`read`](Self::read) is called.
 ///
-/// A file is UTF-8 text with one header row. A column gets its role from [`column`](Self::column), or else from a
-/// documented header such as `ballot`, `station`, `choice` or `votes`. Other columns are not read.
+/// Each file must be UTF-8 text with one header row. A column's role is set with [`column`](Self::column), or follows
+/// from a documented header such as `ballot`, `station`, `choice` or `votes`. Other columns are ignored.
 ///
 /// | A row is | If the file has |
 /// |---|---|
@@ -41,21 +41,21 @@ pub struct Import {
     runoff: Option<(Date, Vec<CsvFile>)>,
     delimiter: u8,
     columns: Vec<(String, Column)>,
-    /// The ballot paper of each constituency; `None` is that of all.
+    /// The ballot paper of each constituency. The key `None` applies to all constituencies.
     papers: BTreeMap<Option<String>, Vec<String>>,
-    /// The voters of each constituency; `None` is the nation.
+    /// The number of eligible voters in each constituency. The key `None` is the whole nation.
     voters: BTreeMap<Option<String>, u64>,
-    /// The seats of each constituency that has its own number.
+    /// The number of seats in each constituency, if set individually.
     seats: BTreeMap<String, u64>,
     list_settings: ListSettings,
     invalid: Vec<String>,
     expected_ballots: Option<u64>,
-    takes_digests: bool,
+    compute_digests: bool,
 }
 
 impl Import {
-    /// Describes an election of this `kind`. The day of voting selects the edition of Kazakhstan's law. For a rule of
-    /// your own, pass [`ContestKind::Custom`].
+    /// Creates an import for an election of the given `kind`. The election `date` selects the edition of Kazakhstan's
+    /// law. To use a custom rule, pass [`ContestKind::Custom`].
     pub fn new(kind: ContestKind, date: Date) -> Self {
         Self {
             kind,
@@ -72,77 +72,80 @@ impl Import {
             list_settings: ListSettings::new(),
             invalid: Vec::new(),
             expected_ballots: None,
-            takes_digests: true,
+            compute_digests: true,
         }
     }
 
-    /// Adds a file of ballots or totals: a path, or a [`CsvFile`].
+    /// Adds a file of ballots or totals, given as a path or a [`CsvFile`].
     pub fn file(mut self, file: impl Into<CsvFile>) -> Self {
         self.files.push(file.into());
         self
     }
 
-    /// Adds a file of the runoff, and sets the day on which that was held.
+    /// Adds a runoff file and sets the date of the runoff.
     pub fn runoff(mut self, date: Date, file: impl Into<CsvFile>) -> Self {
         let earlier = self.runoff.take().into_iter().flat_map(|(_, files)| files);
         self.runoff = Some((date, earlier.chain([file.into()]).collect()));
         self
     }
 
-    /// Gives the column with this exact `header` a role, in every file that has it.
+    /// Sets the role of the column with exactly this `header`, in every file that has it.
     pub fn column(mut self, header: &str, role: Column) -> Self {
         self.columns.retain(|(other, _)| other != header);
         self.columns.push((header.to_owned(), role));
         self
     }
 
-    /// Sets the byte between cells: a comma (the default), a semicolon, a tab or `|`.
+    /// Sets the field delimiter: a comma (the default), a semicolon, a tab or `|`.
     pub fn delimiter(self, delimiter: u8) -> Self {
         Self { delimiter, ..self }
     }
 
-    /// Gives the ballot paper. Any other name in the files is then a finding. Without it, the ballot paper consists of
-    /// the names in the files, and the result says so.
+    /// Sets the names on the ballot paper. Any other name in the files is then reported as a finding. By default, the
+    /// ballot paper consists of the names found in the files, which the result notes.
     pub fn candidates(self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
-        self.paper(None, names)
+        self.set_paper(None, names)
     }
 
-    /// Gives the ballot paper of one constituency or, for the Senate, one region. Give it for all or for none.
+    /// Sets the names on the ballot paper of one constituency or, for the Senate, one region. If used, this must be
+    /// called for every constituency.
     pub fn candidates_in(self, constituency: &str, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
-        self.paper(Some(constituency.to_owned()), names)
+        self.set_paper(Some(constituency.to_owned()), names)
     }
 
-    /// Sets how many may vote in a contest without constituencies. Totals may have a [`Column::Voters`] instead.
+    /// Sets the number of eligible voters in a nationwide contest. Files of totals may have a [`Column::Voters`]
+    /// instead.
     pub fn voters(mut self, voters: u64) -> Self {
         self.voters.insert(None, voters);
         self
     }
 
-    /// Sets how many may vote in one constituency or, for the Senate, one region.
+    /// Sets the number of eligible voters in one constituency or, for the Senate, one region.
     pub fn voters_in(mut self, constituency: &str, voters: u64) -> Self {
         self.voters.insert(Some(constituency.to_owned()), voters);
         self
     }
 
-    /// Sets the seats of one constituency. Under a rule for party lists, each constituency then allocates its own seats.
-    /// Give them for all constituencies or for none.
+    /// Sets the number of seats in one constituency. Under a party list rule, each constituency then allocates its
+    /// seats separately. If used, this must be called for every constituency.
     pub fn seats_in(mut self, constituency: &str, seats: u64) -> Self {
         self.seats.insert(constituency.to_owned(), seats);
         self
     }
 
-    /// Sets which votes are for lists that are not named, the thresholds of single lists, and where they are measured.
+    /// Sets the party list options: which votes are for unnamed "other" lists, per-list thresholds, and whether
+    /// thresholds apply nationally or per constituency.
     pub fn list_settings(self, list_settings: ListSettings) -> Self {
         Self { list_settings, ..self }
     }
 
-    /// Adds a choice that marks an invalid ballot, beside the documented words such as `invalid` and `spoilt`.
+    /// Adds a choice that marks a ballot as invalid, in addition to documented words such as `invalid` and `spoilt`.
     pub fn invalid(mut self, choice: &str) -> Self {
         self.invalid.push(choice.to_owned());
         self
     }
 
-    /// Sets a control figure: the number of ballots in the first round. A different count is a blocking finding.
+    /// Sets the expected number of ballots in the first round. A different count is reported as a blocking finding.
     pub fn expect_ballots(self, ballots: u64) -> Self {
         Self { expected_ballots: Some(ballots), ..self }
     }
@@ -157,38 +160,42 @@ impl Import {
         Self { title: Some(title.to_owned()), ..self }
     }
 
-    /// Skips the SHA-256 digest of a single file of ballots, which takes as long as counting it. The count can then be
-    /// decided, but not certified.
+    /// Skips computing the SHA-256 digest when there is a single ballot file. Hashing takes about as long as counting.
+    /// Outcomes are still available, but the count cannot be certified.
     pub fn without_digests(self) -> Self {
-        Self { takes_digests: false, ..self }
+        Self { compute_digests: false, ..self }
     }
 
-    fn paper(mut self, constituency: Option<String>, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
+    fn set_paper(mut self, constituency: Option<String>, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.papers.insert(constituency, names.into_iter().map(Into::into).collect());
         self
     }
 
-    /// Reads, counts and checks the files.
+    /// Reads, counts and validates the files.
     ///
-    /// A row that cannot be counted, or figures that contradict each other, give a [finding](Count::findings).
+    /// Rows that cannot be counted and contradictory figures are reported as [findings](Count::findings).
     ///
     /// # Errors
-    /// Fails if a file cannot be read, its columns do not say where the votes are, or the description is invalid.
+    ///
+    /// Returns an error if no file was added, a file cannot be read, the vote columns cannot be identified, the
+    /// description is invalid, or no edition of the law is known for the date.
     pub fn read(&self) -> Result<Count, Error> {
         if self.files.is_empty() {
             return Err(Error::new(ErrorKind::Setting, "", say!("no file was given")));
         }
         let runoff = self.runoff.iter().flat_map(|(_, files)| files);
-        let files = file::name_all(self.files.iter().chain(runoff));
+        let files = file::assign_names(self.files.iter().chain(runoff));
         let mut tables =
             files.iter().map(|(path, name)| Table::open(self, path, name)).collect::<Result<Vec<_>, _>>()?;
-        table::check_named_columns(self, &tables)?;
-        let digests = if self.takes_digests { Digests::Wanted } else { Digests::Unseen };
-        let grouped = table::survey(self, &mut tables, digests)?;
-        let toml = definition::write(self, tables.split_at(self.files.len()))?;
+        table::validate_named_columns(self, &tables)?;
+        let digests = if self.compute_digests { Digests::Wanted } else { Digests::Unseen };
+        let grouped = table::scan(self, &mut tables, digests)?;
+        let toml = definition::generate(self, tables.split_at(self.files.len()))?;
         let hints = DraftHints::new(grouped.as_ref(), &[], digests);
-        let loaded = hints.load(&toml, &files, &Options::default()).map_err(definition::without_place)?;
-        let no_law = || Error::new(ErrorKind::Setting, "", say!("no law is known for {}; name an edition", self.date));
+        let loaded = hints.load(&toml, &files, &Options::default()).map_err(definition::strip_location)?;
+        let no_law = || {
+            Error::new(ErrorKind::Setting, "", say!("no edition of the law is known for {}; specify one", self.date))
+        };
         let edition = loaded.edition().ok_or_else(no_law)?;
         let (decided, law_error) =
             Decided::new(loaded, edition, None).map_err(|error| Error::internal(error.to_string()))?;

@@ -1,4 +1,4 @@
-//! The columns of one file, and the names and places that occur in it.
+//! Determines the column roles of a file, and the choices and places that occur in it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
@@ -18,18 +18,18 @@ use super::Import;
 use crate::Options;
 use crate::grouped::{BallotFile, Digests, Grouped};
 
-/// The header must end within this many bytes.
+/// The maximum length of the header row, in bytes.
 const HEAD_BYTES: u64 = 1 << 20;
 
 /// The role of a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Column {
-    /// The number of the ballot. A repeated number is a finding.
+    /// The ballot number. Duplicate numbers are reported as findings.
     Ballot,
     /// The polling station.
     Station,
-    /// The constituency, in which a separate outcome is decided.
+    /// The constituency. Each constituency has a separate outcome.
     Constituency,
     /// The region. For the Senate, it is the constituency too.
     Region,
@@ -37,17 +37,17 @@ pub enum Column {
     Choice,
     /// The number of votes for the choice in this row.
     Votes,
-    /// The votes of the candidate or list that the header names.
+    /// The votes for the candidate or list named in the header.
     Candidate,
-    /// In totals, how many may vote.
+    /// The number of eligible voters, in a file of totals.
     Voters,
-    /// In totals, all ballots cast.
+    /// The number of ballots cast, in a file of totals.
     Ballots,
-    /// In totals, the valid ballots.
+    /// The number of valid ballots, in a file of totals.
     Valid,
-    /// In totals, the invalid ballots.
+    /// The number of invalid ballots, in a file of totals.
     Invalid,
-    /// A column that is not read, although its header is documented.
+    /// A column to ignore, even if it has a documented header.
     Ignored,
 }
 
@@ -70,7 +70,7 @@ impl Column {
     }
 }
 
-/// A file with the roles of its columns. Columns are counted from 0.
+/// A file with the roles of its columns. Column indices are 0-based.
 pub(super) struct Table {
     pub name: String,
     path: InputPath,
@@ -79,14 +79,14 @@ pub(super) struct Table {
     pub headers: Vec<String>,
     pub statement: Statement,
     pub shape: Shape,
-    /// The choices in each constituency; `None` stands for a file without constituencies.
+    /// The choices in each constituency. The key `None` is used if the file has no constituencies.
     pub choices: BTreeMap<Option<String>, BTreeSet<String>>,
-    /// The names of stations that mark their rows as totals.
+    /// The station names that mark a row as a total.
     pub totals: BTreeSet<String>,
 }
 
 impl Table {
-    /// Reads the header, and gives each column its role.
+    /// Reads the header and assigns a role to each column.
     pub(super) fn open(import: &Import, path: &InputPath, name: &str) -> Result<Self, Error> {
         let mut head = Vec::new();
         let read = path.open().and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head));
@@ -103,12 +103,13 @@ impl Table {
 
         let headers: Vec<&str> = header.iter().collect();
         let role = |header| import.columns.iter().find(|(named, _)| named == header).map(|(_, column)| column.role());
-        let stated: Vec<_> = headers.iter().enumerate().filter_map(|(at, header)| Some((at, role(*header)?))).collect();
+        let stated: Vec<_> =
+            headers.iter().enumerate().filter_map(|(index, header)| Some((index, role(*header)?))).collect();
         let paper = Paper::new(import.papers.values().flatten().map(String::as_str));
-        let statement = Statement::new(&headers, &stated, &paper, vote(import));
+        let statement = Statement::new(&headers, &stated, &paper, vote_kind(import));
         let invalid = |message| Error::new(ErrorKind::Setting, name, message);
-        let shape = shape(&statement).map_err(|message| Error::new(ErrorKind::ColumnMissing, name, message))?;
-        check_roles(&statement, &headers, shape).map_err(invalid)?;
+        let shape = detect_shape(&statement).map_err(|message| Error::new(ErrorKind::ColumnMissing, name, message))?;
+        validate_roles(&statement, &headers, shape).map_err(invalid)?;
         Ok(Self {
             name: name.to_owned(),
             path: path.clone(),
@@ -134,12 +135,13 @@ impl Table {
         self.statement.constituency().first().copied()
     }
 
-    /// Returns the column of the smallest places.
+    /// Returns the most specific location column: station, constituency or region.
     pub(super) fn station(&self) -> Option<usize> {
         [Role::Station, Role::Constituency, Role::Region].into_iter().find_map(|role| self.column(role))
     }
 
-    /// Collects the choices and the totals from rows without a header. Faulty rows are left for the count to report.
+    /// Collects the choices and total labels from data rows. Malformed rows are skipped here and reported during the
+    /// count.
     fn collect(&mut self, rows: impl Iterator<Item = csv::Result<csv::ByteRecord>>) -> Result<(), Error> {
         let (choice, constituency, station) = (self.choice(), self.constituency(), self.station());
         for row in rows {
@@ -168,7 +170,7 @@ impl Table {
             min_cells: None,
             number: self.column(Role::Ballot),
             keeps_words: false,
-            left_out: (0..self.headers.len()).filter(|at| !used.contains(&Some(*at))).collect(),
+            left_out: (0..self.headers.len()).filter(|index| !used.contains(&Some(*index))).collect(),
             weight: None,
         };
         let head = Bytes { path: self.name.clone(), content: self.head.clone(), ..Bytes::default() };
@@ -180,7 +182,7 @@ fn reader<R: Read>(import: &Import, input: R) -> csv::Reader<R> {
     csv::ReaderBuilder::new().delimiter(import.delimiter).has_headers(false).flexible(true).from_reader(input)
 }
 
-fn vote(import: &Import) -> Vote {
+fn vote_kind(import: &Import) -> Vote {
     match import.kind {
         ContestKind::President => Vote::Nationwide,
         ContestKind::Custom(Rule::PartyList { .. }) if !import.seats.is_empty() => Vote::Constituencies,
@@ -191,25 +193,25 @@ fn vote(import: &Import) -> Vote {
     }
 }
 
-fn shape(statement: &Statement) -> Result<Shape, Message> {
+fn detect_shape(statement: &Statement) -> Result<Shape, Message> {
     match (statement.has(Role::Option), statement.choice().is_empty(), statement.has(Role::Votes)) {
         (true, ..) => Ok(Shape::Wide),
         (false, false, true) => Ok(Shape::Long),
-        // Without its number, only the absence of other columns shows that a row is one ballot.
+        // Without a ballot number, a row is only known to be a single ballot if there are no unassigned columns.
         (false, false, false) if statement.has(Role::Ballot) || statement.open().next().is_none() => Ok(Shape::Ballots),
         (false, false, false) => Err(say!(
-            "a row may be one ballot or a total; name the column of votes, or ignore the columns that are not used"
+            "cannot tell whether a row is a ballot or a total; name the column of votes, or ignore the unused columns"
         )),
         (false, true, _) => {
-            Err(say!("no column holds the choice or a candidate's votes; name one, or give the ballot paper"))
+            Err(say!("no column contains the choice or a candidate's votes; name one, or give the ballot paper"))
         }
     }
 }
 
-/// Rejects a column that would change the count and cannot be read here, and a role that two columns claim.
-fn check_roles(statement: &Statement, headers: &[&str], shape: Shape) -> Result<(), Message> {
-    for (at, header) in headers.iter().enumerate() {
-        let is_supported = match statement.role(at) {
+/// Rejects unsupported columns that would affect the count, and roles assigned to more than one column.
+fn validate_roles(statement: &Statement, headers: &[&str], shape: Shape) -> Result<(), Message> {
+    for (index, header) in headers.iter().enumerate() {
+        let is_supported = match statement.role(index) {
             None => documented(header).is_none(),
             Some(Role::Option | Role::Beside | Role::Time) => true,
             Some(Role::Account(_) | Role::Votes) if shape == Shape::Ballots => false,
@@ -218,15 +220,15 @@ fn check_roles(statement: &Statement, headers: &[&str], shape: Shape) -> Result<
         };
         if !is_supported {
             return Err(say!(
-                "the column “{header}” cannot be read as its header says; give it another role, or ignore it"
+                "the column “{header}” has an unsupported or duplicate role; assign it another role, or ignore it"
             ));
         }
     }
     Ok(())
 }
 
-/// Fails if the caller names a column that no file has.
-pub(super) fn check_named_columns(import: &Import, tables: &[Table]) -> Result<(), Error> {
+/// Returns an error if the caller assigned a role to a column that no file has.
+pub(super) fn validate_named_columns(import: &Import, tables: &[Table]) -> Result<(), Error> {
     let is_missing = |header: &&String| !tables.iter().any(|table| table.headers.contains(header));
     match import.columns.iter().map(|(header, _)| header).find(is_missing) {
         Some(header) => Err(Error::new(ErrorKind::ColumnMissing, "", say!("no file has a column “{header}”"))),
@@ -234,9 +236,9 @@ pub(super) fn check_named_columns(import: &Import, tables: &[Table]) -> Result<(
     }
 }
 
-/// Finds the names and places in the files. Ballots are not read if the ballot paper is enough to count them. Otherwise
-/// the scanner groups them, and the count reuses the groups that this returns.
-pub(super) fn survey(import: &Import, tables: &mut [Table], digests: Digests) -> Result<Option<Grouped>, Error> {
+/// Collects the choices and places in the files. Ballot files are not read if the configured ballot paper is enough to
+/// count them. Otherwise their rows are grouped, and the groups are returned for reuse by the count.
+pub(super) fn scan(import: &Import, tables: &mut [Table], digests: Digests) -> Result<Option<Grouped>, Error> {
     let (mut ballots, totals): (Vec<_>, Vec<_>) = tables.iter_mut().partition(|table| table.shape == Shape::Ballots);
     for table in totals {
         let file = table.path.open().map_err(|error| cannot_read(&table.name, &error))?;

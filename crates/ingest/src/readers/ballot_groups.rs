@@ -1,7 +1,8 @@
 //! Reads ballots in groups of identical rows: one row represents its group and goes through the ordinary row reader.
 //!
-//! Rows that the result must list individually (set aside, skipped, or with a repeated number) are taken out of their
-//! groups and read one by one. The outcome equals that of reading every row, in a fraction of the time and memory.
+//! Rows that the result must list individually (rejected, skipped, or with a duplicate number) are removed from their
+//! groups and read one by one. The outcome is the same as reading every row, but takes a fraction of the time and
+//! memory.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -31,24 +32,26 @@ struct GroupedFile {
     input: usize,
 }
 
-/// Counts, by grouping, the ballot files not `taken` by another reader, reusing `drafted` groups that fit. Returns an empty
-/// list if any file cannot be grouped, because all ballot numbers must be compared by the same method.
+/// Counts the ballot files by grouping identical rows, except for the usages in `handled`. Compatible groups from
+/// `hints` are reused. Returns an empty list if any file cannot be grouped, because all ballot numbers must be compared
+/// by the same method.
 pub(crate) fn count(
     scope: &Scope,
     folder: &Folder,
     inputs: &Inputs,
-    taken: &BTreeSet<usize>,
-    drafted: DraftHints,
+    handled: &BTreeSet<usize>,
+    hints: DraftHints,
     options: &Options,
 ) -> Result<Vec<(usize, ReadFile, SourceRows)>, Error> {
     let source = |usage: usize| &scope.settings.sources[inputs.usages[usage].source];
-    let is_open = |usage: usize| source(usage).layout.is_of_ballots() && !taken.contains(&usage);
-    let all: Vec<Range<usize>> = inputs.uses().into_iter().filter(|uses| uses.clone().any(is_open)).collect();
-    if all.is_empty() || options.scanner == Scanner::Csv || !all.iter().all(|uses| uses.clone().all(is_open)) {
+    let is_pending = |usage: usize| source(usage).layout.is_of_ballots() && !handled.contains(&usage);
+    let all: Vec<Range<usize>> =
+        inputs.usage_ranges().into_iter().filter(|uses| uses.clone().any(is_pending)).collect();
+    if all.is_empty() || options.scanner == Scanner::Csv || !all.iter().all(|uses| uses.clone().all(is_pending)) {
         return Ok(Vec::new());
     }
-    let at_hand = drafted.grouped;
-    let known = at_hand.map(Grouped::by_name).unwrap_or_default();
+    let existing = hints.grouped;
+    let known = existing.map(Grouped::by_name).unwrap_or_default();
     let (mut files, mut found) = (Vec::new(), Vec::new());
     for uses in &all {
         let file = inputs.file(uses.start);
@@ -62,12 +65,12 @@ pub(crate) fn count(
         found.push(known.filter(|(_, known)| is_reusable(&known.grouping, &grouping)).map(|(input, _)| *input));
         files.push(BallotFile { path: folder.input(&file.path)?, opening: file.opening.clone(), head, grouping });
     }
-    let anew;
-    let (grouped, found) = if let Some(at_hand) = at_hand.zip(found.into_iter().collect::<Option<Vec<_>>>()) {
-        at_hand
+    let regrouped;
+    let (grouped, found) = if let Some(existing) = existing.zip(found.into_iter().collect::<Option<Vec<_>>>()) {
+        existing
     } else {
-        anew = Grouped::of(files, options, drafted.digests_of(inputs))?;
-        (&anew, (0..all.len()).collect())
+        regrouped = Grouped::of(files, options, hints.digests_for(inputs))?;
+        (&regrouped, (0..all.len()).collect())
     };
     let used: Vec<GroupedFile> = all.into_iter().zip(found).map(|(uses, input)| GroupedFile { uses, input }).collect();
     Reader { scope, inputs, grouped }.read(&used)
@@ -88,8 +91,8 @@ fn open<'h>(scope: &Scope, source: &SourceSettings, head: &'h Bytes) -> Result<S
     Ok(sheet)
 }
 
-/// Works out a grouping that keeps every column the file's sources need, and the byte length of the header. `None` if
-/// the sources disagree or cannot be read in groups.
+/// Computes a grouping that keeps every column needed by the file's sources, and the byte length of the header. Returns
+/// `None` if the sources disagree or cannot be read in groups.
 fn grouping<'s>(
     scope: &Scope,
     sources: impl Iterator<Item = &'s SourceSettings>,
@@ -116,8 +119,8 @@ fn grouping<'s>(
             let has_digit = |text: &String| text.contains(|letter: char| letter.is_ascii_digit());
             let is_word = matches!(&rule.fits, Fits::Equals(texts) if !texts.iter().any(has_digit));
             match column(&rule.column)? {
-                at if Some(at) == number && (is_word || rule.fits == Fits::Empty) => keeps_words |= is_word,
-                at => drop(needed.insert(at)),
+                index if Some(index) == number && (is_word || rule.fits == Fits::Empty) => keeps_words |= is_word,
+                index => drop(needed.insert(index)),
             }
         }
         let header_rows = source.rules.skip_rows.saturating_add(source.header_rows);
@@ -133,15 +136,15 @@ fn grouping<'s>(
     Ok(number.is_none_or(|number| !needed.contains(&number)).then_some((grouping, length)))
 }
 
-/// Whether the grouping `made` is at least as fine as `needed`, so that its groups can be reused.
-fn is_reusable(made: &Grouping, needed: &Grouping) -> bool {
-    let mut lost = made.left_out.iter().chain(made.number.iter().filter(|_| needed.number.is_none()));
-    (made.delimiter, made.header_rows, made.width) == (needed.delimiter, needed.header_rows, needed.width)
-        && (needed.number.is_none() || made.number == needed.number)
-        && made.min_cells == needed.min_cells
-        && made.weight.is_none()
-        && (made.keeps_words || !needed.keeps_words)
-        && lost.all(|column| needed.left_out.contains(column))
+/// Returns `true` if the `existing` grouping is at least as fine as `needed`, so that its groups can be reused.
+fn is_reusable(existing: &Grouping, needed: &Grouping) -> bool {
+    let mut dropped = existing.left_out.iter().chain(existing.number.iter().filter(|_| needed.number.is_none()));
+    (existing.delimiter, existing.header_rows, existing.width) == (needed.delimiter, needed.header_rows, needed.width)
+        && (needed.number.is_none() || existing.number == needed.number)
+        && existing.min_cells == needed.min_cells
+        && existing.weight.is_none()
+        && (existing.keeps_words || !needed.keeps_words)
+        && dropped.all(|column| needed.left_out.contains(column))
 }
 
 /// Counts the ballots of grouped files.
@@ -168,7 +171,7 @@ impl Reader<'_> {
                 let bytes = (!picked.is_empty() && reading.usage == file.uses.start)
                     .then(|| with_content(&self.grouped.files[file.input].head, sparse_text(picked)));
                 let read = ReadFile { bytes, ..self.grouped.read(file.input)? };
-                all.push((reading.usage, read, SourceRows { in_groups: None, ..reading }));
+                all.push((reading.usage, read, SourceRows { grouped_rows: None, ..reading }));
             }
         }
         Ok(all)
@@ -177,29 +180,30 @@ impl Reader<'_> {
     /// Counts a file's groups minus the `picked` rows, then reads those rows individually.
     fn read_file(&self, file: &GroupedFile, picked: &[Picked]) -> Result<GroupReadings, Error> {
         let (mut groups, rows) = self.grouped.groups.of(file.input);
-        let mut fewer: BTreeMap<usize, u64> = BTreeMap::new();
+        let mut picked_per_group: BTreeMap<usize, u64> = BTreeMap::new();
         for row in picked {
-            *fewer.entry(row.group).or_default() += 1;
+            *picked_per_group.entry(row.group).or_default() += 1;
         }
         for group in &mut groups {
-            group.rows -= fewer.get(&group.index).unwrap_or(&0);
+            group.rows -= picked_per_group.get(&group.index).unwrap_or(&0);
         }
         let single = sparse_text(picked);
-        let read_use = |usage: usize| {
+        let read_usage = |usage: usize| {
             let source = &self.scope.settings.sources[self.inputs.usages[usage].source];
             let header = open(self.scope, source, &self.grouped.files[file.input].head)?;
             let read = if matches!(source.layout, Layout::Marks { .. }) { marks::read } else { choice::read };
-            let mut reading = SourceRows { usage, in_groups: Some(GroupedRows::new(&groups)), ..SourceRows::default() };
+            let mut reading =
+                SourceRows { usage, grouped_rows: Some(GroupedRows::new(&groups)), ..SourceRows::default() };
             read(self.scope, source, &mut header.with_rows(&rows), &mut reading)?;
             if !picked.is_empty() {
                 let mut sheet = header.with_rows(&single);
-                reading.in_groups = None;
+                reading.grouped_rows = None;
                 read(self.scope, source, &mut sheet, &mut reading)?;
                 reading.skipped = sheet.skipped();
             }
             Ok(reading)
         };
-        let readings: Vec<Result<SourceRows, Error>> = file.uses.clone().into_par_iter().map(read_use).collect();
+        let readings: Vec<Result<SourceRows, Error>> = file.uses.clone().into_par_iter().map(read_usage).collect();
         let readings = readings.into_iter().collect::<Result<_, _>>()?;
         Ok((groups, readings))
     }
@@ -210,22 +214,24 @@ impl Reader<'_> {
         let groups = &self.grouped.groups;
         let (mut wanted, mut counted) = (vec![false; groups.len()], vec![None; groups.len()]);
         // Contests that share a row have their numbers compared together; at worst this picks extra rows.
-        let (mut together, mut contests, mut places) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
-        for (of_file, reading) in files.iter().flat_map(|(groups, all)| all.iter().map(move |one| (groups, one))) {
-            let Some(GroupedRows { fates, within, .. }) = &reading.in_groups else { continue };
+        let (mut classes, mut contests, mut places) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
+        for (file_groups, reading) in
+            files.iter().flat_map(|(groups, all)| all.iter().map(move |file_reading| (groups, file_reading)))
+        {
+            let Some(GroupedRows { outcomes, within, .. }) = &reading.grouped_rows else { continue };
             let source = self.inputs.usages[reading.usage].source;
             let check = (self.scope.settings.sources[source].purpose == Purpose::Check).then_some(source);
             let within: Vec<usize> = within.iter().map(|place| intern(&mut places, place)).collect();
-            for (group, fate) in of_file.iter().zip(fates) {
-                match *fate {
+            for (group, outcome) in file_groups.iter().zip(outcomes) {
+                match *outcome {
                     GroupOutcome::NotCounted => wanted[group.index] = true,
                     GroupOutcome::Counted { contest, within: place } if groups.has_repeats() => {
                         let contest = intern(&mut contests, (check, contest));
-                        together.extend(together.len()..contests.len());
+                        classes.extend(classes.len()..contests.len());
                         let (first, _) = *counted[group.index].get_or_insert((contest, within[place as usize]));
-                        let (from, to) = (together[contest], together[first]);
+                        let (from, to) = (classes[contest], classes[first]);
                         if from != to {
-                            together.iter_mut().filter(|class| **class == from).for_each(|class| *class = to);
+                            classes.iter_mut().filter(|class| **class == from).for_each(|class| *class = to);
                         }
                     }
                     GroupOutcome::Counted { .. } | GroupOutcome::OtherSource => {}
@@ -234,7 +240,7 @@ impl Reader<'_> {
         }
         let mut all = BTreeMap::new();
         let mut series =
-            |(contest, place): (usize, usize)| u32::try_from(intern(&mut all, (together[contest], place))).ok();
+            |(contest, place): (usize, usize)| u32::try_from(intern(&mut all, (classes[contest], place))).ok();
         let series: Vec<Option<u32>> = counted.into_iter().map(|counted| counted.and_then(&mut series)).collect();
         groups.pick(&wanted, &series).map_err(cannot_count)
     }
@@ -246,15 +252,15 @@ fn intern<K: Ord>(known: &mut BTreeMap<K, usize>, key: K) -> usize {
     *known.entry(key).or_insert(next)
 }
 
-/// Builds a text that holds only the picked rows, each on its original line number.
+/// Builds a text that contains only the picked rows, each on its original line number.
 fn sparse_text(picked: &[Picked]) -> Vec<u8> {
-    let (mut text, mut now) = (Vec::new(), 1);
+    let (mut text, mut current_line) = (Vec::new(), 1);
     for Picked { line, row, .. } in picked {
         // A lone carriage return ends a row without starting a new line.
-        text.extend((*line == now && !text.is_empty()).then_some(b'\r'));
-        text.extend((now..*line).map(|_| b'\n'));
+        text.extend((*line == current_line && !text.is_empty()).then_some(b'\r'));
+        text.extend((current_line..*line).map(|_| b'\n'));
         text.extend_from_slice(row);
-        now = line + memchr::memchr_iter(b'\n', row).count() as u64;
+        current_line = line + memchr::memchr_iter(b'\n', row).count() as u64;
     }
     text
 }

@@ -20,7 +20,7 @@ pub(crate) struct GroupedRows {
     /// Each row's byte offset and number of ballots.
     rows: Vec<(usize, u64)>,
     /// The outcome of each row's group.
-    pub fates: Vec<GroupOutcome>,
+    pub outcomes: Vec<GroupOutcome>,
     /// The numbering scopes: the cell values within which ballot numbers are unique.
     pub within: Vec<Box<[u8]>>,
 }
@@ -39,7 +39,7 @@ pub(crate) enum GroupOutcome {
 impl GroupedRows {
     pub(crate) fn new(groups: &[Group]) -> Self {
         let rows = groups.iter().map(|group| (group.start, group.rows)).collect();
-        Self { rows, fates: vec![GroupOutcome::NotCounted; groups.len()], within: Vec::new() }
+        Self { rows, outcomes: vec![GroupOutcome::NotCounted; groups.len()], within: Vec::new() }
     }
 }
 
@@ -49,7 +49,7 @@ pub(crate) struct Numbering {
     pub ballot: Option<usize>,
     /// The columns that scope the numbers: numbering restarts for each of their values.
     within: Vec<usize>,
-    /// Whether a ballot without a number counts.
+    /// Whether ballots without a number are counted.
     is_optional: bool,
 }
 
@@ -76,31 +76,31 @@ pub(crate) fn read(
     mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
 ) -> Result<(), Error> {
     let mut ballots = BallotCounter::new(scope, locator, numbering);
-    if let Some(mut groups) = reading.in_groups.take() {
+    if let Some(mut groups) = reading.grouped_rows.take() {
         ballots.read_groups(selection, sheet, &mut groups, reading, mark)?;
-        reading.in_groups = Some(groups);
+        reading.grouped_rows = Some(groups);
         return Ok(());
     }
-    let mut refused = Vec::new();
+    let mut rejected = Vec::new();
     while let Some(row) = sheet.next_row()? {
-        if !selection.takes(&row, reading) {
+        if !selection.select(&row, reading) {
             continue;
         }
-        match ballots.enter(&row, 1, reading, &mark) {
-            Ok((tally, mark)) => ballots.keep_number(&row, tally, mark, reading),
-            Err((reason, contest, station)) => refused.push((row.place, contest, station, reason)),
+        match ballots.add_ballot(&row, 1, reading, &mark) {
+            Ok((tally, mark)) => ballots.record_number(&row, tally, mark, reading),
+            Err((reason, contest, station)) => rejected.push((row.place, contest, station, reason)),
         }
     }
     for ballot in &mut reading.numbered {
         ballot.column = sheet.line_and_column(ballot.origin.place, numbering.ballot).1;
     }
-    for (place, contest, station, reason) in refused {
-        reading.refuse(scope, sheet, place, (contest, station.as_deref()), &reason);
+    for (place, contest, station, reason) in rejected {
+        reading.reject(scope, sheet, place, (contest, station.as_deref()), &reason);
     }
     Ok(())
 }
 
-/// Adds up ballots by station, one after another.
+/// An accumulator that tallies ballots by station.
 struct BallotCounter<'a> {
     scope: &'a Scope<'a>,
     locator: &'a Locator,
@@ -113,7 +113,7 @@ struct BallotCounter<'a> {
     last: Option<(Vec<Vec<u8>>, usize)>,
 }
 
-/// Why a ballot is rejected, with its contest and station if they could be determined.
+/// The reason that a ballot is rejected, with its contest and station if they could be determined.
 type Rejection = (Reason, Option<usize>, Option<String>);
 
 impl<'a> BallotCounter<'a> {
@@ -133,43 +133,43 @@ impl<'a> BallotCounter<'a> {
         reading: &mut SourceRows,
         mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
     ) -> Result<(), Error> {
-        let small = |number: usize| u32::try_from(number).map_err(|_| Error::internal("too many groups"));
-        let (mut at, mut previous) = (0, None);
+        let to_u32 = |number: usize| u32::try_from(number).map_err(|_| Error::internal("too many groups"));
+        let (mut index, mut previous) = (0, None);
         while let Some(row) = sheet.next_row()? {
-            at += groups.rows[at + 1..].iter().take_while(|(start, _)| *start <= row.place.start).count();
-            // The scanner takes the lines between two stray quotes for one row. They have to be read one by one.
-            if previous.replace(at) == Some(at) {
-                groups.fates[at] = GroupOutcome::NotCounted;
+            index += groups.rows[index + 1..].iter().take_while(|(start, _)| *start <= row.place.start).count();
+            // The scanner treats the lines between two stray quotes as one row, so they must be read individually.
+            if previous.replace(index) == Some(index) {
+                groups.outcomes[index] = GroupOutcome::NotCounted;
                 continue;
             }
-            let (times, is_own) = (groups.rows[at].1, selection.fits(&row));
+            let (weight, is_selected) = (groups.rows[index].1, selection.matches(&row));
             if let Some(selected) = &mut reading.selected {
-                selected.extend((0..times).map(|_| is_own));
+                selected.extend((0..weight).map(|_| is_selected));
             }
-            if !is_own {
-                groups.fates[at] = GroupOutcome::OtherSource;
-            } else if let Ok((tally, _)) = self.enter(&row, times, reading, &mark) {
+            if !is_selected {
+                groups.outcomes[index] = GroupOutcome::OtherSource;
+            } else if let Ok((tally, _)) = self.add_ballot(&row, weight, reading, &mark) {
                 let within = self.within(&row);
                 // Comparing two empty boxes is slow on some processors, and they are always equal.
                 if groups.within.last().is_none_or(|last| !within.is_empty() && *last != within) {
                     groups.within.push(within);
                 }
-                let contest = small(reading.tallies[tally].located.contest)?;
-                groups.fates[at] = GroupOutcome::Counted { contest, within: small(groups.within.len() - 1)? };
+                let contest = to_u32(reading.tallies[tally].located.contest)?;
+                groups.outcomes[index] = GroupOutcome::Counted { contest, within: to_u32(groups.within.len() - 1)? };
             }
         }
         Ok(())
     }
 
-    /// Adds a row's ballot `times` times to its station's tally; returns the tally's index and the mark.
-    fn enter(
+    /// Adds `weight` copies of a row's ballot to its station's tally. Returns the tally's index and the mark.
+    fn add_ballot(
         &mut self,
         row: &Row,
-        times: u64,
+        weight: u64,
         reading: &mut SourceRows,
         mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
     ) -> Result<(usize, Mark), Rejection> {
-        reading.rows += times;
+        reading.rows += weight;
         let read = |located: &Located| match (mark(row, located)?, self.numbering.ballot) {
             (_, Some(column)) if row.cell(column).is_empty() && !self.numbering.is_optional => {
                 Err(Reason::at(Code::CellEmpty, column))
@@ -193,12 +193,12 @@ impl<'a> BallotCounter<'a> {
             *last = tally;
             (tally, mark)
         };
-        reading.tallies[tally].enter(&mark, times);
+        reading.tallies[tally].add(&mark, weight);
         Ok((tally, mark))
     }
 
     /// Records a numbered ballot for the later check for duplicates.
-    fn keep_number(&self, row: &Row, tally: usize, mark: Mark, reading: &mut SourceRows) {
+    fn record_number(&self, row: &Row, tally: usize, mark: Mark, reading: &mut SourceRows) {
         let Some(column) = self.numbering.ballot.filter(|column| !row.cell(*column).is_empty()) else { return };
         reading.numbered.push(NumberedBallot {
             number: row.cell(column).into(),
@@ -208,12 +208,12 @@ impl<'a> BallotCounter<'a> {
             origin: reading.origin(row.place),
             contest: reading.tallies[tally].located.contest,
             entered: vec![(tally, mark)],
-            times: 1,
-            whole: true,
+            weight: 1,
+            is_fully_counted: true,
         });
     }
 
-    /// The key of a row's numbering scope: its `within` cells, each ended by a byte that UTF-8 never uses.
+    /// Returns the key of a row's numbering scope: its `within` cells, each ended by a byte that UTF-8 never uses.
     fn within(&self, row: &Row) -> Box<[u8]> {
         self.numbering.within.iter().flat_map(|column| row.cell(*column).iter().copied().chain([0xff])).collect()
     }
@@ -230,16 +230,16 @@ impl TallyIndex {
         Self { index: vec![FxHashMap::default(); contests] }
     }
 
-    /// The index of the station's tally in `reading`, which is created if need be.
+    /// Returns the index of the station's tally in `reading`, creating the tally if necessary.
     fn tally(&mut self, scope: &Scope, located: Located, name: &str, reading: &mut SourceRows) -> usize {
         let tallies = match self.index[located.contest].get_mut(name) {
             Some(tallies) => tallies,
             None => self.index[located.contest].entry(name.to_owned()).or_default(),
         };
-        let known = tallies.iter().copied().find(|&at| reading.tallies[at].located == located);
+        let known = tallies.iter().copied().find(|&index| reading.tallies[index].located == located);
         known.unwrap_or_else(|| {
             tallies.push(reading.tallies.len());
-            let options = scope.ballot(located.contest, located.ballot).len();
+            let options = scope.ballot_paper(located.contest, located.ballot).len();
             reading.tallies.push(Tally::new(located, options));
             reading.tallies.len() - 1
         })

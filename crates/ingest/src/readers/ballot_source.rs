@@ -22,7 +22,7 @@ use crate::load::Options;
 use crate::readers::mapping;
 use crate::readers::source_rows::{Origin, SetAsideRow, SourceRows, Tally};
 use crate::readers::unpacked::Unpacked;
-use crate::scope::ONE_STATION;
+use crate::scope::DEFAULT_STATION;
 use crate::scope::{Located, Locator, Scope};
 use saylau_ballots::{
     self, Again, BallotPlan, Columns, Content, ContestPlan, Input, KnownStation, Marks, Plan, Reason, Settings,
@@ -35,10 +35,11 @@ use saylau_sheets::folder::{Bytes, Folder, ReadFile};
 use saylau_sheets::opening::explain;
 use saylau_sheets::sheet::{RowPlace, Sheet};
 
-/// How many bytes of a file are read to find its header.
+/// The number of bytes read to find a file's header.
 const HEADER_BYTES: usize = 1 << 20;
 
-/// The most bytes of text kept for rows set aside. Files that exceed it are probably described wrongly.
+/// The maximum number of bytes of text kept for rejected rows. A file that exceeds it is probably described
+/// incorrectly.
 pub(crate) const SET_ASIDE_LIMIT: usize = 256 << 20;
 
 /// Files of one source that the scanner counts together.
@@ -47,7 +48,7 @@ pub(crate) struct ScanPlan {
     usages: Vec<usize>,
     /// The election's contest index for each contest of the plan.
     contests: Vec<usize>,
-    /// For each file the names of its columns.
+    /// The column names of each file.
     columns: Vec<Vec<String>>,
     /// For each file, the first bytes from which its columns were resolved.
     heads: Vec<Vec<u8>>,
@@ -58,26 +59,27 @@ pub(crate) struct ScanPlan {
 }
 
 /// Builds scan plans for all sources that the fast scanner can count.
-pub(crate) fn plans(
+pub(crate) fn build_plans(
     scope: &Scope,
     folder: &Folder,
     inputs: &Inputs,
     options: &Options,
 ) -> Result<Vec<ScanPlan>, Error> {
     let mut plans = Vec::new();
-    for (number, source) in scope.settings.sources.iter().enumerate() {
-        let Some(blank_plan) = plan(scope, source, options) else { continue };
+    for (source_index, source) in scope.settings.sources.iter().enumerate() {
+        let Some(blank_plan) = build_plan(scope, source, options) else { continue };
         let mut groups: Vec<ScanPlan> = Vec::new();
-        for usage in inputs.usages_of(number) {
+        for usage in inputs.source_usages(source_index) {
             let head = head(folder, inputs.file(usage))?;
-            let (columns, width, names, mapping) = columns(scope, source, &head)?;
-            let as_it_lies = head.read_as.is_none();
-            let same = |group: &&mut ScanPlan| group.plan.columns == columns && group.plan.expected_cells == width;
-            if let Some(group) = groups.iter_mut().find(same) {
+            let (columns, width, names, mapping) = resolve_columns(scope, source, &head)?;
+            let is_plain = head.read_as.is_none();
+            let is_compatible =
+                |group: &&mut ScanPlan| group.plan.columns == columns && group.plan.expected_cells == width;
+            if let Some(group) = groups.iter_mut().find(is_compatible) {
                 group.usages.push(usage);
                 group.columns.push(names);
                 group.mappings.push(Arc::new(mapping));
-                group.plain.push(as_it_lies);
+                group.plain.push(is_plain);
                 group.heads.push(verification_prefix(head));
             } else {
                 let plan = Plan { columns, expected_cells: width, ..blank_plan.clone() };
@@ -88,7 +90,7 @@ pub(crate) fn plans(
                     contests,
                     columns: vec![names],
                     mappings: vec![Arc::new(mapping)],
-                    plain: vec![as_it_lies],
+                    plain: vec![is_plain],
                     heads: vec![verification_prefix(head)],
                 });
             }
@@ -102,7 +104,7 @@ pub(crate) fn plans(
     Ok(plans)
 }
 
-/// The columns that name the contest of a row; none where all rows belong to one.
+/// Returns the columns that name a row's contest. The list is empty if the source has no contest column.
 fn contest_columns(source: &SourceSettings) -> &[Spanned<ColumnName>] {
     match &source.contest {
         ContestOf::Source(_) | ContestOf::File => &[],
@@ -110,7 +112,7 @@ fn contest_columns(source: &SourceSettings) -> &[Spanned<ColumnName>] {
     }
 }
 
-/// The contests that rows of a source may belong to.
+/// Returns the contests that rows of a source may belong to.
 fn contests(scope: &Scope, source: &SourceSettings) -> Vec<usize> {
     match source.contest {
         ContestOf::Source(contest) => vec![contest],
@@ -118,13 +120,13 @@ fn contests(scope: &Scope, source: &SourceSettings) -> Vec<usize> {
     }
 }
 
-/// Builds a source's scanner plan with the columns left blank; `None` if the scanner cannot count the source.
-fn plan(scope: &Scope, source: &SourceSettings, options: &Options) -> Option<Plan> {
+/// Builds a source's scanner plan with the columns left blank. Returns `None` if the scanner cannot count the source.
+fn build_plan(scope: &Scope, source: &SourceSettings, options: &Options) -> Option<Plan> {
     let Layout::Choice { choices, marks, .. } = &source.layout else { return None };
     // The scanner only sees raw cells, so it cannot use values taken from a file name.
     let from_name = |column: &Spanned<ColumnName>| matches!(column.get_ref(), ColumnName::File(_));
-    let named = source.station.iter().chain(contest_columns(source)).any(from_name);
-    let beyond = source.region.is_some()
+    let uses_file_name = source.station.iter().chain(contest_columns(source)).any(from_name);
+    let is_unsupported = source.region.is_some()
         || source.constituency.is_some()
         || !source.only.is_empty()
         || source.leaves_out_others
@@ -134,18 +136,18 @@ fn plan(scope: &Scope, source: &SourceSettings, options: &Options) -> Option<Pla
         || source.ballots.number_optional
         || !source.ballots.within.is_empty()
         || !source.station_else.is_empty();
-    if beyond || named || contest_columns(source).len() > 1 || !source.rules.are_plain() {
+    if is_unsupported || uses_file_name || contest_columns(source).len() > 1 || !source.rules.are_plain() {
         return None;
     }
     let contests = contests(scope, source);
     if contests.iter().any(|&contest| scope.settings.election.contests[contest].votes_each > 1) {
         return None;
     }
-    let one_paper = contests.iter().all(|&contest| scope.ballots(contest) == 1);
+    let has_single_paper = contests.iter().all(|&contest| scope.ballot_paper_count(contest) == 1);
     let stations = match scope.register {
         Some(_) => Stations::Known(known_stations(scope, &contests)),
-        None if !one_paper => return None,
-        None if source.station.is_empty() => Stations::One(ONE_STATION.to_owned()),
+        None if !has_single_paper => return None,
+        None if source.station.is_empty() => Stations::One(DEFAULT_STATION.to_owned()),
         None => Stations::AsFound,
     };
     Some(Plan {
@@ -166,8 +168,8 @@ fn plan(scope: &Scope, source: &SourceSettings, options: &Options) -> Option<Pla
     })
 }
 
-/// Converts the spellings of blank, invalid and overvoted ballots for the scanner; `None` if the separator is not a
-/// single byte.
+/// Converts the spellings of blank, invalid and overvoted ballots for the scanner. Returns `None` if the separator is
+/// not a single byte.
 fn scanner_marks(marks: &MarkSpellings) -> Option<Marks> {
     let separator = match marks.separator.as_deref().map(str::as_bytes) {
         None => None,
@@ -180,19 +182,22 @@ fn scanner_marks(marks: &MarkSpellings) -> Option<Marks> {
 
 fn contest_plan(scope: &Scope, contest: usize, choices: &BTreeMap<String, String>) -> ContestPlan {
     let paper = |ballot: usize| {
-        let options = scope.ballot(contest, ballot);
+        let options = scope.ballot_paper(contest, ballot);
         let mut spellings = Vec::new();
-        for (place, option) in options.iter().enumerate() {
+        for (index, option) in options.iter().enumerate() {
             let id = option.id.as_str();
-            spellings.push((id.to_owned(), place));
+            spellings.push((id.to_owned(), index));
             let others = choices.iter().filter(|(spelling, meaning)| *meaning == id && *spelling != id);
-            spellings.extend(others.map(|(spelling, _)| (spelling.clone(), place)));
+            spellings.extend(others.map(|(spelling, _)| (spelling.clone(), index)));
         }
         let constituencies = &scope.settings.election.contests[contest].constituencies;
-        let constituency = constituencies.get(ballot).map_or_else(String::new, |one| one.id.to_string());
+        let constituency = constituencies.get(ballot).map_or_else(String::new, |listed| listed.id.to_string());
         BallotPlan { constituency, options: options.len(), spellings }
     };
-    ContestPlan { id: scope.contest_id(contest).to_string(), ballots: (0..scope.ballots(contest)).map(paper).collect() }
+    ContestPlan {
+        id: scope.contest_id(contest).to_string(),
+        ballots: (0..scope.ballot_paper_count(contest)).map(paper).collect(),
+    }
 }
 
 fn known_stations(scope: &Scope, contests: &[usize]) -> Vec<KnownStation> {
@@ -202,14 +207,15 @@ fn known_stations(scope: &Scope, contests: &[usize]) -> Vec<KnownStation> {
             name: station.station.to_string(),
             ballots: contests
                 .iter()
-                .map(|&contest| paper_of(scope, contest, station.constituencies[contest].as_ref()))
+                .map(|&contest| paper_index(scope, contest, station.constituencies[contest].as_ref()))
                 .collect(),
         })
         .collect()
 }
 
-/// The ballot paper index for a station's registered constituency; `None` if the station takes no part in the contest.
-fn paper_of(scope: &Scope, contest: usize, constituency: Option<&Id>) -> Option<usize> {
+/// Returns the ballot paper index for a station's registered constituency, or `None` if the station takes no part in
+/// the contest.
+fn paper_index(scope: &Scope, contest: usize, constituency: Option<&Id>) -> Option<usize> {
     let settings = &scope.settings.contests[contest];
     match constituency {
         _ if settings.constituencies == Constituencies::Nation => Some(0),
@@ -218,20 +224,20 @@ fn paper_of(scope: &Scope, contest: usize, constituency: Option<&Id>) -> Option<
     }
 }
 
-/// The first bytes of a file's text, in whole lines.
+/// Reads the complete lines at the start of a file.
 pub(crate) fn head(folder: &Folder, file: &InputFile) -> Result<Bytes, Error> {
     let path = &file.path;
     let opened = folder.input(path)?.stream(path, &file.opening)?;
     let mut content = Vec::new();
-    let more = u64::try_from(HEADER_BYTES).unwrap_or(u64::MAX);
-    opened.text.take(more).read_to_end(&mut content).map_err(|error| explain(path, error))?;
+    let limit = u64::try_from(HEADER_BYTES).unwrap_or(u64::MAX);
+    opened.text.take(limit).read_to_end(&mut content).map_err(|error| explain(path, error))?;
     if content.len() == HEADER_BYTES {
-        content.truncate(content.iter().rposition(|byte| *byte == b'\n').map_or(HEADER_BYTES, |at| at + 1));
+        content.truncate(content.iter().rposition(|byte| *byte == b'\n').map_or(HEADER_BYTES, |index| index + 1));
     }
     Ok(Bytes { path: path.clone(), content, read_as: opened.read_as, ..Bytes::default() })
 }
 
-/// The prefix by which the scanner verifies that a file has not changed since its header was read.
+/// Returns the prefix by which the scanner verifies that a file has not changed since its header was read.
 fn verification_prefix(head: Bytes) -> Vec<u8> {
     let mut content = head.content;
     content.truncate(saylau_ballots::SEEN);
@@ -240,17 +246,17 @@ fn verification_prefix(head: Bytes) -> Vec<u8> {
 }
 
 /// Resolves a file's header into the scanner's columns, the row width, all column names and the mapping.
-fn columns(
+fn resolve_columns(
     scope: &Scope,
     source: &SourceSettings,
     head: &Bytes,
 ) -> Result<(Columns, Option<usize>, Vec<String>, Mapping), Error> {
     let Layout::Choice { ballot, choice, choices, marks } = &source.layout else {
-        return Err(Error::internal("not a source of choices"));
+        return Err(Error::internal("expected a source with the choice layout"));
     };
     let mut sheet = Sheet::open_by(head, source.shape(), &source.rules, scope.file)?;
     if source.header_rows == 0 {
-        // The first row says how many cells a row has.
+        // The first row determines the row width.
         sheet.next_row()?;
     }
     let column = |name: &Spanned<ColumnName>| sheet.column(name, scope.file);
@@ -268,12 +274,12 @@ fn columns(
 }
 
 impl ScanPlan {
-    /// The indices of the usages that this plan counts.
+    /// Returns the indices of the usages that this plan counts.
     pub(crate) fn usages(&self) -> impl Iterator<Item = usize> {
         self.usages.clone().into_iter()
     }
 
-    /// Runs the scanner over the plan's files; returns (usage, file, rows) for each.
+    /// Runs the scanner over the plan's files. Returns (usage, file, rows) for each.
     pub(crate) fn count(
         mut self,
         scope: &Scope,
@@ -287,21 +293,21 @@ impl ScanPlan {
         for ((&usage, &plain), head) in self.usages.iter().zip(&self.plain).zip(&self.heads) {
             let file = inputs.file(usage);
             let path = folder.input(&file.path)?;
-            let again = if plain {
+            let reopen = if plain {
                 unpacked.push(None);
                 super::unpacked::plain(&path)
             } else {
-                let (open, found) = Unpacked::with(&file.path, path, &file.opening, digests);
+                let (open, found) = Unpacked::from_input(&file.path, path, &file.opening, digests);
                 unpacked.push(Some(found));
                 Again::Open(open)
             };
-            files.push(Input { name: file.path.clone(), content: Content::Seen(head.clone(), again) });
+            files.push(Input { name: file.path.clone(), content: Content::Seen(head.clone(), reopen) });
         }
-        let told = AtomicU64::new(0);
-        let progress = |so_far: u64| {
-            let before = told.fetch_max(so_far, Ordering::Relaxed);
+        let reported = AtomicU64::new(0);
+        let progress = |total: u64| {
+            let previous = reported.fetch_max(total, Ordering::Relaxed);
             if let Some(progress) = options.progress {
-                progress(so_far.saturating_sub(before));
+                progress(total.saturating_sub(previous));
             }
         };
         self.plan.settings.digest = digests == Digests::Wanted;
@@ -318,7 +324,7 @@ impl ScanPlan {
     ) -> Result<Vec<(usize, ReadFile, SourceRows)>, Error> {
         let all: u64 = scanned.sources.iter().map(|source| source.rows_set_aside).sum();
         if u64::try_from(scanned.set_aside.len()).unwrap_or(u64::MAX) < all {
-            return Err(self.too_many_set_aside(inputs, &scanned, all));
+            return Err(self.too_many_rejected_error(inputs, &scanned, all));
         }
         let mut tallies = self.tallies(scope, &scanned)?;
         let mut readings = Vec::new();
@@ -335,8 +341,8 @@ impl ScanPlan {
                 usage,
                 mapping: Some(Arc::clone(mapping)),
                 rows: source.rows_read,
-                counted_apart: Some(source.rows_counted),
-                // The scanner merges all files' figures, so it does not matter which reading holds them.
+                rows_counted: Some(source.rows_counted),
+                // The scanner merges all files' figures, so it does not matter which reading contains them.
                 tallies: std::mem::take(&mut tallies),
                 ..SourceRows::default()
             };
@@ -347,7 +353,7 @@ impl ScanPlan {
             let file = || inputs.path(self.usages[row.input]).to_owned();
             let finding = Finding::new(row.reason.finding(), Severity::Blocking);
             let finding = finding.at(Place { file: file(), line: row.line, column: row.column });
-            let (code, finding) = self.explain(scope, inputs, row.input, &row.reason, finding);
+            let (code, finding) = self.describe_rejection(scope, inputs, row.input, &row.reason, finding);
             let place = RowPlace { line: row.line, ..RowPlace::default() };
             reading.findings.push(finding);
             let origin = Origin { usage: reading.usage, place };
@@ -356,7 +362,7 @@ impl ScanPlan {
         Ok(readings)
     }
 
-    fn too_many_set_aside(&self, inputs: &Inputs, scanned: &Tallied, all: u64) -> Error {
+    fn too_many_rejected_error(&self, inputs: &Inputs, scanned: &Tallied, all: u64) -> Error {
         let message = say!("{all} rows would be set aside, too many to list");
         let Some(first) = scanned.set_aside.first() else { return Error::internal(message.to_string()) };
         let file = inputs.path(self.usages[first.input]);
@@ -364,11 +370,11 @@ impl ScanPlan {
         let spot = Spot { line, text: first.row.clone(), span: 0..first.row.len(), cell: None };
         Error::new(ErrorKind::Setting, file, message)
             .spot(spot)
-            .label(say!("the first of them is at {}", first.reason.code()))
-            .help(say!("the columns and spellings in election.toml are probably not those of this file"))
+            .label(say!("the first one was rejected with {}", first.reason.code()))
+            .help(say!("the columns and spellings in election.toml probably do not match this file"))
     }
 
-    /// Converts the scanner's figures into station tallies, checking that they hold every counted row.
+    /// Converts the scanner's figures into station tallies, checking that they include every counted row.
     fn tallies(&self, scope: &Scope, scanned: &Tallied) -> Result<Vec<Tally>, Error> {
         let mut tallies = Vec::new();
         for (contest, counted) in self.contests.iter().zip(&scanned.contests) {
@@ -376,7 +382,7 @@ impl ScanPlan {
                 let Some(figures) = figures else { continue };
                 tallies.push(Tally {
                     rankings: None,
-                    located: located(scope, *contest, figures.ballot, name)?,
+                    located: locate_station(scope, *contest, figures.ballot, name)?,
                     votes: figures.votes.clone(),
                     valid: figures.votes.iter().sum(),
                     blank: figures.blank,
@@ -390,11 +396,11 @@ impl ScanPlan {
         if ballots == rows {
             return Ok(tallies);
         }
-        Err(Error::internal(format!("{rows} rows are counted, and the stations hold {ballots} ballots")))
+        Err(Error::internal(format!("{rows} rows were counted, but the stations have {ballots} ballots")))
     }
 
     /// Returns the finding code for a row that the scanner rejected, and `finding` with the message's values added.
-    fn explain(
+    fn describe_rejection(
         &self,
         scope: &Scope,
         inputs: &Inputs,
@@ -437,8 +443,8 @@ impl ScanPlan {
     fn option(&self, scope: &Scope, spelling: &str) -> Value {
         for (planned, &contest) in self.plan.contests.iter().zip(&self.contests) {
             for (ballot, paper) in planned.ballots.iter().enumerate() {
-                if let Some((_, place)) = paper.spellings.iter().find(|(other, _)| other == spelling) {
-                    return Value::Option(scope.ballot(contest, ballot)[*place].id.clone());
+                if let Some((_, index)) = paper.spellings.iter().find(|(other, _)| other == spelling) {
+                    return Value::Option(scope.ballot_paper(contest, ballot)[*index].id.clone());
                 }
             }
         }
@@ -447,35 +453,36 @@ impl ScanPlan {
 }
 
 /// Resolves a scanned station's name to its identifier, constituency and region.
-fn located(scope: &Scope, contest: usize, ballot: usize, name: &str) -> Result<Located, Error> {
-    let impossible = || Error::internal(format!("the ballots of the station `{name}` belong nowhere"));
+fn locate_station(scope: &Scope, contest: usize, ballot: usize, name: &str) -> Result<Located, Error> {
+    let unresolved = || Error::internal(format!("cannot locate station `{name}`"));
     let registered = scope.register.and_then(|register| register.station(name));
     let station = match registered {
         Some(registered) => registered.station.clone(),
-        None => Id::new(name).map_err(|_| impossible())?,
+        None => Id::new(name).map_err(|_| unresolved())?,
     };
     let listed = scope.settings.election.contests[contest].constituencies.get(ballot);
     let constituency = match listed {
         Some(constituency) => constituency.id.clone(),
-        None => registered.and_then(|one| one.constituencies[contest].clone()).ok_or_else(impossible)?,
+        None => registered.and_then(|entry| entry.constituencies[contest].clone()).ok_or_else(unresolved)?,
     };
-    let region = registered.and_then(|one| one.region.clone()).or_else(|| listed.and_then(|one| one.region.clone()));
+    let region =
+        registered.and_then(|entry| entry.region.clone()).or_else(|| listed.and_then(|entry| entry.region.clone()));
     Ok(Located { contest, station, region, constituency, ballot })
 }
 
 /// Converts an error of the ballot scanner into this crate's error type.
 pub fn cannot_count(error: saylau_ballots::Error) -> Error {
-    let help = say!("read it again when nobody writes to it");
+    let help = say!("try again when the file is no longer being written");
     match error {
         saylau_ballots::Error::Read { input, source } => explain(&input, source),
         saylau_ballots::Error::Scratch(source) => {
-            Error::new(ErrorKind::Unreadable, "", say!("a temporary file cannot be used: {source}"))
+            Error::new(ErrorKind::Unreadable, "", say!("cannot use a temporary file: {source}"))
         }
         saylau_ballots::Error::RowTooLong { input, line, limit } => {
             let line = usize::try_from(line).unwrap_or(usize::MAX);
             Error::new(ErrorKind::Syntax, input, say!("a row is longer than {limit} bytes"))
                 .spot(Spot { line, ..Spot::default() })
-                .help(say!("close the quote that is open in this row"))
+                .help(say!("check this row for an unclosed quote"))
         }
         saylau_ballots::Error::Changed { input } => {
             Error::new(ErrorKind::Unreadable, input, say!("the file changed while it was counted")).help(help)
@@ -484,7 +491,7 @@ pub fn cannot_count(error: saylau_ballots::Error) -> Error {
         error @ saylau_ballots::Error::TooManyGroups { .. } => Error::new(ErrorKind::Setting, "", error.to_message())
             .help(say!("leave that column out, as in --column none=3")),
         error @ saylau_ballots::Error::TooManyPicked { .. } => Error::new(ErrorKind::Setting, "", error.to_message())
-            .help(say!("see whether the same ballots were given twice, or two columns were mixed up")),
+            .help(say!("check whether the same ballots were supplied twice, or two columns were mixed up")),
         error @ saylau_ballots::Error::Overflow => Error::new(ErrorKind::Overflow, "", error.to_message()),
         error => Error::internal(error.to_string()),
     }

@@ -1,5 +1,5 @@
-//! Reads one-choice-per-row ballots that the fast scanner cannot, such as those with a region column, a constituency
-//! column or a multi-byte separator.
+//! Reads ballots with one choice per row if the fast scanner cannot handle them, for example because of a region
+//! column, a constituency column or a multi-byte separator.
 //!
 //! Simple ballot files go to the scanner in [`saylau_ballots`]; the rest are read here, in groups or row by row.
 
@@ -27,7 +27,7 @@ pub(crate) fn read(
     reading: &mut SourceRows,
 ) -> Result<(), Error> {
     let Layout::Choice { ballot, choice, choices, marks } = &source.layout else {
-        return Err(Error::internal("not a source of choices"));
+        return Err(Error::internal("expected a source with the choice layout"));
     };
     let locator = Locator::new(source, sheet, scope.file)?;
     let selection = Selection::new(scope, source, sheet, reading)?;
@@ -40,12 +40,12 @@ pub(crate) fn read(
     }
     let numbering = Numbering::new(scope, source, sheet, ballot)?;
     let spellings = choices.iter().map(|(spelling, id)| (spelling.as_str(), id.as_str())).collect();
-    let reader = Choices { scope, column, spellings, marks, trim: source.ballots.trim };
+    let reader = ChoiceParser { scope, column, spellings, marks, trim: source.ballots.trim };
     ballot_rows::read(scope, &locator, &selection, &numbering, sheet, reading, |row, located| reader.mark(row, located))
 }
 
 /// Interprets the choice column of a ballot.
-struct Choices<'a> {
+struct ChoiceParser<'a> {
     scope: &'a Scope<'a>,
     column: usize,
     spellings: FxHashMap<&'a str, &'a str>,
@@ -53,26 +53,26 @@ struct Choices<'a> {
     trim: bool,
 }
 
-impl Choices<'_> {
-    /// Interprets a row's choice cell. Options are tried first, so that none is mistaken for a word for an invalid
-    /// ballot.
+impl ChoiceParser<'_> {
+    /// Interprets a row's choice cell. Options are tried first, so that an option's name is never mistaken for an
+    /// invalid-ballot keyword.
     fn mark(&self, row: &Row, located: &Located) -> Result<Mark, Reason> {
         let cell = text(row.cell(self.column));
         if let Some(option) = self.option(cell, located) {
             return option.map(Mark::Vote);
         }
-        let is = |spellings: &[String]| spellings.iter().any(|spelling| spelling == cell);
-        if is(&self.marks.blank) {
+        let is_any_of = |spellings: &[String]| spellings.iter().any(|spelling| spelling == cell);
+        if is_any_of(&self.marks.blank) {
             return Ok(Mark::Blank);
         }
-        if is(&self.marks.invalid) {
+        if is_any_of(&self.marks.invalid) {
             return Ok(Mark::Invalid);
         }
-        if is(&self.marks.overvoted) {
+        if is_any_of(&self.marks.overvoted) {
             return Ok(Mark::Overvoted);
         }
-        if let Some(places) = self.split_options(cell, located)? {
-            return Ok(Mark::from_marks(&places, self.scope.settings.election.contests[located.contest].votes_each));
+        if let Some(indices) = self.split_options(cell, located)? {
+            return Ok(Mark::from_marks(&indices, self.scope.settings.election.contests[located.contest].votes_each));
         }
         if cell.is_empty() {
             return Err(Reason::at(Code::CellEmpty, self.column));
@@ -80,19 +80,19 @@ impl Choices<'_> {
         Err(Reason::at(Code::ChoiceUnknown, self.column).text("choice", cell))
     }
 
-    /// Resolves a spelling to the option's index on the ballot paper. `None` if the contest has no such option; an
-    /// error if it is only on another constituency's paper.
+    /// Resolves a spelling to the option's index on the ballot paper. Returns `None` if the contest has no such option,
+    /// and an error if the option is only on another constituency's ballot paper.
     fn option(&self, spelling: &str, located: &Located) -> Option<Result<usize, Reason>> {
         let name = self.spellings.get(spelling).copied().unwrap_or(spelling);
-        if let Some(place) = self.scope.option_index(located.contest, located.ballot, name) {
-            return Some(Ok(place));
+        if let Some(index) = self.scope.option_index(located.contest, located.ballot, name) {
+            return Some(Ok(index));
         }
         let reason = Reason::at(Code::OptionNotOnBallot, self.column)
             .option("option", self.scope.option(located.contest, name)?.clone());
         Some(Err(reason.text("constituency", located.constituency.as_str())))
     }
 
-    /// Splits a cell at the separator into option indices; `None` if it is not a list of options.
+    /// Splits a cell at the separator into option indices. Returns `None` if it is not a list of options.
     fn split_options(&self, cell: &str, located: &Located) -> Result<Option<Vec<usize>>, Reason> {
         let Some(separator) = self.marks.separator.as_deref().filter(|separator| cell.contains(separator)) else {
             return Ok(None);

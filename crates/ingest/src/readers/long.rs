@@ -36,10 +36,10 @@ struct LongColumns<'a> {
 impl LongColumns<'_> {
     /// Builds the column mapping that the result reports.
     fn mapping(&self, scope: &Scope, source: &SourceSettings, sheet: &Sheet, selection: &Selection) -> Mapping {
-        let mut mapping = mapping::begin(scope, source, sheet, &self.locator);
-        mapping::enter(&mut mapping, sheet, Meaning::Option, self.option.iter().copied());
-        mapping::enter(&mut mapping, sheet, Meaning::Votes, self.votes.iter().copied());
-        mapping::enter(&mut mapping, sheet, Meaning::Version, self.versions.column());
+        let mut mapping = mapping::new(scope, source, sheet, &self.locator);
+        mapping::add_columns(&mut mapping, sheet, Meaning::Option, self.option.iter().copied());
+        mapping::add_columns(&mut mapping, sheet, Meaning::Votes, self.votes.iter().copied());
+        mapping::add_columns(&mut mapping, sheet, Meaning::Version, self.versions.column());
         Mapping { only: selection.conditions(sheet), choices: mapping::spellings(self.choices), ..mapping }
     }
 }
@@ -61,13 +61,13 @@ pub(crate) fn read(
     reading: &mut SourceRows,
 ) -> Result<(), Error> {
     let Layout::Long { option, votes, choices, parts, empty_is_zero } = &source.layout else {
-        return Err(Error::internal("not a long source"));
+        return Err(Error::internal("expected a source with the long layout"));
     };
     let columns = LongColumns {
         locator: Locator::new(source, sheet, scope.file)?,
-        option: positions(scope, sheet, option)?,
-        votes: positions(scope, sheet, votes)?,
-        parts: positions(scope, sheet, parts)?,
+        option: resolve_columns(scope, sheet, option)?,
+        votes: resolve_columns(scope, sheet, votes)?,
+        parts: resolve_columns(scope, sheet, parts)?,
         choices,
         versions: Versions::new(scope, source, sheet)?,
         empty_is_zero: *empty_is_zero,
@@ -84,37 +84,37 @@ pub(crate) fn read(
         columns.locator.columns(),
         selection.columns().collect(),
         columns.versions.column().into_iter().collect(),
-        positions(scope, sheet, &source.not_votes)?,
+        resolve_columns(scope, sheet, &source.not_votes)?,
     ];
     let used = used.concat();
     let mut unused = UnusedTracker::new(sheet, &used);
     let mut name = String::new();
-    let mut refused = Vec::new();
+    let mut rejected = Vec::new();
     let mut lines = LineCache::new();
     // A station's rows are usually consecutive, so cache the last location cells and what they resolved to.
-    let of_place: Vec<usize> = columns.locator.columns().into_iter().chain(columns.versions.column()).collect();
+    let place_columns: Vec<usize> = columns.locator.columns().into_iter().chain(columns.versions.column()).collect();
     let (mut place, mut last) = (Vec::new(), None);
     while let Some(row) = sheet.next_row()? {
-        if !selection.takes(&row, reading) {
+        if !selection.select(&row, reading) {
             continue;
         }
         reading.rows += 1;
         unused.observe(&row);
         let origin = reading.origin(row.place);
         if let Some((located, protocol)) =
-            last.as_ref().filter(|_| row.malformed.is_none() && cells_equal(&place, &row, &of_place))
+            last.as_ref().filter(|_| row.malformed.is_none() && cells_equal(&place, &row, &place_columns))
         {
             let (located, protocol): (&Located, &mut LongProtocol) = (located, &mut reading.long[*protocol]);
-            let taken = enter(scope, &columns, (path, &row), located, origin, (protocol, &mut lines));
-            if let Err(reason) = taken {
-                refused.push((row.place, Some(located.contest), Some(name.clone()), reason));
+            let result = add_row(scope, &columns, (path, &row), located, origin, (protocol, &mut lines));
+            if let Err(reason) = result {
+                rejected.push((row.place, Some(located.contest), Some(name.clone()), reason));
             }
             continue;
         }
         let mut contest = None;
         name.clear();
         last = None;
-        let taken = locate(scope, &columns.locator, &row, &mut contest, &mut name).and_then(|located| {
+        let result = locate(scope, &columns.locator, &row, &mut contest, &mut name).and_then(|located| {
             let version = columns.versions.read_version(&row)?;
             let rank = version.as_ref().map(|version| version.rank);
             let stations = &mut index[located.contest];
@@ -128,35 +128,39 @@ pub(crate) fn read(
                 protocols.insert(rank, protocol);
                 reading.long.push(empty_protocol(scope, located.clone(), version, columns.empty_is_zero));
             }
-            let taken =
-                enter(scope, &columns, (path, &row), &located, origin, (&mut reading.long[protocol], &mut lines));
-            place = of_place.iter().map(|column| row.cell(*column).to_vec()).collect();
+            let result =
+                add_row(scope, &columns, (path, &row), &located, origin, (&mut reading.long[protocol], &mut lines));
+            place = place_columns.iter().map(|column| row.cell(*column).to_vec()).collect();
             last = Some((located, protocol));
-            taken
+            result
         });
-        if let Err(reason) = taken {
-            refused.push((row.place, contest, (!name.is_empty()).then(|| name.clone()), reason));
+        if let Err(reason) = result {
+            rejected.push((row.place, contest, (!name.is_empty()).then(|| name.clone()), reason));
         }
     }
     reading.unused = Some(unused.columns(sheet));
-    for (place, contest, station, reason) in refused {
-        reading.refuse(scope, sheet, place, (contest, station.as_deref()), &reason);
+    for (place, contest, station, reason) in rejected {
+        reading.reject(scope, sheet, place, (contest, station.as_deref()), &reason);
     }
     Ok(())
 }
 
-/// Whether the row's cells in `columns` equal `cells`.
+/// Returns `true` if the row's cells in `columns` equal `cells`.
 fn cells_equal(cells: &[Vec<u8>], row: &Row, columns: &[usize]) -> bool {
     columns.iter().zip(cells).all(|(column, cell)| row.cell(*column) == cell)
 }
 
 /// Resolves column names to indices; naming a column twice is an error.
-pub(crate) fn positions(scope: &Scope, sheet: &Sheet, names: &[Spanned<ColumnName>]) -> Result<Vec<usize>, Error> {
+pub(crate) fn resolve_columns(
+    scope: &Scope,
+    sheet: &Sheet,
+    names: &[Spanned<ColumnName>],
+) -> Result<Vec<usize>, Error> {
     let mut positions = Vec::new();
     for name in names {
         let position = sheet.column(name, scope.file)?;
         if positions.contains(&position) {
-            return Err(scope.file.complain(name.span(), say!("the column {} is named twice", name.get_ref())));
+            return Err(scope.file.complain(name.span(), say!("the column {} is listed twice", name.get_ref())));
         }
         positions.push(position);
     }
@@ -164,21 +168,21 @@ pub(crate) fn positions(scope: &Scope, sheet: &Sheet, names: &[Spanned<ColumnNam
 }
 
 fn empty_protocol(scope: &Scope, located: Located, version: Option<Version>, empty_is_zero: bool) -> LongProtocol {
-    let options = scope.ballot(located.contest, located.ballot).len();
+    let options = scope.ballot_paper(located.contest, located.ballot).len();
     LongProtocol {
         located,
         version,
         votes: vec![None; options],
         accounts: Vec::new(),
         parts: BTreeSet::new(),
-        more: Vec::new(),
+        extra_rows: Vec::new(),
         empty_is_zero,
-        unread: None,
+        error_code: None,
     }
 }
 
-/// Adds a row's figure to its station's protocol; fails if it is unreadable or a duplicate.
-fn enter(
+/// Adds a row's figure to its station's protocol. Returns an error if it is unreadable or a duplicate.
+fn add_row(
     scope: &Scope,
     columns: &LongColumns,
     (path, row): (&str, &Row),
@@ -187,10 +191,10 @@ fn enter(
     (protocol, lines): (&mut LongProtocol, &mut LineCache),
 ) -> Result<(), Reason> {
     check_same_place(columns, located, &protocol.located)?;
-    let line = line(scope, columns, row, located, lines)?;
-    let number = figure(columns, row, line).inspect_err(|reason| {
+    let line = resolve_line(scope, columns, row, located, lines)?;
+    let number = parse_figure(columns, row, line).inspect_err(|reason| {
         // Unreadable votes make the protocol incomplete, even if missing rows mean zero or other parts follow.
-        protocol.unread = matches!(line, ProtocolLine::Option(_)).then_some(reason.code).or(protocol.unread);
+        protocol.error_code = matches!(line, ProtocolLine::Option(_)).then_some(reason.code).or(protocol.error_code);
     })?;
     let figure = Figure { origin, number };
     let part = columns.parts.iter().map(|column| text(row.cell(*column)).to_owned()).collect::<Vec<_>>();
@@ -199,13 +203,13 @@ fn enter(
         None => Ok(()),
         Some(earlier) => {
             let first = format!("{path}:{}", earlier.place.line);
-            Err(repeated(scope, located, &line, first).in_column(columns.option[0]))
+            Err(duplicate_figure_reason(scope, located, &line, first).in_column(columns.option[0]))
         }
     }
 }
 
-/// Sums a row's vote columns; `None` for an account with an empty cell, which counts as not reported.
-fn figure(columns: &LongColumns, row: &Row, line: ProtocolLine) -> Result<Option<u64>, Reason> {
+/// Sums a row's vote columns. Returns `None` for an account with an empty cell, which counts as not reported.
+fn parse_figure(columns: &LongColumns, row: &Row, line: ProtocolLine) -> Result<Option<u64>, Reason> {
     let (mut sum, mut complete) = (0_u64, true);
     for &column in &columns.votes {
         let cell = row.cell(column);
@@ -222,12 +226,12 @@ fn figure(columns: &LongColumns, row: &Row, line: ProtocolLine) -> Result<Option
     Ok(complete.then_some(sum))
 }
 
-/// The reason for setting aside a row that repeats a figure first given at `first` (`path:line`).
-pub(crate) fn repeated(scope: &Scope, located: &Located, line: &ProtocolLine, first: String) -> Reason {
+/// Returns the reason to reject a row that repeats a figure first given at `first` (`path:line`).
+pub(crate) fn duplicate_figure_reason(scope: &Scope, located: &Located, line: &ProtocolLine, first: String) -> Reason {
     let reason = Reason::new(Code::FigureRepeated);
     let reason = match line {
         ProtocolLine::Option(option) => {
-            reason.option("option", scope.ballot(located.contest, located.ballot)[*option].id.clone())
+            reason.option("option", scope.ballot_paper(located.contest, located.ballot)[*option].id.clone())
         }
         ProtocolLine::Account(account) => reason.text("option", account.name()),
     };
@@ -237,8 +241,8 @@ pub(crate) fn repeated(scope: &Scope, located: &Located, line: &ProtocolLine, fi
 /// Rejects a row whose constituency or region differs from that of its station's first row.
 fn check_same_place(columns: &LongColumns, located: &Located, first: &Located) -> Result<(), Reason> {
     let column = columns.locator.station_column();
-    let differs = |code, name, ours: &str, theirs: &str| {
-        Err(Reason { code, column, values: Vec::new() }.text(name, ours).text("register", theirs))
+    let differs = |code, name, found: &str, expected: &str| {
+        Err(Reason { code, column, values: Vec::new() }.text(name, found).text("register", expected))
     };
     if located.constituency != first.constituency {
         return differs(
@@ -249,8 +253,8 @@ fn check_same_place(columns: &LongColumns, located: &Located, first: &Located) -
         );
     }
     match (&located.region, &first.region) {
-        (Some(ours), Some(theirs)) if ours != theirs => {
-            differs(Code::RegionDiffers, "region", ours.as_str(), theirs.as_str())
+        (Some(found), Some(expected)) if found != expected => {
+            differs(Code::RegionDiffers, "region", found.as_str(), expected.as_str())
         }
         _ => Ok(()),
     }
@@ -259,7 +263,7 @@ fn check_same_place(columns: &LongColumns, located: &Located, first: &Located) -
 /// Cache from an option spelling to its last resolution: (contest, ballot paper, protocol line).
 type LineCache = HashMap<String, (usize, usize, ProtocolLine)>;
 
-fn line(
+fn resolve_line(
     scope: &Scope,
     columns: &LongColumns,
     row: &Row,

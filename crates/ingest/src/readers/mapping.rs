@@ -1,7 +1,7 @@
-//! Builds the column mappings that a result reports: which column of a file was read as what.
+//! Builds the column mappings reported in a result, which record how each column of a file was interpreted.
 //!
-//! Readers record the columns they actually read, not what `election.toml` asks for, so that anyone with the file can
-//! compare the two.
+//! Readers record the columns they actually read rather than those requested in `election.toml`, so that anyone with
+//! the file can compare the two.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -14,8 +14,8 @@ use crate::scope::{Locator, Scope};
 use saylau_definition::{Layout, MarkSpellings, Purpose, SourceSettings};
 use saylau_sheets::sheet::Sheet;
 
-/// Starts a source's mapping with its layout and its contest, station, region and constituency columns.
-pub(crate) fn begin(scope: &Scope, source: &SourceSettings, sheet: &Sheet, locator: &Locator) -> Mapping {
+/// Creates a source's mapping with its layout and its contest, station, region and constituency columns.
+pub(crate) fn new(scope: &Scope, source: &SourceSettings, sheet: &Sheet, locator: &Locator) -> Mapping {
     let mut mapping = Mapping::new(match source.layout {
         Layout::Described(_) | Layout::Wide(_) => mapping::Layout::Wide,
         Layout::Columns { .. } => mapping::Layout::Columns,
@@ -25,15 +25,20 @@ pub(crate) fn begin(scope: &Scope, source: &SourceSettings, sheet: &Sheet, locat
         Layout::Cvr { .. } => mapping::Layout::Cvr,
     });
     mapping.check = source.purpose == Purpose::Check;
-    mapping.contest = locator.only_contest().map(|contest| scope.contest_id(contest).clone());
+    mapping.contest = locator.fixed_contest().map(|contest| scope.contest_id(contest).clone());
     for (meaning, columns) in locator.meanings() {
-        enter(&mut mapping, sheet, meaning, columns);
+        add_columns(&mut mapping, sheet, meaning, columns);
     }
     mapping
 }
 
 /// Records in `mapping` that these columns have this meaning; does nothing if there are none.
-pub(crate) fn enter(mapping: &mut Mapping, sheet: &Sheet, meaning: Meaning, columns: impl IntoIterator<Item = usize>) {
+pub(crate) fn add_columns(
+    mapping: &mut Mapping,
+    sheet: &Sheet,
+    meaning: Meaning,
+    columns: impl IntoIterator<Item = usize>,
+) {
     let columns: Vec<_> = columns.into_iter().map(|column| sheet.mapped(column)).collect();
     if !columns.is_empty() {
         mapping.columns.insert(meaning, columns);
@@ -41,7 +46,7 @@ pub(crate) fn enter(mapping: &mut Mapping, sheet: &Sheet, meaning: Meaning, colu
 }
 
 /// Records in `mapping` the column of every option on a contest's ballot papers.
-pub(crate) fn enter_options(
+pub(crate) fn add_options(
     mapping: &mut Mapping,
     scope: &Scope,
     sheet: &Sheet,
@@ -52,7 +57,7 @@ pub(crate) fn enter_options(
         if paper.missing.is_some() {
             continue;
         }
-        for (option, &column) in scope.ballot(contest, ballot).iter().zip(&paper.on) {
+        for (option, &column) in scope.ballot_paper(contest, ballot).iter().zip(&paper.on_paper) {
             if !mapping.options.contains_key(&option.id) {
                 mapping.options.insert(option.id.clone(), sheet.mapped(column));
             }
@@ -60,7 +65,7 @@ pub(crate) fn enter_options(
     }
 }
 
-/// The entries of `choices` whose spelling differs from the identifier it maps to.
+/// Returns the entries of `choices` whose spelling differs from the identifier it maps to.
 pub(crate) fn spellings(choices: &BTreeMap<String, String>) -> BTreeMap<String, String> {
     let others = choices.iter().filter(|(spelling, meaning)| spelling != meaning);
     others.map(|(spelling, meaning)| (spelling.clone(), meaning.clone())).collect()
@@ -76,9 +81,9 @@ pub(crate) fn for_choice_layout(
     (choices, marks): (&BTreeMap<String, String>, &MarkSpellings),
     locator: &Locator,
 ) -> Mapping {
-    let mut mapping = begin(scope, source, sheet, locator);
-    enter(&mut mapping, sheet, Meaning::Ballot, ballot);
-    enter(&mut mapping, sheet, Meaning::Choice, [choice]);
+    let mut mapping = new(scope, source, sheet, locator);
+    add_columns(&mut mapping, sheet, Meaning::Ballot, ballot);
+    add_columns(&mut mapping, sheet, Meaning::Choice, [choice]);
     mapping.choices = spellings(choices);
     for (words, account) in [(&marks.blank, "blank"), (&marks.invalid, "invalid"), (&marks.overvoted, "overvoted")] {
         for word in words {
@@ -94,10 +99,10 @@ pub(crate) struct MappingCache(Mutex<BTreeSet<Arc<Mapping>>>);
 
 impl MappingCache {
     /// Returns the stored mapping equal to this one, storing it first if it is new.
-    pub(crate) fn share(&self, mapping: Arc<Mapping>) -> Arc<Mapping> {
+    pub(crate) fn intern(&self, mapping: Arc<Mapping>) -> Arc<Mapping> {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(held) = known.get(&mapping) {
-            return Arc::clone(held);
+        if let Some(existing) = known.get(&mapping) {
+            return Arc::clone(existing);
         }
         known.insert(Arc::clone(&mapping));
         mapping
@@ -108,14 +113,14 @@ impl MappingCache {
 #[derive(Default)]
 pub(crate) struct Mappings {
     all: Vec<Arc<Mapping>>,
-    numbers: BTreeMap<Arc<Mapping>, usize>,
+    indices: BTreeMap<Arc<Mapping>, usize>,
 }
 
 impl Mappings {
     /// Interns a mapping and returns its 0-based index.
-    pub(crate) fn number(&mut self, mapping: Arc<Mapping>) -> u64 {
+    pub(crate) fn insert(&mut self, mapping: Arc<Mapping>) -> u64 {
         let next = self.all.len();
-        let number = *self.numbers.entry(Arc::clone(&mapping)).or_insert(next);
+        let number = *self.indices.entry(Arc::clone(&mapping)).or_insert(next);
         if number == next {
             self.all.push(mapping);
         }
@@ -123,11 +128,13 @@ impl Mappings {
     }
 
     /// Returns the mappings in order of first use by `sources`, and renumbers the sources' references to match.
-    pub(crate) fn in_order_of(self, sources: &mut [Source]) -> Vec<Mapping> {
-        let (mut order, mut anew) = (Vec::new(), vec![None; self.all.len()]);
+    pub(crate) fn into_ordered(self, sources: &mut [Source]) -> Vec<Mapping> {
+        let (mut order, mut new_indices) = (Vec::new(), vec![None; self.all.len()]);
         for number in sources.iter_mut().flat_map(|source| &mut source.mappings) {
-            let Some(mapping) = usize::try_from(*number).ok().filter(|at| *at < anew.len()) else { continue };
-            *number = *anew[mapping].get_or_insert_with(|| {
+            let Some(mapping) = usize::try_from(*number).ok().filter(|index| *index < new_indices.len()) else {
+                continue;
+            };
+            *number = *new_indices[mapping].get_or_insert_with(|| {
                 order.push(mapping);
                 to_u64(order.len() - 1)
             });
@@ -145,17 +152,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn mappings_are_numbered_as_the_sources_name_them_and_each_stands_once() {
-        let of = |layout| Arc::new(Mapping::new(layout));
+    fn mappings_are_deduplicated_and_ordered_by_source() {
+        let new_mapping = |layout| Arc::new(Mapping::new(layout));
         let mut mappings = Mappings::default();
         let numbers: Vec<u64> = [mapping::Layout::Long, mapping::Layout::Wide, mapping::Layout::Long]
             .into_iter()
-            .map(|layout| mappings.number(of(layout)))
+            .map(|layout| mappings.insert(new_mapping(layout)))
             .collect();
         assert_eq!(numbers, [0, 1, 0]);
         let source = |mappings: &[u64]| Source { mappings: mappings.to_vec(), ..Source::default() };
         let mut sources = [source(&[]), source(&[1]), source(&[0, 1]), source(&[0])];
-        let ordered = mappings.in_order_of(&mut sources);
+        let ordered = mappings.into_ordered(&mut sources);
         assert_eq!(ordered, [Mapping::new(mapping::Layout::Wide), Mapping::new(mapping::Layout::Long)]);
         let numbers: Vec<Vec<u64>> = sources.into_iter().map(|source| source.mappings).collect();
         assert_eq!(numbers, [vec![], vec![0], vec![1, 0], vec![1]]);

@@ -24,16 +24,16 @@ pub(crate) fn read(
     reading: &mut SourceRows,
 ) -> Result<(), Error> {
     let Layout::Marks { ballot, options, marked, unmarked } = &source.layout else {
-        return Err(Error::internal("not a source of marks"));
+        return Err(Error::internal("expected a source with the marks layout"));
     };
     let locator = Locator::new(source, sheet, scope.file)?;
     let selection = Selection::new(scope, source, sheet, reading)?;
     let ballot = ballot.as_ref().map(|name| sheet.column(name, scope.file)).transpose()?;
     let options = option_columns(scope, source, options.as_ref(), &locator, sheet)?;
-    let mut mapping = mapping::begin(scope, source, sheet, &locator);
-    mapping::enter(&mut mapping, sheet, Meaning::Ballot, ballot);
+    let mut mapping = mapping::new(scope, source, sheet, &locator);
+    mapping::add_columns(&mut mapping, sheet, Meaning::Ballot, ballot);
     for (contest, papers) in options.iter().enumerate() {
-        mapping::enter_options(&mut mapping, scope, sheet, contest, papers.as_deref().unwrap_or_default());
+        mapping::add_options(&mut mapping, scope, sheet, contest, papers.as_deref().unwrap_or_default());
     }
     reading.mapping = Some(Arc::new(Mapping { only: selection.conditions(sheet), ..mapping }));
     let (cells, numbering) = (MarkCells { marked, unmarked }, Numbering::new(scope, source, sheet, ballot)?);
@@ -42,7 +42,7 @@ pub(crate) fn read(
             return Err(Reason::new(Code::ContestUnknown).text("contest", scope.contest_id(located.contest).as_str()));
         };
         let votes_each = scope.settings.election.contests[located.contest].votes_each;
-        mark(&ballots[located.ballot], located, votes_each, |column| cells.is_marked(column, row))
+        parse_marks(&ballots[located.ballot], located, votes_each, |column| cells.is_marked(column, row))
     })
 }
 
@@ -53,33 +53,34 @@ struct MarkCells<'a> {
 }
 
 impl MarkCells<'_> {
-    /// Whether the row's cell in `column` is a mark; an unrecognised value is an error.
+    /// Returns `true` if the row's cell in `column` is marked. An unrecognised value is an error.
     fn is_marked(&self, column: usize, row: &Row) -> Result<bool, Reason> {
         let cell = text(row.cell(column));
-        let is_one = |marks: &[String]| marks.iter().any(|mark| mark == cell);
-        if is_one(self.marked) {
+        let is_any_of = |marks: &[String]| marks.iter().any(|mark| mark == cell);
+        if is_any_of(self.marked) {
             return Ok(true);
         }
-        if is_one(self.unmarked) { Ok(false) } else { Err(Reason::at(Code::MarkUnknown, column).text("cell", cell)) }
+        if is_any_of(self.unmarked) { Ok(false) } else { Err(Reason::at(Code::MarkUnknown, column).text("cell", cell)) }
     }
 }
 
-/// Interprets a ballot's option columns: blank without marks, votes up to `votes_each` marks, overvoted beyond that.
-fn mark(
+/// Interprets a ballot's option columns. The ballot is blank if it has no marks, valid with up to `votes_each` marks,
+/// and overvoted otherwise.
+fn parse_marks(
     columns: &OptionColumns,
     located: &Located,
     votes_each: u64,
     is_marked: impl Fn(usize) -> Result<bool, Reason>,
 ) -> Result<Mark, Reason> {
-    columns.must_be_complete()?;
-    for (column, option) in &columns.off {
+    columns.require_complete()?;
+    for (column, option) in &columns.off_paper {
         if is_marked(*column)? {
             let reason = Reason::at(Code::OptionNotOnBallot, *column).option("option", option.clone());
             return Err(reason.text("constituency", located.constituency.as_str()));
         }
     }
     let mut marked = Vec::new();
-    for (option, &column) in columns.on.iter().enumerate() {
+    for (option, &column) in columns.on_paper.iter().enumerate() {
         if is_marked(column)? {
             marked.push(option);
         }

@@ -1,4 +1,5 @@
-//! Reads the stations in the `results.csv` of a lower commission onto the ballot papers of the whole election.
+//! Reads the stations in a lower commission's `results.csv` and maps them to the ballot papers of the combined
+//! election.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -17,7 +18,7 @@ use crate::below::parts::Part;
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::{Origin, Protocol, SourceRows, malformed};
 use crate::readers::{mapping, wide};
-use crate::scope::{Locator, ONE_STATION, PlaceCells, Scope};
+use crate::scope::{DEFAULT_STATION, Locator, PlaceCells, Scope};
 
 const CONTEST: usize = 0;
 const REGION: usize = 2;
@@ -43,7 +44,7 @@ pub(crate) fn read(
     let selection = Selection::new(scope, source, sheet, reading)?;
     reading.mapping = Some(Arc::new(Mapping { only: selection.conditions(sheet), ..reader.mapping(source, sheet)? }));
     while let Some(row) = sheet.next_row()? {
-        if !selection.fits(&row) {
+        if !selection.matches(&row) {
             continue;
         }
         reading.rows += 1;
@@ -51,24 +52,26 @@ pub(crate) fn read(
         let contest = paper.as_ref().ok().map(|paper| paper.contest);
         match paper.and_then(|paper| reader.protocol(paper, &row, reading.origin(place))) {
             Ok(protocol) => reading.protocols.push(protocol),
-            Err(reason) => reading.refuse(scope, sheet, place, (contest, None), &reason),
+            Err(reason) => reading.reject(scope, sheet, place, (contest, None), &reason),
         }
     }
-    tell_namesakes_apart(&mut reading.protocols);
+    disambiguate_stations(&mut reading.protocols);
     Ok(())
 }
 
 impl Reader<'_> {
-    fn column(&self, from_the_end: usize) -> usize {
-        self.width.saturating_sub(from_the_end)
+    fn column(&self, offset_from_end: usize) -> usize {
+        self.width.saturating_sub(offset_from_end)
     }
 
     fn mapping(&self, source: &SourceSettings, sheet: &Sheet) -> Result<Mapping, Error> {
-        let mut mapping = mapping::begin(self.scope, source, sheet, &Locator::new(source, sheet, self.scope.file)?);
-        mapping.accounts.extend(self.accounts.iter().map(|(account, at)| (*account, vec![sheet.mapped(at[0])])));
+        let mut mapping = mapping::new(self.scope, source, sheet, &Locator::new(source, sheet, self.scope.file)?);
+        mapping.accounts.extend(self.accounts.iter().map(|(account, index)| (*account, vec![sheet.mapped(index[0])])));
         for paper in &self.part.papers {
-            for (option, column) in self.scope.ballot(paper.contest, paper.constituency).iter().zip(&paper.columns) {
-                mapping.options.extend(column.map(|at| (option.id.clone(), sheet.mapped(self.column(at)))));
+            for (option, column) in
+                self.scope.ballot_paper(paper.contest, paper.constituency).iter().zip(&paper.columns)
+            {
+                mapping.options.extend(column.map(|index| (option.id.clone(), sheet.mapped(self.column(index)))));
             }
         }
         Ok(mapping)
@@ -80,7 +83,7 @@ impl Reader<'_> {
         }
         let cells = (text(row.cell(CONTEST)), text(row.cell(CONSTITUENCY)));
         let paper =
-            self.part.papers.iter().find(|Paper { theirs, .. }| (theirs.0.as_str(), theirs.1.as_str()) == cells);
+            self.part.papers.iter().find(|Paper { source_ids: ids, .. }| (ids.0.as_str(), ids.1.as_str()) == cells);
         paper.ok_or_else(|| Reason::at(Code::ConstituencyUnknown, CONSTITUENCY).text("constituency", cells.1))
     }
 
@@ -88,8 +91,8 @@ impl Reader<'_> {
         let (scope, Part { commission, settings, .. }) = (self.scope, self.part);
         let constituency = &scope.settings.election.contests[paper.contest].constituencies[paper.constituency].id;
         let name = match text(row.cell(STATION)) {
-            ONE_STATION if *constituency == Id::nation() => commission.part.to_string(),
-            ONE_STATION => format!("{}/{constituency}", commission.part),
+            DEFAULT_STATION if *constituency == Id::nation() => commission.part.to_string(),
+            DEFAULT_STATION => format!("{}/{constituency}", commission.part),
             station if commission.own_numbers => format!("{}/{station}", commission.part),
             station => station.to_owned(),
         };
@@ -98,26 +101,30 @@ impl Reader<'_> {
             constituency: Some((CONSTITUENCY, constituency.as_str())),
             region: Some((REGION, settings.spelt(text(row.cell(REGION))))),
         };
-        let columns = paper.columns.iter().map(|column| column.map(|at| self.column(at)));
-        let votes = columns.map(|column| column.map_or(Ok(0), |at| wide::number(row, at, row.cell(at))));
+        let columns = paper.columns.iter().map(|column| column.map(|index| self.column(index)));
+        let votes = columns.map(|column| column.map_or(Ok(0), |index| wide::parse_number(row, index, row.cell(index))));
         let votes = votes.collect::<Result<_, _>>()?;
-        let mut accounts = wide::accounts(&self.accounts, row)?;
-        // What the part only assumed is assumed anew, so that the result says whether the outcome depends on it.
+        let mut accounts = wide::parse_accounts(&self.accounts, row)?;
+        // Drop the lower commission's assumed zero so that it is assumed again here. The combined result then reports
+        // whether the outcome depends on it.
         let is_assumed = paper.assumes_no_invalid && scope.file.unstated()[paper.contest].invalid_is_zero;
         if is_assumed && accounts.iter().all(|(account, _)| *account != Account::InBoxes) {
             accounts.retain(|figure| *figure != (Account::Invalid, 0));
         }
         let located = place.locate(scope, paper.contest, &name)?;
-        Ok(Protocol { origin, more: Vec::new(), located, version: None, votes, accounts })
+        Ok(Protocol { origin, extra_rows: Vec::new(), located, version: None, votes, accounts })
     }
 }
 
-/// A count of ballots may have one station in two constituencies, while protocols need a name each.
-fn tell_namesakes_apart(protocols: &mut [Protocol]) {
+/// Prefixes the constituency to the name of each station that appears in several constituencies. A ballot count allows
+/// such stations, but protocols need unique names.
+fn disambiguate_stations(protocols: &mut [Protocol]) {
     let (mut seen, nation) = (BTreeSet::new(), Id::nation());
-    let local = protocols.iter().map(|protocol| &protocol.located).filter(|one| one.constituency != nation);
-    let shared: BTreeSet<Id> =
-        local.filter(|one| !seen.insert((one.contest, &one.station))).map(|one| one.station.clone()).collect();
+    let local = protocols.iter().map(|protocol| &protocol.located).filter(|entry| entry.constituency != nation);
+    let shared: BTreeSet<Id> = local
+        .filter(|entry| !seen.insert((entry.contest, &entry.station)))
+        .map(|entry| entry.station.clone())
+        .collect();
     for Protocol { located, .. } in protocols {
         if shared.contains(&located.station)
             && located.constituency != nation

@@ -1,7 +1,7 @@
 //! Selects the rows that belong to a source in a file with several contests, by the cell values in `[source.where]`.
 //!
-//! Other rows are neither counted nor set aside by this source: they belong to another source or to none. A finding
-//! reports how many belong to none, so that a misspelt value cannot hide part of a file.
+//! This source neither counts nor rejects the other rows, which belong to another source or to none. A finding reports
+//! how many rows belong to no source, so that a misspelt value cannot hide part of a file.
 
 use std::collections::BTreeSet;
 
@@ -20,7 +20,7 @@ use saylau_sheets::sheet::{Row, Sheet, text};
 pub(crate) struct Selection<'a> {
     /// Each filter column with its accepted values.
     columns: Vec<(usize, BTreeSet<&'a str>)>,
-    /// Set if rows of contests outside the election are left out: the election and the contest columns.
+    /// The scope and contest columns, if rows of contests outside the election are filtered out.
     contests: Option<(&'a Scope<'a>, Locator)>,
 }
 
@@ -35,7 +35,7 @@ impl<'a> Selection<'a> {
         let mut columns = Vec::new();
         for (name, values) in &source.only {
             let header = name.get_ref();
-            // TOML keys are always strings, so a column position arrives as one.
+            // TOML keys are always strings, so a column position must be parsed from one.
             let position = header.parse().ok().filter(|position: &usize| *position > 0);
             let column = match (sheet.named(header)?, position) {
                 (None, Some(position)) => ColumnName::Position(position),
@@ -51,25 +51,26 @@ impl<'a> Selection<'a> {
         Ok(Self { columns, contests: locator.map(|locator| (scope, locator)) })
     }
 
-    /// Whether a row belongs to the source. A malformed row belongs to every source, since its cells cannot be located.
-    pub(crate) fn fits(&self, row: &Row) -> bool {
-        let own = |(column, values): &(usize, BTreeSet<&str>)| values.contains(text(row.cell(*column)));
-        row.malformed.is_some() || (self.columns.iter().all(own) && self.is_of_a_contest(row))
+    /// Returns `true` if a row belongs to the source. A malformed row belongs to every source, since its cells cannot
+    /// be located.
+    pub(crate) fn matches(&self, row: &Row) -> bool {
+        let is_accepted = |(column, values): &(usize, BTreeSet<&str>)| values.contains(text(row.cell(*column)));
+        row.malformed.is_some() || (self.columns.iter().all(is_accepted) && self.has_known_contest(row))
     }
 
-    /// Whether a row belongs to the source; also records the answer in `reading.selected`.
-    pub(crate) fn takes(&self, row: &Row, reading: &mut SourceRows) -> bool {
-        let Some(selected) = &mut reading.selected else { return true };
-        let takes = self.fits(row);
-        selected.push(takes);
-        takes
+    /// Returns `true` if a row belongs to the source, and records the answer in `reading.selected`.
+    pub(crate) fn select(&self, row: &Row, reading: &mut SourceRows) -> bool {
+        let Some(mask) = &mut reading.selected else { return true };
+        let is_selected = self.matches(row);
+        mask.push(is_selected);
+        is_selected
     }
 
-    fn is_of_a_contest(&self, row: &Row) -> bool {
+    fn has_known_contest(&self, row: &Row) -> bool {
         self.contests.as_ref().is_none_or(|(scope, locator)| locator.contest(scope, row).is_ok())
     }
 
-    /// The filter's conditions, as reported in the result's mapping.
+    /// Returns the filter's conditions, as reported in the result's mapping.
     pub(crate) fn conditions(&self, sheet: &Sheet) -> Vec<Condition> {
         let condition = |(column, values): &(usize, BTreeSet<&str>)| Condition {
             column: sheet.mapped(*column),
@@ -78,7 +79,7 @@ impl<'a> Selection<'a> {
         self.columns.iter().map(condition).collect()
     }
 
-    /// The indices of the columns that the filter tests.
+    /// Returns the indices of the columns that the filter tests.
     pub(crate) fn columns(&self) -> impl Iterator<Item = usize> {
         self.columns.iter().map(|(column, _)| *column)
     }
@@ -87,16 +88,16 @@ impl<'a> Selection<'a> {
 /// Counts the rows of a file that at least one usage reads, given each usage's row count and selection mask.
 pub(crate) fn rows_read(uses: &[(u64, Option<&Vec<bool>>)]) -> u64 {
     if let [(_, Some(only))] = uses
-        && only.iter().fold(true, |all, is_own| all & is_own)
+        && only.iter().fold(true, |all, is_selected| all & is_selected)
     {
         return only.len() as u64;
     }
-    let whole = uses.iter().filter(|(_, selected)| selected.is_none()).map(|(rows, _)| *rows).max();
-    whole.unwrap_or_else(|| {
+    let unfiltered = uses.iter().filter(|(_, selected)| selected.is_none()).map(|(rows, _)| *rows).max();
+    unfiltered.unwrap_or_else(|| {
         let parts = || uses.iter().filter_map(|(_, selected)| *selected);
         let mut read = vec![false; parts().map(Vec::len).max().unwrap_or(0)];
         for part in parts() {
-            read.iter_mut().zip(part).for_each(|(read, is_own)| *read |= is_own);
+            read.iter_mut().zip(part).for_each(|(read, is_selected)| *read |= is_selected);
         }
         u64::try_from(read.iter().filter(|read| **read).count()).unwrap_or(u64::MAX)
     })
@@ -111,14 +112,14 @@ pub(crate) fn findings(inputs: &Inputs, readings: &[SourceRows]) -> Vec<Finding>
     }
     for (file, uses) in inputs.files.iter().zip(uses) {
         let selections = uses.iter().map(|(_, selected)| selected.map(Vec::len));
-        // Where one source takes the whole file, no row is left over.
+        // If one source reads the whole file, no rows are left over.
         let Some(rows) = selections.collect::<Option<Vec<_>>>().and_then(|lengths| lengths.into_iter().max()) else {
             continue;
         };
-        let left = u64::try_from(rows).unwrap_or(u64::MAX) - rows_read(&uses);
-        if left > 0 {
+        let unselected = u64::try_from(rows).unwrap_or(u64::MAX) - rows_read(&uses);
+        if unselected > 0 {
             let place = Place { file: file.path.clone(), line: 1, column: None };
-            findings.push(Finding::new(Code::RowsOfNoSource, Severity::Note).at(place).with("rows", left));
+            findings.push(Finding::new(Code::RowsOfNoSource, Severity::Note).at(place).with("rows", unselected));
         }
     }
     findings

@@ -32,11 +32,11 @@ pub(crate) struct Origin {
     pub place: RowPlace,
 }
 
-/// A row that is set aside instead of counted, with the reason's code.
+/// A row that is excluded from the count, with the code of the reason.
 pub(crate) struct SetAsideRow {
     /// The row's location.
     pub origin: Origin,
-    /// The code of the finding that says why.
+    /// The code of the finding that explains the rejection.
     pub code: Code,
     /// The row's contest and station, if they could be determined.
     pub about: (Option<usize>, Option<Id>),
@@ -49,10 +49,10 @@ pub(crate) struct SetAsideRow {
 pub(crate) struct CellPlace {
     /// The file, line and column.
     pub place: Place,
-    /// The name of its column.
+    /// The name of the cell's column.
     pub column: Option<String>,
     /// The cell's spreadsheet reference, if the file is a workbook.
-    pub in_sheet: Option<String>,
+    pub sheet_cell: Option<String>,
 }
 
 impl CellPlace {
@@ -61,7 +61,7 @@ impl CellPlace {
         Self {
             place: sheet.place(row, column),
             column: column.map(|column| sheet.column_name(column)),
-            in_sheet: sheet.cell_name(row, column),
+            sheet_cell: sheet.cell_name(row, column),
         }
     }
 }
@@ -71,14 +71,14 @@ pub(crate) struct Protocol {
     /// The protocol's row, or its first row if it spans several.
     pub origin: Origin,
     /// The remaining rows, if it spans several.
-    pub more: Vec<Origin>,
-    /// The station.
+    pub extra_rows: Vec<Origin>,
+    /// The station and its location.
     pub located: Located,
-    /// Which version it is, where there are several.
+    /// The protocol's version, if the source has versions.
     pub version: Option<Version>,
     /// Votes in the order of the ballot paper.
     pub votes: Vec<u64>,
-    /// The accounts it reports, in their order.
+    /// The reported ballot accounts, sorted by account.
     pub accounts: Vec<(Account, u64)>,
 }
 
@@ -87,32 +87,32 @@ pub(crate) struct Protocol {
 pub(crate) struct Figure {
     /// The row's location.
     pub origin: Origin,
-    /// The number; absent where an account's cell is empty.
+    /// The value, or `None` if an account's cell is empty.
     pub number: Option<u64>,
 }
 
 /// A station's protocol being collected from a long-layout table, one row per figure.
 pub(crate) struct LongProtocol {
-    /// The station.
+    /// The station and its location.
     pub located: Located,
-    /// Which version it is, where there are several.
+    /// The protocol's version, if the source has versions.
     pub version: Option<Version>,
     /// The figure of each option in the order of the ballot paper.
     pub votes: Vec<Option<Figure>>,
-    /// The figures of accounts, in the order they came.
+    /// The account figures, in input order.
     pub accounts: Vec<(Account, Figure)>,
     /// The parts already added to each line, for figures that are split over several rows.
     pub parts: BTreeSet<(ProtocolLine, Vec<String>)>,
     /// The rows of the additional parts of each line.
-    pub more: Vec<(ProtocolLine, Origin)>,
+    pub extra_rows: Vec<(ProtocolLine, Origin)>,
     /// Whether an option without a row has no votes.
     pub empty_is_zero: bool,
-    /// Set if an option's votes could not be read; that row has its own finding.
-    pub unread: Option<Code>,
+    /// The error code if an option's votes could not be parsed. That row is reported separately.
+    pub error_code: Option<Code>,
 }
 
 impl LongProtocol {
-    /// The figure entered for a protocol line, if any.
+    /// Returns the figure entered for a protocol line, if any.
     pub(crate) fn figure(&mut self, line: ProtocolLine) -> Option<&mut Figure> {
         match line {
             ProtocolLine::Option(option) => self.votes[option].as_mut(),
@@ -122,16 +122,16 @@ impl LongProtocol {
         }
     }
 
-    /// Enters a figure, summing it with an existing one if they are different parts. On a duplicate or an overflow,
-    /// returns the earlier figure's row instead.
+    /// Adds a figure to a line, summing it with an existing figure if they are different parts. On a duplicate or an
+    /// overflow, returns the earlier figure's row instead.
     pub(crate) fn add(
         &mut self,
         line: ProtocolLine,
         figure: Figure,
         parts: &BTreeSet<(ProtocolLine, Vec<String>)>,
     ) -> Option<Origin> {
-        let new: Vec<_> = parts.iter().filter(|(of, _)| *of == line).cloned().collect();
-        let apart = !new.is_empty() && new.iter().all(|part| !self.parts.contains(part));
+        let new: Vec<_> = parts.iter().filter(|(part_line, _)| *part_line == line).cloned().collect();
+        let is_new_part = !new.is_empty() && new.iter().all(|part| !self.parts.contains(part));
         let Some(earlier) = self.figure(line) else {
             match line {
                 ProtocolLine::Option(option) => self.votes[option] = Some(figure),
@@ -140,21 +140,21 @@ impl LongProtocol {
             self.parts.extend(new);
             return None;
         };
-        // If one part of an account is unreported, the whole account is.
-        let sum = earlier.number.zip(figure.number).map(|(sum, more)| sum.checked_add(more));
-        if !apart || sum == Some(None) {
+        // If any part of an account is unreported, treat the whole account as unreported.
+        let sum = earlier.number.zip(figure.number).map(|(sum, addend)| sum.checked_add(addend));
+        if !is_new_part || sum == Some(None) {
             return Some(earlier.origin);
         }
         earlier.number = sum.flatten();
-        self.more.push((line, figure.origin));
+        self.extra_rows.push((line, figure.origin));
         self.parts.extend(new);
         None
     }
 
-    /// All rows that contributed a figure or a part of one.
+    /// Returns all rows that contributed a figure or a part of one.
     pub(crate) fn rows(&self) -> Vec<Origin> {
         let figures = self.votes.iter().flatten().chain(self.accounts.iter().map(|(_, figure)| figure));
-        figures.map(|figure| figure.origin).chain(self.more.iter().map(|(_, origin)| *origin)).collect()
+        figures.map(|figure| figure.origin).chain(self.extra_rows.iter().map(|(_, origin)| *origin)).collect()
     }
 }
 
@@ -167,25 +167,25 @@ pub(crate) enum Mark {
     Votes(Box<[usize]>),
     /// A ranking, in a contest counted in rounds. Station counts use its first preference.
     Ranked(Arc<Ranking>),
-    /// No mark.
+    /// A ballot with no mark.
     Blank,
-    /// Invalid for another reason.
+    /// A ballot that is invalid for another reason.
     Invalid,
-    /// More marks than the voter has votes.
+    /// A ballot with more marks than allowed.
     Overvoted,
 }
 
 impl Mark {
-    /// The mark for one or more votes, given as option indices.
-    pub(crate) fn from_votes(places: &[usize]) -> Self {
-        match places {
-            [place] => Self::Vote(*place),
-            places => Self::Votes(places.into()),
+    /// Returns the mark for one or more votes, given as option indices.
+    pub(crate) fn from_votes(indices: &[usize]) -> Self {
+        match indices {
+            [index] => Self::Vote(*index),
+            indices => Self::Votes(indices.into()),
         }
     }
 
-    /// The mark as a station counts it: a ranking is reduced to its first preference.
-    pub(crate) fn at_station(&self) -> Self {
+    /// Returns the mark as a station counts it: a ranking is reduced to its first preference.
+    pub(crate) fn first_preference(&self) -> Self {
         let Self::Ranked(ranking) = self else { return self.clone() };
         match (ranking.through.first(), ranking.end) {
             (Some(first), _) => Self::Vote(*first),
@@ -196,10 +196,10 @@ impl Mark {
     }
 
     /// Classifies marked option indices as blank, valid votes or overvoted, given the votes allowed per voter.
-    pub(crate) fn from_marks(places: &[usize], votes_each: u64) -> Self {
-        match u64::try_from(places.len()) {
+    pub(crate) fn from_marks(indices: &[usize], votes_each: u64) -> Self {
+        match u64::try_from(indices.len()) {
             Ok(0) => Self::Blank,
-            Ok(marks) if marks <= votes_each => Self::from_votes(places),
+            Ok(marks) if marks <= votes_each => Self::from_votes(indices),
             _ => Self::Overvoted,
         }
     }
@@ -207,7 +207,7 @@ impl Mark {
 
 /// A station's running count of ballots in one contest.
 pub(crate) struct Tally {
-    /// The station.
+    /// The station and its location.
     pub located: Located,
     /// Votes in the order of the ballot paper.
     pub votes: Vec<u64>,
@@ -219,12 +219,12 @@ pub(crate) struct Tally {
     pub invalid: u64,
     /// Ballots with more marks than the voter has votes.
     pub overvoted: u64,
-    /// Set if the ballots are counted in rounds.
+    /// The ranking changes, if the ballots are counted in rounds.
     pub rankings: Option<Box<RankingChanges>>,
 }
 
-/// The rankings to add to and subtract from a constituency. One of its tallies holds all additions, or memory would
-/// grow with every ballot.
+/// The rankings to add to and subtract from a constituency's totals. All additions are stored in one of its tallies, so
+/// that memory does not grow with every ballot.
 #[derive(Default)]
 pub(crate) struct RankingChanges {
     pub entered: Vec<(Arc<Ranking>, u64)>,
@@ -239,36 +239,36 @@ impl Tally {
     }
 
     /// Adds `ballots` ballots with the same mark.
-    pub(crate) fn enter(&mut self, mark: &Mark, ballots: u64) {
+    pub(crate) fn add(&mut self, mark: &Mark, ballots: u64) {
         self.for_each_counter(mark, |number| *number = number.saturating_add(ballots));
     }
 
-    /// Subtracts `ballots` ballots with this mark; `None` if they were never added.
+    /// Subtracts `ballots` ballots with this mark. Returns `None` if they were never added.
     pub(crate) fn remove(&mut self, mark: &Mark, ballots: u64) -> Option<()> {
         if let Mark::Ranked(ranking) = mark {
             self.rankings.as_mut()?.removed.push((Arc::clone(ranking), ballots));
         }
-        let mut all_there = true;
+        let mut succeeded = true;
         self.for_each_counter(mark, |number| match number.checked_sub(ballots) {
             Some(rest) => *number = rest,
-            None => all_there = false,
+            None => succeeded = false,
         });
-        all_there.then_some(())
+        succeeded.then_some(())
     }
 
     /// Calls `change` on every counter that a ballot with this mark contributes to.
     fn for_each_counter(&mut self, mark: &Mark, mut change: impl FnMut(&mut u64)) {
-        let places = match mark {
-            Mark::Vote(place) => std::slice::from_ref(place),
-            Mark::Votes(places) => places,
-            Mark::Ranked(_) => return self.for_each_counter(&mark.at_station(), change),
+        let indices = match mark {
+            Mark::Vote(index) => std::slice::from_ref(index),
+            Mark::Votes(indices) => indices,
+            Mark::Ranked(_) => return self.for_each_counter(&mark.first_preference(), change),
             Mark::Blank => return change(&mut self.blank),
             Mark::Invalid => return change(&mut self.invalid),
             Mark::Overvoted => return change(&mut self.overvoted),
         };
         change(&mut self.valid);
-        for place in places {
-            change(&mut self.votes[*place]);
+        for index in indices {
+            change(&mut self.votes[*index]);
         }
     }
 }
@@ -277,8 +277,8 @@ impl Tally {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum IdentifiedBy {
     Number,
-    /// The voter, who is never named in a result. A second answer blocks certification unless the form says which to
-    /// keep.
+    /// The voter, whose identity never appears in a result. A second response blocks certification unless the form
+    /// specifies which to keep.
     Voter(Option<Keep>),
 }
 
@@ -298,10 +298,10 @@ pub(crate) struct NumberedBallot {
     pub contest: usize,
     /// The (tally index, mark) pairs that the ballot added to its reading.
     pub entered: Vec<(usize, Mark)>,
-    /// How many ballots the row stands for.
-    pub times: u64,
-    /// Whether nothing of the row was set aside.
-    pub whole: bool,
+    /// The number of ballots that the row represents.
+    pub weight: u64,
+    /// Whether the row was counted in all of its contests.
+    pub is_fully_counted: bool,
 }
 
 /// A "reading": the protocols, tallies, rows set aside and findings from reading one file for one source.
@@ -315,7 +315,7 @@ pub(crate) struct SourceRows {
     pub rows: u64,
     /// For each data row, whether it belongs to the source; `None` if all do.
     pub selected: Option<Vec<bool>>,
-    /// Protocols of one row each.
+    /// The protocols that each come from a single row.
     pub protocols: Vec<Protocol>,
     /// Finished stations by contest index, for contests in which no other reading has stations.
     pub stations: BTreeMap<usize, Vec<StationEntry>>,
@@ -323,30 +323,30 @@ pub(crate) struct SourceRows {
     pub long: Vec<LongProtocol>,
     /// Station tallies counted from ballots.
     pub tallies: Vec<Tally>,
-    /// The number of rows counted, if the tallies do not give it: one reading may hold the tallies of all files of a
-    /// source, and a row may have several contests.
-    pub counted_apart: Option<u64>,
+    /// The number of rows counted, if it cannot be derived from the tallies. One reading may contain the tallies of all
+    /// files of a source, and a row may cover several contests.
+    pub rows_counted: Option<u64>,
     /// The contests in which voters ranked the options.
     pub ranked: BTreeSet<usize>,
     /// Numbered ballots; each is also in a tally.
     pub numbered: Vec<NumberedBallot>,
-    /// Set while each row represents a group of identical ballots.
-    pub in_groups: Option<GroupedRows>,
+    /// The row groups, present while each row represents a group of identical ballots.
+    pub grouped_rows: Option<GroupedRows>,
     /// Rows skipped by the source's rules; they are not data rows.
     pub skipped: Skipped,
-    /// Rows not counted.
+    /// The rows excluded from the count.
     pub aside: Vec<SetAsideRow>,
-    /// The findings made while reading.
+    /// The findings reported while reading.
     pub findings: Vec<Finding>,
-    /// Wrong totals that become findings unless the corrections settle them.
-    pub wrong_totals: Vec<crate::described::WrongTotal>,
-    /// Columns of numbers that a source of protocols does not use; absent for ballots.
+    /// Mismatched totals, which become findings unless corrections resolve them.
+    pub pending_mismatches: Vec<crate::described::PendingMismatch>,
+    /// The numeric columns that a protocol source does not use. `None` for ballot sources.
     pub unused: Option<UnusedColumns>,
 }
 
 impl SourceRows {
-    /// Sets a row of a sheet aside and records a blocking finding with the reason.
-    pub(crate) fn refuse(
+    /// Excludes a row of a sheet from the count and records a blocking finding with the reason.
+    pub(crate) fn reject(
         &mut self,
         scope: &Scope,
         sheet: &Sheet,
@@ -354,15 +354,15 @@ impl SourceRows {
         about: (Option<usize>, Option<&str>),
         reason: &Reason,
     ) {
-        self.refuse_at(scope, CellPlace::new(sheet, place, reason.column), place, about, reason, None);
+        self.reject_at(scope, CellPlace::new(sheet, place, reason.column), place, about, reason, None);
     }
 
-    /// Sets a row aside and records a blocking finding at the cell `at`. `row` is its text, if the file's bytes are not
-    /// kept.
-    pub(crate) fn refuse_at(
+    /// Excludes a row from the count and records a blocking finding at `cell`. `row` is the row's text, if the file's
+    /// bytes are not kept.
+    pub(crate) fn reject_at(
         &mut self,
         scope: &Scope,
-        at: CellPlace,
+        cell: CellPlace,
         place: RowPlace,
         about: (Option<usize>, Option<&str>),
         reason: &Reason,
@@ -370,7 +370,7 @@ impl SourceRows {
     ) {
         let (contest, station) = about;
         let station = station.and_then(|name| Id::new(name).ok());
-        self.findings.push(refusal(scope, at, (contest, station.as_ref()), reason));
+        self.findings.push(rejection_finding(scope, cell, (contest, station.as_ref()), reason));
         self.aside.push(SetAsideRow { origin: self.origin(place), code: reason.code, about: (contest, station), row });
     }
 
@@ -381,25 +381,31 @@ impl SourceRows {
 }
 
 /// Builds the blocking finding for a row that is set aside.
-fn refusal(scope: &Scope, at: CellPlace, about: (Option<usize>, Option<&Id>), reason: &Reason) -> Finding {
-    let mut finding = Finding::new(reason.code, Severity::Blocking).at(at.place);
+fn rejection_finding(
+    scope: &Scope,
+    cell_place: CellPlace,
+    about: (Option<usize>, Option<&Id>),
+    reason: &Reason,
+) -> Finding {
+    let mut finding = Finding::new(reason.code, Severity::Blocking).at(cell_place.place);
     finding.contest = about.0.map(|contest| scope.contest_id(contest).clone());
     finding.station = about.1.cloned();
-    if let Some(cell) = at.in_sheet {
+    if let Some(cell) = cell_place.sheet_cell {
         finding = finding.with("sheet_cell", Value::Text(cell));
     }
     for (name, value) in &reason.values {
         finding.values.insert((*name).to_owned(), value.clone());
     }
     if let (true, Some(column)) =
-        (matches!(reason.code, Code::CellEmpty | Code::NameUnusable) && reason.values.is_empty(), at.column)
+        (matches!(reason.code, Code::CellEmpty | Code::NameUnusable) && reason.values.is_empty(), cell_place.column)
     {
         finding = finding.with("column", Value::Text(column));
     }
     finding
 }
 
-/// The reason for setting aside a row whose cell is not a valid count: another number format, too large, or no number.
+/// Returns the reason to reject a row whose cell is not a valid count: it uses another number format, is too large, or
+/// is not a number.
 pub fn not_a_number(column: usize, cell: &[u8]) -> Reason {
     let digits = !cell.is_empty() && cell.iter().all(u8::is_ascii_digit);
     if let Some(setting) = Numbers::setting_for(cell) {
@@ -409,21 +415,21 @@ pub fn not_a_number(column: usize, cell: &[u8]) -> Reason {
     Reason::at(code, column).text("cell", text(cell))
 }
 
-/// Whether a protocol is only a placeholder: it has no votes, and no accounts except those known before election day.
-/// That differs from a station where nobody voted or all votes are zero.
+/// Returns `true` if a protocol is only a placeholder: it has no votes, and no accounts except those known before
+/// election day. That differs from a station where nobody voted or all votes are zero.
 pub(crate) fn is_placeholder(has_votes: bool, accounts: &[(Account, u64)]) -> bool {
     !has_votes && accounts.iter().all(|(account, _)| matches!(account, Account::OnList | Account::Received))
 }
 
-/// The reason for setting a row aside if it is malformed; `None` if it is well-formed.
+/// Returns the reason to reject a malformed row, or `None` if the row is well-formed.
 #[inline]
 pub(crate) fn malformed(row: &Row) -> Option<Reason> {
     let (code, values) = row.malformed?.finding();
     Some(Reason { code, column: None, values })
 }
 
-/// Resolves a row's contest, station, constituency and region. `contest` and `name` keep whatever was determined, even
-/// on failure.
+/// Resolves a row's contest, station, constituency and region. `contest` and `name` are updated as far as possible,
+/// even on failure.
 pub(crate) fn locate(
     scope: &Scope,
     locator: &Locator,
@@ -434,8 +440,8 @@ pub(crate) fn locate(
     if let Some(reason) = malformed(row) {
         return Err(reason);
     }
-    let of = locator.contest(scope, row)?;
-    *contest = Some(of);
+    let contest_index = locator.contest(scope, row)?;
+    *contest = Some(contest_index);
     locator.station_name(row, name)?;
-    locator.locate(scope, of, name, row)
+    locator.locate(scope, contest_index, name, row)
 }

@@ -7,31 +7,32 @@ use crate::readers::source_rows::SourceRows;
 use crate::readers::wide::WideColumns;
 use crate::scope::Scope;
 
-/// Reports a finding if the single total among `rows` differs from the sum of the protocols read; `place` locates a
-/// cell. Does nothing with several totals, whose scope is unknown. Call it only if every protocol was read.
-pub(crate) fn compare<'r, At>(
+/// Reports a finding if the single total among `rows` differs from the sum of the protocols read. `place` locates a
+/// cell. Does nothing if there are several totals, since their scope is unknown. Must only be called if every protocol
+/// was read.
+pub(crate) fn compare<'r, Location>(
     scope: &Scope,
     columns: &WideColumns,
-    rows: impl Iterator<Item = (At, Row<'r>)>,
-    place: impl Fn(At, usize) -> Place,
+    rows: impl Iterator<Item = (Location, Row<'r>)>,
+    place: impl Fn(Location, usize) -> Place,
     reading: &mut SourceRows,
 ) {
-    let Some((contest, votes)) = columns.only_paper().filter(|_| !reading.protocols.is_empty()) else { return };
-    let figures = |(at, row): (At, Row<'r>)| {
+    let Some((contest, votes)) = columns.single_paper().filter(|_| !reading.protocols.is_empty()) else { return };
+    let figures = |(location, row): (Location, Row<'r>)| {
         let figures: Option<Vec<u64>> = votes.iter().map(|column| row.whole_number(row.cell(*column))).collect();
-        figures.filter(|figures| figures.iter().any(|figure| *figure > 0)).map(|figures| (at, figures))
+        figures.filter(|figures| figures.iter().any(|figure| *figure > 0)).map(|figures| (location, figures))
     };
     let mut totals = rows.filter_map(figures);
-    let (Some((at, stated)), None) = (totals.next(), totals.next()) else { return };
+    let (Some((location, stated)), None) = (totals.next(), totals.next()) else { return };
     let counted = |option: usize| {
         let votes = reading.protocols.iter().filter_map(|protocol| protocol.votes.get(option));
         votes.map(|votes| u128::from(*votes)).sum::<u128>()
     };
-    let wrong = (0..stated.len()).find(|option| counted(*option) != u128::from(stated[*option]));
-    let Some(option) = wrong else { return };
-    let Some(name) = scope.ballot(contest, 0).get(option).map(|option| option.id.clone()) else { return };
+    let mismatch = (0..stated.len()).find(|option| counted(*option) != u128::from(stated[*option]));
+    let Some(option) = mismatch else { return };
+    let Some(name) = scope.ballot_paper(contest, 0).get(option).map(|option| option.id.clone()) else { return };
     let finding = Finding::new(Code::TotalNotOfRows, Severity::Blocking)
-        .at(place(at, votes[option]))
+        .at(place(location, votes[option]))
         .about(scope.contest_id(contest))
         .with("option", name)
         .with("stated", stated[option])

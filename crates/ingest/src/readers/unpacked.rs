@@ -13,7 +13,8 @@ use saylau_sheets::opening::{Stamp, Wanted};
 
 use crate::grouped::Digests;
 
-/// Tells the scanner how to open a plain text file. One on disk is given by path, so it can be read in parallel.
+/// Returns a way for the scanner to open a plain text file. A file on disk is passed by path, so that it can be read in
+/// parallel.
 pub(crate) fn plain(path: &InputPath) -> Again {
     if path.is_on_disk() {
         return Again::File(path.to_path_buf());
@@ -27,34 +28,36 @@ pub(crate) fn plain(path: &InputPath) -> Again {
 pub struct Unpacked(Mutex<Option<(Stamp, Option<ReadAs>)>>);
 
 impl Unpacked {
-    /// Returns a function that opens the file, called `name` in messages, and a handle that receives its digest.
-    #[expect(clippy::needless_pass_by_value, reason = "released so")]
+    /// Returns a function that opens the file and a handle that receives its digest. `name` identifies the file in
+    /// messages.
+    #[expect(clippy::needless_pass_by_value, reason = "the signature is part of the released API")]
     pub fn of(name: &str, path: PathBuf, wanted: &Wanted) -> (saylau_ballots::Open, Arc<Self>) {
-        Self::with(name, InputPath::on_disk(&path), wanted, Digests::Wanted)
+        Self::from_input(name, InputPath::on_disk(&path), wanted, Digests::Wanted)
     }
 
     /// Like [`Self::of`], but for any input path, and computes the digest only if it is wanted.
-    pub(crate) fn with(
+    pub(crate) fn from_input(
         name: &str,
         path: InputPath,
         wanted: &Wanted,
         digests: Digests,
     ) -> (saylau_ballots::Open, Arc<Self>) {
-        let found = Arc::new(Self::default());
-        let (name, wanted, told) = (name.to_owned(), wanted.clone(), Arc::clone(&found));
+        let handle = Arc::new(Self::default());
+        let (name, wanted, writer) = (name.to_owned(), wanted.clone(), Arc::clone(&handle));
         let open = move || -> io::Result<Box<dyn Read + Send>> {
             let opened = path.stream_to_count(&name, &wanted).map_err(io::Error::other)?;
             if digests == Digests::Unseen {
                 opened.stamp.forgo();
             }
-            // Keep the first pass's stamp: it reads to the end and has the digest, while a second reads a few rows.
-            told.0.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert((opened.stamp, opened.read_as));
+            // Keep the stamp from the first pass, which reads the whole file and so has the digest. A second pass reads
+            // only a few rows.
+            writer.0.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert((opened.stamp, opened.read_as));
             Ok(opened.text)
         };
-        (Arc::new(open), found)
+        (Arc::new(open), handle)
     }
 
-    /// The file's digest, length and encoding; `None` if it was not read to the end.
+    /// Returns the file's digest, length and encoding, or `None` if it was not read to the end.
     pub fn file(&self) -> Option<ReadFile> {
         let found = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let (stamp, read_as) = found.as_ref()?;

@@ -19,7 +19,8 @@ use saylau_sheets::sheet::{Row, Sheet};
 /// Collects statistics on the columns of a protocol file that its source does not use.
 pub(crate) struct UnusedTracker {
     columns: Vec<ColumnStats>,
-    /// Whether the counted votes explain all ballots in every protocol so far, so that no votes can be missing.
+    /// Whether the counted votes account for all ballots in every protocol so far, in which case no votes can be
+    /// missing.
     all_accounted: bool,
 }
 
@@ -36,9 +37,9 @@ struct ColumnStats {
     position: usize,
     filled: u64,
     numbers: u64,
-    /// The kind of its cell in the last row observed.
+    /// The kind of the column's cell in the last row observed.
     seen: CellKind,
-    /// Its sum per contest and constituency: the votes it would add.
+    /// The column's sum per contest and constituency, which is the number of votes it would add.
     votes: ByConstituency,
     /// Whether every figure so far equals the sum of its row's votes.
     is_sum: bool,
@@ -50,7 +51,7 @@ struct ColumnStats {
 /// A number for each contest and constituency.
 pub(crate) type ByConstituency = BTreeMap<(usize, Id), u64>;
 
-/// A sorted column needs at least this many numbers to be taken for codes; fewer could be sorted by chance.
+/// The minimum number of values for a sorted column to be treated as codes. Fewer could be sorted by chance.
 const MIN_SORTED_NUMBERS: u64 = 5;
 
 impl UnusedTracker {
@@ -58,7 +59,7 @@ impl UnusedTracker {
     /// as there may be a million.
     pub(crate) fn new(sheet: &Sheet, used: &[usize]) -> Self {
         let used: BTreeSet<usize> = used.iter().copied().collect();
-        let watched = |position: usize| ColumnStats {
+        let new_stats = |position: usize| ColumnStats {
             position,
             filled: 0,
             numbers: 0,
@@ -68,8 +69,8 @@ impl UnusedTracker {
             last: None,
             in_order: [true; 2],
         };
-        let free = (0..sheet.headers().len()).filter(|column| !used.contains(column));
-        Self { columns: free.map(watched).collect(), all_accounted: true }
+        let unused = (0..sheet.headers().len()).filter(|column| !used.contains(column));
+        Self { columns: unused.map(new_stats).collect(), all_accounted: true }
     }
 
     /// Counts which unused cells of a row are filled and which are numbers.
@@ -79,7 +80,7 @@ impl UnusedTracker {
         }
     }
 
-    /// The same for a row of which the `kind` of each cell is known.
+    /// Like [`Self::observe`], but takes a function that returns the kind of each cell.
     #[inline]
     pub(crate) fn observe_kinds(&mut self, kind: impl Fn(usize) -> CellKind) {
         for column in &mut self.columns {
@@ -88,16 +89,16 @@ impl UnusedTracker {
         self.observe_similar(&[]);
     }
 
-    /// The kinds of the last observed row's unused cells to the right of `column`, rightmost first.
+    /// Returns the kinds of the last observed row's unused cells to the right of `column`, rightmost first.
     pub(crate) fn kinds_after(&self, column: usize) -> Vec<CellKind> {
-        self.columns.iter().rev().take_while(|watched| watched.position > column).map(|watched| watched.seen).collect()
+        self.columns.iter().rev().take_while(|stats| stats.position > column).map(|stats| stats.seen).collect()
     }
 
     /// Counts a row like the last one observed, except for its trailing cells `end`, given rightmost first.
     #[inline]
     pub(crate) fn observe_similar(&mut self, end: &[CellKind]) {
-        for (at, column) in self.columns.iter_mut().rev().enumerate() {
-            let (filled, number) = *end.get(at).unwrap_or(&column.seen);
+        for (index, column) in self.columns.iter_mut().rev().enumerate() {
+            let (filled, number) = *end.get(index).unwrap_or(&column.seen);
             column.filled += u64::from(filled);
             column.numbers += u64::from(number);
         }
@@ -133,37 +134,37 @@ impl UnusedTracker {
     }
 
     /// Returns the mostly numeric unused columns, except those whose header suggests an identifier or name. Columns
-    /// that may hold votes come with their sums.
+    /// that may contain votes come with their sums.
     pub(crate) fn columns(self, sheet: &Sheet) -> UnusedColumns {
         let all_accounted = self.all_accounted;
         let numbers = self.columns.into_iter().filter(|column| column.numbers * 2 > column.filled);
         let named = numbers.map(|column| (sheet.column_name(column.position), column));
         let unused = named.filter(|(name, _)| !names_a_thing(name)).map(|(name, column)| {
             let in_order = column.numbers >= MIN_SORTED_NUMBERS && column.in_order.contains(&true);
-            let is_none = all_accounted || in_order || column.is_sum || has_only_election_terms(&name);
-            ((column.position, name), (!is_none).then_some(column.votes))
+            let cannot_be_votes = all_accounted || in_order || column.is_sum || has_only_election_terms(&name);
+            ((column.position, name), (!cannot_be_votes).then_some(column.votes))
         });
         unused.collect()
     }
 }
 
-/// Whether a header consists only of election terms, such as `Turnout %` or `Registered voters`, and so is not a
-/// party's name.
+/// Returns `true` if a header consists only of election terms, such as `Turnout %` or `Registered voters`, and so is
+/// not a party's name.
 fn has_only_election_terms(header: &str) -> bool {
     let known = |word: &str| headers::read(word).is_some() || words::speaks_of_votes(word) || word == "%";
     let mut words = header.split(|c: char| !(c.is_alphabetic() || c == '%')).filter(|word| !word.is_empty()).peekable();
     words.peek().is_some() && words.all(known)
 }
 
-/// A file's unused columns by (index, name); those that may hold votes have their sums per constituency.
+/// A file's unused columns by (index, name); those that may contain votes have their sums per constituency.
 pub(crate) type UnusedColumns = BTreeMap<(usize, String), Option<ByConstituency>>;
 
 /// The unused columns shared by a set of files, with their possible votes summed over those files.
-pub(crate) struct UnusedOfFiles<'a> {
+pub(crate) struct UnusedColumnSet<'a> {
     /// The unused columns.
     pub columns: UnusedColumns,
     /// Whether the files are transposed, with one column per station.
-    pub turned: bool,
+    pub is_transposed: bool,
     /// The path of the first file.
     pub first: &'a str,
     /// The number of files.
@@ -172,9 +173,9 @@ pub(crate) struct UnusedOfFiles<'a> {
     counted: [BTreeSet<usize>; 2],
 }
 
-impl UnusedOfFiles<'_> {
-    /// The positions of all choice columns if `positions` were choices too. Account columns that lie between choices
-    /// are included.
+impl UnusedColumnSet<'_> {
+    /// Returns the positions of all choice columns if `positions` were choices too. Account columns that lie between
+    /// choices are included.
     pub(crate) fn with_choices(&self, positions: &BTreeSet<usize>) -> BTreeSet<usize> {
         let [options, accounts] = &self.counted;
         let choices: BTreeSet<usize> = options.union(positions).copied().collect();
@@ -185,59 +186,60 @@ impl UnusedOfFiles<'_> {
     /// Adds another file with the same columns.
     fn add(&mut self, other: UnusedColumns) {
         self.files += 1;
-        for (ours, theirs) in self.columns.values_mut().zip(other.into_values()) {
-            match (ours.as_mut(), theirs) {
-                (Some(sums), Some(more)) => {
-                    for (place, votes) in more {
+        for (existing, incoming) in self.columns.values_mut().zip(other.into_values()) {
+            match (existing.as_mut(), incoming) {
+                (Some(sums), Some(additional)) => {
+                    for (place, votes) in additional {
                         let sum = sums.entry(place).or_default();
                         *sum = sum.saturating_add(votes);
                     }
                 }
-                // A column that cannot be votes in one file is not votes in the others.
-                _ => *ours = None,
+                // If a column cannot be votes in one file, rule it out for all files.
+                _ => *existing = None,
             }
         }
     }
 }
 
-/// Finds the columns that no source uses, merging files with the same ones: an election may have a file per station.
+/// Finds the columns that no source uses. Files with the same unused columns are merged, because an election may have
+/// one file per station.
 pub(crate) fn merge_across_files<'a>(
     scope: &Scope,
     inputs: &'a Inputs,
     readings: &[SourceRows],
-) -> Vec<UnusedOfFiles<'a>> {
+) -> Vec<UnusedColumnSet<'a>> {
     let register = scope.settings.register.as_ref().map(|register| register.file.get_ref().as_str());
-    let mut files: Vec<Option<UnusedOfFiles>> = inputs.files.iter().map(|_| None).collect();
+    let mut files: Vec<Option<UnusedColumnSet>> = inputs.files.iter().map(|_| None).collect();
     for reading in readings {
         let usage = inputs.usages[reading.usage];
-        // Ballot files have no figures beyond their configured columns.
+        // Ballot files have no figures outside their configured columns.
         let unused = reading.unused.clone().unwrap_or_default();
-        let file = files[usage.file].get_or_insert_with(|| UnusedOfFiles {
+        let file = files[usage.file].get_or_insert_with(|| UnusedColumnSet {
             columns: unused.clone(),
-            turned: false,
+            is_transposed: false,
             first: inputs.files[usage.file].path.as_str(),
             files: 1,
             counted: Default::default(),
         });
         file.columns.retain(|column, votes| {
-            let of_other = unused.get(column);
-            *votes = votes.take().filter(|_| of_other.is_some_and(Option::is_some));
-            of_other.is_some()
+            let other = unused.get(column);
+            *votes = votes.take().filter(|_| other.is_some_and(Option::is_some));
+            other.is_some()
         });
-        file.turned |= matches!(scope.settings.sources[usage.source].layout, Layout::Columns { .. });
+        file.is_transposed |= matches!(scope.settings.sources[usage.source].layout, Layout::Columns { .. });
         let position = |column: &Column| column.position.and_then(|position| usize::try_from(position).ok());
         let mapping = reading.mapping.as_deref();
         file.counted[0].extend(mapping.iter().flat_map(|mapping| mapping.options.values()).filter_map(position));
         let accounts = mapping.iter().flat_map(|mapping| mapping.accounts.values().flatten());
         file.counted[1].extend(accounts.filter_map(position));
     }
-    let mut alike: BTreeMap<(Vec<(usize, String)>, bool), UnusedOfFiles> = BTreeMap::new();
-    // The register may be read from the same file, and uses columns of its own.
-    for file in files.into_iter().flatten().filter(|one| !one.columns.is_empty() && register != Some(one.first)) {
-        match alike.entry((file.columns.keys().cloned().collect(), file.turned)) {
+    let mut merged: BTreeMap<(Vec<(usize, String)>, bool), UnusedColumnSet> = BTreeMap::new();
+    // Skip the register's file, because the register uses additional columns.
+    for file in files.into_iter().flatten().filter(|entry| !entry.columns.is_empty() && register != Some(entry.first)) {
+        match merged.entry((file.columns.keys().cloned().collect(), file.is_transposed)) {
             Entry::Vacant(first) => drop(first.insert(file)),
             Entry::Occupied(mut first) => first.get_mut().add(file.columns),
         }
     }
-    alike.into_values().collect()
+    merged.into_values().collect()
 }

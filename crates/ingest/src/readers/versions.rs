@@ -1,7 +1,7 @@
 //! Chooses which version of a station's protocol is counted.
 //!
-//! A station may submit a corrected protocol. The program does not guess which is valid: `election.toml` names the
-//! column, the order of its values and the rule. The other versions stay in the record as rows set aside.
+//! A station may submit a corrected protocol. The valid version is never guessed: `election.toml` specifies the version
+//! column, the order of its values and the selection rule. The other versions remain in the record as uncounted rows.
 
 use crate::scope::Scope;
 use saylau_definition::{Choose, SourceSettings, Version, VersionOf, VersionSettings};
@@ -26,12 +26,12 @@ impl<'a> Versions<'a> {
         Ok(Self { settings: Some((settings, column)) })
     }
 
-    /// The index of the version column, if there is one.
+    /// Returns the index of the version column, if there is one.
     pub(crate) fn column(&self) -> Option<usize> {
         self.settings.and_then(|(_, column)| column)
     }
 
-    /// The version of a row, where the source has versions.
+    /// Parses a row's version. Returns `None` if the source has no versions.
     pub(crate) fn read_version(&self, row: &Row) -> Result<Option<Version>, Reason> {
         match self.settings {
             None | Some((VersionSettings { of: VersionOf::Column(_), .. }, None)) => Ok(None),
@@ -48,15 +48,15 @@ impl<'a> Versions<'a> {
     }
 }
 
-/// The index of the protocol to count among a station's versions; `None` if the requested version is missing. Among
-/// equal or unversioned protocols the first wins.
-pub(crate) fn chosen(versions: &[Option<&Version>], choose: Option<&Choose>) -> Option<usize> {
+/// Returns the index of the protocol to count among a station's versions, or `None` if the requested version is
+/// missing. Among equal or unversioned protocols the first wins.
+pub(crate) fn select_version(versions: &[Option<&Version>], choose: Option<&Choose>) -> Option<usize> {
     let (Some(choose), true) = (choose, versions.iter().all(Option::is_some)) else { return Some(0) };
     match choose {
         Choose::Only(rank) => versions.iter().position(|version| version.is_some_and(|version| version.rank == *rank)),
         Choose::Latest => {
-            let rank = |at: usize| versions[at].map(|version| version.rank);
-            Some((1..versions.len()).fold(0, |best, at| if rank(at) > rank(best) { at } else { best }))
+            let rank = |index: usize| versions[index].map(|version| version.rank);
+            Some((1..versions.len()).fold(0, |best, index| if rank(index) > rank(best) { index } else { best }))
         }
     }
 }
@@ -67,13 +67,13 @@ mod tests {
     use saylau_definition::{Rank, VersionOrder};
 
     #[test]
-    fn the_latest_version_is_chosen_wherever_it_stands_and_of_equal_ones_the_first() {
+    fn selects_first_of_latest_versions() {
         let versions: Vec<Version> =
             ["2", "10", "9", "10"].iter().filter_map(|n| VersionOrder::Number.version(n)).collect();
         let versions: Vec<Option<&Version>> = versions.iter().map(Some).collect();
-        assert_eq!(chosen(&versions, Some(&Choose::Latest)), Some(1));
-        assert_eq!(chosen(&versions, Some(&Choose::Only(Rank::Number(9)))), Some(2));
-        assert_eq!(chosen(&versions, Some(&Choose::Only(Rank::Number(3)))), None);
-        assert_eq!(chosen(&versions, None), Some(0));
+        assert_eq!(select_version(&versions, Some(&Choose::Latest)), Some(1));
+        assert_eq!(select_version(&versions, Some(&Choose::Only(Rank::Number(9)))), Some(2));
+        assert_eq!(select_version(&versions, Some(&Choose::Only(Rank::Number(3)))), None);
+        assert_eq!(select_version(&versions, None), Some(0));
     }
 }

@@ -1,4 +1,5 @@
-//! Counts weighted ballots from the groups that drafting made of them, so that their files are read only once.
+//! Counts weighted ballots from the groups built while generating `election.toml`, so that their files are read only
+//! once.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +9,7 @@ use saylau_cvr::read_groups;
 use saylau_sheets::folder::Folder;
 
 use super::Counted;
-use super::counting::{CvrCounter, require_named_contests};
+use super::counter::{CvrCounter, require_named_contests};
 use super::numbers::{NumberFilter, NumberRetention};
 use crate::grouped::Grouped;
 use crate::inputs::Inputs;
@@ -28,23 +29,23 @@ pub(super) fn count(
     if grouped.groups.has_repeats() {
         return None;
     }
-    // A form is grouped before its files have their names in the election.
+    // Forms are grouped before their files are given names in the election, so look them up by path.
     let files = grouped.files.iter().enumerate();
     let known: BTreeMap<_, _> = files.map(|(input, file)| ((&file.path, &file.opening.sheet), (input, file))).collect();
     let (no_repeats, mut all) = (Twice::default(), Vec::new());
     for &source in sources {
         let (settings, mut found) = (&scope.settings.sources[source], Vec::new());
         let form = settings.ballots.form.as_ref()?;
-        for usage in inputs.usages_of(source) {
+        for usage in inputs.source_usages(source) {
             let file = inputs.file(usage);
             let &(input, file) = known.get(&(&folder.input(&file.path).ok()?, &file.opening.sheet))?;
             let numbers = NumberFilter::new(NumberRetention::Repeated(&no_repeats), 0);
-            let mut counting =
+            let mut counter =
                 CvrCounter::new(scope, settings, inputs, &[usage], numbers, (grouped.digests, scanner)).ok()?;
             let groups =
-                read_groups((&grouped.groups, input), (&file.head, &file.grouping), form, &mut counting).ok()??;
-            let (mut readings, contests) = counting.finish(false);
-            let reading = by_rows(readings.pop()?, groups.iter().map(|group| group.rows))?;
+                read_groups((&grouped.groups, input), (&file.head, &file.grouping), form, &mut counter).ok()??;
+            let (mut readings, contests) = counter.finish(false);
+            let reading = expand_groups(readings.pop()?, groups.iter().map(|group| group.rows))?;
             all.push((usage, grouped.read(input).ok()?, reading));
             found.extend(contests);
         }
@@ -53,17 +54,17 @@ pub(super) fn count(
     Some(all)
 }
 
-/// Turns the counts of groups in `reading` into counts of rows, given the `sizes` of the groups. Returns `None` unless
-/// every group of the source was counted without a finding.
-fn by_rows(reading: SourceRows, sizes: impl ExactSizeIterator<Item = u64>) -> Option<SourceRows> {
-    let of_source = reading.selected.as_ref().filter(|selected| selected.len() == sizes.len())?;
-    if reading.counted_apart != Some(reading.rows) || !reading.findings.is_empty() {
+/// Converts the group counts in `reading` into row counts, given the `sizes` of the groups. Returns `None` unless every
+/// group of the source was counted without a finding.
+fn expand_groups(reading: SourceRows, sizes: impl ExactSizeIterator<Item = u64>) -> Option<SourceRows> {
+    let selection = reading.selected.as_ref().filter(|selected| selected.len() == sizes.len())?;
+    if reading.rows_counted != Some(reading.rows) || !reading.findings.is_empty() {
         return None;
     }
     let (mut selected, mut rows) = (Vec::new(), 0);
-    for (&is_own, size) in of_source.iter().zip(sizes) {
-        selected.extend(std::iter::repeat_n(is_own, usize::try_from(size).ok()?));
-        rows += if is_own { size } else { 0 };
+    for (&is_selected, size) in selection.iter().zip(sizes) {
+        selected.extend(std::iter::repeat_n(is_selected, usize::try_from(size).ok()?));
+        rows += if is_selected { size } else { 0 };
     }
-    Some(SourceRows { rows, counted_apart: Some(rows), selected: Some(selected), ..reading })
+    Some(SourceRows { rows, rows_counted: Some(rows), selected: Some(selected), ..reading })
 }

@@ -1,9 +1,9 @@
 //! Reads cast vote records (CVRs): interprets and tallies the ballots that a voting system exports.
 
-mod alike;
-mod counting;
+mod cache;
+mod classify;
+mod counter;
 mod groups;
-mod meaning;
 mod numbers;
 mod places;
 mod ranking;
@@ -12,7 +12,7 @@ mod skip;
 use rayon::prelude::*;
 use saylau_tally::message::say;
 
-use self::counting::CvrCounter;
+use self::counter::CvrCounter;
 use self::numbers::{NumberFilter, NumberRetention};
 use crate::grouped::{Digests, DraftHints, NUMBERS_IN_MEMORY};
 use crate::inputs::Inputs;
@@ -37,31 +37,32 @@ pub(crate) fn count(
     inputs: &Inputs,
     sources: &[usize],
     options: &Options,
-    drafted: DraftHints,
+    hints: DraftHints,
 ) -> Result<Counted, Error> {
-    let digests = drafted.digests_of(inputs);
-    let all = |keeping: NumberRetention, options: &Options| {
-        let each = sources.iter().map(|&source| count_source(scope, folder, inputs, source, keeping, options, digests));
+    let digests = hints.digests_for(inputs);
+    let all = |retention: NumberRetention, options: &Options| {
+        let each =
+            sources.iter().map(|&source| count_source(scope, folder, inputs, source, retention, options, digests));
         Ok(each.collect::<Result<Vec<_>, Error>>()?.into_iter().flatten().collect())
     };
-    let is_other =
+    let is_non_cvr =
         |source: &SourceSettings| source.layout.is_of_ballots() && !matches!(source.layout, Layout::Cvr { .. });
-    if sources.is_empty() || scope.settings.sources.iter().any(is_other) {
+    if sources.is_empty() || scope.settings.sources.iter().any(is_non_cvr) {
         return all(NumberRetention::All, options);
     }
     if let Some(counted) =
-        drafted.grouped.and_then(|all| groups::count(scope, folder, inputs, sources, all, options.scanner))
+        hints.grouped.and_then(|all| groups::count(scope, folder, inputs, sources, all, options.scanner))
     {
         return Ok(counted);
     }
     let seen = Seen::new(&Settings { memory_limit: NUMBERS_IN_MEMORY, ..Settings::default() });
     let counted = all(NumberRetention::None(&seen), options)?;
-    let twice = seen.twice().map_err(cannot_count)?;
-    if twice.is_empty() {
+    let duplicates = seen.twice().map_err(cannot_count)?;
+    if duplicates.is_empty() {
         return Ok(counted);
     }
     drop(counted);
-    all(NumberRetention::Repeated(&twice), &Options { progress: None, ..*options })
+    all(NumberRetention::Repeated(&duplicates), &Options { progress: None, ..*options })
 }
 
 /// Tallies the cast vote records of one source, returning them in file order.
@@ -70,61 +71,61 @@ fn count_source(
     folder: &Folder,
     inputs: &Inputs,
     source: usize,
-    keeping: NumberRetention,
+    retention: NumberRetention,
     options: &Options,
     digests: Digests,
 ) -> Result<Counted, Error> {
     let settings = &scope.settings.sources[source];
     let Layout::Cvr { without_contest, .. } = &settings.layout else {
-        return Err(Error::internal("not a source of cast vote records"));
+        return Err(Error::internal("expected a source with the CVR layout"));
     };
-    let blank_without = without_contest.map(|without| without == WithoutContest::Blank);
+    let missing_is_blank = without_contest.map(|without| without == WithoutContest::Blank);
     let series = if settings.purpose == Purpose::Check { source + 1 } else { 0 };
-    let usages = inputs.usages_of(source);
+    let usages = inputs.source_usages(source);
     let paths = usages.iter().map(|&usage| folder.input(inputs.path(usage))).collect::<Result<Vec<_>, _>>()?;
     let form = settings.ballots.form.as_ref();
     let sets = match form {
-        Some(_) => (0..paths.len()).map(|at| vec![at]).collect(),
+        Some(_) => (0..paths.len()).map(|index| vec![index]).collect(),
         None => sets_of(&paths),
     };
-    let read_one = |set: &Vec<usize>| -> Result<_, Error> {
-        let file = |&at: &usize| ExportInput {
-            name: inputs.path(usages[at]).to_owned(),
-            path: paths[at].clone(),
+    let read_set = |set: &Vec<usize>| -> Result<_, Error> {
+        let file = |&index: &usize| ExportInput {
+            name: inputs.path(usages[index]).to_owned(),
+            path: paths[index].clone(),
             opened: None,
         };
         let files: Vec<ExportInput> = set.iter().map(file).collect();
-        let of_set: Vec<usize> = set.iter().map(|&at| usages[at]).collect();
+        let set_usages: Vec<usize> = set.iter().map(|&index| usages[index]).collect();
         let first = files[0].name.clone();
-        let mut counting = CvrCounter::new(
+        let mut counter = CvrCounter::new(
             scope,
             settings,
             inputs,
-            &of_set,
-            NumberFilter::new(keeping, series),
+            &set_usages,
+            NumberFilter::new(retention, series),
             (digests, options.scanner),
         )?;
-        let wanted = &inputs.file(of_set[0]).opening;
-        let Some((system, read)) = read_by(form, files, wanted, blank_without, &mut counting)? else {
-            return Err(Error::new(ErrorKind::Setting, first, say!("no voting system that is known writes such a file"))
-                .help(say!("known are the exports of Clear Ballot, Dominion, ES&S and Hart, and the format of NIST; for another table of ballots set `layout = \"choice\"` or `layout = \"marks\"`")));
+        let wanted = &inputs.file(set_usages[0]).opening;
+        let Some((system, read)) = read_by(form, files, wanted, missing_is_blank, &mut counter)? else {
+            return Err(Error::new(ErrorKind::Setting, first, say!("not an export of a supported voting system"))
+                .help(say!("the supported formats are Clear Ballot, Dominion, ES&S, Hart and NIST; for any other table of ballots, set `layout = \"choice\"` or `layout = \"marks\"`")));
         };
         if let Some(progress) = options.progress {
             progress(read.iter().map(|file| file.length).sum());
         }
-        let (readings, contests) = counting.finish(system.has_members());
+        let (readings, contests) = counter.finish(system.has_members());
         let readings =
-            of_set.into_iter().zip(read).zip(readings).map(|((usage, file), reading)| (usage, file, reading));
+            set_usages.into_iter().zip(read).zip(readings).map(|((usage, file), reading)| (usage, file, reading));
         Ok((readings.collect::<Vec<_>>(), contests))
     };
-    // Report the error of the first file, whichever thread failed first.
-    let counted: Vec<Result<_, Error>> = sets.par_iter().map(read_one).collect();
+    // Report the first error in file order, regardless of which thread failed first.
+    let counted: Vec<Result<_, Error>> = sets.par_iter().map(read_set).collect();
     let (mut all, mut found) = (Vec::new(), Vec::new());
-    for one in counted {
-        let (readings, contests) = one?;
+    for result in counted {
+        let (readings, contests) = result?;
         all.extend(readings);
         found.extend(contests);
     }
-    counting::require_named_contests(scope, settings, &found)?;
+    counter::require_named_contests(scope, settings, &found)?;
     Ok(all)
 }

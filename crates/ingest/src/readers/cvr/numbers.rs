@@ -1,12 +1,12 @@
-//! Decides which ballots are retained for the check for duplicate numbers. Duplicates are rare, so a first pass only
-//! records the numbers. If one repeats, a second pass retains the ballots that have it.
+//! Selects the ballots to retain for the duplicate number check. Duplicates are rare, so a first pass only records the
+//! numbers. If any number repeats, a second pass retains the ballots with that number.
 
 use saylau_ballots::seen::{Noting, Seen, Twice};
 use saylau_sheets::error::Error;
 
 use crate::readers::ballot_source::cannot_count;
 
-/// Which numbered ballots a pass over the files retains for the duplicate check.
+/// The numbered ballots that a pass over the files retains for the duplicate check.
 #[derive(Clone, Copy)]
 pub(super) enum NumberRetention<'a> {
     /// First pass: record the numbers and retain no ballot.
@@ -19,36 +19,37 @@ pub(super) enum NumberRetention<'a> {
 
 /// Applies a [`NumberRetention`] to the ballot numbers read on one thread.
 pub(super) struct NumberFilter<'a> {
-    keeping: NumberRetention<'a>,
-    noting: Option<Noting<'a>>,
-    /// Numbers are compared within one series.
+    retention: NumberRetention<'a>,
+    recorder: Option<Noting<'a>>,
+    /// The number series. Numbers are only compared within the same series.
     series: usize,
 }
 
 impl<'a> NumberFilter<'a> {
-    pub(super) fn new(keeping: NumberRetention<'a>, series: usize) -> Self {
-        Self { keeping, noting: None, series }
+    pub(super) fn new(retention: NumberRetention<'a>, series: usize) -> Self {
+        Self { retention, recorder: None, series }
     }
 
-    /// Whether every ballot is retained for the duplicate check.
-    pub(super) fn keeps_all(&self) -> bool {
-        matches!(self.keeping, NumberRetention::All)
+    /// Returns `true` if every ballot is retained for the duplicate check.
+    pub(super) fn retains_all(&self) -> bool {
+        matches!(self.retention, NumberRetention::All)
     }
 
-    /// Whether to retain the ballot with this number. In the first pass, records the number and returns false.
-    pub(super) fn keeps(&mut self, number: &[u8]) -> Result<bool, Error> {
-        match self.keeping {
+    /// Returns `true` if the ballot with this number must be retained. In the first pass, records the number and
+    /// returns `false`.
+    pub(super) fn should_retain(&mut self, number: &[u8]) -> Result<bool, Error> {
+        match self.retention {
             NumberRetention::None(seen) => {
-                let noting = self.noting.get_or_insert_with(|| seen.noting());
-                noting.note(self.series, number).map(|()| false).map_err(cannot_count)
+                let recorder = self.recorder.get_or_insert_with(|| seen.noting());
+                recorder.note(self.series, number).map(|()| false).map_err(cannot_count)
             }
-            NumberRetention::Repeated(twice) => Ok(twice.has(self.series, number)),
+            NumberRetention::Repeated(duplicates) => Ok(duplicates.has(self.series, number)),
             NumberRetention::All => Ok(true),
         }
     }
 
     /// Flushes the recorded numbers after the last ballot.
     pub(super) fn finish(&mut self) -> Result<(), Error> {
-        self.noting.take().map_or(Ok(()), Noting::finish).map_err(cannot_count)
+        self.recorder.take().map_or(Ok(()), Noting::finish).map_err(cannot_count)
     }
 }

@@ -10,7 +10,7 @@ use crate::scope::Locator;
 /// An index of the distinct places seen so far, with each one's tallies.
 pub(super) struct PlaceIndex {
     pub locator: Locator,
-    /// The columns that locate a ballot; `members` are all columns other than the marks.
+    /// The columns that locate a ballot. `members` lists all columns other than the marks.
     pub columns: Vec<usize>,
     members: Vec<usize>,
     known: FxHashMap<Vec<u8>, usize>,
@@ -20,7 +20,7 @@ pub(super) struct PlaceIndex {
     last: Option<Vec<u8>>,
     next: Vec<u8>,
     /// The last ballot's place index and station name.
-    pub at: usize,
+    pub current: usize,
     pub station: String,
 }
 
@@ -34,12 +34,12 @@ impl PlaceIndex {
             tallies: Vec::new(),
             last: None,
             next: Vec::new(),
-            at: 0,
+            current: 0,
             station: String::new(),
         }
     }
 
-    /// Makes this row's place the current one, adding it if it is new; fails if the row names no station.
+    /// Makes this row's place the current one, adding it if it is new. Returns an error if the row names no station.
     pub(super) fn select_place(&mut self, row: &Row) -> Result<(), Reason> {
         self.next.clear();
         for &column in &self.columns {
@@ -49,7 +49,7 @@ impl PlaceIndex {
         if self.last.as_ref() == Some(&self.next) {
             return Ok(());
         }
-        self.at = self.known.get(&self.next).copied().unwrap_or_else(|| {
+        self.current = self.known.get(&self.next).copied().unwrap_or_else(|| {
             self.known.insert(self.next.clone(), self.tallies.len());
             self.tallies.push(Vec::new());
             self.tallies.len() - 1
@@ -59,19 +59,19 @@ impl PlaceIndex {
             return Ok(());
         };
         self.last = None;
-        // A redaction of the ballot number may cover its place too; the redaction text then names the station.
-        let hidden = self.members.iter().map(|&member| text(row.cell(member))).find(|cell| says_that_it_hides(cell));
-        hidden.map(|hidden| hidden.clone_into(&mut self.station)).ok_or(reason)
+        // If the ballot number is redacted, its place may be too. The redaction text is then used as the station name.
+        let redaction = self.members.iter().map(|&member| text(row.cell(member))).find(|cell| says_that_it_hides(cell));
+        redaction.map(|redaction| redaction.clone_into(&mut self.station)).ok_or(reason)
     }
 
-    /// The tally index of a contest at the place with this index, if there is one.
+    /// Returns the tally index of a contest at the place with this index, if there is one.
     pub(super) fn known_tally(&self, place: usize, contest: usize) -> Option<usize> {
         *self.tallies[place].get(contest)?
     }
 
-    /// The slot for a contest's tally index at the current place.
+    /// Returns the slot for a contest's tally index at the current place.
     pub(super) fn tally(&mut self, contest: usize) -> &mut Option<usize> {
-        let tallies = &mut self.tallies[self.at];
+        let tallies = &mut self.tallies[self.current];
         if tallies.len() <= contest {
             tallies.resize(contest + 1, None);
         }

@@ -16,9 +16,9 @@ use crate::readers::source_rows::{Mark, Tally};
 #[derive(Default)]
 pub(super) struct Rankings {
     constituencies: FxHashMap<(usize, Id), usize>,
-    /// For each tally, the index of its constituency in `piles`, if it has rankings.
-    of_tallies: Vec<Option<usize>>,
-    piles: Vec<ConstituencyRankings>,
+    /// For each tally that has rankings, the index of its constituency in `by_constituency`.
+    tally_constituencies: Vec<Option<usize>>,
+    by_constituency: Vec<ConstituencyRankings>,
 }
 
 /// The distinct rankings of one constituency, each with its number of ballots.
@@ -32,61 +32,65 @@ struct ConstituencyRankings {
 /// A handle to one stored ranking: the constituency's index and the ranking's index in it.
 #[derive(Clone, Copy)]
 pub(super) struct RankingRef {
-    pile: usize,
-    at: usize,
+    constituency_index: usize,
+    index: usize,
 }
 
 impl Rankings {
-    /// Adds `ballots` with these marks to the constituency of `tally`, whose index is `at`. `read` is called only for
-    /// marks not seen before.
+    /// Adds `ballots` ballots with the given marks to the constituency of `tally`, whose index is `tally_index`. `read`
+    /// is called only for marks not seen before.
     pub(super) fn add(
         &mut self,
-        (at, tally): (usize, &Tally),
+        (tally_index, tally): (usize, &Tally),
         (marks, ballots): (&Marks, u64),
         read: impl FnOnce() -> Result<Ranking, Reason>,
     ) -> Result<(Mark, RankingRef), Reason> {
-        if self.of_tallies.len() <= at {
-            self.of_tallies.resize(at + 1, None);
+        if self.tally_constituencies.len() <= tally_index {
+            self.tally_constituencies.resize(tally_index + 1, None);
         }
-        let pile = *self.of_tallies[at].get_or_insert_with(|| {
+        let constituency_index = *self.tally_constituencies[tally_index].get_or_insert_with(|| {
             *self.constituencies.entry((tally.located.contest, tally.located.constituency.clone())).or_insert_with(
                 || {
-                    self.piles.push(ConstituencyRankings {
-                        tally: at,
+                    self.by_constituency.push(ConstituencyRankings {
+                        tally: tally_index,
                         known: FxHashMap::default(),
                         ballots: Vec::new(),
                     });
-                    self.piles.len() - 1
+                    self.by_constituency.len() - 1
                 },
             )
         });
-        let ConstituencyRankings { known, ballots: all, .. } = &mut self.piles[pile];
-        let at = known.get(marks).copied().unwrap_or(all.len());
-        if at == all.len() {
+        let ConstituencyRankings { known, ballots: all, .. } = &mut self.by_constituency[constituency_index];
+        let index = known.get(marks).copied().unwrap_or(all.len());
+        if index == all.len() {
             all.push((Arc::new(read()?), 0));
-            known.insert(marks.clone(), at);
+            known.insert(marks.clone(), index);
         }
-        let mark = Mark::Ranked(Arc::clone(&all[at].0));
-        self.add_again(RankingRef { pile, at }, ballots);
-        Ok((mark, RankingRef { pile, at }))
+        let mark = Mark::Ranked(Arc::clone(&all[index].0));
+        self.increment(RankingRef { constituency_index, index }, ballots);
+        Ok((mark, RankingRef { constituency_index, index }))
     }
 
-    /// Whether a stored ranking belongs to the constituency of the tally with this index.
-    pub(super) fn belongs_to(&self, piled: RankingRef, tally: usize) -> bool {
-        self.of_tallies.get(tally) == Some(&Some(piled.pile))
+    /// Returns `true` if a stored ranking belongs to the constituency of the tally with this index.
+    pub(super) fn belongs_to(&self, ranking_ref: RankingRef, tally: usize) -> bool {
+        self.tally_constituencies.get(tally) == Some(&Some(ranking_ref.constituency_index))
     }
 
-    pub(super) fn add_again(&mut self, RankingRef { pile, at }: RankingRef, ballots: u64) {
-        let (_, sum) = &mut self.piles[pile].ballots[at];
+    pub(super) fn increment(&mut self, RankingRef { constituency_index, index }: RankingRef, ballots: u64) {
+        let (_, sum) = &mut self.by_constituency[constituency_index].ballots[index];
         *sum = sum.saturating_add(ballots);
     }
 
     /// Moves each constituency's rankings into its first tally, and marks its other tallies as ranked.
     pub(super) fn finish(self, tallies: &mut [Tally]) {
-        for (tally, _) in tallies.iter_mut().zip(self.of_tallies).filter(|(_, pile)| pile.is_some()) {
+        for (tally, _) in tallies
+            .iter_mut()
+            .zip(self.tally_constituencies)
+            .filter(|(_, constituency_index)| constituency_index.is_some())
+        {
             tally.rankings.get_or_insert_default();
         }
-        for ConstituencyRankings { tally, ballots, .. } in self.piles {
+        for ConstituencyRankings { tally, ballots, .. } in self.by_constituency {
             tallies[tally].rankings.get_or_insert_default().entered = ballots;
         }
     }
@@ -107,16 +111,16 @@ pub(super) fn ranking(
     }
     let is_overvote =
         |mark: &AtRank| mark.option.is_none() || all.iter().any(|other| other.rank == mark.rank && other != mark);
-    let nobody = |end| Ranking { through: Vec::new(), end };
+    let empty_ranking = |end| Ranking { through: Vec::new(), end };
     let ranking = match marks.verdict {
         // If the marks themselves show the overvote, the contest's rule handles it.
         Some(Verdict::Overvoted) if all.iter().any(is_overvote) => None,
         // A record that both counts a vote and rejects it needs human adjudication.
         Some(Verdict::Overvoted) if votes().next().is_some() => return Err(Reason::new(Code::NotAdjudicated)),
         Some(Verdict::Invalid) if votes().any(|(rank, _)| rank == 1) => return Err(Reason::new(Code::NotAdjudicated)),
-        Some(Verdict::Overvoted) => Some(nobody(End::Overvote)),
-        Some(Verdict::Invalid) => Some(nobody(End::Exhausted)),
-        None => (marks.voided && all.is_empty()).then(|| nobody(End::Exhausted)),
+        Some(Verdict::Overvoted) => Some(empty_ranking(End::Overvote)),
+        Some(Verdict::Invalid) => Some(empty_ranking(End::Exhausted)),
+        None => (marks.voided && all.is_empty()).then(|| empty_ranking(End::Exhausted)),
     };
-    Ok(ranking.unwrap_or_else(|| reading.ranking(&mut all, |place| paper[place].role == Role::Withdrawn)))
+    Ok(ranking.unwrap_or_else(|| reading.ranking(&mut all, |index| paper[index].role == Role::Withdrawn)))
 }

@@ -5,7 +5,7 @@ use saylau_sheets::error::Error;
 use saylau_sheets::row_rules::Fits;
 use saylau_sheets::sheet::{Row, Sheet, Skipped};
 
-/// How many line numbers of skipped ballots are listed in the finding.
+/// The maximum number of skipped ballots whose line numbers are listed in a finding.
 const MAX_LISTED_LINES: usize = 10;
 
 /// A source's `skip` rules, each with the index of the column it tests.
@@ -21,9 +21,9 @@ impl<'a> SkipRules<'a> {
         self.0.iter().map(|(column, _)| *column)
     }
 
-    /// Whether a row matches a skip rule; if so, it is recorded in `skipped`. A malformed row never matches, since its
-    /// cells cannot be located.
-    pub(super) fn skips(&self, row: &Row, skipped: &mut Skipped) -> bool {
+    /// Returns `true` if a row matches a skip rule, and records the row in `skipped` if so. A malformed row never
+    /// matches, since its cells cannot be located.
+    pub(super) fn should_skip(&self, row: &Row, skipped: &mut Skipped) -> bool {
         let is_skipped = row.malformed.is_none() && self.0.iter().any(|(column, fits)| fits.fits(row.cell(*column)));
         if is_skipped {
             skipped.rows += 1;

@@ -1,36 +1,36 @@
-//! Folders and files that cannot be read: what the error says, and where.
+//! Tests the messages and locations of errors for invalid folders and files.
 
-use crate::folder::{LISTS, WIDE, error, folder, folder_of_bytes};
+use crate::folder::{LISTS, WIDE, error, folder, folder_from_bytes};
 use saylau_ingest::{Options, load};
 use saylau_sheets::error::{Error, ErrorKind};
 
-/// Kind, file, line and column of an error; 0 for a line or column it does not have.
-fn place(error: &Error) -> (ErrorKind, &str, usize, usize) {
+/// Returns an error's kind, file, line and column, with 0 for a missing line or column.
+fn location(error: &Error) -> (ErrorKind, &str, usize, usize) {
     (error.kind(), error.file(), error.line().unwrap_or(0), error.column().unwrap_or(0))
 }
 
-/// The error from loading the list election with this `p.csv`.
-fn of_csv(csv: &[u8]) -> Error {
+/// Returns the error from loading the list election with this `p.csv`.
+fn csv_error(csv: &[u8]) -> Error {
     let toml = format!("{LISTS}{WIDE}");
-    let dir = folder_of_bytes(&[("election.toml", toml.as_bytes()), ("p.csv", csv)]);
+    let dir = folder_from_bytes(&[("election.toml", toml.as_bytes()), ("p.csv", csv)]);
     load(dir.path(), &Options::default()).unwrap_err()
 }
 
-/// The error of an `election.toml` beside a readable `p.csv`.
-fn of_toml(toml: &str) -> Error {
+/// Returns the error from loading `toml` with a valid `p.csv`.
+fn toml_error(toml: &str) -> Error {
     error(&[("election.toml", toml), ("p.csv", "station,a,b,c\n1,1,2,3\n")])
 }
 
-/// The error from loading the list election with `from` replaced by `to` in `election.toml`.
-fn replaced(from: &str, to: &str) -> Error {
+/// Returns the error from loading the list election with `from` replaced by `to` in `election.toml`.
+fn error_after_replace(from: &str, to: &str) -> Error {
     let toml = format!("{LISTS}{WIDE}");
     assert!(toml.contains(from), "{from}");
-    of_toml(&toml.replace(from, to))
+    toml_error(&toml.replace(from, to))
 }
 
 #[test]
-fn an_error_shows_the_line_with_a_mark_under_the_culprit() {
-    let error = replaced("\"majilis-list\"", "\"majilis\"");
+fn error_underlines_offending_text() {
+    let error = error_after_replace("\"majilis-list\"", "\"majilis\"");
     let lines: Vec<String> = error.render(false).lines().map(|line| line.trim_end().to_owned()).collect();
     assert_eq!(lines[1..5], [" --> election.toml:6:8", "  |", "6 | kind = \"majilis\"", "  |        ^^^^^^^^^"]);
     assert_eq!(lines[0], "error[syntax]: `majilis` is not a known value");
@@ -40,112 +40,112 @@ fn an_error_shows_the_line_with_a_mark_under_the_culprit() {
 }
 
 #[test]
-fn a_long_line_is_cut_around_the_culprit() {
+fn long_line_is_truncated_around_error() {
     let csv = format!("station,{},a,b,c,a\n", "x".repeat(5_000));
-    let error = of_csv(csv.as_bytes());
-    assert_eq!(place(&error), (ErrorKind::ColumnRepeated, "p.csv", 1, 5_016));
+    let error = csv_error(csv.as_bytes());
+    assert_eq!(location(&error), (ErrorKind::ColumnRepeated, "p.csv", 1, 5_016));
     let text = error.render(false);
     assert!(text.contains("p.csv:1:5016") && text.lines().all(|line| line.len() < 200), "{text}");
 }
 
 #[test]
-fn a_file_without_content_is_an_error() {
+fn rejects_empty_file() {
     for csv in ["", "\u{feff}", "\n\n", "  \r\n"] {
-        assert_eq!(place(&of_csv(csv.as_bytes())), (ErrorKind::Empty, "p.csv", 0, 0), "{csv:?}");
+        assert_eq!(location(&csv_error(csv.as_bytes())), (ErrorKind::Empty, "p.csv", 0, 0), "{csv:?}");
     }
-    let error = replaced("files = [\"p.csv\"]", "files = [\"p.csv\"]\nheader_rows = 3");
-    assert_eq!(place(&error), (ErrorKind::Empty, "p.csv", 0, 0));
+    let error = error_after_replace("files = [\"p.csv\"]", "files = [\"p.csv\"]\nheader_rows = 3");
+    assert_eq!(location(&error), (ErrorKind::Empty, "p.csv", 0, 0));
 }
 
 #[test]
-fn a_header_in_no_encoding_that_it_shows_is_an_error() {
-    assert_eq!(place(&of_csv(b"station,\xff,b,c\n1,1,2,3\n")), (ErrorKind::NotUtf8, "p.csv", 1, 1));
-    let dir = folder_of_bytes(&[("election.toml", b"id = \"\xcd\"\n")]);
+fn rejects_header_with_unknown_encoding() {
+    assert_eq!(location(&csv_error(b"station,\xff,b,c\n1,1,2,3\n")), (ErrorKind::NotUtf8, "p.csv", 1, 1));
+    let dir = folder_from_bytes(&[("election.toml", b"id = \"\xcd\"\n")]);
     let error = load(dir.path(), &Options::default()).unwrap_err();
-    assert_eq!(place(&error), (ErrorKind::NotUtf8, "election.toml", 1, 7));
+    assert_eq!(location(&error), (ErrorKind::NotUtf8, "election.toml", 1, 7));
 }
 
 #[test]
-fn a_quote_in_the_header_that_is_not_closed_is_an_error() {
-    assert_eq!(place(&of_csv(b"station,\"a,b,c\n1,1,2,3\n")), (ErrorKind::Syntax, "p.csv", 1, 1));
+fn rejects_unclosed_quote_in_header() {
+    assert_eq!(location(&csv_error(b"station,\"a,b,c\n1,1,2,3\n")), (ErrorKind::Syntax, "p.csv", 1, 1));
 }
 
 #[test]
-fn a_column_that_is_not_there_is_told_with_those_that_are() {
-    let error = replaced("columns.station = \"station\"", "columns.station = \"statoin\"");
-    assert_eq!(place(&error), (ErrorKind::ColumnMissing, "election.toml", 13, 19));
+fn missing_column_error_lists_available_columns() {
+    let error = error_after_replace("columns.station = \"station\"", "columns.station = \"statoin\"");
+    assert_eq!(location(&error), (ErrorKind::ColumnMissing, "election.toml", 13, 19));
     let help = "did you mean `station`? the columns of `p.csv` are: `station`, `a`, `b`, `c`";
     assert_eq!(error.help_text(), Some(help));
-    let error = replaced("columns.station = \"station\"", "columns.station = 5");
-    assert_eq!(place(&error), (ErrorKind::ColumnMissing, "election.toml", 13, 19));
+    let error = error_after_replace("columns.station = \"station\"", "columns.station = 5");
+    assert_eq!(location(&error), (ErrorKind::ColumnMissing, "election.toml", 13, 19));
     assert_eq!(error.message(), "`p.csv` has 4 columns");
 }
 
 #[test]
-fn an_option_without_a_column_is_told_with_the_columns_that_are_there() {
-    let error = of_csv(b"\nstation,a,c\n1,1,2\n");
-    assert_eq!(place(&error), (ErrorKind::ColumnMissing, "election.toml", 7, 32));
-    assert_eq!(error.message(), "no column of `p.csv` holds the option `b` of `lists`");
-    let way_out = "name the columns in `[source.options]`, or call them like the options' identifiers";
-    let help = format!("the columns of `p.csv` are: `station`, `a`, `c`; {way_out}");
+fn missing_option_error_lists_available_columns() {
+    let error = csv_error(b"\nstation,a,c\n1,1,2\n");
+    assert_eq!(location(&error), (ErrorKind::ColumnMissing, "election.toml", 7, 32));
+    assert_eq!(error.message(), "`p.csv` has no column for the option `b` of `lists`");
+    let remedy = "list the columns in `[source.options]`, or use the options' identifiers as headers";
+    let help = format!("the columns of `p.csv` are: `station`, `a`, `c`; {remedy}");
     assert_eq!(error.help_text(), Some(help.as_str()));
-    let error = of_csv(b"station,a,B,c\n1,1,2,3\n");
-    let help = format!("did you mean `B`? the columns of `p.csv` are: `station`, `a`, `B`, `c`; {way_out}");
+    let error = csv_error(b"station,a,B,c\n1,1,2,3\n");
+    let help = format!("did you mean `B`? the columns of `p.csv` are: `station`, `a`, `B`, `c`; {remedy}");
     assert_eq!(error.help_text(), Some(help.as_str()));
     let toml = format!("{LISTS}{WIDE}options = {{ a = 2, b = 3 }}\n");
-    assert_eq!(place(&of_toml(&toml)), (ErrorKind::ColumnMissing, "election.toml", 13, 1));
+    assert_eq!(location(&toml_error(&toml)), (ErrorKind::ColumnMissing, "election.toml", 13, 1));
 }
 
 #[test]
-fn a_column_is_not_taken_twice() {
-    let error = of_toml(&format!("{LISTS}{WIDE}options = {{ a = 2, b = \"a\", c = 4 }}\n"));
-    assert_eq!(place(&error), (ErrorKind::Setting, "election.toml", 14, 24));
-    assert_eq!(error.message(), "the column `a` is named for `a` already");
-    let error = of_toml(&format!("{LISTS}{WIDE}accounts.issued = [2, 3, 2]\n"));
-    assert_eq!(place(&error), (ErrorKind::Setting, "election.toml", 14, 26));
-    let error = of_toml(&format!("{LISTS}{WIDE}accounts.invalid = 3\n"));
-    assert_eq!(error.message(), "the column `b` is named for an option and for an account");
+fn rejects_column_used_twice() {
+    let error = toml_error(&format!("{LISTS}{WIDE}options = {{ a = 2, b = \"a\", c = 4 }}\n"));
+    assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 14, 24));
+    assert_eq!(error.message(), "the column `a` is already assigned to `a`");
+    let error = toml_error(&format!("{LISTS}{WIDE}accounts.issued = [2, 3, 2]\n"));
+    assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 14, 26));
+    let error = toml_error(&format!("{LISTS}{WIDE}accounts.invalid = 3\n"));
+    assert_eq!(error.message(), "the column `b` is assigned to both an option and an account");
 }
 
 #[test]
-fn a_header_that_stands_twice_is_told_with_its_positions() {
-    let error = of_csv("station,есеп,b,c,a,c\n1,1,2,3,4,5\n".as_bytes());
-    assert_eq!(place(&error), (ErrorKind::ColumnRepeated, "p.csv", 1, 20));
+fn duplicate_header_error_lists_positions() {
+    let error = csv_error("station,есеп,b,c,a,c\n1,1,2,3,4,5\n".as_bytes());
+    assert_eq!(location(&error), (ErrorKind::ColumnRepeated, "p.csv", 1, 20));
     assert_eq!(error.help_text(), Some("name the column by its position; the header stands at 4, 6"));
 }
 
 #[test]
-fn a_name_of_a_column_needs_a_header() {
-    let error = replaced("contest = \"lists\"", "contest = \"lists\"\nheader_rows = 0");
-    assert_eq!(place(&error), (ErrorKind::Setting, "election.toml", 14, 19));
+fn named_column_requires_header() {
+    let error = error_after_replace("contest = \"lists\"", "contest = \"lists\"\nheader_rows = 0");
+    assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 14, 19));
 }
 
 #[test]
-fn a_file_that_is_not_there_or_is_none_is_told_where_it_is_named() {
-    let files = |name: &str| replaced("[\"p.csv\"]", &format!("[\"p.csv\", \"{name}\"]"));
-    assert_eq!(place(&files("q.csv")), (ErrorKind::Missing, "election.toml", 11, 19));
+fn invalid_file_path_is_reported_with_location() {
+    let files = |name: &str| error_after_replace("[\"p.csv\"]", &format!("[\"p.csv\", \"{name}\"]"));
+    assert_eq!(location(&files("q.csv")), (ErrorKind::Missing, "election.toml", 11, 19));
     assert_eq!(files("q.csv").help_text(), Some("did you mean `p.csv`? the folder holds: p.csv"));
-    assert_eq!(place(&files("q-*.csv")), (ErrorKind::Missing, "election.toml", 11, 19));
-    assert_eq!(place(&files("../p.csv")), (ErrorKind::Outside, "election.toml", 11, 19));
-    assert_eq!(place(&files("/p.csv")), (ErrorKind::Outside, "election.toml", 11, 19));
-    assert_eq!(place(&files("*/p.csv")), (ErrorKind::Missing, "election.toml", 11, 19));
-    assert_eq!(place(&files("./p.csv")), (ErrorKind::Setting, "election.toml", 11, 19));
-    assert_eq!(files("./p.csv").message(), "the source names `p.csv` twice");
+    assert_eq!(location(&files("q-*.csv")), (ErrorKind::Missing, "election.toml", 11, 19));
+    assert_eq!(location(&files("../p.csv")), (ErrorKind::Outside, "election.toml", 11, 19));
+    assert_eq!(location(&files("/p.csv")), (ErrorKind::Outside, "election.toml", 11, 19));
+    assert_eq!(location(&files("*/p.csv")), (ErrorKind::Missing, "election.toml", 11, 19));
+    assert_eq!(location(&files("./p.csv")), (ErrorKind::Setting, "election.toml", 11, 19));
+    assert_eq!(files("./p.csv").message(), "the source lists `p.csv` twice");
 
     let toml = format!("{LISTS}{WIDE}").replace("p.csv", "sub");
     let error = error(&[("election.toml", &toml), ("sub/p.csv", "x")]);
-    assert_eq!(place(&error), (ErrorKind::ColumnMissing, "election.toml", 13, 19), "a folder stands for its files");
+    assert_eq!(location(&error), (ErrorKind::ColumnMissing, "election.toml", 13, 19), "a folder expands to its files");
 }
 
 #[cfg(unix)]
 #[test]
-fn a_link_cannot_lead_out_of_the_folder() {
+fn rejects_symlink_outside_folder() {
     let toml = format!("{LISTS}{WIDE}");
     let outside = folder(&[("secret.csv", "station,a,b,c\n1,1,2,3\n")]);
     let dir = folder(&[("election.toml", &toml), ("inside.csv", "station,a,b,c\n1,1,2,3\n")]);
     std::os::unix::fs::symlink(outside.path().join("secret.csv"), dir.path().join("p.csv")).unwrap();
     let error = load(dir.path(), &Options::default()).unwrap_err();
-    assert_eq!(place(&error), (ErrorKind::Outside, "election.toml", 11, 10));
+    assert_eq!(location(&error), (ErrorKind::Outside, "election.toml", 11, 10));
 
     std::fs::remove_file(dir.path().join("p.csv")).unwrap();
     std::os::unix::fs::symlink("inside.csv", dir.path().join("p.csv")).unwrap();
@@ -153,7 +153,7 @@ fn a_link_cannot_lead_out_of_the_folder() {
 }
 
 #[test]
-fn a_folder_that_is_not_there_or_holds_no_election_is_told() {
+fn rejects_missing_or_empty_folder() {
     let dir = folder(&[("file", "")]);
     let kind = |path: &str| load(&dir.path().join(path), &Options::default()).unwrap_err().kind();
     assert_eq!(
@@ -163,17 +163,23 @@ fn a_folder_that_is_not_there_or_holds_no_election_is_told() {
 }
 
 #[test]
-fn toml_that_cannot_be_parsed_is_told_with_its_place() {
-    assert_eq!(place(&of_toml("id = \"x\"\ntitle = \n")), (ErrorKind::Syntax, "election.toml", 2, 9));
-    assert_eq!(place(&replaced("date = 2004-09-19", "date = 2004-09-31")), (ErrorKind::Syntax, "election.toml", 2, 8));
-    assert_eq!(place(&replaced("date = 2004-09-19", "date = \"2004\"")), (ErrorKind::Syntax, "election.toml", 2, 8));
-    assert_eq!(place(&replaced("date = 2004-09-19\n", "")), (ErrorKind::Syntax, "election.toml", 1, 1));
+fn reports_location_of_toml_syntax_error() {
+    assert_eq!(location(&toml_error("id = \"x\"\ntitle = \n")), (ErrorKind::Syntax, "election.toml", 2, 9));
+    assert_eq!(
+        location(&error_after_replace("date = 2004-09-19", "date = 2004-09-31")),
+        (ErrorKind::Syntax, "election.toml", 2, 8)
+    );
+    assert_eq!(
+        location(&error_after_replace("date = 2004-09-19", "date = \"2004\"")),
+        (ErrorKind::Syntax, "election.toml", 2, 8)
+    );
+    assert_eq!(location(&error_after_replace("date = 2004-09-19\n", "")), (ErrorKind::Syntax, "election.toml", 1, 1));
 }
 
 #[test]
-fn an_unknown_key_is_told_with_its_place() {
+fn reports_location_of_unknown_key() {
     let unknown = |from: &str, to: &str| {
-        let error = replaced(from, to);
+        let error = error_after_replace(from, to);
         assert!(error.message().starts_with("there is no key `"), "{error}");
         (error.kind(), error.line().unwrap(), error.column().unwrap())
     };
@@ -183,33 +189,33 @@ fn an_unknown_key_is_told_with_its_place() {
     assert_eq!(unknown("contest = \"lists\"", "contets = \"lists\""), (ErrorKind::Syntax, 12, 1));
     assert_eq!(unknown("columns.station", "columns.statio"), (ErrorKind::Syntax, 13, 9));
     assert_eq!(unknown("title = \"Test\"", "title = { kz = \"Сынақ\" }"), (ErrorKind::Syntax, 3, 11));
-    let error = replaced("columns.station", "accounts.spoiled = 1\ncolumns.station");
-    assert_eq!(place(&error), (ErrorKind::Syntax, "election.toml", 13, 10));
+    let error = error_after_replace("columns.station", "accounts.spoiled = 1\ncolumns.station");
+    assert_eq!(location(&error), (ErrorKind::Syntax, "election.toml", 13, 10));
     assert_eq!(error.message(), "there is no key `spoiled` here");
     assert!(error.help_text().unwrap().starts_with("the keys are: on_list, "), "{error:?}");
 }
 
 #[test]
-fn a_value_of_a_wrong_type_is_told_with_its_place() {
-    let wrong = |from: &str, to: &str| {
-        let error = replaced(from, to);
+fn reports_location_of_wrong_type() {
+    let position = |from: &str, to: &str| {
+        let error = error_after_replace(from, to);
         assert_eq!(error.kind(), ErrorKind::Syntax, "{error}");
         (error.line().unwrap(), error.column().unwrap())
     };
-    assert_eq!(wrong("id = \"test\"", "id = 1"), (1, 6));
-    assert_eq!(wrong("title = \"Test\"", "title = 1"), (3, 9));
-    assert_eq!(wrong("title = \"Test\"", "title = {}"), (3, 9));
-    assert_eq!(wrong("{ id = \"b\" }", "{ id = \"b\", candidates = -1 }"), (7, 50));
-    assert_eq!(wrong("{ id = \"b\" }", "{ id = \"b\", role = \"winner\" }"), (7, 44));
-    assert_eq!(wrong("columns.station = \"station\"", "columns.station = 0"), (13, 19));
-    assert_eq!(wrong("columns.station = \"station\"", "columns.station = []"), (13, 19));
-    assert_eq!(wrong("columns.station = \"station\"", "columns.station = [\"station\", 1.5]"), (13, 31));
-    assert_eq!(wrong("layout = \"wide\"", "layout = \"wide\"\ndelimiter = \":\""), (11, 13));
+    assert_eq!(position("id = \"test\"", "id = 1"), (1, 6));
+    assert_eq!(position("title = \"Test\"", "title = 1"), (3, 9));
+    assert_eq!(position("title = \"Test\"", "title = {}"), (3, 9));
+    assert_eq!(position("{ id = \"b\" }", "{ id = \"b\", candidates = -1 }"), (7, 50));
+    assert_eq!(position("{ id = \"b\" }", "{ id = \"b\", role = \"winner\" }"), (7, 44));
+    assert_eq!(position("columns.station = \"station\"", "columns.station = 0"), (13, 19));
+    assert_eq!(position("columns.station = \"station\"", "columns.station = []"), (13, 19));
+    assert_eq!(position("columns.station = \"station\"", "columns.station = [\"station\", 1.5]"), (13, 31));
+    assert_eq!(position("layout = \"wide\"", "layout = \"wide\"\ndelimiter = \":\""), (11, 13));
 }
 
 /// Each case is a text, its faulty replacement, and the line and column of the resulting error.
 #[test]
-fn what_contradicts_itself_is_told_with_its_place() {
+fn reports_location_of_inconsistent_setting() {
     let options = "option = [{ id = \"a\" }, { id = \"b\" }, { id = \"c\" }]";
     let kind = "kind = \"majilis-list\"";
     for (from, to, line, column, message) in [
@@ -286,18 +292,18 @@ fn what_contradicts_itself_is_told_with_its_place() {
         ),
         ("layout = \"wide\"", "layout = \"long\"", 13, 1, "this layout needs the column `option`"),
     ] {
-        let error = replaced(from, to);
+        let error = error_after_replace(from, to);
         assert_eq!((error.kind(), error.message()), (ErrorKind::Setting, message), "{to}");
         assert_eq!((error.line(), error.column()), (Some(line), Some(column)), "{to}: {}", error.render(false));
     }
 }
 
 #[test]
-fn a_key_of_another_layout_is_refused_with_the_keys_of_this_one() {
+fn rejects_key_from_another_layout() {
     for (line, key, column, own) in
         [("columns.votes = 1", "votes", 9, "merged"), ("choices.x = \"a\"", "choices", 1, "accounts")]
     {
-        let error = replaced("columns.station", &format!("{line}\ncolumns.station"));
+        let error = error_after_replace("columns.station", &format!("{line}\ncolumns.station"));
         assert_eq!(error.message(), format!("there is no key `{key}` here"));
         assert_eq!((error.line(), error.column()), (Some(13), Some(column)));
         assert!(error.help_text().is_some_and(|keys| keys.contains(own) && !keys.contains("marks")));
@@ -305,12 +311,12 @@ fn a_key_of_another_layout_is_refused_with_the_keys_of_this_one() {
 }
 
 #[test]
-fn lists_of_an_election_hold_nothing_twice() {
+fn rejects_duplicate_region_or_contest() {
     let region = "[[region]]\nid = \"A\"\n";
-    let error = of_toml(&format!("{LISTS}{WIDE}{region}{region}"));
+    let error = toml_error(&format!("{LISTS}{WIDE}{region}{region}"));
     assert_eq!((error.message(), error.line(), error.column()), ("the region `A` is listed twice", Some(17), Some(6)));
     let error =
-        of_toml(&format!("{LISTS}[[contest]]\nid = \"lists\"\nkind = \"president\"\noption = [{{ id = \"a\" }}]\n"));
+        toml_error(&format!("{LISTS}[[contest]]\nid = \"lists\"\nkind = \"president\"\noption = [{{ id = \"a\" }}]\n"));
     assert_eq!(
         (error.message(), error.line(), error.column()),
         ("the contest `lists` is listed twice", Some(9), Some(6))
@@ -318,19 +324,19 @@ fn lists_of_an_election_hold_nothing_twice() {
 }
 
 #[test]
-fn an_election_without_a_contest_is_an_error() {
-    let error = of_toml("id = \"x\"\ndate = 2004-09-19\ntitle = \"x\"\n");
+fn rejects_election_without_contest() {
+    let error = toml_error("id = \"x\"\ndate = 2004-09-19\ntitle = \"x\"\n");
     assert_eq!((error.message(), error.line(), error.column()), ("the election has no contest", Some(1), Some(6)));
 }
 
-/// The error from loading a custom contest with this rule.
-fn rule(rule: &str) -> Error {
+/// Returns the error from loading a custom contest with this rule.
+fn rule_error(rule: &str) -> Error {
     let toml = format!("{LISTS}[contest.rule]\n{rule}").replace("majilis-list", "custom");
-    of_toml(&toml)
+    toml_error(&toml)
 }
 
 #[test]
-fn a_rule_has_its_own_keys_and_shares_that_can_be_read() {
+fn rejects_invalid_custom_rule() {
     for (text, line, column, message) in [
         ("rule = \"plurality\"", 9, 8, "this rule needs `seats`"),
         ("rule = \"plurality\"\nseats = 0", 10, 9, "there must be a seat to fill"),
@@ -360,24 +366,24 @@ fn a_rule_has_its_own_keys_and_shares_that_can_be_read() {
             "a fraction needs a denominator other than zero",
         ),
     ] {
-        let error = rule(text);
+        let error = rule_error(text);
         assert_eq!((error.message(), error.line(), error.column()), (message, Some(line), Some(column)), "{text}");
     }
 }
 
 #[test]
-fn a_contest_is_not_counted_from_protocols_and_ballots_at_once() {
+fn rejects_mixing_protocols_and_ballots() {
     let ballots = WIDE.replace("protocols", "ballots").replace("wide", "marks");
-    let error = of_toml(&format!("{LISTS}{WIDE}{ballots}"));
+    let error = toml_error(&format!("{LISTS}{WIDE}{ballots}"));
     assert_eq!(error.message(), "`lists` would be counted from protocols and from ballots");
     assert_eq!((error.kind(), error.line()), (ErrorKind::Setting, Some(19)));
 }
 
 #[test]
-fn a_decision_speaks_of_the_election_it_is_in() {
+fn rejects_decision_with_invalid_references() {
     let decision = |from: &str, to: &str| {
         let text = "[[decision]]\ncontest = \"lists\"\nquestion = \"seat\"\namong = [\"a\", \"b\"]\nchosen = [\"a\"]\nby = \"lot\"\nauthor = \"CEC\"\ndate = 2004-09-25\n";
-        let error = of_toml(&format!("{LISTS}{WIDE}{}", text.replace(from, to)));
+        let error = toml_error(&format!("{LISTS}{WIDE}{}", text.replace(from, to)));
         (error.message().to_owned(), error.line().unwrap(), error.column().unwrap())
     };
     let expected = |message: &str, line, column| (message.to_owned(), line, column);
@@ -399,90 +405,96 @@ fn a_decision_speaks_of_the_election_it_is_in() {
 }
 
 #[test]
-fn an_acceptance_of_a_finding_that_was_not_made_is_refused() {
+fn rejects_acceptance_without_matching_finding() {
     let acceptance =
         "[[acceptance]]\ncode = \"station-missing\"\nauthor = \"CEC\"\ndate = 2004-09-25\nreason = \"burnt\"\n";
-    let error = of_toml(&format!("{LISTS}{WIDE}{acceptance}"));
+    let error = toml_error(&format!("{LISTS}{WIDE}{acceptance}"));
     assert_eq!((error.kind(), error.line(), error.column()), (ErrorKind::Setting, Some(15), Some(8)));
-    assert_eq!(error.message(), "no finding `station-missing` was made that this could accept");
+    assert_eq!(error.message(), "there is no finding `station-missing` that matches this acceptance");
 }
 
 #[test]
-fn a_register_that_cannot_be_right_stops_everything() {
+fn rejects_invalid_register() {
     let toml = format!(
         "{LISTS}{WIDE}[register]\nfile = \"s.csv\"\ncolumns = {{ station = \"station\", on_list = \"voters\" }}\n"
     );
     for (rows, line, column, message) in [
         ("1,700\n2,7OO\n", 3, 3, "`7OO` is not a whole number"),
-        ("1,700\n1,700\n", 3, 1, "the station `1` is in line 2 already"),
+        ("1,700\n1,700\n", 3, 1, "the station `1` is already listed on line 2"),
         ("1\n", 2, 1, "the row has 1 cell instead of 2"),
         (",7\n", 2, 1, "the station has no name"),
     ] {
         let register = format!("station,voters\n{rows}");
         let error = error(&[("election.toml", &toml), ("p.csv", "station,a,b,c\n1,1,2,3\n"), ("s.csv", &register)]);
-        assert_eq!(place(&error), (ErrorKind::Register, "s.csv", line, column));
+        assert_eq!(location(&error), (ErrorKind::Register, "s.csv", line, column));
         assert_eq!(error.message(), message);
     }
 }
 
 #[test]
-fn votes_that_no_sum_holds_are_an_error() {
+fn rejects_overflowing_vote_sum() {
     let csv = format!("station,a,b,c\n1,{},0,0\n2,1,0,0\n", u64::MAX);
-    assert_eq!(of_csv(csv.as_bytes()).kind(), ErrorKind::Overflow);
+    assert_eq!(csv_error(csv.as_bytes()).kind(), ErrorKind::Overflow);
 }
 
 #[test]
-fn a_name_that_looks_like_another_is_an_error() {
+fn rejects_invisible_characters_in_names() {
     for (id, message) in [
         ("a ", "the identifier `a ` begins or ends with white space"),
         ("\\u00a0a", "the identifier `\u{a0}a` begins or ends with white space"),
         ("a\\u200b", "an identifier cannot hold the character U+200B, which cannot be seen"),
         ("a\\u202e", "an identifier cannot hold the character U+202E, which cannot be seen"),
     ] {
-        let error = replaced("option = [{ id = \"a\" }", &format!("option = [{{ id = \"{id}\" }}"));
-        assert_eq!(place(&error), (ErrorKind::Setting, "election.toml", 7, 18), "{id}");
+        let error = error_after_replace("option = [{ id = \"a\" }", &format!("option = [{{ id = \"{id}\" }}"));
+        assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 7, 18), "{id}");
         assert_eq!(error.message(), message);
     }
     for (name, character) in
         [("x\\u202ey", "U+202E"), ("x\\u2066", "U+2066"), ("x\\ny", "U+000A"), ("\\u001b[1m", "U+001B")]
     {
         let message = format!("a name cannot hold the character {character}, which cannot be seen");
-        let error = replaced("title = \"Test\"", &format!("title = {{ ru = \"{name}\" }}"));
-        assert_eq!((place(&error), error.message()), ((ErrorKind::Setting, "election.toml", 3, 9), message.as_str()));
-        let error = replaced("{ id = \"b\" }", &format!("{{ id = \"b\", name = \"{name}\" }}"));
-        assert_eq!((place(&error), error.message()), ((ErrorKind::Setting, "election.toml", 7, 44), message.as_str()));
+        let error = error_after_replace("title = \"Test\"", &format!("title = {{ ru = \"{name}\" }}"));
+        assert_eq!(
+            (location(&error), error.message()),
+            ((ErrorKind::Setting, "election.toml", 3, 9), message.as_str())
+        );
+        let error = error_after_replace("{ id = \"b\" }", &format!("{{ id = \"b\", name = \"{name}\" }}"));
+        assert_eq!(
+            (location(&error), error.message()),
+            ((ErrorKind::Setting, "election.toml", 7, 44), message.as_str())
+        );
     }
 }
 
-/// An acceptance with an author and a reason.
+/// Returns an `[[acceptance]]` table with the given author and reason.
 fn acceptance(author: &str, reason: &str) -> String {
     format!("[[acceptance]]\ncode = \"cell-empty\"\nauthor = {author}\ndate = 2004-09-25\nreason = {reason}\n")
 }
 
 #[test]
-fn an_acceptance_says_who_and_why() {
-    let of = |acceptances: &str| of_toml(&format!("{LISTS}{acceptances}{WIDE}"));
-    for nothing in ["\"\"", "\" \"", "\"…\"", "\"...\"", "{ ru = \"–\" }"] {
-        let author = of(&acceptance(nothing, "\"x\""));
+fn acceptance_requires_author_and_reason() {
+    let error_for = |acceptances: &str| toml_error(&format!("{LISTS}{acceptances}{WIDE}"));
+    for blank in ["\"\"", "\" \"", "\"…\"", "\"...\"", "{ ru = \"–\" }"] {
+        let author = error_for(&acceptance(blank, "\"x\""));
         assert_eq!((author.file(), author.line(), author.column()), ("election.toml", Some(10), Some(10)), "{author}");
-        let reason = of(&acceptance("\"x\"", nothing));
+        let reason = error_for(&acceptance("\"x\"", blank));
         assert_eq!((reason.file(), reason.line(), reason.column()), ("election.toml", Some(12), Some(10)), "{reason}");
     }
-    assert_eq!(of(&acceptance("\"…\"", "\"x\"")).message(), "`…` is no author");
+    assert_eq!(error_for(&acceptance("\"…\"", "\"x\"")).message(), "`…` is no author");
 }
 
 #[test]
-fn a_finding_is_accepted_once() {
-    let one = acceptance("\"x\"", "\"\"\"two\nlines\"\"\"");
-    let error = of_toml(&format!("{LISTS}{one}{one}{WIDE}"));
-    assert_eq!(place(&error), (ErrorKind::Setting, "election.toml", 15, 8));
+fn rejects_duplicate_acceptance() {
+    let entry = acceptance("\"x\"", "\"\"\"two\nlines\"\"\"");
+    let error = toml_error(&format!("{LISTS}{entry}{entry}{WIDE}"));
+    assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 15, 8));
     assert_eq!(error.message(), "`cell-empty` is accepted here for the second time");
 }
 
 #[test]
-fn a_decision_says_whose_it_is() {
+fn decision_requires_author() {
     let decision = "[[decision]]\ncontest = \"lists\"\nquestion = \"seat\"\namong = [\"a\", \"b\"]\nchosen = [\"a\"]\nby = \"lot\"\n";
-    let error = of_toml(&format!("{LISTS}{decision}author = \"…\"\ndate = 2004-09-25\n{WIDE}"));
-    assert_eq!(place(&error), (ErrorKind::Setting, "election.toml", 14, 10));
+    let error = toml_error(&format!("{LISTS}{decision}author = \"…\"\ndate = 2004-09-25\n{WIDE}"));
+    assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 14, 10));
     assert_eq!(error.message(), "`…` is no author");
 }

@@ -15,42 +15,44 @@ use crate::assemble::{Assembled, SourceGroup, StationEntry, place};
 use crate::inputs::Inputs;
 use crate::scope::Scope;
 
-/// A subtotal sums at least this many rows with votes; a row that equals a single other row is a possible duplicate.
+/// The minimum number of rows with votes in a subtotal. A row that equals a single other row is a possible duplicate
+/// instead.
 const MIN_SUBTOTAL_ROWS: u64 = 2;
 
-/// Among `n` stations, chance yields pairs that agree in twice the bits of `n`, which is four half-bits per bit.
+/// The information threshold per bit of the station count, in half-bits. Among `n` stations, two can match by chance in
+/// up to `2 * log2(n)` bits, which is `4 * log2(n)` half-bits.
 const HALF_BITS_PER_STATION_BIT: u32 = 4;
 
-/// Figures that carry no more half-bits than this are small enough to coincide, however few stations there are.
+/// The minimum information threshold, in half-bits. Figures this small can match by chance even among few stations.
 const MIN_HALF_BITS: u32 = 16;
 
 /// Reports subtotal rows and duplicated protocols among the counted stations of every contest.
 pub(crate) fn check(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Vec<Finding> {
     let counted: Vec<_> = assembled.stations.iter().filter(|((group, _), _)| *group == SourceGroup::Count).collect();
-    let of_contests =
+    let by_contest =
         counted.into_par_iter().map(|((_, contest), entries)| check_contest(scope, inputs, *contest, entries));
-    of_contests.collect::<Vec<_>>().concat()
+    by_contest.collect::<Vec<_>>().concat()
 }
 
 fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[StationEntry]) -> Vec<Finding> {
     let mut findings = Vec::new();
     let mut rows: Vec<&StationEntry> = entries.iter().filter(|entry| entry.origin().is_some()).collect();
     rows.sort_by_key(|entry| entry.origin());
-    let about = |finding: Finding, entry: &StationEntry| {
+    let with_location = |finding: Finding, entry: &StationEntry| {
         let mut finding = finding.about(scope.contest_id(contest)).station(&entry.count.station);
         finding.place = entry.origin().map(|origin| place(inputs, origin));
         finding
     };
     let sums = find_subtotals(&rows);
-    let own_name = |row: usize| rows[row].count.station.as_str().rsplit('/').next().unwrap_or_default();
-    let numbering = LazyCell::new(|| Numbering::of((0..rows.len()).map(own_name)));
+    let short_name = |row: usize| rows[row].count.station.as_str().rsplit('/').next().unwrap_or_default();
+    let numbering = LazyCell::new(|| Numbering::of((0..rows.len()).map(short_name)));
     for (row, others) in &sums {
-        // A station with its number counts, whatever its figures.
-        let counts = rows[*row].is_revised(scope, inputs) && numbering.has(own_name(*row));
+        // A row named like a numbered station is counted regardless of its figures, so only warn.
+        let is_numbered = rows[*row].is_revised(scope, inputs) && numbering.has(short_name(*row));
         let finding =
-            Finding::new(Code::StationSumOfOthers, if counts { Severity::Warning } else { Severity::Blocking })
+            Finding::new(Code::StationSumOfOthers, if is_numbered { Severity::Warning } else { Severity::Blocking })
                 .with("station", Value::Text(rows[*row].count.station.to_string()));
-        findings.push(about(finding.with("stations", *others), rows[*row]));
+        findings.push(with_location(finding.with("stations", *others), rows[*row]));
     }
     for (row, first) in find_duplicates(&rows) {
         // A lone station equals its own subtotal, which is not a duplicate.
@@ -58,7 +60,7 @@ fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[Stat
             let finding = Finding::new(Code::ProtocolsAlike, Severity::Warning)
                 .with("station", Value::Text(rows[row].count.station.to_string()))
                 .with("other", Value::Text(rows[first].count.station.to_string()));
-            findings.push(about(finding, rows[row]));
+            findings.push(with_location(finding, rows[row]));
         }
     }
     findings
@@ -67,10 +69,10 @@ fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[Stat
 /// A row and the sum of its votes.
 type RowWithTotal<'e> = (&'e StationEntry, u128);
 
-/// A set of rows with their total votes. Single figures are compared only if that total matches, which is rare.
+/// A set of rows with their total votes. Individual figures are compared only if the total matches, which is rare.
 #[derive(Default)]
 struct RowSum<'e> {
-    of: Vec<&'e StationEntry>,
+    entries: Vec<&'e StationEntry>,
     /// The number of rows with votes. An empty station changes no sum, and a subtotal needs at least two rows.
     rows: u64,
     size: u128,
@@ -80,31 +82,31 @@ impl<'e> RowSum<'e> {
     fn add(&mut self, (entry, size): RowWithTotal<'e>) {
         self.size += size;
         self.rows += u64::from(size > 0);
-        self.of.push(entry);
+        self.entries.push(entry);
     }
 
-    /// Whether a row is the subtotal of this set, or of the rest of the set if it is `among` them. All votes must add
-    /// up, and so must every account that all rows report, unless the votes alone are too distinctive for chance: a
-    /// total's accounts may come from elsewhere.
-    fn has_subtotal(&self, (entry, size): RowWithTotal, among: bool, stations: usize) -> bool {
+    /// Returns `true` if a row is the subtotal of this set, or of the other rows in the set if `is_member` is set. All
+    /// votes must add up. Accounts reported by every row must add up too, unless the votes alone rule out a
+    /// coincidence, because a total row may take its accounts from another source.
+    fn has_subtotal(&self, (entry, size): RowWithTotal, is_member: bool, stations: usize) -> bool {
         let count = &entry.count.count;
-        let times = if among { 2 } else { 1 };
-        let rows = self.rows.saturating_sub(u64::from(among));
+        let factor = if is_member { 2 } else { 1 };
+        let rows = self.rows.saturating_sub(u64::from(is_member));
         let same_account = |account: &Account, figure: u64| {
-            let others = self.of.iter().filter(|other| !std::ptr::eq(**other, entry));
+            let others = self.entries.iter().filter(|other| !std::ptr::eq(**other, entry));
             let (reported, sum) = others
                 .filter_map(|other| other.count.count.accounts.get(account))
                 .fold((0, 0), |(rows, sum), figure| (rows + 1, sum + u128::from(figure.sum)));
             reported < rows || sum == u128::from(figure)
         };
-        let papers = || self.of.iter().map(|other| &other.count.count.votes);
+        let papers = || self.entries.iter().map(|other| &other.count.count.votes);
         let sum = |option: usize| {
             papers().filter_map(|votes| votes.get(option)).map(|votes| u128::from(*votes)).sum::<u128>()
         };
         rows >= MIN_SUBTOTAL_ROWS
-            && self.size == size * times
+            && self.size == size * factor
             && papers().map(Vec::len).max() == Some(count.votes.len())
-            && count.votes.iter().enumerate().all(|(option, votes)| sum(option) == u128::from(*votes) * times)
+            && count.votes.iter().enumerate().all(|(option, votes)| sum(option) == u128::from(*votes) * factor)
             && (is_distinctive(count, stations)
                 || count.accounts.iter().all(|(account, figure)| same_account(account, figure.sum)))
     }
@@ -114,7 +116,7 @@ impl<'e> RowSum<'e> {
 /// constituency, the block since the previous subtotal (above or below), or all rows.
 fn find_subtotals(rows: &[&StationEntry]) -> BTreeMap<usize, u64> {
     let mut found = BTreeMap::new();
-    let weighed: Vec<RowWithTotal> = rows
+    let totals: Vec<RowWithTotal> = rows
         .iter()
         .map(|entry| (*entry, entry.count.count.votes.iter().map(|votes| u128::from(*votes)).sum()))
         .collect();
@@ -129,21 +131,21 @@ fn find_subtotals(rows: &[&StationEntry]) -> BTreeMap<usize, u64> {
         }
         // A single group is covered by the scan of all rows below.
         for group in groups.values().filter(|_| groups.len() > 1) {
-            let mut whole = RowSum::default();
+            let mut group_sum = RowSum::default();
             for row in group {
-                whole.add(weighed[*row]);
+                group_sum.add(totals[*row]);
             }
-            let sum = group.iter().find(|row| whole.has_subtotal(weighed[**row], true, rows.len()));
-            found.extend(sum.map(|row| (*row, whole.rows.saturating_sub(1))));
+            let sum = group.iter().find(|row| group_sum.has_subtotal(totals[**row], true, rows.len()));
+            found.extend(sum.map(|row| (*row, group_sum.rows.saturating_sub(1))));
         }
     }
-    let below: Vec<usize> = (0..rows.len()).collect();
-    let above: Vec<usize> = (0..rows.len()).rev().collect();
-    for order in [below, above] {
-        // Up to the first sum, all rows are one block.
+    let forward: Vec<usize> = (0..rows.len()).collect();
+    let backward: Vec<usize> = (0..rows.len()).rev().collect();
+    for order in [forward, backward] {
+        // Until the first subtotal is found, all rows form one block.
         let (mut block, mut all) = (None::<RowSum>, RowSum::default());
         for row in order {
-            let entry = weighed[row];
+            let entry = totals[row];
             let summed =
                 block.iter().chain([&all]).find(|sum| sum.has_subtotal(entry, false, rows.len())).map(|sum| sum.rows);
             if let Some(others) = summed {
@@ -162,7 +164,8 @@ fn find_subtotals(rows: &[&StationEntry]) -> BTreeMap<usize, u64> {
     found
 }
 
-/// Finds rows whose figures equal an earlier row's and are too distinctive for chance; returns (row, earlier row).
+/// Finds rows whose figures equal those of an earlier row and are too distinctive to be a coincidence. Returns (row,
+/// earlier row) pairs.
 fn find_duplicates(rows: &[&StationEntry]) -> Vec<(usize, usize)> {
     let accounts = |row: usize| {
         let accounts = rows[row].count.count.accounts.iter();
@@ -187,14 +190,14 @@ fn find_duplicates(rows: &[&StationEntry]) -> Vec<(usize, usize)> {
     found
 }
 
-/// Whether a count's figures are so distinctive that two of `stations` stations would hardly share them by chance.
+/// Returns `true` if a count's figures are unlikely to occur twice by chance among `stations` stations.
 ///
-/// Stations vary widely in size, so the largest figure contributes all of its bits; any other varies by at least its
-/// square root and contributes half. Among `n` stations, chance yields pairs that agree in twice the bits of `n`. Both
-/// sides are doubled here to stay in integers.
+/// Stations vary widely in size, so the largest figure contributes all of its bits. Any other figure varies by at least
+/// its square root and contributes half of its bits. Among `n` stations, two can match by chance in up to `2 * log2(n)`
+/// bits. Both sides of the comparison are doubled to avoid fractions.
 fn is_distinctive(count: &Count, stations: usize) -> bool {
     let others = [Account::OnList, Account::Invalid].into_iter().filter_map(|account| count.account(account));
-    let digits = count.votes.iter().copied().chain(others).filter(|figure| *figure > 0).map(u64::ilog2);
-    let told = digits.clone().sum::<u32>() + digits.max().unwrap_or(0);
-    told > (HALF_BITS_PER_STATION_BIT * stations.max(1).ilog2()).max(MIN_HALF_BITS)
+    let bits = count.votes.iter().copied().chain(others).filter(|figure| *figure > 0).map(u64::ilog2);
+    let half_bits = bits.clone().sum::<u32>() + bits.max().unwrap_or(0);
+    half_bits > (HALF_BITS_PER_STATION_BIT * stations.max(1).ilog2()).max(MIN_HALF_BITS)
 }

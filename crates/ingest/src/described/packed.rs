@@ -6,7 +6,7 @@ use saylau_sheets::sheet::RowPlace;
 /// A row's contest, constituency, region and station, as interned string ids.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct PlaceKey {
-    /// The contest; 0 if the source fixes it.
+    /// The contest, or 0 if the source has a fixed contest.
     pub contest: u32,
     pub constituency: u32,
     pub region: u32,
@@ -44,30 +44,33 @@ pub(super) struct Run {
 #[derive(Default)]
 pub(super) struct PackedRows {
     pub runs: Vec<Run>,
-    /// How many rows there are.
+    /// The number of rows.
     pub rows: u64,
     /// The distinct choices that the rows name, in order of first appearance.
-    pub named: Vec<NamedChoice>,
+    pub choices: Vec<NamedChoice>,
     seen: FxHashSet<NamedChoice>,
     /// Cache of each choice's last contest and constituency, which usually saves a lookup in `seen`.
-    named_last: Vec<Option<NamedChoice>>,
-    /// Varints, seven bits per byte. A row's location is a delta from the previous row of its run. A row with one plain
-    /// figure, directly below the previous row, is flagged in the two low bits of its length.
+    last_by_choice: Vec<Option<NamedChoice>>,
+    /// The rows, encoded as varints with seven bits per byte. A row's location is a delta from the previous row of its
+    /// run. The two low bits of the length flag the common case: a single plain figure directly below the previous row.
     bytes: Vec<u8>,
     last: RowPlace,
 }
 
 impl PackedRows {
     /// Appends a row with its location in the file and its figures.
-    pub fn push(&mut self, at: RowPlace, place: PlaceKey, figures: &[Figure]) {
+    pub fn push(&mut self, location: RowPlace, place: PlaceKey, figures: &[Figure]) {
         // The rows of a reshaped table need not be in file order.
-        let follows = at.line >= self.last.line && at.start >= self.last.end;
+        let follows = location.line >= self.last.line && location.start >= self.last.end;
         if !follows || self.runs.last().is_none_or(|last| last.place != place) {
             self.runs.push(Run { place, start: self.bytes.len() });
             self.last = RowPlace::default();
         }
-        let (lines, gap, length) =
-            (at.line - self.last.line, (at.start - self.last.end) as u64, (at.end - at.start) as u64);
+        let (lines, gap, length) = (
+            location.line - self.last.line,
+            (location.start - self.last.end) as u64,
+            (location.end - location.start) as u64,
+        );
         if let (1, 1..4, [Figure { choice, part: 0, number, repeats: false }]) = (lines, gap, figures) {
             self.put_varints([length << 2 | gap, (*choice).into(), *number]);
         } else {
@@ -79,7 +82,7 @@ impl PackedRows {
         for &Figure { choice, .. } in figures {
             self.record_choice(NamedChoice { contest: place.contest, constituency: place.constituency, choice });
         }
-        self.last = at;
+        self.last = location;
         self.rows += 1;
     }
 
@@ -91,7 +94,7 @@ impl PackedRows {
                 self.bytes.push(number.to_le_bytes()[0] | 0x80);
                 number >>= 7;
             }
-            // Whether votes take one byte or two is anybody's guess, so no branch depends on it.
+            // Whether a vote count needs one byte or two is unpredictable, so avoid branching on it.
             let (low, high) = (number.to_le_bytes()[0], (number >> 7).to_le_bytes()[0]);
             self.bytes.extend_from_slice(&[low | u8::from(high > 0) << 7, high]);
             self.bytes.truncate(self.bytes.len() - usize::from(high == 0));
@@ -101,12 +104,12 @@ impl PackedRows {
     #[inline]
     fn record_choice(&mut self, named: NamedChoice) {
         let choice = named.choice as usize;
-        if self.named_last.len() <= choice {
-            self.named_last.resize(choice + 1, None);
+        if self.last_by_choice.len() <= choice {
+            self.last_by_choice.resize(choice + 1, None);
         }
-        if self.named_last[choice] != Some(named) {
-            self.named_last[choice] = Some(named);
-            self.named.extend(self.seen.insert(named).then_some(named));
+        if self.last_by_choice[choice] != Some(named) {
+            self.last_by_choice[choice] = Some(named);
+            self.choices.extend(self.seen.insert(named).then_some(named));
         }
     }
 
@@ -116,14 +119,14 @@ impl PackedRows {
         RunCursor { bytes: self.bytes[self.runs[run].start..end].iter(), last: RowPlace::default() }
     }
 
-    /// Calls `take` for every figure, with its row's place key and location in the file.
-    pub fn for_each_figure(&self, mut take: impl FnMut(PlaceKey, RowPlace, &Figure)) {
+    /// Calls `visit` for every figure, with its row's place key and location in the file.
+    pub fn for_each_figure(&self, mut visit: impl FnMut(PlaceKey, RowPlace, &Figure)) {
         let mut figures = Vec::new();
-        for (number, run) in self.runs.iter().enumerate() {
-            let mut rows = self.run_rows(number);
-            while let Some(at) = rows.next(&mut figures) {
+        for (index, run) in self.runs.iter().enumerate() {
+            let mut rows = self.run_rows(index);
+            while let Some(location) = rows.next(&mut figures) {
                 for figure in &figures {
-                    take(run.place, at, figure);
+                    visit(run.place, location, figure);
                 }
             }
         }
@@ -194,18 +197,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rows_come_back_as_they_went_in_whatever_their_size_and_order() {
+    fn packed_rows_round_trip() {
         let rows =
             [(1, 0, 0, 0), (2, 132, 0, 300), (3, 400, 1, 128), (1, 5, 1, u64::MAX), (90_000, 1 << 30, u32::MAX, 127)];
         let rows = rows.map(|(line, start, part, number)| {
             let figure = Figure { choice: 300, part, number, repeats: line == 3 };
             (PlaceKey { station: part, ..PlaceKey::default() }, RowPlace { line, start, end: start + 130 }, figure)
         });
-        let (mut found, mut back) = (PackedRows::default(), Vec::new());
-        for (place, at, figure) in rows {
-            found.push(at, place, &[figure]);
+        let (mut packed, mut decoded) = (PackedRows::default(), Vec::new());
+        for (place, location, figure) in rows {
+            packed.push(location, place, &[figure]);
         }
-        found.for_each_figure(|place, at, figure| back.push((place, at, *figure)));
-        assert_eq!((back.as_slice(), found.named.len()), (rows.as_slice(), 1));
+        packed.for_each_figure(|place, location, figure| decoded.push((place, location, *figure)));
+        assert_eq!((decoded.as_slice(), packed.choices.len()), (rows.as_slice(), 1));
     }
 }

@@ -10,8 +10,8 @@ use saylau_tally::message::say;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, visible};
 
-use super::alike::{BallotCache, BallotOrigin, ContestVote, WarningCounts};
-use super::meaning::{meaning, without_void};
+use super::cache::{BallotCache, BallotOrigin, ContestVote, WarningCounts};
+use super::classify::{classify_marks, remove_void_marks};
 use super::numbers::NumberFilter;
 use super::places::PlaceIndex;
 use super::ranking::{Rankings, ranking};
@@ -33,7 +33,7 @@ use saylau_sheets::nearest::did_you_mean;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{RowPlace, Sheet, text};
 
-/// The most contest names that a note or an error lists.
+/// The maximum number of contest names listed in a note or an error.
 const MAX_LISTED_CONTESTS: usize = 20;
 
 /// Tallies the ballots of one export as its parser delivers them.
@@ -52,8 +52,8 @@ pub(super) struct CvrCounter<'a> {
     numbered: Vec<NumberedBallot>,
     /// The (tally index, mark) pairs entered for the last ballot.
     entered: Vec<(usize, Mark)>,
-    alike: BallotCache,
-    refused: Vec<RejectedBallot>,
+    cache: BallotCache,
+    rejected: Vec<RejectedBallot>,
     digests: Digests,
     scanner: Scanner,
     readings: Vec<SourceRows>,
@@ -82,7 +82,7 @@ struct MatchedContest<'a> {
     options: Vec<Option<&'a Id>>,
     /// Whether any ballot has a rank other than the first.
     is_ranked: bool,
-    doubts: WarningCounts,
+    warnings: WarningCounts,
 }
 
 /// A ballot, or one contest on it, that cannot be counted, and the reason.
@@ -106,20 +106,24 @@ impl<'a> CvrCounter<'a> {
         (digests, scanner): (Digests, Scanner),
     ) -> Result<Self, Error> {
         let Layout::Cvr { contests, choices, .. } = &source.layout else {
-            return Err(Error::internal("not a source of cast vote records"));
+            return Err(Error::internal("expected a source with the CVR layout"));
         };
         let reading = |&usage: &usize| SourceRows {
             usage,
             selected: Some(Vec::new()),
-            counted_apart: Some(0),
+            rows_counted: Some(0),
             ..SourceRows::default()
         };
         Ok(Self {
             scope,
             source,
             contests_in_file: contests,
-            // Choice names arrive on one line, even if the file has line breaks in them.
-            choices: choices.iter().map(|(name, meant)| (folded(name), meant.clone())).chain(choices.clone()).collect(),
+            // The parser collapses line breaks in choice names, so add the collapsed spellings too.
+            choices: choices
+                .iter()
+                .map(|(name, canonical)| (folded(name), canonical.clone()))
+                .chain(choices.clone())
+                .collect(),
             files: usages.iter().map(|&usage| inputs.path(usage)).collect(),
             columns: None,
             contests: Vec::new(),
@@ -127,21 +131,21 @@ impl<'a> CvrCounter<'a> {
             digests,
             scanner,
             entered: Vec::new(),
-            alike: BallotCache::default(),
+            cache: BallotCache::default(),
             tallies: Vec::new(),
             rankings: Rankings::default(),
             numbered: Vec::new(),
-            refused: Vec::new(),
+            rejected: Vec::new(),
             readings: usages.iter().map(reading).collect(),
             found: Vec::new(),
             mapping: None,
         })
     }
 
-    /// Returns one reading per file and the names of all contests found. `of_members` is for JSON and XML, whose fields
-    /// have names but no column positions.
-    pub(super) fn finish(mut self, of_members: bool) -> (Vec<SourceRows>, Vec<String>) {
-        if let (Some(mapping), true) = (&mut self.mapping, of_members) {
+    /// Returns one reading per file and the names of all contests found. `has_named_fields` is set for JSON and XML,
+    /// whose fields have names but no column positions.
+    pub(super) fn finish(mut self, has_named_fields: bool) -> (Vec<SourceRows>, Vec<String>) {
+        if let (Some(mapping), true) = (&mut self.mapping, has_named_fields) {
             let only = mapping.only.iter_mut().map(|condition| &mut condition.column);
             for member in mapping.columns.values_mut().flatten().chain(only) {
                 member.position = None;
@@ -152,7 +156,7 @@ impl<'a> CvrCounter<'a> {
             reading.mapping.clone_from(&mapping);
         }
         if let Some(first) = self.readings.first_mut() {
-            // All files' figures are merged, so it does not matter which reading holds them.
+            // All files' figures are merged, so it does not matter which reading contains them.
             self.rankings.finish(&mut self.tallies);
             first.tallies = self.tallies;
             first.numbered = self.numbered;
@@ -160,28 +164,26 @@ impl<'a> CvrCounter<'a> {
         (self.readings, self.found)
     }
 
-    /// Matches the file's newly seen contests to the election's; fails if two match the same one.
+    /// Matches the file's newly seen contests to the election's. Returns an error if two match the same one.
     fn match_new_contests(&mut self, contests: &[Contest]) -> Result<(), Error> {
         for contest in &contests[self.contests.len()..] {
-            let known = self.contest_of(contest);
-            if let Some(position) = known
+            let matched = self.match_contest(contest);
+            if let Some(position) = matched
                 && self.contests.iter().flatten().any(|other| other.contest == position)
             {
                 let id = self.scope.contest_id(position);
-                let message = say!("a second contest of the file would be `{id}`: `{}`", contest.name);
-                return Err(Error::new(ErrorKind::Setting, self.files[0], message).help(say!(
-                    "name them in `[source.contests]` by what tells them apart, such as `{}`",
-                    contest.id
-                )));
+                let message = say!("a second contest in the file matches `{id}`: `{}`", contest.name);
+                return Err(Error::new(ErrorKind::Setting, self.files[0], message)
+                    .help(say!("map them in `[source.contests]` by a unique name, such as `{}`", contest.id)));
             }
-            self.contests.push(known.map(|position| self.matched_contest(position)));
+            self.contests.push(matched.map(|position| self.matched_contest(position)));
         }
         Ok(())
     }
 
-    /// The index of the election's contest for a contest in the file: as mapped in the source, or else by identifier or
-    /// title.
-    fn contest_of(&self, contest: &Contest) -> Option<usize> {
+    /// Returns the index of the election's contest for a contest in the file: as mapped in the source, or else by
+    /// identifier or title.
+    fn match_contest(&self, contest: &Contest) -> Option<usize> {
         let ContestsInFile { positions, only, .. } = self.contests_in_file;
         let named = [&contest.id, &contest.name].into_iter().find_map(|name| positions.get(name));
         if only.is_some() {
@@ -199,7 +201,8 @@ impl<'a> CvrCounter<'a> {
     }
 
     fn matched_contest(&self, contest: usize) -> MatchedContest<'a> {
-        let papers = (0..self.scope.ballots(contest)).flat_map(|ballot| self.scope.ballot(contest, ballot));
+        let papers =
+            (0..self.scope.ballot_paper_count(contest)).flat_map(|ballot| self.scope.ballot_paper(contest, ballot));
         let options: Vec<&'a BallotOption> = papers.collect();
         let names = options.iter().flat_map(|option| {
             let names = [&option.name.kk, &option.name.ru, &option.name.en].into_iter().flatten();
@@ -212,18 +215,23 @@ impl<'a> CvrCounter<'a> {
             write_in,
             options: Vec::new(),
             is_ranked: false,
-            doubts: WarningCounts::default(),
+            warnings: WarningCounts::default(),
         }
     }
 
-    /// Interprets a ballot's marks in one contest; returns the index of its station's tally and the mark to add.
-    fn enter(&mut self, contests: &[Contest], answer: &Answer, ballot: &Ballot) -> Result<(usize, Mark), Reason> {
+    /// Interprets a ballot's marks in one contest. Returns the index of its station's tally and the mark to add.
+    fn interpret_answer(
+        &mut self,
+        contests: &[Contest],
+        answer: &Answer,
+        ballot: &Ballot,
+    ) -> Result<(usize, Mark), Reason> {
         let (scope, choices) = (self.scope, &self.choices);
-        let Some(known) = &mut self.contests[answer.contest] else { return Err(Reason::new(Code::ContestUnknown)) };
-        let contest = known.contest;
+        let Some(matched) = &mut self.contests[answer.contest] else { return Err(Reason::new(Code::ContestUnknown)) };
+        let contest = matched.contest;
         let marks = answer.marks.as_ref().map_err(Clone::clone)?;
-        if !known.is_ranked && marks.votes.iter().any(|vote| vote.rank != 1) {
-            known.is_ranked = true;
+        if !matched.is_ranked && marks.votes.iter().any(|vote| vote.rank != 1) {
+            matched.is_ranked = true;
             self.readings[0].ranked.insert(contest);
         }
         let Some(CvrColumns { places, .. }) = &mut self.columns else { return Err(Reason::new(Code::ContestUnknown)) };
@@ -231,93 +239,105 @@ impl<'a> CvrCounter<'a> {
             tally
         } else {
             let located = places.locator.locate(scope, contest, &places.station, ballot.row)?;
-            let options = scope.ballot(contest, located.ballot).len();
+            let options = scope.ballot_paper(contest, located.ballot).len();
             self.tallies.push(Tally::new(located, options));
             *places.tally(contest).insert(self.tallies.len() - 1)
         };
-        let of_file = &contests[answer.contest].choices;
-        for choice in &of_file[known.options.len()..] {
-            let found = option(scope, choices, known, choice);
-            known.options.push(found);
+        let file_choices = &contests[answer.contest].choices;
+        for choice in &file_choices[matched.options.len()..] {
+            let found = resolve_choice(scope, choices, matched, choice);
+            matched.options.push(found);
         }
         let rules = &self.source.ballots;
-        let name = |at: usize| {
-            known.options[at].is_none().then(|| if of_file[at].write_in { WRITE_IN } else { &of_file[at].name })
+        let name = |index: usize| {
+            matched.options[index]
+                .is_none()
+                .then(|| if file_choices[index].write_in { WRITE_IN } else { &file_choices[index].name })
         };
-        let ours = &scope.settings.election.contests[contest];
-        let cleared = without_void(marks, rules, ours.votes_each == 1, name);
+        let election_contest = &scope.settings.election.contests[contest];
+        let cleared = remove_void_marks(marks, rules, election_contest.votes_each == 1, name);
         let (marks, located) = (cleared.as_ref().unwrap_or(marks), &self.tallies[tally].located);
-        let place_of = |choice: usize| {
-            let Some(option) = known.options[choice] else {
-                let Choice { name, id, .. } = &of_file[choice];
-                let called = [name.as_str(), id.as_str(), WRITE_IN].into_iter().find(|name| !name.is_empty());
-                return Err(Reason::new(Code::ChoiceUnknown).text("choice", called.unwrap_or_default()));
+        let option_index = |choice: usize| {
+            let Some(option) = matched.options[choice] else {
+                let Choice { name, id, .. } = &file_choices[choice];
+                let label = [name.as_str(), id.as_str(), WRITE_IN].into_iter().find(|name| !name.is_empty());
+                return Err(Reason::new(Code::ChoiceUnknown).text("choice", label.unwrap_or_default()));
             };
             scope.option_index(contest, located.ballot, option.as_str()).ok_or_else(|| {
                 let reason = Reason::new(Code::OptionNotOnBallot).option("option", option.clone());
                 reason.text("constituency", located.constituency.as_str())
             })
         };
-        let (mark, piled) = match ours.ranked_reading() {
+        let (mark, ranking_ref) = match election_contest.ranked_reading() {
             Some(reading) => {
-                let read = || ranking(marks, (reading, scope.ballot(contest, located.ballot)), place_of);
-                let (mark, piled) = self.rankings.add((tally, &self.tallies[tally]), (marks, ballot.times), read)?;
-                (mark, Some(piled))
+                let read = || ranking(marks, (reading, scope.ballot_paper(contest, located.ballot)), option_index);
+                let (mark, ranking_ref) =
+                    self.rankings.add((tally, &self.tallies[tally]), (marks, ballot.times), read)?;
+                (mark, Some(ranking_ref))
             }
-            None => (meaning(marks, ours.votes_each, place_of)?, None),
+            None => (classify_marks(marks, election_contest.votes_each, option_index)?, None),
         };
         let first = marks.votes.iter().map(|vote| vote.rank).min();
-        let doubts = WarningCounts {
+        let warnings = WarningCounts {
             overvoted: u64::from(mark == Mark::Overvoted && marks.verdict.is_none()),
             skipped: u64::from(first > Some(1) && marks.verdict.is_none()),
             undecided: u64::from(marks.undecided),
         };
-        known.doubts.add(doubts);
-        self.alike.said.push(ContestVote {
+        matched.warnings.add(warnings);
+        self.cache.last_votes.push(ContestVote {
             in_file: answer.contest,
             contest,
             ballot: located.ballot,
-            mark: mark.at_station(),
-            piled,
-            doubts,
+            mark: mark.first_preference(),
+            ranking_ref,
+            warnings,
         });
         Ok((tally, mark))
     }
 
-    /// The source's form settings, if answers are deduplicated by voter.
+    /// Returns the source's form settings, if answers are deduplicated by voter.
     fn voter_form(&self) -> Option<&'a Form> {
         self.source.ballots.form.as_ref().filter(|form| !form.voter.is_empty() && form.keep != Some(Keep::Every))
     }
 
-    /// Whether ballot numbers are compared. Beside voters they are only if the source asks for it.
+    /// Returns `true` if ballot numbers are checked for duplicates. If responses are deduplicated by voter, the source
+    /// must request this explicitly.
     fn compares_numbers(&self) -> bool {
         self.source.ballots.distinct_numbers || self.voter_form().is_none()
     }
 
-    /// What stands before a voter's key. UTF-8 never uses this byte, so a voter cannot collide with a ballot number.
+    /// Returns the prefix for voter keys. The byte never occurs in UTF-8, so a voter key cannot collide with a ballot
+    /// number.
     fn voter_prefix(&self) -> &'static [u8] {
         if self.source.ballots.distinct_numbers { &[0xfe] } else { &[] }
     }
 
-    /// Records the ballot just entered for the duplicate check, if another may have the same voter or `number`.
-    fn keep(&mut self, ballot: &Ballot, number: Option<&[u8]>, whole: bool) -> Result<(), Error> {
+    /// Records the last ballot for the duplicate check, if another ballot may have the same voter or `number`.
+    fn record_keys(&mut self, ballot: &Ballot, number: Option<&[u8]>, is_fully_counted: bool) -> Result<(), Error> {
         let Some((first, _)) = self.entered.first() else { return Ok(()) };
-        let own = self.tallies[*first].located.contest;
+        let first_contest = self.tallies[*first].located.contest;
         let form = self.voter_form();
         let number = number.filter(|number| !number.is_empty() && self.compares_numbers());
         let voter = form.map(|form| form.voter_of(ballot.row)).filter(|voter| !voter.is_empty());
         let voter = voter.map(|voter| [self.voter_prefix(), voter.as_bytes()].concat());
-        // An answer replaces a whole earlier answer, even if it skips the first question.
-        let is_whole = form.is_some_and(|form| form.questions.iter().all(|question| question.contest.is_none()));
-        let first = self.contests.iter().flatten().next().filter(|_| is_whole).map_or(own, |known| known.contest);
+        // A response replaces the entire earlier response, even if it skips the first question.
+        let replaces_all = form.is_some_and(|form| form.questions.iter().all(|question| question.contest.is_none()));
+        let first = self
+            .contests
+            .iter()
+            .flatten()
+            .next()
+            .filter(|_| replaces_all)
+            .map_or(first_contest, |matched| matched.contest);
         let by_voter = IdentifiedBy::Voter(form.and_then(|form| form.keep));
-        for (key, identified_by, contest) in [(voter.as_deref(), by_voter, first), (number, IdentifiedBy::Number, own)]
+        for (key, identified_by, contest) in
+            [(voter.as_deref(), by_voter, first), (number, IdentifiedBy::Number, first_contest)]
         {
             let Some(key) = key else { continue };
-            if !self.numbers.keeps(key)? {
+            if !self.numbers.should_retain(key)? {
                 continue;
             }
-            let cells = self.columns.iter().flat_map(|columns| &columns.within).map(|at| ballot.row.cell(*at));
+            let cells = self.columns.iter().flat_map(|columns| &columns.within).map(|index| ballot.row.cell(*index));
             self.numbered.push(NumberedBallot {
                 number: key.into(),
                 identified_by,
@@ -329,14 +349,14 @@ impl<'a> CvrCounter<'a> {
                 origin: self.readings[ballot.file].origin(ballot.row.place),
                 contest,
                 entered: self.entered.clone(),
-                times: ballot.times,
-                whole,
+                weight: ballot.times,
+                is_fully_counted,
             });
         }
         Ok(())
     }
 
-    fn refuse(&mut self, ballot: &Ballot, contest: Option<usize>, reason: Reason) {
+    fn reject(&mut self, ballot: &Ballot, contest: Option<usize>, reason: Reason) {
         let number =
             self.columns.as_ref().and_then(|columns| columns.ballot).map(|column| text(ballot.row.cell(column)));
         let number = number.map_or_else(|| self.readings[ballot.file].rows.to_string(), str::to_owned);
@@ -346,21 +366,23 @@ impl<'a> CvrCounter<'a> {
         };
         let (place, column) = (ballot.row.place, ballot.column);
         let station = self.columns.as_ref().map(|columns| columns.places.station.clone()).unwrap_or_default();
-        self.refused.push(RejectedBallot { file: ballot.file, place, column, contest, station, reason });
+        self.rejected.push(RejectedBallot { file: ballot.file, place, column, contest, station, reason });
     }
 
-    /// Fails if the file marks a candidate in a ranked contest as withdrawn but the election does not.
-    fn check_withdrawn(&self, contest: &Contest, known: &MatchedContest<'a>) -> Result<(), Error> {
-        let ranked = self.scope.settings.election.contests[known.contest].ranked_reading().is_some();
+    /// Returns an error if the file marks a candidate in a ranked contest as withdrawn but the election does not.
+    fn check_withdrawn(&self, contest: &Contest, matched: &MatchedContest<'a>) -> Result<(), Error> {
+        let ranked = self.scope.settings.election.contests[matched.contest].ranked_reading().is_some();
         for &place in contest.withdrawn.iter().filter(|_| ranked) {
-            let id = option(self.scope, &self.choices, known, &contest.choices[place]);
-            let mut all =
-                (0..self.scope.ballots(known.contest)).flat_map(|ballot| self.scope.ballot(known.contest, ballot));
-            if let Some(standing) = all.find(|one| Some(&one.id) == id && one.role == Role::Contender) {
+            let id = resolve_choice(self.scope, &self.choices, matched, &contest.choices[place]);
+            let mut all = (0..self.scope.ballot_paper_count(matched.contest))
+                .flat_map(|ballot| self.scope.ballot_paper(matched.contest, ballot));
+            if let Some(contender) =
+                all.find(|candidate| Some(&candidate.id) == id && candidate.role == Role::Contender)
+            {
                 return Err(Error::new(
                     ErrorKind::Setting,
                     self.files[0],
-                    say!("by this file `{}` has withdrawn", standing.id),
+                    say!("this file marks `{}` as withdrawn", contender.id),
                 )
                 .help(say!("write `role = \"withdrawn\"` in that option, or correct the file")));
             }
@@ -371,19 +393,21 @@ impl<'a> CvrCounter<'a> {
     /// Builds the mapping that the result reports, from the file's columns, contests and choices to the election's.
     fn mapping(&self, sheet: &Sheet, contests: &[Contest]) -> Option<Mapping> {
         let columns = self.columns.as_ref()?;
-        let mut mapping = mapping::begin(self.scope, self.source, sheet, &columns.places.locator);
-        mapping::enter(&mut mapping, sheet, Meaning::Ballot, columns.ballot);
+        let mut mapping = mapping::new(self.scope, self.source, sheet, &columns.places.locator);
+        mapping::add_columns(&mut mapping, sheet, Meaning::Ballot, columns.ballot);
         mapping.only = columns.selection.conditions(sheet);
-        let several = self.contests.iter().flatten().count() > 1;
-        for (contest, known) in contests.iter().zip(&self.contests) {
-            let Some(known) = known else { continue };
-            mapping.contests.insert(visible(&contest.name).into_owned(), self.scope.contest_id(known.contest).clone());
+        let has_several_contests = self.contests.iter().flatten().count() > 1;
+        for (contest, matched) in contests.iter().zip(&self.contests) {
+            let Some(matched) = matched else { continue };
+            mapping
+                .contests
+                .insert(visible(&contest.name).into_owned(), self.scope.contest_id(matched.contest).clone());
             for choice in &contest.choices {
-                let Some(option) = option(self.scope, &self.choices, known, choice) else { continue };
+                let Some(option) = resolve_choice(self.scope, &self.choices, matched, choice) else { continue };
                 let name = if choice.name.is_empty() { &choice.id } else { &choice.name };
-                let called = if several { format!("{} / {name}", contest.name) } else { name.clone() };
+                let label = if has_several_contests { format!("{} / {name}", contest.name) } else { name.clone() };
                 if *name != option.as_str() {
-                    mapping.choices.insert(visible(&called).into_owned(), option.to_string());
+                    mapping.choices.insert(visible(&label).into_owned(), option.to_string());
                 }
             }
         }
@@ -392,31 +416,31 @@ impl<'a> CvrCounter<'a> {
 }
 
 /// Resolves a choice in the file to an option: by the source's mapping, or else by identifier or name.
-fn option<'a>(
+fn resolve_choice<'a>(
     scope: &Scope<'a>,
     choices: &BTreeMap<String, String>,
-    known: &MatchedContest<'a>,
+    matched: &MatchedContest<'a>,
     choice: &Choice,
 ) -> Option<&'a Id> {
-    let written = choice.write_in.then_some(WRITE_IN);
+    let write_in_name = choice.write_in.then_some(WRITE_IN);
     let mut names =
-        [choice.id.as_str(), choice.name.as_str()].into_iter().chain(written).filter(|name| !name.is_empty());
+        [choice.id.as_str(), choice.name.as_str()].into_iter().chain(write_in_name).filter(|name| !name.is_empty());
     names
         .find_map(|name| {
-            let meant = choices.get(name).and_then(|meant| scope.option(known.contest, meant));
-            meant.or_else(|| scope.option(known.contest, name)).or_else(|| known.named.get(name).copied())
+            let canonical = choices.get(name).and_then(|canonical| scope.option(matched.contest, canonical));
+            canonical.or_else(|| scope.option(matched.contest, name)).or_else(|| matched.named.get(name).copied())
         })
-        .or(known.write_in.filter(|_| choice.write_in))
+        .or(matched.write_in.filter(|_| choice.write_in))
 }
 
 impl Take for CvrCounter<'_> {
     fn begin(&mut self, sheet: &Sheet, members: &[usize]) -> Result<(), Error> {
         let Layout::Cvr { ballot, .. } = &self.source.layout else {
-            return Err(Error::internal("not a source of cast vote records"));
+            return Err(Error::internal("expected a source with the CVR layout"));
         };
         let locator = Locator::new(self.source, sheet, self.scope.file)?;
-        let mut none = SourceRows::default();
-        let selection = Selection::new(self.scope, self.source, sheet, &mut none)?;
+        let mut scratch = SourceRows::default();
+        let selection = Selection::new(self.scope, self.source, sheet, &mut scratch)?;
         let ballot = ballot.as_ref().map(|name| sheet.column(name, self.scope.file)).transpose()?;
         let within = self.source.ballots.within.iter().map(|name| sheet.column(name, self.scope.file));
         let (within, skip) = (within.collect::<Result<_, _>>()?, SkipRules::new(self.source, sheet, self.scope.file)?);
@@ -425,21 +449,23 @@ impl Take for CvrCounter<'_> {
     }
 
     fn ballot(&mut self, contests: &[Contest], ballot: &Ballot) -> Result<(), Error> {
-        self.alike.last = None;
+        self.cache.last = None;
         if contests.len() > self.contests.len() {
             self.match_new_contests(contests)?;
         }
-        let Some(columns) = &mut self.columns else { return Err(Error::internal("a ballot came before its header")) };
-        if columns.skip.skips(ballot.row, &mut self.readings[ballot.file].skipped) {
+        let Some(columns) = &mut self.columns else {
+            return Err(Error::internal("received a ballot before the header"));
+        };
+        if columns.skip.should_skip(ballot.row, &mut self.readings[ballot.file].skipped) {
             return Ok(());
         }
-        let wrong = malformed(ballot.row).or_else(|| ballot.answers.as_ref().err().cloned());
+        let error = malformed(ballot.row).or_else(|| ballot.answers.as_ref().err().cloned());
         let answers = ballot.answers.as_ref().map(|answers| *answers).unwrap_or_default();
         let is_known = |answer: &Answer| self.contests[answer.contest].is_some();
-        let own = columns.selection.fits(ballot.row) && (wrong.is_some() || answers.iter().any(is_known));
+        let is_selected = columns.selection.matches(ballot.row) && (error.is_some() || answers.iter().any(is_known));
         let reading = &mut self.readings[ballot.file];
-        reading.selected.get_or_insert_default().push(own);
-        if !own {
+        reading.selected.get_or_insert_default().push(is_selected);
+        if !is_selected {
             return Ok(());
         }
         reading.rows += 1;
@@ -450,32 +476,32 @@ impl Take for CvrCounter<'_> {
         let number = number.filter(|(_, number)| !(number.is_empty() && self.source.ballots.number_optional));
         let unnumbered = number.filter(|(_, number)| number.is_empty());
         let unnumbered = unnumbered.map(|(column, _)| Reason::at(Code::CellEmpty, column));
-        if let Some(reason) = wrong.or(columns.places.select_place(ballot.row).err()).or(unnumbered) {
-            self.refuse(ballot, None, reason);
+        if let Some(reason) = error.or(columns.places.select_place(ballot.row).err()).or(unnumbered) {
+            self.reject(ballot, None, reason);
             return Ok(());
         }
-        let whence = BallotOrigin { place: columns.places.at, times: ballot.times };
-        let is_told_apart = number.is_some() || columns.ballot.is_none();
+        let origin = BallotOrigin { place: columns.places.current, weight: ballot.times };
+        let is_distinguishable = number.is_some() || columns.ballot.is_none();
         self.entered.clear();
-        self.alike.said.clear();
-        let mut whole = true;
+        self.cache.last_votes.clear();
+        let mut is_fully_counted = true;
         for answer in answers {
-            let Some(contest) = self.contests[answer.contest].as_ref().map(|known| known.contest) else { continue };
-            match self.enter(contests, answer, ballot) {
+            let Some(contest) = self.contests[answer.contest].as_ref().map(|matched| matched.contest) else { continue };
+            match self.interpret_answer(contests, answer, ballot) {
                 Ok((tally, mark)) => {
-                    self.tallies[tally].enter(&mark, ballot.times);
+                    self.tallies[tally].add(&mark, ballot.times);
                     self.entered.push((tally, mark));
                 }
                 Err(reason) => {
-                    whole = false;
-                    self.refuse(ballot, Some(contest), reason);
+                    is_fully_counted = false;
+                    self.reject(ballot, Some(contest), reason);
                 }
             }
         }
         let reading = &mut self.readings[ballot.file];
-        reading.counted_apart = reading.counted_apart.map(|counted| counted + u64::from(whole));
-        self.alike.last = Some(whence).filter(|_| whole && is_told_apart);
-        self.keep(ballot, number.map(|(_, number)| number), whole)
+        reading.rows_counted = reading.rows_counted.map(|counted| counted + u64::from(is_fully_counted));
+        self.cache.last = Some(origin).filter(|_| is_fully_counted && is_distinguishable);
+        self.record_keys(ballot, number.map(|(_, number)| number), is_fully_counted)
     }
 
     fn needs(&self) -> Option<Needs> {
@@ -489,7 +515,7 @@ impl Take for CvrCounter<'_> {
             .chain(columns.skip.columns())
             .collect();
         let voter_prefix = self.voter_form().map(|_| self.voter_prefix());
-        ((columns.ballot.is_none() && voter_prefix.is_none()) || !self.numbers.keeps_all()).then_some(Needs {
+        ((columns.ballot.is_none() && voter_prefix.is_none()) || !self.numbers.retains_all()).then_some(Needs {
             columns: needed,
             number: columns.ballot,
             voter_prefix,
@@ -497,43 +523,44 @@ impl Take for CvrCounter<'_> {
     }
 
     fn remember(&mut self, place: usize, paper: usize) -> Option<usize> {
-        self.alike.remember(place, paper)
+        self.cache.remember(place, paper)
     }
 
     fn again(&mut self, row: &CachedRow) -> Result<bool, Error> {
         let Some(CvrColumns { places, .. }) = &self.columns else { return Ok(false) };
-        let (BallotOrigin { place, times }, all) = self.alike.get(row.place, row.paper);
-        let times = row.weight.unwrap_or(times);
-        // Identical marks mean a different vote on another constituency's ballot paper.
-        let fits = |said: &ContestVote| {
-            places.known_tally(place, said.contest).is_some_and(|tally| {
-                self.tallies[tally].located.ballot == said.ballot
-                    && said.piled.is_none_or(|piled| self.rankings.belongs_to(piled, tally))
+        let (BallotOrigin { place, weight }, votes) = self.cache.get(row.place, row.paper);
+        let weight = row.weight.unwrap_or(weight);
+        // The same marks may mean a different vote on another constituency's ballot paper.
+        let is_applicable = |vote: &ContestVote| {
+            places.known_tally(place, vote.contest).is_some_and(|tally| {
+                self.tallies[tally].located.ballot == vote.ballot
+                    && vote.ranking_ref.is_none_or(|ranking_ref| self.rankings.belongs_to(ranking_ref, tally))
             })
         };
-        // The pass that records keys retains no ballot, so no key is recorded here and again when its row is parsed.
-        if !all.iter().all(fits)
-            || (!row.voter.is_empty() && self.numbers.keeps(row.voter)?)
-            || (!row.number.is_empty() && self.compares_numbers() && self.numbers.keeps(row.number)?)
+        // The pass that records keys retains no ballots, so a key is never recorded twice (here and when its row is
+        // parsed).
+        if !votes.iter().all(is_applicable)
+            || (!row.voter.is_empty() && self.numbers.should_retain(row.voter)?)
+            || (!row.number.is_empty() && self.compares_numbers() && self.numbers.should_retain(row.number)?)
         {
             return Ok(false);
         }
-        for said in all {
-            let (Some(tally), Some(known)) =
-                (places.known_tally(place, said.contest), &mut self.contests[said.in_file])
+        for vote in votes {
+            let (Some(tally), Some(matched)) =
+                (places.known_tally(place, vote.contest), &mut self.contests[vote.in_file])
             else {
-                return Err(Error::internal("a ballot is like one that was not counted"));
+                return Err(Error::internal("cached ballot has no tally"));
             };
-            self.tallies[tally].enter(&said.mark, times);
-            known.doubts.add(said.doubts);
-            if let Some(piled) = said.piled {
-                self.rankings.add_again(piled, times);
+            self.tallies[tally].add(&vote.mark, weight);
+            matched.warnings.add(vote.warnings);
+            if let Some(ranking_ref) = vote.ranking_ref {
+                self.rankings.increment(ranking_ref, weight);
             }
         }
         let reading = &mut self.readings[0];
         reading.selected.get_or_insert_default().push(true);
         reading.rows += 1;
-        reading.counted_apart = reading.counted_apart.map(|counted| counted + 1);
+        reading.rows_counted = reading.rows_counted.map(|counted| counted + 1);
         Ok(true)
     }
 
@@ -551,22 +578,22 @@ impl Take for CvrCounter<'_> {
     }
 
     fn leave(&mut self, sheet: &Sheet) {
-        for RejectedBallot { file, place, column, contest, station, reason } in std::mem::take(&mut self.refused) {
+        for RejectedBallot { file, place, column, contest, station, reason } in std::mem::take(&mut self.rejected) {
             let about = (contest, Some(station.as_str()).filter(|station| !station.is_empty()));
             let reading = &mut self.readings[file];
             if let Some(column) = column {
-                let at = Place { file: self.files[file].to_owned(), line: place.line, column: Some(column) };
+                let cell_place = Place { file: self.files[file].to_owned(), line: place.line, column: Some(column) };
                 let column = reason.column.map(|column| sheet.column_name(column));
-                reading.refuse_at(
+                reading.reject_at(
                     self.scope,
-                    CellPlace { place: at, column, in_sheet: None },
+                    CellPlace { place: cell_place, column, sheet_cell: None },
                     place,
                     about,
                     &reason,
                     None,
                 );
             } else {
-                reading.refuse(self.scope, sheet, place, about, &reason);
+                reading.reject(self.scope, sheet, place, about, &reason);
             }
         }
     }
@@ -574,36 +601,39 @@ impl Take for CvrCounter<'_> {
     fn end(&mut self, sheet: &Sheet, contests: &[Contest]) -> Result<(), Error> {
         self.numbers.finish()?;
         self.match_new_contests(contests)?;
-        let of_election = &self.scope.settings.election.contests;
-        for (contest, known) in contests.iter().zip(&self.contests) {
-            let Some(known) = known else { continue };
-            let ours = &of_election[known.contest];
-            self.check_withdrawn(contest, known)?;
-            // For ranked contests, some files give the number of ranks here.
-            let ranked = contest.ranked || self.readings[0].ranked.contains(&known.contest);
-            if let Some(votes) = contest.votes_each.filter(|votes| !ranked && *votes != ours.votes_each) {
+        let election_contests = &self.scope.settings.election.contests;
+        for (contest, matched) in contests.iter().zip(&self.contests) {
+            let Some(matched) = matched else { continue };
+            let election_contest = &election_contests[matched.contest];
+            self.check_withdrawn(contest, matched)?;
+            // For ranked contests, some files store the number of ranks in this field.
+            let ranked = contest.ranked || self.readings[0].ranked.contains(&matched.contest);
+            if let Some(votes) = contest.votes_each.filter(|votes| !ranked && *votes != election_contest.votes_each) {
                 let message = say!(
                     "in the contest `{}` a voter has {votes} {votes|vote|votes}, not {}",
                     contest.name,
-                    ours.votes_each
+                    election_contest.votes_each
                 );
                 return Err(Error::new(ErrorKind::Setting, self.files[0], message)
-                    .help(say!("write `votes_each = {votes}` in the contest `{}`", ours.id)));
+                    .help(say!("write `votes_each = {votes}` in the contest `{}`", election_contest.id)));
             }
             if contest.ranked {
-                self.readings[0].ranked.insert(known.contest);
+                self.readings[0].ranked.insert(matched.contest);
             }
-            let said = contest.ranked
+            let is_votes_each_known = contest.ranked
                 || contest.votes_each.is_some()
-                || self.scope.settings.contests[known.contest].votes_said;
+                || self.scope.settings.contests[matched.contest].votes_said;
             for (code, ballots) in [
-                (Code::RanksSkipped, if ours.ranked_reading().is_some() { 0 } else { known.doubts.skipped }),
-                (Code::VotesEachAssumed, if said { 0 } else { known.doubts.overvoted }),
-                (Code::MarksUndecided, known.doubts.undecided),
+                (
+                    Code::RanksSkipped,
+                    if election_contest.ranked_reading().is_some() { 0 } else { matched.warnings.skipped },
+                ),
+                (Code::VotesEachAssumed, if is_votes_each_known { 0 } else { matched.warnings.overvoted }),
+                (Code::MarksUndecided, matched.warnings.undecided),
             ] {
                 if ballots > 0 {
                     let place = Place { file: self.files[0].to_owned(), line: 1, column: None };
-                    let finding = Finding::new(code, Severity::Warning).at(place).about(&ours.id);
+                    let finding = Finding::new(code, Severity::Warning).at(place).about(&election_contest.id);
                     let finding = finding.with("name", Value::Text(contest.name.clone())).with("ballots", ballots);
                     self.readings[0].findings.push(finding);
                 }
@@ -612,27 +642,27 @@ impl Take for CvrCounter<'_> {
         self.mapping = self.mapping(sheet, contests);
         self.leave(sheet);
         self.found = contests.iter().flat_map(|contest| [contest.name.clone(), contest.id.clone()]).collect();
-        let passed: BTreeSet<&str> = contests
+        let ignored: BTreeSet<&str> = contests
             .iter()
             .zip(&self.contests)
-            .filter(|(_, known)| known.is_none())
+            .filter(|(_, matched)| matched.is_none())
             .map(|(contest, _)| contest.name.as_str())
             .collect();
-        if !passed.is_empty() {
-            let mut listed = passed.iter().copied().take(MAX_LISTED_CONTESTS).collect::<Vec<_>>().join("; ");
-            if passed.len() > MAX_LISTED_CONTESTS {
+        if !ignored.is_empty() {
+            let mut listed = ignored.iter().copied().take(MAX_LISTED_CONTESTS).collect::<Vec<_>>().join("; ");
+            if ignored.len() > MAX_LISTED_CONTESTS {
                 listed.push_str("; …");
             }
             let place = Place { file: self.files[0].to_owned(), line: 1, column: None };
             let finding = Finding::new(Code::ContestsPassedOver, Severity::Note).at(place);
-            let finding = finding.with("number", u64::try_from(passed.len()).unwrap_or(u64::MAX));
+            let finding = finding.with("number", u64::try_from(ignored.len()).unwrap_or(u64::MAX));
             self.readings[0].findings.push(finding.with("contests", Value::Text(listed)));
         }
         Ok(())
     }
 }
 
-/// Fails if the source names a contest that none of its files contains.
+/// Returns an error if the source names a contest that none of its files contains.
 pub(super) fn require_named_contests(scope: &Scope, source: &SourceSettings, found: &[String]) -> Result<(), Error> {
     let Layout::Cvr { contests, .. } = &source.layout else { return Ok(()) };
     let Some(missing) = contests.named.iter().find(|name| !found.contains(&folded(name.get_ref()))) else {

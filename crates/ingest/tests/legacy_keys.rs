@@ -1,4 +1,4 @@
-//! Folders that use the key spellings of earlier releases still load identically.
+//! Tests that folders using the key names of earlier releases still load identically.
 
 use std::fs;
 use std::path::Path;
@@ -6,8 +6,8 @@ use std::path::Path;
 use crate::folder::{folder, votes};
 use saylau_ingest::{Loaded, Options, load};
 
-/// Loads a folder of `fixtures/inputs` with texts of its `election.toml` replaced.
-fn respelt(name: &str, spellings: &[(&str, &str)]) -> Loaded {
+/// Loads a folder from `fixtures/inputs` after applying replacements to its `election.toml`.
+fn load_with_replacements(name: &str, replacements: &[(&str, &str)]) -> Loaded {
     let from = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fixtures/inputs").join(name);
     let copy = tempfile::tempdir().unwrap();
     for file in fs::read_dir(&from).unwrap() {
@@ -15,16 +15,16 @@ fn respelt(name: &str, spellings: &[(&str, &str)]) -> Loaded {
         fs::copy(file.path(), copy.path().join(file.file_name())).unwrap();
     }
     let mut toml = fs::read_to_string(from.join("election.toml")).unwrap();
-    for (today, earlier) in spellings {
-        assert!(toml.contains(today), "{today}");
-        toml = toml.replace(today, earlier);
+    for (current, legacy) in replacements {
+        assert!(toml.contains(current), "{current}");
+        toml = toml.replace(current, legacy);
     }
     fs::write(copy.path().join("election.toml"), toml).unwrap();
     load(copy.path(), &Options::default()).unwrap()
 }
 
 #[test]
-fn cast_vote_records_in_the_keys_of_the_first_release() {
+fn accepts_legacy_cvr_keys() {
     let named = ("[source.contests]\n\"Majilis lists\" = \"lists\"\n", "");
     let ranks = ("ranks = \"first\"\n", "");
     let dominion = "layout = \"dominion\"\ncontest = \"lists\"\nranks = \"first\"";
@@ -33,14 +33,17 @@ fn cast_vote_records_in_the_keys_of_the_first_release() {
         ("first-preferences-of-a-dominion-cast-vote-record", dominion),
         ("first-preferences-of-nist-cast-vote-records", nist),
     ] {
-        let (today, earlier) = (respelt(name, &[]), respelt(name, &[named, ranks, ("layout = \"cvr\"", layout)]));
-        assert_eq!(earlier.counts, today.counts);
-        assert_eq!(earlier.election, today.election);
-        assert_eq!(earlier.mappings, today.mappings);
+        let (current, legacy) = (
+            load_with_replacements(name, &[]),
+            load_with_replacements(name, &[named, ranks, ("layout = \"cvr\"", layout)]),
+        );
+        assert_eq!(legacy.counts, current.counts);
+        assert_eq!(legacy.election, current.election);
+        assert_eq!(legacy.mappings, current.mappings);
     }
 }
 
-/// Two contests in one file, each named like the contest of the election.
+/// A file with two contests, each named after a contest in the election.
 const TWO_CONTESTS: &str = "\
 Council,5.10,,,,
 ,,mayor (Vote For=1),mayor (Vote For=1),lists (Vote For=1),lists (Vote For=1)
@@ -52,7 +55,7 @@ CvrNumber,PrecinctPortion,,,,
 ";
 
 #[test]
-fn a_source_that_names_its_contest_reads_no_other() {
+fn source_reads_only_its_named_contest() {
     let contest = |id: &str| {
         format!(
             "[[contest]]\nid = \"{id}\"\nkind = \"custom\"\nrule = {{ rule = \"count\" }}\noption = [{{ id = \"a\" }}, {{ id = \"b\" }}]\n"

@@ -1,5 +1,5 @@
-//! Findings for caveats that the figures do not show: assumptions in `election.toml`, and laws whose text was not
-//! available.
+//! Reports caveats that are not visible in the figures: assumptions in `election.toml`, and laws whose text was
+//! unavailable.
 
 use saylau_definition::Assumption;
 use saylau_sheets::folder::Folder;
@@ -11,7 +11,7 @@ use saylau_tally::message::Message;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, Language, Text};
 
-use crate::doubts::completeness::constituencies_by_law;
+use crate::doubts::completeness::prescribed_constituencies;
 use crate::scope::Scope;
 
 /// Returns a finding for each assumption and warning in `election.toml`, each second-round date and each unavailable
@@ -28,8 +28,8 @@ pub(crate) fn findings(scope: &Scope, election: &Election, expected: &[Expected]
     findings.extend(scope.file.notices().iter().map(|text| notice(&in_each_language(text))));
     for (contest, settings) in election.contests.iter().zip(&scope.settings.contests) {
         let day = settings.date.map(|date| note(Code::SecondRoundDay).with("date", Value::Date(date)));
-        let is_stated = || expected.iter().any(|of| of.contest == contest.id && of.stations.is_some());
-        // Election-wide findings name no contest, so they are reported once however many contests there are.
+        let is_stated = || expected.iter().any(|entry| entry.contest == contest.id && entry.stations.is_some());
+        // Election-wide findings have no contest, so they are reported only once regardless of the number of contests.
         let assumed = settings.assumed.iter().filter_map(|assumption| match assumption {
             Assumption::BallotPaper => Some(note(Code::BallotPaperAssumed).about(&contest.id)),
             Assumption::NoRepeats => Some(note(Code::BallotsNotNumbered).about(&contest.id)),
@@ -42,12 +42,12 @@ pub(crate) fn findings(scope: &Scope, election: &Election, expected: &[Expected]
     findings
 }
 
-/// Warns of workbook content that is read differently from how the sheet displays it.
+/// Warns about workbook content that is read differently from how the sheet displays it.
 pub(crate) fn workbook_warnings(folder: &Folder, source: &Source, revision: u64) -> Vec<Finding> {
     let is_workbook = is_workbook(source.read_as.as_ref());
     let Some(path) = is_workbook.then(|| folder.input(&source.path).ok()).flatten() else { return Vec::new() };
     let sheet = source.read_as.as_ref().and_then(|read_as| read_as.part.as_deref()).unwrap_or_default();
-    // Stored results of the first revision have these findings without a check.
+    // Results stored under revision 1 have no `check` value in these findings.
     let check = (revision > 1).then_some("workbook-content");
     let sentence = |remark: Message| {
         Message::in_each_language(|language| format!("{}, {sheet}: {}.", source.path, remark.get(language)))
@@ -74,8 +74,8 @@ pub(crate) fn in_each_language(text: &Text) -> Message {
     Message::in_each_language(|language| text.get(language).to_owned())
 }
 
-/// Builds a free-text finding. Its values hold the sentence in every language, because no other program has a template
-/// for it.
+/// Builds a free-text finding. The sentence is stored in every language, because other programs have no template for
+/// it.
 pub(crate) fn message_finding(sentence: &Message, severity: Severity) -> Finding {
     let with = |finding: Finding, language: Language| {
         finding.with(language.code(), Value::Text(sentence.get(language).to_owned()))
@@ -83,7 +83,7 @@ pub(crate) fn message_finding(sentence: &Message, severity: Severity) -> Finding
     Language::ALL.into_iter().fold(Finding::new(Code::ReadingAssumed, severity), with)
 }
 
-/// A warning that tells a fact about the outcome, and assumes nothing.
+/// Builds a warning that states a fact about the outcome rather than an assumption.
 pub(crate) fn notice(sentence: &Message) -> Finding {
     message_finding(sentence, Severity::Warning).with("kind", Value::Text("notice".to_owned()))
 }
@@ -102,12 +102,12 @@ fn unavailable_law(contest: &Contest, scope: &Scope) -> Option<Finding> {
     }
 }
 
-/// Reports that the files have fewer constituencies than the law prescribes, or that the law of the day has none and
-/// another edition decides the election.
+/// Reports that the files have fewer constituencies than the law prescribes, or that the law in force prescribes none
+/// and another edition is applied.
 fn constituency_mismatch(contest: &Contest, scope: &Scope) -> Option<Finding> {
-    let all = constituencies_by_law(contest, scope).filter(|_| contest.round == Round::First)?;
+    let prescribed = prescribed_constituencies(contest, scope).filter(|_| contest.round == Round::First)?;
     let found = contest.constituencies.len() as u64;
-    let severity = if found > all { Severity::Warning } else { Severity::Note };
-    (found < all || (found > 0 && all == 0))
-        .then(|| Finding::new(Code::ConstituenciesNotAll, severity).with("found", found).with("all", all))
+    let severity = if found > prescribed { Severity::Warning } else { Severity::Note };
+    (found < prescribed || (found > 0 && prescribed == 0))
+        .then(|| Finding::new(Code::ConstituenciesNotAll, severity).with("found", found).with("all", prescribed))
 }

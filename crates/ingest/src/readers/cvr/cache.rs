@@ -12,14 +12,14 @@ pub(super) struct ContestVote {
     pub in_file: usize,
     pub contest: usize,
     pub ballot: usize,
-    /// The mark as the station counts it: the first preference, for a ranking.
+    /// The mark as counted at the station. For a ranking, this is the first preference.
     pub mark: Mark,
     /// The ranking, if the contest is counted in rounds.
-    pub piled: Option<RankingRef>,
-    pub doubts: WarningCounts,
+    pub ranking_ref: Option<RankingRef>,
+    pub warnings: WarningCounts,
 }
 
-/// Counts of the ballots that call for a warning.
+/// Counts of the ballots that trigger a warning.
 #[derive(Clone, Copy, Default)]
 pub(super) struct WarningCounts {
     /// Ballots with more marks than the voter is assumed to have votes.
@@ -42,7 +42,7 @@ impl WarningCounts {
 #[derive(Clone, Copy)]
 pub(super) struct BallotOrigin {
     pub place: usize,
-    pub times: u64,
+    pub weight: u64,
 }
 
 /// A cache of counted ballots, by place and by pattern of marks.
@@ -50,25 +50,25 @@ pub(super) struct BallotOrigin {
 pub(super) struct BallotCache {
     /// The origin of the last ballot, if it was counted in full.
     pub last: Option<BallotOrigin>,
-    pub said: Vec<ContestVote>,
+    pub last_votes: Vec<ContestVote>,
     places: Vec<BallotOrigin>,
-    /// Ranges of `votes`, which stand together so that they stay in the processor's cache.
+    /// The range in `votes` of each mark pattern. The votes are stored contiguously for cache locality.
     papers: Vec<Range<usize>>,
     votes: Vec<ContestVote>,
 }
 
 impl BallotCache {
-    /// Caches the last ballot under a place index and a mark-pattern index, each existing or the next free one. Returns
-    /// the bytes used, or `None` if the ballot cannot be cached.
+    /// Caches the last ballot under a place index and a mark-pattern index. Each index must be either in use or the
+    /// next free one. Returns the number of bytes used, or `None` if the ballot cannot be cached.
     pub(super) fn remember(&mut self, place: usize, paper: usize) -> Option<usize> {
-        put(&mut self.places, place, self.last?);
-        if let Some(known) = self.papers.get(paper).filter(|known| known.len() == self.said.len()) {
-            self.votes[known.clone()].clone_from_slice(&self.said);
+        set_or_push(&mut self.places, place, self.last?);
+        if let Some(known) = self.papers.get(paper).filter(|known| known.len() == self.last_votes.len()) {
+            self.votes[known.clone()].clone_from_slice(&self.last_votes);
         } else {
-            put(&mut self.papers, paper, self.votes.len()..self.votes.len() + self.said.len());
-            self.votes.extend_from_slice(&self.said);
+            set_or_push(&mut self.papers, paper, self.votes.len()..self.votes.len() + self.last_votes.len());
+            self.votes.extend_from_slice(&self.last_votes);
         }
-        Some(size_of_val(&self.said[..]))
+        Some(size_of_val(&self.last_votes[..]))
     }
 
     pub(super) fn get(&self, place: usize, paper: usize) -> (BallotOrigin, &[ContestVote]) {
@@ -76,9 +76,9 @@ impl BallotCache {
     }
 }
 
-fn put<T>(all: &mut Vec<T>, at: usize, one: T) {
-    match all.get_mut(at) {
-        Some(known) => *known = one,
-        None => all.push(one),
+fn set_or_push<T>(items: &mut Vec<T>, index: usize, value: T) {
+    match items.get_mut(index) {
+        Some(slot) => *slot = value,
+        None => items.push(value),
     }
 }

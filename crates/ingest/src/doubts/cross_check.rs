@@ -1,4 +1,4 @@
-//! Compares the count with the cross-check sources, station by station or as a whole.
+//! Compares the count with the cross-check sources, either per station or in total.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,21 +15,22 @@ use saylau_definition::{ContestOf, Purpose};
 /// Returns a finding for each difference between the count and a cross-check source.
 pub(crate) fn compare(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Vec<Finding> {
     let mut findings = Vec::new();
-    for (number, source) in scope.settings.sources.iter().enumerate() {
+    for (source_index, source) in scope.settings.sources.iter().enumerate() {
         if source.purpose == Purpose::Count {
             continue;
         }
         for contest in 0..scope.settings.contests.len() {
-            let checked = assembled.stations.get(&(SourceGroup::Check(number), contest));
-            let meant = matches!(source.contest, ContestOf::Source(only) if only == contest);
-            if checked.is_none() && !meant {
+            let checked = assembled.stations.get(&(SourceGroup::Check(source_index), contest));
+            let is_fixed_contest = matches!(source.contest, ContestOf::Source(only) if only == contest);
+            if checked.is_none() && !is_fixed_contest {
                 continue;
             }
             let comparison = Comparison { scope, contest, inputs };
             let counted = assembled.stations.get(&(SourceGroup::Count, contest)).map_or(&[][..], Vec::as_slice);
             let checked = checked.map_or(&[][..], Vec::as_slice);
-            let whole = (source.ballots.revision > Some(2)).then(|| comparison.summary(counted, checked)).flatten();
-            findings.extend(whole.unwrap_or_else(|| comparison.stations(counted, checked)));
+            let summary =
+                (source.ballots.revision > Some(2)).then(|| comparison.compare_summary(counted, checked)).flatten();
+            findings.extend(summary.unwrap_or_else(|| comparison.compare_stations(counted, checked)));
         }
     }
     findings
@@ -43,8 +44,9 @@ struct Comparison<'a> {
 }
 
 impl Comparison<'_> {
-    /// Compares the sum of all stations with a single protocol; `None` if there are more, or if it is that of a station.
-    fn summary(&self, counted: &[StationEntry], checked: &[StationEntry]) -> Option<Vec<Finding>> {
+    /// Compares the sum of all stations with a single summary protocol. Returns `None` if there are several protocols,
+    /// or if the only one belongs to an individual station.
+    fn compare_summary(&self, counted: &[StationEntry], checked: &[StationEntry]) -> Option<Vec<Finding>> {
         let [summary] = checked else { return None };
         let mut sum = Count::empty(summary.count.count.votes.len());
         for StationEntry { count, .. } in counted {
@@ -53,10 +55,10 @@ impl Comparison<'_> {
             }
             sum.add(&count.count).ok()?;
         }
-        Some(self.figures(&sum, summary))
+        Some(self.compare_figures(&sum, summary))
     }
 
-    fn stations(&self, counted: &[StationEntry], checked: &[StationEntry]) -> Vec<Finding> {
+    fn compare_stations(&self, counted: &[StationEntry], checked: &[StationEntry]) -> Vec<Finding> {
         let mut findings = Vec::new();
         let index: BTreeMap<(&Id, &Id), &StationEntry> =
             checked.iter().map(|entry| ((&entry.count.station, &entry.count.constituency), entry)).collect();
@@ -64,7 +66,7 @@ impl Comparison<'_> {
         for entry in counted {
             let station = &entry.count.station;
             match index.get(&(station, &entry.count.constituency)) {
-                Some(check) => findings.extend(self.figures(&entry.count.count, check)),
+                Some(check) => findings.extend(self.compare_figures(&entry.count.count, check)),
                 None if names.contains(station) => {
                     findings.push(
                         self.finding(Code::ConstituencyDiffers, Severity::Blocking, station, None)
@@ -78,45 +80,45 @@ impl Comparison<'_> {
         if self.scope.register.is_none() {
             let counted: BTreeSet<&Id> = counted.iter().map(|entry| &entry.count.station).collect();
             for entry in checked.iter().filter(|entry| !counted.contains(&entry.count.station)) {
-                let place = self.place_of(entry);
+                let place = self.location(entry);
                 findings.push(self.finding(Code::StationMissing, Severity::Blocking, &entry.count.station, place));
             }
         }
         findings
     }
 
-    /// Returns a finding for each option's votes, and each account that both report, that differs.
-    fn figures(&self, ours: &Count, checked: &StationEntry) -> Vec<Finding> {
+    /// Returns a finding for each differing vote count, and for each differing account that both sides report.
+    fn compare_figures(&self, counted: &Count, checked: &StationEntry) -> Vec<Finding> {
         let mut differences = Vec::new();
         let options = self.options(&checked.count.constituency);
-        let theirs = &checked.count.count;
-        for ((option, ours), theirs) in options.iter().zip(&ours.votes).zip(&theirs.votes) {
-            differences.push((Value::Option(option.clone()), *ours, *theirs));
+        let reference = &checked.count.count;
+        for ((option, counted), reference) in options.iter().zip(&counted.votes).zip(&reference.votes) {
+            differences.push((Value::Option(option.clone()), *counted, *reference));
         }
         for account in Account::ALL {
-            if let (Some(ours), Some(theirs)) = (ours.account(account), theirs.account(account)) {
-                differences.push((Value::Text(account.name().to_owned()), ours, theirs));
+            if let (Some(counted), Some(reference)) = (counted.account(account), reference.account(account)) {
+                differences.push((Value::Text(account.name().to_owned()), counted, reference));
             }
         }
         let station = &checked.count.station;
         differences
             .into_iter()
-            .filter(|(_, ours, theirs)| ours != theirs)
-            .map(|(line, ours, theirs)| {
-                self.finding(Code::CheckDiffers, Severity::Blocking, station, self.place_of(checked))
+            .filter(|(_, counted, reference)| counted != reference)
+            .map(|(line, counted, reference)| {
+                self.finding(Code::CheckDiffers, Severity::Blocking, station, self.location(checked))
                     .with("line", line)
-                    .with("counted", ours)
-                    .with("checked", theirs)
+                    .with("counted", counted)
+                    .with("checked", reference)
             })
             .collect()
     }
 
     fn options(&self, constituency: &Id) -> Vec<Id> {
         let ballot = self.scope.constituency(self.contest, constituency.as_str()).map_or(0, |(_, ballot)| ballot);
-        self.scope.ballot(self.contest, ballot).iter().map(|option| option.id.clone()).collect()
+        self.scope.ballot_paper(self.contest, ballot).iter().map(|option| option.id.clone()).collect()
     }
 
-    fn place_of(&self, entry: &StationEntry) -> Option<Place> {
+    fn location(&self, entry: &StationEntry) -> Option<Place> {
         entry.origin().map(|origin| place(self.inputs, origin))
     }
 

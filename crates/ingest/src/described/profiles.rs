@@ -17,17 +17,17 @@ use super::interner::Interner;
 use super::rows::{self, Context};
 use super::select::range;
 
-/// How many bytes of text are read to find a table's header.
+/// The number of bytes read to find a table's header.
 const HEADER_BYTES: u64 = 1 << 16;
 
-/// How many bytes are read of an XML or transposed file, whose columns show only in the whole text.
+/// The number of bytes read from an XML or transposed file, whose columns are only known after reading the entire text.
 const WHOLE_FILE_BYTES: u64 = 1 << 24;
 
-/// A profile must name at least this many distinct columns; fewer could match by chance.
+/// The minimum number of distinct columns that a profile must name. Fewer could match by chance.
 const MIN_NAMED_COLUMNS: usize = 4;
 
-/// Returns the names of the profiles, given as (name, TOML text), that match a file. A profile matches if the file has
-/// all of its columns and they are too many for a coincidence.
+/// Returns the names of the profiles that match a file. Each profile is a (name, TOML text) pair. A profile matches if
+/// the file has all of its columns and it names enough columns to rule out a coincidence.
 pub fn fitting<'p>(profiles: &[(&'p str, &'p str)], path: &Path) -> Vec<&'p str> {
     fitting_input(profiles, &InputPath::on_disk(path))
 }
@@ -35,27 +35,28 @@ pub fn fitting<'p>(profiles: &[(&'p str, &'p str)], path: &Path) -> Vec<&'p str>
 #[doc(hidden)]
 pub fn fitting_input<'p>(profiles: &[(&'p str, &'p str)], path: &InputPath) -> Vec<&'p str> {
     let mut opened = BTreeMap::new();
-    let fits = |(name, profile): &&(&str, &str)| fits(name, profile, path, &mut opened).unwrap_or(false);
-    profiles.iter().filter(fits).map(|(name, _)| *name).collect()
+    let is_match = |(name, profile): &&(&str, &str)| matches_profile(name, profile, path, &mut opened).unwrap_or(false);
+    profiles.iter().filter(is_match).map(|(name, _)| *name).collect()
 }
 
-/// Whether a file matches a profile; `None` if it cannot be read as the profile says. `opened` caches the file's first
-/// bytes across profiles.
-fn fits(
+/// Returns whether a file matches a profile, or `None` if the file cannot be read as the profile describes. `opened`
+/// caches the start of the file across profiles.
+fn matches_profile(
     name: &str,
     profile: &str,
     path: &InputPath,
     opened: &mut BTreeMap<(Wanted, u64), Option<Bytes>>,
 ) -> Option<bool> {
-    let called = path.file_name()?.to_string_lossy().into_owned();
+    let file_name = path.file_name()?.to_string_lossy().into_owned();
     let file = ElectionFile::profile(name, profile.as_bytes()).ok()?;
-    let settings = file.profile_settings(std::slice::from_ref(&called), &[]).ok()?;
-    let own = || settings.sources.iter().filter(|source| source.files.iter().any(|file| *file.get_ref() == called));
-    for source in own() {
+    let settings = file.profile_settings(std::slice::from_ref(&file_name), &[]).ok()?;
+    let matching_sources =
+        || settings.sources.iter().filter(|source| source.files.iter().any(|file| *file.get_ref() == file_name));
+    for source in matching_sources() {
         let Layout::Described(description) = &source.layout else { return None };
-        let mut read = |wanted: &Wanted, most: u64| {
+        let mut read = |wanted: &Wanted, limit: u64| {
             let bytes =
-                opened.entry((wanted.clone(), most)).or_insert_with(|| read_prefix(&called, path, wanted, most));
+                opened.entry((wanted.clone(), limit)).or_insert_with(|| read_prefix(&file_name, path, wanted, limit));
             let head = bytes.as_ref()?.content.trim_ascii_start().first().copied();
             Some((opening::is_workbook(bytes.as_ref()?.read_as.as_ref()), head == Some(b'<')))
         };
@@ -65,11 +66,11 @@ fn fits(
         if (is_workbook && source.opening != plain) || (!is_xml && description.each.is_some()) {
             return None;
         }
-        let most = if description.turned || description.each.is_some() { WHOLE_FILE_BYTES } else { HEADER_BYTES };
-        read(&source.opening, most)?;
-        has_columns(&file, &settings, source, description, opened.get(&(source.opening.clone(), most))?.as_ref()?)?;
+        let limit = if description.turned || description.each.is_some() { WHOLE_FILE_BYTES } else { HEADER_BYTES };
+        read(&source.opening, limit)?;
+        has_columns(&file, &settings, source, description, opened.get(&(source.opening.clone(), limit))?.as_ref()?)?;
     }
-    Some(own().flat_map(named_columns).collect::<BTreeSet<_>>().len() >= MIN_NAMED_COLUMNS)
+    Some(matching_sources().flat_map(named_columns).collect::<BTreeSet<_>>().len() >= MIN_NAMED_COLUMNS)
 }
 
 fn has_columns(
@@ -80,25 +81,25 @@ fn has_columns(
     bytes: &Bytes,
 ) -> Option<()> {
     let given = Context { file, settings, source, description };
-    let reshaped = super::shape::reshaped(bytes, source, description).ok()?;
+    let reshaped = super::shape::reshape(bytes, source, description).ok()?;
     let sheet = rows::open(&given, bytes, reshaped.as_ref()).ok()?;
     columns::columns(&given, &sheet, &mut Interner::default()).ok().map(|_| ())
 }
 
-/// Reads up to `most` bytes of a file's text, in whole lines; `None` if it cannot be opened.
-fn read_prefix(name: &str, path: &InputPath, wanted: &Wanted, most: u64) -> Option<Bytes> {
+/// Reads complete lines from the start of a file, up to `limit` bytes. Returns `None` if the file cannot be opened.
+fn read_prefix(name: &str, path: &InputPath, wanted: &Wanted, limit: u64) -> Option<Bytes> {
     let opened = path.stream(name, wanted).ok()?;
     let mut content = Vec::new();
-    opened.text.take(most).read_to_end(&mut content).ok()?;
+    opened.text.take(limit).read_to_end(&mut content).ok()?;
     mend_line_ends(&mut content);
-    // Drop the row that was cut off.
-    if u64::try_from(content.len()).is_ok_and(|length| length == most) {
+    // Drop the truncated last row.
+    if u64::try_from(content.len()).is_ok_and(|length| length == limit) {
         content.truncate(content.iter().rposition(|byte| *byte == b'\n')? + 1);
     }
     Some(Bytes { path: name.to_owned(), content, read_as: opened.read_as, ..Bytes::default() })
 }
 
-/// The columns that a source refers to by header text rather than by position.
+/// Returns the columns that a source refers to by header text rather than by position.
 fn named_columns(source: &SourceSettings) -> Vec<&str> {
     let Layout::Described(description) = &source.layout else { return Vec::new() };
     let contest: &[Spanned<ColumnName>] = if let ContestOf::Columns(columns) = &source.contest { columns } else { &[] };

@@ -8,12 +8,12 @@ use std::sync::Arc;
 use saylau_tally::mapping::{Column, Mapping, Meaning};
 use saylau_tally::message::say;
 
-use crate::readers::long::positions;
+use crate::readers::long::resolve_columns;
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::{CellPlace, SourceRows};
 use crate::readers::stated_total;
 use crate::readers::unused::UnusedTracker;
-use crate::readers::wide::{WideColumns, protocol};
+use crate::readers::wide::{WideColumns, parse_protocol};
 use crate::scope::Scope;
 use saylau_definition::{Layout, SourceSettings};
 use saylau_sheets::error::{Error, ErrorKind};
@@ -28,7 +28,7 @@ struct TransposedTable {
     lines: Vec<Record>,
     /// Each line's location in the file.
     places: Vec<RowPlace>,
-    /// How many columns the longest line has.
+    /// The number of columns in the longest line.
     width: usize,
 }
 
@@ -41,21 +41,21 @@ pub(crate) fn read(
     reading: &mut SourceRows,
 ) -> Result<(), Error> {
     let Layout::Columns { protocol: layout, line, stations, merged } = &source.layout else {
-        return Err(Error::internal("not a source with a column a station"));
+        return Err(Error::internal("expected a source with the columns layout"));
     };
-    let mut table = table(sheet)?;
-    let header = header(&table, *line, bytes)?;
+    let mut table = load_table(sheet)?;
+    let header = synthesise_header(&table, *line, bytes)?;
     // Row names become a synthetic header, so that rows can be looked up like columns.
     let mut names = Sheet::open(&header, Shape { delimiter: b',', header_rows: 1 })?;
     names.read_like(sheet);
-    let repeated = |error: Error| point_at_repeated_row(error, &table, *line, sheet);
-    let columns = WideColumns::new(scope, source, layout, &names).map_err(repeated)?;
-    let selection = Selection::new(scope, source, &names, reading).map_err(repeated)?;
+    let relocate = |error: Error| relocate_duplicate_error(error, &table, *line, sheet);
+    let columns = WideColumns::new(scope, source, layout, &names).map_err(relocate)?;
+    let selection = Selection::new(scope, source, &names, reading).map_err(relocate)?;
     let only = selection.conditions(&names);
     let mut mapping = Mapping { only, ..columns.mapping(scope, source, &names) };
-    let ends =
+    let boundary_columns =
         [(Meaning::Line, Some(*line)), (Meaning::FirstStation, Some(stations.0)), (Meaning::LastStation, stations.1)];
-    for (meaning, column) in ends {
+    for (meaning, column) in boundary_columns {
         let position = column.and_then(|column| u64::try_from(column).ok()).map(|column| column + 1);
         if position.is_some() {
             mapping.columns.insert(meaning, vec![Column { position, ..Column::default() }]);
@@ -63,8 +63,8 @@ pub(crate) fn read(
     }
     reading.mapping = Some(Arc::new(mapping));
     let merged = merged.iter().map(|name| names.column(name, scope.file)).collect::<Result<Vec<_>, _>>();
-    let merged = merged.map_err(repeated)?;
-    let not_votes = positions(scope, &names, &source.not_votes).map_err(repeated)?;
+    let merged = merged.map_err(relocate)?;
+    let not_votes = resolve_columns(scope, &names, &source.not_votes).map_err(relocate)?;
     let used: Vec<usize> =
         selection.columns().chain(columns.used()).chain(merged.iter().copied()).chain(not_votes).collect();
     let mut unused = UnusedTracker::new(&names, &used);
@@ -78,8 +78,8 @@ pub(crate) fn read(
         if cells.iter().all(|cell| cell.trim_ascii().is_empty()) {
             continue;
         }
-        let row = names.row_of(&cells, table.place_of(sheet, column, &columns));
-        if !selection.takes(&row, reading) {
+        let row = names.row_of(&cells, table.column_location(sheet, column, &columns));
+        if !selection.select(&row, reading) {
             continue;
         }
         reading.rows += 1;
@@ -87,22 +87,22 @@ pub(crate) fn read(
         let mut contest = None;
         name.clear();
         let origin = reading.origin(row.place);
-        match protocol(scope, &columns, origin, &row, &mut contest, &mut name) {
+        match parse_protocol(scope, &columns, origin, &row, &mut contest, &mut name) {
             Ok(protocol) => {
                 unused.assess_protocol(&row, &protocol);
                 reading.protocols.push(protocol);
             }
             Err(reason) => {
-                let at = table.cell_place(sheet, &names, column, &reason);
+                let cell = table.cell_place(sheet, &names, column, &reason);
                 let about = (contest, (!name.is_empty()).then_some(name.as_str()));
-                reading.refuse_at(scope, at, row.place, about, &reason, Some(to_csv_row(&cells)));
+                reading.reject_at(scope, cell, row.place, about, &reason, Some(to_csv_row(&cells)));
             }
         }
     }
     reading.unused = Some(unused.columns(&names));
     if reading.aside.is_empty() && reading.selected.is_none() {
-        let around = (line + 1..first).chain(last + 1..table.width);
-        let totals: Vec<(usize, Record)> = around.map(|column| (column, table.cells(column))).collect();
+        let outer_columns = (line + 1..first).chain(last + 1..table.width);
+        let totals: Vec<(usize, Record)> = outer_columns.map(|column| (column, table.cells(column))).collect();
         let rows = totals.iter().map(|(column, cells)| (*column, names.row_of(cells, RowPlace::default())));
         let place = |column, line: usize| sheet.place(table.places[line], Some(column));
         stated_total::compare(scope, &columns, rows, place, reading);
@@ -111,7 +111,7 @@ pub(crate) fn read(
 }
 
 /// Loads all rows into memory. A malformed row is an error, because every station's protocol would lack it.
-fn table(sheet: &mut Sheet) -> Result<TransposedTable, Error> {
+fn load_table(sheet: &mut Sheet) -> Result<TransposedTable, Error> {
     let mut table = TransposedTable { lines: Vec::new(), places: Vec::new(), width: 0 };
     while let Some(row) = sheet.next_row()? {
         let (place, malformed) = (row.place, row.malformed);
@@ -121,19 +121,19 @@ fn table(sheet: &mut Sheet) -> Result<TransposedTable, Error> {
         if let Some(malformed) = malformed {
             return Err(sheet
                 .bad_row(place, malformed)
-                .help(say!("each row is a line of every station's protocol, so none can be set aside")));
+                .help(say!("every row contains figures for all stations, so an invalid row cannot be set aside")));
         }
     }
     Ok(table)
 }
 
 /// Builds a synthetic CSV header from the row names in column `line`.
-fn header(table: &TransposedTable, line: usize, bytes: &Bytes) -> Result<Bytes, Error> {
+fn synthesise_header(table: &TransposedTable, line: usize, bytes: &Bytes) -> Result<Bytes, Error> {
     let names: Vec<&[u8]> = table.lines.iter().map(|cells| cells.get(line).unwrap_or_default()).collect();
     if names.iter().all(|name| name.trim_ascii().is_empty()) {
-        let message = say!("no cell of column {} names a line", line + 1);
+        let message = say!("column {} contains no row names", line + 1);
         return Err(Error::new(ErrorKind::ColumnMissing, bytes.path.as_str(), message)
-            .help(say!("give the position of the column that names the lines as `line` in `[source.columns]`")));
+            .help(say!("set `line` in `[source.columns]` to the position of the column with the row names")));
     }
     let mut content = Vec::new();
     for name in names {
@@ -150,7 +150,7 @@ fn header(table: &TransposedTable, line: usize, bytes: &Bytes) -> Result<Bytes, 
 
 /// Rewrites a duplicate-column error to point at the duplicate row rather than the synthetic header. Other errors pass
 /// through.
-fn point_at_repeated_row(error: Error, table: &TransposedTable, line: usize, sheet: &Sheet) -> Error {
+fn relocate_duplicate_error(error: Error, table: &TransposedTable, line: usize, sheet: &Sheet) -> Error {
     if error.kind() != ErrorKind::ColumnRepeated {
         return error;
     }
@@ -161,32 +161,32 @@ fn point_at_repeated_row(error: Error, table: &TransposedTable, line: usize, she
     let positions: Vec<String> = rows.iter().map(|at| (at + 1).to_string()).collect();
     Error::new(ErrorKind::ColumnRepeated, sheet.path(), say!("more than one row is named `{}`", name(*second)))
         .spot(sheet.spot(table.places[*second], Some(line)))
-        .help(say!("name the row by its position; the name stands in {}", positions.join(", ")))
+        .help(say!("refer to the row by its position; the name appears at positions {}", positions.join(", ")))
 }
 
 /// Fills each empty cell in columns `first..=last` from its left neighbour, as for merged cells.
 fn fill_merged_cells(line: &mut Record, first: usize, last: usize) {
-    let mut before: Vec<u8> = Vec::new();
-    let mut spread = Record::default();
+    let mut previous: Vec<u8> = Vec::new();
+    let mut filled = Record::default();
     for (column, cell) in line.iter().enumerate() {
         if (first..=last).contains(&column) && cell.trim_ascii().is_empty() {
-            spread.push(&before);
+            filled.push(&previous);
         } else {
-            before = cell.to_vec();
-            spread.push(cell);
+            previous = cell.to_vec();
+            filled.push(cell);
         }
     }
-    *line = spread;
+    *line = filled;
 }
 
 impl TransposedTable {
-    /// The cells of a column.
+    /// Returns the cells of a column.
     fn cells(&self, column: usize) -> Record {
         self.lines.iter().map(|line| line.get(column).unwrap_or_default()).collect()
     }
 
-    /// The location of a station's column: the cell with its name, so that columns sort left to right.
-    fn place_of(&self, sheet: &Sheet, column: usize, columns: &WideColumns) -> RowPlace {
+    /// Returns the location of a station's column: the cell with its name, so that columns sort left to right.
+    fn column_location(&self, sheet: &Sheet, column: usize, columns: &WideColumns) -> RowPlace {
         let line = columns.station_column().unwrap_or(0);
         self.places.get(line).map(|place| sheet.cell_bytes(*place, column)).unwrap_or_default()
     }
@@ -197,7 +197,7 @@ impl TransposedTable {
         CellPlace {
             place: sheet.place(place, Some(column)),
             column: reason.column.map(|line| names.column_name(line)),
-            in_sheet: sheet.cell_name(place, Some(column)),
+            sheet_cell: sheet.cell_name(place, Some(column)),
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Interprets a ballot's marks in one contest, independently of the voting system that recorded them.
 //!
-//! A ballot is valid with at least one vote and at most as many as the voter has. On ranked ballots the first
-//! preferences are the votes. As in the jurisdictions that use ranking, one skipped rank is allowed and two end the
-//! ballot: if the first rank is empty the second counts, and a ballot with only later ranks is blank.
+//! A ballot is valid if it has at least one vote and no more than the voter is allowed. On ranked ballots, the first
+//! preferences are the votes. As in jurisdictions that use ranked voting, one skipped rank is tolerated and two exhaust
+//! the ballot: if the first rank is empty the second counts, and a ballot with only later ranks is blank.
 
 use crate::readers::source_rows::Mark;
 use saylau_cvr::ballot::{Marks, Verdict, Vote};
@@ -12,7 +12,7 @@ use saylau_tally::finding::Code;
 
 /// Classifies a ballot's marks as votes, blank, invalid or overvoted. `option` maps a choice in the file to its index
 /// on the ballot paper.
-pub(super) fn meaning(
+pub(super) fn classify_marks(
     marks: &Marks,
     votes_each: u64,
     option: impl Fn(usize) -> Result<usize, Reason>,
@@ -31,19 +31,20 @@ pub(super) fn meaning(
         (_, Some(_)) => Err(Reason::new(Code::NotAdjudicated)),
         (1, None) => first().next().map_or(Ok(Mark::Blank), |vote| option(vote.choice).map(Mark::Vote)),
         (_, None) => {
-            let mut places = Vec::new();
+            let mut indices = Vec::new();
             for vote in first() {
-                let place = option(vote.choice)?;
-                places.extend((0..vote.number).map(|_| place));
+                let index = option(vote.choice)?;
+                indices.extend((0..vote.number).map(|_| index));
             }
-            Ok(Mark::from_votes(&places))
+            Ok(Mark::from_votes(&indices))
         }
     }
 }
 
-/// Removes marks for choices that the source declares blank or invalid; `None` if there are no such marks. `name`
-/// returns the name of a choice that is not an option. From revision 4, a blank mark uses up a voter's only vote.
-pub(super) fn without_void<'n>(
+/// Removes marks for choices that the source declares blank or invalid. Returns `None` if there are no such marks.
+/// `name` returns the name of a choice that is not an option. From revision 4, a blank mark combined with a vote is an
+/// overvote if the voter has only one vote.
+pub(super) fn remove_void_marks<'n>(
     marks: &Marks,
     rules: &BallotRules,
     has_one_vote: bool,
@@ -70,48 +71,49 @@ pub(super) fn without_void<'n>(
 mod tests {
     use super::*;
 
-    fn said(votes: &[(usize, u64)], votes_each: u64, verdict: Option<Verdict>) -> Result<Mark, Code> {
+    fn classify(votes: &[(usize, u64)], votes_each: u64, verdict: Option<Verdict>) -> Result<Mark, Code> {
         let votes = votes.iter().map(|&(choice, rank)| Vote { choice, rank, number: 1 }).collect();
         let marks = Marks { votes, verdict, ..Marks::default() };
-        meaning(&marks, votes_each, Ok).map_err(|reason| reason.code)
+        classify_marks(&marks, votes_each, Ok).map_err(|reason| reason.code)
     }
 
     #[test]
-    fn a_ballot_is_valid_with_as_many_votes_as_the_voter_has_or_fewer() {
-        assert_eq!(said(&[], 2, None), Ok(Mark::Blank));
-        assert_eq!(said(&[(3, 1)], 2, None), Ok(Mark::from_votes(&[3])));
-        assert_eq!(said(&[(3, 1), (0, 1)], 2, None), Ok(Mark::from_votes(&[3, 0])));
-        assert_eq!(said(&[(3, 1), (0, 1), (1, 1)], 2, None), Ok(Mark::Overvoted));
+    fn ballot_is_valid_up_to_vote_limit() {
+        assert_eq!(classify(&[], 2, None), Ok(Mark::Blank));
+        assert_eq!(classify(&[(3, 1)], 2, None), Ok(Mark::from_votes(&[3])));
+        assert_eq!(classify(&[(3, 1), (0, 1)], 2, None), Ok(Mark::from_votes(&[3, 0])));
+        assert_eq!(classify(&[(3, 1), (0, 1), (1, 1)], 2, None), Ok(Mark::Overvoted));
     }
 
     #[test]
-    fn an_abstention_spoils_a_single_vote_from_revision_four() {
+    fn abstention_plus_vote_overvotes_from_revision_four() {
         let marks =
             Marks { votes: [0, 1].map(|choice| Vote { choice, rank: 1, number: 1 }).into(), ..Marks::default() };
         let counted = |revision, votes_each| {
             let mut rules = BallotRules::default();
             (rules.blank, rules.revision) = (vec!["Abstain".to_owned()], Some(revision));
-            let cleared = without_void(&marks, &rules, votes_each == 1, |choice| (choice == 1).then_some("Abstain"));
-            meaning(&cleared.unwrap(), votes_each, Ok).unwrap()
+            let cleared =
+                remove_void_marks(&marks, &rules, votes_each == 1, |choice| (choice == 1).then_some("Abstain"));
+            classify_marks(&cleared.unwrap(), votes_each, Ok).unwrap()
         };
         assert_eq!([counted(3, 1), counted(4, 1), counted(4, 2)], [Mark::Vote(0), Mark::Overvoted, Mark::Vote(0)]);
     }
 
     #[test]
-    fn of_ranked_ballots_only_the_first_preference_is_a_vote() {
-        assert_eq!(said(&[(3, 1), (0, 2)], 1, None), Ok(Mark::from_votes(&[3])));
-        assert_eq!(said(&[(3, 1), (0, 1)], 1, None), Ok(Mark::Overvoted));
-        assert_eq!(said(&[(0, 2), (3, 3)], 1, None), Ok(Mark::from_votes(&[0])));
-        assert_eq!(said(&[(0, 2), (3, 2)], 1, None), Ok(Mark::Overvoted));
-        assert_eq!(said(&[(0, 2)], 1, Some(Verdict::Overvoted)), Ok(Mark::Overvoted));
-        assert_eq!(said(&[(0, 3)], 1, None), Ok(Mark::Blank));
+    fn only_first_preference_is_a_vote() {
+        assert_eq!(classify(&[(3, 1), (0, 2)], 1, None), Ok(Mark::from_votes(&[3])));
+        assert_eq!(classify(&[(3, 1), (0, 1)], 1, None), Ok(Mark::Overvoted));
+        assert_eq!(classify(&[(0, 2), (3, 3)], 1, None), Ok(Mark::from_votes(&[0])));
+        assert_eq!(classify(&[(0, 2), (3, 2)], 1, None), Ok(Mark::Overvoted));
+        assert_eq!(classify(&[(0, 2)], 1, Some(Verdict::Overvoted)), Ok(Mark::Overvoted));
+        assert_eq!(classify(&[(0, 3)], 1, None), Ok(Mark::Blank));
     }
 
     #[test]
-    fn what_the_voting_system_denies_is_no_vote_and_nobody_decides_between_the_two() {
-        assert_eq!(said(&[], 1, Some(Verdict::Overvoted)), Ok(Mark::Overvoted));
-        assert_eq!(said(&[], 1, Some(Verdict::Invalid)), Ok(Mark::Invalid));
-        assert_eq!(said(&[(3, 1)], 1, Some(Verdict::Overvoted)), Err(Code::NotAdjudicated));
-        assert_eq!(said(&[(3, 1), (0, 1)], 1, Some(Verdict::Overvoted)), Ok(Mark::Overvoted));
+    fn conflicting_verdict_needs_adjudication() {
+        assert_eq!(classify(&[], 1, Some(Verdict::Overvoted)), Ok(Mark::Overvoted));
+        assert_eq!(classify(&[], 1, Some(Verdict::Invalid)), Ok(Mark::Invalid));
+        assert_eq!(classify(&[(3, 1)], 1, Some(Verdict::Overvoted)), Err(Code::NotAdjudicated));
+        assert_eq!(classify(&[(3, 1), (0, 1)], 1, Some(Verdict::Overvoted)), Ok(Mark::Overvoted));
     }
 }

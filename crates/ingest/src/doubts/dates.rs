@@ -1,4 +1,4 @@
-//! Warns of days that cannot be right: a runoff after the law's term, and an act of the commission before the vote.
+//! Warns about implausible dates: a runoff after the legal deadline, or a commission decision before the vote.
 
 use std::collections::BTreeSet;
 
@@ -12,26 +12,33 @@ use saylau_tally::message::say;
 use saylau_tally::outcome::QuestionKind;
 use saylau_tally::text::Id;
 
-use super::assumed::notice;
+use super::assumptions::notice;
 
 pub(crate) fn findings(settings: &Settings, corrections: &[Correction]) -> Vec<Finding> {
     let election = &settings.election;
-    let runoffs =
-        || election.contests.iter().zip(&settings.contests).filter_map(|(contest, own)| Some((contest, own.date?)));
-    let voting =
+    let runoffs = || {
+        election
+            .contests
+            .iter()
+            .zip(&settings.contests)
+            .filter_map(|(contest, contest_settings)| Some((contest, contest_settings.date?)))
+    };
+    let voting_day =
         |id: Option<&Id>| runoffs().find(|(contest, _)| Some(&contest.id) == id).map_or(election.date, |(_, day)| day);
-    // Who stands in a runoff is decided before it is held.
-    let decided =
-        settings.decisions.iter().map(|one| (one.date, (one.question == QuestionKind::Winner).then_some(&one.contest)));
-    let accepted = settings.acceptances.iter().map(|(_, one)| (one.date, one.contest.as_ref()));
-    let corrected = corrections.iter().map(|one| (one.date, Some(&one.contest)));
-    let acts: BTreeSet<_> =
-        decided.chain(accepted).chain(corrected).map(|(day, contest)| (day, voting(contest))).collect();
-    let late = runoffs().filter_map(|(contest, day)| too_late(contest, election.date, day));
-    late.chain(acts.into_iter().filter_map(|(day, voting)| too_early(day, voting))).collect()
+    // Runoff participants are decided before the runoff, so only decisions on the winner are compared with its date.
+    let decided = settings
+        .decisions
+        .iter()
+        .map(|entry| (entry.date, (entry.question == QuestionKind::Winner).then_some(&entry.contest)));
+    let accepted = settings.acceptances.iter().map(|(_, entry)| (entry.date, entry.contest.as_ref()));
+    let corrected = corrections.iter().map(|entry| (entry.date, Some(&entry.contest)));
+    let dates: BTreeSet<_> =
+        decided.chain(accepted).chain(corrected).map(|(day, contest)| (day, voting_day(contest))).collect();
+    let late = runoffs().filter_map(|(contest, day)| check_runoff_deadline(contest, election.date, day));
+    late.chain(dates.into_iter().filter_map(|(day, voting_day)| check_not_before_vote(day, voting_day))).collect()
 }
 
-fn too_late(runoff: &Contest, first: Date, day: Date) -> Option<Finding> {
+fn check_runoff_deadline(runoff: &Contest, first: Date, day: Date) -> Option<Finding> {
     let matter = match runoff.kind {
         ContestKind::President => Matter::PresidentRepeatVoting,
         ContestKind::MajilisConstituency => Matter::MajilisRepeatVoting,
@@ -44,7 +51,7 @@ fn too_late(runoff: &Contest, first: Date, day: Date) -> Option<Finding> {
     (day > last).then(|| notice(&warning).about(&runoff.id))
 }
 
-fn too_early(day: Date, voting: Date) -> Option<Finding> {
+fn check_not_before_vote(day: Date, voting: Date) -> Option<Finding> {
     let warning = say!("A decision or correction is dated {day}, before the vote of {voting}.");
     (day < voting).then(|| notice(&warning))
 }

@@ -1,18 +1,18 @@
-//! A fast path for coded rows with one figure, in any order. Each rule of a description looks at a single cell or name,
-//! so a row whose cells and names have all been counted before means what they meant then.
+//! A fast path for dictionary-encoded rows with one figure, in any order. Each rule in a description tests a single
+//! cell or name, so a row can be resolved from the cache if each of its cells and names has occurred in a counted row.
 
 use rustc_hash::FxHashMap;
 use saylau_sheets::coded::Dictionary;
 use saylau_sheets::sheet::Row;
 
 use super::columns::{DescribedColumns, PlaceColumns};
-use super::found::{Figure, PlaceKey};
+use super::packed::{Figure, PlaceKey};
 use crate::readers::unused::{CellKind, UnusedTracker, cell_kind};
 
-/// So many combinations of codes are looked up by position, and any further ones by their hash.
-const LISTED_KEYS: usize = 1 << 20;
+/// The number of code combinations stored in a dense array. Additional combinations are stored in a hash map.
+const MAX_DENSE_KEYS: usize = 1 << 20;
 
-/// A row among the codes of a block.
+/// A row in a block of dictionary-encoded columns.
 #[derive(Clone, Copy)]
 pub(super) struct CodedRow<'b> {
     pub columns: &'b [Vec<u32>],
@@ -26,21 +26,22 @@ impl CodedRow<'_> {
     }
 }
 
-/// What the cells of some columns meant together.
-struct Meanings<T> {
-    /// Each column, and how many codes it has.
+/// A map from the combined codes of several columns to a resolved value.
+struct CodeMap<T> {
+    /// Each column's index and number of distinct codes.
     columns: Vec<(usize, usize)>,
-    listed: Vec<Option<T>>,
-    others: FxHashMap<usize, T>,
+    dense: Vec<Option<T>>,
+    sparse: FxHashMap<usize, T>,
 }
 
-impl<T: Copy> Meanings<T> {
-    /// `None` if the combinations are too many to be numbered.
+impl<T: Copy> CodeMap<T> {
+    /// Creates an empty map. Returns `None` if the number of code combinations overflows a `usize`.
     fn new(columns: &[usize], dictionaries: &[Dictionary]) -> Option<Self> {
-        // A column that is taken from the name of the file has no codes, and is the same in every row.
-        let columns: Vec<_> = columns.iter().filter_map(|&at| Some((at, dictionaries.get(at)?.count()))).collect();
+        // A column derived from the file name has no codes and is the same in every row.
+        let columns: Vec<_> =
+            columns.iter().filter_map(|&index| Some((index, dictionaries.get(index)?.count()))).collect();
         let keys = columns.iter().try_fold(1_usize, |keys, (_, codes)| keys.checked_mul(*codes))?;
-        Some(Self { columns, listed: vec![None; keys.min(LISTED_KEYS)], others: FxHashMap::default() })
+        Some(Self { columns, dense: vec![None; keys.min(MAX_DENSE_KEYS)], sparse: FxHashMap::default() })
     }
 
     #[inline]
@@ -51,60 +52,61 @@ impl<T: Copy> Meanings<T> {
     #[inline]
     fn get(&self, row: CodedRow) -> Option<T> {
         let key = self.key(row);
-        self.listed.get(key).copied().unwrap_or_else(|| self.others.get(&key).copied())
+        self.dense.get(key).copied().unwrap_or_else(|| self.sparse.get(&key).copied())
     }
 
-    fn set(&mut self, row: CodedRow, meaning: T) {
+    fn set(&mut self, row: CodedRow, value: T) {
         let key = self.key(row);
-        match self.listed.get_mut(key) {
-            Some(listed) => *listed = Some(meaning),
-            None => _ = self.others.insert(key, meaning),
+        match self.dense.get_mut(key) {
+            Some(slot) => *slot = Some(value),
+            None => _ = self.sparse.insert(key, value),
         }
     }
 }
 
-/// The meanings of the codes in the rows that were counted.
+/// A cache of the resolved values of the codes seen in counted rows.
 pub(super) struct CodeCache {
     /// The contest, constituency, region, station, choice and part.
-    names: [Meanings<u32>; 6],
-    votes: Meanings<u64>,
+    names: [CodeMap<u32>; 6],
+    votes: CodeMap<u64>,
     /// The remaining columns, which are unused or only filter rows.
     others: Vec<usize>,
-    /// The kind of each of their cells, by column and code.
+    /// The kind of each cell in the remaining columns, indexed by column and code.
     kinds: Vec<Vec<Option<CellKind>>>,
 }
 
 impl CodeCache {
-    /// Creates an empty cache; `None` if rows have several figures.
+    /// Creates an empty cache. Returns `None` if rows have several figures.
     pub fn new(columns: &DescribedColumns, dictionaries: &[Dictionary]) -> Option<Self> {
         let ([group], []) = (&columns.groups[..], &columns.sums[..]) else { return None };
         let [(votes, _)] = group.votes[..] else { return None };
         let PlaceColumns { contest, station, region, constituency } = &columns.place;
-        let spelt_in: [&[usize]; 6] =
+        let name_columns: [&[usize]; 6] =
             [contest, constituency.as_slice(), region.as_slice(), station, &group.choice, &columns.parts];
-        let names = spelt_in.iter().map(|columns| Meanings::new(columns, dictionaries)).collect::<Option<Vec<_>>>()?;
-        let is_other = |at: &usize| *at != votes && !spelt_in.iter().any(|columns| columns.contains(at));
+        let names =
+            name_columns.iter().map(|columns| CodeMap::new(columns, dictionaries)).collect::<Option<Vec<_>>>()?;
+        let is_other = |index: &usize| *index != votes && !name_columns.iter().any(|columns| columns.contains(index));
         Some(Self {
             names: names.try_into().ok()?,
-            votes: Meanings::new(&[votes], dictionaries)?,
+            votes: CodeMap::new(&[votes], dictionaries)?,
             others: (0..dictionaries.len()).filter(is_other).collect(),
             kinds: dictionaries.iter().map(|cells| vec![None; cells.count()]).collect(),
         })
     }
 
-    /// Remembers what a counted row meant.
-    pub fn learn(&mut self, codes: CodedRow, row: &Row, place: PlaceKey, figure: Figure) {
+    /// Caches the resolved values of a counted row.
+    pub fn insert(&mut self, codes: CodedRow, row: &Row, place: PlaceKey, figure: Figure) {
         let names = [place.contest, place.constituency, place.region, place.station, figure.choice, figure.part];
-        self.names.iter_mut().zip(names).for_each(|(meanings, name)| meanings.set(codes, name));
+        self.names.iter_mut().zip(names).for_each(|(map, name)| map.set(codes, name));
         self.votes.set(codes, figure.number);
         for &column in &self.others {
             self.kinds[column][codes.code(column) as usize] = Some(cell_kind(row, column));
         }
     }
 
-    /// The place and the figure of a row in which nothing is new. Its `unused` cells are then observed.
+    /// Returns the place and figure of a row if all of its codes are cached, and records its unused cells in `unused`.
     #[inline]
-    pub fn recall(&self, codes: CodedRow, unused: &mut UnusedTracker) -> Option<(PlaceKey, Figure)> {
+    pub fn lookup(&self, codes: CodedRow, unused: &mut UnusedTracker) -> Option<(PlaceKey, Figure)> {
         let [contest, constituency, region, station, choice, part] = &self.names;
         let place = PlaceKey {
             contest: contest.get(codes)?,

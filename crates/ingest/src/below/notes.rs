@@ -1,0 +1,57 @@
+//! Copies the corrections and accepted findings of a lower commission into the combined result.
+
+use saylau_record::part_acts::{PartAcceptance, PartCorrection};
+use saylau_record::places::are_stations;
+use saylau_record::record::Record;
+use saylau_tally::correction::Corrected;
+use saylau_tally::election::Election;
+use saylau_tally::finding::{Finding, LaterCode, Severity};
+use saylau_tally::outcome::Value;
+use saylau_tally::text::Id;
+
+use super::papers::Paper;
+
+/// Returns notes that describe the `record` of `part`, with identifiers translated to those of the combined `election`.
+pub(super) fn build(part: &str, record: &Record, papers: &[Paper], election: &Election) -> Vec<Finding> {
+    let target_contest = |paper: &Paper| &election.contests[paper.contest];
+    let corrections = PartCorrection::of_part(part, record).into_iter().filter_map(|mut entry| {
+        let correction_data = &mut entry.correction;
+        let paper = papers.iter().find(|paper| {
+            (&paper.source_ids.0, &paper.source_ids.1) == (&correction_data.contest, &correction_data.constituency)
+        })?;
+        correction_data.contest = target_contest(paper).id.clone();
+        correction_data.constituency = target_contest(paper).constituencies[paper.constituency].id.clone();
+        if let Corrected::Option(id) = &mut correction_data.figure {
+            translate_option_id(id, [paper]);
+        }
+        Some(entry.note())
+    });
+    let acceptances = PartAcceptance::of_part(part, record).into_iter().map(|mut entry| {
+        let contest = entry.finding.contest.take();
+        let matching: Vec<&Paper> =
+            papers.iter().filter(|paper| Some(&paper.source_ids.0) == contest.as_ref()).collect();
+        entry.finding.contest = matching.first().map(|paper| target_contest(paper).id.clone());
+        for value in entry.finding.values.values_mut() {
+            match value {
+                Value::Option(id) => translate_option_id(id, matching.iter().copied()),
+                Value::Options(ids) => ids.iter_mut().for_each(|id| translate_option_id(id, matching.iter().copied())),
+                _ => {}
+            }
+        }
+        entry.note()
+    });
+    let non_station_contests = record.election.contests.iter().filter(|contest| !are_stations(record, contest));
+    let not_stations = non_station_contests.filter_map(|contest| {
+        let paper = papers.iter().find(|paper| paper.source_ids.0 == contest.id)?;
+        let note = LaterCode::PartNotStations.finding(Severity::Note).about(&target_contest(paper).id);
+        Some(note.with("part", Value::Text(part.to_owned())))
+    });
+    corrections.chain(acceptances).chain(not_stations).collect()
+}
+
+/// Replaces a lower commission's option identifier with the corresponding identifier in the combined election.
+fn translate_option_id<'p>(id: &mut Id, papers: impl IntoIterator<Item = &'p Paper>) {
+    if let Some(target) = papers.into_iter().find_map(|paper| paper.options.get(id)) {
+        *id = target.clone();
+    }
+}
