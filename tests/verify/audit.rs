@@ -156,7 +156,11 @@ fn an_audit_is_signed_and_verified_like_the_result_that_it_is_of() {
     assert!(confirmed.stdout.contains("✓ Confirmed"), "{}", confirmed.stdout);
     let keys = "fixtures/oddities/a-commission-of-seven/keys";
     let stranger = nation.run(&["sign", "result-audit", "--key", &format!("{keys}/stranger")]);
-    assert!(stranger.code == Some(2) && stranger.stderr.contains("is no member's"), "{}", stranger.stderr);
+    assert!(
+        stranger.code == Some(2) && stranger.stderr.contains("does not belong to a commission member"),
+        "{}",
+        stranger.stderr
+    );
     for member in ["aigul", "bolat", "elena", "galina"] {
         let signed = nation.done(&["sign", "result-audit", "--key", &format!("{keys}/{member}")]);
         assert!(signed.contains("✓ Confirmed") && signed.contains("SHA-256 audit.json"), "{signed}");
@@ -230,7 +234,7 @@ fn an_audit_is_signed_and_verified_like_the_result_that_it_is_of() {
     assert!(other.code == Some(1) && other.stdout.contains("audit.json, record_sha256"), "{}", other.stdout);
     fs::rename(nation.0.path().join("result"), nation.0.path().join("other/result")).unwrap();
     let alone = verify(&[]);
-    assert!(alone.code == Some(2) && alone.stderr.contains("does not lie beside it"), "{}", alone.stderr);
+    assert!(alone.code == Some(2) && alone.stderr.contains("cannot find the audited result"), "{}", alone.stderr);
     assert_eq!(verify(&["--inputs", "other/result"]).code, Some(0));
 }
 

@@ -99,7 +99,7 @@ fn four_of_seven_suffice_and_three_do_not() {
     let before = own_files(&out);
     let unsigned = required(&out);
     assert_eq!(unsigned.code, Some(1));
-    assert!(unsigned.stdout.contains("expected 4 members who signed, found 0"), "{}", unsigned.stdout);
+    assert!(unsigned.stdout.contains("expected 4 member signatures, found 0"), "{}", unsigned.stdout);
     assert_eq!(verify(&out).code, Some(0), "a result that is not signed yet is no false one");
     signed_by(&out, &["aigul", "bolat", "elena"]);
     assert_eq!(required(&out).code, Some(1));
@@ -140,7 +140,7 @@ fn keys_that_only_the_result_names_are_nobodys() {
     signed_by(&out, &["aigul", "bolat", "elena", "galina"]);
     let alone = saylau([Path::new("verify"), &out, Path::new("--require-signatures")]);
     assert_eq!(alone.code, Some(1));
-    assert!(alone.stdout.contains("name them with --commission"), "{}", alone.stdout);
+    assert!(alone.stdout.contains("pass them with --commission"), "{}", alone.stdout);
     // A forger keeps the names, and puts the keys of others beside them.
     let real = fs::read_to_string(election().join("election.toml")).unwrap();
     let published = scratch.path().join("published.toml");
@@ -432,7 +432,7 @@ fn a_key_that_does_not_serve_is_refused_with_the_way_out() {
     let (scratch, out) = certified();
     let stranger = sign(&out, "--key", &key("stranger"));
     assert_eq!(stranger.code, Some(2));
-    assert!(stranger.stderr.contains("is no member's"), "{}", stranger.stderr);
+    assert!(stranger.stderr.contains("does not belong to a commission member"), "{}", stranger.stderr);
     let broken = scratch.path().join("broken");
     fs::write(&broken, "-----BEGIN OPENSSH PRIVATE KEY-----\nAAAA\n-----END OPENSSH PRIVATE KEY-----\n").unwrap();
     for file in [broken, election().join("election.toml"), scratch.path().join("nothing")] {

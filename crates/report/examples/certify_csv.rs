@@ -1,4 +1,4 @@
-//! Takes a CSV of ballots to a certified report: `certify_csv ballots.csv result`.
+//! Certifies a CSV file of ballots: `certify_csv ballots.csv result`.
 
 use saylau_ingest::{ContestKind, Import};
 use saylau_report::{Language, certify};

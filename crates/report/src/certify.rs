@@ -1,4 +1,4 @@
-//! Certifies the count of an import, and writes the result beside its inputs.
+//! Certifies an imported count and writes the result next to its inputs.
 
 use std::fs::{self, OpenOptions};
 use std::io;
@@ -23,12 +23,12 @@ pub struct Report<'c> {
     documents: Documents,
 }
 
-/// Why a count was not certified, or its result not written.
+/// An error that occurred while certifying a count or writing its result.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum CertifyError {
-    /// Findings are blocking, stations are missing, or a tie is open. Holds each reason in English, with its file and
-    /// line.
+    /// A finding is blocking, stations are missing, or a tie is unresolved. Contains each reason in English, with its
+    /// file and line.
     #[error("not certified: {}", .0.join("\n"))]
     Refused(Vec<String>),
     /// The law cannot be applied to the count.
@@ -37,25 +37,26 @@ pub enum CertifyError {
     /// The count was read [without digests](saylau_ingest::Import::without_digests).
     #[error("a count without digests cannot be certified")]
     NoDigests,
-    /// The folder for the inputs exists and has other content.
+    /// The input folder already exists with different contents.
     #[error("{} holds other inputs; remove it, or write to another folder", .0.display())]
     InputsExist(PathBuf),
     /// An input was changed after it was counted.
     #[error("{0} has changed since it was counted")]
     InputChanged(String),
-    /// The documents could not be made or written.
+    /// The documents could not be rendered or written.
     #[error(transparent)]
     Documents(#[from] RecordError),
 }
 
-/// Certifies a count. Nothing is written.
+/// Certifies a count without writing any files.
 ///
 /// # Errors
-/// Fails if a finding is blocking, the outcome is open, or the count has no digests.
+///
+/// Returns an error if a finding is blocking, the outcome is unresolved, or the count has no digests.
 pub fn certify(count: &Count) -> Result<Report<'_>, CertifyError> {
     let certification = count.decided().certification(false)?;
     if !certification.can_be_certified() {
-        return Err(CertifyError::Refused(reasons(&certification)));
+        return Err(CertifyError::Refused(refusal_reasons(&certification)));
     }
     count.outcomes().map_err(CertifyError::Law)?;
     if certification.sources.iter().any(|source| source.sha256.is_empty()) {
@@ -65,11 +66,11 @@ pub fn certify(count: &Count) -> Result<Report<'_>, CertifyError> {
     Ok(Report { count, certification, documents })
 }
 
-fn reasons(certification: &Certification) -> Vec<String> {
+fn refusal_reasons(certification: &Certification) -> Vec<String> {
     let causes: Vec<_> = certification.open_causes().cloned().collect();
     let findings = finding_messages(&causes, &[], Some(certification.election), Language::English);
     let findings = findings.iter().map(|message| {
-        let place = message.finding.place.as_ref().map(|place| findings_csv::place(place) + ": ");
+        let place = message.finding.place.as_ref().map(|place| findings_csv::format_place(place) + ": ");
         place.unwrap_or_default() + &message.with_station(Language::English)
     });
     let questions = open_questions(certification, Language::English).into_iter().map(|question| question.message);
@@ -77,15 +78,15 @@ fn reasons(certification: &Certification) -> Vec<String> {
 }
 
 impl Report<'_> {
-    /// Returns who won, in a sentence or two.
+    /// Returns a sentence or two that announce the outcome.
     pub fn headline(&self, language: Language) -> String {
         who_won(self.documents.record(), &Words::of(language)).join("\n")
     }
 
     /// Returns the warnings, the outcome, the table of votes, the law and the assumptions, as text for a terminal.
     pub fn text(&self, language: Language) -> String {
-        let told = self.documents.told().iter().filter(|finding| finding.severity == Severity::Warning);
-        let findings: Vec<_> = self.count.findings().iter().chain(told).cloned().collect();
+        let late_warnings = self.documents.told().iter().filter(|finding| finding.severity == Severity::Warning);
+        let findings: Vec<_> = self.count.findings().iter().chain(late_warnings).cloned().collect();
         let all = Certification { findings: &findings, ..self.certification.clone() };
         render_warnings(&all, language, &|_, _| None) + &render_text(self.documents.record(), language, false)
     }
@@ -95,14 +96,15 @@ impl Report<'_> {
         &self.documents
     }
 
-    /// Writes the documents into the folder `out`, and the inputs into `OUT-election` beside it. Returns the second
-    /// folder, which `saylau verify OUT --inputs OUT-election` counts again.
+    /// Writes the documents to the folder `out` and the inputs to its sibling `OUT-election`. Returns the input folder,
+    /// which `saylau verify OUT --inputs OUT-election` recounts.
     ///
-    /// Each folder is written whole or not at all. An earlier result in `out` is replaced unless it is signed. Copies
-    /// of files keep their permissions; on Unix, copies of bytes are readable by their owner only.
+    /// Each folder is written atomically. An earlier result in `out` is replaced unless it is signed. Copied files keep
+    /// their permissions; on Unix, in-memory inputs are written as readable by the owner only.
     ///
     /// # Errors
-    /// Fails if either folder holds something else, an input has changed, or writing fails.
+    ///
+    /// Returns an error if either folder has unrelated contents, an input has changed, or writing fails.
     pub fn write(&self, out: impl AsRef<Path>) -> Result<PathBuf, CertifyError> {
         let out: PathBuf = out.as_ref().components().collect();
         let mut inputs = out.clone().into_os_string();
@@ -119,22 +121,23 @@ impl Report<'_> {
     }
 
     fn write_inputs(&self, folder: &Path) -> Result<(), CertifyError> {
-        let failed = |source| staging::failed(folder, source);
-        fs::create_dir_all(staging::parent(folder)).map_err(failed)?;
+        let write_error = |source| staging::failed(folder, source);
+        fs::create_dir_all(staging::parent(folder)).map_err(write_error)?;
         let staging = Staging::of(folder)?;
-        let fresh = staging.join("election");
+        let staged = staging.join("election");
         for (file, name) in self.count.files() {
-            copy(file, &fresh.join(name)).map_err(failed)?;
+            copy_file(file, &staged.join(name)).map_err(write_error)?;
         }
-        staging::write_file(&fresh.join("election.toml"), self.count.election_toml().as_bytes()).map_err(failed)?;
-        if let Some(name) = self.first_difference(&fresh) {
+        staging::write_file(&staged.join("election.toml"), self.count.election_toml().as_bytes())
+            .map_err(write_error)?;
+        if let Some(name) = self.first_difference(&staged) {
             return Err(CertifyError::InputChanged(name.to_owned()));
         }
-        staging::sync_folder(&fresh).map_err(failed)?;
+        staging::sync_folder(&staged).map_err(write_error)?;
         Ok(staging.put("election", folder)?)
     }
 
-    /// Returns the name of the first input that `folder` does not have as it was counted.
+    /// Returns the name of the first input that is missing from `folder` or differs from what was counted.
     fn first_difference(&self, folder: &Path) -> Option<&str> {
         let digest = |name: &str| InputPath::on_disk(&folder.join(name)).sha256().ok();
         let differs =
@@ -143,8 +146,8 @@ impl Report<'_> {
     }
 }
 
-/// Copies a file and flushes the copy, which others cannot read before it has the permissions of the original.
-fn copy(file: &InputPath, to: &Path) -> io::Result<()> {
+/// Copies a file and syncs it to disk. The copy is private until it receives the permissions of the original.
+fn copy_file(file: &InputPath, to: &Path) -> io::Result<()> {
     fs::create_dir_all(staging::parent(to))?;
     let mut options = OpenOptions::new();
     #[cfg(unix)]

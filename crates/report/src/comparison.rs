@@ -1,6 +1,6 @@
-//! Two results of one election side by side: the provisional and the final one, say, or before and after a correction.
+//! Compares two results of the same election, such as a provisional and a final one.
 //!
-//! What is compared is what the results say; whether either is true is for `verify`.
+//! The results are taken at face value. Use `verify` to check that they are correct.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -22,50 +22,50 @@ use saylau_record::signatures::{SignatureFiles, Signatures};
 use saylau_record::state::State;
 use saylau_record::{digest, results_csv};
 
-/// What differs between two results.
+/// The differences between two results.
 #[derive(Clone, Debug, Serialize)]
 pub struct Comparison {
-    /// Whether nothing differs, but perhaps the program that made them.
+    /// Whether the results are equal, ignoring the program version that wrote them.
     pub equal: bool,
     /// The two results.
     pub results: [ComparedResult; 2],
-    /// The members of the record that differ, by name; what they hold is compared below where it is figures or outcomes.
+    /// The names of the record fields that differ. Figures and outcomes are compared in detail in `contests`.
     pub members: Vec<String>,
-    /// What differs in each contest, in the order of the first result; contests without a difference are left out.
+    /// The contests that differ, in the order of the first result.
     pub contests: Vec<ComparedContest>,
-    /// The findings of the first result that the second does not have.
+    /// The findings that only the first result has.
     pub findings_gone: Vec<ComparedFinding>,
-    /// The findings of the second result that the first does not have.
+    /// The findings that only the second result has.
     pub findings_new: Vec<ComparedFinding>,
-    /// Both records, for the text.
+    /// Both records, used to render the comparison.
     #[serde(skip)]
     pub(crate) records: [Record; 2],
 }
 
-/// One of the two results.
+/// A summary of one of the compared results.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ComparedResult {
     /// The SHA-256 digest of `record.json`.
     pub record_sha256: String,
-    /// What it is called.
+    /// The status of the result.
     pub state: State,
     /// The edition of the law.
     pub edition: String,
-    /// The digest of the record that this one says it replaces.
+    /// The digest of the record that this result claims to replace.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replaces: Option<String>,
 }
 
-/// What differs in one contest.
+/// The differences within one contest.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ComparedContest {
     /// The contest.
     pub contest: Id,
     /// The outcomes that differ.
     pub outcomes: Vec<ComparedOutcome>,
-    /// The sums of constituencies that differ.
+    /// The constituency totals that differ.
     pub sums: Vec<ComparedFigures>,
-    /// The stations that differ; of one that only one result has, the figures are those it brings or takes away.
+    /// The stations that differ. If only one result has a station, all of its figures are listed.
     pub stations: Vec<ComparedFigures>,
 }
 
@@ -76,7 +76,7 @@ pub struct ComparedOutcome {
     pub constituency: Id,
     /// The outcome in the first result.
     pub first: Option<Outcome>,
-    /// The outcome in the second.
+    /// The outcome in the second result.
     pub second: Option<Outcome>,
 }
 
@@ -85,81 +85,87 @@ pub struct ComparedOutcome {
 pub struct ComparedFigures {
     /// The constituency.
     pub constituency: Id,
-    /// The station; absent for a sum.
+    /// The station, or `None` for a constituency total.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub station: Option<Id>,
-    /// In which results it stands.
+    /// The results that contain the station or constituency.
     pub held: Held,
     /// The figures that differ.
     pub figures: Vec<ComparedFigure>,
 }
 
-/// In which of two results something stands.
+/// Which of the two compared results contain an item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Held {
-    /// In both.
+    /// Both results.
     Both,
-    /// In the first only.
+    /// Only the first result.
     First,
-    /// In the second only.
+    /// Only the second result.
     Second,
 }
 
 /// A figure that differs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ComparedFigure {
-    /// The figure.
+    /// The option or account that the figure counts.
     pub figure: Corrected,
-    /// What it is in the first result; absent where it is not reported.
+    /// The value in the first result, or `None` if it is not reported.
     pub first: Option<u64>,
-    /// What it is in the second.
+    /// The value in the second result, or `None` if it is not reported.
     pub second: Option<u64>,
 }
 
-/// A finding that one result has and the other has not.
+/// A finding that appears in only one of the results.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct ComparedFinding {
-    /// Its code.
+    /// The finding's code.
     pub code: String,
-    /// Its severity.
+    /// The finding's severity.
     pub severity: String,
-    /// Its contest; empty where it has none.
+    /// The contest, or an empty string if there is none.
     pub contest: String,
-    /// Its station; empty where it has none.
+    /// The station, or an empty string if there is none.
     pub station: String,
-    /// What it says, in English.
+    /// The message, in English.
     pub message: String,
 }
 
-/// Compares the results in two folders; they must be of one election.
+/// Compares the results in two folders.
+///
+/// # Errors
+///
+/// Returns an error if either result is unreadable or damaged, or if the results belong to different elections.
 pub fn compare(first: &Path, second: &Path) -> Result<Comparison, Error> {
-    let (one, other) = (Read::at(first)?, Read::at(second)?);
-    let (a, b) = (&one.record, &other.record);
-    let contests = |record: &Record| record.election.contests.iter().map(|one| one.id.clone()).collect::<BTreeSet<_>>();
-    if a.election.id != b.election.id || a.election.date != b.election.date || contests(a) != contests(b) {
-        let say = |record: &Record| format!("`{}` of {}", record.election.id, record.election.date);
-        return Err(Error::OtherElection { first: say(a), second: say(b) });
-    }
-    let members = differing_members(a, b)?;
-    let compared = a.election.contests.iter().map(|contest| compared_contest(&one, &other, &contest.id));
-    let compared: Vec<_> = compared.collect();
-    let (gone, new) = (without(&one.findings, &other.findings), without(&other.findings, &one.findings));
+    let (left, right) = (LoadedResult::load(first)?, LoadedResult::load(second)?);
+    let (a, b) = (&left.record, &right.record);
     let contests =
-        compared.into_iter().filter(|one| !(one.outcomes.is_empty() && one.sums.is_empty() && one.stations.is_empty()));
+        |record: &Record| record.election.contests.iter().map(|contest| contest.id.clone()).collect::<BTreeSet<_>>();
+    if a.election.id != b.election.id || a.election.date != b.election.date || contests(a) != contests(b) {
+        let describe = |record: &Record| format!("`{}` of {}", record.election.id, record.election.date);
+        return Err(Error::OtherElection { first: describe(a), second: describe(b) });
+    }
+    let members = differing_fields(a, b)?;
+    let compared = a.election.contests.iter().map(|contest| compare_contest(&left, &right, &contest.id));
+    let compared: Vec<_> = compared.collect();
+    let (gone, new) = (subtract(&left.findings, &right.findings), subtract(&right.findings, &left.findings));
+    let contests = compared
+        .into_iter()
+        .filter(|diff| !(diff.outcomes.is_empty() && diff.sums.is_empty() && diff.stations.is_empty()));
     Ok(Comparison {
         equal: members.is_empty(),
-        results: [one.compared(), other.compared()],
+        results: [left.summary(), right.summary()],
         members,
         contests: contests.collect(),
         findings_gone: gone,
         findings_new: new,
-        records: [one.record, other.record],
+        records: [left.record, right.record],
     })
 }
 
-/// One result as far as it is compared.
-pub(crate) struct Read {
+/// The parts of a result that are loaded for comparison.
+pub(crate) struct LoadedResult {
     pub(crate) record: Record,
     pub(crate) sha256: String,
     signatures: Signatures,
@@ -167,8 +173,8 @@ pub(crate) struct Read {
     findings: Vec<ComparedFinding>,
 }
 
-impl Read {
-    pub(crate) fn at(folder: &Path) -> Result<Self, Error> {
+impl LoadedResult {
+    pub(crate) fn load(folder: &Path) -> Result<Self, Error> {
         let record = record_at(folder)?;
         let read = |name: &str| result_file(&folder.join(name));
         let damaged = |name: &str, reason: String| Error::Damaged { path: folder.join(name), reason };
@@ -177,11 +183,12 @@ impl Read {
         let sha256 = digest::sha256(&bytes);
         let results = read("results.csv")?;
         let counts = results_csv::read(&results, &record).map_err(|reason| damaged("results.csv", reason))?;
-        let findings = findings_csv::rows(&read("findings.csv")?).map_err(|reason| damaged("findings.csv", reason))?;
+        let findings =
+            findings_csv::parse_rows(&read("findings.csv")?).map_err(|reason| damaged("findings.csv", reason))?;
         Ok(Self { record, sha256, signatures, counts, findings })
     }
 
-    fn compared(&self) -> ComparedResult {
+    fn summary(&self) -> ComparedResult {
         ComparedResult {
             record_sha256: self.sha256.clone(),
             state: State::of(&self.record, Some(&self.signatures)),
@@ -190,12 +197,12 @@ impl Read {
         }
     }
 
-    fn ballot(&self, contest: &Id, constituency: &Id) -> Option<&Constituency> {
+    fn constituency(&self, contest: &Id, constituency: &Id) -> Option<&Constituency> {
         self.record.election.contest(contest)?.constituency(constituency)
     }
 
     fn figures(&self, contest: &Id, constituency: &Id, count: &Count) -> BTreeMap<Corrected, u64> {
-        let options = self.ballot(contest, constituency).map_or(&[][..], |ballot| &ballot.options);
+        let options = self.constituency(contest, constituency).map_or(&[][..], |ballot| &ballot.options);
         let votes = options.iter().zip(&count.votes);
         let votes = votes.map(|(option, votes)| (Corrected::Option(option.id.clone()), *votes));
         let accounts = count.accounts.iter().map(|(account, figure)| (Corrected::Account(*account), figure.sum));
@@ -215,12 +222,12 @@ impl Read {
     fn outcomes(&self, contest: &Id) -> BTreeMap<&Id, &Outcome> {
         let results = self.record.results.iter().filter(|result| result.contest == *contest);
         let all = results.flat_map(|result| &result.determinations);
-        all.map(|one: &Determination| (&one.constituency, &one.outcome)).collect()
+        all.map(|determination: &Determination| (&determination.constituency, &determination.outcome)).collect()
     }
 }
 
-fn compared_contest(one: &Read, other: &Read, contest: &Id) -> ComparedContest {
-    let (a, b) = (one.outcomes(contest), other.outcomes(contest));
+fn compare_contest(left: &LoadedResult, right: &LoadedResult, contest: &Id) -> ComparedContest {
+    let (a, b) = (left.outcomes(contest), right.outcomes(contest));
     let constituencies: BTreeSet<_> = a.keys().chain(b.keys()).copied().collect();
     let outcomes = constituencies.into_iter().filter(|id| a.get(id) != b.get(id)).map(|id| ComparedOutcome {
         constituency: id.clone(),
@@ -228,13 +235,15 @@ fn compared_contest(one: &Read, other: &Read, contest: &Id) -> ComparedContest {
         second: b.get(id).map(|outcome| (*outcome).clone()),
     });
     let figures = |constituency: &Id, station: Option<&Id>, a: Option<&Count>, b: Option<&Count>| {
-        let of = |read: &Read, count: Option<&Count>| count.map(|count| read.figures(contest, constituency, count));
-        different(constituency, station, of(one, a), of(other, b))
+        let figures_in = |result: &LoadedResult, count: Option<&Count>| {
+            count.map(|count| result.figures(contest, constituency, count))
+        };
+        compare_figures(constituency, station, figures_in(left, a), figures_in(right, b))
     };
-    let (a, b) = (one.sums(contest), other.sums(contest));
+    let (a, b) = (left.sums(contest), right.sums(contest));
     let ids: BTreeSet<_> = a.keys().chain(b.keys()).copied().collect();
     let sums = ids.into_iter().filter_map(|id| figures(id, None, a.get(id).copied(), b.get(id).copied()));
-    let (a, b) = (one.stations(contest), other.stations(contest));
+    let (a, b) = (left.stations(contest), right.stations(contest));
     let ids: BTreeSet<_> = a.keys().chain(b.keys()).copied().collect();
     let stations = ids.into_iter().filter_map(|id| {
         let count = |rows: &BTreeMap<(&Id, &Id), &StationCount>| rows.get(&id).map(|row| row.count.clone());
@@ -248,7 +257,7 @@ fn compared_contest(one: &Read, other: &Read, contest: &Id) -> ComparedContest {
     }
 }
 
-fn different(
+fn compare_figures(
     constituency: &Id,
     station: Option<&Id>,
     a: Option<BTreeMap<Corrected, u64>>,
@@ -274,21 +283,21 @@ fn different(
     differs.then(|| ComparedFigures { constituency: constituency.clone(), station: station.cloned(), held, figures })
 }
 
-/// The members of two records that differ, but for the program, which is no part of a result. The digests hold what the record has
-/// no room for: every station, finding and row set aside.
-fn differing_members(a: &Record, b: &Record) -> Result<Vec<String>, Error> {
+/// Returns the names of the record fields that differ, ignoring `program`. Stations, findings and rejected rows are
+/// covered by the record's digests.
+fn differing_fields(a: &Record, b: &Record) -> Result<Vec<String>, Error> {
     let value = |record: &Record| {
         serde_json::to_value(record).map_err(|error| Error::Document { file: "record.json", reason: error.to_string() })
     };
     let (a, b) = (value(a)?, value(b)?);
     let names = |value: &Value| value.as_object().into_iter().flat_map(|members| members.keys().cloned()).collect();
     let all: BTreeSet<String> = [names(&a), names(&b)].into_iter().flat_map(|names: Vec<String>| names).collect();
-    let told = |name: &String| name != "program";
-    Ok(all.into_iter().filter(|name| told(name) && a.get(name) != b.get(name)).collect())
+    let is_compared = |name: &String| name != "program";
+    Ok(all.into_iter().filter(|name| is_compared(name) && a.get(name) != b.get(name)).collect())
 }
 
-/// The findings of `all` that `others` has fewer of.
-fn without(all: &[ComparedFinding], others: &[ComparedFinding]) -> Vec<ComparedFinding> {
+/// Returns the multiset difference of `all` and `others`.
+fn subtract(all: &[ComparedFinding], others: &[ComparedFinding]) -> Vec<ComparedFinding> {
     let mut left: BTreeMap<&ComparedFinding, usize> = BTreeMap::new();
     for finding in others {
         *left.entry(finding).or_default() += 1;

@@ -1,4 +1,4 @@
-//! All files of a result, in memory: made from a certification, and made again from it when a result is verified.
+//! The files of a result, rendered in memory from a certification. Verification renders them again.
 
 use std::borrow::Cow;
 use std::panic::RefUnwindSafe;
@@ -27,7 +27,7 @@ use saylau_record::write::{Pieces, Streamed, Written};
 use saylau_record::{deputies, digest, rejected_csv, results_csv, tree};
 use saylau_record::{part_acts, replaced};
 
-/// What the result of an election looks like in a folder.
+/// The folder layout of an election result.
 pub(crate) static ELECTION: Form = Form {
     name: say!("result"),
     key_file: "record.json",
@@ -46,57 +46,65 @@ pub(crate) static ELECTION: Form = Form {
     signed: true,
 };
 
-/// The second program, which checks a result in a browser. It is written apart from this one and lies in every result.
-pub(crate) const SECOND_PROGRAM: &str = include_str!(concat!(env!("OUT_DIR"), "/verify.html"));
+/// `verify.html`, an independent verifier that runs in a browser. Every result includes a copy.
+pub(crate) const BROWSER_VERIFIER: &str = include_str!(concat!(env!("OUT_DIR"), "/verify.html"));
 
-/// Every file of a result, and the record they are about.
+/// The files of a result, together with its record.
 #[derive(Clone, Debug)]
 pub struct Documents {
     record: Record,
-    told: Vec<Finding>,
+    late_findings: Vec<Finding>,
     stations: html::Stations,
-    /// Without `results.csv` if there are `rows`.
+    /// The rendered files. Excludes `results.csv` if `rows` is set.
     pub(crate) bundle: Bundle,
-    rows: Option<Rows>,
+    rows: Option<LazyResults>,
 }
 
 const RESULTS: &str = "results.csv";
 
-/// Whoever keeps the counts of an election for as long as its documents live.
+/// Shared ownership of an election's counts.
 #[doc(hidden)]
 pub type SharedCounts = Arc<dyn AsRef<[ContestCount]> + Send + Sync + RefUnwindSafe>;
 
-/// What `results.csv` is made of when it is needed. Its text would double the memory of a nation's count.
+/// The data from which `results.csv` is rendered on demand. Keeping its text would double the memory use of a national
+/// count.
 #[derive(Clone)]
-struct Rows {
+struct LazyResults {
     counts: SharedCounts,
-    /// All files with that one, once somebody has asked for its bytes.
+    /// All files including `results.csv`, initialised on first access.
     files: OnceLock<Vec<(&'static str, Vec<u8>)>>,
 }
 
-impl std::fmt::Debug for Rows {
+impl std::fmt::Debug for LazyResults {
     fn fmt(&self, formatter: &mut std::fmt::Formatter) -> std::fmt::Result {
-        formatter.debug_struct("Rows").finish_non_exhaustive()
+        formatter.debug_struct("LazyResults").finish_non_exhaustive()
     }
 }
 
-impl Rows {
+impl LazyResults {
     fn files(&self, record: &Record, others: &Bundle) -> &[(&'static str, Vec<u8>)] {
         self.files.get_or_init(|| {
             let results = results_csv::write(&record.election, (*self.counts).as_ref(), &record.sums);
-            with_results(others.files.clone(), results.expect("the same rows were written for their digest"))
+            insert_results(
+                others.files.clone(),
+                results.expect("these rows were already serialised to compute their digest"),
+            )
         })
     }
 }
 
-fn with_results(mut files: Vec<(&'static str, Vec<u8>)>, results: Vec<u8>) -> Vec<(&'static str, Vec<u8>)> {
+fn insert_results(mut files: Vec<(&'static str, Vec<u8>)>, results: Vec<u8>) -> Vec<(&'static str, Vec<u8>)> {
     files.insert(files.partition_point(|(name, _)| *name < RESULTS), (RESULTS, results));
     files
 }
 
-/// The digest of `results.csv`, and its bytes if they are to be `kept`.
-fn results(record: &Record, counts: &[Cow<ContestCount>], kept: bool) -> Result<(String, Option<Vec<u8>>), Error> {
-    let (mut hasher, mut bytes) = (Hasher::default(), kept.then(Vec::new));
+/// Returns the digest of `results.csv`, and also its bytes if `keep_bytes` is set.
+fn render_results(
+    record: &Record,
+    counts: &[Cow<ContestCount>],
+    keep_bytes: bool,
+) -> Result<(String, Option<Vec<u8>>), Error> {
+    let (mut hasher, mut bytes) = (Hasher::default(), keep_bytes.then(Vec::new));
     results_csv::write_in_pieces(&record.election, counts, &record.sums, &mut |piece| {
         hasher.update(piece);
         if let Some(bytes) = &mut bytes {
@@ -108,39 +116,49 @@ fn results(record: &Record, counts: &[Cow<ContestCount>], kept: bool) -> Result<
 }
 
 impl Documents {
-    /// The documents of a certification; nothing is written.
+    /// Renders the documents of a certification without writing any files.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the counts do not match the election, a sum is too large for a record, the corrections
+    /// cannot be applied, or a file cannot be rendered.
     pub fn of(certification: &Certification) -> Result<Self, Error> {
         Self::sharing(certification, None)
     }
 
-    /// The same, but `results.csv` is not held if its rows are just the `shared` counts.
+    /// Like [`of`](Self::of), but renders `results.csv` on demand if its rows are exactly the `shared` counts.
+    ///
+    /// # Errors
+    ///
+    /// Returns the same errors as [`of`](Self::of).
     #[doc(hidden)]
     pub fn sharing(certification: &Certification, shared: Option<SharedCounts>) -> Result<Self, Error> {
-        let (counts, sums) = in_order(certification)?;
-        let (counts, merged) = published(certification, counts)?;
+        let (counts, sums) = ordered_counts(certification)?;
+        let (counts, merged) = rows_to_publish(certification, counts)?;
         let findings = secrecy::silence(certification.findings, certification.sources, certification.mappings);
         let mut findings = secrecy::withhold(&findings, &merged);
-        let mut told = told(certification, &counts)?;
-        told.extend(rare_paths(certification, &sums));
+        let mut late_findings = secrecy_findings(certification, &counts)?;
+        late_findings.extend(rare_path_findings(certification, &sums));
         if !certification.provisional {
-            told.extend(deputies::notes(
+            late_findings.extend(deputies::notes(
                 certification.election,
                 &certification.edition,
                 certification.results,
                 findings.iter(),
             ));
         }
-        // The sum of a part could give away a station that is merged with one of another part.
+        // A lower commission's total could expose a station that is merged with a station of another commission.
         findings.retain(|finding| merged.is_empty() || !part_acts::has_figures(finding));
         findings.retain(|finding| !replaced::is_unchanged(finding, certification.results));
-        findings.extend(told.iter().cloned());
+        findings.extend(late_findings.iter().cloned());
         let secrecy = Secrecy { merged, min_ballots: certification.bounds().map(|(_, bound)| bound).collect() };
-        let ordered = findings_csv::ordered(&findings, certification.acceptances);
+        let ordered = findings_csv::sort_findings(&findings, certification.acceptances);
         let findings = findings_csv::write(&ordered, Some(certification.election))?;
         let rejected = if secrecy.merged.is_empty() {
             rejected_csv::write(certification.set_aside)?
         } else {
-            // A row that was not counted may hold the figures of a station in a merged row, and need not name it as others do.
+            // A rejected row may contain the figures of a merged station under a different name, so omit the text of
+            // all rows.
             let without_text = |row: &SetAside| SetAside { row: String::new(), ..row.clone() };
             rejected_csv::write(&certification.set_aside.iter().map(without_text).collect::<Vec<_>>())?
         };
@@ -170,7 +188,7 @@ impl Documents {
             results: certification.results.to_vec(),
             closeness: Vec::new(),
             certainty: Vec::new(),
-            findings: findings_csv::in_short(&ordered, rows_set_aside),
+            findings: findings_csv::summarize(&ordered, rows_set_aside),
             acceptances: certification.acceptances.to_vec(),
             commission: certification.commission.cloned(),
             replaces: certification.replaces.map(str::to_owned),
@@ -188,29 +206,29 @@ impl Documents {
         };
         Self::with_stations(
             record,
-            told,
+            late_findings,
             &counts,
             shared,
             vec![("findings.csv", findings), ("inputs.sha256", inputs), ("rejected.csv", rejected)],
         )
     }
 
-    /// Completes a record and its `files` with all that is made of the rows of stations.
+    /// Adds everything that is derived from the station rows to `record` and `files`.
     fn with_stations(
         mut record: Record,
-        told: Vec<Finding>,
+        late_findings: Vec<Finding>,
         counts: &[Cow<ContestCount>],
         shared: Option<SharedCounts>,
         mut files: Vec<(&'static str, Vec<u8>)>,
     ) -> Result<Self, Error> {
         let published = counts.iter().map(|count| &raw const **count);
         let shared = shared.filter(|shared| published.eq((**shared).as_ref().iter().map(std::ptr::from_ref)));
-        // The rows of the stations are written three times, and that takes longer than all else.
+        // The station rows are serialised three times, which dominates the run time, so do it in parallel.
         let (stations, (results, roots)) = rayon::join(
             || html::stations(&record, counts),
             || {
                 rayon::join(
-                    || results(&record, counts, shared.is_none()),
+                    || render_results(&record, counts, shared.is_none()),
                     || tree::roots(&record.election, counts, &record.secrecy.merged),
                 )
             },
@@ -226,55 +244,66 @@ impl Documents {
         files.extend([
             ("record.json", bytes),
             ("report.html", page),
-            ("verify.html", SECOND_PROGRAM.as_bytes().to_vec()),
+            ("verify.html", BROWSER_VERIFIER.as_bytes().to_vec()),
         ]);
         let mut bundle = Bundle::seal_with(&ELECTION, files, (RESULTS, sha256));
         if let Some(results) = results {
-            bundle.files = with_results(bundle.files, results);
+            bundle.files = insert_results(bundle.files, results);
         }
-        Ok(Self { record, told, stations, bundle, rows: shared.map(|counts| Rows { counts, files: OnceLock::new() }) })
+        Ok(Self {
+            record,
+            late_findings,
+            stations,
+            bundle,
+            rows: shared.map(|counts| LazyResults { counts, files: OnceLock::new() }),
+        })
     }
 
-    /// The record.
+    /// Returns the record.
     pub fn record(&self) -> &Record {
         &self.record
     }
 
-    /// The findings that are known only with the result: rows that tell how somebody voted, and the deputies of lists.
+    /// Returns the findings that arise only when the result is built: rows that reveal how someone voted, and the
+    /// deputies elected from lists.
     pub fn told(&self) -> &[Finding] {
-        &self.told
+        &self.late_findings
     }
 
-    /// The files by name, in the order of their names.
+    /// Returns the name and contents of each file, sorted by name.
     pub fn files(&self) -> &[(&'static str, Vec<u8>)] {
         self.rows.as_ref().map_or(&self.bundle.files, |rows| rows.files(&self.record, &self.bundle))
     }
 
-    /// The bytes of a file of the result.
+    /// Returns the contents of the file with the given name.
     pub fn file(&self, name: &str) -> Option<&[u8]> {
         self.bundle.file(name).or_else(|| Some(&self.files().iter().find(|(file, _)| *file == name)?.1))
     }
 
-    /// The page for whoever gets no other file of the result.
+    /// Renders a standalone report page, for readers who receive no other file of the result.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the record cannot be serialised or the page cannot be rendered.
     pub fn page_alone(&self) -> Result<Vec<u8>, Error> {
-        html::render_alone(&self.record, self.stations.clone())
+        html::render_standalone(&self.record, self.stations.clone())
     }
 
-    /// The SHA-256 digest of `record.json`: the one number that stands for the whole result.
+    /// Returns the SHA-256 digest of `record.json`, which identifies the whole result.
     pub fn record_sha256(&self) -> String {
         self.bundle.record_sha256()
     }
 }
 
-/// The page of a result that these members have signed, from its record and its `results.csv`.
-pub(crate) fn page(record: &Record, results: &[u8], signed: &[Id]) -> Result<Vec<u8>, Error> {
+/// Renders the report page from a record, its `results.csv` and the members who have signed.
+pub(crate) fn render_page(record: &Record, results: &[u8], signed: &[Id]) -> Result<Vec<u8>, Error> {
     let counts =
         results_csv::read(results, record).map_err(|reason| Error::Document { file: "report.html", reason })?;
     html::render(record, &counts, signed)
 }
 
-/// The rows as they are published: those that tell how somebody voted are merged with others, where that is asked for.
-fn published<'a>(
+/// Returns the rows to publish. If `merge_small` is set, rows that reveal how someone voted are merged with others.
+fn rows_to_publish<'a>(
     certification: &Certification,
     counts: Vec<Cow<'a, ContestCount>>,
 ) -> Result<(Vec<Cow<'a, ContestCount>>, Vec<MergedRow>), Error> {
@@ -291,8 +320,8 @@ fn published<'a>(
     Ok((rows, all))
 }
 
-/// What the published rows still tell of how somebody voted.
-fn told(certification: &Certification, counts: &[Cow<ContestCount>]) -> Result<Vec<Finding>, Error> {
+/// Returns a finding for each published row that still reveals how someone voted.
+fn secrecy_findings(certification: &Certification, counts: &[Cow<ContestCount>]) -> Result<Vec<Finding>, Error> {
     let mut findings = Vec::new();
     for ((contest, bound), count) in certification.bounds().zip(counts) {
         let found = secrecy::findings(contest, count, bound)
@@ -302,28 +331,30 @@ fn told(certification: &Certification, counts: &[Cow<ContestCount>]) -> Result<V
     Ok(findings)
 }
 
-/// A path that few ballots took may still show whoever bought a vote that it was cast.
-fn rare_paths(certification: &Certification, sums: &[ContestSums]) -> Vec<Finding> {
-    let of = |((contest, bound), sums): ((&Contest, u64), &ContestSums)| {
+/// Warns about transfer paths that few ballots took, since they could let a vote buyer confirm a vote.
+fn rare_path_findings(certification: &Certification, sums: &[ContestSums]) -> Vec<Finding> {
+    let rare_path_finding = |((contest, bound), sums): ((&Contest, u64), &ContestSums)| {
         let rare = sums.paths.values().flatten().filter(|path| path.ballots < bound).count() as u64;
         let finding = Finding::new(Code::RarePaths, Severity::Warning).about(&contest.id);
         (rare > 0).then(|| finding.with("paths", rare).with("bound", bound))
     };
-    certification.bounds().zip(sums).filter_map(of).collect()
+    certification.bounds().zip(sums).filter_map(rare_path_finding).collect()
 }
 
-/// The counts in the order of the election's contests, with their sums. A contest without a count has no stations.
-fn in_order<'a>(certification: &Certification<'a>) -> Result<(Vec<Cow<'a, ContestCount>>, Vec<ContestSums>), Error> {
+/// Returns the counts and their sums in contest order. A contest without a count gets an empty one.
+fn ordered_counts<'a>(
+    certification: &Certification<'a>,
+) -> Result<(Vec<Cow<'a, ContestCount>>, Vec<ContestSums>), Error> {
     let election = certification.election;
-    if let Some(stray) = certification.counts.iter().find(|count| election.contest(&count.contest).is_none()) {
-        return Err(Error::DoesNotFit { contest: stray.contest.to_string(), constituency: String::new() });
+    if let Some(unknown) = certification.counts.iter().find(|count| election.contest(&count.contest).is_none()) {
+        return Err(Error::DoesNotFit { contest: unknown.contest.to_string(), constituency: String::new() });
     }
     let mut counts = Vec::new();
     let mut sums = Vec::new();
     for contest in &election.contests {
         let count = certification.counts.iter().find(|count| count.contest == contest.id);
-        let none = || Cow::Owned(ContestCount { contest: contest.id.clone(), stations: Vec::new() });
-        let count = count.map_or_else(none, Cow::Borrowed);
+        let empty = || Cow::Owned(ContestCount { contest: contest.id.clone(), stations: Vec::new() });
+        let count = count.map_or_else(empty, Cow::Borrowed);
         for station in &count.stations {
             let ballot = contest.constituency(&station.constituency).map(|constituency| constituency.options.len());
             if ballot != Some(station.count.votes.len()) {
@@ -335,15 +366,15 @@ fn in_order<'a>(certification: &Certification<'a>) -> Result<(Vec<Cow<'a, Contes
         if let Some(kept) = certification.paths.iter().find(|kept| kept.contest == contest.id) {
             sum.paths.clone_from(&kept.paths);
         }
-        fits_a_record(contest, &sum)?;
+        validate_sums(contest, &sum)?;
         sums.push(sum);
         counts.push(count);
     }
     Ok((counts, sums))
 }
 
-/// Refuses a sum that no record holds, in words that lead to its protocols.
-fn fits_a_record(contest: &Contest, sums: &ContestSums) -> Result<(), Error> {
+/// Rejects a sum that is too large for a record, naming the figure so that its protocols can be found.
+fn validate_sums(contest: &Contest, sums: &ContestSums) -> Result<(), Error> {
     for (id, sum) in &sums.constituencies {
         let options = contest.constituency(id).map_or(&[][..], |constituency| &constituency.options);
         let votes = options.iter().zip(&sum.votes).map(|(option, votes)| (say!("votes for `{}`", option.id), *votes));
@@ -356,25 +387,29 @@ fn fits_a_record(contest: &Contest, sums: &ContestSums) -> Result<(), Error> {
     Ok(())
 }
 
-/// Makes the documents of a certification and puts them into the folder `out`.
+/// Renders the documents of a certification and writes them to the folder `out`.
 ///
-/// A former result there is replaced; anything else is left alone and is an error.
+/// An earlier result in `out` is replaced.
+///
+/// # Errors
+///
+/// Returns an error if [`Documents::of`] or [`Documents::write`] fails.
 pub fn write(out: &Path, certification: &Certification) -> Result<Written, Error> {
     Documents::of(certification)?.write(out)
 }
 
-/// What the results in two folders tell together, as [`Documents::disclosed_with`] says it.
-pub(crate) fn disclosed(former: &Path, out: &Path) -> Result<Option<Disclosed>, Error> {
+/// Like [`Documents::disclosed_with`], but reads both results from disk.
+pub(crate) fn find_disclosure(former: &Path, out: &Path) -> Result<Option<Disclosed>, Error> {
     match record_at(out) {
         Ok(record) => {
             let results = result_file(&out.join(RESULTS))?;
-            disclosed_by(former, &record, || &results)
+            find_disclosure_with(former, &record, || &results)
         }
         Err(_) => Ok(None),
     }
 }
 
-fn disclosed_by<'r>(
+fn find_disclosure_with<'r>(
     former: &Path,
     record: &Record,
     results: impl FnOnce() -> &'r [u8],
@@ -392,13 +427,21 @@ fn disclosed_by<'r>(
 }
 
 impl Documents {
-    /// The stations whose ballots the result in the folder `out` and this one tell together, though one of them hides them; with what stood in one row
-    /// there. Nothing where there is no result of the same election.
+    /// Returns the merged stations whose ballots can be recovered by comparing this result with the one in the folder
+    /// `out`, and the stations that shared a row there. Returns `None` if `out` has no result of the same election.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the `results.csv` of either result is unreadable or damaged.
     pub fn disclosed_with(&self, out: &Path) -> Result<Option<Disclosed>, Error> {
-        disclosed_by(out, &self.record, || self.file(RESULTS).unwrap_or_default())
+        find_disclosure_with(out, &self.record, || self.file(RESULTS).unwrap_or_default())
     }
 
-    /// Puts the documents into the folder `out`, as [`write()`] does.
+    /// Writes the documents to the folder `out`, replacing an earlier result.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if `out` contains anything other than a replaceable result, or if writing fails.
     pub fn write(&self, out: &Path) -> Result<Written, Error> {
         let (Some(rows), Record { election, sums, digests, .. }) = (&self.rows, &self.record) else {
             return self.bundle.write(out);
@@ -407,7 +450,11 @@ impl Documents {
         self.bundle.write_with(out, Some(&Streamed { name: RESULTS, sha256: &digests.results_csv, make }))
     }
 
-    /// The refusal that [`write`](Self::write) would give for what is in `out`.
+    /// Checks that [`write`](Self::write) may replace the contents of `out`.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if `out` cannot be read or contains anything other than a replaceable result.
     #[doc(hidden)]
     pub fn may_write(&self, out: &Path) -> Result<(), Error> {
         self.bundle.replaces(out).map(drop)

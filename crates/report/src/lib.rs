@@ -17,17 +17,18 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! [`certify()`] takes the [`Count`] of `saylau-ingest`, and gives the same documents as `saylau certify`. The same
-//! result always gives the same bytes, so [`verify`](fn@verify) checks one by rendering it again and comparing.
+//! [`certify()`] takes a [`Count`] from `saylau-ingest` and produces the same documents as `saylau certify`. Rendering
+//! is deterministic, so [`verify`](fn@verify) checks a result by rendering it again and comparing the bytes.
 //!
 //! # Other documents
 //!
-//! [`Documents`] holds the files of a result. [`protocol_page`] makes the protocol that a commission signs, and
-//! [`export`](fn@export) the tables for other programs. The `render_` functions give the text for a terminal.
+//! [`Documents`] contains the files of a result. [`protocol_page`] renders the protocol that a commission signs, and
+//! [`export`](fn@export) writes tables for other programs. The `render_*` functions return text for a terminal.
 
 #![forbid(unsafe_code)]
+#![warn(clippy::missing_errors_doc)]
 
-// The made elections of the tests name this crate as a stranger does; tests inside it use them too.
+// Unit tests share `tests/samples.rs`, which refers to this crate by its external name.
 #[cfg(test)]
 extern crate self as saylau_report;
 
@@ -93,5 +94,5 @@ pub use verify::{Check, CheckKind, Status, Verification, verify};
 pub use verify_audit::{AuditVerification, SLIPS, audited, is_audit, verify_audit};
 pub use verify_vote::{is_vote, verify_vote};
 #[doc(hidden)]
-pub use view::so_far::{Race, RaceLine, Rest, races};
+pub use view::live_count::{Race, RaceLine, Rest, races};
 pub use vote_record::{Vote, VoteDigests, VoteDocuments, VoteRecord};

@@ -1,7 +1,7 @@
-//! What earlier releases put into every result.
+//! Digests of the files that earlier releases included in every result.
 
-/// The second program of each release: the version that its results name, and the SHA-256 digest of their `verify.html`. Two had the version 0.1.0.
-pub(crate) const SECOND_PROGRAMS: &[(&str, &str)] = &[
+/// The program version and the SHA-256 digest of `verify.html` for each release. Two releases shared version 0.1.0.
+pub(crate) const RELEASED_VERIFIERS: &[(&str, &str)] = &[
     ("saylau 0.1.0", "9cbec449e0b10dc959feb51a304ed6f9948045bb6cafeb7188b52e0c69bc0c9f"),
     ("saylau 0.1.0", "a469edb651909a02c228db4dd8bc0466b277919bff5c345b5feddedd68854480"),
     ("saylau 0.2.0", "b2a6c29642e13424c34c8dfecf30b6f5070148d94cb0cc65d6e3e8a34e9e3bd0"),

@@ -1,22 +1,22 @@
-//! Paths in commands that are printed for people to copy.
+//! Shell quoting for paths in commands that users may copy.
 
 use std::path::Path;
 
-/// A path as one word of a command, in quotes where a shell would take it apart or change it.
+/// Formats a path as a single shell word, quoting it if necessary.
 pub fn shell_word(path: &Path) -> String {
     saylau_tally::text::shell_word(&path.display().to_string())
 }
 
 #[cfg(all(test, unix))]
 mod tests {
-    #![allow(clippy::unwrap_used, reason = "what cannot be unwrapped fails the test")]
+    #![allow(clippy::unwrap_used, reason = "a failed unwrap fails the test")]
 
     use std::process::Command;
 
     use super::*;
 
     #[test]
-    fn a_shell_reads_the_path_that_was_meant() {
+    fn quoted_path_round_trips_through_shell() {
         for path in ["a b/my result", "it's", "~", "$HOME;`x`", "a\\b*?", "сайлау/нәтиже", "out"] {
             let command = format!("printf %s {}", shell_word(Path::new(path)));
             let output = Command::new("sh").args(["-c", &command]).output().unwrap();

@@ -1,4 +1,4 @@
-//! Checks an audit without trusting anything in it: it is made again from the result, its seed and its counts.
+//! Verifies an audit by recomputing it from the result, the seed and the audit counts.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -15,13 +15,13 @@ use saylau_tally::message::{Message, say};
 use saylau_tally::text::Text;
 
 use crate::documents::ELECTION;
-use crate::verify::{CheckKind, Finding, Held, Recorded, Verification, verify_held, whole_file};
+use crate::verify::{CheckKind, CheckOutcome, StoredResult, Verifiable, Verification, file_difference, verify_stored};
 use crate::verify_vote::is_vote;
 
-/// The file with a slip to fill in by pen for each station, while there are some to count.
+/// The name of the file with a printable slip for each station. It exists only while stations remain to be counted.
 pub const SLIPS: &str = "slips.html";
 
-/// What an audit looks like in a folder.
+/// The folder layout of an audit.
 pub(crate) static AUDIT: Form = Form {
     name: say!("audit"),
     key_file: FILE,
@@ -31,61 +31,70 @@ pub(crate) static AUDIT: Form = Form {
     signed: true,
 };
 
-/// An audit that was checked.
+/// The outcome of verifying an audit.
 #[derive(Clone, Debug)]
 pub struct AuditVerification {
     /// The checks.
     pub verification: Verification,
-    /// The audit made again, and the record of the result; absent where it could not be made.
+    /// The record of the result and the recomputed audit, or `None` if the audit could not be recomputed.
     pub audit: Option<(Record, Audit)>,
 }
 
-/// Whether the folder `out` holds an audit and no result.
+/// Returns `true` if the folder `out` contains an audit rather than a result.
 pub fn is_audit(out: &Path) -> bool {
     out.join(FILE).exists() && !out.join(ELECTION.key_file).exists()
 }
 
-/// A result that verifies, and no other: an audit of changed figures would confirm them.
+/// Loads a result for auditing. The result must verify, or the audit could confirm altered figures.
+///
+/// # Errors
+///
+/// Returns an error if `result` is not a readable election result that verifies.
 pub fn audited(result: &Path) -> Result<Audited, Error> {
-    let refuse = |reason: Message| Error::NotToAudit { path: result.to_owned(), reason };
+    let reject = |reason: Message| Error::NotToAudit { path: result.to_owned(), reason };
     if is_vote(result) {
-        return Err(refuse(say!("it is the result of a vote, and an audit is of an election")));
+        return Err(reject(say!("it is the result of a parliamentary vote; only election results can be audited")));
     }
-    let held: Held<Record> = Held::read(result, &ELECTION)?;
-    if let Some(failed) = verify_held(&held, None)?.first_failure() {
+    let stored: StoredResult<Record> = StoredResult::read(result, &ELECTION)?;
+    if let Some(failed) = verify_stored(&stored, None)?.first_failure() {
         let failed = failed.difference.as_ref().map(Difference::to_string).unwrap_or_default();
-        return Err(refuse(say!("it does not verify ({failed}); `saylau verify` tells more")));
+        return Err(reject(say!("it does not verify ({failed}); run `saylau verify` for details")));
     }
-    let missing = || refuse(say!("it is not whole"));
-    let (record, results) = held.record().zip(held.file("results.csv")).ok_or_else(missing)?;
-    let counts = results_csv::read(results, record).map_err(|reason| refuse(Message::same(reason)))?;
-    let record_sha256 = digest::sha256(held.file(ELECTION.key_file).unwrap_or_default());
+    let missing = || reject(say!("it is incomplete"));
+    let (record, results) = stored.record().zip(stored.file("results.csv")).ok_or_else(missing)?;
+    let counts = results_csv::read(results, record).map_err(|reason| reject(Message::same(reason)))?;
+    let record_sha256 = digest::sha256(stored.file(ELECTION.key_file).unwrap_or_default());
     Ok(Audited { record: record.clone(), record_sha256, counts })
 }
 
-/// Checks the audit in the folder `out` against the folder of its `result`; where that is not named it is looked for beside the audit, by its digest.
+/// Verifies the audit in the folder `out` against the folder `result`. If `result` is `None`, the sibling folders of
+/// `out` are searched for the digest that the audit names.
 ///
-/// An error means that the folder could not be read, or that the result is not at hand. Everything that is wrong inside is a failed check.
+/// Problems within the audit are reported as failed checks.
+///
+/// # Errors
+///
+/// Returns an error if a folder cannot be read or the audited result cannot be found.
 pub fn verify_audit(out: &Path, result: Option<&Path>) -> Result<AuditVerification, Error> {
-    let held: Held<AuditRecord> = Held::read(out, &AUDIT)?;
-    let of = held.record().map(|record| result_of(out, &record.record_sha256, result)).transpose()?;
-    let audited = of.as_deref().map(|result| audited_by(&held, result)).transpose()?;
-    let of_result = audited.as_ref().and_then(|audited| audited.as_ref().ok());
-    let anew = of_result.zip(held.record()).map(|(audited, record)| {
-        let again = Audit::new(audited, &record.terms(), held.file(COUNTS));
-        again.map_err(|refusal| whole_file(COUNTS, say!("counts of this audit"), refusal.to_string()))
+    let stored: StoredResult<AuditRecord> = StoredResult::read(out, &AUDIT)?;
+    let result_folder = stored.record().map(|record| find_result(out, &record.record_sha256, result)).transpose()?;
+    let audited = result_folder.as_deref().map(|result| load_audited(&stored, result)).transpose()?;
+    let loaded = audited.as_ref().and_then(|audited| audited.as_ref().ok());
+    let rebuilt = loaded.zip(stored.record()).map(|(audited, record)| {
+        let recomputed = Audit::new(audited, &record.terms(), stored.file(COUNTS));
+        recomputed.map_err(|refusal| file_difference(COUNTS, say!("valid counts for this audit"), refusal.to_string()))
     });
-    let record = of_result.map(|audited| &audited.record);
-    let signatures = held.signatures(record.and_then(|record| record.commission.as_ref()));
+    let record = loaded.map(|audited| &audited.record);
+    let signatures = stored.signatures(record.and_then(|record| record.commission.as_ref()));
     let kinds = CheckKind::OF_AUDIT.into_iter();
     let kinds: Vec<_> = kinds.filter(|kind| *kind != CheckKind::Signatures || signatures.is_some()).collect();
-    let mut verification = held.verification(&kinds, None, |held, kind, record| {
-        let failed = |difference: &Difference| Finding::Failed(difference.clone());
+    let mut verification = stored.run_checks(&kinds, None, |stored, kind, record| {
+        let failed = |difference: &Difference| CheckOutcome::Failed(difference.clone());
         Some(match kind {
-            CheckKind::Digests => held.digests(&[(COUNTS, "counts_sha256", &record.counts_sha256)]),
-            CheckKind::Audited => audited.as_ref()?.as_ref().map_or_else(failed, |_| Finding::Passed),
-            CheckKind::Audit => match anew.as_ref()? {
-                Ok(anew) => follows(held, record, anew).into(),
+            CheckKind::Digests => stored.check_digests(&[(COUNTS, "counts_sha256", &record.counts_sha256)]),
+            CheckKind::Audited => audited.as_ref()?.as_ref().map_or_else(failed, |_| CheckOutcome::Passed),
+            CheckKind::Audit => match rebuilt.as_ref()? {
+                Ok(rebuilt) => check_audit(stored, record, rebuilt).into(),
                 Err(difference) => failed(difference),
             },
             CheckKind::Signatures => signatures.as_ref()?.first_wrong().into(),
@@ -94,22 +103,25 @@ pub fn verify_audit(out: &Path, result: Option<&Path>) -> Result<AuditVerificati
     })?;
     verification.signatures = signatures;
     verification.election = record.map(|record| record.election.clone());
-    let audit = record.cloned().zip(anew.and_then(Result::ok));
+    let audit = record.cloned().zip(rebuilt.and_then(Result::ok));
     Ok(AuditVerification { verification, audit })
 }
 
-/// The first thing that does not follow. The counts come first: where the seed is another one, they are of other stations.
-fn follows(held: &Held<AuditRecord>, record: &AuditRecord, anew: &Audit) -> Option<Difference> {
-    let of_record = || {
+/// Returns the first difference from the recomputed audit. The counts are compared first, since a different seed
+/// selects different stations.
+fn check_audit(stored: &StoredResult<AuditRecord>, record: &AuditRecord, rebuilt: &Audit) -> Option<Difference> {
+    let record_difference = || {
         let json = |record| serde_json::to_value(record).ok();
-        Difference::of_json(FILE, &json(&anew.record)?, &json(record)?)
+        Difference::of_json(FILE, &json(&rebuilt.record)?, &json(record)?)
     };
-    Difference::of_lines(COUNTS, &anew.counts, held.file(COUNTS)?).or_else(of_record)
+    Difference::of_lines(COUNTS, &rebuilt.counts, stored.file(COUNTS)?).or_else(record_difference)
 }
 
-/// The result of a folder, as far as it is the one that the audit is of.
-fn audited_by(held: &Held<AuditRecord>, result: &Path) -> Result<Result<Audited, Difference>, Error> {
-    let Some(record) = held.record() else { return Ok(Err(whole_file(FILE, say!("a record"), say!("nothing")))) };
+/// Loads the result in a folder, or returns a difference if it is not the audited result or does not verify.
+fn load_audited(stored: &StoredResult<AuditRecord>, result: &Path) -> Result<Result<Audited, Difference>, Error> {
+    let Some(record) = stored.record() else {
+        return Ok(Err(file_difference(FILE, say!("a record"), say!("nothing"))));
+    };
     let found = digest::sha256(&result_file(&result.join(ELECTION.key_file))?);
     if found != record.record_sha256 {
         return Ok(Err(difference(FILE, "record_sha256", found, &record.record_sha256)));
@@ -117,36 +129,36 @@ fn audited_by(held: &Held<AuditRecord>, result: &Path) -> Result<Result<Audited,
     match audited(result) {
         Ok(audited) => Ok(Ok(audited)),
         Err(Error::NotToAudit { path, reason }) => {
-            Ok(Err(whole_file(&path.display().to_string(), say!("a result that verifies"), reason.to_string())))
+            Ok(Err(file_difference(&path.display().to_string(), say!("a result that verifies"), reason.to_string())))
         }
         Err(error) => Err(error),
     }
 }
 
-/// The folder of the result with this digest.
-fn result_of(out: &Path, sha256: &str, named: Option<&Path>) -> Result<PathBuf, Error> {
+/// Returns `named` if it is set, or else finds the sibling of `out` whose record has the digest `sha256`.
+fn find_result(out: &Path, sha256: &str, named: Option<&Path>) -> Result<PathBuf, Error> {
     if let Some(named) = named {
         return Ok(named.to_owned());
     }
     let unreadable = |source| Error::Read { path: out.to_owned(), source };
-    let above = out.canonicalize().map_err(unreadable)?.parent().map(Path::to_owned).unwrap_or_default();
-    let mut beside = Vec::new();
-    for entry in fs::read_dir(&above).map_err(unreadable)? {
-        beside.push(entry.map_err(unreadable)?.path());
+    let parent_folder = out.canonicalize().map_err(unreadable)?.parent().map(Path::to_owned).unwrap_or_default();
+    let mut siblings = Vec::new();
+    for entry in fs::read_dir(&parent_folder).map_err(unreadable)? {
+        siblings.push(entry.map_err(unreadable)?.path());
     }
-    beside.sort();
-    let is_it = |folder: &PathBuf| {
+    siblings.sort();
+    let has_digest = |folder: &PathBuf| {
         result_file(&folder.join(ELECTION.key_file)).is_ok_and(|record| digest::sha256(&record) == sha256)
     };
-    beside.into_iter().find(is_it).ok_or_else(|| Error::NotToAudit {
+    siblings.into_iter().find(has_digest).ok_or_else(|| Error::NotToAudit {
         path: out.to_owned(),
         reason: say!(
-            "the result it is of, whose record.json has the SHA-256 checksum {sha256}, does not lie beside it; put it there, or name its folder to `saylau verify` with --inputs"
+            "cannot find the audited result (record.json with the SHA-256 checksum {sha256}) next to the audit; move it there, or pass its folder to `saylau verify` with --inputs"
         ),
     })
 }
 
-impl Recorded for AuditRecord {
+impl Verifiable for AuditRecord {
     fn is_provisional(&self) -> bool {
         false
     }

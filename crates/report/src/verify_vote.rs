@@ -1,4 +1,4 @@
-//! Checks the result of a vote without trusting anything in it, as [`verify`](crate::verify()) does for an election.
+//! Verifies the result of a parliamentary vote, as [`verify`](crate::verify()) does for an election.
 
 use std::path::Path;
 
@@ -12,8 +12,8 @@ use saylau_tally::message::say;
 use crate::documents::ELECTION;
 use crate::html;
 use crate::verify::{
-    Anew, CheckKind, Finding, Held, Recorded as _, Verification, findings, inputs_list, page, rejected, same_inputs,
-    second_program, whole_file,
+    CheckKind, CheckOutcome, Recomputed, StoredResult, Verifiable as _, Verification, check_browser_verifier,
+    check_findings, check_inputs_list, check_page, check_rejected, check_same_inputs, file_difference,
 };
 use crate::vote_record::{VOTE, Vote, VoteDocuments, VoteRecord, is_secret};
 use saylau_record::cell;
@@ -23,79 +23,88 @@ use saylau_record::error::Error;
 use saylau_record::result_file::result_file;
 use saylau_record::votes_csv;
 
-/// Whether the folder `out` holds the result of a vote rather than of an election, as far as that can be told of a damaged one.
+/// Returns `true` if the folder `out` contains the result of a vote rather than an election. For a damaged result, this
+/// is a best guess.
 pub fn is_vote(out: &Path) -> bool {
     let record = result_file(&out.join("record.json")).ok();
     let record = record.and_then(|bytes| serde_json::from_slice::<Value>(&bytes).ok());
     match record.as_ref().and_then(|record| record.get("format")).and_then(Value::as_str) {
         Some(format) if format == VOTE.format => true,
         Some(format) if format == ELECTION.format => false,
-        // Only an election's result has rows of stations.
+        // Only election results have `results.csv`.
         _ => out.join("record.json").exists() && !out.join("results.csv").exists(),
     }
 }
 
-/// Checks the result of a vote in the folder `out`; with `recomputed`, made anew from the inputs, also against them.
+/// Verifies the result of a vote in the folder `out`. If `recomputed` is a vote rebuilt from the inputs, the result is
+/// also compared with it.
 ///
-/// An error means that the folder could not be read at all. Everything that is wrong inside it is a failed check.
+/// Problems within the result are reported as failed checks.
+///
+/// # Errors
+///
+/// Returns an error if the folder cannot be read, if a later release wrote the result and this one cannot verify it, or
+/// if the documents of `recomputed` cannot be rendered.
 pub fn verify_vote(out: &Path, recomputed: Option<&Vote>) -> Result<Verification, Error> {
-    let held: Held<VoteRecord> = Held::read(out, &VOTE)?;
-    let anew = match (recomputed, held.record()) {
+    let stored: StoredResult<VoteRecord> = StoredResult::read(out, &VOTE)?;
+    let rebuilt = match (recomputed, stored.record()) {
         (None, _) => None,
-        (Some(vote), None) => Some(Anew::Bytes(VoteDocuments::of(vote)?.bundle)),
+        (Some(vote), None) => Some(Recomputed::Bytes(VoteDocuments::of(vote)?.bundle)),
         (Some(vote), Some(record)) => {
-            // The record says how it was meant to be shown.
+            // Take the provisional flag from the record.
             let documents = VoteDocuments::of(&Vote { provisional: record.provisional, ..vote.clone() })?;
             Some(if record.other_release().is_some() {
-                Anew::Figures(figures(record, vote, documents.record()))
+                Recomputed::Figures(check_figures(record, vote, documents.record()))
             } else {
-                Anew::Bytes(documents.bundle)
+                Recomputed::Bytes(documents.bundle)
             })
         }
     };
-    // A vote that is given by totals has no rows to add.
+    // A vote that is given only as totals has no member rows to check.
     let by_name =
-        held.file("votes.csv").is_some() || held.record().is_some_and(|record| record.digests.votes_csv.is_some());
+        stored.file("votes.csv").is_some() || stored.record().is_some_and(|record| record.digests.votes_csv.is_some());
     let kinds: Vec<_> = CheckKind::OF_VOTE.into_iter().filter(|kind| by_name || *kind != CheckKind::Votes).collect();
-    held.verification(&kinds, anew.as_ref(), against_record)
+    stored.run_checks(&kinds, rebuilt.as_ref(), run_record_check)
 }
 
-/// The first difference between what the inputs give now and the figures that another release took from them. That the decision follows from these has a check
-/// of its own; what that release did not ask for, and would be a question now, is no figure of its result.
-fn figures(record: &VoteRecord, now: &Vote, anew: &VoteRecord) -> Option<Difference> {
-    let mut counts = anew.counts.clone();
-    // The first release did not ask how many seats a body has.
-    for (anew, held) in counts.iter_mut().zip(&record.counts) {
-        anew.seats = anew.seats.and(held.seats);
+/// Returns the first difference between the recomputed figures and those recorded by another release. The decision is
+/// checked separately, and figures that the other release did not require are ignored.
+fn check_figures(record: &VoteRecord, now: &Vote, rebuilt: &VoteRecord) -> Option<Difference> {
+    let mut counts = rebuilt.counts.clone();
+    // The first release did not record the number of seats.
+    for (rebuilt, stored) in counts.iter_mut().zip(&record.counts) {
+        rebuilt.seats = rebuilt.seats.and(stored.seats);
     }
-    same_inputs(&record.sources, now.sources)
-        .or_else(|| json_difference("facts", &anew.facts, &record.facts))
+    check_same_inputs(&record.sources, now.sources)
+        .or_else(|| json_difference("facts", &rebuilt.facts, &record.facts))
         .or_else(|| json_difference("counts", &counts, &record.counts))
 }
 
-/// The checks that need the record; `None` where a file they need is missing.
-fn against_record(held: &Held<VoteRecord>, kind: CheckKind, record: &VoteRecord) -> Option<Finding> {
+/// Runs a check that needs the record. Returns `None` if a required file is missing.
+fn run_record_check(stored: &StoredResult<VoteRecord>, kind: CheckKind, record: &VoteRecord) -> Option<CheckOutcome> {
     Some(match kind {
-        CheckKind::Digests => digests(held, record),
-        CheckKind::Votes => votes(held.file("votes.csv"), record).into(),
+        CheckKind::Digests => check_digests(stored, record),
+        CheckKind::Votes => check_votes(stored.file("votes.csv"), record).into(),
         CheckKind::Edition => {
             let differs = record.edition != EDITION;
             differs.then(|| difference("record.json", "edition", EDITION.to_owned(), &record.edition)).into()
         }
-        CheckKind::Outcomes => outcome(record).into(),
-        CheckKind::Findings => findings(held.file("findings.csv")?, record, (&record.findings, &[]), None).into(),
-        CheckKind::Rejected => {
-            rejected(held.file("rejected.csv")?, record.findings.rows_set_aside, &record.sources).into()
+        CheckKind::Outcomes => check_outcome(record).into(),
+        CheckKind::Findings => {
+            check_findings(stored.file("findings.csv")?, record, (&record.findings, &[]), None).into()
         }
-        CheckKind::Certified => certified(record).into(),
-        CheckKind::Page => page(held.file("report.html")?, html::render_vote(record), record.other_release()),
-        CheckKind::SecondProgram => second_program(held.file("verify.html")?, record.other_release()),
-        CheckKind::InputsList => inputs_list(held.file("inputs.sha256")?, &record.sources).into(),
+        CheckKind::Rejected => {
+            check_rejected(stored.file("rejected.csv")?, record.findings.rows_set_aside, &record.sources).into()
+        }
+        CheckKind::Certified => check_certified(record).into(),
+        CheckKind::Page => check_page(stored.file("report.html")?, html::render_vote(record), record.other_release()),
+        CheckKind::SecondProgram => check_browser_verifier(stored.file("verify.html")?, record.other_release()),
+        CheckKind::InputsList => check_inputs_list(stored.file("inputs.sha256")?, &record.sources).into(),
         _ => return None,
     })
 }
 
-fn digests(held: &Held<VoteRecord>, record: &VoteRecord) -> Finding {
+fn check_digests(stored: &StoredResult<VoteRecord>, record: &VoteRecord) -> CheckOutcome {
     let digests = &record.digests;
     let mut listed = vec![
         ("findings.csv", "digests.findings_csv", &digests.findings_csv),
@@ -103,13 +112,17 @@ fn digests(held: &Held<VoteRecord>, record: &VoteRecord) -> Finding {
         ("inputs.sha256", "digests.inputs_sha256", &digests.inputs_sha256),
     ];
     listed.extend(digests.votes_csv.as_ref().map(|votes| ("votes.csv", "digests.votes_csv", votes)));
-    held.digests(&listed)
+    stored.check_digests(&listed)
 }
 
-fn votes(bytes: Option<&[u8]>, record: &VoteRecord) -> Option<Difference> {
-    let Some(bytes) = bytes else { return Some(whole_file("votes.csv", say!("a file"), say!("nothing"))) };
+fn check_votes(bytes: Option<&[u8]>, record: &VoteRecord) -> Option<Difference> {
+    let Some(bytes) = bytes else { return Some(file_difference("votes.csv", say!("a file"), say!("nothing"))) };
     if record.digests.votes_csv.is_none() || is_secret(record.motion, &record.facts) {
-        return Some(whole_file("votes.csv", say!("nothing, because the vote is not by name"), say!("a file")));
+        return Some(file_difference(
+            "votes.csv",
+            say!("nothing, because this is not a roll-call vote"),
+            say!("a file"),
+        ));
     }
     if let Some(difference) = cell::misfit("votes.csv", &votes_csv::HEADER, bytes) {
         return Some(difference);
@@ -117,21 +130,21 @@ fn votes(bytes: Option<&[u8]>, record: &VoteRecord) -> Option<Difference> {
     match votes_csv::counts(bytes, &record.counts) {
         Ok(counts) if counts == record.counts => None,
         Ok(counts) => json_difference("counts", &counts, &record.counts),
-        Err(reason) => Some(whole_file("votes.csv", say!("rows of the bodies in record.json"), &reason)),
+        Err(reason) => Some(file_difference("votes.csv", say!("rows that match the bodies in record.json"), &reason)),
     }
 }
 
-/// Decides the vote again on the record's own figures and facts.
-fn outcome(record: &VoteRecord) -> Option<Difference> {
+/// Decides the vote again from the record's figures and facts.
+fn check_outcome(record: &VoteRecord) -> Option<Difference> {
     match decide(record.motion, record.date, &record.facts, &record.counts) {
-        Ok(anew) if anew == record.decision => None,
-        Ok(anew) => json_difference("decision", &anew, &record.decision),
+        Ok(rebuilt) if rebuilt == record.decision => None,
+        Ok(rebuilt) => json_difference("decision", &rebuilt, &record.decision),
         Err(error) => Some(difference("record.json", "decision", error.to_string(), say!("an outcome"))),
     }
 }
 
-/// What is not provisional has no open question and no blocking finding.
-fn certified(record: &VoteRecord) -> Option<Difference> {
+/// Checks that a final result has no open question and no blocking finding.
+fn check_certified(record: &VoteRecord) -> Option<Difference> {
     if record.provisional {
         return None;
     }

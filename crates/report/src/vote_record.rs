@@ -1,6 +1,6 @@
-//! The record of one vote, and every file of its result.
+//! The record of a parliamentary vote and the files of its result.
 //!
-//! It is made, sealed and written as that of an election is: the record alone is enough to decide the vote again.
+//! As with an election, the record alone is enough to decide the vote again.
 
 use std::path::Path;
 
@@ -15,10 +15,10 @@ use saylau_tally::finding::{Finding, SetAside, Severity, Source};
 use saylau_tally::message::say;
 use saylau_tally::text::Text;
 
-use crate::documents::SECOND_PROGRAM;
+use crate::documents::BROWSER_VERIFIER;
 use crate::findings_csv;
 use crate::html;
-use crate::verify::Recorded;
+use crate::verify::Verifiable;
 use saylau_record::bundle::{Bundle, Form, OUTPUTS};
 use saylau_record::canonical;
 use saylau_record::difference::Difference;
@@ -33,7 +33,7 @@ use saylau_record::write::Written;
 use saylau_words::Words;
 use saylau_words::answers::chambers::outcome;
 
-/// What the result of a vote looks like in a folder.
+/// The folder layout of a vote's result.
 pub(crate) static VOTE: Form = Form {
     name: say!("result"),
     key_file: "record.json",
@@ -43,76 +43,76 @@ pub(crate) static VOTE: Form = Form {
     signed: false,
 };
 
-/// A counted and decided vote with all that was found on the way.
+/// A counted and decided vote, with its findings and sources.
 #[derive(Clone, Debug)]
 pub struct Vote<'a> {
-    /// What was voted on, in the words of its file.
+    /// The subject of the vote, as given in its file.
     pub title: Option<&'a Text>,
-    /// What the minutes and letters state.
+    /// The facts stated in the minutes and letters.
     pub facts: &'a Facts,
     /// One count for each body that voted.
     pub counts: &'a [BodyCount],
-    /// What is in the counts for each member; absent where the vote is not by name.
+    /// How each member was counted, or `None` if this is not a roll-call vote.
     pub members: Option<&'a [CountedMember]>,
-    /// What the Constitution makes of the vote.
+    /// The decision under the Constitution.
     pub decision: &'a Decision,
-    /// The doubts about the inputs.
+    /// The findings about the inputs.
     pub findings: &'a [Finding],
-    /// The rows that were read and not counted.
+    /// The rows that were read but not counted.
     pub set_aside: &'a [SetAside],
     /// The input files.
     pub sources: &'a [Source],
-    /// Whether the result is shown although it is open.
+    /// Whether the result is provisional.
     pub provisional: bool,
     /// The program and its version, such as `saylau 0.2.0`.
     pub program: String,
 }
 
 impl Vote<'_> {
-    /// Whether the figures or the law give no answer, or a finding is blocking.
+    /// Returns `true` if the outcome is unresolved or a finding is blocking.
     pub fn is_open(&self) -> bool {
         let mut findings = self.all_findings();
         self.decision.outcome == VoteOutcome::Unresolved
             || findings.any(|finding| finding.severity == Severity::Blocking)
     }
 
-    /// The doubts about the inputs, and those about the figures.
+    /// Returns the findings about the inputs, followed by those about the figures.
     fn all_findings(&self) -> impl Iterator<Item = &Finding> {
         self.findings.iter().chain(&self.decision.findings)
     }
 }
 
-/// What was voted, what the Constitution makes of it, and why.
+/// The record of a vote: its figures, the decision under the Constitution, and the reasons.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct VoteRecord {
-    /// The form of the record: `saylau-vote-record-1`.
+    /// The format identifier: `saylau-vote-record-1`.
     pub format: String,
-    /// The program that made it, with its version.
+    /// The name and version of the program that wrote the record.
     pub program: String,
-    /// Whether the result is shown although it is open.
+    /// Whether the result is provisional.
     pub provisional: bool,
-    /// What was voted on, in the words of its file.
+    /// The subject of the vote, as given in its file.
     pub title: Option<Text>,
-    /// The kind of the motion.
+    /// The kind of motion.
     pub motion: Motion,
     /// The wording of the Constitution: `1998`.
     pub edition: String,
     /// When the vote was held.
     pub date: When,
-    /// What the minutes and letters state.
+    /// The facts stated in the minutes and letters.
     pub facts: Facts,
-    /// The total number and the counted votes of each body.
+    /// The membership and counted votes of each body.
     pub counts: Vec<BodyCount>,
     /// The outcome with its steps, comparisons, reasons and margins.
     pub decision: Decision,
-    /// The doubts about the inputs and the figures.
+    /// The findings about the inputs and the figures.
     pub findings: FindingsRecord,
     /// The input files, ordered by path.
     pub sources: Vec<Source>,
     /// The digests of the other files of the result.
     pub digests: VoteDigests,
-    /// The SHA-256 digest of the file, where another release wrote it and its record was put in the form of this one.
+    /// The SHA-256 digest of the original file, if another release wrote it and the record was upgraded on reading.
     #[serde(skip)]
     pub renewed_from: Option<String>,
 }
@@ -121,23 +121,23 @@ impl Stored for VoteRecord {
     const FORMAT: &'static str = VOTE.format;
     const FILE: &'static str = "record.json";
 
-    /// Takes the outcome of the file, and what explains it from this release.
+    /// Keeps the stored outcome, but regenerates its explanation with this release.
     fn renewed(&mut self, sha256: String) {
         self.renewed_from = Some(sha256);
-        if let Ok(anew) = decide(self.motion, self.date, &self.facts, &self.counts)
-            && anew.outcome == self.decision.outcome
+        if let Ok(recomputed) = decide(self.motion, self.date, &self.facts, &self.counts)
+            && recomputed.outcome == self.decision.outcome
         {
-            self.decision = anew;
+            self.decision = recomputed;
         }
     }
 
-    /// Deciding a vote checks by itself whether the counts fit the motion.
+    /// Validates the program name and title. Deciding the vote validates the counts.
     fn misfit(&self) -> Option<Difference> {
         fit::program(&self.program).or_else(|| fit::names("title", &self.title))
     }
 }
 
-impl Recorded for VoteRecord {
+impl Verifiable for VoteRecord {
     fn other_release(&self) -> Option<&str> {
         self.renewed_from.as_ref().map(|_| self.program.as_str())
     }
@@ -161,12 +161,16 @@ impl Recorded for VoteRecord {
 }
 
 impl VoteRecord {
-    /// The record in the form of this release.
+    /// Serialises the record in this release's canonical form.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a number is too large for a record.
     pub fn to_bytes(&self) -> Result<Vec<u8>, Error> {
         canonical::to_bytes(self, "record.json")
     }
 
-    /// The SHA-256 digest of its file.
+    /// Returns the SHA-256 digest of the record file.
     pub(crate) fn sha256(&self) -> Result<String, Error> {
         self.renewed_from.clone().map_or_else(|| Ok(digest::sha256(&self.to_bytes()?)), Ok)
     }
@@ -176,17 +180,17 @@ impl VoteRecord {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct VoteDigests {
-    /// Of `votes.csv`, where the vote is by name.
+    /// The digest of `votes.csv`, for a roll-call vote.
     pub votes_csv: Option<String>,
-    /// Of `findings.csv`.
+    /// The digest of `findings.csv`.
     pub findings_csv: String,
-    /// Of `rejected.csv`.
+    /// The digest of `rejected.csv`.
     pub rejected_csv: String,
-    /// Of `inputs.sha256`.
+    /// The digest of `inputs.sha256`.
     pub inputs_sha256: String,
 }
 
-/// Every file of a vote's result, and the record they are about.
+/// The files of a vote's result, together with its record.
 #[derive(Clone, Debug)]
 pub struct VoteDocuments {
     record: VoteRecord,
@@ -194,15 +198,19 @@ pub struct VoteDocuments {
 }
 
 impl VoteDocuments {
-    /// The documents of a vote; nothing is written. A secret vote has no names, so its members are an error.
+    /// Renders the documents of a vote without writing any files.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a secret vote lists its members, or if a file cannot be rendered.
     pub fn of(vote: &Vote) -> Result<Self, Error> {
         let Decision { motion, at, .. } = *vote.decision;
         if vote.members.is_some() && is_secret(motion, vote.facts) {
-            let reason = "the vote is secret, and secret votes have no names".to_owned();
+            let reason = "the vote is secret, so its members cannot be listed".to_owned();
             return Err(Error::Document { file: "votes.csv", reason });
         }
         let all: Vec<Finding> = vote.all_findings().cloned().collect();
-        let ordered = findings_csv::ordered(&all, &[]);
+        let ordered = findings_csv::sort_findings(&all, &[]);
         let votes = vote.members.map(votes_csv::write).transpose()?;
         let findings = findings_csv::write(&ordered, None)?;
         let rejected = rejected_csv::write(vote.set_aside)?;
@@ -221,7 +229,7 @@ impl VoteDocuments {
             facts: vote.facts.clone(),
             counts: vote.counts.to_vec(),
             decision: vote.decision.clone(),
-            findings: findings_csv::in_short(&ordered, rows_set_aside),
+            findings: findings_csv::summarize(&ordered, rows_set_aside),
             sources,
             digests: VoteDigests {
                 votes_csv: votes.as_deref().map(digest::sha256),
@@ -238,30 +246,33 @@ impl VoteDocuments {
             ("record.json", bytes),
             ("rejected.csv", rejected),
             ("report.html", page),
-            ("verify.html", SECOND_PROGRAM.as_bytes().to_vec()),
+            ("verify.html", BROWSER_VERIFIER.as_bytes().to_vec()),
         ];
         files.extend(votes.map(|votes| ("votes.csv", votes)));
         Ok(Self { record, bundle: Bundle::seal(&VOTE, files) })
     }
 
-    /// The record.
+    /// Returns the record.
     pub fn record(&self) -> &VoteRecord {
         &self.record
     }
 
-    /// The files by name, in the order of their names.
+    /// Returns the name and contents of each file, sorted by name.
     pub fn files(&self) -> &[(&'static str, Vec<u8>)] {
         &self.bundle.files
     }
 
-    /// Puts the documents into the folder `out`. A former result of a vote there is replaced; anything else is left alone and is
-    /// an error.
+    /// Writes the documents to the folder `out`, replacing an earlier result of a vote.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if `out` contains anything else, or if writing fails.
     pub fn write(&self, out: &Path) -> Result<Written, Error> {
         self.bundle.write(out)
     }
 }
 
-/// Whether nobody may list the vote by name (Art. 58(1), or as the minutes state it).
+/// Returns `true` if the vote is secret, either under Art. 58(1) or according to the minutes.
 pub(crate) fn is_secret(motion: Motion, facts: &Facts) -> bool {
     motion.is_secret() || facts.secret == Some(true)
 }

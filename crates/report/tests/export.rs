@@ -1,4 +1,4 @@
-//! An export has the figures of the record, in the form that its readers expect, and comes from a result that verifies only.
+//! Tests that exports match the record, conform to their formats, and require a result that verifies.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -14,13 +14,13 @@ use saylau_tally::text::Id;
 
 use crate::samples::{Sample, all, decided, id, majilis_2004, provisional};
 
-/// An export of a sample, and the folder it is in.
+/// An exported sample in a temporary folder.
 struct Exported {
     folder: TempDir,
 }
 
 impl Exported {
-    fn of(sample: &Sample) -> Self {
+    fn new(sample: &Sample) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let exported = Self { folder };
         write(&exported.result(), &sample.certification()).unwrap();
@@ -48,13 +48,13 @@ impl Exported {
         self.json("election-results.json")
     }
 
-    /// The rows of a table, each with its cells by column.
+    /// Returns the rows of a table as maps from column name to cell.
     fn table(&self, name: &str) -> Vec<BTreeMap<String, String>> {
         csv::Reader::from_reader(self.bytes(name).as_slice()).deserialize().map(|row| row.unwrap()).collect()
     }
 }
 
-/// A small station merged with its neighbours, which reported other accounts than it.
+/// Returns a sample in which a small station is merged with a neighbour that reports different accounts.
 fn merged() -> Sample {
     let sample = majilis_2004();
     let mut counts = sample.counts;
@@ -73,7 +73,7 @@ fn array<'a>(value: &'a Value, member: &str) -> &'a [Value] {
     value[member].as_array().map_or(&[], Vec::as_slice)
 }
 
-/// The members that NIST SP 1500-100, version 2.0, asks of the classes in an export.
+/// The fields that NIST SP 1500-100, version 2.0, requires for each exported class.
 const REQUIRED: [(&str, &str); 17] = [
     (
         "ElectionReport",
@@ -97,7 +97,7 @@ const REQUIRED: [(&str, &str); 17] = [
     ("LanguageString", "Content Language"),
 ];
 
-/// What a member refers to.
+/// The class that each reference field points to.
 const REFERENCES: [(&str, &str); 6] = [
     ("GpUnitId", "ReportingUnit"),
     ("ComposingGpUnitIds", "ReportingUnit"),
@@ -107,23 +107,23 @@ const REFERENCES: [(&str, &str); 6] = [
     ("PartyIds", "Party"),
 ];
 
-fn objects<'a>(value: &'a Value, all: &mut Vec<&'a serde_json::Map<String, Value>>) {
+fn collect_objects<'a>(value: &'a Value, all: &mut Vec<&'a serde_json::Map<String, Value>>) {
     match value {
         Value::Object(object) => {
             all.push(object);
-            object.values().for_each(|member| objects(member, all));
+            object.values().for_each(|member| collect_objects(member, all));
         }
-        Value::Array(elements) => elements.iter().for_each(|element| objects(element, all)),
+        Value::Array(elements) => elements.iter().for_each(|element| collect_objects(element, all)),
         _ => {}
     }
 }
 
 #[test]
-fn every_object_has_what_the_standard_asks_and_every_reference_leads_to_what_it_should() {
+fn objects_have_required_fields_and_valid_references() {
     for (name, sample) in samples() {
-        let report = Exported::of(&sample).report();
+        let report = Exported::new(&sample).report();
         let mut all = Vec::new();
-        objects(&report, &mut all);
+        collect_objects(&report, &mut all);
         let class = |object: &serde_json::Map<String, Value>| {
             object["@type"].as_str().unwrap().strip_prefix("ElectionResults.").unwrap().to_owned()
         };
@@ -154,15 +154,15 @@ fn every_object_has_what_the_standard_asks_and_every_reference_leads_to_what_it_
     }
 }
 
-/// The identifier that the record has for something.
-fn own(value: &Value) -> &str {
+/// Returns the record identifier of an exported object.
+fn record_id(value: &Value) -> &str {
     value["ExternalIdentifier"][0]["Value"].as_str().unwrap()
 }
 
 #[test]
-fn the_votes_of_every_unit_are_those_of_the_record_and_of_the_units_it_is_composed_of() {
+fn unit_votes_match_record_and_subunits() {
     for (name, sample) in samples() {
-        let exported = Exported::of(&sample);
+        let exported = Exported::new(&sample);
         let (report, record) = (exported.report(), record_at(&exported.result()).unwrap());
         let units: BTreeMap<&str, &Value> =
             array(&report, "GpUnit").iter().map(|unit| (unit["@id"].as_str().unwrap(), unit)).collect();
@@ -182,17 +182,17 @@ fn the_votes_of_every_unit_are_those_of_the_record_and_of_the_units_it_is_compos
                 let sum = sums.constituencies.get(&constituency.id).map(|count| count.votes[place]);
                 assert_eq!(votes.get(district).copied(), sum, "{name}");
                 for (region, count) in sums.regions.get(&constituency.id).into_iter().flatten() {
-                    let is_it =
-                        |unit: &&str| units[unit]["OtherType"] == "region" && own(units[unit]) == region.as_str();
-                    assert_eq!(votes[votes.keys().find(|unit| is_it(unit)).unwrap()], count.votes[place], "{name}");
+                    let is_region =
+                        |unit: &&str| units[unit]["OtherType"] == "region" && record_id(units[unit]) == region.as_str();
+                    assert_eq!(votes[votes.keys().find(|unit| is_region(unit)).unwrap()], count.votes[place], "{name}");
                 }
                 for (unit, number) in &votes {
                     let parts = array(units[unit], "ComposingGpUnitIds");
                     if units[unit]["Type"] == "precinct" || units[unit]["Type"] == "combined-precinct" {
                         continue;
                     }
-                    let of_parts = parts.iter().filter_map(|part| votes.get(part.as_str().unwrap())).sum::<u64>();
-                    assert_eq!(of_parts, *number, "{name}: {unit} is not the sum of its parts");
+                    let parts_sum = parts.iter().filter_map(|part| votes.get(part.as_str().unwrap())).sum::<u64>();
+                    assert_eq!(parts_sum, *number, "{name}: {unit} is not the sum of its parts");
                 }
             }
         }
@@ -200,9 +200,9 @@ fn the_votes_of_every_unit_are_those_of_the_record_and_of_the_units_it_is_compos
 }
 
 #[test]
-fn the_tables_add_up_to_the_record_and_their_keys_hold() {
+fn tables_match_record_and_keys_are_valid() {
     for (name, sample) in samples() {
-        let exported = Exported::of(&sample);
+        let exported = Exported::new(&sample);
         let record = record_at(&exported.result()).unwrap();
         let mut votes: BTreeMap<[String; 3], u64> = BTreeMap::new();
         for row in exported.table("votes.csv") {
@@ -217,11 +217,11 @@ fn the_tables_add_up_to_the_record_and_their_keys_hold() {
                 for (option, votes) in options.iter().zip(&count.votes) {
                     expected.insert([&contest.id, constituency, &option.id].map(Id::to_string), *votes);
                 }
-                let is_of = |row: &&BTreeMap<String, String>| {
+                let is_in_constituency = |row: &&BTreeMap<String, String>| {
                     row["contest"] == contest.id.as_str() && row["constituency"] == constituency.as_str()
                 };
                 let sum = |column: &str| {
-                    let cells = ballots.iter().filter(is_of).map(|row| row[column].parse::<u64>());
+                    let cells = ballots.iter().filter(is_in_constituency).map(|row| row[column].parse::<u64>());
                     cells.sum::<Result<u64, _>>().ok()
                 };
                 assert_eq!(sum("stations"), Some(count.stations), "{name}");
@@ -231,12 +231,12 @@ fn the_tables_add_up_to_the_record_and_their_keys_hold() {
             }
         }
         assert_eq!(votes, expected, "{name}");
-        keys_hold(&exported, name);
+        assert_package_is_valid(&exported, name);
     }
 }
 
-/// What `datapackage.json` says of the files: their digests, columns and keys.
-fn keys_hold(exported: &Exported, name: &str) {
+/// Checks the digests, columns and keys that `datapackage.json` declares.
+fn assert_package_is_valid(exported: &Exported, name: &str) {
     let package = exported.json("datapackage.json");
     let mut keys: BTreeMap<&str, BTreeSet<Vec<String>>> = BTreeMap::new();
     let cells = |row: &BTreeMap<String, String>, columns: &Value| -> Vec<String> {
@@ -250,20 +250,20 @@ fn keys_hold(exported: &Exported, name: &str) {
         let header: Vec<_> = array(schema, "fields").iter().map(|field| field["name"].as_str().unwrap()).collect();
         assert!(bytes.starts_with(format!("{}\n", header.join(",")).as_bytes()), "{name}: {header:?}");
         let rows = exported.table(resource["path"].as_str().unwrap());
-        let own: BTreeSet<_> = rows.iter().map(|row| cells(row, &schema["primaryKey"])).collect();
-        assert_eq!(own.len(), rows.len(), "{name}: a key of {} stands twice", resource["name"]);
-        keys.insert(resource["name"].as_str().unwrap(), own);
+        let primary_keys: BTreeSet<_> = rows.iter().map(|row| cells(row, &schema["primaryKey"])).collect();
+        assert_eq!(primary_keys.len(), rows.len(), "{name}: duplicate key in {}", resource["name"]);
+        keys.insert(resource["name"].as_str().unwrap(), primary_keys);
     }
     for key in array(&package["resources"][0]["schema"], "foreignKeys") {
-        let there = &keys[key["reference"]["resource"].as_str().unwrap()];
+        let target_keys = &keys[key["reference"]["resource"].as_str().unwrap()];
         let rows = exported.table("votes.csv");
-        assert!(rows.iter().all(|row| there.contains(&cells(row, &key["fields"]))), "{name}: {key}");
+        assert!(rows.iter().all(|row| target_keys.contains(&cells(row, &key["fields"]))), "{name}: {key}");
     }
 }
 
 #[test]
-fn a_final_count_has_its_official_outcome_and_figures_and_is_certified_by_nobody() {
-    let report = Exported::of(&majilis_2004()).report();
+fn unsigned_final_count_is_unofficial_complete() {
+    let report = Exported::new(&majilis_2004()).report();
     assert_eq!(report["Status"], "unofficial-complete");
     assert_eq!(report["GeneratedDate"], "2004-09-19T00:00:00Z");
     assert_eq!(report["IsTest"], false);
@@ -275,7 +275,7 @@ fn a_final_count_has_its_official_outcome_and_figures_and_is_certified_by_nobody
         assert_eq!(counts[0]["GpUnitId"], contest["ElectionDistrictId"]);
         counts.iter().find(|count| count["Type"] == "seats").unwrap()["Count"].as_u64().unwrap()
     });
-    // Otan, Ak Zhol, Asar and AIST, by the announcement of the Central Election Commission.
+    // Otan, Ak Zhol, Asar and AIST, as announced by the Central Election Commission.
     assert_eq!(seats.collect::<Vec<_>>(), [7, 1, 1, 1, 0, 0, 0, 0, 0, 0]);
     assert_eq!(contest["ContestSelection"][0]["VoteCounts"][0]["Count"], 2_883_706);
     let ballots = &election["BallotCounts"][0];
@@ -286,13 +286,13 @@ fn a_final_count_has_its_official_outcome_and_figures_and_is_certified_by_nobody
 }
 
 #[test]
-fn what_is_not_final_says_so_and_has_no_outcome() {
+fn non_final_result_has_no_outcome() {
     let what_if = decided(majilis_2004().election, "1998", majilis_2004().counts);
     for (sample, status, words) in [
         (provisional(), "unofficial-partial", "Not decided"),
         (what_if, "unofficial-complete", "not by the law of the day of voting"),
     ] {
-        let exported = Exported::of(&sample);
+        let exported = Exported::new(&sample);
         let (report, package) = (exported.report(), exported.json("datapackage.json"));
         assert_eq!([&report["Status"], &package["status"]], [status, status]);
         assert!(report["Notes"].as_str().unwrap().ends_with(words), "{}", report["Notes"]);
@@ -302,33 +302,34 @@ fn what_is_not_final_says_so_and_has_no_outcome() {
 }
 
 #[test]
-fn candidates_go_to_the_second_round_and_win_it() {
-    let report = Exported::of(&crate::samples::president_runoff()).report();
+fn runoff_sets_candidate_statuses() {
+    let report = Exported::new(&crate::samples::president_runoff()).report();
     let candidates = array(&report["Election"][0], "Candidate");
-    let fates: Vec<_> = candidates.iter().map(|candidate| candidate["PostElectionStatus"].as_str().unwrap()).collect();
-    let count = |fate| fates.iter().filter(|found| **found == fate).count();
-    assert_eq!([count("advanced-to-runoff"), count("winner")], [2, 1], "{fates:?}");
+    let statuses: Vec<_> =
+        candidates.iter().map(|candidate| candidate["PostElectionStatus"].as_str().unwrap()).collect();
+    let count = |status| statuses.iter().filter(|found| **found == status).count();
+    assert_eq!([count("advanced-to-runoff"), count("winner")], [2, 1], "{statuses:?}");
 }
 
 #[test]
-fn merged_stations_are_one_unit_composed_of_them() {
-    let exported = Exported::of(&merged());
+fn merged_stations_form_combined_precinct() {
+    let exported = Exported::new(&merged());
     let report = exported.report();
     let units = array(&report, "GpUnit");
     let row = units.iter().find(|unit| unit["Type"] == "combined-precinct").unwrap();
-    assert_eq!(own(row), "AKM-1+AKM-2");
+    assert_eq!(record_id(row), "AKM-1+AKM-2");
     let parts: Vec<_> = array(row, "ComposingGpUnitIds").iter().collect();
-    let named = units.iter().filter(|unit| parts.contains(&&unit["@id"])).map(own);
+    let named = units.iter().filter(|unit| parts.contains(&&unit["@id"])).map(record_id);
     assert_eq!(named.collect::<Vec<_>>(), ["AKM-1", "AKM-2"]);
     let rows = exported.table("ballots.csv");
     let row = rows.iter().find(|row| row["station"] == "AKM-1+AKM-2").unwrap();
-    // Only one of the two reported its voters, so the row has no sum of them.
+    // Only one of the two stations reported its voters, so the merged row has no total.
     assert_eq!([row["stations"].as_str(), row["on_list"].as_str()], ["2", ""]);
     assert!(!rows.iter().any(|row| row["station"] == "AKM-1"));
 }
 
 #[test]
-fn the_voters_of_a_unit_are_those_of_its_widest_contest() {
+fn unit_voters_come_from_widest_contest() {
     let mut sample = crate::samples::president_runoff();
     let (list, other) = (id("AKM-1"), id("AKM-2"));
     for (contest, count) in sample.counts.iter_mut().enumerate() {
@@ -338,13 +339,13 @@ fn the_voters_of_a_unit_are_those_of_its_widest_contest() {
             row.count.accounts.insert(Account::OnList, saylau_tally::count::Figure { sum: voters, stations: 1 });
         }
     }
-    // The second round was held in one region less.
+    // The runoff was held in one region fewer.
     sample.counts[1].stations.retain(|row| row.region != Some(id("ALA")));
     let edition = sample.edition.name();
-    let report = Exported::of(&decided(sample.election, edition, sample.counts)).report();
+    let report = Exported::new(&decided(sample.election, edition, sample.counts)).report();
     let voters = |wanted: &str| {
         let units = array(&report, "GpUnit");
-        units.iter().find(|unit| own(unit) == wanted).unwrap().get("VotersRegistered").and_then(Value::as_u64)
+        units.iter().find(|unit| record_id(unit) == wanted).unwrap().get("VotersRegistered").and_then(Value::as_u64)
     };
     assert_eq!(voters(list.as_str()), Some(10_000_000));
     assert_eq!(voters(other.as_str()), None, "the two rounds have different lists there");
@@ -352,65 +353,65 @@ fn the_voters_of_a_unit_are_those_of_its_widest_contest() {
 }
 
 #[test]
-fn a_rehearsal_is_a_test() {
+fn rehearsal_is_marked_as_test() {
     let mut sample = majilis_2004();
     sample.election.id = id("majilis-2004-rehearsal");
-    let exported = Exported::of(&decided(sample.election, "2004", sample.counts));
+    let exported = Exported::new(&decided(sample.election, "2004", sample.counts));
     assert_eq!(exported.report()["IsTest"], true);
 }
 
 #[test]
-fn texts_that_look_like_formulas_are_defused_in_the_tables_and_whole_in_json() {
+fn formulas_are_escaped_only_in_csv() {
     let mut sample = majilis_2004();
     sample.election.id = id("=НАЦИЯ()");
     sample.election.contests[0].constituencies[0].options[0].id = id("=1+1");
     sample.election.contests[0].constituencies[0].options[0].name = saylau_tally::text::Text::same("@SUM(A1), \"x\"");
-    let exported = Exported::of(&decided(sample.election, "2004", sample.counts));
+    let exported = Exported::new(&decided(sample.election, "2004", sample.counts));
     for file in ["votes.csv", "ballots.csv", "options.csv"] {
         for row in exported.table(file) {
             assert!(row.values().all(|cell| !cell.starts_with(['=', '+', '-', '@'])), "{file}: {row:?}");
         }
     }
     assert_eq!(exported.table("options.csv")[0]["en"], "'@SUM(A1), \"x\"");
-    assert_eq!(own(&exported.report()["Party"][0]), "=1+1");
-    assert!(exported.json("datapackage.json").get("name").is_none(), "no name that the standard allows");
+    assert_eq!(record_id(&exported.report()["Party"][0]), "=1+1");
+    assert!(exported.json("datapackage.json").get("name").is_none(), "the identifier is not a valid package name");
 }
 
-fn folder(path: &Path) -> BTreeMap<String, Vec<u8>> {
+fn read_folder(path: &Path) -> BTreeMap<String, Vec<u8>> {
     let files = fs::read_dir(path).unwrap().map(|entry| entry.unwrap());
     files.map(|file| (file.file_name().into_string().unwrap(), fs::read(file.path()).unwrap())).collect()
 }
 
 #[test]
-fn a_former_export_is_replaced_by_the_same_bytes_and_anything_else_is_left_alone() {
-    let exported = Exported::of(&provisional());
+fn overwrites_only_an_earlier_export() {
+    let exported = Exported::new(&provisional());
     let (result, out) = (exported.result(), exported.out());
-    let first = folder(&out);
+    let first = read_folder(&out);
     assert_eq!(first.len(), 5);
     export(&result, &out).unwrap();
-    assert_eq!(folder(&out), first);
+    assert_eq!(read_folder(&out), first);
     fs::write(out.join("letter.txt"), "dear newsroom").unwrap();
     let error = export(&result, &out).unwrap_err();
     assert_eq!(error.code(), "result-not-a-result");
     assert!(error.to_string().contains("not an earlier export (it contains `letter.txt`)"), "{error}");
-    assert_eq!(folder(&out).len(), 6);
-    // Neither takes the place of the other.
+    assert_eq!(read_folder(&out).len(), 6);
+    // A result and an export never overwrite each other.
     fs::remove_file(out.join("letter.txt")).unwrap();
     assert!(write(&out, &majilis_2004().certification()).is_err());
-    let before = folder(&result);
+    let before = read_folder(&result);
     for inside in [result.clone(), result.join("export"), result.join("no/folder/yet")] {
         let error = export(&result, &inside).unwrap_err();
         assert_eq!(error.code(), "result-not-to-export", "{error}");
     }
-    assert_eq!(folder(&result), before);
-    assert_eq!(fs::read_dir(exported.folder.path()).unwrap().count(), 2, "nothing is left beside the export");
+    assert_eq!(read_folder(&result), before);
+    assert_eq!(fs::read_dir(exported.folder.path()).unwrap().count(), 2, "no temporary files remain");
 }
 
 #[test]
-fn an_altered_a_cut_and_a_missing_result_are_not_exported() {
-    let exported = Exported::of(&majilis_2004());
+fn rejects_altered_truncated_or_missing_result() {
+    let exported = Exported::new(&majilis_2004());
     let (result, out) = (exported.result(), exported.folder.path().join("other"));
-    let refused = |file: &str, bytes: &[u8]| {
+    let assert_rejected = |file: &str, bytes: &[u8]| {
         let whole = fs::read(result.join(file)).unwrap();
         fs::write(result.join(file), bytes).unwrap();
         let error = export(&result, &out).unwrap_err();
@@ -420,9 +421,9 @@ fn an_altered_a_cut_and_a_missing_result_are_not_exported() {
         fs::write(result.join(file), whole).unwrap();
     };
     let results = String::from_utf8(fs::read(result.join("results.csv")).unwrap()).unwrap();
-    refused("results.csv", results.replacen("2883706", "2883707", 1).as_bytes());
-    refused("record.json", b"{\"format\":");
-    refused("findings.csv", b"");
+    assert_rejected("results.csv", results.replacen("2883706", "2883707", 1).as_bytes());
+    assert_rejected("record.json", b"{\"format\":");
+    assert_rejected("findings.csv", b"");
     fs::remove_file(result.join("results.csv")).unwrap();
     assert_eq!(export(&result, &out).unwrap_err().code(), "result-not-to-export");
     assert_eq!(export(&exported.folder.path().join("nowhere"), &out).unwrap_err().code(), "result-read");

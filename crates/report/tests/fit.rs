@@ -1,20 +1,20 @@
-//! Whether a value fits a JSON Schema; only the keywords that the schemas of `docs/` use are known here.
+//! A minimal JSON Schema validator that supports only the keywords used by the schemas in `docs/`.
 
 use std::sync::LazyLock;
 
 use serde_json::{Value, json};
 
-/// The schema that the others refer to.
+/// The record schema, which the other schemas refer to.
 static RECORD: LazyLock<Value> =
     LazyLock::new(|| serde_json::from_str(include_str!("../../../docs/record.schema.json")).unwrap());
 
-/// What a value lacks to fit a schema; only the keywords that the record's schema uses are known here.
+/// Validates `value` against `schema` and returns the first violation.
 pub fn misfit(value: &Value, schema: &Value, root: &Value, at: &str) -> Option<String> {
     let rules = schema.as_object().unwrap();
-    rules.iter().find_map(|(keyword, rule)| keyword_misfit(value, keyword, rule, schema, root, at))
+    rules.iter().find_map(|(keyword, rule)| validate_keyword(value, keyword, rule, schema, root, at))
 }
 
-fn keyword_misfit(
+fn validate_keyword(
     value: &Value,
     keyword: &str,
     rule: &Value,
@@ -29,7 +29,7 @@ fn keyword_misfit(
             let root = match document {
                 "" => root,
                 "record.schema.json" => &*RECORD,
-                unknown => panic!("the document {unknown} is not known to this test"),
+                unknown => panic!("unsupported schema document {unknown}"),
             };
             return misfit(value, root.pointer(place).unwrap(), root, at);
         }
@@ -51,7 +51,7 @@ fn keyword_misfit(
         "minProperties" => value.as_object().is_none_or(|object| object.len() as u64 >= rule.as_u64().unwrap()),
         "maxProperties" => value.as_object().is_none_or(|object| object.len() as u64 <= rule.as_u64().unwrap()),
         "format" => value.as_str().is_none_or(|text| text.parse::<jiff::civil::DateTime>().is_ok()),
-        "pattern" => value.as_str().is_none_or(|text| matches(text, rule.as_str().unwrap())),
+        "pattern" => value.as_str().is_none_or(|text| matches_pattern(text, rule.as_str().unwrap())),
         "required" => {
             let missing = rule.as_array().unwrap().iter().find(|name| value.get(name.as_str().unwrap()).is_none());
             return missing.filter(|_| value.is_object()).map(|name| format!("{at}: {name} is missing"));
@@ -70,31 +70,31 @@ fn keyword_misfit(
             let names = value.as_object().into_iter().flatten().map(|(name, _)| json!(name));
             return names.into_iter().find_map(|name| misfit(&name, rule, root, at));
         }
-        "additionalProperties" => return members_misfit(value, rule, schema, root, at),
-        other => panic!("the keyword {other} is not known to this test"),
+        "additionalProperties" => return validate_properties(value, rule, schema, root, at),
+        other => panic!("unsupported keyword {other}"),
     };
-    (!fits).then(|| format!("{at}: {value} against {keyword} {rule}"))
+    (!fits).then(|| format!("{at}: {value} violates {keyword} {rule}"))
 }
 
-/// Holds each member against the schema of its name, or against that of all others.
-fn members_misfit(value: &Value, others: &Value, schema: &Value, root: &Value, at: &str) -> Option<String> {
+/// Validates each property against its own schema, or against `others` if it has none.
+fn validate_properties(value: &Value, others: &Value, schema: &Value, root: &Value, at: &str) -> Option<String> {
     value.as_object()?.iter().find_map(|(name, member)| {
         let at = format!("{at}.{name}");
         let named = schema.get("properties").and_then(|properties| properties.get(name));
         match named.unwrap_or(others) {
-            Value::Bool(allowed) => (!allowed).then(|| format!("{at} is not foreseen")),
+            Value::Bool(allowed) => (!allowed).then(|| format!("{at} is not allowed")),
             schema => misfit(member, schema, root, &at),
         }
     })
 }
 
-/// The patterns of the schemas, by hand.
-fn matches(text: &str, pattern: &str) -> bool {
+/// Matches the patterns used in the schemas without a regex engine.
+fn matches_pattern(text: &str, pattern: &str) -> bool {
     let digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     match pattern {
         "^[0-9]{4}-[0-9]{2}-[0-9]{2}$" => is_date(text),
         "^[0-9]{4}-[0-9]{2}-[0-9]{2}(T[0-9]{2}:[0-9]{2}:[0-9]{2})?$" => match text.split_once('T') {
-            Some((date, time)) => is_date(date) && parts(time, ':') == [2, 2, 2],
+            Some((date, time)) => is_date(date) && digit_counts(time, ':') == [2, 2, 2],
             None => is_date(text),
         },
         "^saylau [0-9]+\\.[0-9]+\\.[0-9]+$" => saylau_record::fit::program(text).is_none(),
@@ -104,19 +104,20 @@ fn matches(text: &str, pattern: &str) -> bool {
         "^[a-z0-9][a-z0-9_-]{0,31}$" => saylau_tally::commission::Member::is_fit(text),
         "^[a-z0-9@.-]+ [A-Za-z0-9+/]+=*$" => text.split_once(' ').is_some_and(|(kind, key)| {
             let plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/');
-            let of_kind = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"@.-".contains(&byte);
-            !kind.is_empty() && kind.bytes().all(of_kind) && key.trim_end_matches('=').bytes().all(plain)
+            let is_key_type_byte =
+                |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"@.-".contains(&byte);
+            !kind.is_empty() && kind.bytes().all(is_key_type_byte) && key.trim_end_matches('=').bytes().all(plain)
         }),
-        other => panic!("the pattern {other} is not known to this test"),
+        other => panic!("unsupported pattern {other}"),
     }
 }
 
 fn is_date(text: &str) -> bool {
-    parts(text, '-') == [4, 2, 2]
+    digit_counts(text, '-') == [4, 2, 2]
 }
 
-/// How many digits each part has; a part that holds anything else has none.
-fn parts(text: &str, between: char) -> Vec<usize> {
+/// Returns the number of digits in each part, or 0 for a part that contains other characters.
+fn digit_counts(text: &str, separator: char) -> Vec<usize> {
     let digits = |part: &str| if part.bytes().all(|byte| byte.is_ascii_digit()) { part.len() } else { 0 };
-    text.split(between).map(digits).collect()
+    text.split(separator).map(digits).collect()
 }

@@ -1,6 +1,6 @@
-//! Documents of a result, and their verification.
+//! Integration tests for rendering and verifying results.
 
-// In a test an unwrap that fails is a failed test.
+// A failed unwrap fails the test.
 #![allow(clippy::unwrap_used)]
 
 mod export;
@@ -12,5 +12,5 @@ mod samples;
 mod schema;
 mod secrecy;
 mod state;
-mod stations_of_page;
+mod station_decoder;
 mod vote;

@@ -1,4 +1,4 @@
-//! Every station of a result can be proved, and no changed figure can.
+//! Tests that every station has a valid proof and that altered proofs are rejected.
 
 use serde_json::{Value, json};
 
@@ -9,12 +9,12 @@ use saylau_tally::text::Language;
 
 use crate::samples::{Sample, all, constituencies, id, majilis_2004};
 
-struct Made {
+struct Fixture {
     documents: Documents,
 }
 
-impl Made {
-    fn of(sample: &Sample) -> Self {
+impl Fixture {
+    fn new(sample: &Sample) -> Self {
         Self { documents: Documents::of(&sample.certification()).unwrap() }
     }
 
@@ -36,23 +36,23 @@ fn wanted(contest: &str, station: &str) -> Wanted {
 }
 
 #[test]
-fn stations_all_over_every_sample_prove_their_own_figures() {
+fn station_proofs_round_trip() {
     for (name, sample) in all() {
-        let made = Made::of(&sample);
+        let fixture = Fixture::new(&sample);
         for count in &sample.counts {
-            // Each proof builds the tree anew, so of a large sample some stations must do, the first and the last among them.
+            // Each proof rebuilds the tree, so check only a few stations, including the first and the last.
             let step = (count.stations.len() / 6).max(1);
             for station in count.stations.iter().step_by(step).chain(count.stations.last()) {
                 let wanted = Wanted {
                     constituency: Some(station.constituency.clone()),
                     ..wanted(count.contest.as_str(), station.station.as_str())
                 };
-                let proof = made.prove(&wanted).unwrap();
+                let proof = fixture.prove(&wanted).unwrap();
                 assert_eq!(*proof.subject.count(), station.count, "{name}");
                 let read = Proof::read(&proof.to_bytes().unwrap()).unwrap();
                 assert_eq!(read, proof);
-                made.check(&read).unwrap();
-                let root = made.documents.record().roots.iter().find(|root| root.contest == count.contest).unwrap();
+                fixture.check(&read).unwrap();
+                let root = fixture.documents.record().roots.iter().find(|root| root.contest == count.contest).unwrap();
                 let proved = read.holds_for_root(&root.sha256.to_uppercase()).unwrap();
                 assert_eq!(proved.nation, root.count);
             }
@@ -61,22 +61,22 @@ fn stations_all_over_every_sample_prove_their_own_figures() {
 }
 
 #[test]
-fn the_sums_of_a_region_and_of_a_constituency_are_proved_too() {
+fn proves_region_and_constituency_sums() {
     let sample = majilis_2004();
-    let made = Made::of(&sample);
+    let fixture = Fixture::new(&sample);
     let sums = sample.counts[0].sums().unwrap();
     let region = Wanted { region: Some(id("AKM")), ..Wanted::default() };
-    let proof = made.prove(&region).unwrap();
+    let proof = fixture.prove(&region).unwrap();
     assert_eq!(*proof.subject.count(), sums.regions[&id("nation")][&id("AKM")]);
-    made.check(&proof).unwrap();
+    fixture.check(&proof).unwrap();
     let nation = Wanted { constituency: Some(id("nation")), ..Wanted::default() };
-    let proof = made.prove(&nation).unwrap();
+    let proof = fixture.prove(&nation).unwrap();
     assert_eq!(*proof.subject.count(), sums.constituencies[&id("nation")]);
-    made.check(&proof).unwrap();
+    fixture.check(&proof).unwrap();
 }
 
-/// The contest in which every constituency has a ballot paper of its own.
-fn with_papers(sample: &Sample) -> &ContestCount {
+/// Returns the count of the contest whose constituencies have different ballot papers.
+fn count_with_distinct_papers(sample: &Sample) -> &ContestCount {
     let several = |count: &&ContestCount| {
         let contest = sample.election.contest(&count.contest).unwrap();
         contest.constituencies.windows(2).any(|pair| pair[0].options != pair[1].options)
@@ -84,29 +84,29 @@ fn with_papers(sample: &Sample) -> &ContestCount {
     sample.counts.iter().find(several).unwrap()
 }
 
-/// Every value of a JSON document, as a pointer to it.
-fn pointers(value: &Value, at: &str, all: &mut Vec<String>) {
+/// Collects a JSON pointer to every leaf value.
+fn collect_pointers(value: &Value, at: &str, all: &mut Vec<String>) {
     match value {
         Value::Object(members) => {
             for (name, member) in members {
-                pointers(member, &format!("{at}/{name}"), all);
+                collect_pointers(member, &format!("{at}/{name}"), all);
             }
         }
         Value::Array(elements) => {
             for (index, element) in elements.iter().enumerate() {
-                pointers(element, &format!("{at}/{index}"), all);
+                collect_pointers(element, &format!("{at}/{index}"), all);
             }
         }
         _ => all.push(at.to_owned()),
     }
 }
 
-/// Another value in the place of one.
-fn changed(value: &Value) -> Value {
+/// Returns a slightly different value of the same type.
+fn mutate(value: &Value) -> Value {
     match value {
         Value::Number(number) => json!(number.as_u64().unwrap() ^ 1),
         Value::Bool(flag) => json!(!flag),
-        // One digit of a hash, or one letter of a name.
+        // Change the last character of a hash or name.
         Value::String(text) => {
             let last = if text.ends_with('0') { '1' } else { '0' };
             json!(format!("{}{last}", &text[..text.len() - text.chars().last().unwrap().len_utf8()]))
@@ -116,10 +116,10 @@ fn changed(value: &Value) -> Value {
 }
 
 #[test]
-fn a_proof_with_any_one_value_changed_is_refused() {
+fn rejects_any_changed_value() {
     for (sample, station) in [(majilis_2004(), "AKM-2"), (constituencies(), "")] {
-        let made = Made::of(&sample);
-        let count = if station.is_empty() { with_papers(&sample) } else { &sample.counts[0] };
+        let fixture = Fixture::new(&sample);
+        let count = if station.is_empty() { count_with_distinct_papers(&sample) } else { &sample.counts[0] };
         let station = if station.is_empty() { count.stations[1].station.as_str() } else { station };
         let wanted = Wanted {
             constituency: count
@@ -129,16 +129,16 @@ fn a_proof_with_any_one_value_changed_is_refused() {
                 .map(|row| row.constituency.clone()),
             ..wanted(count.contest.as_str(), station)
         };
-        let proof = made.prove(&wanted).unwrap();
+        let proof = fixture.prove(&wanted).unwrap();
         let whole: Value = serde_json::from_slice(&proof.to_bytes().unwrap()).unwrap();
         let mut all = Vec::new();
-        pointers(&whole, "", &mut all);
+        collect_pointers(&whole, "", &mut all);
         assert!(all.len() > 20);
         for pointer in &all {
             let mut forged = whole.clone();
             let value = forged.pointer_mut(pointer).unwrap();
-            *value = changed(value);
-            let checked = Proof::read(&serde_json::to_vec(&forged).unwrap()).and_then(|proof| made.check(&proof));
+            *value = mutate(value);
+            let checked = Proof::read(&serde_json::to_vec(&forged).unwrap()).and_then(|proof| fixture.check(&proof));
             let refusal = checked.expect_err(pointer);
             for language in Language::ALL {
                 let text = render_disproved(&refusal, language);
@@ -148,13 +148,13 @@ fn a_proof_with_any_one_value_changed_is_refused() {
     }
 }
 
-/// The letters in which neighbours are written.
+/// The URL-safe Base64 alphabet in which neighbours are encoded.
 const LETTERS: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 #[test]
-fn a_proof_with_any_letter_of_a_neighbour_changed_is_refused() {
-    let made = Made::of(&majilis_2004());
-    let proof = made.prove(&wanted("lists", "AKM-2")).unwrap();
+fn rejects_any_bit_flip_in_neighbour() {
+    let fixture = Fixture::new(&majilis_2004());
+    let proof = fixture.prove(&wanted("lists", "AKM-2")).unwrap();
     let whole: Value = serde_json::from_slice(&proof.to_bytes().unwrap()).unwrap();
     let text = whole["path"][0][0].as_str().unwrap();
     assert!(text.len() > 60);
@@ -166,19 +166,19 @@ fn a_proof_with_any_letter_of_a_neighbour_changed_is_refused() {
             forged["path"][0][0] =
                 json!(format!("{}{}{}", &text[..place], &LETTERS[other..=other], &text[place + 1..]));
             let read = Proof::read(&serde_json::to_vec(&forged).unwrap());
-            assert!(read.and_then(|proof| made.check(&proof)).is_err(), "letter {place}, bit {bit}");
+            assert!(read.and_then(|proof| fixture.check(&proof)).is_err(), "letter {place}, bit {bit}");
         }
     }
 }
 
 #[test]
-fn every_reason_to_refuse_is_told_apart() {
-    let made = Made::of(&majilis_2004());
-    let proof = made.prove(&wanted("lists", "AKM-2")).unwrap();
+fn rejection_reasons_are_distinct() {
+    let fixture = Fixture::new(&majilis_2004());
+    let proof = fixture.prove(&wanted("lists", "AKM-2")).unwrap();
     let with = |change: &dyn Fn(&mut Value)| {
         let mut value: Value = serde_json::from_slice(&proof.to_bytes().unwrap()).unwrap();
         change(&mut value);
-        Proof::read(&serde_json::to_vec(&value).unwrap()).and_then(|proof| made.check(&proof))
+        Proof::read(&serde_json::to_vec(&value).unwrap()).and_then(|proof| fixture.check(&proof))
     };
     assert_eq!(with(&|_| {}), Ok(()));
     assert!(matches!(Proof::read(b""), Err(Refusal::NotAProof(_))));
@@ -192,7 +192,7 @@ fn every_reason_to_refuse_is_told_apart() {
         let mut forged = proof.clone();
         let (Step::Left(neighbour) | Step::Right(neighbour)) = &mut forged.path[0] else { panic!("a neighbour") };
         neighbour.count.votes[0] = votes;
-        Proof::read(&forged.to_bytes().unwrap()).and_then(|proof| made.check(&proof))
+        Proof::read(&forged.to_bytes().unwrap()).and_then(|proof| fixture.check(&proof))
     };
     assert_eq!(with_votes(9_007_199_254_740_991), Err(Refusal::Number(At::Step(1))));
     assert_eq!(with_votes(9_007_199_254_740_992), Err(Refusal::Number(At::Step(1))));
@@ -201,13 +201,13 @@ fn every_reason_to_refuse_is_told_apart() {
     assert_eq!(with(&fewer), Err(Refusal::Neighbour(At::Step(1))));
     let emptied = |proof: &mut Value| proof["path"][0][0] = json!("");
     assert_eq!(with(&emptied), Err(Refusal::Neighbour(At::Step(1))));
-    // What says the same in other words is not a proof: there is one way to write one.
+    // Proofs have a single canonical encoding, so equivalent encodings are rejected.
     let count = proof.subject.count();
     let (account, figure) = count.accounts.iter().next().unwrap();
     assert_eq!(figure.stations, count.stations);
-    let otherwise =
+    let non_canonical =
         |proof: &mut Value| proof["subject"]["count"]["accounts"][account.name()] = json!([figure.sum, count.stations]);
-    assert!(matches!(with(&otherwise), Err(Refusal::NotAProof(_))));
+    assert!(matches!(with(&non_canonical), Err(Refusal::NotAProof(_))));
     let nobody = |proof: &mut Value| proof["subject"]["count"]["accounts"][account.name()] = json!([0, 0]);
     assert!(matches!(with(&nobody), Err(Refusal::NotAProof(_))));
     let more = |proof: &mut Value| proof["more_accounts"] = json!([]);
@@ -221,12 +221,12 @@ fn every_reason_to_refuse_is_told_apart() {
     assert_eq!(with(&cut), Err(Refusal::Levels { expected: 3, found: 2 }));
     let longer = |proof: &mut Value| proof["path"].as_array_mut().unwrap().push(json!([]));
     assert_eq!(with(&longer), Err(Refusal::Levels { expected: 3, found: 4 }));
-    let mut begun_anew = proof.clone();
-    begun_anew.path.insert(0, Step::Part(PartOf::Nation));
-    assert_eq!(made.check(&begun_anew), Err(Refusal::Order(At::Step(1))));
+    let mut restarted = proof.clone();
+    restarted.path.insert(0, Step::Part(PartOf::Nation));
+    assert_eq!(fixture.check(&restarted), Err(Refusal::Order(At::Step(1))));
     let mut unfinished = proof.clone();
     unfinished.path.pop();
-    assert_eq!(made.check(&unfinished), Err(Refusal::Order(At::End)));
+    assert_eq!(fixture.check(&unfinished), Err(Refusal::Order(At::End)));
     let alone = |proof: &mut Value| proof["path"][0] = json!([]);
     assert!(matches!(with(&alone), Err(Refusal::Altered { .. })));
     let moved = |proof: &mut Value| proof["subject"]["count"]["votes"][0] = json!(0);
@@ -237,52 +237,52 @@ fn every_reason_to_refuse_is_told_apart() {
 }
 
 #[test]
-fn a_record_that_contradicts_its_own_root_is_found_by_a_proof() {
-    let made = Made::of(&majilis_2004());
-    let proof = made.prove(&wanted("lists", "AKM-2")).unwrap();
-    let mut record = made.documents.record().clone();
+fn detects_record_that_contradicts_its_root() {
+    let fixture = Fixture::new(&majilis_2004());
+    let proof = fixture.prove(&wanted("lists", "AKM-2")).unwrap();
+    let mut record = fixture.documents.record().clone();
     record.sums[0].constituencies.get_mut(&id("nation")).unwrap().votes[0] += 1;
-    let refused = proof.holds_for_record(&record, made.file("record.json"));
+    let refused = proof.holds_for_record(&record, fixture.file("record.json"));
     assert!(matches!(refused, Err(Refusal::OtherSum(At::Step(_)))), "{refused:?}");
 }
 
 #[test]
-fn what_is_not_there_or_stands_several_times_is_said() {
-    let made = Made::of(&majilis_2004());
-    let error = made.prove(&wanted("lists", "AKM-9")).unwrap_err().to_string();
+fn reports_missing_or_ambiguous_subject() {
+    let fixture = Fixture::new(&majilis_2004());
+    let error = fixture.prove(&wanted("lists", "AKM-9")).unwrap_err().to_string();
     assert!(error.contains("no row for contest `lists`, station `AKM-9`"), "{error}");
     let sample = constituencies();
-    let all = Wanted { contest: Some(with_papers(&sample).contest.clone()), ..Wanted::default() };
-    let error = Made::of(&sample).prove(&all).unwrap_err().to_string();
+    let all = Wanted { contest: Some(count_with_distinct_papers(&sample).contest.clone()), ..Wanted::default() };
+    let error = Fixture::new(&sample).prove(&all).unwrap_err().to_string();
     assert!(error.contains("select one with --contest and --constituency"), "{error}");
 }
 
 #[test]
-fn the_page_shows_the_figures_in_three_languages() {
-    let made = Made::of(&majilis_2004());
-    let proof = made.prove(&wanted("lists", "AKM-2")).unwrap();
+fn page_shows_figures_in_three_languages() {
+    let fixture = Fixture::new(&majilis_2004());
+    let proof = fixture.prove(&wanted("lists", "AKM-2")).unwrap();
     let Subject::Station { count, .. } = &proof.subject else { panic!("a station") };
-    let page = String::from_utf8(proof_page(&proof, made.documents.record()).unwrap()).unwrap();
+    let page = String::from_utf8(proof_page(&proof, fixture.documents.record()).unwrap()).unwrap();
     let figure = saylau_words::numbers::whole(count.votes[0], Language::English);
     for text in ["lang=\"kk\"", "lang=\"ru\"", "lang=\"en\"", "Polling station AKM-2", &proof.root, &figure] {
         assert!(page.contains(text), "{text}");
     }
     assert!(!page.contains("proof-kicker"), "a message is missing");
-    // Where a contest has one constituency, its identifier tells nobody anything.
+    // The constituency is omitted if the contest has only one.
     let places = page.split("<p class=\"places\">").nth(1).and_then(|rest| rest.split("</p>").next()).unwrap();
     assert_eq!(places.matches(" · ").count(), 1, "{places}");
-    // The page holds the proof itself, and is checked like its file.
+    // The page embeds the proof and can be checked like a proof file.
     assert_eq!(Proof::read(page.as_bytes()), Ok(proof.clone()));
     let forged = page.replacen("\"votes\":[", "\"votes\":[1", 1);
-    assert!(Proof::read(forged.as_bytes()).is_ok_and(|proof| made.check(&proof).is_err()));
+    assert!(Proof::read(forged.as_bytes()).is_ok_and(|proof| fixture.check(&proof).is_err()));
     let cut = page.split("</script>").next().unwrap();
     assert!(matches!(Proof::read(cut.as_bytes()), Err(Refusal::NotAProof(_))));
 }
 
-/// A small generator of numbers, so that the elections are random and the same every time.
-struct Numbers(u64);
+/// A small deterministic pseudo-random number generator.
+struct Rng(u64);
 
-impl Numbers {
+impl Rng {
     fn below(&mut self, bound: u64) -> u64 {
         self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (self.0 >> 33) % bound
@@ -290,36 +290,36 @@ impl Numbers {
 }
 
 #[test]
-fn random_elections_prove_every_station_and_no_vote_moved_does() {
-    let mut numbers = Numbers(2004);
+fn random_proofs_verify_unless_altered() {
+    let mut rng = Rng(2004);
     for _ in 0..12 {
-        let mut sample = if numbers.below(2) == 0 { majilis_2004() } else { constituencies() };
-        let kept = 1 + numbers.below(24);
+        let mut sample = if rng.below(2) == 0 { majilis_2004() } else { constituencies() };
+        let kept = 1 + rng.below(24);
         for count in &mut sample.counts {
             let all = count.stations.len() as u64;
-            count.stations.retain(|_| numbers.below(all) < kept);
+            count.stations.retain(|_| rng.below(all) < kept);
             for row in &mut count.stations {
-                if numbers.below(4) == 0 {
+                if rng.below(4) == 0 {
                     row.region = None;
                 }
                 for votes in &mut row.count.votes {
-                    *votes = numbers.below(3000);
+                    *votes = rng.below(3000);
                 }
             }
         }
-        let made = Made::of(&sample);
+        let fixture = Fixture::new(&sample);
         for count in &sample.counts {
             for row in &count.stations {
                 let wanted = Wanted {
                     constituency: Some(row.constituency.clone()),
                     ..wanted(count.contest.as_str(), row.station.as_str())
                 };
-                let proof = made.prove(&wanted).unwrap();
-                made.check(&proof).unwrap();
+                let proof = fixture.prove(&wanted).unwrap();
+                fixture.check(&proof).unwrap();
                 let mut forged = proof.clone();
                 let Subject::Station { count, .. } = &mut forged.subject else { panic!("a station") };
                 count.votes[0] += 1;
-                assert!(matches!(made.check(&forged), Err(Refusal::Altered { .. })));
+                assert!(matches!(fixture.check(&forged), Err(Refusal::Altered { .. })));
             }
         }
     }

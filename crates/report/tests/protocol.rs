@@ -1,4 +1,4 @@
-//! The protocol on paper: made from a written result, the same bytes each time, and refused where the result is not what it says.
+//! Tests that the PDF protocol is deterministic and requires a result that verifies.
 #![cfg(feature = "pdf")]
 use std::fs;
 use std::path::PathBuf;
@@ -9,7 +9,7 @@ use tempfile::TempDir;
 
 use crate::samples::{Sample, all, majilis_2004};
 
-fn written(sample: &Sample) -> (TempDir, PathBuf) {
+fn write_sample(sample: &Sample) -> (TempDir, PathBuf) {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
     write(&out, &sample.certification()).unwrap();
@@ -17,10 +17,10 @@ fn written(sample: &Sample) -> (TempDir, PathBuf) {
 }
 
 #[test]
-fn pdf_the_same_result_has_the_same_bytes_whatever_it_is() {
-    // Each sort of result in one of the languages: pages take their time in a debug build.
+fn pdf_is_deterministic() {
+    // Typesetting is slow in debug builds, so use only one language per sample.
     for ((name, sample), language) in all().into_iter().zip(Language::ALL.into_iter().cycle()) {
-        let ((_one, out), (_other, again)) = (written(&sample), written(&sample));
+        let ((_first_dir, out), (_second_dir, again)) = (write_sample(&sample), write_sample(&sample));
         let pdf = protocol_pdf(&out, language).unwrap_or_else(|error| panic!("{name}: {error}"));
         assert!(pdf.starts_with(b"%PDF-1.7"), "{name}");
         assert_eq!(pdf, protocol_pdf(&again, language).unwrap(), "{name}");
@@ -28,15 +28,15 @@ fn pdf_the_same_result_has_the_same_bytes_whatever_it_is() {
 }
 
 #[test]
-fn pdf_each_language_has_a_sheet_of_its_own() {
-    let (_scratch, out) = written(&majilis_2004());
+fn pdf_differs_by_language() {
+    let (_scratch, out) = write_sample(&majilis_2004());
     let sheets = Language::ALL.map(|language| protocol_pdf(&out, language).unwrap());
     assert!(sheets[0] != sheets[1] && sheets[1] != sheets[2] && sheets[0] != sheets[2]);
 }
 
 #[test]
-fn pdf_an_altered_result_is_not_printed_and_the_reason_is_said() {
-    let (_scratch, out) = written(&majilis_2004());
+fn pdf_rejects_altered_result() {
+    let (_scratch, out) = write_sample(&majilis_2004());
     let record = fs::read_to_string(out.join("record.json")).unwrap();
     fs::write(out.join("record.json"), record.replace("336177", "336178")).unwrap();
     let error = protocol_pdf(&out, Language::English).unwrap_err();
@@ -49,10 +49,10 @@ fn pdf_an_altered_result_is_not_printed_and_the_reason_is_said() {
 }
 
 #[test]
-fn pdf_a_name_with_a_letter_that_the_font_does_not_have_is_an_error_that_names_it() {
+fn pdf_reports_missing_glyph() {
     let mut sample = majilis_2004();
     sample.election.title = Text { en: Some("Majilis 漢".to_owned()), ..sample.election.title };
-    let (_scratch, out) = written(&sample);
+    let (_scratch, out) = write_sample(&sample);
     let error = protocol_pdf(&out, Language::English).unwrap_err();
     assert_eq!(error.code(), "result-no-glyph");
     assert!(error.to_string().contains("`漢` (U+6F22) in `Majilis 漢`"), "{error}");

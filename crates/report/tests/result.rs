@@ -1,4 +1,4 @@
-//! A result is written whole, verifies, and gives away every change.
+//! Tests that results are written atomically, verify, and fail verification after any change.
 
 use std::fs;
 use std::path::Path;
@@ -14,7 +14,7 @@ use saylau_tally::rules::Rule;
 use saylau_tally::text::{Language, Text};
 
 use crate::samples::{all, constituencies, decided, id, majilis_2004, provisional, unresolved};
-use crate::stations_of_page;
+use crate::station_decoder;
 
 fn status(verification: &Verification, kind: CheckKind) -> Status {
     let check: &Check = verification.checks.iter().find(|check| check.kind == kind).unwrap();
@@ -22,7 +22,7 @@ fn status(verification: &Verification, kind: CheckKind) -> Status {
 }
 
 #[test]
-fn a_written_result_passes_every_check_with_its_inputs() {
+fn written_result_passes_every_check() {
     for sample in [majilis_2004(), provisional()] {
         let folder = tempfile::tempdir().unwrap();
         let out = folder.path().join("result");
@@ -33,12 +33,12 @@ fn a_written_result_passes_every_check_with_its_inputs() {
         }
         assert_eq!(verification.record_sha256, Some(written.record_sha256));
         let names: Vec<_> = fs::read_dir(folder.path()).unwrap().map(|entry| entry.unwrap().file_name()).collect();
-        assert_eq!(names, ["result"], "nothing is left beside the result");
+        assert_eq!(names, ["result"], "no temporary files remain");
     }
 }
 
 #[test]
-fn without_the_inputs_the_inputs_are_not_checked_and_that_is_said() {
+fn missing_inputs_are_reported_as_unchecked() {
     let folder = tempfile::tempdir().unwrap();
     let out = folder.path().join("result");
     write(&out, &majilis_2004().certification()).unwrap();
@@ -50,16 +50,16 @@ fn without_the_inputs_the_inputs_are_not_checked_and_that_is_said() {
 }
 
 #[test]
-fn the_same_certification_gives_the_same_bytes() {
-    let (one, two) = (provisional(), provisional());
+fn rendering_is_deterministic() {
+    let (first, second) = (provisional(), provisional());
     assert_eq!(
-        Documents::of(&one.certification()).unwrap().files(),
-        Documents::of(&two.certification()).unwrap().files()
+        Documents::of(&first.certification()).unwrap().files(),
+        Documents::of(&second.certification()).unwrap().files()
     );
 }
 
 #[test]
-fn any_changed_byte_of_any_file_is_found() {
+fn detects_changed_byte_in_any_file() {
     let sample = provisional();
     let documents = Documents::of(&sample.certification()).unwrap();
     let folder = tempfile::tempdir().unwrap();
@@ -67,7 +67,7 @@ fn any_changed_byte_of_any_file_is_found() {
     documents.write(&out).unwrap();
     for (name, bytes) in documents.files() {
         let path = out.join(name);
-        // Some ten places spread over the file, the first and the last byte among them.
+        // Try about ten positions across the file, including the first and the last byte.
         let step = (bytes.len() / 10).max(1);
         for place in (0..bytes.len()).step_by(step).chain([bytes.len() - 1]) {
             let mut changed = bytes.clone();
@@ -83,7 +83,7 @@ fn any_changed_byte_of_any_file_is_found() {
 }
 
 #[test]
-fn a_cut_a_missing_and_a_strange_file_are_found() {
+fn detects_truncated_missing_and_extra_files() {
     let sample = majilis_2004();
     let documents = Documents::of(&sample.certification()).unwrap();
     let folder = tempfile::tempdir().unwrap();
@@ -105,17 +105,17 @@ fn a_cut_a_missing_and_a_strange_file_are_found() {
     assert_eq!(verification.first_failure().unwrap().difference.as_ref().unwrap().file, "note.txt");
 }
 
-/// Changes one file and makes the digests anew, as somebody would who wants a false result to look right.
+/// Applies `change` to one file of the result, as a forger would.
 fn forge(out: &Path, name: &str, change: impl Fn(&str) -> String) {
     let path = out.join(name);
     let before = fs::read_to_string(&path).unwrap();
     let after = change(&before);
-    assert_ne!(before, after, "the forgery changes something");
+    assert_ne!(before, after, "the forgery must change the file");
     fs::write(&path, after).unwrap();
 }
 
 #[test]
-fn a_station_changed_in_the_results_differs_from_the_sums() {
+fn changed_station_fails_sums_check() {
     let folder = tempfile::tempdir().unwrap();
     let out = folder.path().join("result");
     write(&out, &majilis_2004().certification()).unwrap();
@@ -134,14 +134,14 @@ fn a_station_changed_in_the_results_differs_from_the_sums() {
 }
 
 #[test]
-fn a_vote_moved_between_two_stations_is_found_though_every_sum_and_digest_fits() {
+fn detects_vote_moved_between_stations() {
     for mut forged in [majilis_2004(), provisional()] {
         let stations = &mut forged.counts[0].stations;
         stations[0].count.votes[0] -= 1;
         stations[1].count.votes[0] += 1;
         let folder = tempfile::tempdir().unwrap();
         let out = folder.path().join("result");
-        // The forger makes every file and digest anew, and leaves the findings as they were.
+        // The forger regenerates every file and digest, but keeps the original findings.
         write(&out, &forged.certification()).unwrap();
         let verification = verify(&out, None).unwrap();
         let failed: Vec<_> = verification.checks.iter().filter(|check| check.status == Status::Failed).collect();
@@ -160,7 +160,7 @@ fn a_vote_moved_between_two_stations_is_found_though_every_sum_and_digest_fits()
 }
 
 #[test]
-fn a_finding_that_no_protocol_raises_and_one_made_lighter_are_found() {
+fn detects_removed_downgraded_or_moved_finding() {
     for change in [
         |sample: &mut crate::samples::Sample| drop(sample.findings.remove(0)),
         |sample: &mut crate::samples::Sample| {
@@ -180,7 +180,7 @@ fn a_finding_that_no_protocol_raises_and_one_made_lighter_are_found() {
 }
 
 #[test]
-fn without_the_inputs_the_first_line_says_what_only_they_can_show() {
+fn verdict_suggests_inputs_option() {
     let folder = tempfile::tempdir().unwrap();
     let out = folder.path().join("result");
     write(&out, &majilis_2004().certification()).unwrap();
@@ -190,7 +190,7 @@ fn without_the_inputs_the_first_line_says_what_only_they_can_show() {
 }
 
 #[test]
-fn other_inputs_are_named_by_the_first_figure_that_differs() {
+fn changed_inputs_report_first_difference() {
     let folder = tempfile::tempdir().unwrap();
     let out = folder.path().join("result");
     let sample = majilis_2004();
@@ -207,7 +207,7 @@ fn other_inputs_are_named_by_the_first_figure_that_differs() {
 }
 
 #[test]
-fn a_former_result_is_replaced_and_anything_else_is_left_alone() {
+fn overwrites_only_an_earlier_result() {
     let folder = tempfile::tempdir().unwrap();
     let out = folder.path().join("result");
     let sample = majilis_2004();
@@ -227,7 +227,7 @@ fn a_former_result_is_replaced_and_anything_else_is_left_alone() {
 }
 
 #[test]
-fn a_folder_of_another_program_is_left_alone() {
+fn does_not_overwrite_foreign_record() {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("record.json"), "{\"format\":\"diary\"}").unwrap();
     let error = write(folder.path(), &majilis_2004().certification()).unwrap_err().to_string();
@@ -235,7 +235,7 @@ fn a_folder_of_another_program_is_left_alone() {
 }
 
 #[test]
-fn the_summary_says_who_gets_how_many_seats_and_by_which_sum() {
+fn summary_shows_seats_and_arithmetic() {
     let sample = majilis_2004();
     let documents = Documents::of(&sample.certification()).unwrap();
     let record = documents.record();
@@ -249,7 +249,7 @@ fn the_summary_says_who_gets_how_many_seats_and_by_which_sum() {
 }
 
 #[test]
-fn a_missing_folder_is_an_error_that_names_it() {
+fn missing_folder_error_names_path() {
     let error = verify(Path::new("no/such/result"), None).unwrap_err().to_string();
     assert!(error.starts_with("cannot read ") && error.contains("no/such/result"), "{error}");
 }
@@ -268,10 +268,10 @@ fn every_sample_verifies_with_its_inputs() {
 }
 
 #[test]
-fn a_forged_outcome_is_given_away_by_the_law() {
+fn detects_forged_outcome() {
     let mut sample = majilis_2004();
     let other = decided(sample.election.clone(), "1998", sample.counts.clone());
-    // The outcome of another edition under this one's name: 7, 2, 1 and 0 seats instead of 7, 1, 1 and 1.
+    // Use the outcome of another edition: 7, 2, 1 and 0 seats instead of 7, 1, 1 and 1.
     sample.results = other.results;
     let folder = tempfile::tempdir().unwrap();
     let out = folder.path().join("result");
@@ -283,7 +283,7 @@ fn a_forged_outcome_is_given_away_by_the_law() {
 }
 
 #[test]
-fn a_result_that_could_not_be_certified_does_not_pass_as_certified() {
+fn uncertifiable_result_fails_certified_check() {
     for mut sample in [provisional(), unresolved()] {
         sample.provisional = false;
         let folder = tempfile::tempdir().unwrap();
@@ -294,7 +294,7 @@ fn a_result_that_could_not_be_certified_does_not_pass_as_certified() {
 }
 
 #[test]
-fn a_refusal_names_every_open_finding_and_how_to_accept_one() {
+fn refusal_lists_findings_and_acceptance_snippet() {
     let sample = provisional();
     let text = render_refusal(&sample.certification(), Language::English);
     assert!(
@@ -302,7 +302,7 @@ fn a_refusal_names_every_open_finding_and_how_to_accept_one() {
         "{text}"
     );
     assert!(text.contains("error[station-unknown]: protocols.csv:50:1: "), "{text}");
-    assert!(!text.contains("AKM-1"), "an accepted finding is no reason: {text}");
+    assert!(!text.contains("AKM-1"), "an accepted finding must not be listed: {text}");
     assert!(
         text.contains(
             "[[acceptance]]\n    code = \"boxes-not-accounted\"\n    contest = \"lists\"\n    station = \"ALA-1\""
@@ -313,18 +313,18 @@ fn a_refusal_names_every_open_finding_and_how_to_accept_one() {
 }
 
 #[test]
-fn a_refusal_counts_the_findings_it_has_no_room_for() {
+fn refusal_counts_omitted_findings() {
     let mut sample = provisional();
-    let one = sample.findings.iter().find(|finding| finding.severity == Severity::Blocking).unwrap().clone();
+    let blocking = sample.findings.iter().find(|finding| finding.severity == Severity::Blocking).unwrap().clone();
     sample.acceptances.clear();
-    sample.findings = (0..150).map(|number| one.clone().station(&id(&format!("S-{number:03}")))).collect();
+    sample.findings = (0..150).map(|number| blocking.clone().station(&id(&format!("S-{number:03}")))).collect();
     let text = render_refusal(&sample.certification(), Language::English);
     assert_eq!(text.matches("(station S-").count(), 20, "{text}");
     assert!(text.contains("and 130 more of boxes-not-accounted"), "{text}");
 }
 
 #[test]
-fn a_refusal_says_how_an_open_question_is_answered() {
+fn refusal_shows_decision_snippet() {
     let text = render_refusal(&unresolved().certification(), Language::English);
     assert!(
         text.contains("question = \"runoff-pair\"\n    among = [\"b\", \"c\"]\n    chosen = [\"…\"]  # "),
@@ -333,9 +333,9 @@ fn a_refusal_says_how_an_open_question_is_answered() {
 }
 
 #[test]
-fn what_a_refusal_prints_is_toml_once_the_dots_are_filled_in() {
+fn refusal_snippets_are_valid_toml() {
     let mut sample = unresolved();
-    // A name that needs every escape TOML has for it.
+    // An identifier that needs both kinds of TOML escape.
     let odd = id("b\\ \"quoted\"");
     sample.election.contests[0].constituencies[0].options[1].id = odd.clone();
     let sample = decided(sample.election, "2004", sample.counts);
@@ -358,7 +358,7 @@ fn what_a_refusal_prints_is_toml_once_the_dots_are_filled_in() {
 }
 
 #[test]
-fn a_question_is_not_to_be_answered_before_the_findings_of_its_contest_are_settled() {
+fn open_findings_suppress_decision_snippet() {
     let mut sample = unresolved();
     let finding = provisional().findings.into_iter().find(|finding| finding.severity == Severity::Blocking).unwrap();
     let contest = sample.election.contests[0].id.clone();
@@ -371,11 +371,11 @@ fn a_question_is_not_to_be_answered_before_the_findings_of_its_contest_are_settl
 }
 
 #[test]
-fn equal_remainders_without_the_order_of_registration_ask_for_it_and_for_no_lot() {
+fn equal_remainders_ask_for_registration_order() {
     for (orders, missing) in [
         ([None, None], Some("Otan, Ak Zhol")),
         ([Some(1), None], Some("Ak Zhol")),
-        // Two lists cannot share a place; only a decision can tell them apart.
+        // If two lists have the same registration number, only a decision can break the tie.
         ([Some(1), Some(1)], None),
     ] {
         let text = render_refusal(&equal_remainders(orders).certification(), Language::English);
@@ -390,7 +390,7 @@ fn equal_remainders_without_the_order_of_registration_ask_for_it_and_for_no_lot(
     assert!(solved, "the order of registration answers the question");
 }
 
-/// The ten seats of 2004 where two lists have the same votes and the last seat is between them.
+/// Returns the 2004 election with two lists tied for the last of the ten seats.
 fn equal_remainders(orders: [Option<u64>; 2]) -> crate::samples::Sample {
     let sample = majilis_2004();
     let mut election = sample.election;
@@ -401,14 +401,15 @@ fn equal_remainders(orders: [Option<u64>; 2]) -> crate::samples::Sample {
     }
     let mut counts = sample.counts;
     counts[0].stations.truncate(1);
-    // Quota 100: 4 seats and remainder 50 for each of the first two, 1 seat and no remainder for the third; one seat is left.
+    // The quota is 100. The first two lists get 4 seats with remainder 50, and the third gets 1 with no remainder,
+    // leaving one seat.
     counts[0].stations[0].count =
         Count::of_station(vec![450, 450, 100], [(Account::InBoxes, 1000), (Account::Invalid, 0)]);
     decided(election, "2004", counts)
 }
 
 #[test]
-fn a_result_by_another_edition_than_the_one_in_force_says_so() {
+fn other_edition_is_stated() {
     let sample = majilis_2004();
     let what_if = decided(sample.election, "1998", sample.counts);
     let documents = Documents::of(&what_if.certification()).unwrap();
@@ -419,7 +420,7 @@ fn a_result_by_another_edition_than_the_one_in_force_says_so() {
 }
 
 #[test]
-fn a_result_by_another_edition_does_not_look_final_anywhere() {
+fn other_edition_never_appears_final() {
     let sample = majilis_2004();
     let mut what_if = decided(sample.election, "1998", sample.counts);
     for provisional in [false, true] {
@@ -438,7 +439,10 @@ fn a_result_by_another_edition_does_not_look_final_anywhere() {
         let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap();
         assert!(!page.contains("state final") && !page.contains("state ok"));
         assert_eq!(page.matches("<li class=\"state now\">Decided by the law of 1998").count(), 1);
-        assert!(page.contains("content: \"Дауыс беру күнгі заң емес, 1998 редакциясы"), "every printed sheet says so");
+        assert!(
+            page.contains("content: \"Дауыс беру күнгі заң емес, 1998 редакциясы"),
+            "every printed sheet has the banner"
+        );
         let folder = tempfile::tempdir().unwrap();
         let out = folder.path().join("result");
         documents.write(&out).unwrap();
@@ -450,19 +454,19 @@ fn a_result_by_another_edition_does_not_look_final_anywhere() {
 }
 
 #[test]
-fn a_verification_says_in_its_first_line_that_a_result_is_provisional() {
+fn verdict_mentions_provisional_status() {
     let folder = tempfile::tempdir().unwrap();
-    for (sample, says) in [(majilis_2004(), false), (provisional(), true)] {
+    for (sample, is_provisional) in [(majilis_2004(), false), (provisional(), true)] {
         let out = folder.path().join("result");
         write(&out, &sample.certification()).unwrap();
         let verification = verify(&out, Some(&sample.certification())).unwrap();
         let text = render_verification(&verification, Language::English);
-        assert_eq!(text.lines().next().unwrap().contains("provisional, not certified"), says, "{text}");
+        assert_eq!(text.lines().next().unwrap().contains("provisional, not certified"), is_provisional, "{text}");
     }
 }
 
 #[test]
-fn an_election_by_its_own_rule_names_no_edition_of_the_law() {
+fn custom_rule_cites_no_law() {
     let mut sample = majilis_2004();
     sample.election.contests[0].kind = ContestKind::Custom(Rule::Plurality { seats: 1 });
     let sample = decided(sample.election, "2004", sample.counts);
@@ -472,7 +476,7 @@ fn an_election_by_its_own_rule_names_no_edition_of_the_law() {
 }
 
 #[test]
-fn names_that_look_like_markup_or_formulas_do_no_harm() {
+fn markup_and_formulas_are_escaped() {
     let mut sample = majilis_2004();
     let evil = "<script>alert('1')</script>";
     sample.election.contests[0].constituencies[0].options[0].name = Text::same(evil);
@@ -493,11 +497,11 @@ fn names_that_look_like_markup_or_formulas_do_no_harm() {
 }
 
 #[test]
-fn the_page_holds_the_figures_of_every_station_as_results_csv_has_them() {
+fn page_stations_match_results_csv() {
     for sample in [majilis_2004(), constituencies()] {
         let documents = Documents::of(&sample.certification()).unwrap();
         let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap();
-        let mut on_the_page = stations_of_page::rows(page);
+        let mut on_the_page = station_decoder::rows(page);
         on_the_page.sort();
         let mut results = csv::Reader::from_reader(documents.file("results.csv").unwrap());
         let rows = results.records().map(Result::unwrap).filter(|row| &row[1] == "station");
@@ -514,7 +518,7 @@ fn the_page_holds_the_figures_of_every_station_as_results_csv_has_them() {
 }
 
 #[test]
-fn a_station_changed_on_the_page_alone_is_found() {
+fn detects_station_changed_only_on_page() {
     let folder = tempfile::tempdir().unwrap();
     let out = folder.path().join("result");
     let sample = majilis_2004();
@@ -530,7 +534,7 @@ fn a_station_changed_on_the_page_alone_is_found() {
 }
 
 #[test]
-fn the_page_needs_nothing_but_itself_and_stays_small() {
+fn page_is_self_contained_and_small() {
     let documents = Documents::of(&constituencies().certification()).unwrap();
     let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap();
     for reference in ["http:", "https:", "src=", "@import", "url("] {
@@ -541,7 +545,7 @@ fn the_page_needs_nothing_but_itself_and_stays_small() {
 }
 
 #[test]
-fn a_number_no_record_can_hold_is_refused_before_anything_is_written() {
+fn rejects_oversized_number_before_writing() {
     let mut sample = majilis_2004();
     sample.counts[0].stations[0].count.votes[0] = 1 << 53;
     let folder = tempfile::tempdir().unwrap();
@@ -560,7 +564,7 @@ fn a_number_no_record_can_hold_is_refused_before_anything_is_written() {
 }
 
 #[test]
-fn a_damaged_record_cannot_be_read_back() {
+fn damaged_record_fails_to_parse() {
     let folder = tempfile::tempdir().unwrap();
     let out = folder.path().join("result");
     write(&out, &majilis_2004().certification()).unwrap();
@@ -571,7 +575,7 @@ fn a_damaged_record_cannot_be_read_back() {
 }
 
 #[test]
-fn a_record_that_does_not_fit_itself_is_a_failed_check_and_no_crash() {
+fn inconsistent_record_fails_without_panic() {
     let folder = tempfile::tempdir().unwrap();
     let out = folder.path().join("result");
     let documents = Documents::of(&majilis_2004().certification()).unwrap();

@@ -1,4 +1,4 @@
-//! Elections for the tests: official figures where there are any, spread over made stations, and made cases.
+//! Sample elections for the tests. Some are synthetic, and others spread official totals over synthetic stations.
 
 use jiff::civil::date;
 
@@ -14,7 +14,7 @@ use saylau_tally::outcome::{Outcome, RecordedDecision, Value};
 use saylau_tally::relations::contradictions;
 use saylau_tally::text::{Id, Text};
 
-/// Everything a certification borrows.
+/// Owns the data that a certification borrows.
 #[derive(Clone)]
 pub struct Sample {
     pub election: Election,
@@ -109,19 +109,19 @@ pub fn regions() -> Vec<Region> {
     REGIONS.iter().map(|(code, kk, ru, en, _)| Region { id: id(code), name: text(kk, ru, en) }).collect()
 }
 
-/// Spreads national figures over the regions by their weights, three stations a region; the last station takes the rest, so
-/// the sums are exactly the national figures, and every station's protocol adds up.
+/// Distributes national figures over the regions by weight, with three stations per region. The last station takes the
+/// remainder, so the sums equal the national figures. Every station's protocol is consistent.
 pub fn spread(votes: &[u64], accounts: &[(Account, u64)]) -> Vec<StationCount> {
     let weights: u64 = REGIONS.iter().map(|(.., weight)| weight * 3).sum();
     let mut left: Vec<u64> = votes.to_vec();
-    let parts = parts(votes, accounts);
+    let parts = account_increments(votes, accounts);
     let mut left_parts: Vec<u64> = parts.iter().map(|(_, number)| *number).collect();
     let mut stations = Vec::new();
     for (region_index, (region, .., weight)) in REGIONS.iter().enumerate() {
         for number in 1..=3 {
             let last = region_index + 1 == REGIONS.len() && number == 3;
             let take = |whole: u64, left: &mut u64, salt: u64| {
-                // A tilt of some per cent by region and option, so that the table is not the same line sixteen times.
+                // Vary the share by region and option, so that the sixteen regions differ.
                 let tilt = 85 + (salt * 7 + u64::try_from(region_index).unwrap() * 5) % 31;
                 let part = if last { *left } else { (whole * weight * tilt / weights / 100).min(*left) };
                 *left -= part;
@@ -134,8 +134,8 @@ pub fn spread(votes: &[u64], accounts: &[(Account, u64)]) -> Vec<StationCount> {
             for ((account, whole), left) in parts.iter().zip(&mut left_parts) {
                 let taken = take(*whole, left, 3);
                 ballots += taken;
-                let of_ballots = matches!(account, Account::Invalid | Account::NotCounted);
-                station_accounts.push((*account, if of_ballots { taken } else { ballots }));
+                let is_ballot_account = matches!(account, Account::Invalid | Account::NotCounted);
+                station_accounts.push((*account, if is_ballot_account { taken } else { ballots }));
             }
             stations.push(StationCount {
                 station: id(&format!("{region}-{number}")),
@@ -149,9 +149,9 @@ pub fn spread(votes: &[u64], accounts: &[(Account, u64)]) -> Vec<StationCount> {
     stations
 }
 
-/// What each account adds to those before it: ballots that are no votes, then the ballots issued and not in the boxes, then
-/// the voters who took none.
-fn parts(votes: &[u64], accounts: &[(Account, u64)]) -> Vec<(Account, u64)> {
+/// Returns the amount that each account adds to the previous ones: ballots without a counted vote, ballots issued but
+/// not cast, and voters who received no ballot.
+fn account_increments(votes: &[u64], accounts: &[(Account, u64)]) -> Vec<(Account, u64)> {
     let mut below: u64 = votes.iter().sum();
     let mut parts = Vec::new();
     for account in [Account::Invalid, Account::NotCounted, Account::InBoxes, Account::Issued, Account::OnList] {
@@ -179,7 +179,7 @@ pub fn source(path: &str, rows: u64, set_aside: u64) -> Source {
     }
 }
 
-/// What the columns of protocols are taken for, one after the other: the station, the accounts, the options.
+/// Returns a column mapping with the station, the accounts and the options, in that order.
 pub fn mapping(contest: &Contest, accounts: &[Account]) -> Mapping {
     let mut position = 0;
     let mut next = |header: &str| {
@@ -195,7 +195,7 @@ pub fn mapping(contest: &Contest, accounts: &[Account]) -> Mapping {
     mapping
 }
 
-/// The Majilis' party lists of 19 September 2004 with the official national figures.
+/// Returns the Majilis party-list election of 19 September 2004, with the official national figures.
 pub fn majilis_2004() -> Sample {
     let lists = [
         ("otan", "«Отан» РСП", "РПП «Отан»", "Otan", 2_883_706),
@@ -252,7 +252,7 @@ pub fn majilis_2004() -> Sample {
     )
 }
 
-/// An election decided by the law, with no findings.
+/// Decides an election and returns it as a sample without findings.
 pub fn decided(election: Election, edition: &str, counts: Vec<ContestCount>) -> Sample {
     let edition = Edition::named(edition).unwrap();
     let sums: Vec<_> = counts.iter().map(|count| count.sums().unwrap()).collect();
@@ -278,7 +278,7 @@ pub fn decided(election: Election, edition: &str, counts: Vec<ContestCount>) -> 
     }
 }
 
-/// A commission of three, of whom one has no key.
+/// Returns a commission of three members, one of whom has no key.
 pub fn commission() -> Commission {
     let key = |line: &str| Some(line.split_whitespace().take(2).collect::<Vec<_>>().join(" "));
     let member = |name: &str, role, key| Member { id: id(name), name: Text::same(name), role, key };
@@ -294,7 +294,7 @@ pub fn commission() -> Commission {
     Commission { name: text("Комиссия", "Комиссия", "Commission"), members, must_sign: 2 }
 }
 
-/// The same election with doubts: blocking findings, one of them accepted, a warning, and rows set aside.
+/// Returns the 2004 election with blocking findings (one of them accepted), a warning and a rejected row.
 pub fn provisional() -> Sample {
     let mut sample = majilis_2004();
     let place = |line| Place { file: "protocols.csv".to_owned(), line, column: None };
@@ -309,8 +309,10 @@ pub fn provisional() -> Sample {
     stations[second].count.accounts.insert(Account::Issued, figure(in_boxes + 10));
     stations[second].count.accounts.insert(Account::OnList, figure(in_boxes + 5));
     let mut sample = decided(sample.election, "2004", sample.counts);
-    sample.findings =
-        doubts(&sample.counts[0], [(second, 3), (first, 2), (third, 5)].map(|(at, line)| (at, place(line))));
+    sample.findings = contradiction_findings(
+        &sample.counts[0],
+        [(second, 3), (first, 2), (third, 5)].map(|(at, line)| (at, place(line))),
+    );
     sample.findings.extend([
         Finding::new(Code::StationUnknown, Severity::Blocking)
             .at(Place { file: "protocols.csv".to_owned(), line: 50, column: Some(1) })
@@ -335,17 +337,19 @@ pub fn provisional() -> Sample {
     sample
 }
 
-/// The contradictions in the protocols of some stations, each with the place of its row.
-fn doubts(count: &ContestCount, rows: impl IntoIterator<Item = (usize, Place)>) -> Vec<Finding> {
-    let of_row = |(station, place): (usize, Place)| {
+/// Returns the contradictions in the protocols of the given stations, each with the location of its row.
+fn contradiction_findings(count: &ContestCount, rows: impl IntoIterator<Item = (usize, Place)>) -> Vec<Finding> {
+    let row_findings = |(station, place): (usize, Place)| {
         let station = &count.stations[station];
-        let doubts = contradictions(&station.count, 1).unwrap();
-        doubts.into_iter().map(move |doubt| doubt.at(place.clone()).about(&count.contest).station(&station.station))
+        let row_contradictions = contradictions(&station.count, 1).unwrap();
+        row_contradictions
+            .into_iter()
+            .map(move |finding| finding.at(place.clone()).about(&count.contest).station(&station.station))
     };
-    rows.into_iter().flat_map(of_row).collect()
+    rows.into_iter().flat_map(row_findings).collect()
 }
 
-/// A presidential election that goes to a second round: no such election has been held, the figures are made.
+/// Returns a fictional presidential election that goes to a runoff.
 pub fn president_runoff() -> Sample {
     let candidates = |names: &[&str]| -> Vec<BallotOption> {
         let option = |letter: &&str| {
@@ -410,7 +414,7 @@ pub fn president_runoff() -> Sample {
     decided(election, "2004", counts)
 }
 
-/// The referendum of 5 June 2022 with the official figures, the final ones.
+/// Returns the referendum of 5 June 2022, with the final official figures.
 pub fn referendum_2022() -> Sample {
     let mut options =
         vec![option("yes", "Иә, жақтаймын", "Да, за", "Yes"), option("no", "Жоқ, қарсымын", "Нет, против", "No")];
@@ -452,7 +456,8 @@ pub fn referendum_2022() -> Sample {
     sample
 }
 
-/// The 67 constituencies of the Majilis, four candidates and six stations in each; all figures are made.
+/// Returns the 2004 election with 67 added constituencies, each with four candidates, six stations and synthetic
+/// figures.
 pub fn constituencies() -> Sample {
     let seats = 67_u64;
     let mut constituencies = Vec::new();
@@ -511,7 +516,7 @@ pub fn constituencies() -> Sample {
     decided(whole.election, "2004", whole.counts)
 }
 
-/// A first round in which two candidates share the second place: the law does not say who goes on.
+/// Returns a first round with a tie for second place, which the law does not resolve.
 pub fn unresolved() -> Sample {
     let mut sample = president_runoff();
     sample.election.contests.truncate(1);
@@ -527,7 +532,7 @@ pub fn unresolved() -> Sample {
     sample
 }
 
-/// Every sample by name.
+/// Returns every sample with its name.
 pub fn all() -> Vec<(&'static str, Sample)> {
     vec![
         ("majilis-2004", majilis_2004()),

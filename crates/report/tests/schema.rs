@@ -1,4 +1,4 @@
-//! Every record fits `docs/record.schema.json`, and the schema is strict enough to notice when one does not.
+//! Tests that every record conforms to `docs/record.schema.json` and that the schema rejects invalid records.
 
 use serde_json::{Value, json};
 
@@ -16,7 +16,7 @@ fn records() -> Vec<(&'static str, Value)> {
 }
 
 #[test]
-fn every_record_fits_the_schema() {
+fn every_record_matches_schema() {
     let schema: Value = serde_json::from_str(SCHEMA).unwrap();
     for (name, record) in records() {
         assert_eq!(misfit(&record, &schema, &schema, name), None);
@@ -24,7 +24,7 @@ fn every_record_fits_the_schema() {
 }
 
 #[test]
-fn the_schema_notices_a_missing_a_strange_and_a_wrong_member() {
+fn schema_rejects_missing_unknown_and_invalid_fields() {
     let schema: Value = serde_json::from_str(SCHEMA).unwrap();
     let (_, record) = records().remove(0);
     let wrong = [
@@ -52,11 +52,11 @@ fn the_schema_notices_a_missing_a_strange_and_a_wrong_member() {
 }
 
 #[test]
-fn a_record_has_no_place_clock_or_machine_in_it() {
+fn record_has_no_local_paths_or_hostname() {
     for (name, record) in records() {
         let text = record.to_string();
         for trace in ["/tmp", "/home", "/root", "\\\\", "hostname"] {
-            assert!(!text.contains(trace), "{name} holds {trace}");
+            assert!(!text.contains(trace), "{name} contains {trace}");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Rows that tell how somebody voted are found, and merged where that is asked for, with every sum as it was.
+//! Tests that rows which reveal how someone voted are detected, and merged on request without changing any sum.
 
 use saylau_record::proof::{Proof, Wanted, prove};
 use saylau_report::{CheckKind, Documents, Status, verify, write};
@@ -7,7 +7,8 @@ use saylau_tally::finding::{Code, Finding, Place, SetAside, Severity};
 
 use crate::samples::{Sample, decided, id, majilis_2004};
 
-/// Two small stations at the beginning of a region, one at its end, and one in which all are of one mind.
+/// Returns a sample with two small stations at the start of a region, one at the end of another, and one unanimous
+/// station.
 fn with_small_stations(bound: u64) -> Sample {
     let sample = majilis_2004();
     let mut counts = sample.counts;
@@ -39,7 +40,7 @@ fn findings(documents: &Documents) -> Vec<(String, String)> {
 }
 
 #[test]
-fn a_row_that_tells_too_much_is_a_warning_and_only_where_the_election_asks() {
+fn revealing_rows_warn_only_if_enabled() {
     let documents = Documents::of(&with_small_stations(10).certification()).unwrap();
     let pair = |code: &str, station: &str| (code.to_owned(), station.to_owned());
     assert_eq!(
@@ -56,29 +57,29 @@ fn a_row_that_tells_too_much_is_a_warning_and_only_where_the_election_asks() {
 }
 
 #[test]
-fn small_stations_are_merged_with_their_neighbours_and_every_sum_stays() {
-    let apart = with_small_stations(10);
-    let mut together = apart.clone();
-    together.merge_small = true;
+fn merging_small_stations_preserves_sums() {
+    let unmerged = with_small_stations(10);
+    let mut merging = unmerged.clone();
+    merging.merge_small = true;
     let folder = tempfile::tempdir().unwrap();
     let out = folder.path().join("result");
-    write(&out, &together.certification()).unwrap();
-    let (apart, documents) =
-        (Documents::of(&apart.certification()).unwrap(), Documents::of(&together.certification()).unwrap());
+    write(&out, &merging.certification()).unwrap();
+    let (unmerged, documents) =
+        (Documents::of(&unmerged.certification()).unwrap(), Documents::of(&merging.certification()).unwrap());
     assert_eq!(findings(&documents), []);
-    assert_eq!(documents.record().sums, apart.record().sums);
-    assert_eq!(documents.record().results, apart.record().results);
+    assert_eq!(documents.record().sums, unmerged.record().sums);
+    assert_eq!(documents.record().results, unmerged.record().results);
     let merged = &documents.record().secrecy.merged;
     let rows: Vec<&str> = merged.iter().map(|row| row.row.as_str()).collect();
-    // What is left at the end of a region goes to the row before it.
+    // A small row at the end of a region is merged into the previous row.
     assert_eq!(rows, ["AKM-1+AKM-2+AKM-3", "KAR-2+KAR-3", "ZAP-2+ZAP-3"]);
     assert_eq!(merged[0].stations, [id("AKM-1"), id("AKM-2"), id("AKM-3")]);
-    // Not all of the three reported these lines, so the row cannot hold their sums.
+    // Only some of the three stations reported these accounts, so their sums are kept in the record instead of the row.
     assert_eq!(merged[0].accounts.keys().collect::<Vec<_>>(), [&Account::OnList, &Account::Issued]);
     assert_eq!(merged[0].accounts[&Account::Issued], Figure { sum: 3, stations: 1 });
     let results = String::from_utf8(documents.file("results.csv").unwrap().to_vec()).unwrap();
     assert!(results.contains("lists,station,AKM,nation,AKM-1+AKM-2+AKM-3,3,"), "{results}");
-    assert!(!results.contains(",AKM-1,"), "the row of its own is gone");
+    assert!(!results.contains(",AKM-1,"), "the station has no separate row");
 
     for inputs in [None, Some(with_small_stations(10))] {
         let certification = inputs.as_ref().map(Sample::certification);
@@ -89,7 +90,7 @@ fn small_stations_are_merged_with_their_neighbours_and_every_sum_stays() {
         let wanted = Wanted { station: Some(id(station)), ..Wanted::default() };
         let (record, results) = (documents.file("record.json").unwrap(), documents.file("results.csv").unwrap());
         let proof = prove(documents.record(), record, results, &wanted);
-        // A row is asked for by the name of a station in it.
+        // A merged row is requested by the name of one of its stations.
         assert_eq!(proof.is_ok(), !station.contains('+'));
         if let Ok(proof) = proof {
             let proof = Proof::read(&proof.to_bytes().unwrap()).unwrap();
@@ -99,7 +100,7 @@ fn small_stations_are_merged_with_their_neighbours_and_every_sum_stays() {
 }
 
 #[test]
-fn a_region_whose_stations_together_tell_too_much_keeps_its_warning() {
+fn small_region_still_warns_after_merging() {
     let mut sample = with_small_stations(10);
     sample.counts[0].stations.retain(|row| !["AKM-3", "ZAP-1", "ZAP-2"].contains(&row.station.as_str()));
     let mut sample = decided(sample.election, "2004", sample.counts);
@@ -110,7 +111,7 @@ fn a_region_whose_stations_together_tell_too_much_keeps_its_warning() {
 }
 
 #[test]
-fn a_finding_about_a_merged_station_keeps_no_figure() {
+fn merged_station_finding_omits_figures() {
     let mut sample = with_small_stations(10);
     sample.merge_small = true;
     let contest = sample.election.contests[0].id.clone();
@@ -125,7 +126,7 @@ fn a_finding_about_a_merged_station_keeps_no_figure() {
 }
 
 #[test]
-fn a_row_that_was_not_counted_tells_no_figure_of_a_merged_station() {
+fn merging_omits_rejected_row_text() {
     let mut sample = with_small_stations(10);
     let place = Place { file: "protocols.csv".to_owned(), line: 3, column: None };
     sample.set_aside = vec![SetAside { place, code: "version-not-counted".to_owned(), row: "AKM-1,2,1".to_owned() }];
@@ -139,7 +140,7 @@ fn a_row_that_was_not_counted_tells_no_figure_of_a_merged_station() {
 }
 
 #[test]
-fn a_merged_row_that_the_record_does_not_describe_is_found() {
+fn detects_altered_merge_metadata() {
     let mut sample = with_small_stations(10);
     sample.merge_small = true;
     let folder = tempfile::tempdir().unwrap();
@@ -160,7 +161,7 @@ fn a_merged_row_that_the_record_does_not_describe_is_found() {
         let sums = verification.checks.iter().find(|check| check.kind == CheckKind::Sums).unwrap();
         assert_eq!(sums.status, Status::Failed);
     }
-    // Another name for a station changes no sum, and is found by the root.
+    // Renaming a station changes no sum, but does change the root.
     write(&out, &sample.certification()).unwrap();
     let mut record = saylau_record::record::record_at(&out).unwrap();
     record.secrecy.merged[0].stations[0] = id("AKM-9");

@@ -1,4 +1,4 @@
-//! What a result is called, how close it was, and what is certain before all stations are in.
+//! Tests the status, the margins and the certainty of partial counts.
 
 use saylau_record::signatures::{Signatures, Standing};
 use saylau_record::state::{Progress, State};
@@ -12,8 +12,8 @@ use saylau_tally::text::{Id, Language, Text};
 
 use crate::samples::{Sample, commission, decided, id, majilis_2004, provisional, referendum_2022, unresolved};
 
-/// The Majilis of 2004 with two stations missing, of so many voters each.
-fn night(voters: u64) -> Sample {
+/// Returns the 2004 Majilis election with two stations missing, each with `voters` voters.
+fn partial_count(voters: u64) -> Sample {
     let mut sample = majilis_2004();
     let missing = |name: &str| MissingStation {
         constituency: Some(Id::nation()),
@@ -39,10 +39,10 @@ fn documents(sample: &Sample) -> Documents {
 }
 
 #[test]
-fn while_stations_are_missing_somebody_leads_and_nobody_has_a_seat() {
-    let documents = documents(&night(100_000));
+fn partial_count_shows_leader_but_no_seats() {
+    let documents = documents(&partial_count(100_000));
     let record = documents.record();
-    let counted = u64::try_from(night(0).counts[0].stations.len()).unwrap();
+    let counted = u64::try_from(partial_count(0).counts[0].stations.len()).unwrap();
     let progress = Progress { counted, stations: Some(counted + 2) };
     assert_eq!(State::of(record, None), State::Counting(progress));
     let text = render_text(record, Language::English, true);
@@ -52,7 +52,7 @@ fn while_stations_are_missing_somebody_leads_and_nobody_has_a_seat() {
         !text.contains("The seats go") && !text.contains("%  7 seats") && !text.contains("electoral quota"),
         "{text}"
     );
-    // 200,000 ballots against AIST leave it at 6.78 per cent, and its seat to another.
+    // Another 200,000 ballots for other lists would drop AIST to 6.78 per cent and cost it its seat.
     assert!(text.contains("AIST bloc is still in the race; 0 to 2 seats"), "{text}");
     assert!(text.contains("One of these stations alone could still turn the outcome: late, later."), "{text}");
     let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap();
@@ -65,10 +65,11 @@ fn while_stations_are_missing_somebody_leads_and_nobody_has_a_seat() {
 }
 
 #[test]
-fn what_no_missing_station_can_turn_is_said_to_be_certain() {
-    // By exhaustive search and by formulas computed apart, the outcome of 2004 bears 44,755 further ballots.
+fn unchangeable_outcome_is_reported_as_certain() {
+    // The 2004 outcome withstands 44,755 additional ballots, as found by exhaustive search and by an independent
+    // calculation.
     for (voters, certain) in [(22_377, true), (22_378, false)] {
-        let documents = documents(&night(voters));
+        let documents = documents(&partial_count(voters));
         assert_eq!(documents.record().certainty[0].certain, certain, "{voters}");
         let text = render_text(documents.record(), Language::English, true);
         assert_eq!(
@@ -81,9 +82,9 @@ fn what_no_missing_station_can_turn_is_said_to_be_certain() {
     }
 }
 
-/// The Majilis of 2004, decided by the commission without a station of so many voters.
-fn left_out(voters: u64) -> Sample {
-    let mut sample = night(voters);
+/// Returns the 2004 Majilis election with a station of `voters` voters left out by the commission.
+fn with_omitted_station(voters: u64) -> Sample {
+    let mut sample = partial_count(voters);
     let contest = sample.counts[0].contest.clone();
     let finding = Finding::new(Code::StationMissing, Severity::Blocking).about(&contest).station(&id("late"));
     let finding = finding.with("constituency", Value::Text(Id::nation().to_string())).with("on_list", voters);
@@ -96,7 +97,7 @@ fn left_out(voters: u64) -> Sample {
         date: jiff::civil::date(2004, 9, 21),
         reason: Text::same("The protocol burnt."),
     });
-    // Nobody waits for it any more.
+    // The station is no longer expected.
     let counted = u64::try_from(sample.counts[0].stations.len()).unwrap();
     sample.expected[0].missing.clear();
     sample.expected[0].stations = Some(counted);
@@ -105,16 +106,17 @@ fn left_out(voters: u64) -> Sample {
 }
 
 #[test]
-fn a_station_that_a_commission_decides_without_stands_beside_the_headline() {
-    // As above, the outcome of 2004 bears 44,755 further ballots and no more.
-    for (voters, said, could_turn) in [(44_755, "late (44,755 voters)", false), (44_756, "late (44,756 voters)", true)]
+fn omitted_station_appears_with_headline() {
+    // As above, the 2004 outcome withstands at most 44,755 additional ballots.
+    for (voters, expected_text, could_turn) in
+        [(44_755, "late (44,755 voters)", false), (44_756, "late (44,756 voters)", true)]
     {
-        let documents = documents(&left_out(voters));
+        let documents = documents(&with_omitted_station(voters));
         let text = render_text(documents.record(), Language::English, false);
         let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap();
         let (head, _) = page.split_once("<nav class=\"contents\"").unwrap();
         for shown in [text.as_str(), head] {
-            assert!(shown.contains(&format!("the result is without {said}")), "{shown}");
+            assert!(shown.contains(&format!("the result is without {expected_text}")), "{shown}");
             assert_eq!(shown.contains("missing stations could have changed an outcome"), could_turn, "{shown}");
         }
         assert!(!text.contains("stations are in.") && !page.contains("stations are in."), "{text}");
@@ -122,7 +124,7 @@ fn a_station_that_a_commission_decides_without_stands_beside_the_headline() {
 }
 
 #[test]
-fn certified_is_what_more_than_half_of_all_members_signed() {
+fn certification_needs_majority_of_members() {
     let sample = Sample { commission: Some(commission()), ..majilis_2004() };
     let documents = documents(&sample);
     let commission = commission();
@@ -137,14 +139,14 @@ fn certified_is_what_more_than_half_of_all_members_signed() {
 }
 
 #[test]
-fn a_question_or_a_finding_that_is_open_leaves_the_result_undecided() {
+fn open_question_or_finding_leaves_result_open() {
     for sample in [provisional(), unresolved()] {
         assert_eq!(State::of(documents(&sample).record(), None), State::Open);
     }
 }
 
 #[test]
-fn how_close_it_was_is_said_in_votes_in_every_language() {
+fn margins_are_shown_in_every_language() {
     let by_votes = |seats: u64, votes_each: u64| {
         let mut election = majilis_2004().election;
         election.contests[0].kind = ContestKind::Custom(Rule::Plurality { seats });
@@ -190,13 +192,15 @@ fn how_close_it_was_is_said_in_votes_in_every_language() {
             ],
         ),
     ];
-    for (sample, said) in cases {
+    for (sample, expected_text) in cases {
         let documents = documents(&sample);
         let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap().replace('\u{202f}', " ");
-        for (language, said) in [Language::English, Language::Russian, Language::Kazakh].into_iter().zip(said) {
+        for (language, expected_text) in
+            [Language::English, Language::Russian, Language::Kazakh].into_iter().zip(expected_text)
+        {
             let text = render_text(documents.record(), language, true).replace('\u{202f}', " ");
-            assert!(text.contains(said), "{said}\n{text}");
-            assert!(page.contains(said), "{said}");
+            assert!(text.contains(expected_text), "{expected_text}\n{text}");
+            assert!(page.contains(expected_text), "{expected_text}");
         }
     }
     let page = documents(&majilis_2004());
@@ -205,7 +209,7 @@ fn how_close_it_was_is_said_in_votes_in_every_language() {
 }
 
 #[test]
-fn a_headline_covers_all_contests() {
+fn headline_covers_all_contests() {
     let mut sample = majilis_2004();
     let (first, counts) = (&mut sample.election.contests[0], &mut sample.counts);
     first.kind = ContestKind::Custom(Rule::Plurality { seats: 2 });

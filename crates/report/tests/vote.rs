@@ -1,4 +1,4 @@
-//! A vote's result whose digests are all in order and which still is not true is given away by its own figures.
+//! Tests that verification detects a false vote result even if all its digests are consistent.
 
 use jiff::civil::date;
 use saylau_parliament::term::When;
@@ -15,8 +15,8 @@ fn id(text: &str) -> Id {
     Id::new(text).unwrap()
 }
 
-/// Three senators: one for, one against, one without a row.
-fn call() -> RollCall {
+/// Returns a roll call of three senators: one for, one against and one without a row.
+fn roll_call() -> RollCall {
     let members = ["a", "b", "c"].map(id).to_vec();
     let row = |member: &str, choice| MemberVote {
         member: id(member),
@@ -49,7 +49,7 @@ fn vote<'a>(call: &'a RollCall, facts: &'a Facts, decision: &'a Decision) -> Vot
     }
 }
 
-/// The checks that fail for a result whose files all agree with their digests.
+/// Writes the result of a vote and returns the checks that fail.
 fn failures(vote: &Vote) -> Vec<CheckKind> {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
@@ -59,23 +59,23 @@ fn failures(vote: &Vote) -> Vec<CheckKind> {
 }
 
 #[test]
-fn a_true_result_has_no_failed_check() {
-    let (call, facts) = (call(), Facts::default());
+fn valid_result_passes() {
+    let (call, facts) = (roll_call(), Facts::default());
     let decision = resolution(&call.counts);
     assert_eq!(decision.outcome, VoteOutcome::NotAdopted);
     assert_eq!(failures(&vote(&call, &facts, &decision)), []);
 }
 
 #[test]
-fn another_outcome_than_the_constitution_gives_is_found() {
-    let (call, facts) = (call(), Facts::default());
+fn detects_wrong_outcome() {
+    let (call, facts) = (roll_call(), Facts::default());
     let decision = Decision { outcome: VoteOutcome::Adopted, ..resolution(&call.counts) };
     assert_eq!(failures(&vote(&call, &facts, &decision)), [CheckKind::Outcomes]);
 }
 
 #[test]
-fn a_list_of_names_that_gives_other_figures_is_found() {
-    let (mut call, facts) = (call(), Facts::default());
+fn detects_roll_call_mismatch() {
+    let (mut call, facts) = (roll_call(), Facts::default());
     let decision = resolution(&call.counts);
     for counted in [Counted::Choice(Choice::For), Counted::Choice(Choice::Absent), Counted::NotKnown, Counted::NoRow] {
         call.members[1] = CountedMember { counted, ..call.members[1].clone() };
@@ -83,12 +83,12 @@ fn a_list_of_names_that_gives_other_figures_is_found() {
     }
     call.members.pop();
     call.members[1].counted = Counted::Choice(Choice::Against);
-    assert_eq!(failures(&vote(&call, &facts, &decision)), [CheckKind::Votes], "a member is left out");
+    assert_eq!(failures(&vote(&call, &facts, &decision)), [CheckKind::Votes], "a member is missing");
 }
 
 #[test]
-fn an_open_vote_that_is_not_marked_as_provisional_is_found() {
-    let (mut call, facts) = (call(), Facts::default());
+fn open_vote_must_be_provisional() {
+    let (mut call, facts) = (roll_call(), Facts::default());
     call.counts[0].present = None;
     let decision = resolution(&call.counts);
     assert_eq!(decision.outcome, VoteOutcome::Unresolved);
@@ -99,16 +99,16 @@ fn an_open_vote_that_is_not_marked_as_provisional_is_found() {
 }
 
 #[test]
-fn names_of_a_secret_vote_are_never_written() {
-    let (call, facts) = (call(), Facts { secret: Some(true), ..Facts::default() });
+fn secret_vote_rejects_member_names() {
+    let (call, facts) = (roll_call(), Facts { secret: Some(true), ..Facts::default() });
     let decision = resolution(&call.counts);
     let error = VoteDocuments::of(&vote(&call, &facts, &decision)).unwrap_err().to_string();
     assert!(error.contains("secret"), "{error}");
 }
 
 #[test]
-fn a_title_cannot_put_markup_into_the_page() {
-    let (call, facts) = (call(), Facts::default());
+fn title_markup_is_escaped() {
+    let (call, facts) = (roll_call(), Facts::default());
     let decision = resolution(&call.counts);
     let title = Text { kk: Some("<script>alert(1)</script>".to_owned()), ru: None, en: None };
     let documents = VoteDocuments::of(&Vote { title: Some(&title), ..vote(&call, &facts, &decision) }).unwrap();

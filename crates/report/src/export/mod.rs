@@ -1,7 +1,7 @@
-//! A verified result in the formats of others: tidy tables in a Data Package, and the Common Data Format of NIST for election results.
+//! Exports a verified result as tidy tables in a Data Package and in the NIST Common Data Format for election results.
 //!
-//! Everything is made from the record and the rows of stations in `results.csv`, so the same result gives the same bytes. No format
-//! knows the law: an outcome stands in an export only where it is final.
+//! The output depends only on the record and on the station rows in `results.csv`, so it is deterministic. The formats
+//! cannot express legal doubts, so only final outcomes are exported.
 
 mod nist;
 mod package;
@@ -15,7 +15,7 @@ use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 
 use crate::documents::ELECTION;
-use crate::verify::{Held, verify_held};
+use crate::verify::{StoredResult, verify_stored};
 use crate::verify_vote::is_vote;
 use crate::view::status;
 use saylau_record::bundle::{Bundle, Form};
@@ -28,58 +28,64 @@ use saylau_words::Words;
 
 pub use self::rctab::rctab_summaries;
 
-/// The file that describes the others.
+/// The name of the Data Package descriptor.
 const PACKAGE: &str = "datapackage.json";
 
-/// What an export looks like in a folder.
+/// The folder layout of an export.
 static EXPORT: Form = Form {
     name: say!("export"),
     key_file: PACKAGE,
     format: "saylau-export-1",
-    // An export is never checked for all of them, and has the deputies and the parts only if its result does.
+    // Exports are never checked for completeness. `deputies.csv` and `parts.csv` exist only if the result has that
+    // data.
     files: &["ballots.csv", PACKAGE, "deputies.csv", nist::FILE, "options.csv", "parts.csv", "votes.csv"],
-    sometimes: Some(rctab::FILES),
+    sometimes: Some(rctab::FILE_PATTERN),
     signed: false,
 };
 
-/// What an export is made from.
+/// The input to an export.
 struct Source<'a> {
     record: &'a Record,
     /// The SHA-256 digest of `record.json`.
     sha256: String,
-    /// The rows of stations, contest by contest in the order of the record's sums.
+    /// The station rows of each contest, in the order of the record's sums.
     counts: Vec<ContestCount>,
-    /// What the result is called.
+    /// The status of the result.
     state: State,
-    /// The words of each language, in the order of [`Language::ALL`].
+    /// The message catalogue of each language, in the order of [`Language::ALL`].
     words: [Words; 3],
 }
 
-/// Writes the result in the folder `out` into the folder `to`, in the formats of others.
+/// Exports the result in the folder `out` to the folder `to`.
 ///
-/// A result that does not verify is not exported. A former export in `to` is replaced; anything else is left alone and is an error.
+/// An earlier export in `to` is replaced.
+///
+/// # Errors
+///
+/// Returns an error if `out` is not an election result that verifies, if `to` is inside `out` or contains anything
+/// other than an export, or if reading or writing fails.
 pub fn export(out: &Path, to: &Path) -> Result<Written, Error> {
-    let refuse = |reason: Message| Error::NotToExport { path: out.to_owned(), reason };
+    let reject = |reason: Message| Error::NotToExport { path: out.to_owned(), reason };
     if is_vote(out) {
-        return Err(refuse(say!("it is the result of a vote, and an export is of an election")));
+        return Err(reject(say!("it is the result of a parliamentary vote; only election results can be exported")));
     }
-    if lies_in(to, out) {
-        return Err(refuse(say!("nothing else may be written into a result's folder; name another one")));
+    if is_inside(to, out) {
+        return Err(reject(say!("cannot export into a result's folder; choose another folder")));
     }
-    let held: Held<Record> = Held::read(out, &ELECTION)?;
-    let verification = verify_held(&held, None)?;
+    let stored: StoredResult<Record> = StoredResult::read(out, &ELECTION)?;
+    let verification = verify_stored(&stored, None)?;
     if let Some(failed) = verification.first_failure() {
         let failed = failed.difference.as_ref().map(ToString::to_string).unwrap_or_default();
-        return Err(refuse(say!("it does not verify ({failed}); `saylau verify` tells more")));
+        return Err(reject(say!("it does not verify ({failed}); run `saylau verify` for details")));
     }
-    let (Some(record), Some(results)) = (held.record(), held.file("results.csv")) else {
-        return Err(refuse(say!("it has no record.json")));
+    let (Some(record), Some(results)) = (stored.record(), stored.file("results.csv")) else {
+        return Err(reject(say!("it has no record.json")));
     };
     let source = Source {
         record,
         state: State::of(record, verification.signatures.as_ref()),
         sha256: verification.record_sha256.unwrap_or_default(),
-        counts: results_csv::read(results, record).map_err(|reason| refuse(Message::same(reason)))?,
+        counts: results_csv::read(results, record).map_err(|reason| reject(Message::same(reason)))?,
         words: Language::ALL.map(Words::of),
     };
     let mut written = source.bundle()?.write(to)?;
@@ -87,8 +93,8 @@ pub fn export(out: &Path, to: &Path) -> Result<Written, Error> {
     Ok(written)
 }
 
-/// Whether a folder, which need not be there yet, is another one or lies in it.
-fn lies_in(folder: &Path, other: &Path) -> bool {
+/// Returns `true` if `folder`, which need not exist yet, is `other` or is inside it.
+fn is_inside(folder: &Path, other: &Path) -> bool {
     let mut nearest = folder.ancestors().map(|path| if path == Path::new("") { Path::new(".") } else { path });
     let nearest = nearest.find_map(|path| path.canonicalize().ok());
     nearest.zip(other.canonicalize().ok()).is_some_and(|(nearest, other)| nearest.starts_with(other))
@@ -97,21 +103,21 @@ fn lies_in(folder: &Path, other: &Path) -> bool {
 impl Source<'_> {
     fn bundle(&self) -> Result<Bundle, Error> {
         let report = nist::write(self)?;
-        let tables = tables::all(self)?;
+        let tables = tables::build_all(self)?;
         let package = package::write(self, &tables, &report)?;
         let mut files = vec![(PACKAGE, package), (nist::FILE, report)];
         files.extend(tables.into_iter().map(|table| (table.file, table.bytes)));
         for (summary, number) in rctab_summaries(self.record).into_iter().zip(1_u64..) {
             let Some(summary) = summary else { continue };
-            // A bundle names its files for as long as the program runs.
-            let name: &'static str = rctab::FILES.replace('#', &number.to_string()).leak();
+            // A bundle needs `'static` file names.
+            let name: &'static str = rctab::FILE_PATTERN.replace('#', &number.to_string()).leak();
             files.push((name, format!("{summary:#}\n").into_bytes()));
         }
         files.sort_by_key(|(name, _)| *name);
         Ok(Bundle { form: &EXPORT, files })
     }
 
-    /// How far the result is, in the words of the Common Data Format.
+    /// Returns the status of the result in the vocabulary of the Common Data Format.
     fn status(&self) -> &'static str {
         match self.state {
             State::Certified { .. } => "certified",
@@ -121,20 +127,20 @@ impl Source<'_> {
         }
     }
 
-    /// What the result is called, for readers.
-    fn status_in_words(&self) -> String {
-        self.in_all(|words| status::label(self.record, &self.state, words))
+    /// Returns the human-readable status of the result.
+    fn status_label(&self) -> String {
+        self.join_translations(|words| status::label(self.record, &self.state, words))
     }
 
-    /// One text in all three languages, for a place that has room for one.
-    fn in_all(&self, text: impl Fn(&Words) -> String) -> String {
+    /// Joins the translations of a text, for fields that take a single string.
+    fn join_translations(&self, text: impl Fn(&Words) -> String) -> String {
         let mut texts: Vec<String> = self.words.iter().map(text).collect();
         texts.dedup();
         texts.join(" / ")
     }
 }
 
-/// The digest of some bytes as the formats write it.
-fn hash(bytes: &[u8]) -> String {
+/// Returns the digest of `bytes` in the form `sha256:HEX`.
+fn format_digest(bytes: &[u8]) -> String {
     format!("sha256:{}", digest::sha256(bytes))
 }

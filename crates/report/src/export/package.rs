@@ -1,30 +1,30 @@
-//! `datapackage.json`: what the tables hold, in the form of the Data Package standard.
+//! `datapackage.json`: describes the exported tables according to the Data Package standard.
 //!
-//! It is written so that readers of version 1 and of version 2 take it: tables have both the `profile` of the one and the `type` of the
-//! other. The licence is the publisher's to add.
+//! The descriptor is valid in both versions of the standard: tables have the `profile` of version 1 and the `type` of
+//! version 2. Adding a licence is left to the publisher.
 
 use serde::Serialize;
 
 use crate::export::tables::{Column, Table};
-use crate::export::{EXPORT, PACKAGE, Source, hash, nist};
+use crate::export::{EXPORT, PACKAGE, Source, format_digest, nist};
 use saylau_record::error::Error;
 
 #[derive(Serialize)]
 struct Package<'a> {
-    /// Left out where the election's identifier is not what the standard allows for a name.
+    /// The election's identifier, omitted if it is not a valid package name.
     #[serde(skip_serializing_if = "Option::is_none")]
     name: Option<&'a str>,
     title: String,
     description: String,
-    /// What tells an export from other packages.
+    /// Distinguishes a Saylau export from other packages.
     format: &'static str,
-    /// The same word as in the Common Data Format.
+    /// The status, as in the Common Data Format.
     status: &'static str,
     sources: Vec<Origin<'a>>,
     resources: Vec<Resource>,
 }
 
-/// A file that the package comes from.
+/// A source file of the package.
 #[derive(Serialize)]
 struct Origin<'a> {
     title: &'a str,
@@ -89,7 +89,7 @@ struct Reference {
     fields: &'static [&'static str],
 }
 
-/// The bytes of `datapackage.json`. `report` are those of the file in the Common Data Format.
+/// Serialises `datapackage.json`. `report` is the content of the Common Data Format file.
 pub(super) fn write(source: &Source, tables: &[Table], report: &[u8]) -> Result<Vec<u8>, Error> {
     let record = source.record;
     let id = record.election.id.as_str();
@@ -102,7 +102,7 @@ pub(super) fn write(source: &Source, tables: &[Table], report: &[u8]) -> Result<
             .filter(|file| !file.sha256.is_empty())
             .map(|file| Origin { title: &file.path, hash: format!("sha256:{}", file.sha256) }),
     );
-    let mut resources: Vec<Resource> = tables.iter().map(|table| of_table(table, source)).collect();
+    let mut resources: Vec<Resource> = tables.iter().map(|table| table_resource(table, source)).collect();
     resources.push(Resource {
         name: "election-results",
         path: nist::FILE,
@@ -114,13 +114,13 @@ pub(super) fn write(source: &Source, tables: &[Table], report: &[u8]) -> Result<
         mediatype: "application/json",
         encoding: "utf-8",
         bytes: report.len(),
-        hash: hash(report),
+        hash: format_digest(report),
         schema: None,
     });
     let package = Package {
         name: Some(id).filter(|id| is_name(id)),
-        title: source.in_all(|words| record.election.title.get(words.language()).to_owned()),
-        description: source.status_in_words(),
+        title: source.join_translations(|words| record.election.title.get(words.language()).to_owned()),
+        description: source.status_label(),
         format: EXPORT.format,
         status: source.status(),
         sources,
@@ -132,8 +132,8 @@ pub(super) fn write(source: &Source, tables: &[Table], report: &[u8]) -> Result<
     Ok(bytes)
 }
 
-fn of_table(table: &Table, source: &Source) -> Resource {
-    let references = table.refers_to.iter().map(|reference| ForeignKey {
+fn table_resource(table: &Table, source: &Source) -> Resource {
+    let references = table.foreign_keys.iter().map(|reference| ForeignKey {
         fields: reference.key,
         reference: Reference { resource: reference.table, fields: reference.key },
     });
@@ -142,26 +142,26 @@ fn of_table(table: &Table, source: &Source) -> Resource {
         path: table.file,
         profile: Some("tabular-data-resource"),
         kind: Some("table"),
-        title: source.in_all(|words| words.plain(table.title)),
-        description: Some(source.in_all(|words| words.plain("export-defused"))),
+        title: source.join_translations(|words| words.plain(table.title)),
+        description: Some(source.join_translations(|words| words.plain("export-defused"))),
         format: "csv",
         mediatype: "text/csv",
         encoding: "utf-8",
         bytes: table.bytes.len(),
-        hash: hash(&table.bytes),
+        hash: format_digest(&table.bytes),
         schema: Some(Schema {
-            fields: table.columns.iter().map(|column| field(column, source)).collect(),
+            fields: table.columns.iter().map(|column| column_field(column, source)).collect(),
             primary_key: table.key,
             foreign_keys: references.collect(),
         }),
     }
 }
 
-fn field(column: &Column, source: &Source) -> Field {
+fn column_field(column: &Column, source: &Source) -> Field {
     Field {
         name: column.name,
         kind: if column.is_number { "integer" } else { "string" },
-        title: column.title.as_ref().map(|key| source.in_all(|words| words.plain(key))),
-        constraints: Constraints { required: column.is_full, minimum: column.is_number.then_some(0) },
+        title: column.title.as_ref().map(|key| source.join_translations(|words| words.plain(key))),
+        constraints: Constraints { required: column.is_required, minimum: column.is_number.then_some(0) },
     }
 }

@@ -1,4 +1,4 @@
-//! The rounds of a ranked count as the summary of RCTab, which RCVis draws.
+//! Exports the rounds of a ranked count in RCTab's summary format, which RCVis can display.
 
 use std::collections::BTreeMap;
 
@@ -12,37 +12,45 @@ use serde_json::{Value, json};
 use crate::view::titles;
 use saylau_words::Words;
 
-/// What the files are called in an export; `#` is their number.
-pub(super) const FILES: &str = "rctab-#.json";
+/// The file name pattern. `#` is replaced by a sequence number.
+pub(super) const FILE_PATTERN: &str = "rctab-#.json";
 
-/// The summary of each ranked count of a record, in their order. A count with an open tie or with stations missing has none.
+/// Returns the RCTab summary of each ranked count, in record order. An entry is `None` if the count has an unresolved
+/// tie or missing stations.
 pub fn rctab_summaries(record: &Record) -> Vec<Option<Value>> {
     let contests = record.election.contests.iter().zip(&record.results);
     let ranked = contests.filter(|(contest, _)| contest.ranked_reading().is_some());
-    let of = ranked.flat_map(|(contest, result)| {
+    let summaries = ranked.flat_map(|(contest, result)| {
         let counts = contest.constituencies.iter().zip(&result.determinations);
         counts.map(move |(constituency, determination)| summary(record, contest, constituency, determination))
     });
-    of.collect()
+    summaries.collect()
 }
 
-fn summary(record: &Record, contest: &Contest, constituency: &Constituency, of: &Determination) -> Option<Value> {
-    if matches!(of.outcome, Outcome::Unresolved { .. }) || record.progress_in(&contest.id, &constituency.id).is_some() {
+fn summary(
+    record: &Record,
+    contest: &Contest,
+    constituency: &Constituency,
+    determination: &Determination,
+) -> Option<Value> {
+    if matches!(determination.outcome, Outcome::Unresolved { .. })
+        || record.progress_in(&contest.id, &constituency.id).is_some()
+    {
         return None;
     }
     let (method, _) = contest.ranked_method(constituency)?;
-    let summary = Summary { constituency, method, rounds: &of.rounds };
+    let summary = Summary { constituency, method, rounds: &determination.rounds };
     let paths = record.sums.iter().find(|sums| sums.contest == contest.id)?.paths.get(&constituency.id)?;
     let blank: u64 = paths.iter().filter(|path| path.end == End::Blank).map(|path| path.ballots).sum();
-    let threshold = summary.votes(of.rounds.last()?.quota);
+    let threshold = summary.votes(determination.rounds.last()?.quota);
     let title = titles::place(&record.election, contest, &constituency.id, &Words::of(Language::English));
     Some(json!({
         "jsonFormatVersion": "1",
         "config": { "contest": title, "date": record.election.date, "threshold": threshold },
-        "results": of.rounds.iter().zip(1..).map(|(round, number)| summary.round(round, number)).collect::<Vec<_>>(),
+        "results": determination.rounds.iter().zip(1..).map(|(round, number)| summary.round(round, number)).collect::<Vec<_>>(),
         "summary": {
             "finalThreshold": threshold,
-            "numCandidates": of.rounds.first()?.votes.len(),
+            "numCandidates": determination.rounds.first()?.votes.len(),
             "numWinners": method.seats(),
             "totalNumBallots": paths.iter().map(|path| path.ballots).sum::<u64>().to_string(),
             "undervotes": blank,
@@ -61,24 +69,28 @@ impl Summary<'_> {
         self.method.votes(units).to_string()
     }
 
-    /// The format knows candidates by their names alone, so namesakes get their identifiers too.
+    /// Returns a candidate's name. The format identifies candidates by name, so duplicates get their identifier
+    /// appended.
     fn name(&self, id: &str) -> String {
         let options = &self.constituency.options;
-        let name =
-            options.iter().find(|option| option.id.as_str() == id).map_or(id, |one| one.name.get(Language::English));
+        let name = options
+            .iter()
+            .find(|option| option.id.as_str() == id)
+            .map_or(id, |found| found.name.get(Language::English));
         let namesakes = options.iter().filter(|option| option.name.get(Language::English) == name).count();
         if namesakes > 1 { format!("{name} ({id})") } else { name.to_owned() }
     }
 
     fn round(&self, round: &RankedRound, number: u64) -> Value {
-        // RCVis fails on a second mention, so a winner is named with the surplus, if that ever moves.
-        let stays = |id: &&Id| self.rounds.iter().all(|round| !round.transfers.contains_key(*id));
+        // RCVis fails if a winner is listed twice, so list each in the round that transfers their surplus, if there is
+        // one.
+        let has_no_transfer = |id: &&Id| self.rounds.iter().all(|round| !round.transfers.contains_key(*id));
         let surpluses = round.transfers.keys().filter(|id| !round.eliminated.contains(id));
-        let elected = surpluses.chain(round.elected.iter().filter(stays));
+        let elected = surpluses.chain(round.elected.iter().filter(has_no_transfer));
         let eliminated = round.eliminated.iter().map(|id| ("eliminated", id));
-        let done = eliminated.chain(elected.map(|id| ("elected", id)));
-        let done =
-            done.map(|(what, id)| json!({ what: self.name(id.as_str()), "transfers": self.transfers(round, id) }));
+        let actions = eliminated.chain(elected.map(|id| ("elected", id)));
+        let actions = actions
+            .map(|(action, id)| json!({ action: self.name(id.as_str()), "transfers": self.transfers(round, id) }));
         let tally: BTreeMap<_, _> =
             round.votes.iter().map(|(id, votes)| (self.name(id.as_str()), self.votes(*votes))).collect();
         let inactive = |reason| self.votes(round.inactive.get(&reason).copied().unwrap_or(0));
@@ -92,7 +104,7 @@ impl Summary<'_> {
                 "repeatedRankings": inactive(Inactive::Repeated),
                 "skippedRankings": inactive(Inactive::Skipped),
             },
-            "tallyResults": done.collect::<Vec<_>>(),
+            "tallyResults": actions.collect::<Vec<_>>(),
         })
     }
 

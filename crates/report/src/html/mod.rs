@@ -1,8 +1,9 @@
-//! `report.html`: the record for readers, in one file that needs nothing else.
+//! `report.html`: a self-contained, human-readable view of the record.
 //!
-//! The page is a function of the record, of the rows of stations in `results.csv` and of who signed, so whoever has them can make it again
-//! and compare. Each language is a part of its own; style sheets choose which one shows, so the choice works without a script, and so do
-//! the map and all that is folded. Scripts open the list of stations; the page names their digests, so that nothing else can run.
+//! The page is a pure function of the record, the station rows in `results.csv` and the list of signers, so anyone can
+//! render it again and compare. Each language is a separate part of the page. Switching languages, the map and
+//! collapsible sections work with CSS alone; only the station list needs a script. The content security policy lists
+//! the digests of the scripts, so nothing else can run.
 
 mod packed;
 mod pieces;
@@ -21,20 +22,20 @@ use saylau_tally::text::{Id, Language, is_control};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind};
 
-use crate::view::below::{self, AcceptedRow};
 use crate::view::chamber::Chamber;
-use crate::view::closeness::{self, Certain, Near};
+use crate::view::closeness::{self, Certain, MarginView};
 use crate::view::commission::{CommissionView, signs_by_hand};
-use crate::view::contest::{self, ContestView, Decided};
+use crate::view::contest::{self, ConstituencyView, ContestView};
 use crate::view::corrections::CorrectionsView;
 use crate::view::deputies::ListDeputies;
 use crate::view::facts::{self, Fact};
 use crate::view::headline::Headline;
 use crate::view::inputs::InputsView;
 use crate::view::law;
-use crate::view::near_bar::Lens;
+use crate::view::lower_commissions::{self, AcceptedRow};
+use crate::view::near_threshold::Lens;
 use crate::view::parts::PartsTable;
-use crate::view::since::Since;
+use crate::view::previous::PreviousView;
 use crate::view::status::{self, banner, reasons};
 use crate::view::{palette, rounds, titles};
 use saylau_record::digest;
@@ -53,8 +54,8 @@ const SCRIPT: &str = include_str!("../../templates/report.js");
 const PROOF_STYLE: &str = include_str!("../../templates/proof.css");
 const STATIONS_SCRIPT: &str = include_str!("../../templates/stations.js");
 
-/// How many changes that were near are on the page; the record has all.
-const NEAREST: usize = 20;
+/// The number of closest margins shown on the page. The record has all of them.
+const MAX_MARGINS: usize = 20;
 
 #[derive(Template)]
 #[template(path = "report.html")]
@@ -62,9 +63,9 @@ struct Page<'a> {
     title: &'a str,
     description: &'a str,
     policy: String,
-    /// The style sheets; the last may be the one that prints on every sheet of a result that is not final what it is.
+    /// The style sheets. If the result is not final, the last one prints its status on every sheet.
     styles: Vec<String>,
-    /// Data of the page: the name of its element, its type, its text.
+    /// Embedded data, as element ID, MIME type and content.
     data: Vec<(&'static str, &'static str, Arc<String>)>,
     scripts: &'a [&'static str],
     parts: Vec<String>,
@@ -79,55 +80,55 @@ struct Part<'a> {
     title: String,
     date: String,
     headline: &'a Headline,
-    /// What the result is called, and how it is marked: `ok` where it is certified, `now` where it is not final.
+    /// The status label. `state_class` is `ok` if the result is certified and `now` if it is not final.
     state: String,
     state_class: &'static str,
-    /// What readers look for first: how many stations, the turnout.
+    /// Key figures, such as the number of stations and the turnout.
     facts: Vec<Fact>,
-    /// How many assumptions and warnings there are, which lead to their section.
+    /// The numbers of assumptions and warnings, shown as links to their section.
     doubts: Vec<Fact>,
-    /// How many of the stations are in, in thousandths, and what is known of the voters of the others.
+    /// The share of stations that have reported, in thousandths, and a note on the voters of the remaining stations.
     progress: Option<(u64, String)>,
     chamber: Option<Chamber>,
     contests: Vec<ContestView>,
-    /// Whether the first of them decides the whole election, as a second round does.
+    /// Whether the first contest decides the whole election, as a runoff does.
     has_lead: bool,
-    /// What stands above its votes: its round, or its question.
+    /// The caption above the votes of the lead contest: its round or its question.
     caption: Option<String>,
-    /// The key of the heading above its constituencies, which for the Senate are regions.
+    /// The message key of the heading above the constituencies (regions, for the Senate).
     places: &'static str,
-    /// The changes that were nearest.
-    nearest: Vec<Near>,
+    /// The closest margins.
+    nearest: Vec<MarginView>,
     no_margins: Option<String>,
-    /// What changed since an earlier result.
-    since: Option<Since>,
+    /// The comparison with an earlier election.
+    since: Option<PreviousView>,
     deputies: Vec<ListDeputies>,
     parts: Vec<PartsTable>,
-    /// Said in place of the stations until a script opens them; nothing where one row is all there is.
+    /// The placeholder shown until the script loads the stations, or `None` if there is only one row.
     stations_note: Option<String>,
-    /// What is open about the result.
+    /// The reasons why the result is not final.
     reasons: Vec<String>,
-    /// Who signs, where the record names anybody.
+    /// The commission, if the record names one.
     commission: Option<CommissionView>,
-    /// The corrections, where there may be any.
+    /// The corrections, if any.
     corrections: Option<CorrectionsView>,
     accepted_below: Vec<AcceptedRow>,
     inputs: InputsView,
     record_sha256: &'a str,
-    /// By which law the result is decided; the second sentence says that another edition was in force on the day.
+    /// The applicable law. A second sentence notes if a different edition was in force on election day.
     law: Vec<String>,
-    /// Whether an edition of the law decides any contest.
+    /// Whether any contest is decided by law rather than by a custom rule.
     by_edition: bool,
-    /// Whether all stations are in, as far as anybody says.
+    /// The statement that all stations have reported, if that is known.
     stations: Option<String>,
-    /// Which program made it.
+    /// The sentence that names the program version.
     made: String,
-    /// Whether no other file of the result lies beside the page.
+    /// Whether the page is distributed without the other files of the result.
     alone: bool,
 }
 
 impl Part<'_> {
-    /// Whether the election has one contest: then its parts are sections of their own.
+    /// Returns `true` if the election has a single contest, whose parts then become top-level sections.
     fn single(&self) -> bool {
         self.contests.len() == 1
     }
@@ -136,8 +137,8 @@ impl Part<'_> {
         self.contests.iter().any(|contest| contest.is_ranked)
     }
 
-    /// The one ballot paper that decides the election.
-    fn lead(&self) -> Option<&Decided> {
+    /// Returns the single ballot paper that decides the election, if there is one.
+    fn lead(&self) -> Option<&ConstituencyView> {
         self.contests.first().filter(|_| self.has_lead).and_then(ContestView::only)
     }
 
@@ -149,7 +150,8 @@ impl Part<'_> {
         self.lead()?.lens.as_ref()
     }
 
-    /// What the reader must know of each outcome: its place where there are several, the sentence, the article.
+    /// Returns the legal caveats of all outcomes as place, text and citation. The place is empty if there is only one
+    /// outcome.
     fn flags(&self) -> Vec<(&str, &str, &str)> {
         let several = self.lead().is_none() || !self.single();
         let decided = self.contests.iter().flat_map(|contest| &contest.constituencies);
@@ -161,21 +163,25 @@ impl Part<'_> {
             .collect()
     }
 
-    /// The sections of the page: the end of their anchor, and the key of their name.
+    /// Returns the anchor suffix and the message key of each section of the page.
     fn contents(&self) -> Vec<(&'static str, &'static str)> {
-        let one = self.contests.first().filter(|_| self.single());
-        let decided = one.and_then(ContestView::only);
+        let only_contest = self.contests.first().filter(|_| self.single());
+        let decided = only_contest.and_then(ContestView::only);
         let sections = [
             ("certain", "section-certain", self.certain().is_some()),
-            ("1", self.places, one.is_some() && decided.is_none()),
+            ("1", self.places, only_contest.is_some() && decided.is_none()),
             ("deputies", "seated-title", !self.deputies.is_empty()),
             ("parts", "parts-title", !self.parts.is_empty()),
             ("close", "section-close", !self.nearest.is_empty() || self.lens().is_some()),
             ("since", "section-since", self.since.is_some()),
-            ("map", "section-regions", one.is_some_and(|one| one.map.is_some() || one.regions.is_some())),
+            (
+                "map",
+                "section-regions",
+                only_contest.is_some_and(|only_contest| only_contest.map.is_some() || only_contest.regions.is_some()),
+            ),
             ("stations", "section-stations", self.stations_note.is_some()),
             ("law", "section-how", decided.is_some_and(|decided| !decided.steps.is_empty())),
-            ("ballots", "section-ballots", one.is_some_and(|one| !one.accounts.is_empty())),
+            ("ballots", "section-ballots", only_contest.is_some_and(|only_contest| !only_contest.accounts.is_empty())),
             ("findings", "section-doubts", true),
             ("verify", "section-verify", !self.alone),
         ];
@@ -183,29 +189,29 @@ impl Part<'_> {
     }
 }
 
-/// The page of a record that these members of its commission have signed: the same record and signers give the same bytes. `counts` are the rows of
-/// stations as `results.csv` has them.
+/// Renders the page of a record that the members in `signed` have signed. `counts` are the station rows of
+/// `results.csv`. The output is deterministic.
 pub(crate) fn render(record: &Record, counts: &[impl Borrow<ContestCount>], signed: &[Id]) -> Result<Vec<u8>, Error> {
     render_with(record, stations(record, counts)?, signed)
 }
 
-/// The same with its rows of stations, which are made of the record without its digests.
+/// Like [`render`], but takes stations that are already packed. Packing does not depend on the record's digests.
 pub(crate) fn render_with(record: &Record, stations: Stations, signed: &[Id]) -> Result<Vec<u8>, Error> {
-    whole(record, stations, signed, false)
+    render_report(record, stations, signed, false)
 }
 
-/// The same page without what needs the other files of the result.
-pub(crate) fn render_alone(record: &Record, stations: Stations) -> Result<Vec<u8>, Error> {
-    whole(record, stations, &[], true)
+/// Renders a standalone page, omitting everything that needs the other files of the result.
+pub(crate) fn render_standalone(record: &Record, stations: Stations) -> Result<Vec<u8>, Error> {
+    render_report(record, stations, &[], true)
 }
 
-fn whole(record: &Record, stations: Stations, signed: &[Id], alone: bool) -> Result<Vec<u8>, Error> {
+fn render_report(record: &Record, stations: Stations, signed: &[Id], alone: bool) -> Result<Vec<u8>, Error> {
     let sha256 = record.sha256()?;
     let (mut parts, mut shared) = (Vec::new(), (String::new(), String::new()));
     for language in Language::ALL {
         let words = Words::of(language);
-        let chamber = Chamber::of(record, &words);
-        let headline = Headline::of(record, chamber.as_ref(), &words);
+        let chamber = Chamber::new(record, &words);
+        let headline = Headline::new(record, chamber.as_ref(), &words);
         if language == Language::English {
             let title = titles::election(&record.election, &words);
             shared = (
@@ -217,88 +223,94 @@ fn whole(record: &Record, stations: Stations, signed: &[Id], alone: bool) -> Res
                     .join(". "),
             );
         }
-        parts.push(part(record, (signed, alone), (&headline, chamber), stations.number, &words, &sha256)?);
+        parts.push(render_part(record, (signed, alone), (&headline, chamber), stations.number, &words, &sha256)?);
     }
-    let frame = Frame { title: &shared.0, description: &shared.1, own_style: palette::own_colours(&record.election) };
-    page(&frame, |words| banner(record, words), parts, Extra::Stations(stations))
+    let head = PageHead {
+        title: &shared.0,
+        description: &shared.1,
+        custom_style: palette::party_colours_css(&record.election),
+    };
+    render_page(&head, |words| banner(record, words), parts, EmbeddedData::Stations(stations))
 }
 
-/// What the head of a page says to whoever shares its address, and the colours of parties.
-struct Frame<'a> {
+/// The title and description for link previews, and the style sheet with party colours.
+struct PageHead<'a> {
     title: &'a str,
     description: &'a str,
-    own_style: Option<String>,
+    custom_style: Option<String>,
 }
 
-/// What a page has beside its text.
-enum Extra {
-    /// The stations.
+/// Data embedded in a page.
+enum EmbeddedData {
+    /// The packed station rows.
     Stations(Stations),
-    /// A proof, as JSON. Its page has few figures and no script.
+    /// A proof, as JSON. A proof page has few figures and no script.
     Proof(String),
-    Nothing,
+    None,
 }
 
-/// The frame around the parts of the languages; `banner` is printed on every sheet.
-fn page(
-    frame: &Frame,
+/// Assembles a page from its per-language parts. `banner` is printed on every sheet.
+fn render_page(
+    head: &PageHead,
     banner: impl Fn(&Words) -> Option<String>,
     parts: Vec<String>,
-    extra: Extra,
+    extra: EmbeddedData,
 ) -> Result<Vec<u8>, Error> {
     const JSON: &str = "application/json";
     let (style, scripts, data) = match extra {
-        Extra::Stations(stations) if stations.number > 1 => {
-            let names = ("names", JSON, within_script(&stations.names).into());
+        EmbeddedData::Stations(stations) if stations.number > 1 => {
+            let names = ("names", JSON, escape_script_json(&stations.names).into());
             (STYLE, &[SCRIPT, STATIONS_SCRIPT][..], vec![names, ("stations", "text/plain", stations.figures)])
         }
-        Extra::Proof(proof) => (PROOF_STYLE, &[][..], vec![("proof", JSON, within_script(&proof).into())]),
-        Extra::Stations(_) | Extra::Nothing => (STYLE, &[SCRIPT][..], Vec::new()),
+        EmbeddedData::Proof(proof) => (PROOF_STYLE, &[][..], vec![("proof", JSON, escape_script_json(&proof).into())]),
+        EmbeddedData::Stations(_) | EmbeddedData::None => (STYLE, &[SCRIPT][..], Vec::new()),
     };
     let styles: Vec<String> =
-        [Some(style.to_owned()), frame.own_style.clone(), stamp(banner)].into_iter().flatten().collect();
+        [Some(style.to_owned()), head.custom_style.clone(), banner_style(banner)].into_iter().flatten().collect();
     let digests = |texts: &mut dyn Iterator<Item = &str>| {
         let digests = texts.map(|text| format!("'sha256-{}'", digest::sha256_base64(text.as_bytes())));
         let digests = digests.collect::<Vec<_>>().join(" ");
         if digests.is_empty() { "'none'".to_owned() } else { digests }
     };
-    let of_styles = digests(&mut styles.iter().map(String::as_str));
-    let of_scripts = digests(&mut scripts.iter().copied());
+    let style_digests = digests(&mut styles.iter().map(String::as_str));
+    let script_digests = digests(&mut scripts.iter().copied());
     let policy = format!(
-        "default-src 'none'; style-src {of_styles}; script-src {of_scripts}; base-uri 'none'; form-action 'none'"
+        "default-src 'none'; style-src {style_digests}; script-src {script_digests}; base-uri 'none'; form-action 'none'"
     );
-    let parts = parts.into_iter().map(|part| with_visible_controls(&part)).collect();
-    let page = Page { title: frame.title, description: frame.description, policy, styles, data, scripts, parts };
-    Ok(page.render().map_err(|error| cannot_make(&error))?.into_bytes())
+    let parts = parts.into_iter().map(|part| escape_controls(&part)).collect();
+    let page = Page { title: head.title, description: head.description, policy, styles, data, scripts, parts };
+    Ok(page.render().map_err(|error| render_error(&error))?.into_bytes())
 }
 
-/// The name of a file may hold any character, even one that turns the text round, and many sentences quote such names.
-fn with_visible_controls(html: &str) -> String {
-    let mut shown = String::with_capacity(html.len());
-    for sign in html.chars() {
-        if is_control(sign) && !sign.is_ascii_whitespace() {
-            let _ = write!(shown, "&lt;U+{:04X}&gt;", u32::from(sign));
+/// Replaces control characters with their code points. Many sentences quote file names, which may contain anything,
+/// including bidirectional overrides.
+fn escape_controls(html: &str) -> String {
+    let mut escaped = String::with_capacity(html.len());
+    for c in html.chars() {
+        if is_control(c) && !c.is_ascii_whitespace() {
+            let _ = write!(escaped, "&lt;U+{:04X}&gt;", u32::from(c));
         } else {
-            shown.push(sign);
+            escaped.push(c);
         }
     }
-    shown
+    escaped
 }
 
-/// JSON as it may stand in an element of a script: only these two could end it or change what the browser reads.
-fn within_script(json: &str) -> String {
+/// Escapes JSON for a `<script>` element. Only `<` and `>` can end the element or change how it is parsed.
+fn escape_script_json(json: &str) -> String {
     json.replace('<', "\\u003c").replace('>', "\\u003e")
 }
 
-/// The words of the banners, in all languages because a style sheet does not know which one is printed.
-fn stamp(banner: impl Fn(&Words) -> Option<String>) -> Option<String> {
-    let of_languages = Language::ALL.map(|language| banner(&Words::of(language)));
-    let words = of_languages.into_iter().collect::<Option<Vec<_>>>()?.join(" · ");
+/// Returns the CSS that prints the banner on every sheet. It includes all languages, because the style sheet cannot
+/// tell which one is printed.
+fn banner_style(banner: impl Fn(&Words) -> Option<String>) -> Option<String> {
+    let translations = Language::ALL.map(|language| banner(&Words::of(language)));
+    let words = translations.into_iter().collect::<Option<Vec<_>>>()?.join(" · ");
     let quoted = words.replace('\\', "\\\\").replace('"', "\\\"");
     Some(format!("@page {{ @top-right {{ content: \"{quoted}\"; font: bold 8pt sans-serif; color: #a32020; }} }}"))
 }
 
-fn part(
+fn render_part(
     record: &Record,
     (signed, alone): (&[Id], bool),
     (headline, chamber): (&Headline, Option<Chamber>),
@@ -307,8 +319,8 @@ fn part(
     record_sha256: &str,
 ) -> Result<String, Error> {
     let language = words.language();
-    let in_order = rounds::in_order(record);
-    let contests: Vec<_> = in_order.iter().filter_map(|one| ContestView::of(record, *one, words)).collect();
+    let in_order = rounds::display_order(record);
+    let contests: Vec<_> = in_order.iter().filter_map(|entry| ContestView::new(record, *entry, words)).collect();
     let lead = in_order.first().map(|(_, contest, _)| *contest);
     let state = State::of(record, None);
     let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
@@ -316,14 +328,14 @@ fn part(
     let waiting = record.certainty.first().filter(|_| record.certainty.len() == 1);
     let progress = match state {
         State::Counting(Progress { counted, stations: Some(all) }) => {
-            let voters =
-                waiting.map(|one| words.say("certain-voters", &Values::default().number("voters", one.voters, words)));
+            let voters = waiting
+                .map(|entry| words.say("certain-voters", &Values::default().number("voters", entry.voters, words)));
             Some((numbers::permille(counted, all), voters.unwrap_or_default()))
         }
         _ => None,
     };
     let (state, state_class) = match state {
-        // The page is made before anybody signs, and again for those who did.
+        // The page is rendered before anyone signs, and again after each signature.
         State::Counted | State::OwnRule if number(signed.len()) > members / 2 => {
             (status::label(record, &State::Certified { signed: number(signed.len()), members }, words), "ok")
         }
@@ -334,16 +346,16 @@ fn part(
         state => (status::label(record, &state, words), if state.is_final() { "final" } else { "now" }),
     };
     let first = contests.first();
-    let facts = lead.zip(first).map(|(lead, view)| facts::of_contest(record, lead, view.turnout.clone(), words));
+    let facts = lead.zip(first).map(|(lead, view)| facts::contest_facts(record, lead, view.turnout.clone(), words));
     let note = if alone { "stations-need-script" } else { "stations-without-script" };
     let note = || words.say(note, &Values::default().number("stations", stations, words));
-    let (title, inputs) = (titles::election(&record.election, words), InputsView::of(record, words));
+    let (title, inputs) = (titles::election(&record.election, words), InputsView::new(record, words));
     let part = Part {
         code: language.code(),
         caption: lead.zip(first).and_then(|(lead, view)| caption(lead, view, contests.len(), &title)),
         title,
-        date: rounds::days(record, words),
-        doubts: facts::doubts(record, inputs.assumed.len(), words),
+        date: rounds::format_dates(record, words),
+        doubts: facts::caveat_counts(record, inputs.assumed.len(), words),
         has_lead: record.election.contests.iter().filter(|contest| contest.first_round().is_none()).count() == 1,
         places: if lead.is_some_and(|lead| lead.kind == ContestKind::Senate) {
             "section-regions"
@@ -356,35 +368,36 @@ fn part(
         facts: facts.unwrap_or_default(),
         progress,
         chamber,
-        nearest: closeness::nearest(record, NEAREST, words),
-        no_margins: closeness::withheld(record, words),
-        since: Since::of(record, words),
+        nearest: closeness::closest_margins(record, MAX_MARGINS, words),
+        no_margins: closeness::unavailable_note(record, words),
+        since: PreviousView::new(record, words),
         deputies: ListDeputies::all(record, words),
         parts: PartsTable::all(record, words),
         stations_note: (stations > 1).then(note),
         reasons: reasons(record, words),
-        commission: record.commission.as_ref().map(|commission| CommissionView::of(commission, signed, words)),
-        corrections: CorrectionsView::of(record, words),
-        accepted_below: below::accepted(record, words),
+        commission: record.commission.as_ref().map(|commission| CommissionView::new(commission, signed, words)),
+        corrections: CorrectionsView::new(record, words),
+        accepted_below: lower_commissions::accepted_rows(record, words),
         inputs,
         record_sha256,
         law: law::sentences(record, words),
         by_edition: !record.is_all_custom(),
-        stations: status::stations(record, words),
+        stations: status::coverage_note(record, words),
         made: words.say("verify-made", &Values::default().text("program", &record.program)),
         alone,
         contests,
         words,
     };
-    part.render().map_err(|error| cannot_make(&error))
+    part.render().map_err(|error| render_error(&error))
 }
 
-/// The round with its day where there are two, and the question of a referendum unless the election is called by it.
+/// Returns the caption of the lead contest: the round and its date if there are two rounds, or the referendum question
+/// if it differs from the election title.
 fn caption(lead: &Contest, view: &ContestView, contests: usize, election: &str) -> Option<String> {
-    let says_more = contests > 1 || (contest::is_question(lead) && view.title != election);
-    says_more.then(|| view.day.as_ref().map_or_else(|| view.title.clone(), |day| format!("{}, {day}", view.title)))
+    let is_informative = contests > 1 || (contest::is_question(lead) && view.title != election);
+    is_informative.then(|| view.day.as_ref().map_or_else(|| view.title.clone(), |day| format!("{}, {day}", view.title)))
 }
 
-fn cannot_make(error: &askama::Error) -> Error {
+fn render_error(error: &askama::Error) -> Error {
     Error::Document { file: "report.html", reason: error.to_string() }
 }

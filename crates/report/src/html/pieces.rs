@@ -1,28 +1,28 @@
-//! Parts of a page that stand in several places or in every constituency. Each is a template of its own: what a template includes is compiled anew at
-//! each place.
+//! Page fragments that are used in several places. Each is a separate template, because askama compiles an included
+//! template again at every use.
 
 use askama::Template;
 
 use crate::view::chamber::Chamber;
 use crate::view::closeness::Certain;
-use crate::view::contest::{ContestView, Decided};
+use crate::view::contest::{ConstituencyView, ContestView};
 use crate::view::map::MapView;
 use crate::view::ranked::Ranked;
 use crate::view::steps::{Block, Sentence};
 use saylau_words::Words;
 
-/// A template, and the function by which others put it where it belongs.
+/// Defines a template and the function that other templates call to embed it.
 macro_rules! piece {
-    ($path:literal, $piece:ident, $of:ident($($value:ident: $type:ty),+)) => {
+    ($path:literal, $piece:ident, $constructor:ident($($value:ident: $type:ty),+)) => {
         #[derive(Template)]
         #[template(path = $path)]
         pub(super) struct $piece<'a> {
             $($value: &'a $type,)+
         }
 
-        // A piece of one value could do without the name of its lifetime, the others could not.
+        // The lifetime could be elided only for fragments that have a single field.
         #[allow(clippy::elidable_lifetime_names)]
-        pub(super) fn $of<'a>($($value: &'a $type),+) -> $piece<'a> {
+        pub(super) fn $constructor<'a>($($value: &'a $type),+) -> $piece<'a> {
             $piece { $($value),+ }
         }
     };
@@ -33,8 +33,8 @@ piece!("pieces/certain.html", CertainPiece, certain(certain: Certain));
 piece!("pieces/chamber.html", ChamberPiece, chamber(chamber: Chamber, words: Words));
 piece!("pieces/map.html", MapPiece, map(map: MapView, contest: ContestView, words: Words));
 piece!("pieces/races.html", RacesPiece, races(contest: ContestView, words: Words));
-piece!("pieces/ranked.html", RankedPiece, ranked(count: Ranked, decided: Decided, words: Words));
+piece!("pieces/ranked.html", RankedPiece, ranked(count: Ranked, decided: ConstituencyView, words: Words));
 piece!("pieces/regions.html", RegionsPiece, regions(contest: ContestView, words: Words));
 piece!("pieces/sentence.html", SentencePiece, sentence(step: Sentence));
-piece!("pieces/votes.html", VotesPiece, votes(decided: Decided, words: Words));
-piece!("pieces/way.html", WayPiece, way(decided: Decided, words: Words));
+piece!("pieces/votes.html", VotesPiece, votes(decided: ConstituencyView, words: Words));
+piece!("pieces/way.html", WayPiece, way(decided: ConstituencyView, words: Words));

@@ -1,11 +1,11 @@
-//! The page of a proof: the figures of a row, to hold beside the paper protocol.
+//! Renders a proof as a page whose figures can be compared with the paper protocol.
 
 use askama::Template;
 
 use saylau_tally::count::Account;
 use saylau_tally::text::Language;
 
-use crate::html::{self, Extra};
+use crate::html::{self, EmbeddedData};
 use crate::view::status::banner;
 use crate::view::{contest, titles};
 use saylau_record::error::Error;
@@ -24,9 +24,9 @@ struct Part<'a> {
     date: String,
     heading: String,
     places: Vec<String>,
-    /// Said of a result that is not certified, or by another edition of the law.
+    /// The banner for a result that is not final or uses a different edition of the law.
     banner: Option<String>,
-    /// Said of a row of several stations.
+    /// The note for a row that combines several stations.
     merged: Option<String>,
     accounts: Vec<(String, String)>,
     votes: Vec<(String, String)>,
@@ -34,19 +34,21 @@ struct Part<'a> {
     record_sha256: &'a str,
 }
 
-/// The page of a proof that was made from `record`.
+/// Renders the page of a proof that was generated from `record`.
 pub(crate) fn render(proof: &Proof, record: &Record) -> Result<Vec<u8>, Error> {
-    let parts =
-        Language::ALL.into_iter().map(|language| part(proof, record, language)).collect::<Result<Vec<_>, _>>()?;
+    let parts = Language::ALL
+        .into_iter()
+        .map(|language| render_part(proof, record, language))
+        .collect::<Result<Vec<_>, _>>()?;
     let bytes = proof.to_bytes()?;
     let text = String::from_utf8_lossy(&bytes).into_owned();
     let title = &titles::election(&record.election, &Words::of(Language::English));
     let heading = heading(&proof.subject, &Words::of(Language::English));
-    let frame = html::Frame { title, description: &heading, own_style: None };
-    html::page(&frame, |words| banner(record, words), parts, Extra::Proof(text))
+    let head = html::PageHead { title, description: &heading, custom_style: None };
+    html::render_page(&head, |words| banner(record, words), parts, EmbeddedData::Proof(text))
 }
 
-fn part(proof: &Proof, record: &Record, language: Language) -> Result<String, Error> {
+fn render_part(proof: &Proof, record: &Record, language: Language) -> Result<String, Error> {
     let words = Words::of(language);
     let subject = &proof.subject;
     let contest = record.election.contest(subject.contest());
@@ -56,8 +58,9 @@ fn part(proof: &Proof, record: &Record, language: Language) -> Result<String, Er
     let accounts = Account::ALL.into_iter().filter_map(|account| Some((account, count.accounts.get(&account)?)));
     let accounts = accounts.map(|(account, figure)| {
         let name = words.plain(&format!("account-{}", account.name()));
-        let of = Values::default().text("sum", whole(figure.sum)).text("stations", whole(figure.stations));
-        let sum = if figure.stations == count.stations { whole(figure.sum) } else { words.say("proof-partly", &of) };
+        let values = Values::default().text("sum", whole(figure.sum)).text("stations", whole(figure.stations));
+        let sum =
+            if figure.stations == count.stations { whole(figure.sum) } else { words.say("proof-partly", &values) };
         (name, sum)
     });
     let options = constituency.map_or(&[][..], |constituency| &constituency.options);
@@ -83,7 +86,7 @@ fn part(proof: &Proof, record: &Record, language: Language) -> Result<String, Er
     part.render().map_err(|error| Error::Document { file: "proof.html", reason: error.to_string() })
 }
 
-/// What the proof is about, in words.
+/// Returns a heading that describes the subject of a proof.
 pub(crate) fn heading(subject: &Subject, words: &Words) -> String {
     match subject {
         Subject::Station { stations, .. } => {

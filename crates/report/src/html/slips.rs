@@ -1,4 +1,4 @@
-//! A page to print: a slip for each ballot paper of a station, on which those who count again write down what they find.
+//! A printable page with a slip for each ballot paper of a station, on which auditors write down their recount.
 
 use askama::Template;
 
@@ -7,7 +7,7 @@ use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_tally::text::Language;
 
-use crate::terminal::audit::{Shown, name};
+use crate::terminal::audit::{AuditFormatter, station_label};
 use saylau_words::Phrases;
 
 #[derive(Template)]
@@ -19,32 +19,36 @@ struct Slips<'a> {
 }
 
 struct Slip {
-    /// The place of the station in the order in which they are fetched.
+    /// The position of the station in the retrieval order.
     number: usize,
     station: String,
     contest: String,
-    /// Said of a row of several stations.
+    /// The note for a row that combines several stations.
     together: Option<String>,
-    /// What is counted.
+    /// The labels of the figures to count.
     lines: Vec<String>,
 }
 
-/// The page of the stations that an audit still needs.
+/// Renders the slips for the stations that an audit still needs.
+///
+/// # Errors
+///
+/// Returns an error if the template cannot be rendered.
 pub fn audit_slips(record: &Record, audit: &Audit, language: Language) -> Result<Vec<u8>, Error> {
     let frame = &audit.frame;
-    let shown = Shown::new(record, frame, language);
+    let formatter = AuditFormatter::new(record, frame, language);
     let stations = audit.needed.iter().zip(1..);
     let rows =
         stations.flat_map(|(station, number)| frame.stations[*station].rows.iter().map(move |row| (number, row)));
     let open = rows.filter(|(_, row)| !audit.found.contains_key(row)).map(|(number, row)| (number, &frame.rows[*row]));
     let slip = |(number, row)| Slip {
         number,
-        station: name(row),
-        contest: shown.contest(&row.contest),
-        together: shown.together(row),
-        lines: shown.lines(&row.contest, &row.constituency),
+        station: station_label(row),
+        contest: formatter.contest(&row.contest),
+        together: formatter.merged_note(row),
+        lines: formatter.lines(&row.contest, &row.constituency),
     };
-    let page = Slips { phrases: &shown.phrases, code: language.code(), rows: open.map(slip).collect() };
+    let page = Slips { phrases: &formatter.phrases, code: language.code(), rows: open.map(slip).collect() };
     let page = page.render().map_err(|error| Error::Document { file: "slips.html", reason: error.to_string() })?;
     Ok(page.into_bytes())
 }

@@ -1,7 +1,7 @@
-//! The rows of stations for the page's script: every figure of `results.csv`, packed, and the names that go with them.
+//! Packs the figures of `results.csv` and their labels for the page's script.
 //!
-//! The names stand once, as JSON; the figures are columns of whole numbers (`packed.rs`). A browser opens ten thousand stations in a few
-//! hundredths of a second, and only when the reader comes near them.
+//! Labels are stored once, as JSON, and figures as compressed columns (see `packed.rs`). A browser decodes ten thousand
+//! stations in tens of milliseconds, and only when the reader scrolls near them.
 
 use std::borrow::Borrow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,18 +16,18 @@ use saylau_tally::expected::MissingStation;
 use saylau_tally::outcome::Determination;
 use saylau_tally::text::{Id, Language, Text};
 
-use super::packed::{self, Expected};
-use crate::view::decided::LeftOut;
-use crate::view::near_bar::NearBar;
-use crate::view::regions::all_ballots;
+use super::packed::{self, Predictor};
+use crate::view::commission_decisions::OmittedStations;
+use crate::view::near_threshold::NearThreshold;
+use crate::view::regions::base_is_all_ballots;
 use crate::view::titles::{self, in_all_languages};
 use crate::view::{rounds, standing};
 use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_words::{Values, Words};
 
-/// The words the script speaks; `{name}` in them stands for a value.
-const WORDS: [&str; 19] = [
+/// The message keys that the script uses. Their messages may contain `{name}` placeholders.
+const MESSAGE_KEYS: [&str; 19] = [
     "column-region",
     "histogram-leader",
     "histogram-share",
@@ -49,20 +49,20 @@ const WORDS: [&str; 19] = [
     "accounts-turnout",
 ];
 
-/// What a page holds about stations.
+/// The station data embedded in a page.
 #[derive(Clone, Debug)]
 pub(crate) struct Stations {
     /// The names, as JSON.
     pub(super) names: String,
-    /// The figures: deflated, in Base64.
+    /// The figures, deflated and Base64-encoded.
     pub(super) figures: Arc<String>,
-    /// How many there are, of all contests the most.
+    /// The largest number of stations in any contest.
     pub(super) number: u64,
 }
 
 #[derive(serde::Serialize)]
 struct Names {
-    /// For each language, the words by their keys.
+    /// The messages of each language, by key.
     words: BTreeMap<&'static str, BTreeMap<String, String>>,
     regions: Vec<(String, Name)>,
     contests: Vec<ContestNames>,
@@ -75,11 +75,12 @@ struct ContestNames {
     accounts: Vec<&'static str>,
     constituencies: Vec<ConstituencyNames>,
     stations: usize,
-    /// How each column is to be read: region, constituency, whether there is a protocol, the accounts, the votes.
-    columns: Vec<Expected>,
-    /// The rows that stand for several stations, each with them.
+    /// The predictor of each column: region, constituency, whether there is a protocol, the accounts, then the votes.
+    columns: Vec<Predictor>,
+    /// The merged rows, each with its stations.
     merged: Vec<(String, Vec<String>)>,
-    /// The option whose share stands beside a station, and the bar in per cent where it is near one; without it, whoever has the most votes.
+    /// The option whose share is shown for each station, and the threshold in per cent if the option is near it. If
+    /// `None`, the script shows the option with the most votes.
     shown: Option<(usize, Option<u64>)>,
 }
 
@@ -87,16 +88,16 @@ struct ContestNames {
 struct ConstituencyNames {
     id: String,
     name: Name,
-    /// Whether shares are taken of all ballots and not of the votes.
+    /// Whether shares are relative to all ballots rather than to the votes.
     ballots: bool,
     options: Vec<Name>,
 }
 
-/// A name in Kazakh, Russian and English, or once where it is the same in all.
+/// A name in Kazakh, Russian and English. Serialised as a single string if all three are equal.
 struct Name([String; 3]);
 
 impl Name {
-    fn of(text: &Text) -> Self {
+    fn from_text(text: &Text) -> Self {
         Self(Language::ALL.map(|language| text.get(language).to_owned()))
     }
 }
@@ -108,55 +109,62 @@ impl Serialize for Name {
     }
 }
 
-/// One station: its place and its figures.
+/// The location and figures of one station.
 struct Row<'a> {
     station: &'a Id,
     region: i64,
     constituency: i64,
-    /// Whether there is a protocol; without one only the voters on the list may be known.
+    /// Whether the station has a protocol. Without one, only the number of registered voters may be known.
     counted: bool,
-    /// One more than each account, and 0 where it was not reported.
+    /// The value of each account plus one, or 0 if it was not reported.
     accounts: Vec<i64>,
     votes: &'a [u64],
 }
 
-/// The stations of a page; `counts` are the rows of `results.csv`.
+/// Packs the stations for a page. `counts` are the rows of `results.csv`.
 pub(crate) fn stations(record: &Record, counts: &[impl Borrow<ContestCount>]) -> Result<Stations, Error> {
     let regions = regions(record, counts);
     let numbers: BTreeMap<&Id, i64> = regions.iter().map(|(id, _)| *id).zip(1..).collect();
     let (mut contests, mut bytes) = (Vec::new(), Vec::new());
-    for (_, contest, result) in rounds::in_order(record) {
-        let none = ContestCount { contest: contest.id.clone(), stations: Vec::new() };
-        let count = counts.iter().map(Borrow::borrow).find(|count| count.contest == contest.id).unwrap_or(&none);
-        contests.push(pack(record, contest, &result.determinations, count, &numbers, &mut bytes));
+    for (_, contest, result) in rounds::display_order(record) {
+        let empty = ContestCount { contest: contest.id.clone(), stations: Vec::new() };
+        let count = counts.iter().map(Borrow::borrow).find(|count| count.contest == contest.id).unwrap_or(&empty);
+        contests.push(pack_contest(record, contest, &result.determinations, count, &numbers, &mut bytes));
     }
     let number = contests.iter().map(|contest| contest.stations).max().and_then(|most| u64::try_from(most).ok());
     let names = Names {
-        words: Language::ALL.into_iter().map(|language| (language.code(), words(language, &contests))).collect(),
+        words: Language::ALL
+            .into_iter()
+            .map(|language| (language.code(), script_messages(language, &contests)))
+            .collect(),
         regions: regions.into_iter().map(|(id, name)| (id.to_string(), name)).collect(),
         contests,
     };
-    let cannot = |error: serde_json::Error| Error::Document { file: "report.html", reason: error.to_string() };
-    // A library without code for special processors, so that the same figures give the same bytes everywhere.
+    let serialize_error = |error: serde_json::Error| Error::Document { file: "report.html", reason: error.to_string() };
+    // `miniz_oxide` has no CPU-specific code paths, so the output is the same on every machine.
     bytes = miniz_oxide::deflate::compress_to_vec(&bytes, 8);
     let figures = base64::encode(&bytes).into();
-    Ok(Stations { names: serde_json::to_string(&names).map_err(cannot)?, figures, number: number.unwrap_or(0) })
+    Ok(Stations {
+        names: serde_json::to_string(&names).map_err(serialize_error)?,
+        figures,
+        number: number.unwrap_or(0),
+    })
 }
 
-/// The regions of the election in its order, then those that only stations name.
+/// Returns the election's regions in order, followed by any that only stations refer to.
 fn regions<'a>(record: &'a Record, counts: &'a [impl Borrow<ContestCount>]) -> Vec<(&'a Id, Name)> {
     let mut regions: Vec<_> =
-        record.election.regions.iter().map(|region| (&region.id, Name::of(&region.name))).collect();
+        record.election.regions.iter().map(|region| (&region.id, Name::from_text(&region.name))).collect();
     let named: BTreeSet<&Id> = regions.iter().map(|(id, _)| *id).collect();
     let stations = counts.iter().flat_map(|count| &count.borrow().stations);
     let unnamed: BTreeSet<&Id> =
         stations.filter_map(|station| station.region.as_ref()).filter(|id| !named.contains(id)).collect();
-    regions.extend(unnamed.into_iter().map(|id| (id, Name::of(&Text::same(id.as_str())))));
+    regions.extend(unnamed.into_iter().map(|id| (id, Name::from_text(&Text::same(id.as_str())))));
     regions
 }
 
-/// Writes the figures of a contest and gives the names that go with them.
-fn pack(
+/// Encodes the figures of a contest into `bytes` and returns their labels.
+fn pack_contest(
     record: &Record,
     contest: &Contest,
     determinations: &[Determination],
@@ -164,57 +172,59 @@ fn pack(
     regions: &BTreeMap<&Id, i64>,
     bytes: &mut Vec<u8>,
 ) -> ContestNames {
-    let waited_for = record.expected.iter().filter(|expected| expected.contest == contest.id);
-    let mut missing: Vec<&MissingStation> = waited_for.flat_map(|expected| &expected.missing).collect();
-    // Whoever looks for a station that the commission went without finds that it has no protocol.
-    let left_out = LeftOut::of(record, contest).map(|left_out| left_out.named).unwrap_or_default();
-    if !left_out.is_empty() {
-        let there = count.stations.iter().map(|one| &one.station).chain(missing.iter().map(|one| &one.station));
-        let there: BTreeSet<&Id> = there.collect();
-        missing.extend(left_out.iter().filter(|one| one.constituency.is_some() && !there.contains(&one.station)));
+    let expectations = record.expected.iter().filter(|expected| expected.contest == contest.id);
+    let mut missing: Vec<&MissingStation> = expectations.flat_map(|expected| &expected.missing).collect();
+    // Include the stations that the commission left out, so that a search shows that they have no protocol.
+    let omitted = OmittedStations::new(record, contest).map(|omitted| omitted.named).unwrap_or_default();
+    if !omitted.is_empty() {
+        let present =
+            count.stations.iter().map(|entry| &entry.station).chain(missing.iter().map(|entry| &entry.station));
+        let present: BTreeSet<&Id> = present.collect();
+        missing
+            .extend(omitted.iter().filter(|entry| entry.constituency.is_some() && !present.contains(&entry.station)));
     }
     let mut reported: BTreeSet<Account> =
         count.stations.iter().flat_map(|station| station.count.accounts.keys().copied()).collect();
     reported.extend(missing.iter().any(|station| station.on_list.is_some()).then_some(Account::OnList));
     let accounts: Vec<Account> = Account::ALL.into_iter().filter(|account| reported.contains(account)).collect();
     let rows = rows(contest, count, &missing, &accounts, regions);
-    packed::names(rows.iter().map(|row| row.station.as_str()), bytes);
-    let most = contest.constituencies.iter().map(|constituency| constituency.options.len()).max().unwrap_or(0);
-    let mut written = packed::Columns::default();
-    let columns = (0..3 + accounts.len() + most).map(|place| {
+    packed::write_names(rows.iter().map(|row| row.station.as_str()), bytes);
+    let max_options = contest.constituencies.iter().map(|constituency| constituency.options.len()).max().unwrap_or(0);
+    let mut encoder = packed::Columns::default();
+    let columns = (0..3 + accounts.len() + max_options).map(|place| {
         let cell = |row: &Row| match place {
             0 => row.region,
             1 => row.constituency,
             2 => i64::from(row.counted),
             _ => {
                 let place = place - 3;
-                let votes = || row.votes.get(place - accounts.len()).copied().map_or(0, figure);
+                let votes = || row.votes.get(place - accounts.len()).copied().map_or(0, clamp_figure);
                 row.accounts.get(place).copied().unwrap_or_else(votes)
             }
         };
-        written.write(rows.iter().map(cell).collect(), bytes)
+        encoder.write(rows.iter().map(cell).collect(), bytes)
     });
     let columns = columns.collect();
     let merged = record.secrecy.merged.iter().filter(|merged| merged.contest == contest.id);
     let merged = merged.map(|row| (row.row.to_string(), row.stations.iter().map(Id::to_string).collect()));
     ContestNames {
         id: contest.id.to_string(),
-        title: Name::of(&in_all_languages(|words| titles::contest(&record.election, contest, words))),
+        title: Name::from_text(&in_all_languages(|words| titles::contest(&record.election, contest, words))),
         accounts: accounts.iter().map(|account| account.name()).collect(),
-        constituencies: contest.constituencies.iter().map(|one| constituency(one, determinations)).collect(),
+        constituencies: contest.constituencies.iter().map(|paper| constituency_names(paper, determinations)).collect(),
         stations: rows.len(),
         columns,
         merged: merged.collect(),
-        shown: shown(record, contest, determinations),
+        shown: featured_option(record, contest, determinations),
     }
 }
 
-/// No figure of a station comes near the numbers that a browser cannot hold.
-fn figure(number: u64) -> i64 {
+/// Clamps a figure to a range that JavaScript represents exactly. Real stations are far below the limit.
+fn clamp_figure(number: u64) -> i64 {
     i64::try_from(number.min(1 << 52)).unwrap_or(0)
 }
 
-/// The stations with a protocol and those without, by their names.
+/// Returns the rows of all stations, with or without a protocol, sorted by name.
 fn rows<'a>(
     contest: &Contest,
     count: &'a ContestCount,
@@ -232,7 +242,7 @@ fn rows<'a>(
         counted: true,
         accounts: accounts
             .iter()
-            .map(|account| station.count.account(*account).map_or(0, |sum| figure(sum) + 1))
+            .map(|account| station.count.account(*account).map_or(0, |sum| clamp_figure(sum) + 1))
             .collect(),
         votes: &station.count.votes,
     });
@@ -243,7 +253,9 @@ fn rows<'a>(
         counted: false,
         accounts: accounts
             .iter()
-            .map(|account| station.on_list.filter(|_| *account == Account::OnList).map_or(0, |sum| figure(sum) + 1))
+            .map(|account| {
+                station.on_list.filter(|_| *account == Account::OnList).map_or(0, |sum| clamp_figure(sum) + 1)
+            })
             .collect(),
         votes: &[],
     });
@@ -252,22 +264,27 @@ fn rows<'a>(
     rows
 }
 
-fn constituency(constituency: &Constituency, determinations: &[Determination]) -> ConstituencyNames {
+fn constituency_names(constituency: &Constituency, determinations: &[Determination]) -> ConstituencyNames {
     let decided = determinations.iter().find(|determination| determination.constituency == constituency.id);
     ConstituencyNames {
         id: constituency.id.to_string(),
-        name: Name::of(&in_all_languages(|words| titles::constituency(constituency, words))),
-        ballots: decided.is_some_and(all_ballots),
-        options: constituency.options.iter().map(|option| Name::of(&option.name)).collect(),
+        name: Name::from_text(&in_all_languages(|words| titles::constituency(constituency, words))),
+        ballots: decided.is_some_and(base_is_all_ballots),
+        options: constituency.options.iter().map(|option| Name::from_text(&option.name)).collect(),
     }
 }
 
-/// The option whose share says most about a station: the one near a bar, else the one with the most votes.
-fn shown(record: &Record, contest: &Contest, determinations: &[Determination]) -> Option<(usize, Option<u64>)> {
+/// Selects the option whose share is shown for each station: the one near a threshold, or else the one with the most
+/// votes.
+fn featured_option(
+    record: &Record,
+    contest: &Contest,
+    determinations: &[Determination],
+) -> Option<(usize, Option<u64>)> {
     let [determination] = determinations else { return None };
     let constituency = contest.constituency(&determination.constituency)?;
     let place = |id: &Id| constituency.options.iter().position(|option| option.id == *id);
-    if let Some(near) = NearBar::of(determination) {
+    if let Some(near) = NearThreshold::find(determination) {
         return Some((place(&near.option)?, near.percent()));
     }
     let count = record.count_of(&contest.id, &constituency.id)?;
@@ -275,7 +292,7 @@ fn shown(record: &Record, contest: &Contest, determinations: &[Determination]) -
     Some((place(first)?, None))
 }
 
-fn words(language: Language, contests: &[ContestNames]) -> BTreeMap<String, String> {
+fn script_messages(language: Language, contests: &[ContestNames]) -> BTreeMap<String, String> {
     let words = Words::of(language);
     let mut values = Values::default();
     for name in ["found", "shown", "option", "voters"] {
@@ -283,7 +300,7 @@ fn words(language: Language, contests: &[ContestNames]) -> BTreeMap<String, Stri
     }
     let accounts: BTreeSet<_> = contests.iter().flat_map(|contest| &contest.accounts).collect();
     let accounts = accounts.into_iter().map(|account| format!("account-{account}"));
-    let keys = WORDS.into_iter().map(str::to_owned).chain(accounts);
+    let keys = MESSAGE_KEYS.into_iter().map(str::to_owned).chain(accounts);
     keys.map(|key| (key.clone(), words.say(&key, &values))).collect()
 }
 
@@ -292,21 +309,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_word_of_the_script_is_there_and_no_other_is_asked_for() {
+    fn message_keys_match_script() {
         let script = include_str!("../../templates/stations.js");
         let words = Words::of(Language::English);
-        for key in WORDS {
+        for key in MESSAGE_KEYS {
             assert!(words.has(key), "{key}");
             assert!(script.contains(&format!("'{key}'")), "{key} is not used");
         }
         for key in script.split("say('").skip(1).filter_map(|rest| rest.split('\'').next()) {
-            assert!(WORDS.contains(&key) || key.starts_with("account-"), "{key}");
+            assert!(MESSAGE_KEYS.contains(&key) || key.starts_with("account-"), "{key}");
         }
     }
 
     #[test]
-    fn a_name_stands_once_where_the_languages_agree() {
-        let json = |text: &Text| serde_json::to_string(&Name::of(text)).unwrap();
+    fn identical_translations_serialize_once() {
+        let json = |text: &Text| serde_json::to_string(&Name::from_text(text)).unwrap();
         assert_eq!(json(&Text::same("Otan")), "\"Otan\"");
         assert_eq!(json(&Text { kk: Some("а".to_owned()), en: Some("b".to_owned()), ru: None }), r#"["а","а","b"]"#);
     }

@@ -1,4 +1,5 @@
-//! The page of a vote: the same frame as an election's, with the figures of the bodies in place of contests.
+//! Renders the report page of a parliamentary vote. It has the layout of an election's page, with voting bodies instead
+//! of contests.
 
 use askama::Template;
 
@@ -9,8 +10,8 @@ use saylau_tally::finding::Severity;
 use saylau_tally::outcome::Step;
 use saylau_tally::text::Language;
 
-use crate::html::{Extra, pieces};
-use crate::verify::Recorded as _;
+use crate::html::{EmbeddedData, pieces};
+use crate::verify::Verifiable as _;
 use crate::view::inputs::InputsView;
 use crate::view::status;
 use crate::view::steps::Sentence;
@@ -30,24 +31,24 @@ struct VotePart<'a> {
     title: String,
     date: String,
     law: Vec<String>,
-    /// Set where another wording of the Constitution was in force on the day of the vote.
+    /// The banner shown if a different wording of the Constitution was in force on the day of the vote.
     what_if: Option<String>,
-    /// Why the result is only provisional; empty where it is not.
+    /// The reasons why the result is provisional. Empty if it is final.
     banner: Vec<String>,
-    /// The kind of the motion, where the title does not say it already.
+    /// The kind of motion, unless it is already used as the title.
     motion: Option<String>,
     outcome: String,
-    /// The decision in one sentence to be copied.
+    /// The decision as one sentence for the minutes.
     minutes: Option<String>,
     open: bool,
-    /// What stands against adoption.
+    /// The reasons why the motion is not adopted.
     reasons: Vec<Sentence>,
     /// Whether the members sign instead of voting.
     signed: bool,
-    /// Whether any vote is not known.
+    /// Whether any member's vote is unknown.
     doubtful: bool,
     bodies: Vec<BodyRow>,
-    /// Where the list by name is, where there is one.
+    /// A pointer to the roll-call list, if there is one.
     by_name: Option<String>,
     flags: Vec<Sentence>,
     steps: Vec<Sentence>,
@@ -68,7 +69,7 @@ struct BodyRow {
 }
 
 impl BodyRow {
-    fn of(count: &BodyCount, words: &Words) -> Self {
+    fn new(count: &BodyCount, words: &Words) -> Self {
         let whole = |number: u64| numbers::whole(number, words.language());
         let known = |number: Option<u64>| number.map_or_else(|| words.plain("word-not-stated"), whole);
         Self {
@@ -78,74 +79,76 @@ impl BodyRow {
             votes_for: whole(count.votes_for),
             against: known(count.against),
             abstained: known(count.abstained),
-            not_known: whole(not_known(count)),
+            not_known: whole(unknown_votes(count)),
         }
     }
 }
 
-fn not_known(count: &BodyCount) -> u64 {
+fn unknown_votes(count: &BodyCount) -> u64 {
     count.doubt.perhaps_for().max(count.doubt.perhaps_present())
 }
 
-/// The page of a vote's record: the same record gives the same bytes.
+/// Renders the page of a vote record. The output is deterministic.
 pub(crate) fn render(record: &VoteRecord) -> Result<Vec<u8>, Error> {
     let sha256 = record.sha256()?;
-    let parts = Language::ALL.into_iter().map(|language| part(record, language, &sha256)).collect::<Result<_, _>>()?;
+    let parts =
+        Language::ALL.into_iter().map(|language| render_part(record, language, &sha256)).collect::<Result<_, _>>()?;
     let words = &Words::of(Language::English);
-    let (title, said) = (title(record, words), outcome(&record.decision, words));
-    let frame = super::Frame { title: &title, description: &said, own_style: None };
-    super::page(&frame, |words| stamp(record, words), parts, Extra::Nothing)
+    let (title, outcome_text) = (title(record, words), outcome(&record.decision, words));
+    let head = super::PageHead { title: &title, description: &outcome_text, custom_style: None };
+    super::render_page(&head, |words| print_banner(record, words), parts, EmbeddedData::None)
 }
 
-fn part(record: &VoteRecord, language: Language, record_sha256: &str) -> Result<String, Error> {
+fn render_part(record: &VoteRecord, language: Language, record_sha256: &str) -> Result<String, Error> {
     let words = &Words::of(language);
     let decision = &record.decision;
-    let said = |steps: &[Step]| steps.iter().map(|step| Sentence::of(step, sentence(step, words), words)).collect();
+    let to_sentences =
+        |steps: &[Step]| steps.iter().map(|step| Sentence::new(step, sentence(step, words), words)).collect();
     let reached = matches!(decision.outcome, VoteOutcome::Adopted | VoteOutcome::Quorate);
-    // Where the Chambers sign together, the sum the bar is held against follows the Chambers.
+    // If the Chambers sign jointly, append the total that is compared with the threshold.
     let together = decision.bodies.iter().map(|body| &body.count);
     let together = together.filter(|sum| !record.counts.iter().any(|count| count.body == sum.body));
     let part = VotePart {
         code: language.code(),
         title: title(record, words),
         date: moment(record.date, language),
-        law: law(record, words),
-        what_if: what_if(record, words),
-        banner: if record.provisional { banner(record, words) } else { Vec::new() },
-        motion: record.title.is_some().then(|| motion(record, words)),
+        law: law_sentences(record, words),
+        what_if: other_wording_banner(record, words),
+        banner: if record.provisional { provisional_reasons(record, words) } else { Vec::new() },
+        motion: record.title.is_some().then(|| motion_name(record, words)),
         outcome: outcome(decision, words),
         minutes: minutes(record.title.as_ref(), decision, &[], words).filter(|_| !record.provisional),
         open: decision.outcome == VoteOutcome::Unresolved,
-        reasons: if reached { Vec::new() } else { said(&decision.reasons) },
+        reasons: if reached { Vec::new() } else { to_sentences(&decision.reasons) },
         signed: record.motion.rule().voters == Voters::Together,
-        doubtful: record.counts.iter().any(|count| not_known(count) > 0),
-        bodies: record.counts.iter().chain(together).map(|count| BodyRow::of(count, words)).collect(),
+        doubtful: record.counts.iter().any(|count| unknown_votes(count) > 0),
+        bodies: record.counts.iter().chain(together).map(|count| BodyRow::new(count, words)).collect(),
         by_name: record.digests.votes_csv.as_ref().map(|_| words.plain("vote-by-name")),
-        flags: said(&decision.flags),
-        steps: said(&decision.steps),
-        inputs: InputsView::found(&record.findings, None, &record.sources, words),
+        flags: to_sentences(&decision.flags),
+        steps: to_sentences(&decision.steps),
+        inputs: InputsView::from_findings(&record.findings, None, &record.sources, words),
         record_sha256,
         made: words.say("verify-made", &Values::default().text("program", &record.program)),
         words,
     };
-    part.render().map_err(|error| super::cannot_make(&error))
+    part.render().map_err(|error| super::render_error(&error))
 }
 
-/// What was voted on, else the kind of the motion.
+/// Returns the title of the vote, or the kind of motion if it has none.
 fn title(record: &VoteRecord, words: &Words) -> String {
     let title = record.title.as_ref().map(|title| title.get(words.language()).to_owned());
     title.unwrap_or_else(|| {
-        // The name of a motion is written to stand inside a sentence.
-        wording::capital(&motion(record, words))
+        // Motion names are in lower case, for use inside sentences.
+        wording::capital(&motion_name(record, words))
     })
 }
 
-fn motion(record: &VoteRecord, words: &Words) -> String {
+fn motion_name(record: &VoteRecord, words: &Words) -> String {
     words.plain(&format!("word-motion-{}", record.motion))
 }
 
-/// By which wording the vote is decided; the second sentence says that another one was in force on the day.
-fn law(record: &VoteRecord, words: &Words) -> Vec<String> {
+/// Returns a sentence that names the wording applied, and a second one if a different wording was in force on the day.
+fn law_sentences(record: &VoteRecord, words: &Words) -> Vec<String> {
     let mut lines = vec![words.say("vote-wording", &Values::default().text("name", &record.edition))];
     if record.other_edition().is_some() {
         lines.push(words.plain("vote-other-wording"));
@@ -153,19 +156,19 @@ fn law(record: &VoteRecord, words: &Words) -> Vec<String> {
     lines
 }
 
-/// The banner of a vote that is decided by another wording than the one in force.
-fn what_if(record: &VoteRecord, words: &Words) -> Option<String> {
+/// Returns the banner for a vote that is decided under a wording that was not in force.
+fn other_wording_banner(record: &VoteRecord, words: &Words) -> Option<String> {
     let edition = record.other_edition()?;
-    Some(status::what_if(edition, words))
+    Some(status::other_edition_label(edition, words))
 }
 
-/// What is printed on every sheet of a result that is no plain one.
-fn stamp(record: &VoteRecord, words: &Words) -> Option<String> {
-    what_if(record, words).or_else(|| record.provisional.then(|| words.plain("state-open")))
+/// Returns the text printed on every sheet of a provisional or hypothetical result.
+fn print_banner(record: &VoteRecord, words: &Words) -> Option<String> {
+    other_wording_banner(record, words).or_else(|| record.provisional.then(|| words.plain("state-open")))
 }
 
-/// Why the result is only provisional.
-fn banner(record: &VoteRecord, words: &Words) -> Vec<String> {
+/// Returns the reasons why the result is provisional.
+fn provisional_reasons(record: &VoteRecord, words: &Words) -> Vec<String> {
     let (blocking, _) = record.findings.of_severity(Severity::Blocking);
     let findings = words.say("reason-findings", &Values::default().number("findings", blocking, words));
     let unresolved = record.decision.outcome == VoteOutcome::Unresolved;

@@ -1,4 +1,4 @@
-//! An observer's figures beside a result, on the stations and figures that both have.
+//! Compares an observer's figures with a result, for the stations and figures that both have.
 
 mod matching;
 mod outcomes;
@@ -16,26 +16,26 @@ use saylau_tally::count::{Account, ContestCount, Count, Figure};
 use saylau_tally::election::{Constituency, Election};
 use saylau_tally::text::{Id, Language};
 
-use crate::comparison::Read;
+use crate::comparison::LoadedResult;
 
 use matching::{Row, Stations};
-use outcomes::OtherOutcome;
+use outcomes::ChangedOutcome;
 
-/// What an observer's figures show of a result.
+/// A comparison of an observer's figures with a result.
 #[derive(Debug, Serialize)]
 pub struct Observation {
     equal: bool,
     pub(crate) record_sha256: String,
     /// The contests in which anything was compared.
     pub(crate) contests: BTreeSet<Id>,
-    /// A station counts once for each of its ballot papers.
+    /// The number of stations compared. A station counts once per ballot paper.
     pub(crate) stations_compared: u64,
     pub(crate) stations_agreeing: u64,
     pub(crate) figures_compared: u64,
     pub(crate) differences: Vec<Difference>,
-    /// Absent where that cannot be told.
+    /// Whether the observer's figures change an outcome, or `None` if that cannot be determined.
     pub(crate) changes_outcome: Option<bool>,
-    pub(crate) outcomes: Vec<OtherOutcome>,
+    pub(crate) outcomes: Vec<ChangedOutcome>,
     pub(crate) unknown_stations: Vec<Id>,
     pub(crate) ambiguous_stations: Vec<Id>,
     pub(crate) unknown_names: BTreeSet<String>,
@@ -43,7 +43,7 @@ pub struct Observation {
     pub(crate) record: Record,
 }
 
-/// A figure of which the observer has another number.
+/// A figure for which the observer reports a different value.
 #[derive(Debug, Serialize)]
 pub(crate) struct Difference {
     pub(crate) contest: Id,
@@ -55,40 +55,45 @@ pub(crate) struct Difference {
 }
 
 impl Observation {
-    /// Compares the result in a folder, or only its contest `against`, with what was read from an observer's files.
-    /// Names and stations are the same where `key` makes the same of them.
+    /// Compares the result in the folder `result` with the counts read from an observer's files. If `against` is set,
+    /// only that contest is compared. Names and stations match if `key` maps them to the same string.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the result is unreadable or damaged.
     pub fn of(
         result: &Path,
         against: Option<&Id>,
         (election, observed, findings): (&Election, &[ContestCount], &[Finding]),
         key: fn(&str) -> String,
     ) -> Result<Self, Error> {
-        let Read { record, sha256, counts, .. } = Read::at(result)?;
+        let LoadedResult { record, sha256, counts, .. } = LoadedResult::load(result)?;
         let rows = matching::rows(&record.election, &counts, key);
-        let stations = Stations::of(rows.iter().filter(|row| against.is_none_or(|id| id == row.contest)));
-        let mut all = Self::new(record.clone(), sha256);
+        let stations = Stations::from_rows(rows.iter().filter(|row| against.is_none_or(|id| id == row.contest)));
+        let mut observation = Self::new(record.clone(), sha256);
         let mut as_observed = counts.clone();
-        for theirs in matching::rows(election, &as_stated(observed, findings), key) {
+        for theirs in matching::rows(election, &without_assumed_invalid(observed, findings), key) {
             match stations.find(&theirs)[..] {
-                [] => all.unknown_stations.push(theirs.station.station.clone()),
-                [ours] => all.compare(ours, &theirs, &mut as_observed[ours.at.0].stations[ours.at.1].count),
-                _ => all.ambiguous_stations.push(theirs.station.station.clone()),
+                [] => observation.unknown_stations.push(theirs.station.station.clone()),
+                [ours] => observation.compare(ours, &theirs, &mut as_observed[ours.at.0].stations[ours.at.1].count),
+                _ => observation.ambiguous_stations.push(theirs.station.station.clone()),
             }
         }
-        all.equal = all.differences.is_empty() && !all.is_empty();
-        as_observed.retain(|count| all.differences.iter().any(|one| one.contest == count.contest));
-        let outcomes = outcomes::changed(&record, &as_observed);
-        all.changes_outcome = outcomes.as_ref().map(|changed| !changed.is_empty());
-        all.outcomes = outcomes.unwrap_or_default();
-        Ok(all)
+        observation.equal = observation.differences.is_empty() && !observation.is_empty();
+        as_observed
+            .retain(|count| observation.differences.iter().any(|difference| difference.contest == count.contest));
+        let outcomes = outcomes::find_changes(&record, &as_observed);
+        observation.changes_outcome = outcomes.as_ref().map(|changed| !changed.is_empty());
+        observation.outcomes = outcomes.unwrap_or_default();
+        Ok(observation)
     }
 
-    /// Whether every figure that both have is the same.
+    /// Returns `true` if stations were compared and all their shared figures are equal.
     pub fn agrees(&self) -> bool {
         self.equal
     }
 
-    /// Whether no station could be compared.
+    /// Returns `true` if no station could be compared.
     pub fn is_empty(&self) -> bool {
         self.stations_compared == 0
     }
@@ -111,18 +116,19 @@ impl Observation {
         }
     }
 
-    /// Compares one station, and puts the figures that differ into its `count`: a second copy that agrees undoes none.
+    /// Compares one station and copies the differing figures into `count`. Equal figures are not copied, so a second
+    /// copy of the protocol cannot undo a difference.
     fn compare(&mut self, ours: &Row, theirs: &Row, count: &mut Count) {
         let before = self.differences.len();
         for (line, &observed) in theirs.station.count.votes.iter().enumerate() {
-            if let Some(own) = ours.line_of(theirs, line) {
-                let result = ours.station.count.votes[own];
+            if let Some(index) = ours.matching_option(theirs, line) {
+                let result = ours.station.count.votes[index];
                 if observed != result {
-                    count.votes[own] = observed;
+                    count.votes[index] = observed;
                 }
-                self.note(ours, Corrected::Option(ours.paper.options[own].id.clone()), result, observed);
+                self.record_figure(ours, Corrected::Option(ours.paper.options[index].id.clone()), result, observed);
             } else if observed > 0 {
-                self.unknown_names.insert(name(theirs.paper, line));
+                self.unknown_names.insert(option_name(theirs.paper, line));
             }
         }
         for (&account, observed) in theirs.station.count.accounts.iter() {
@@ -130,7 +136,7 @@ impl Observation {
                 if observed.sum != result {
                     count.accounts.insert(account, Figure { sum: observed.sum, stations: count.stations });
                 }
-                self.note(ours, Corrected::Account(account), result, observed.sum);
+                self.record_figure(ours, Corrected::Account(account), result, observed.sum);
             }
         }
         self.contests.insert(ours.contest.clone());
@@ -138,7 +144,7 @@ impl Observation {
         self.stations_agreeing += u64::from(self.differences.len() == before);
     }
 
-    fn note(&mut self, row: &Row, figure: Corrected, result: u64, observed: u64) {
+    fn record_figure(&mut self, row: &Row, figure: Corrected, result: u64, observed: u64) {
         self.figures_compared += 1;
         if result != observed {
             let (contest, constituency, station) =
@@ -148,14 +154,15 @@ impl Observation {
     }
 }
 
-fn name(paper: &Constituency, line: usize) -> String {
+fn option_name(paper: &Constituency, line: usize) -> String {
     paper.options[line].name.get(Language::English).to_owned()
 }
 
-/// The counts without the invalid ballots that were only taken to be none.
-fn as_stated(counts: &[ContestCount], findings: &[Finding]) -> Vec<ContestCount> {
+/// Returns the counts without the invalid-ballot figures that were only assumed to be zero.
+fn without_assumed_invalid(counts: &[ContestCount], findings: &[Finding]) -> Vec<ContestCount> {
     let mut counts = counts.to_vec();
-    let filled = counts.iter_mut().filter(|count| findings.iter().any(|one| one.says_no_invalid(&count.contest)));
+    let filled =
+        counts.iter_mut().filter(|count| findings.iter().any(|finding| finding.says_no_invalid(&count.contest)));
     for station in filled.flat_map(|count| &mut count.stations) {
         if station.count.account(Account::Invalid) == Some(0) {
             station.count.accounts.remove(&Account::Invalid);

@@ -1,4 +1,4 @@
-//! What the law makes of a result with an observer's figures in the place of its own.
+//! Recomputes the outcomes of a result with an observer's figures substituted.
 
 use serde::Serialize;
 
@@ -11,67 +11,78 @@ use saylau_tally::text::Id;
 
 /// An outcome that the observer's figures would change.
 #[derive(Debug, Serialize)]
-pub(crate) struct OtherOutcome {
+pub(crate) struct ChangedOutcome {
     pub(crate) contest: Id,
     pub(crate) constituency: Id,
     pub(crate) result: Outcome,
     pub(crate) observed: Outcome,
 }
 
-/// The outcomes that are others with these counts of some contests; nothing where that cannot be told.
-pub(super) fn changed(record: &Record, counts: &[ContestCount]) -> Option<Vec<OtherOutcome>> {
+/// Returns the outcomes that change if `counts` replace those of the record, or `None` if that cannot be determined.
+pub(super) fn find_changes(record: &Record, counts: &[ContestCount]) -> Option<Vec<ChangedOutcome>> {
     if counts.is_empty() {
         return Some(Vec::new());
     }
     let (mut election, mut sums) = (record.election.clone(), record.sums.clone());
     for count in counts {
-        // A ranked count needs the ballots, and a part of the stations decides nothing.
+        // A ranked count needs the individual ballots, and a partial count has no outcome.
         let is_ranked = election.contest(&count.contest)?.ranked_reading().is_some();
         if is_ranked || election.part.is_some() || record.progress(&count.contest).is_some() {
             return None;
         }
         *sums.iter_mut().find(|sums| sums.contest == count.contest)? = count.sums().ok()?;
     }
-    if let Some(results) = decided(record, &election, &sums) {
-        return Some(others(record, results));
+    if let Some(results) = decide(record, &election, &sums) {
+        return Some(diff_outcomes(record, results));
     }
-    // The runoff that was held may not be the one that these figures call.
+    // These figures may lead to a different runoff from the one that was held.
     election.contests.retain(|contest| counts.iter().all(|count| contest.first_round() != Some(&count.contest)));
-    Some(others(record, decided(record, &election, &sums)?)).filter(|changed| !changed.is_empty())
+    Some(diff_outcomes(record, decide(record, &election, &sums)?)).filter(|changed| !changed.is_empty())
 }
 
-/// The results with those lots and rulings whose questions still arise.
-fn decided(record: &Record, election: &Election, sums: &[ContestSums]) -> Option<Vec<ContestResult>> {
+/// Decides the election, applying only the lots and rulings whose questions still arise.
+fn decide(record: &Record, election: &Election, sums: &[ContestSums]) -> Option<Vec<ContestResult>> {
     let edition = &record.edition.law()?;
     decide_election(election, sums, &record.decisions, edition).ok().or_else(|| {
-        let mut standing = Vec::new();
+        let mut applicable = Vec::new();
         for decision in &record.decisions {
-            standing.push(decision.clone());
-            if decide_election(election, sums, &standing, edition).is_err() {
-                standing.pop();
+            applicable.push(decision.clone());
+            if decide_election(election, sums, &applicable, edition).is_err() {
+                applicable.pop();
             }
         }
-        decide_election(election, sums, &standing, edition).ok()
+        decide_election(election, sums, &applicable, edition).ok()
     })
 }
 
-fn others(record: &Record, results: Vec<ContestResult>) -> Vec<OtherOutcome> {
+fn diff_outcomes(record: &Record, results: Vec<ContestResult>) -> Vec<ChangedOutcome> {
     let mut changed = Vec::new();
     for ContestResult { contest, determinations, .. } in results {
-        let held = record.results.iter().filter(|held| held.contest == contest).flat_map(|held| &held.determinations);
-        for anew in determinations {
-            let held = held.clone().find(|held| held.constituency == anew.constituency);
-            if let Some(held) = held.filter(|held| unordered(&held.outcome) != unordered(&anew.outcome)) {
-                let (contest, result) = (contest.clone(), held.outcome.clone());
-                changed.push(OtherOutcome { contest, constituency: anew.constituency, result, observed: anew.outcome });
+        let recorded = record
+            .results
+            .iter()
+            .filter(|recorded| recorded.contest == contest)
+            .flat_map(|recorded| &recorded.determinations);
+        for recomputed in determinations {
+            let recorded = recorded.clone().find(|recorded| recorded.constituency == recomputed.constituency);
+            if let Some(recorded) =
+                recorded.filter(|recorded| normalize(&recorded.outcome) != normalize(&recomputed.outcome))
+            {
+                let (contest, result) = (contest.clone(), recorded.outcome.clone());
+                changed.push(ChangedOutcome {
+                    contest,
+                    constituency: recomputed.constituency,
+                    result,
+                    observed: recomputed.outcome,
+                });
             }
         }
     }
     changed
 }
 
-/// Two who only change places in a runoff or among those elected make no other outcome.
-fn unordered(outcome: &Outcome) -> Outcome {
+/// Normalises an outcome, since the order of winners or runoff candidates does not matter.
+fn normalize(outcome: &Outcome) -> Outcome {
     let mut outcome = outcome.clone();
     match &mut outcome {
         Outcome::Elected { elected } => elected.sort(),

@@ -1,4 +1,4 @@
-//! Documents on paper, as PDF. Compiled in with the feature `pdf` only: what sets the pages takes minutes to build.
+//! PDF output. Requires the `pdf` feature, because the typesetter takes minutes to build.
 
 mod fonts;
 #[cfg(test)]
@@ -14,16 +14,21 @@ use saylau_record::error::Error;
 
 use typeset::Sheet;
 
-/// What the protocol is called in errors.
+/// The file name used in error messages.
 const FILE: &str = "protocol.pdf";
 
 const TEMPLATE: &str = include_str!("../../templates/protocol.typ");
 
-/// The protocol of the result in the folder `out` as PDF/A-2b and PDF/UA-1, for a commission to sign.
+/// Renders the protocol of the result in the folder `out` as PDF/A-2b and PDF/UA-1, for a commission to sign.
 ///
-/// A result that does not verify is not printed. The same record with the same signatures beside it gives the same bytes.
+/// The output depends only on the record, its signatures and the language.
+///
+/// # Errors
+///
+/// Returns an error if `out` is not a readable election result that verifies, if the font lacks a character, or if
+/// typesetting fails.
 pub fn protocol_pdf(out: &Path, language: Language) -> Result<Vec<u8>, Error> {
-    let (record, protocol) = Protocol::in_folder(out, language)?;
+    let (record, protocol) = Protocol::from_folder(out, language)?;
     let texts =
         serde_json::to_value(&protocol).map_err(|error| Error::Document { file: FILE, reason: error.to_string() })?;
     let ident = format!("{} {}", protocol.record_sha256, language.code());

@@ -1,4 +1,5 @@
-//! What follows the signatures: figures by constituency and by region, the arithmetic, and how the files were read.
+//! The annexes that follow the signatures: figures by constituency and region, the arithmetic, and how the files were
+//! read.
 
 use saylau_record::record::Record;
 use saylau_tally::count::Count;
@@ -7,33 +8,33 @@ use saylau_tally::natural::natural;
 use saylau_tally::text::Id;
 use saylau_words::{Values, Words, numbers};
 
-use super::blocks::{Block, Column, Section, headed};
+use super::blocks::{Block, Column, Section, prepend_heading};
 use super::contest::{ContestPart, Race};
 use super::reading;
-use crate::view::contest::{Decided, ballot_order, bar, region_name, share};
+use crate::view::contest::{ConstituencyView, ballot_order, format_share, region_name, threshold};
 use crate::view::parts::PartsTable;
-use crate::view::regions::{all_ballots, base};
+use crate::view::regions::{base, base_is_all_ballots};
 use crate::view::steps::{self, Sentence, Table};
 
-/// So many regions fit across a sheet.
-const SIDE_BY_SIDE: usize = 3;
+/// The number of regions that fit across a sheet.
+const REGIONS_PER_TABLE: usize = 3;
 
-/// So many commissions of the summary table fit across a sheet.
-const PARTS_ACROSS: usize = 5;
+/// The number of commissions that fit across a sheet in the summary table.
+const COMMISSIONS_PER_TABLE: usize = 5;
 
 #[derive(Default)]
 pub(super) struct Annexes {
-    /// A line for each, which the signed text has.
+    /// The annex titles, which are listed in the signed text.
     pub(super) list: Vec<Block>,
     pub(super) sections: Vec<Section>,
 }
 
 impl Annexes {
-    pub(super) fn of(record: &Record, contests: &[ContestPart], words: &Words) -> Self {
+    pub(super) fn new(record: &Record, contests: &[ContestPart], words: &Words) -> Self {
         let mut annexes = Self::default();
         annexes.add(
             &words.plain("parts-title"),
-            PartsTable::all(record, words).iter().flat_map(summary).collect(),
+            PartsTable::all(record, words).iter().flat_map(summary_sections).collect(),
             words,
         );
         for part in contests {
@@ -42,17 +43,17 @@ impl Annexes {
                 annexes.add(&(words.plain("protocol-annex-constituencies") + &contest), part.constituencies(), words);
             }
             if let [only] = &part.races().collect::<Vec<_>>()[..] {
-                annexes.add(&(words.plain("protocol-annex-regions") + &contest), regions(part, only), words);
+                annexes.add(&(words.plain("protocol-annex-regions") + &contest), region_sections(part, only), words);
             }
         }
-        let decided: Vec<&Decided> = contests.iter().flat_map(|part| &part.view.constituencies).collect();
-        let way = |one: &&Decided| {
-            let place = (decided.len() > 1).then(|| Block::heading(&one.place));
-            Section::of(place.into_iter().chain(one.steps.iter().flat_map(|one| step(one, words))))
+        let decided: Vec<&ConstituencyView> = contests.iter().flat_map(|part| &part.view.constituencies).collect();
+        let steps_section = |constituency: &&ConstituencyView| {
+            let place = (decided.len() > 1).then(|| Block::heading(&constituency.place));
+            Section::new(place.into_iter().chain(constituency.steps.iter().flat_map(|block| step_blocks(block, words))))
         };
-        let ways = decided.iter().filter(|one| !one.steps.is_empty()).map(way);
-        annexes.add(&words.plain("section-how"), ways.collect(), words);
-        // Whoever signs must know of warnings without turning the page.
+        let step_sections = decided.iter().filter(|constituency| !constituency.steps.is_empty()).map(steps_section);
+        annexes.add(&words.plain("section-how"), step_sections.collect(), words);
+        // Put the number of warnings in the title, so that signers see it without turning the page.
         let warnings = Values::default().number("warnings", record.findings.of_severity(Severity::Warning).0, words);
         annexes.add(&words.say("protocol-annex-reading", &warnings), vec![reading::section(record, words)], words);
         annexes
@@ -65,12 +66,12 @@ impl Annexes {
         let number = Values::default().number("number", self.list.len() as u64 + 1, words);
         let title = format!("{}. {subject}", words.say("protocol-annex", &number));
         self.list.push(Block::note(&title));
-        self.sections.extend(headed([Block::title(title)], sections));
+        self.sections.extend(prepend_heading([Block::title(title)], sections));
     }
 }
 
-/// A summary table with a column for each commission, so that the candidates of one always stand together.
-fn summary(table: &PartsTable) -> Vec<Section> {
+/// Lays out a summary table with a column per commission, so that each commission's figures stay together.
+fn summary_sections(table: &PartsTable) -> Vec<Section> {
     let piece = |parts: &[Vec<String>]| {
         let mut lines = table
             .head
@@ -78,32 +79,35 @@ fn summary(table: &PartsTable) -> Vec<Section> {
             .enumerate()
             .map(|(at, name)| [name].into_iter().chain(parts.iter().map(|part| &part[at])).cloned().collect());
         let columns = [Column::Text].into_iter().chain(parts.iter().map(|_| Column::Number)).collect();
-        Section::of([Block::Table { columns, head: lines.next().unwrap_or_default(), rows: lines.collect() }])
+        Section::new([Block::Table { columns, head: lines.next().unwrap_or_default(), rows: lines.collect() }])
     };
-    headed(table.place.iter().map(Block::heading), table.rows.chunks(PARTS_ACROSS).map(piece).collect())
+    prepend_heading(
+        table.place.iter().map(Block::heading),
+        table.rows.chunks(COMMISSIONS_PER_TABLE).map(piece).collect(),
+    )
 }
 
-/// Every region with every option (Law on Elections, Art. 44(5)), in the order of the election.
-fn regions(part: &ContestPart, race: &Race) -> Vec<Section> {
+/// Tabulates every option by region (Law on Elections, Art. 44(5)), in the election's order.
+fn region_sections(part: &ContestPart, race: &Race) -> Vec<Section> {
     let ContestPart { record, contest, words, .. } = part;
     let sums = record.sums.iter().find(|sums| sums.contest == contest.id);
     let mut counts: Vec<_> = sums.and_then(|sums| sums.regions.get(&race.paper.id)).into_iter().flatten().collect();
     let place = |id: &Id| record.election.regions.iter().position(|region| region.id == *id).unwrap_or(usize::MAX);
     counts.sort_by(|(a, _), (b, _)| place(a).cmp(&place(b)).then_with(|| natural(a.as_str(), b.as_str())));
-    let table = |some: &[(&Id, &Count)]| {
-        let names = some.iter().map(|(id, _)| region_name(&record.election, id, words));
-        let counts: Vec<&Count> = some.iter().map(|(_, count)| *count).collect();
-        Section::of([Block::Table {
-            columns: [Column::Text].into_iter().chain(some.iter().map(|_| Column::Number)).collect(),
+    let table = |chunk: &[(&Id, &Count)]| {
+        let names = chunk.iter().map(|(id, _)| region_name(&record.election, id, words));
+        let counts: Vec<&Count> = chunk.iter().map(|(_, count)| *count).collect();
+        Section::new([Block::Table {
+            columns: [Column::Text].into_iter().chain(chunk.iter().map(|_| Column::Number)).collect(),
             head: [words.plain("column-region")].into_iter().chain(names).collect(),
-            rows: side_by_side(part, race, &counts),
+            rows: region_rows(part, race, &counts),
         }])
     };
-    counts.chunks(SIDE_BY_SIDE).map(table).collect()
+    counts.chunks(REGIONS_PER_TABLE).map(table).collect()
 }
 
-/// A row for each line that any of the counts has, then one for each option.
-fn side_by_side(part: &ContestPart, race: &Race, counts: &[&Count]) -> Vec<Vec<String>> {
+/// Returns a row for each account that any count reports, followed by a row for each option.
+fn region_rows(part: &ContestPart, race: &Race, counts: &[&Count]) -> Vec<Vec<String>> {
     let language = part.words.language();
     let mut rows: Vec<Vec<String>> = Vec::new();
     for (column, count) in (1..).zip(counts) {
@@ -119,11 +123,12 @@ fn side_by_side(part: &ContestPart, race: &Race, counts: &[&Count]) -> Vec<Vec<S
     }
     for index in ballot_order(race.paper, &race.count) {
         let cell = |count: &&Count| {
-            let (votes, whole) = (count.votes[index], base(count, all_ballots(race.determination)).unwrap_or(0));
+            let (votes, whole) =
+                (count.votes[index], base(count, base_is_all_ballots(race.determination)).unwrap_or(0));
             format!(
                 "{} ({})",
                 numbers::whole(votes, language),
-                share(votes, whole, bar(race.determination), part.words)
+                format_share(votes, whole, threshold(race.determination), part.words)
             )
         };
         let name = race.paper.options[index].name.get(language).to_owned();
@@ -132,30 +137,35 @@ fn side_by_side(part: &ContestPart, race: &Race, counts: &[&Count]) -> Vec<Vec<S
     rows
 }
 
-/// A step from the votes to the outcome, with its provision.
-fn step(step: &steps::Block, words: &Words) -> Vec<Block> {
+/// Renders a step of the decision with its citation.
+fn step_blocks(step: &steps::Block, words: &Words) -> Vec<Block> {
     match step {
         steps::Block::Sentence(Sentence { text, citation, comparison }) => {
-            let compared = comparison.iter().map(|one| Block::note(format!("{} — {}", one.arithmetic, one.verdict)));
+            let compared = comparison.iter().map(|item| Block::note(format!("{} — {}", item.arithmetic, item.verdict)));
             [Block::text(format!("{text} [{citation}]"))].into_iter().chain(compared).collect()
         }
         steps::Block::Comparisons(table) => {
             let keys = [table.of, "column-arithmetic", "column-result"];
-            captioned(table, keys, |row| [&row.name, &row.arithmetic, &row.verdict], words)
+            captioned_table(table, keys, |row| [&row.name, &row.arithmetic, &row.verdict], words)
         }
         steps::Block::Quotas(table) => {
             let keys = [table.of, "column-votes", "column-integer", "column-remainder", "column-extra"];
             let extra = |has: bool| if has { "+ 1" } else { "–" };
-            captioned(table, keys, |row| [&row.name, &row.votes, &row.seats, &row.remainder, extra(row.extra)], words)
+            captioned_table(
+                table,
+                keys,
+                |row| [&row.name, &row.votes, &row.seats, &row.remainder, extra(row.extra)],
+                words,
+            )
         }
         steps::Block::Averages(table) => {
             let keys = [table.of, "column-votes", "column-seats", "column-last", "column-next"];
-            captioned(table, keys, |row| [&row.name, &row.votes, &row.seats, &row.last, &row.next], words)
+            captioned_table(table, keys, |row| [&row.name, &row.votes, &row.seats, &row.last, &row.next], words)
         }
     }
 }
 
-fn captioned<Row, const N: usize>(
+fn captioned_table<Row, const N: usize>(
     table: &Table<Row>,
     keys: [&str; N],
     cells: impl Fn(&Row) -> [&str; N],

@@ -1,19 +1,20 @@
-//! What a protocol is made of: headings, sentences and tables. The templates lay these out and know nothing of
-//! elections, so neither form can tell a fact that the other leaves out.
+//! The building blocks of a protocol: headings, sentences and tables. The templates only lay these out, so the HTML and
+//! PDF versions always state the same facts.
 
 use serde::Serialize;
 
 use saylau_tally::text::visible;
 use saylau_words::{Words, number_words, numbers};
 
-/// A section of more lines may be split between sheets: keeping it whole would leave most of a sheet empty.
-const KEPT_WHOLE: usize = 40;
+/// The maximum number of lines that are kept on one sheet. Keeping longer sections together would leave most of a sheet
+/// empty.
+const MAX_UNBROKEN_LINES: usize = 40;
 
-/// Blocks that are read together.
+/// A group of related blocks.
 #[derive(Serialize)]
 pub(super) struct Section {
     pub(super) blocks: Vec<Block>,
-    /// Whether it stays on one sheet, if it has room on one.
+    /// Whether to keep the section on one sheet if it fits.
     pub(super) is_whole: bool,
 }
 
@@ -30,7 +31,7 @@ pub(super) enum Block {
     Text {
         text: String,
     },
-    /// An outcome.
+    /// Emphasised text, used for outcomes.
     Strong {
         text: String,
     },
@@ -38,7 +39,7 @@ pub(super) enum Block {
     Note {
         text: String,
     },
-    /// `head` is empty where the rows explain themselves.
+    /// A table. `head` is empty if the rows need no header.
     Table {
         columns: Vec<Column>,
         head: Vec<String>,
@@ -48,39 +49,39 @@ pub(super) enum Block {
     Blanks {
         labels: Vec<String>,
     },
-    /// Room for the seal, with small print beside it.
+    /// Space for the seal, with small print next to it.
     Seal {
         text: String,
         notes: Vec<String>,
     },
 }
 
-/// How the cells of a column are set.
+/// The style of a table column.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub(super) enum Column {
-    /// A short text that says what the row is about.
+    /// A short text that identifies the row.
     Label,
     Text,
-    /// The number that the row establishes.
+    /// The main number of the row.
     Figure,
     /// Any other number.
     Number,
     /// Small print, such as a figure in words.
     Note,
-    /// Room for a signature.
+    /// Space for a signature.
     Signature,
 }
 
 impl Section {
-    pub(super) fn of(blocks: impl IntoIterator<Item = Block>) -> Self {
+    pub(super) fn new(blocks: impl IntoIterator<Item = Block>) -> Self {
         let blocks: Vec<Block> = blocks.into_iter().collect();
-        Self { is_whole: blocks.iter().map(Block::lines).sum::<usize>() <= KEPT_WHOLE, blocks }
+        Self { is_whole: blocks.iter().map(Block::lines).sum::<usize>() <= MAX_UNBROKEN_LINES, blocks }
     }
 }
 
-/// Puts `first` above the first section, so that no heading is left alone at the foot of a sheet.
-pub(super) fn headed(first: impl IntoIterator<Item = Block>, mut sections: Vec<Section>) -> Vec<Section> {
+/// Prepends `first` to the first section, so that a heading is never stranded at the bottom of a sheet.
+pub(super) fn prepend_heading(first: impl IntoIterator<Item = Block>, mut sections: Vec<Section>) -> Vec<Section> {
     if let Some(section) = sections.first_mut() {
         section.blocks.splice(..0, first);
     }
@@ -89,26 +90,27 @@ pub(super) fn headed(first: impl IntoIterator<Item = Block>, mut sections: Vec<S
 
 impl Block {
     pub(super) fn title(text: impl AsRef<str>) -> Self {
-        Self::Title { text: printable(text) }
+        Self::Title { text: sanitize(text) }
     }
 
     pub(super) fn heading(text: impl AsRef<str>) -> Self {
-        Self::Heading { text: printable(text) }
+        Self::Heading { text: sanitize(text) }
     }
 
     pub(super) fn text(text: impl AsRef<str>) -> Self {
-        Self::Text { text: printable(text) }
+        Self::Text { text: sanitize(text) }
     }
 
     pub(super) fn strong(text: impl AsRef<str>) -> Self {
-        Self::Strong { text: printable(text) }
+        Self::Strong { text: sanitize(text) }
     }
 
     pub(super) fn note(text: impl AsRef<str>) -> Self {
-        Self::Note { text: printable(text) }
+        Self::Note { text: sanitize(text) }
     }
 
-    /// A table of columns, each with the key of its header or none. Columns without any content are left out.
+    /// Builds a table from column styles and header message keys, which may be empty. Omits empty columns, and returns
+    /// `None` if all are empty.
     pub(super) fn table<const N: usize>(
         columns: [(Column, &str); N],
         rows: impl IntoIterator<Item = [String; N]>,
@@ -120,7 +122,7 @@ impl Block {
         (!used.is_empty()).then(|| Self::Table {
             columns: used.iter().map(|at| columns[*at].0).collect(),
             head: keys.map(|key| words.plain(key)).collect(),
-            rows: rows.iter().map(|row| used.iter().map(|at| printable(&row[*at])).collect()).collect(),
+            rows: rows.iter().map(|row| used.iter().map(|at| sanitize(&row[*at])).collect()).collect(),
         })
     }
 
@@ -129,12 +131,12 @@ impl Block {
     }
 }
 
-/// A number in digits and in words.
-pub(super) fn figure(number: u64, words: &Words) -> (String, String) {
+/// Returns a number in digits and in words.
+pub(super) fn spell_number(number: u64, words: &Words) -> (String, String) {
     (numbers::whole(number, words.language()), number_words::in_words(number, words.language()))
 }
 
-/// Reasons and the names of files may hold any character, even one that turns the text round.
-fn printable(text: impl AsRef<str>) -> String {
+/// Makes control characters visible. Reasons and file names may contain anything, including bidirectional overrides.
+fn sanitize(text: impl AsRef<str>) -> String {
     visible(&text.as_ref().replace(['\n', '\r', '\t'], " ")).into_owned()
 }

@@ -1,4 +1,4 @@
-//! One contest in the protocol: its votes in digits and in words, and what follows from them in each constituency.
+//! A contest in the protocol: its votes in digits and in words, and the outcome in each constituency.
 
 use saylau_record::record::Record;
 use saylau_tally::count::Count;
@@ -8,16 +8,17 @@ use saylau_tally::outcome::{Determination, Step};
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words, citation, numbers};
 
-use super::blocks::{Block, Column, Section, figure, headed};
-use super::reading::without_advice;
+use super::blocks::{Block, Column, Section, prepend_heading, spell_number};
+use super::reading::strip_advice;
 use crate::view::accounts;
-use crate::view::contest::{ContestView, Decided, ballot_order, seats_of, share};
+use crate::view::contest::{ConstituencyView, ContestView, ballot_order, format_share, list_seats};
 use crate::view::ranked::Table;
 
-/// The figures of more constituencies go into an annex, so that the signed text stays short enough to be read.
-const IN_THE_TEXT: usize = 10;
+/// The maximum number of constituencies in the signed text. With more, the figures move to an annex to keep the text
+/// readable.
+const MAX_INLINE_CONSTITUENCIES: usize = 10;
 
-/// One contest.
+/// The data needed to render one contest.
 pub(super) struct ContestPart<'r> {
     pub(super) record: &'r Record,
     pub(super) contest: &'r Contest,
@@ -26,30 +27,30 @@ pub(super) struct ContestPart<'r> {
     pub(super) words: &'r Words,
 }
 
-/// One constituency of it.
+/// One constituency of a contest.
 pub(super) struct Race<'r> {
-    pub(super) decided: &'r Decided,
+    pub(super) decided: &'r ConstituencyView,
     pub(super) paper: &'r Constituency,
     pub(super) determination: &'r Determination,
     pub(super) count: Count,
 }
 
 impl<'r> ContestPart<'r> {
-    pub(super) fn of(
+    pub(super) fn new(
         record: &'r Record,
         (number, contest, result): (usize, &'r Contest, &'r ContestResult),
         words: &'r Words,
     ) -> Option<Self> {
-        let view = ContestView::of(record, (number, contest, result), words)?;
+        let view = ContestView::new(record, (number, contest, result), words)?;
         Some(Self { record, contest, result, view, words })
     }
 
     pub(super) fn races(&self) -> impl Iterator<Item = Race<'_>> {
         self.view.constituencies.iter().filter_map(|decided| {
             let determination =
-                self.result.determinations.iter().find(|one| one.constituency.as_str() == decided.id)?;
+                self.result.determinations.iter().find(|entry| entry.constituency.as_str() == decided.id)?;
             let paper = self.contest.constituency(&determination.constituency)?;
-            let count = accounts::with_voters(self.record, self.contest, paper);
+            let count = accounts::count_with_voters(self.record, self.contest, paper);
             Some(Race {
                 decided,
                 paper,
@@ -59,47 +60,47 @@ impl<'r> ContestPart<'r> {
         })
     }
 
-    /// Whether its constituencies stand in an annex.
+    /// Returns `true` if the constituencies are listed in an annex.
     pub(super) fn has_annex(&self) -> bool {
-        self.view.constituencies.len() > IN_THE_TEXT
+        self.view.constituencies.len() > MAX_INLINE_CONSTITUENCIES
     }
 
-    /// The key of what its constituencies are called.
-    pub(super) fn places(&self) -> &'static str {
+    /// Returns the message key of the constituency column's header.
+    pub(super) fn constituency_header(&self) -> &'static str {
         if self.contest.kind == ContestKind::Senate { "column-region" } else { "column-constituency" }
     }
 
-    /// Its part of the signed text.
+    /// Returns the contest's sections of the signed text.
     pub(super) fn sections(&self) -> Vec<Section> {
-        let mut first = self.about();
+        let mut first = self.introduction();
         first.push(Block::heading(self.words.plain("protocol-figures")));
         if self.view.only().is_some() {
-            return headed(first, self.races().flat_map(|race| self.figures(&race)).collect());
+            return prepend_heading(first, self.races().flat_map(|race| self.figures(&race)).collect());
         }
         if self.view.constituencies.len() > 1 {
-            first.extend(self.established(&accounts::in_all(self.record, self.contest), None));
+            first.extend(self.accounts_table(&accounts::contest_total(self.record, self.contest), None));
         }
         if self.has_annex() {
             first.extend([&self.view.tally, &self.words.plain("protocol-in-annex")].map(Block::text));
-            return vec![Section::of(first)];
+            return vec![Section::new(first)];
         }
-        headed(first, self.constituencies())
+        prepend_heading(first, self.constituencies())
     }
 
-    /// The figures of each constituency, under its name.
+    /// Returns the figures of each constituency under its name.
     pub(super) fn constituencies(&self) -> Vec<Section> {
         let named = |race: Race| {
-            let Decided { name, region, .. } = race.decided;
+            let ConstituencyView { name, region, .. } = race.decided;
             let name = if region.is_empty() || region == name { name.clone() } else { format!("{name}, {region}") };
-            headed([Block::heading(name)], self.figures(&race))
+            prepend_heading([Block::heading(name)], self.figures(&race))
         };
         self.races().flat_map(named).collect()
     }
 
     fn figures(&self, race: &Race) -> Vec<Section> {
         let (decided, words) = (race.decided, self.words);
-        let mut blocks: Vec<Block> = self.established(&race.count, decided.quorum.as_ref()).into_iter().collect();
-        // The outcome tells of a quorum that was missed.
+        let mut blocks: Vec<Block> = self.accounts_table(&race.count, decided.quorum.as_ref()).into_iter().collect();
+        // A missed quorum is already stated in the outcome.
         blocks.extend(decided.quorum.iter().filter(|quorum| quorum.met).map(|quorum| Block::text(&quorum.said)));
         blocks.extend(self.votes(race));
         let bar = decided.bar.as_ref().map(|(bar, _)| words.say("sentence", &Values::default().text("text", bar)));
@@ -107,22 +108,21 @@ impl<'r> ContestPart<'r> {
             decided.base.clone().into_iter().chain(bar).reduce(|base, bar| format!("{base} {bar}")).map(Block::note),
         );
         blocks.extend(
-            decided
-                .flags
-                .iter()
-                .map(|(flag, provision)| Block::note(format!("{} [{provision}]", without_advice(flag)))),
+            decided.flags.iter().map(|(flag, provision)| Block::note(format!("{} [{provision}]", strip_advice(flag)))),
         );
-        // The decision above the signatures says it of a single ballot paper.
+        // For a single ballot paper, the decision above the signatures states the outcome.
         if self.record.results.len() > 1 || self.view.only().is_none() || decided.void {
             blocks.push(Block::strong(&decided.outcome));
         }
-        let mut sections = vec![Section::of(blocks)];
+        let mut sections = vec![Section::new(blocks)];
         if let Some(ranked) = &decided.ranked {
             let above = [Block::heading(words.plain("ranked-rounds")), Block::text(&ranked.summary)];
-            sections
-                .extend(headed(above, ranked.tables.iter().map(|table| Section::of([rounds(table, words)])).collect()));
+            sections.extend(prepend_heading(
+                above,
+                ranked.tables.iter().map(|table| Section::new([rounds_table(table, words)])).collect(),
+            ));
         }
-        sections.extend(self.majority_of_regions(race));
+        sections.extend(self.regional_majority(race));
         sections
     }
 
@@ -132,10 +132,11 @@ impl<'r> ContestPart<'r> {
             let option = &paper.options[index];
             let name = option.name.get(words.language());
             let name = if row.mark.is_empty() { name.to_owned() } else { format!("{name} — {}", row.mark) };
-            let seats = seats_of(&determination.outcome, &option.id).filter(|list| decided.seats && list.seats > 0);
-            let seats =
-                seats.map(|list| figure(list.taken(), words)).map(|(digits, said)| format!("{digits} ({said})"));
-            let (votes, in_words) = figure(count.votes[index], words);
+            let seats = list_seats(&determination.outcome, &option.id).filter(|list| decided.seats && list.seats > 0);
+            let seats = seats
+                .map(|list| spell_number(list.taken(), words))
+                .map(|(digits, spelled)| format!("{digits} ({spelled})"));
+            let (votes, in_words) = spell_number(count.votes[index], words);
             [name, votes, in_words, row.share.clone(), seats.unwrap_or_default()]
         });
         let columns = [
@@ -148,8 +149,8 @@ impl<'r> ContestPart<'r> {
         Block::table(columns, rows, words)
     }
 
-    /// An amendment of the Constitution needs a majority in enough regions too.
-    fn majority_of_regions(&self, race: &Race) -> Option<Section> {
+    /// Returns the regional results of a constitutional amendment, which also needs a majority in enough regions.
+    fn regional_majority(&self, race: &Race) -> Option<Section> {
         let Self { record, contest, words, .. } = self;
         if record.progress_in(&contest.id, &race.paper.id).is_some() {
             return None;
@@ -161,7 +162,7 @@ impl<'r> ContestPart<'r> {
             let compared = step.comparison?;
             let [yes, all] = [compared.part, compared.whole].map(|number| numbers::whole(number, words.language()));
             let result = words.plain(if compared.met { "column-majority" } else { "column-no-majority" });
-            let share = share(compared.part, compared.whole, step.comparison, words);
+            let share = format_share(compared.part, compared.whole, step.comparison, words);
             Some([wording::values(step, &names, words).take("region"), all, yes, share, result])
         };
         let columns = [
@@ -171,16 +172,17 @@ impl<'r> ContestPart<'r> {
             (Column::Number, "column-share"),
             (Column::Label, "column-result"),
         ];
-        let said = |step| format!("{} [{}]", wording::step(step, &names, words), citation::say(&step.citation, words));
+        let format_step =
+            |step| format!("{} [{}]", wording::step(step, &names, words), citation::say(&step.citation, words));
         let mut blocks = vec![Block::heading(words.plain("protocol-majority-of-regions"))];
         blocks.extend(Block::table(columns, steps("region-").filter_map(row), words));
-        blocks.extend(steps("regions-").map(said).map(Block::text));
-        (blocks.len() > 1).then(|| Section::of(blocks))
+        blocks.extend(steps("regions-").map(format_step).map(Block::text));
+        (blocks.len() > 1).then(|| Section::new(blocks))
     }
 }
 
-/// Some rounds of a ranked count, side by side.
-fn rounds(table: &Table, words: &Words) -> Block {
+/// Renders several rounds of a ranked count side by side.
+fn rounds_table(table: &Table, words: &Words) -> Block {
     let rows = table.rows.iter();
     let rows =
         rows.map(|row| [&row.name].into_iter().chain(row.cells.iter().map(|cell| &cell.votes)).cloned().collect());

@@ -1,22 +1,23 @@
-//! The decision that stands above the signatures, with the name of everybody who is elected.
+//! The decision printed above the signatures, which names everyone who is elected.
 
 use saylau_record::places;
 use saylau_record::record::Record;
 use saylau_words::Words;
 
-use super::blocks::{Block, Column, Section, figure};
+use super::blocks::{Block, Column, Section, spell_number};
 use super::contest::{ContestPart, Race};
-use super::reading::without_advice;
+use super::reading::strip_advice;
 use crate::view::chamber::Chamber;
 use crate::view::deputies::ListDeputies;
 use crate::view::headline::Headline;
 use crate::view::law;
-use crate::view::{assumed, rounds, status};
+use crate::view::{assumptions, rounds, status};
 
-/// So many lines of outcomes have room on the sheet of the signatures.
-const BESIDE_SIGNATURES: usize = 12;
+/// The number of outcome lines that fit on the signature sheet.
+const MAX_SIGNATURE_SHEET_LINES: usize = 12;
 
-/// The decision. Its last words stay on one sheet with the signatures in `end`, which say nothing alone.
+/// Returns the sections of the decision. The last one includes the signatures in `end`, so that they are never alone on
+/// a sheet.
 pub(super) fn sections(
     record: &Record,
     contests: &[ContestPart],
@@ -28,25 +29,25 @@ pub(super) fn sections(
         contests.iter().map(|part| (part, last_rounds(part))).filter(|(_, races)| !races.is_empty()).collect();
     match &last[..] {
         [(part, races)] if races.len() == 1 => blocks.extend(part.question().map(Block::text)),
-        [(part, races)] => blocks.extend(outcomes(part, races)),
+        [(part, races)] => blocks.extend(outcome_blocks(part, races)),
         _ => {
             for (part, races) in &last {
                 blocks.push(Block::heading(&part.view.title));
-                blocks.extend(outcomes(part, races));
+                blocks.extend(outcome_blocks(part, races));
             }
         }
     }
-    blocks.extend(deputies(record, words));
+    blocks.extend(deputy_blocks(record, words));
     let mut sections = Vec::new();
-    if blocks.iter().map(Block::lines).sum::<usize>() > BESIDE_SIGNATURES {
+    if blocks.iter().map(Block::lines).sum::<usize>() > MAX_SIGNATURE_SHEET_LINES {
         sections.push(Section { blocks: std::mem::take(&mut blocks), is_whole: false });
     }
-    blocks.extend(in_short(record, words).into_iter().chain(end));
+    blocks.extend(summary_blocks(record, words).into_iter().chain(end));
     sections.push(Section { blocks, is_whole: true });
     sections
 }
 
-fn deputies(record: &Record, words: &Words) -> Vec<Block> {
+fn deputy_blocks(record: &Record, words: &Words) -> Vec<Block> {
     let lists = ListDeputies::all(record, words);
     let mut blocks = Vec::from_iter(lists.first().map(|_| Block::heading(words.plain("seated-title"))));
     for ListDeputies { said, named } in lists {
@@ -56,36 +57,36 @@ fn deputies(record: &Record, words: &Words) -> Vec<Block> {
     blocks
 }
 
-/// The constituencies of a contest in which no later round has been held.
+/// Returns the constituencies of a contest in which no later round has been held.
 fn last_rounds<'p>(part: &'p ContestPart) -> Vec<Race<'p>> {
-    part.races().filter(|race| rounds::held_after(part.record, part.contest, &race.paper.id).is_none()).collect()
+    part.races().filter(|race| rounds::counted_runoff(part.record, part.contest, &race.paper.id).is_none()).collect()
 }
 
-/// The outcome in each constituency. Those that wait for a runoff stand apart.
-fn outcomes(part: &ContestPart, races: &[Race]) -> Vec<Block> {
+/// Returns the outcome in each constituency, listing those that await a runoff separately.
+fn outcome_blocks(part: &ContestPart, races: &[Race]) -> Vec<Block> {
     if let Some(only) = part.view.only() {
         return vec![Block::text(&only.outcome)];
     }
     let table = |(waiting, key)| {
         let decided = races.iter().map(|race| race.decided).filter(|decided| decided.waiting == waiting);
         let rows = decided.map(|decided| [decided.name.clone(), decided.outcome.clone()]);
-        Block::table([(Column::Label, part.places()), (Column::Text, key)], rows, part.words)
+        Block::table([(Column::Label, part.constituency_header()), (Column::Text, key)], rows, part.words)
     };
     [(false, "column-outcome"), (true, "section-waiting")].into_iter().filter_map(table).collect()
 }
 
-/// The headline with what must be said beside it, the seats of a chamber, and the law that decided.
-fn in_short(record: &Record, words: &Words) -> Vec<Block> {
-    let chamber = Chamber::of(record, words);
-    let Headline { first, stand, .. } = Headline::of(record, chamber.as_ref(), words);
-    let conditions = assumed::conditions(record, words);
-    let beside = stand.into_iter().map(|line| if conditions.contains(&line) { without_advice(&line) } else { line });
+/// Returns the headline with its caveats, the seats by party, and the applicable law.
+fn summary_blocks(record: &Record, words: &Words) -> Vec<Block> {
+    let chamber = Chamber::new(record, words);
+    let Headline { first, stand, .. } = Headline::new(record, chamber.as_ref(), words);
+    let conditions = assumptions::conditions(record, words);
+    let beside = stand.into_iter().map(|line| if conditions.contains(&line) { strip_advice(&line) } else { line });
     let mut blocks: Vec<Block> = [Block::strong(first)].into_iter().chain(beside.map(Block::text)).collect();
     let is_corrected = record.corrections.as_ref().is_some_and(|corrections| !corrections.made.is_empty());
     blocks.extend(is_corrected.then(|| Block::text(words.plain("protocol-corrected"))));
-    let of_parties = chamber.iter().filter(|chamber| chamber.is_of_many && !chamber.parties.is_empty());
-    let seats = of_parties.flat_map(Chamber::rows).map(|row| {
-        let (seats, in_words) = figure(row.seats, words);
+    let with_parties = chamber.iter().filter(|chamber| chamber.is_of_many && !chamber.parties.is_empty());
+    let seats = with_parties.flat_map(Chamber::rows).map(|row| {
+        let (seats, in_words) = spell_number(row.seats, words);
         [row.name.clone(), seats, in_words, row.from.clone()]
     });
     let columns = [
@@ -96,7 +97,7 @@ fn in_short(record: &Record, words: &Words) -> Vec<Block> {
     ];
     blocks.extend(Block::table(columns, seats, words));
     let has_stations = record.election.contests.iter().any(|contest| places::are_stations(record, contest));
-    let stations = status::stations(record, words).filter(|_| has_stations || record.election.part.is_some());
+    let stations = status::coverage_note(record, words).filter(|_| has_stations || record.election.part.is_some());
     blocks.extend(law::sentences(record, words).into_iter().chain(stations).map(Block::note));
     blocks
 }

@@ -1,15 +1,15 @@
-//! The protocol of the results as a commission signs it: all that stands on its sheets, in one language and no format.
+//! The results protocol that a commission signs, in one language and independent of the output format.
 //!
-//! It follows the Law on Elections, Art. 43 and 44: the figures established, repeated in words; what the commission
-//! corrected, accepted and drew by lot; its decision; the members' signatures. Annexes follow the signatures.
+//! The structure follows the Law on Elections, Art. 43 and 44: the figures, repeated in words; the commission's
+//! corrections, acceptances and lots; its decision; and the members' signatures. Annexes follow the signatures.
 
-mod about;
-mod acts;
+mod actions;
 mod annexes;
+mod ballot_accounts;
 mod blocks;
 mod contest;
 mod decision;
-mod established;
+mod introduction;
 mod page;
 mod reading;
 mod signing;
@@ -30,39 +30,39 @@ use blocks::{Block, Section};
 use contest::ContestPart;
 pub use page::protocol_page;
 
-/// A protocol, worded.
+/// The translated content of a protocol.
 #[derive(Serialize)]
 pub(crate) struct Protocol {
-    /// The code of its language.
+    /// The language code.
     language: &'static str,
-    /// The commission, where the record names one.
+    /// The commission, if the record names one.
     commission: Option<String>,
     heading: String,
     title: String,
     /// The day of voting.
     day: String,
-    /// What stands on every sheet of a result that is not final.
+    /// The status printed on every sheet if the result is not final.
     watermark: Option<String>,
-    /// The text that is signed. It ends with the signatures.
+    /// The signed text, which ends with the signatures.
     signed: Vec<Section>,
     annexes: Vec<Section>,
-    /// The page's number, with `{page}` and `{pages}` where the numbers stand.
+    /// The page number template, with `{page}` and `{pages}` placeholders.
     page: String,
     pub(crate) record_sha256: String,
 }
 
 impl Protocol {
-    /// The protocol of a record whose `record.json` has this digest, with what its signatures show.
-    pub(crate) fn of(record: &Record, record_sha256: &str, signatures: &Signatures, language: Language) -> Self {
+    /// Builds the protocol from a record, the digest of its `record.json` and its signatures.
+    pub(crate) fn new(record: &Record, record_sha256: &str, signatures: &Signatures, language: Language) -> Self {
         let words = &Words::of(language);
-        let contests = rounds::in_order(record).into_iter();
-        let contests: Vec<_> = contests.filter_map(|one| ContestPart::of(record, one, words)).collect();
-        let annexes = Annexes::of(record, &contests, words);
-        let mut signed = vec![standing(record, signatures, words)];
+        let contests = rounds::display_order(record).into_iter();
+        let contests: Vec<_> = contests.filter_map(|entry| ContestPart::new(record, entry, words)).collect();
+        let annexes = Annexes::new(record, &contests, words);
+        let mut signed = vec![status_section(record, signatures, words)];
         signed.extend(contests.iter().flat_map(ContestPart::sections));
-        // Moved to the next sheet as a whole, the first figures would leave the head alone on its own.
+        // Let the first figures break across sheets, so that the header is not left alone on the first sheet.
         signed.iter_mut().take(2).for_each(|section| section.is_whole = false);
-        signed.extend(acts::sections(record, words));
+        signed.extend(actions::sections(record, words));
         let end = annexes.list.into_iter().chain(signing::blocks(record.commission.as_ref(), signatures, words));
         signed.extend(decision::sections(record, &contests, end, words));
         signed.retain(|section| !section.blocks.is_empty());
@@ -73,7 +73,7 @@ impl Protocol {
             commission: commission.filter(|name| *name != title),
             heading: words.plain("protocol-heading"),
             title,
-            day: format!("{}: {}", words.plain("protocol-day"), rounds::days(record, words)),
+            day: format!("{}: {}", words.plain("protocol-day"), rounds::format_dates(record, words)),
             watermark: status::banner(record, words),
             signed,
             annexes: annexes.sections,
@@ -83,8 +83,9 @@ impl Protocol {
     }
 }
 
-/// The part; what the result is called, unless it only waits for the signatures on this sheet; and which one it replaces.
-fn standing(record: &Record, signatures: &Signatures, words: &Words) -> Section {
+/// Returns the opening section: the part of the election covered, the status (unless only signatures are missing), and
+/// the result that this one replaces.
+fn status_section(record: &Record, signatures: &Signatures, words: &Words) -> Section {
     let part = record.election.part.iter().map(|part| part.get(words.language()));
     let mut blocks: Vec<Block> =
         part.map(|part| Block::strong(format!("{}: {part}", words.plain("protocol-part")))).collect();
@@ -96,5 +97,5 @@ fn standing(record: &Record, signatures: &Signatures, words: &Words) -> Section 
     if let Some(former) = &record.replaces {
         blocks.extend([Block::strong(words.plain("protocol-replaces")), Block::text(former)]);
     }
-    Section::of(blocks)
+    Section::new(blocks)
 }

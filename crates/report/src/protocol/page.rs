@@ -1,4 +1,4 @@
-//! The protocol as a page that any browser prints.
+//! Renders the protocol as a printable HTML page.
 
 use std::path::Path;
 
@@ -30,7 +30,7 @@ impl ProtocolPage<'_> {
         [("signed", &self.protocol.signed), ("annexes", &self.protocol.annexes)]
     }
 
-    /// The number of the page as a style sheet prints it.
+    /// Returns the page number as a CSS `content` value.
     fn page_number(&self) -> String {
         let number = self.protocol.page.replace("{page}", "\" counter(page) \"");
         format!("\"{}\"", number.replace("{pages}", "\" counter(pages) \""))
@@ -50,41 +50,49 @@ impl Column {
 }
 
 impl Protocol {
-    /// The protocol of the result in the folder `out`, with its record. A result that does not verify has none.
-    pub(crate) fn in_folder(out: &Path, language: Language) -> Result<(Record, Self), Error> {
-        let refuse = |reason: Message| Error::NotToPrint { path: out.to_owned(), reason };
+    /// Verifies the result in the folder `out` and returns its record and protocol.
+    pub(crate) fn from_folder(out: &Path, language: Language) -> Result<(Record, Self), Error> {
+        let reject = |reason: Message| Error::NotToPrint { path: out.to_owned(), reason };
         if is_vote(out) {
-            return Err(refuse(say!("it is the result of a vote, and the protocol is of an election")));
+            return Err(reject(say!("it is the result of a parliamentary vote; only elections have a protocol")));
         }
         let verification = verify(out, None)?;
         if let Some(failed) = first_failure(&verification, out) {
-            return Err(refuse(say!("it does not verify ({failed}); `saylau verify` tells more")));
+            return Err(reject(say!("it does not verify ({failed}); run `saylau verify` for details")));
         }
         let path = out.join("record.json");
         let bytes = result_file(&path)?;
         let record: Record = reading::read(&bytes).map_err(|unread| unread.at(path))?;
         let signatures = verification.signatures.unwrap_or_default();
-        let protocol = Self::of(&record, &digest::sha256(&bytes), &signatures, language);
+        let protocol = Self::new(&record, &digest::sha256(&bytes), &signatures, language);
         Ok((record, protocol))
     }
 }
 
-/// The protocol of the result in the folder `out`, to be printed and signed. A result that does not verify is not printed.
+/// Renders the protocol of the result in the folder `out` as an HTML page to print and sign.
+///
+/// # Errors
+///
+/// Returns an error if `out` is not a readable election result that verifies, or if the page cannot be rendered.
 pub fn protocol_page(out: &Path, language: Language) -> Result<Vec<u8>, Error> {
-    let (_, protocol) = Protocol::in_folder(out, language)?;
-    page_of(&protocol)
+    let (_, protocol) = Protocol::from_folder(out, language)?;
+    render_html(&protocol)
 }
 
 impl Documents {
-    /// The protocol of a result that nobody has signed with a key yet.
+    /// Renders the protocol of a result that has no digital signatures yet.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the page cannot be rendered.
     #[doc(hidden)]
     pub fn protocol_page(&self, language: Language) -> Result<Vec<u8>, Error> {
         let signatures = Signatures { commission: self.record().commission.clone(), ..Signatures::default() };
-        page_of(&Protocol::of(self.record(), &self.record_sha256(), &signatures, language))
+        render_html(&Protocol::new(self.record(), &self.record_sha256(), &signatures, language))
     }
 }
 
-pub(super) fn page_of(protocol: &Protocol) -> Result<Vec<u8>, Error> {
+pub(super) fn render_html(protocol: &Protocol) -> Result<Vec<u8>, Error> {
     let page = ProtocolPage { protocol }.render();
     page.map(String::into_bytes).map_err(|error| Error::Document { file: "protocol.html", reason: error.to_string() })
 }

@@ -1,24 +1,25 @@
-//! The annex on how the files were read: what was assumed and found. It speaks to a commission, not to a user.
+//! The annex on how the files were read, with the assumptions and findings. It is written for a commission, so it omits
+//! command-line advice.
 
 use saylau_record::record::Record;
 use saylau_tally::finding::Code;
 use saylau_words::{Values, Words};
 
 use super::blocks::{Block, Column, Section};
-use crate::view::assumed;
+use crate::view::assumptions;
 use crate::view::inputs::InputsView;
 
-/// The findings that speak of what the program lacks.
-const LAW_IN_PART: [Code; 2] = [Code::LawNotAvailable, Code::RuleNotAvailable];
+/// The findings that report a law or rule as unavailable to the program.
+const UNAVAILABLE_LAW_CODES: [Code; 2] = [Code::LawNotAvailable, Code::RuleNotAvailable];
 
 pub(super) fn section(record: &Record, words: &Words) -> Section {
-    let inputs = InputsView::of(record, words);
+    let inputs = InputsView::new(record, words);
     let mut blocks = vec![Block::text(inputs.basis)];
     if !inputs.assumed.is_empty() {
         blocks.push(Block::heading(words.plain("section-assumed")));
-        let of_law = |(code, _): &(&str, String)| LAW_IN_PART.iter().any(|other| other.name() == *code);
-        let (law, files): (Vec<_>, Vec<_>) = assumed::by_code(record, words).into_iter().partition(of_law);
-        blocks.extend(files.iter().map(|(_, line)| Block::text(without_advice(line))));
+        let is_about_law = |(code, _): &(&str, String)| UNAVAILABLE_LAW_CODES.iter().any(|other| other.name() == *code);
+        let (law, files): (Vec<_>, Vec<_>) = assumptions::by_code(record, words).into_iter().partition(is_about_law);
+        blocks.extend(files.iter().map(|(_, line)| Block::text(strip_advice(line))));
 
         blocks.extend((!law.is_empty()).then(|| Block::text(words.plain("protocol-law-in-part"))));
     }
@@ -27,19 +28,19 @@ pub(super) fn section(record: &Record, words: &Words) -> Section {
     blocks.extend([Block::heading(words.plain("section-findings")), found.unwrap_or_else(|| Block::text(inputs.none))]);
     blocks.extend(inputs.rows_set_aside.map(Block::text));
     blocks.push(Block::note(words.say("verify-made", &Values::default().text("program", &record.program))));
-    Section::of(blocks)
+    Section::new(blocks)
 }
 
-/// A message without its closing advice to name an option or to edit `election.toml`. Records of every release hold
-/// such messages as finished text, so the advice is cut off here.
-pub(super) fn without_advice(message: &str) -> String {
+/// Removes a message's closing advice to pass an option or edit `election.toml`. Records store these messages as
+/// finished text, so the advice has to be stripped here.
+pub(super) fn strip_advice(message: &str) -> String {
     let (mut clause, mut quotes) = (None, 0_usize);
-    for (at, sign) in message.char_indices() {
+    for (at, character) in message.char_indices() {
         let (before, rest) = message.split_at(at);
-        // The full stop of an initial ends no sentence.
+        // A full stop after an initial does not end the sentence.
         let ends_clause = rest.starts_with("; ") || (rest.starts_with(". ") && !before.ends_with(char::is_uppercase));
         let is_option = rest.strip_prefix("--").is_some_and(|name| name.starts_with(|c: char| c.is_ascii_lowercase()));
-        match (sign, clause) {
+        match (character, clause) {
             ('“' | '«', _) => quotes += 1,
             ('”' | '»', _) => quotes = quotes.saturating_sub(1),
             _ if quotes > 0 => {}
@@ -53,10 +54,10 @@ pub(super) fn without_advice(message: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::without_advice;
+    use super::strip_advice;
 
     #[test]
-    fn advice_is_cut_off_and_every_fact_stays() {
+    fn strips_advice_and_keeps_facts() {
         for (message, fact) in [
             ("It was decided that day; --decided-on names another.", "It was decided that day."),
             (
@@ -67,7 +68,7 @@ mod tests {
             ("It is a region. To state it, set `level` in election.toml.", "It is a region."),
             ("One is empty; “--none” is blank.", "One is empty; “--none” is blank."),
         ] {
-            assert_eq!(without_advice(message), fact);
+            assert_eq!(strip_advice(message), fact);
         }
     }
 }

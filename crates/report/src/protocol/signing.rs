@@ -1,23 +1,24 @@
-//! Where the members of the commission sign the sheet, and whose digital signature already lies beside the record.
+//! The signature block of a protocol, including the status of digital signatures.
 
 use saylau_tally::commission::{Commission, Member, Role};
 
 use super::blocks::{Block, Column};
-use crate::terminal::signatures::role;
+use crate::terminal::signatures::role_name;
 use saylau_record::signatures::{Signatures, Standing};
 use saylau_words::{Values, Words};
 
-/// The members of a commission whose record does not name them: who leads it has a line, and four more (Law on Elections, Art. 10).
-const UNNAMED: [Role; 7] =
+/// The signature lines to print if the record names no commission: three officers and four members (Law on Elections,
+/// Art. 10).
+const DEFAULT_ROLES: [Role; 7] =
     [Role::Chairperson, Role::Deputy, Role::Secretary, Role::Member, Role::Member, Role::Member, Role::Member];
 
-/// The end of the signed text.
+/// Returns the blocks that end the signed text.
 pub(super) fn blocks(commission: Option<&Commission>, signatures: &Signatures, words: &Words) -> Vec<Block> {
     let signed = signatures.signed();
     let mut blocks = vec![
         Block::heading(words.plain("protocol-signatures")),
         Block::Blanks { labels: vec![words.plain("protocol-drawn-up"), words.plain("protocol-place")] },
-        lines(commission, &signed, words),
+        signature_table(commission, &signed, words),
     ];
     let mut notes = Vec::new();
     if let Some(commission) = commission {
@@ -35,8 +36,8 @@ pub(super) fn blocks(commission: Option<&Commission>, signatures: &Signatures, w
     blocks
 }
 
-/// A line for each member. Digital signatures have a column only once somebody has `signed` with a key.
-fn lines(commission: Option<&Commission>, signed: &[&Member], words: &Words) -> Block {
+/// Returns a table with a line for each member. It has a column for digital signatures only if `signed` is not empty.
+fn signature_table(commission: Option<&Commission>, signed: &[&Member], words: &Words) -> Block {
     let mut columns = vec![
         (Column::Text, "protocol-member-name"),
         (Column::Text, "column-role"),
@@ -45,12 +46,13 @@ fn lines(commission: Option<&Commission>, signed: &[&Member], words: &Words) -> 
     columns.extend((!signed.is_empty()).then_some((Column::Label, "protocol-digital")));
     let named = |member: &Member| {
         let digital = if signed.contains(&member) { words.plain("protocol-digital-yes") } else { String::new() };
-        let cells = [member.name.get(words.language()).to_owned(), role(member, words), String::new(), digital];
+        let cells = [member.name.get(words.language()).to_owned(), role_name(member, words), String::new(), digital];
         cells[..columns.len()].to_vec()
     };
     let unnamed = |role: Role| vec![String::new(), words.plain(&format!("role-{}", role.name())), String::new()];
     Block::Table {
-        rows: commission.map_or_else(|| UNNAMED.map(unnamed).into(), |known| known.members.iter().map(named).collect()),
+        rows: commission
+            .map_or_else(|| DEFAULT_ROLES.map(unnamed).into(), |known| known.members.iter().map(named).collect()),
         head: columns.iter().map(|(_, key)| words.plain(key)).collect(),
         columns: columns.iter().map(|(column, _)| *column).collect(),
     }

@@ -1,4 +1,4 @@
-//! What stands on the sheets of made elections, of the official figures of 2004 and of the results of earlier releases.
+//! Tests the protocols of synthetic elections, the official 2004 figures and the results of earlier releases.
 
 use std::fs;
 use std::path::Path;
@@ -20,7 +20,8 @@ fn record(sample: &Sample) -> Record {
     Documents::of(&sample.certification()).unwrap().record().clone()
 }
 
-/// The samples, and what the releases wrote: corrections, lots, ranked counts and Senates are among these.
+/// Returns the records of the samples and of earlier releases, which include corrections, lots, ranked counts and
+/// Senate elections.
 pub(crate) fn records() -> Vec<(String, Record)> {
     let mut all: Vec<_> = samples::all().iter().map(|(name, sample)| ((*name).to_owned(), record(sample))).collect();
     let mut folders = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fixtures/released")];
@@ -34,18 +35,18 @@ pub(crate) fn records() -> Vec<(String, Record)> {
     all
 }
 
-pub(crate) fn unsigned(record: &Record, language: Language) -> Protocol {
+pub(crate) fn unsigned_protocol(record: &Record, language: Language) -> Protocol {
     let signatures = Signatures { commission: record.commission.clone(), ..Signatures::default() };
-    Protocol::of(record, &record.sha256().unwrap(), &signatures, language)
+    Protocol::new(record, &record.sha256().unwrap(), &signatures, language)
 }
 
-/// The page without its style and its footer.
+/// Returns the page's main content, without the style sheet and footer.
 pub(crate) fn html(protocol: &Protocol) -> String {
-    let page = String::from_utf8(page::page_of(protocol).unwrap()).unwrap();
+    let page = String::from_utf8(page::render_html(protocol).unwrap()).unwrap();
     page.split_once("<main>").unwrap().1.split_once("</main>").unwrap().0.to_owned()
 }
 
-/// The rows of all tables, each with its columns.
+/// Returns the rows of all tables, each with its column styles.
 fn rows(sections: &[Section]) -> Vec<(&[Column], &[String])> {
     let mut all = Vec::new();
     for block in sections.iter().flat_map(|section| &section.blocks) {
@@ -63,26 +64,26 @@ fn row<'s>(sections: &'s [Section], name: &str) -> &'s [String] {
 }
 
 fn number(cell: &str) -> u64 {
-    cell.chars().take_while(|sign| *sign != '(').filter(char::is_ascii_digit).collect::<String>().parse().unwrap()
+    cell.chars().take_while(|c| *c != '(').filter(char::is_ascii_digit).collect::<String>().parse().unwrap()
 }
 
 #[test]
-fn the_figures_of_2004_stand_in_words_beside_their_numbers() {
-    let sheet = unsigned(&record(&samples::majilis_2004()), Language::English);
+fn figures_of_2004_are_spelled_out() {
+    let document = unsigned_protocol(&record(&samples::majilis_2004()), Language::English);
     let votes = "two million, eight hundred and eighty-three thousand, seven hundred and six";
-    assert_eq!(row(&sheet.signed, "Otan"), ["2,883,706", votes, "60.61%", "7 (seven)"]);
-    assert_eq!(row(&sheet.signed, "Invalid (spoilt) ballots")[0], "135,431");
-    assert_eq!(row(&sheet.signed, "Valid ballots")[0], "4,757,773");
-    let page = html(&sheet);
+    assert_eq!(row(&document.signed, "Otan"), ["2,883,706", votes, "60.61%", "7 (seven)"]);
+    assert_eq!(row(&document.signed, "Invalid (spoilt) ballots")[0], "135,431");
+    assert_eq!(row(&document.signed, "Valid ballots")[0], "4,757,773");
+    let page = html(&document);
     assert!(page.contains("336,177 × 100 = 33,617,700") && page.contains("Law on Elections, Art. 97-1"));
 }
 
 #[test]
-fn every_sheet_has_the_words_of_its_numbers_and_nothing_of_the_program() {
+fn protocols_spell_numbers_and_omit_program_terms() {
     for (name, record) in records() {
         for language in Language::ALL {
-            let sheet = unsigned(&record, language);
-            let mut figures = [rows(&sheet.signed), rows(&sheet.annexes)].concat();
+            let document = unsigned_protocol(&record, language);
+            let mut figures = [rows(&document.signed), rows(&document.annexes)].concat();
             figures.retain(|(columns, row)| {
                 columns[1..].starts_with(&[Column::Figure, Column::Note]) && !row[2].is_empty()
             });
@@ -90,48 +91,48 @@ fn every_sheet_has_the_words_of_its_numbers_and_nothing_of_the_program() {
             for (_, row) in figures {
                 assert_eq!(in_words(number(&row[1]), language), row[2], "{name}");
             }
-            let page = html(&sheet);
-            for unfit in [" --", "Saylau", "election.toml", "protocol-", "column-", "section-"] {
-                assert!(!page.contains(unfit), "{name}: {unfit}\n{page}");
+            let page = html(&document);
+            for forbidden in [" --", "Saylau", "election.toml", "protocol-", "column-", "section-"] {
+                assert!(!page.contains(forbidden), "{name}: {forbidden}\n{page}");
             }
         }
     }
 }
 
 #[test]
-fn a_result_that_is_not_final_says_so_on_every_sheet_and_why() {
-    let open = unsigned(&record(&samples::provisional()), Language::Russian);
+fn provisional_result_has_watermark_and_reason() {
+    let open = unsigned_protocol(&record(&samples::provisional()), Language::Russian);
     assert_eq!(open.watermark.as_deref(), Some("Не решено"));
     assert!(html(&open).contains("<h2>Не решено</h2>\n<p>"));
-    let counted = unsigned(&record(&samples::majilis_2004()), Language::Russian);
+    let counted = unsigned_protocol(&record(&samples::majilis_2004()), Language::Russian);
     assert!(counted.watermark.is_none() && !html(&counted).contains("не подписан"));
 }
 
 #[test]
-fn the_regions_of_the_annex_add_up_to_the_nation() {
-    let sheet = unsigned(&record(&samples::majilis_2004()), Language::English);
-    let of_otan = rows(&sheet.annexes).into_iter().filter(|(_, row)| row[0] == "Otan" && row[1].ends_with("%)"));
-    assert_eq!(of_otan.flat_map(|(_, row)| &row[1..]).map(|cell| number(cell)).sum::<u64>(), 2_883_706);
+fn annex_regions_sum_to_national_total() {
+    let document = unsigned_protocol(&record(&samples::majilis_2004()), Language::English);
+    let otan_rows = rows(&document.annexes).into_iter().filter(|(_, row)| row[0] == "Otan" && row[1].ends_with("%)"));
+    assert_eq!(otan_rows.flat_map(|(_, row)| &row[1..]).map(|cell| number(cell)).sum::<u64>(), 2_883_706);
 }
 
 #[test]
-fn an_amendment_is_signed_with_its_question_and_the_majority_of_each_region() {
-    let sheet = unsigned(&record(&samples::referendum_2022()), Language::English);
-    assert!(html(&sheet).contains("Question: Do you accept the amendments to the Constitution?"));
+fn amendment_shows_question_and_regional_majorities() {
+    let document = unsigned_protocol(&record(&samples::referendum_2022()), Language::English);
+    assert!(html(&document).contains("Question: Do you accept the amendments to the Constitution?"));
     let regions = samples::regions();
-    let yes = regions.iter().map(|region| number(&row(&sheet.signed, region.name.get(Language::English))[1]));
+    let yes = regions.iter().map(|region| number(&row(&document.signed, region.name.get(Language::English))[1]));
     assert_eq!(yes.sum::<u64>(), 6_163_516);
 }
 
 #[test]
-fn a_result_names_the_whole_checksum_of_the_one_that_it_replaces() {
+fn replaced_result_is_named_by_full_digest() {
     let former = "0123456789abcdef".repeat(4);
     let record = Record { replaces: Some(former.clone()), ..record(&samples::majilis_2004()) };
-    assert!(html(&unsigned(&record, Language::Kazakh)).contains(&former));
+    assert!(html(&unsigned_protocol(&record, Language::Kazakh)).contains(&former));
 }
 
 #[test]
-fn each_member_has_a_line_and_it_is_said_whose_digital_signature_holds() {
+fn member_lines_show_digital_signature_status() {
     let commission = samples::commission();
     let record = record(&Sample { commission: Some(commission.clone()), ..samples::majilis_2004() });
     let first = commission.members[0].id.clone();
@@ -141,18 +142,19 @@ fn each_member_has_a_line_and_it_is_said_whose_digital_signature_holds() {
         ("c.sig".to_owned(), Standing::Foreign("SHA256:x".to_owned())),
     ];
     let signatures = Signatures { commission: Some(commission), files, ..Signatures::default() };
-    let sheet = Protocol::of(&record, "", &signatures, Language::English);
-    assert_eq!(row(&sheet.signed, "chair"), ["chairperson", "", "valid"]);
-    assert_eq!(row(&sheet.signed, "secretary"), ["secretary", "", ""]);
-    for said in ["1 member has signed digitally, of the 2 needed.", "is attached (signatures/b.txt)."] {
-        assert!(html(&sheet).contains(said), "{said}");
+    let document = Protocol::new(&record, "", &signatures, Language::English);
+    assert_eq!(row(&document.signed, "chair"), ["chairperson", "", "valid"]);
+    assert_eq!(row(&document.signed, "secretary"), ["secretary", "", ""]);
+    for expected in ["1 member has signed digitally, of the 2 needed.", "is attached (signatures/b.txt)."] {
+        assert!(html(&document).contains(expected), "{expected}");
     }
-    assert_eq!(row(&unsigned(&record, Language::English).signed, "chair"), ["chairperson", ""]);
+    assert_eq!(row(&unsigned_protocol(&record, Language::English).signed, "chair"), ["chairperson", ""]);
 }
 
 #[test]
-fn a_record_without_a_commission_has_seven_lines_without_names() {
-    let sheet = unsigned(&record(&Sample { commission: None, ..samples::majilis_2004() }), Language::Kazakh);
-    let lines = rows(&sheet.signed).into_iter().filter(|(columns, _)| columns.contains(&Column::Signature));
+fn missing_commission_gets_seven_blank_lines() {
+    let document =
+        unsigned_protocol(&record(&Sample { commission: None, ..samples::majilis_2004() }), Language::Kazakh);
+    let lines = rows(&document.signed).into_iter().filter(|(columns, _)| columns.contains(&Column::Signature));
     assert_eq!(lines.map(|(_, row)| &row[0]).collect::<Vec<_>>(), [""; 7]);
 }

@@ -1,4 +1,4 @@
-//! An audit in words, for a terminal.
+//! Renders an audit as text for a terminal.
 
 use std::fmt::Write as _;
 
@@ -18,12 +18,16 @@ use saylau_words::{Phrases, Words};
 
 use crate::view::titles;
 
-/// How many stations are named on a terminal; the sheet has all of them.
-const NAMED: usize = 20;
-/// A fraction with more letters is only named.
-const SHORT: usize = 80;
+/// The maximum number of stations listed in the terminal. The counting sheet lists all of them.
+const MAX_LISTED_STATIONS: usize = 20;
+/// The maximum length of an exact risk fraction that is printed. For a longer one, the output refers to the file.
+const MAX_FRACTION_LEN: usize = 80;
 
-/// What an audit will take, and why.
+/// Renders the expected workload of an audit and the reason for it.
+///
+/// # Errors
+///
+/// Returns an error if the arithmetic on the frame's figures overflows.
 pub fn render_audit_plan(
     record: &Record,
     frame: &Frame,
@@ -31,33 +35,33 @@ pub fn render_audit_plan(
     limit: Ratio,
     language: Language,
 ) -> Result<String, Overflow> {
-    Shown::new(record, frame, language).plan(plan, limit)
+    AuditFormatter::new(record, frame, language).render_plan(plan, limit)
 }
 
-/// The stations that an audit still needs, in the order in which they are fetched.
+/// Renders the stations that an audit still needs, in retrieval order.
 pub fn render_audit_stations(record: &Record, audit: &Audit, language: Language) -> String {
-    Shown::new(record, &audit.frame, language).fetch(&audit.needed)
+    AuditFormatter::new(record, &audit.frame, language).render_stations(&audit.needed)
 }
 
-/// What was found, the risk and what follows.
+/// Renders the differences that an audit found, its risk and its conclusion.
 pub fn render_audit(record: &Record, audit: &Audit, language: Language) -> String {
-    Shown::new(record, &audit.frame, language).assessed(audit)
+    AuditFormatter::new(record, &audit.frame, language).render_assessment(audit)
 }
 
-/// What an audit is of, and the words for it.
-pub(crate) struct Shown<'a> {
+/// Formats an audit in one language.
+pub(crate) struct AuditFormatter<'a> {
     pub(crate) phrases: Phrases,
     language: Language,
     record: &'a Record,
     frame: &'a Frame,
 }
 
-impl<'a> Shown<'a> {
+impl<'a> AuditFormatter<'a> {
     pub(crate) fn new(record: &'a Record, frame: &'a Frame, language: Language) -> Self {
         Self { phrases: Phrases::of(language), language, record, frame }
     }
 
-    /// The title of a contest.
+    /// Returns the title of a contest.
     pub(crate) fn contest(&self, id: &Id) -> String {
         let election = &self.record.election;
         visible(
@@ -69,7 +73,7 @@ impl<'a> Shown<'a> {
         .into_owned()
     }
 
-    /// The names of what is counted in a row: the lines of its ballot paper, and ballots without a valid vote.
+    /// Returns the labels of the figures counted for a row: the ballot options, then the invalid ballots.
     pub(crate) fn lines(&self, contest: &Id, constituency: &Id) -> Vec<String> {
         let constituency = self.record.election.contest(contest).and_then(|contest| contest.constituency(constituency));
         let options = constituency.map_or(&[][..], |constituency| &constituency.options);
@@ -77,8 +81,8 @@ impl<'a> Shown<'a> {
         names.chain([self.phrases.account(Account::Invalid)]).collect()
     }
 
-    /// What it takes, and why.
-    fn plan(&self, plan: &Plan, limit: Ratio) -> Result<String, Overflow> {
+    /// Renders the expected workload and the reason for it.
+    fn render_plan(&self, plan: &Plan, limit: Ratio) -> Result<String, Overflow> {
         let number = |number| self.phrases.number(number);
         let mut text = self.heading(limit);
         let mut line = |line: String| {
@@ -101,32 +105,32 @@ impl<'a> Shown<'a> {
             line(self.phrases.plain("audit-dear"));
         }
         if let Some(assertion) = dearest(self.frame)? {
-            line(self.phrases.say("audit-dearest", &[("change", &self.change(assertion))]));
+            line(self.phrases.say("audit-dearest", &[("change", &self.describe_change(assertion))]));
         }
         line(self.phrases.say("audit-bound", &[("line", &self.phrases.account(self.frame.bound))]));
         Ok(text)
     }
 
-    /// The stations to fetch, in their order.
-    fn fetch(&self, stations: &[usize]) -> String {
+    /// Renders the stations to retrieve, in order.
+    fn render_stations(&self, stations: &[usize]) -> String {
         let stations: Vec<&[usize]> = stations.iter().map(|place| &self.frame.stations[*place].rows[..]).collect();
-        let first = |rows: &&[usize]| name(&self.frame.rows[rows[0]]);
-        let mut names: Vec<String> = stations.iter().take(NAMED).map(first).collect();
-        let more = u64::try_from(stations.len().saturating_sub(NAMED)).unwrap_or(u64::MAX);
+        let first = |rows: &&[usize]| station_label(&self.frame.rows[rows[0]]);
+        let mut names: Vec<String> = stations.iter().take(MAX_LISTED_STATIONS).map(first).collect();
+        let more = u64::try_from(stations.len().saturating_sub(MAX_LISTED_STATIONS)).unwrap_or(u64::MAX);
         if more > 0 {
             names.push(self.phrases.say("audit-more", &[("stations", &self.phrases.number(more))]));
         }
         let mut text = self.phrases.say("audit-fetch", &[("stations", &names.join(", "))]);
         text.push('\n');
         let rows = stations.iter().copied().flatten().map(|row| &self.frame.rows[*row]);
-        for together in rows.filter_map(|row| self.together(row)) {
+        for together in rows.filter_map(|row| self.merged_note(row)) {
             let _ = writeln!(text, "{together}");
         }
         text
     }
 
-    /// What was found, the risk and what follows.
-    fn assessed(&self, audit: &Audit) -> String {
+    /// Renders the differences, the risk and the conclusion.
+    fn render_assessment(&self, audit: &Audit) -> String {
         let record = &audit.record;
         let mut text = self.heading(record.risk_limit);
         text.push_str(&self.differences(audit));
@@ -142,7 +146,7 @@ impl<'a> Shown<'a> {
                 ("limit", &self.limit(record.risk_limit)),
             ],
         ));
-        line(if record.risk.len() > SHORT {
+        line(if record.risk.len() > MAX_FRACTION_LEN {
             self.phrases.say("audit-exactly-in-file", &[("file", FILE)])
         } else {
             self.phrases.say("audit-exactly", &[("fraction", &record.risk)])
@@ -154,10 +158,10 @@ impl<'a> Shown<'a> {
                 if *draws >= record.plan.all_stations {
                     line(self.phrases.plain("audit-dear"));
                 }
-                text.push_str(&self.fetch(&audit.needed));
+                text.push_str(&self.render_stations(&audit.needed));
             }
             Conclusion::CountAll { because } => {
-                line(self.because(because));
+                line(self.full_count_reason(because));
                 line(format!("✗ {}", self.phrases.plain("audit-count-all")));
             }
         }
@@ -174,8 +178,8 @@ impl<'a> Shown<'a> {
         self.phrases.percent(limit.numerator(), limit.denominator())
     }
 
-    /// What to do with a row that stands for several stations.
-    pub(crate) fn together(&self, row: &Row) -> Option<String> {
+    /// Returns the counting instruction for a row that combines several stations.
+    pub(crate) fn merged_note(&self, row: &Row) -> Option<String> {
         let merged = self.record.secrecy.merged.iter().find(|merged| {
             (&merged.contest, &merged.constituency, &merged.row) == (&row.contest, &row.constituency, &row.station)
         })?;
@@ -208,11 +212,12 @@ impl<'a> Shown<'a> {
                 format!("{line} {} → {}", self.phrases.number(*reported), self.phrases.number(*found))
             })
             .collect();
-        let of = if self.frame.contests.len() > 1 { format!(", {}", self.contest(contest)) } else { String::new() };
-        format!("{station}{of}: {}", figures.join("; "))
+        let contest_suffix =
+            if self.frame.contests.len() > 1 { format!(", {}", self.contest(contest)) } else { String::new() };
+        format!("{station}{contest_suffix}: {}", figures.join("; "))
     }
 
-    fn because(&self, because: &Because) -> String {
+    fn full_count_reason(&self, because: &Because) -> String {
         match because {
             Because::Changed { constituency, .. } => {
                 self.phrases.say("audit-because-changed", &[("constituency", constituency.as_str())])
@@ -229,20 +234,22 @@ impl<'a> Shown<'a> {
         }
     }
 
-    /// What would change if a comparison did not hold.
-    fn change(&self, assertion: &Assertion) -> String {
+    /// Describes what would change if an assertion were false.
+    fn describe_change(&self, assertion: &Assertion) -> String {
         let contest = self.record.election.contest(&assertion.contest);
         let constituency = contest.and_then(|contest| contest.constituency(&assertion.constituency));
         let name = |id: &Id| {
             let option = constituency.and_then(|constituency| constituency.option(id));
             option.map_or_else(|| id.to_string(), |option| visible(option.name.get(self.language)).into_owned())
         };
-        let of_lists = contest.is_some_and(Contest::is_of_lists);
+        let is_list_contest = contest.is_some_and(Contest::is_of_lists);
         let change = match &assertion.comparison.change {
-            Change::BelowBar { option } if !of_lists => {
+            Change::BelowBar { option } if !is_list_contest => {
                 self.phrases.say("change-too-few", &[("option", &name(option))])
             }
-            Change::OverBar { option } if !of_lists => self.phrases.say("change-enough", &[("option", &name(option))]),
+            Change::OverBar { option } if !is_list_contest => {
+                self.phrases.say("change-enough", &[("option", &name(option))])
+            }
             Change::BelowBar { option } => self.phrases.say("change-below-bar", &[("option", &name(option))]),
             Change::OverBar { option } => self.phrases.say("change-over-bar", &[("option", &name(option))]),
             Change::Place { from, to } => self.phrases.say("change-place", &[("from", &name(from)), ("to", &name(to))]),
@@ -259,8 +266,8 @@ impl<'a> Shown<'a> {
     }
 }
 
-/// The station, with its constituency where there are several.
-pub(crate) fn name(row: &Row) -> String {
+/// Returns the name of a row's station, prefixed with its constituency unless that is the nation.
+pub(crate) fn station_label(row: &Row) -> String {
     if row.constituency == Id::nation() {
         return row.station.to_string();
     }
@@ -274,7 +281,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_sentence_that_is_asked_for_is_there() {
+    fn every_message_key_exists() {
         let mut asked = 0;
         for source in [
             include_str!("audit.rs"),

@@ -1,4 +1,4 @@
-//! Two results side by side, in words for a terminal.
+//! Renders a comparison of two results as text for a terminal.
 
 use std::fmt::Write as _;
 
@@ -8,16 +8,16 @@ use saylau_tally::text::{Id, Language, visible};
 use crate::comparison::{
     ComparedContest, ComparedFigure, ComparedFigures, ComparedFinding, ComparedResult, Comparison, Held,
 };
-use crate::view::corrections::place_in;
+use crate::view::corrections::place_name;
 use crate::view::{standing, status, titles};
 use saylau_record::record::Record;
 use saylau_words::wording::Names;
 use saylau_words::{Values, Words, numbers};
 
-/// How many stations of a contest, or findings, are said one by one.
-pub(super) const IN_FULL: usize = 20;
+/// The maximum number of stations or findings that are listed individually.
+pub(super) const MAX_LISTED: usize = 20;
 
-/// What differs between two results, in words.
+/// Renders the differences between two results.
 pub fn render_comparison(comparison: &Comparison, language: Language) -> String {
     let words = Words::of(language);
     let mut text = String::new();
@@ -29,10 +29,11 @@ pub fn render_comparison(comparison: &Comparison, language: Language) -> String 
         let _ = writeln!(text, "{}: {}\n    {status}; {edition}", words.plain(key), result.record_sha256);
     }
     let [first, second] = &comparison.results;
-    let names = |one: &ComparedResult, other: &ComparedResult| one.replaces.as_ref() == Some(&other.record_sha256);
+    let supersedes =
+        |newer: &ComparedResult, older: &ComparedResult| newer.replaces.as_ref() == Some(&older.record_sha256);
     let relation = match &first.replaces {
-        _ if names(second, first) => Some(words.plain("comparison-follows")),
-        _ if names(first, second) => Some(words.plain("comparison-precedes")),
+        _ if supersedes(second, first) => Some(words.plain("comparison-follows")),
+        _ if supersedes(first, second) => Some(words.plain("comparison-precedes")),
         Some(same) if second.replaces.as_ref() == Some(same) && first.record_sha256 != second.record_sha256 => {
             Some(words.say("comparison-fork", &Values::default().text("sha256", same)))
         }
@@ -46,23 +47,23 @@ pub fn render_comparison(comparison: &Comparison, language: Language) -> String 
         return text;
     }
     for contest in &comparison.contests {
-        put_contest(&mut text, comparison, contest, &words);
+        write_contest(&mut text, comparison, contest, &words);
     }
-    findings(&mut text, "comparison-gone", &comparison.findings_gone, &words);
-    findings(&mut text, "comparison-new", &comparison.findings_new, &words);
+    write_findings(&mut text, "comparison-gone", &comparison.findings_gone, &words);
+    write_findings(&mut text, "comparison-new", &comparison.findings_new, &words);
     let members = Values::default().text("members", comparison.members.join(", "));
     let _ = writeln!(text, "\n{}", words.say("comparison-members", &members));
     text
 }
 
-fn put_contest(text: &mut String, comparison: &Comparison, contest: &ComparedContest, words: &Words) {
+fn write_contest(text: &mut String, comparison: &Comparison, contest: &ComparedContest, words: &Words) {
     let election = &comparison.records[1].election;
-    let place = |constituency: &Id| place_in(election, &contest.contest, constituency, words);
+    let place = |constituency: &Id| place_name(election, &contest.contest, constituency, words);
     for outcome in &contest.outcomes {
-        let say = |record: &Record| {
+        let describe = |record: &Record| {
             let result = record.results.iter().find(|result| result.contest == contest.contest);
             let all = result.into_iter().flat_map(|result| &result.determinations);
-            let found = all.into_iter().find(|one| one.constituency == outcome.constituency);
+            let found = all.into_iter().find(|determination| determination.constituency == outcome.constituency);
             let none = || words.plain("comparison-none");
             let found = record.election.contest(&contest.contest).zip(found);
             found.map_or_else(none, |(contest, found)| standing::outcome(record, contest, found, words))
@@ -70,21 +71,21 @@ fn put_contest(text: &mut String, comparison: &Comparison, contest: &ComparedCon
         let [first, second] = &comparison.records;
         let values = Values::default().text("place", place(&outcome.constituency));
         let _ = writeln!(text, "\n{}:", words.say("comparison-outcome", &values));
-        let _ = writeln!(text, "  - {}\n  + {}", say(first), say(second));
+        let _ = writeln!(text, "  - {}\n  + {}", describe(first), describe(second));
     }
     for sum in &contest.sums {
         let values = Values::default().text("place", place(&sum.constituency));
         let _ = writeln!(text, "\n{}:", words.say("comparison-sum", &values));
-        figures(text, comparison, contest, sum, words);
+        write_figures(text, comparison, contest, sum, words);
     }
     if contest.stations.is_empty() {
         return;
     }
     let title =
         election.contest(&contest.contest).map(|contest| titles::contest(election, contest, words)).unwrap_or_default();
-    let values = Values::default().number("stations", number(contest.stations.len()), words).text("place", title);
+    let values = Values::default().number("stations", to_u64(contest.stations.len()), words).text("place", title);
     let _ = writeln!(text, "\n{}", words.say("comparison-stations", &values));
-    for station in contest.stations.iter().take(IN_FULL) {
+    for station in contest.stations.iter().take(MAX_LISTED) {
         let key = match station.held {
             Held::Both => "comparison-station",
             Held::First => "comparison-station-first",
@@ -93,20 +94,26 @@ fn put_contest(text: &mut String, comparison: &Comparison, contest: &ComparedCon
         let name = station.station.as_ref().map_or("", Id::as_str);
         let values = Values::default().text("station", name).text("place", place(&station.constituency));
         let _ = writeln!(text, "  {}", words.say(key, &values));
-        figures(text, comparison, contest, station, words);
+        write_figures(text, comparison, contest, station, words);
     }
-    more(text, contest.stations.len(), words);
+    write_omitted_count(text, contest.stations.len(), words);
 }
 
-fn figures(text: &mut String, comparison: &Comparison, contest: &ComparedContest, of: &ComparedFigures, words: &Words) {
-    let names = Names::of(&comparison.records[1].election, &contest.contest, &of.constituency, words);
-    for figure in &of.figures {
+fn write_figures(
+    text: &mut String,
+    comparison: &Comparison,
+    contest: &ComparedContest,
+    compared: &ComparedFigures,
+    words: &Words,
+) {
+    let names = Names::of(&comparison.records[1].election, &contest.contest, &compared.constituency, words);
+    for figure in &compared.figures {
         let _ = writeln!(text, "{}", figure_line(figure, &names, words));
     }
 }
 
 pub(super) fn figure_line(figure: &ComparedFigure, names: &Names, words: &Words) -> String {
-    let say = |figure: Option<u64>| {
+    let format_figure = |figure: Option<u64>| {
         let none = || words.plain("correction-not-reported");
         figure.map_or_else(none, |figure| numbers::whole(figure, words.language()))
     };
@@ -115,37 +122,37 @@ pub(super) fn figure_line(figure: &ComparedFigure, names: &Names, words: &Words)
         Corrected::Account(account) => words.plain(&format!("account-{}", account.name())),
         Corrected::Option(id) => names.option(id),
     };
-    let moved = match (figure.first, figure.second) {
+    let delta = match (figure.first, figure.second) {
         (Some(first), Some(second)) if second > first => {
             format!(" (+{})", numbers::whole(second - first, words.language()))
         }
         (Some(first), Some(second)) => format!(" (−{})", numbers::whole(first - second, words.language())),
         _ => String::new(),
     };
-    format!("    {name}: {} → {}{moved}", say(figure.first), say(figure.second))
+    format!("    {name}: {} → {}{delta}", format_figure(figure.first), format_figure(figure.second))
 }
 
-fn findings(text: &mut String, key: &str, findings: &[ComparedFinding], words: &Words) {
+fn write_findings(text: &mut String, key: &str, findings: &[ComparedFinding], words: &Words) {
     if findings.is_empty() {
         return;
     }
-    let values = Values::default().number("findings", number(findings.len()), words);
+    let values = Values::default().number("findings", to_u64(findings.len()), words);
     let _ = writeln!(text, "\n{}", words.say(key, &values));
-    for finding in findings.iter().take(IN_FULL) {
+    for finding in findings.iter().take(MAX_LISTED) {
         let station = if finding.station.is_empty() { String::new() } else { format!(" [{}]", finding.station) };
         let heading = words.heading(&format!("finding-{}", finding.code));
         let _ = writeln!(text, "  {}", visible(&format!("{}{station}: {heading}", finding.code)));
     }
-    more(text, findings.len(), words);
+    write_omitted_count(text, findings.len(), words);
 }
 
-fn more(text: &mut String, all: usize, words: &Words) {
-    if all > IN_FULL {
-        let values = Values::default().number("more", number(all - IN_FULL), words);
+fn write_omitted_count(text: &mut String, all: usize, words: &Words) {
+    if all > MAX_LISTED {
+        let values = Values::default().number("more", to_u64(all - MAX_LISTED), words);
         let _ = writeln!(text, "  {}", words.say("comparison-more", &values));
     }
 }
 
-fn number(count: usize) -> u64 {
+fn to_u64(count: usize) -> u64 {
     u64::try_from(count).unwrap_or(u64::MAX)
 }

@@ -1,4 +1,4 @@
-//! Verdicts on candidates for a terminal and for a spreadsheet, each with its reasons.
+//! Renders eligibility verdicts and their reasons as text or CSV.
 
 use jiff::civil::Date;
 use saylau_parliament::eligibility::{Check, Examination, Right, Verdict};
@@ -10,10 +10,10 @@ use saylau_words::citation::cited;
 use saylau_words::{Values, Words};
 use saylau_words::{numbers, wording};
 
-/// A candidate's name and what the law makes of them.
+/// A candidate's name and the result of their eligibility check.
 pub type Examined = (String, Examination);
 
-/// The verdicts in words: each candidate with every requirement that is not met or not known, and a summary. Lines end with
+/// Renders each candidate's verdict with every unmet or unknown requirement, followed by a summary. Lines end with
 /// `\n`.
 pub fn render_eligibility(candidates: &[Examined], right: Right, on: Date, language: Language) -> String {
     let words = Words::of(language);
@@ -21,9 +21,9 @@ pub fn render_eligibility(candidates: &[Examined], right: Right, on: Date, langu
     let values = Values::default().text("date", numbers::date(on, language));
     put(&mut text, &words.say(&format!("eligibility-heading-{}", right.name()), &values));
     for (name, examination) in candidates {
-        let verdict = words.plain(&format!("{}-{}", verdicts(right), examination.verdict.name()));
+        let verdict = words.plain(&format!("{}-{}", verdict_key_prefix(right), examination.verdict.name()));
         put(&mut text, &format!("\n{name}: {verdict}"));
-        for check in reasons(examination) {
+        for check in failed_checks(examination) {
             put(&mut text, &format!("  - {}", cited(&check.step, &words)));
         }
         for flag in &examination.flags {
@@ -34,18 +34,20 @@ pub fn render_eligibility(candidates: &[Examined], right: Right, on: Date, langu
     text
 }
 
-/// The words of the verdicts: to elect is said otherwise than to be elected.
-fn verdicts(right: Right) -> &'static str {
+/// Returns the message key prefix for verdicts, which are worded differently for voters and candidates.
+fn verdict_key_prefix(right: Right) -> &'static str {
     match right {
         Right::Stand(_) | Right::Judge => "eligible",
         Right::Vote => "voter",
     }
 }
 
-/// The same as a CSV file: `candidate,verdict,provision,reason`, a row for each reason, and one without for the eligible.
+/// Renders the verdicts as CSV with the columns `candidate,verdict,provision,reason`. Each reason gets a row, and a
+/// candidate without any gets one row with an empty reason.
 ///
 /// # Errors
-/// A row that cannot be written.
+///
+/// Returns an error if a row cannot be written.
 pub fn eligibility_csv(candidates: &[Examined], language: Language) -> Result<Vec<u8>, csv::Error> {
     let words = Words::of(language);
     let mut writer = csv::Writer::from_writer(Vec::new());
@@ -53,7 +55,7 @@ pub fn eligibility_csv(candidates: &[Examined], language: Language) -> Result<Ve
     for (name, examination) in candidates {
         let name = defuse(name);
         let verdict = examination.verdict.name();
-        let steps = reasons(examination).map(|check| &check.step).chain(&examination.flags);
+        let steps = failed_checks(examination).map(|check| &check.step).chain(&examination.flags);
         let mut has_reason = false;
         for step in steps {
             has_reason = true;
@@ -68,10 +70,10 @@ pub fn eligibility_csv(candidates: &[Examined], language: Language) -> Result<Ve
     writer.into_inner().map_err(|error| error.into_error().into())
 }
 
-/// The requirements that are not met, then those that are not known.
-fn reasons(examination: &Examination) -> impl Iterator<Item = &Check> {
-    let of = |met| examination.checks.iter().filter(move |check| check.met == met);
-    of(Some(false)).chain(of(None))
+/// Returns the unmet requirements, followed by the unknown ones.
+fn failed_checks(examination: &Examination) -> impl Iterator<Item = &Check> {
+    let with_status = |met| examination.checks.iter().filter(move |check| check.met == met);
+    with_status(Some(false)).chain(with_status(None))
 }
 
 fn summary(candidates: &[Examined], right: Right, words: &Words) -> String {
@@ -86,7 +88,7 @@ fn summary(candidates: &[Examined], right: Right, words: &Words) -> String {
         .number("eligible", eligible, words)
         .number("not", not, words)
         .number("unknown", all - eligible - not, words);
-    words.say(&format!("{}-summary", verdicts(right)), &values)
+    words.say(&format!("{}-summary", verdict_key_prefix(right)), &values)
 }
 
 #[cfg(test)]
@@ -116,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn every_candidate_has_a_verdict_and_only_the_reasons_that_matter() {
+    fn text_lists_verdicts_and_unmet_requirements() {
         let text =
             render_eligibility(&candidates(), Right::Stand(Office::Majilis), date(2004, 9, 19), Language::English);
         assert_eq!(
@@ -137,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn the_table_has_a_row_a_reason_and_no_cell_that_a_spreadsheet_would_run() {
+    fn csv_lists_reasons_and_escapes_formulas() {
         let table = String::from_utf8(eligibility_csv(&candidates(), Language::English).unwrap()).unwrap();
         let rows: Vec<&str> = table.lines().collect();
         assert_eq!(rows.len(), 4);

@@ -1,4 +1,4 @@
-//! The votes and seats of each list in all constituencies together.
+//! Renders each list's votes and seats, summed over all constituencies.
 
 use std::collections::BTreeMap;
 
@@ -13,8 +13,8 @@ use crate::terminal::summary;
 use crate::terminal::table::{self, Align};
 use crate::view::contest;
 
-/// So many lists are shown, unless more have seats or all are asked for.
-const LISTED: usize = 10;
+/// The number of lists shown by default. Lists with seats are always shown.
+const MAX_LISTED: usize = 10;
 
 #[derive(Default)]
 struct Total<'r> {
@@ -25,7 +25,8 @@ struct Total<'r> {
     threshold: Option<Bar>,
 }
 
-/// The table, if the election is one contest of lists under a custom rule and all its seats are allocated.
+/// Renders the table, or returns `None` unless the election is a single list contest under a custom rule with all seats
+/// allocated.
 pub(super) fn lines(record: &Record, all: bool, words: &Words) -> Option<Vec<String>> {
     let ([contest], [result]) = (&record.election.contests[..], &record.results[..]) else { return None };
     let ContestKind::Custom(Rule::PartyList { .. }) = contest.kind else { return None };
@@ -35,22 +36,22 @@ pub(super) fn lines(record: &Record, all: bool, words: &Words) -> Option<Vec<Str
         if contest::is_open(determination) || record.progress_in(&contest.id, &paper.id).is_some() {
             return None;
         }
-        whole = whole.checked_add(summary::base(determination)?)?;
+        whole = whole.checked_add(summary::share_base(determination)?)?;
         for (option, votes) in paper.options.iter().zip(&count.votes) {
             let total = totals.entry(option.list_key()).or_default();
             total.name =
                 record.election.party_of(option).map_or(&option.name, |party| &party.name).get(words.language());
             total.is_list = option.role == Role::Contender;
             total.votes = total.votes.checked_add(*votes)?;
-            let seats = contest::seats_of(&determination.outcome, &option.id).map_or(0, ListSeats::taken);
+            let seats = contest::list_seats(&determination.outcome, &option.id).map_or(0, ListSeats::taken);
             total.seats = total.seats.checked_add(seats)?;
-            total.threshold = contest::bar_of_list(determination, &option.id).map(|comparison| comparison.bar);
+            total.threshold = contest::list_threshold(determination, &option.id).map(|comparison| comparison.bar);
         }
     }
     let mut totals: Vec<Total> = totals.into_values().collect();
     totals.sort_by_key(|total| std::cmp::Reverse((total.is_list, total.seats > 0, total.votes)));
     let lists = totals.partition_point(|total| total.is_list);
-    let shown = totals.partition_point(|total| total.seats > 0).max(LISTED);
+    let shown = totals.partition_point(|total| total.seats > 0).max(MAX_LISTED);
     let more =
         words.say("text-others", &Values::default().number("options", lists.saturating_sub(shown) as u64, words));
     if !all && lists > shown + 1 {

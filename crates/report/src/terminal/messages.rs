@@ -1,4 +1,4 @@
-//! Findings and open questions one by one, each in words and with what to do about it, for terminals and for programs.
+//! Translated findings and open questions with advice, for terminals and other programs.
 
 use std::path::Path;
 
@@ -12,26 +12,26 @@ use saylau_record::certification::Certification;
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words};
 
-/// A finding in words.
+/// A finding with its translated message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FindingMessage<'a> {
     /// The finding.
     pub finding: &'a Finding,
-    /// Whether it is blocking and the commission accepts it.
+    /// Whether the finding is blocking and the commission has accepted it.
     pub accepted: bool,
-    /// What it says.
+    /// The description of the problem.
     pub message: String,
-    /// What was expected of the cell it is about; empty where that goes without saying.
+    /// The expected content of the cell, or an empty string if it is obvious.
     pub expected: String,
-    /// What to do about it.
+    /// Advice on how to fix the problem.
     pub help: String,
 }
 
 impl FindingMessage<'_> {
-    /// What it says, with its station unless it names that itself.
+    /// Returns the message, appending the station unless the message already names it.
     #[doc(hidden)]
     pub fn with_station(&self, language: Language) -> String {
-        // A file without a column of stations is one station, which has the name of the file.
+        // A file without a station column is a single station named after the file.
         let file = self.finding.place.as_ref().and_then(|place| Path::new(&place.file).file_stem()?.to_str());
         let Some(station) = self.finding.station.as_ref().filter(|station| Some(station.as_str()) != file) else {
             return self.message.clone();
@@ -44,28 +44,28 @@ impl FindingMessage<'_> {
     }
 }
 
-/// A question that stands against a certification.
+/// An unresolved question that prevents certification.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenQuestion {
     /// The contest.
     pub contest: Id,
     /// The constituency.
     pub constituency: Id,
-    /// What is asked, such as `winner`.
+    /// The kind of question, such as `winner`.
     pub kind: &'static str,
-    /// Those it is about.
+    /// The options to choose from.
     pub among: Vec<Id>,
-    /// How many of them are to be chosen.
+    /// The number of options to choose.
     pub choose: u64,
-    /// Whether a lot may answer it, and not only a ruling.
+    /// Whether the question may be settled by lot as well as by a ruling.
     pub by_lot: bool,
-    /// The question in words.
+    /// The translated question.
     pub message: String,
-    /// How it is answered.
+    /// Advice on how to settle the question.
     pub help: String,
 }
 
-/// Findings in words, the blocking ones first and then by code and place.
+/// Translates findings and sorts them by decreasing severity, then by code and location.
 pub fn finding_messages<'a>(
     findings: &'a [Finding],
     acceptances: &[Acceptance],
@@ -102,7 +102,7 @@ pub(crate) fn message<'a>(
     }
 }
 
-/// The questions that the law leaves open in a certification.
+/// Returns the questions that the law leaves unresolved in a certification.
 pub fn open_questions(certification: &Certification, language: Language) -> Vec<OpenQuestion> {
     let words = Words::of(language);
     let mut questions = Vec::new();

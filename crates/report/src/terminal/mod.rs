@@ -1,4 +1,4 @@
-//! What the program says on a terminal.
+//! Text output for terminals.
 
 pub(crate) mod audit;
 pub(crate) mod comparison;

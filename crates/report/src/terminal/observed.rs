@@ -1,24 +1,25 @@
-//! An observer's figures beside a result, in words for a terminal.
+//! Renders the comparison with an observer's figures as text for a terminal.
 
 use saylau_tally::text::{Id, Language, visible};
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words};
 
-use super::comparison::{IN_FULL, figure_line};
+use super::comparison::{MAX_LISTED, figure_line};
 use crate::comparison::ComparedFigure;
 use crate::observed::{Difference, Observation};
-use crate::view::corrections::place_in;
+use crate::view::corrections::place_name;
 use crate::view::titles;
 
-/// How many stations agree, each difference, what follows from them, and what could not be compared.
+/// Renders the number of matching stations, each difference, the effect on the outcomes, and what could not be
+/// compared.
 pub fn render_observation(observation: &Observation, language: Language) -> String {
     let words = &Words::of(language);
-    let compared = [head, differences, outcomes].into_iter().filter(|_| !observation.is_empty());
-    let paragraphs = compared.map(|lines| lines(observation, words)).chain([left_out(observation, words)]);
+    let compared = [header_lines, difference_lines, outcome_lines].into_iter().filter(|_| !observation.is_empty());
+    let paragraphs = compared.map(|lines| lines(observation, words)).chain([unmatched_lines(observation, words)]);
     paragraphs.filter(|lines| !lines.is_empty()).map(|lines| lines.join("\n") + "\n").collect::<Vec<_>>().join("\n")
 }
 
-fn head(observation: &Observation, words: &Words) -> Vec<String> {
+fn header_lines(observation: &Observation, words: &Words) -> Vec<String> {
     let election = &observation.record.election;
     let contests = election.contests.iter().filter(|contest| observation.contests.contains(&contest.id));
     let values = Values::default()
@@ -34,28 +35,31 @@ fn head(observation: &Observation, words: &Words) -> Vec<String> {
     ]
 }
 
-fn differences(observation: &Observation, words: &Words) -> Vec<String> {
+fn difference_lines(observation: &Observation, words: &Words) -> Vec<String> {
     let election = &observation.record.election;
     let mut lines: Vec<String> =
         (!observation.agrees()).then(|| words.plain("observed-differences")).into_iter().collect();
-    for all in observation
+    for group in observation
         .differences
         .chunk_by(|a, b| (&a.contest, &a.constituency, &a.station) == (&b.contest, &b.constituency, &b.station))
     {
-        let Difference { contest, constituency, station, .. } = &all[0];
-        let values = Values::default().text("place", place_in(election, contest, constituency, words));
+        let Difference { contest, constituency, station, .. } = &group[0];
+        let values = Values::default().text("place", place_name(election, contest, constituency, words));
         lines.push(format!("  {}", words.say("comparison-station", &values.text("station", station.as_str()))));
         let names = Names::of(election, contest, constituency, words);
-        for one in all {
-            let figure =
-                ComparedFigure { figure: one.figure.clone(), first: Some(one.result), second: Some(one.observed) };
+        for difference in group {
+            let figure = ComparedFigure {
+                figure: difference.figure.clone(),
+                first: Some(difference.result),
+                second: Some(difference.observed),
+            };
             lines.push(figure_line(&figure, &names, words));
         }
     }
     lines
 }
 
-fn outcomes(observation: &Observation, words: &Words) -> Vec<String> {
+fn outcome_lines(observation: &Observation, words: &Words) -> Vec<String> {
     let election = &observation.record.election;
     let mut lines = vec![words.plain(match observation.changes_outcome {
         _ if observation.agrees() => return Vec::new(),
@@ -63,20 +67,20 @@ fn outcomes(observation: &Observation, words: &Words) -> Vec<String> {
         Some(false) => "observed-same-outcome",
         None => "observed-outcome-unknown",
     })];
-    for one in &observation.outcomes {
-        let names = Names::of(election, &one.contest, &one.constituency, words);
+    for change in &observation.outcomes {
+        let names = Names::of(election, &change.contest, &change.constituency, words);
         let [result, observed] =
-            [&one.result, &one.observed].map(|outcome| wording::outcome_of(outcome, &names, words));
-        let place = place_in(election, &one.contest, &one.constituency, words);
+            [&change.result, &change.observed].map(|outcome| wording::outcome_of(outcome, &names, words));
+        let place = place_name(election, &change.contest, &change.constituency, words);
         lines.extend([format!("  {place}"), format!("  - {result}"), format!("  + {observed}")]);
     }
     lines
 }
 
-fn left_out(observation: &Observation, words: &Words) -> Vec<String> {
+fn unmatched_lines(observation: &Observation, words: &Words) -> Vec<String> {
     let contests: Vec<&str> = observation.record.election.contests.iter().map(|contest| contest.id.as_str()).collect();
     let line = |(key, all): (&str, Vec<&str>)| {
-        let named = all.iter().take(IN_FULL).copied().chain((all.len() > IN_FULL).then_some("…"));
+        let named = all.iter().take(MAX_LISTED).copied().chain((all.len() > MAX_LISTED).then_some("…"));
         let values = Values::default().text("list", visible(&named.collect::<Vec<_>>().join(", ")));
         words.say(key, &values.number("all", all.len() as u64, words).text("contests", contests.join(", ")))
     };

@@ -1,4 +1,4 @@
-//! A proof in words: for a terminal, and as a page to hold beside the paper protocol.
+//! Renders a proof as text for a terminal, or as a page to compare with the paper protocol.
 
 use std::fmt::Write as _;
 
@@ -11,12 +11,16 @@ use saylau_record::record::Record;
 use saylau_words::numbers;
 use saylau_words::{Values, Words};
 
-/// The page of a proof that was made from `record`: one file, in Kazakh, Russian and English.
+/// Renders a proof that was generated from `record` as a single HTML page in Kazakh, Russian and English.
+///
+/// # Errors
+///
+/// Returns an error if the proof cannot be serialised or the page cannot be rendered.
 pub fn proof_page(proof: &Proof, record: &Record) -> Result<Vec<u8>, Error> {
     html::render_proof(proof, record)
 }
 
-/// What a proof that holds has shown.
+/// Renders the figures that a valid proof establishes.
 pub fn render_proved(proof: &Proof, proved: &Proved, language: Language) -> String {
     let words = Words::of(language);
     let count = proof.subject.count();
@@ -37,7 +41,7 @@ pub fn render_proved(proof: &Proof, proved: &Proved, language: Language) -> Stri
     text
 }
 
-/// Why a proof does not hold.
+/// Renders the reason why a proof is invalid.
 pub fn render_disproved(refusal: &Refusal, language: Language) -> String {
     let words = Words::of(language);
     let at = |at: &At| match at {

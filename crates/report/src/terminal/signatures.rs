@@ -1,4 +1,4 @@
-//! Who signed a result, in words for a terminal.
+//! Renders the signatures of a result as text for a terminal.
 
 use std::fmt::Write as _;
 
@@ -15,15 +15,16 @@ use saylau_record::signatures::{FOLDER, Signatures, Standing};
 use saylau_record::signers::{commission_sha256, fingerprint_of};
 use saylau_words::{Values, Words};
 
-/// What a member is about to sign: what it decides, in a line a contest, and the digest to compare with the one that was looked at.
+/// Renders what a member is about to sign: the outcome of each contest, and the digest to compare with the reviewed
+/// result.
 pub fn render_to_sign(to_sign: &ToSign, language: Language) -> String {
     let words = Words::of(language);
     let record = to_sign.record();
     if let Some(audit) = to_sign.audit() {
         let text = format!("{}\n{}", words.plain("signatures-to-sign"), render_audit(record, audit, language));
-        return text + &digest(to_sign, &words);
+        return text + &format_digest(to_sign, &words);
     }
-    let (title, days) = (titles::election(&record.election, &words), rounds::days(record, &words));
+    let (title, days) = (titles::election(&record.election, &words), rounds::format_dates(record, &words));
     let mut text = format!("{}\n  {title}, {days}\n", words.plain("signatures-to-sign"));
     if record.provisional {
         let _ = writeln!(text, "  {}", words.plain("standing-provisional"));
@@ -35,60 +36,61 @@ pub fn render_to_sign(to_sign: &ToSign, language: Language) -> String {
     for line in who_won(record, &words) {
         let _ = writeln!(text, "  {line}");
     }
-    text + &digest(to_sign, &words)
+    text + &format_digest(to_sign, &words)
 }
 
-/// The digest of what is signed, for the eye and to read aloud.
-fn digest(to_sign: &ToSign, words: &Words) -> String {
+/// Formats the digest of the signed file, both whole and in groups for reading aloud.
+fn format_digest(to_sign: &ToSign, words: &Words) -> String {
     let (file, sha256) = (to_sign.file(), to_sign.sha256());
     let groups: Vec<&str> = (0..sha256.len()).step_by(4).filter_map(|at| sha256.get(at..at + 4)).collect();
     format!("  SHA-256 {file}  {sha256}\n  {}  {}\n", words.plain("signatures-aloud"), groups.join(" "))
 }
 
-/// What was signed just now, and who has signed so far.
+/// Renders the new signatures and the list of everyone who has signed.
 pub fn render_signed(signed: &Signed, language: Language) -> String {
     let words = Words::of(language);
     let mut text = String::new();
     for (member, file) in &signed.by {
         let opinion = file.extension().is_some_and(|extension| extension == "txt");
         let key = if opinion { "signatures-dissent-written" } else { "signatures-written" };
-        let values = Values::default().text("name", member.name.get(language)).text("role", role(member, &words));
+        let values = Values::default().text("name", member.name.get(language)).text("role", role_name(member, &words));
         let _ = writeln!(text, "{} {}", words.say(key, &values), file.display());
     }
     text.push('\n');
-    put(&mut text, &signed.signatures, &words);
-    text + &worth(&signed.signatures, None, &words)
+    write_signatures(&mut text, &signed.signatures, &words);
+    text + &sufficiency_text(&signed.signatures, None, &words)
 }
 
-/// A commission as its definition names it: the keys, and the digest to publish before the vote.
+/// Renders the members and keys of a commission, and the digest to publish before the vote.
 pub fn render_commission(commission: &Commission, language: Language) -> String {
     let words = Words::of(language);
     let mut text = format!("{}\n", commission.name.get(language));
     for member in &commission.members {
         let key = fingerprint_of(member).unwrap_or_else(|| words.plain("commission-no-key"));
-        let _ = writeln!(text, "  {}, {}: {key}", member.name.get(language), role(member, &words));
+        let _ = writeln!(text, "  {}, {}: {key}", member.name.get(language), role_name(member, &words));
     }
-    put_digest(&mut text, commission);
+    write_digest(&mut text, commission);
     text
 }
 
-fn put_digest(text: &mut String, commission: &Commission) {
+fn write_digest(text: &mut String, commission: &Commission) {
     if let Ok(sha256) = commission_sha256(commission) {
         let _ = writeln!(text, "SHA-256 commission   {sha256}");
     }
 }
 
-/// What the signatures are worth: by keys that are known from elsewhere, or by the word of the result alone.
-pub(crate) fn worth(signatures: &Signatures, backing: Option<Backing>, words: &Words) -> String {
+/// States whether enough members have signed, according to independently known keys (`backing`) or else to the result's
+/// own claim.
+pub(crate) fn sufficiency_text(signatures: &Signatures, backing: Option<Backing>, words: &Words) -> String {
     let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
-    let own = signatures.commission.as_ref().map(|commission| Backing {
+    let claimed = signatures.commission.as_ref().map(|commission| Backing {
         signed: number(signatures.signed().len()),
         members: number(commission.members.len()),
         must_sign: commission.must_sign,
     });
     let (key, Some(counted)) = (match backing {
-        None if signatures.commission.as_ref().is_some_and(signs_by_hand) => ("commission-by-hand", own),
-        None => ("signatures-claimed", own),
+        None if signatures.commission.as_ref().is_some_and(signs_by_hand) => ("commission-by-hand", claimed),
+        None => ("signatures-claimed", claimed),
         Some(backing) if backing.suffices() => ("signatures-enough", Some(backing)),
         Some(backing) => ("signatures-short", Some(backing)),
     }) else {
@@ -100,13 +102,13 @@ pub(crate) fn worth(signatures: &Signatures, backing: Option<Backing>, words: &W
         .number("must", counted.must_sign, words);
     let mut text = format!("{}\n", words.say(key, &values));
     if let Some(commission) = signatures.commission.as_ref().filter(|_| backing.is_none()) {
-        put_digest(&mut text, commission);
+        write_digest(&mut text, commission);
     }
     text
 }
 
-/// Who signed and who did not, each with the fingerprint of the key, and every file that does not count.
-pub(crate) fn put(text: &mut String, signatures: &Signatures, words: &Words) {
+/// Writes each member's signing status and key fingerprint, followed by every file that does not count as a signature.
+pub(crate) fn write_signatures(text: &mut String, signatures: &Signatures, words: &Words) {
     let language = words.language();
     match &signatures.commission {
         None => {
@@ -116,26 +118,26 @@ pub(crate) fn put(text: &mut String, signatures: &Signatures, words: &Words) {
             let name = Values::default().text("commission", commission.name.get(language));
             let _ = writeln!(text, "{}", words.say("signatures-of", &name));
             for member in &commission.members {
-                let (mark, standing) = standing(signatures, member);
-                let (name, role) = (member.name.get(language), role(member, words));
+                let (mark, standing) = member_status(signatures, member);
+                let (name, role) = (member.name.get(language), role_name(member, words));
                 let key = fingerprint_of(member).map(|key| format!(", {key}")).unwrap_or_default();
                 let _ = writeln!(text, "  {mark} {name}, {role}: {}{key}", words.plain(standing));
             }
         }
     }
     for (name, standing) in &signatures.files {
-        if let Some(said) = say(name, standing, signatures.commission.as_ref(), words) {
-            let _ = writeln!(text, "  · {FOLDER}/{name}: {said}");
+        if let Some(description) = describe_file(name, standing, signatures.commission.as_ref(), words) {
+            let _ = writeln!(text, "  · {FOLDER}/{name}: {description}");
         }
     }
 }
 
-/// The name of a member's role.
-pub(crate) fn role(member: &Member, words: &Words) -> String {
+/// Returns the translated name of a member's role.
+pub(crate) fn role_name(member: &Member, words: &Words) -> String {
     words.plain(&format!("role-{}", member.role.name()))
 }
 
-fn standing(signatures: &Signatures, member: &Member) -> (char, &'static str) {
+fn member_status(signatures: &Signatures, member: &Member) -> (char, &'static str) {
     if signatures.signed().contains(&member) {
         ('✓', "signatures-signed")
     } else if member.key.is_some() {
@@ -145,8 +147,9 @@ fn standing(signatures: &Signatures, member: &Member) -> (char, &'static str) {
     }
 }
 
-/// What is said of a file; nothing of those that count, which their members are named for.
-fn say(file: &str, standing: &Standing, commission: Option<&Commission>, words: &Words) -> Option<String> {
+/// Describes a file in the signatures folder. Returns `None` for valid signatures, which are listed by member, and for
+/// the list of allowed signers.
+fn describe_file(file: &str, standing: &Standing, commission: Option<&Commission>, words: &Words) -> Option<String> {
     let named = |id: &Id| {
         let member = commission.and_then(|commission| commission.member(id.as_str()));
         Values::default().text("name", member.map_or(id.as_str(), |member| member.name.get(words.language())))

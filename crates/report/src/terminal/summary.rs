@@ -1,4 +1,4 @@
-//! The result in short, for a terminal: who is elected, the figures, and what was assumed.
+//! Summarises a result for a terminal: the winners, the figures and the assumptions.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -22,39 +22,39 @@ use crate::view::closeness::{self, Certain};
 use crate::view::deputies::ListDeputies;
 use crate::view::headline::Headline;
 use crate::view::parts::PartsTable;
-use crate::view::{accounts, assumed, contest, law, rounds, standing, status, titles};
+use crate::view::{accounts, assumptions, contest, law, rounds, standing, status, titles};
 
-/// A result in the parts that a terminal shows. No line has a control character.
+/// The parts of a result summary. No line contains control characters.
 #[doc(hidden)]
 pub struct Summary {
-    /// The election and its days.
+    /// The title and dates of the election.
     pub title: String,
-    /// What the result is called, such as a final count.
+    /// The status label, such as "Final count".
     pub state: String,
-    /// How far a final result is signed, in a few words. `None` if it is not final.
+    /// The signing status in a few words, or `None` if the result is not final.
     pub signing: Option<String>,
-    /// Who won, and what must be said with that, a line each.
+    /// The outcome and its caveats, one per line.
     pub headline: Vec<String>,
-    /// The tables, the doubts of the law and, with the steps, the arithmetic: the lines of a paragraph each.
+    /// Paragraphs of lines: the tables, the legal caveats and, if requested, the steps.
     pub figures: Vec<Vec<String>>,
     /// The law, the assumptions and the checks.
     pub rows: Rows,
 }
 
-/// What the reader of a [`Summary`] has named, and so has already seen.
+/// The input that the user supplied, which determines what a [`Summary`] can omit.
 #[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Origin {
-    /// A record. The reader has seen nothing else.
+    /// A record. The user has seen no other output.
     Record,
-    /// An election's folder. The reader has seen the warnings.
+    /// An election folder. The user has seen the warnings.
     Folder,
-    /// Files. The reader has also seen how they were read, and can add options to check them.
+    /// Input files. The user has also seen how they were read, and can add options to check them.
     Files,
 }
 
 impl Summary {
-    /// Summarizes a result. `steps` adds every option and constituency, every step and the margins.
+    /// Summarises a result. `steps` adds every option and constituency, every step and the margins.
     pub fn new(
         record: &Record,
         signatures: Option<&Signatures>,
@@ -63,29 +63,29 @@ impl Summary {
         steps: bool,
     ) -> Self {
         let words = &Words::of(language);
-        let (title, date) = (titles::election(&record.election, words), rounds::days(record, words));
-        let chamber = Chamber::of(record, words);
-        let Headline { first, then, stand } = Headline::of(record, chamber.as_ref(), words);
+        let (title, date) = (titles::election(&record.election, words), rounds::format_dates(record, words));
+        let chamber = Chamber::new(record, words);
+        let Headline { first, then, stand } = Headline::new(record, chamber.as_ref(), words);
         let then = then.map(|(_, name, rest)| format!(" {name} {rest}")).unwrap_or_default();
         let mut headline: Vec<String> = [first + &then].into_iter().chain(stand).collect();
         let mut figures: Vec<Vec<String>> =
-            chamber.iter().filter_map(|chamber| seats(record, chamber, steps, words)).collect();
-        figures.extend(contests(record, steps, words));
-        figures.extend(ListDeputies::all(record, words).into_iter().map(deputies));
+            chamber.iter().filter_map(|chamber| seats_table(record, chamber, steps, words)).collect();
+        figures.extend(contest_tables(record, steps, words));
+        figures.extend(ListDeputies::all(record, words).into_iter().map(deputy_lines));
         if steps {
-            figures.extend(PartsTable::all(record, words).into_iter().map(parts));
+            figures.extend(PartsTable::all(record, words).into_iter().map(parts_table));
             figures.extend(steps::paragraphs(record, words));
         }
         figures.extend(Some(notes::flags(record, &headline, steps, words)).filter(|flags| !flags.is_empty()));
         let state = State::of(record, signatures);
-        let label = match (&state, law::edition_of_the_day(record)) {
+        let label = match (&state, law::edition_in_force(record)) {
             (State::OtherEdition { edition }, Some(day)) => {
                 words.say("state-other-edition-than", &Values::default().text("name", edition).text("day", day))
             }
             _ => status::label(record, &state, words),
         };
         let rows = notes::rows(record, &state, &headline, origin, words);
-        // A count so far must not pass for the result, however little is printed.
+        // Always label a partial count, so that even the shortest output cannot be mistaken for the final result.
         if !state.is_final() && origin != Origin::Record && headline[0] != words.plain("headline-open") {
             headline.push(format!("{label}."));
         }
@@ -95,7 +95,7 @@ impl Summary {
             _ => state.is_final().then(|| label.to_lowercase()),
         };
         Self {
-            // A title that comes from a file often has the day in it.
+            // A title taken from a file often includes the date already.
             title: if title.contains(&date) { title } else { format!("{title}, {date}") },
             state: label,
             signing,
@@ -105,16 +105,16 @@ impl Summary {
         }
     }
 
-    /// Says how much was counted, such as "500 ballots from 4 polling stations". Unless the places `are_stations`,
-    /// they are called places.
+    /// Describes how much was counted, such as "500 ballots from 4 polling stations". If `are_stations` is `false`, the
+    /// units are called places.
     pub fn counted(record: &Record, are_stations: bool, language: Language) -> String {
         let words = &Words::of(language);
         let (first, second): (Vec<_>, Vec<_>) =
             record.election.contests.iter().partition(|contest| contest.first_round().is_none());
         let amount = |contests: &[&Contest]| {
-            let counts = contests.iter().map(|contest| (*contest, accounts::in_all(record, contest)));
+            let counts = contests.iter().map(|contest| (*contest, accounts::contest_total(record, contest)));
             let amounts: BTreeSet<_> =
-                counts.map(|(one, count)| (stated_ballots(record, one, &count), count.votes[0])).collect();
+                counts.map(|(item, count)| (stated_ballots(record, item, &count), count.votes[0])).collect();
             let ballots: BTreeSet<_> = amounts.iter().map(|(ballots, _)| *ballots).collect();
             let (key, number) = match amounts.first()? {
                 (Some(cast), _) if ballots.len() == 1 => ("read-ballots", *cast),
@@ -124,8 +124,9 @@ impl Summary {
             Some(words.say(key, &Values::default().number("number", number, words)))
         };
         let mut counted = amount(&first).unwrap_or_default();
-        let places: BTreeSet<u64> = first.iter().map(|contest| accounts::in_all(record, contest).stations).collect();
-        // Contests with different numbers of stations may share some, so their number is not known.
+        let places: BTreeSet<u64> =
+            first.iter().map(|contest| accounts::contest_total(record, contest).stations).collect();
+        // If contests have different numbers of stations, they may overlap, so the total is unknown.
         if let Some(&places) = places.first().filter(|least| places.len() == 1 && **least > 1) {
             let values = Values::default().text("counted", counted).number("places", places, words);
             counted = words.say(if are_stations { "read-stations" } else { "read-places" }, &values);
@@ -139,18 +140,20 @@ impl Summary {
     }
 }
 
-/// The number of ballots, unless it rests on the assumption that none are spoilt.
+/// Returns the number of ballots, unless it relies on the assumption that none are spoilt.
 fn stated_ballots(record: &Record, contest: &Contest, count: &Count) -> Option<u64> {
-    accounts::ballots(contest, count).filter(|_| !assumed::lacks_invalid(record, contest))
+    accounts::ballots_cast(contest, count).filter(|_| !assumptions::lacks_invalid(record, contest))
 }
 
-/// The result in short: who won, the figures, what was assumed; with `steps` the way from the votes to the outcome in every constituency, and how
-/// close it was. Lines end with `\n`; there are no colours and no other control characters.
+/// Renders a summary of a result: the winners, the figures and the assumptions. `steps` adds the steps and margins of
+/// every constituency.
+///
+/// Lines end with `\n`. The text contains no colours or other control characters.
 pub fn render_text(record: &Record, language: Language, steps: bool) -> String {
     render_signed_text(record, None, language, steps)
 }
 
-/// The same of a result that members of its commission have signed.
+/// Like [`render_text`], but takes the commission's signatures into account.
 pub fn render_signed_text(record: &Record, signatures: Option<&Signatures>, language: Language, steps: bool) -> String {
     let Summary { title, state, headline, figures, mut rows, .. } =
         Summary::new(record, signatures, language, Origin::Record, steps);
@@ -159,18 +162,18 @@ pub fn render_signed_text(record: &Record, signatures: Option<&Signatures>, lang
     paragraphs.map(|lines| lines.join("\n") + "\n").collect::<Vec<_>>().join("\n")
 }
 
-fn deputies(ListDeputies { said, named }: ListDeputies) -> Vec<String> {
+fn deputy_lines(ListDeputies { said, named }: ListDeputies) -> Vec<String> {
     [said].into_iter().chain(named.iter().map(|[position, name]| format!("{position:>5}  {name}"))).collect()
 }
 
-fn parts(PartsTable { place, head, rows }: PartsTable) -> Vec<String> {
+fn parts_table(PartsTable { place, head, rows }: PartsTable) -> Vec<String> {
     let columns: Vec<Align> = [Align::Left].into_iter().chain(head[1..].iter().map(|_| Align::Right)).collect();
     place.into_iter().chain(table::lines(&[vec![head], rows].concat(), &columns)).collect()
 }
 
-/// The seats of the parties, where several ballot papers give them.
-fn seats(record: &Record, chamber: &Chamber, all: bool, words: &Words) -> Option<Vec<String>> {
-    if !chamber.is_of_many || !chamber.is_by_parties || chamber.parties.is_empty() {
+/// Returns the table of seats by party, if the seats come from several ballot papers.
+fn seats_table(record: &Record, chamber: &Chamber, all: bool, words: &Words) -> Option<Vec<String>> {
+    if !chamber.is_of_many || !chamber.can_rank_parties || chamber.parties.is_empty() {
         return None;
     }
     if let Some(totals) = list_totals::lines(record, all, words) {
@@ -184,39 +187,54 @@ fn seats(record: &Record, chamber: &Chamber, all: bool, words: &Words) -> Option
     Some([words.plain("column-seats")].into_iter().chain(lines).collect())
 }
 
-/// A table for each contest. The runoff of a single ballot paper shares that of its first round.
-fn contests(record: &Record, all: bool, words: &Words) -> Vec<Vec<String>> {
-    let (election, in_order) = (&record.election, rounds::in_order(record));
-    let is_alone = election.contests.iter().filter(|contest| contest.first_round().is_none()).count() == 1;
+/// Returns a table for each contest. The runoff of a single ballot paper shares the table of its first round.
+fn contest_tables(record: &Record, all: bool, words: &Words) -> Vec<Vec<String>> {
+    let (election, in_order) = (&record.election, rounds::display_order(record));
+    let is_single = election.contests.iter().filter(|contest| contest.first_round().is_none()).count() == 1;
     let mut paragraphs = Vec::new();
     for &(_, contest, result) in &in_order {
         let mut title = titles::contest(election, contest, words);
         if contest::is_in_constituencies(election, contest) {
-            title += &rounds::day(record, contest, words).map(|day| format!(", {day}")).unwrap_or_default();
+            title +=
+                &rounds::format_round_date(record, contest, words).map(|day| format!(", {day}")).unwrap_or_default();
             let title = if in_order.len() > 1 { title } else { String::new() };
             let mut lines = constituencies::lines(record, (contest, result), title, all, words);
             let listed = result.determinations.iter().filter(|_| constituencies::are_listed(result, all));
-            lines.extend(listed.flat_map(|one| certain(record, contest, one, true, words)));
+            lines.extend(listed.flat_map(|determination| certainty_lines(record, contest, determination, true, words)));
             paragraphs.push(lines);
         } else if contest.first_round().is_none() {
-            let is_of_it = |(_, other, _): &&(_, &Contest, _)| rounds::first_of(election, other).id == contest.id;
-            let of_it = in_order.iter().filter(is_of_it);
-            let decided: Vec<_> = of_it
-                .flat_map(|(_, contest, result)| result.determinations.iter().map(move |one| (*contest, one)))
+            let is_same_contest =
+                |(_, other, _): &&(_, &Contest, _)| rounds::first_round(election, other).id == contest.id;
+            let contest_rounds = in_order.iter().filter(is_same_contest);
+            let decided: Vec<_> = contest_rounds
+                .flat_map(|(_, contest, result)| {
+                    result.determinations.iter().map(move |determination| (*contest, determination))
+                })
                 .collect();
-            let counted: Vec<Round> =
-                decided.iter().filter_map(|(contest, one)| Round::new(record, contest, one, words)).collect();
-            let is_asked = contest::is_question(contest) && title != titles::election(election, words);
-            let mut lines: Vec<String> = (!is_alone || is_asked).then_some(title).into_iter().collect();
-            // Where the marks in the table do not show what came of it.
-            let is_plain = |(contest, one): &&(&Contest, &Determination)| {
+            let counted: Vec<Round> = decided
+                .iter()
+                .filter_map(|(contest, determination)| Round::new(record, contest, determination, words))
+                .collect();
+            let shows_question = contest::is_question(contest) && title != titles::election(election, words);
+            let mut lines: Vec<String> = (!is_single || shows_question).then_some(title).into_iter().collect();
+            // State the outcome unless the marks in the table already show it.
+            let is_plain = |(contest, determination): &&(&Contest, &Determination)| {
                 record.progress(&contest.id).is_none()
-                    && matches!(one.outcome, Outcome::Elected { .. } | Outcome::Runoff { .. } | Outcome::Seats { .. })
+                    && matches!(
+                        determination.outcome,
+                        Outcome::Elected { .. } | Outcome::Runoff { .. } | Outcome::Seats { .. }
+                    )
             };
-            let outcome = decided.first().filter(|last| !is_alone && !is_plain(last));
-            lines.extend(outcome.map(|(contest, one)| format!("  {}", standing::outcome(record, contest, one, words))));
-            lines.extend(votes::lines(&counted, is_alone, all));
-            lines.extend(decided.iter().flat_map(|(contest, one)| certain(record, contest, one, false, words)));
+            let outcome = decided.first().filter(|last| !is_single && !is_plain(last));
+            lines.extend(outcome.map(|(contest, determination)| {
+                format!("  {}", standing::outcome(record, contest, determination, words))
+            }));
+            lines.extend(votes::lines(&counted, is_single, all));
+            lines.extend(
+                decided
+                    .iter()
+                    .flat_map(|(contest, determination)| certainty_lines(record, contest, determination, false, words)),
+            );
             paragraphs.push(lines);
         }
     }
@@ -224,17 +242,24 @@ fn contests(record: &Record, all: bool, words: &Words) -> Vec<Vec<String>> {
     paragraphs
 }
 
-/// What is certain while stations are missing; `named` where the lines have to say of which constituency.
-fn certain(record: &Record, contest: &Contest, one: &Determination, named: bool, words: &Words) -> Vec<String> {
-    let Some(certain) = closeness::certain(record, &contest.id, one, words) else { return Vec::new() };
-    let name = named.then(|| titles::place(&record.election, contest, &one.constituency, words));
+/// Describes what is already certain while stations are missing. If `named` is set, the first line names the
+/// constituency.
+fn certainty_lines(
+    record: &Record,
+    contest: &Contest,
+    determination: &Determination,
+    named: bool,
+    words: &Words,
+) -> Vec<String> {
+    let Some(certain) = closeness::certainty_view(record, &contest.id, determination, words) else { return Vec::new() };
+    let name = named.then(|| titles::place(&record.election, contest, &determination.constituency, words));
     name.into_iter().chain(Certain::lines(certain).map(|line| format!("  {line}"))).collect()
 }
 
-/// Who won, in a line; where there are several contests, a line more for each.
+/// Returns a headline, followed by a line for each contest if there are several.
 #[doc(hidden)]
 pub fn who_won(record: &Record, words: &Words) -> Vec<String> {
-    let headline = Headline::of(record, Chamber::of(record, words).as_ref(), words);
+    let headline = Headline::new(record, Chamber::new(record, words).as_ref(), words);
     let several = record.election.contests.iter().filter(|contest| contest.first_round().is_none()).count() > 1;
     let line = |(_, contest, result): (_, &Contest, &ContestResult)| {
         let outcome = match result.determinations.as_slice() {
@@ -244,16 +269,16 @@ pub fn who_won(record: &Record, words: &Words) -> Vec<String> {
         format!("{}: {outcome}", titles::contest(&record.election, contest, words))
     };
     let first = [headline.first].into_iter().chain(headline.stand).collect::<Vec<_>>().join(" ");
-    [first].into_iter().chain(rounds::in_order(record).into_iter().filter(|_| several).map(line)).collect()
+    [first].into_iter().chain(rounds::display_order(record).into_iter().filter(|_| several).map(line)).collect()
 }
 
-/// How the protocol of a written result is made, for its commission to print and sign.
+/// Renders a hint on how to create the printable protocol of the result in `folder`.
 #[must_use]
 pub fn render_protocol_command(folder: &Path, language: Language) -> String {
     Words::of(language).say("text-protocol", &Values::default().text("command", protocol_command(folder, language)))
 }
 
-/// The command alone.
+/// Returns the command that creates the protocol of the result in `folder`.
 #[doc(hidden)]
 pub fn protocol_command(folder: &Path, language: Language) -> String {
     // The protocol is in Kazakh by default.
@@ -261,8 +286,8 @@ pub fn protocol_command(folder: &Path, language: Language) -> String {
     format!("saylau protocol {}{lang}", shell_word(folder))
 }
 
-/// What the shares of a constituency are taken of, as its steps say.
-pub(crate) fn base(determination: &Determination) -> Option<u64> {
+/// Returns the base of a constituency's shares, as recorded in its steps.
+pub(crate) fn share_base(determination: &Determination) -> Option<u64> {
     determination.steps.iter().find_map(|step| match step.values.get("base") {
         Some(saylau_tally::outcome::Value::Number(base)) => Some(*base),
         _ => None,

@@ -1,4 +1,4 @@
-//! A verification in words, for a terminal.
+//! Renders a verification as text for a terminal.
 
 use std::fmt::Write as _;
 
@@ -11,18 +11,22 @@ use crate::verify::{Check, CheckKind, Status, Verification};
 use crate::view::titles;
 use saylau_words::{Values, Words, numbers};
 
-/// The verification in words: the verdict, with what the result is where it is not certified; the checks that failed, each with its first
-/// difference; who won, where nothing differs; and who signed.
+/// Renders a verification: the verdict and any caveats, each failed check with its first difference, the outcome if all
+/// checks passed, and the signatures.
 pub fn render_verification(verification: &Verification, language: Language) -> String {
     let words = Words::of(language);
     let mut text = verdict(verification, &words).join("\n") + "\n";
     for check in &verification.checks {
         match check.status {
             Status::Failed => {
-                let _ =
-                    writeln!(text, "✗ {}: {}", words.plain("check-failed"), words.plain(&failure(check, verification)));
+                let _ = writeln!(
+                    text,
+                    "✗ {}: {}",
+                    words.plain("check-failed"),
+                    words.plain(&failure_key(check, verification))
+                );
             }
-            // The verdict speaks of the inputs and the page.
+            // The verdict already mentions unchecked inputs and an unchecked page.
             Status::NotChecked
                 if verification.passed() && !matches!(check.kind, CheckKind::Inputs | CheckKind::Page) =>
             {
@@ -32,22 +36,22 @@ pub fn render_verification(verification: &Verification, language: Language) -> S
             Status::Passed | Status::NotChecked => {}
         }
         if let Some(difference) = &check.difference {
-            // What was found may be anybody's text, and whoever wrote it may want to steer this terminal.
-            let said = |message: &Message| visible(message.get(words.language())).into_owned();
+            // The text comes from untrusted files and may contain terminal escape sequences.
+            let sanitize = |message: &Message| visible(message.get(words.language())).into_owned();
             let values = Values::default()
-                .text("place", said(&difference.place()))
-                .text("expected", said(&difference.expected))
-                .text("found", said(&difference.found));
+                .text("place", sanitize(&difference.place()))
+                .text("expected", sanitize(&difference.expected))
+                .text("found", sanitize(&difference.found));
             let _ = writeln!(text, "    {}", words.say("check-difference", &values));
         }
     }
     text.push('\n');
-    // Nobody needs to open a page to know it, and what a record says that does not hold is not repeated.
+    // Print the outcome so that users need not open the page, but only if the record verifies.
     for line in verification.outcome.iter().filter(|_| verification.passed()) {
         let _ = writeln!(text, "{}", visible(line.get(language)));
     }
     if let Some(election) = &verification.election {
-        // Who signed one election may have signed others, too.
+        // Name the election, because the same members may have signed others.
         let (title, date) = (titles::election(election, &words), numbers::date(election.date, language));
         let _ = writeln!(text, "{title}, {date} ({})", election.id);
     }
@@ -56,29 +60,33 @@ pub fn render_verification(verification: &Verification, language: Language) -> S
     }
     if let Some(signatures) = &verification.signatures {
         text.push('\n');
-        signatures::put(&mut text, signatures, &words);
-        text.push_str(&signatures::worth(signatures, verification.backing, &words));
+        signatures::write_signatures(&mut text, signatures, &words);
+        text.push_str(&signatures::sufficiency_text(signatures, verification.backing, &words));
     }
     format!("{}\n", text.trim_end())
 }
 
-/// The verdict. That all checks passed says nothing of what the result is, so the first line says that too.
+/// Returns the verdict. Passing every check does not make a result final, so the first line also states its status.
 fn verdict(verification: &Verification, words: &Words) -> Vec<String> {
     let other_release = verification.other_release.as_ref();
     let failed = verification.checks.iter().filter(|check| check.status == Status::Failed).count();
-    let unmade = verification.checks.iter().filter(|check| check.status == Status::NotChecked);
-    let (pages, unmade): (Vec<_>, Vec<_>) =
-        unmade.partition(|check| check.kind == CheckKind::Page && other_release.is_some());
+    let skipped = verification.checks.iter().filter(|check| check.status == Status::NotChecked);
+    let (pages, skipped): (Vec<_>, Vec<_>) =
+        skipped.partition(|check| check.kind == CheckKind::Page && other_release.is_some());
     let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
     let values = Values::default().number("failed", number(failed), words);
     let is_audit = verification.record_file == FILE;
-    let verdict = match (failed, unmade.len()) {
+    let verdict = match (failed, skipped.len()) {
         (0, _) if is_audit => "audit-holds",
         _ if is_audit => "audit-fails",
         (0, 0) if other_release.is_some() => "verdict-same-figures",
         (0, 0) => "verdict-passed",
         (0, _) => "verdict-passed-in-part",
-        (1, _) if verification.first_failure().is_some_and(|check| failure(check, verification) == TOO_FEW) => {
+        (1, _)
+            if verification
+                .first_failure()
+                .is_some_and(|check| failure_key(check, verification) == TOO_FEW_SIGNATURES) =>
+        {
             "verdict-too-few"
         }
         _ => "verdict-failed",
@@ -98,17 +106,18 @@ fn verdict(verification: &Verification, words: &Words) -> Vec<String> {
     [first.join(" ")].into_iter().chain(page).chain(verification.replaces.as_ref().map(replaces)).collect()
 }
 
-const TOO_FEW: &str = "failed-too-few";
+const TOO_FEW_SIGNATURES: &str = "failed-too-few";
 
-/// The key of the words for what a check found. That signatures are too few, or of keys that nobody vouches for, makes none of them a false one.
-fn failure(check: &Check, verification: &Verification) -> String {
-    let are_true = verification.signatures.as_ref().is_none_or(|signatures| signatures.first_wrong().is_none());
-    let is_asked_for = check.difference.as_ref().is_some_and(|difference| difference.file == check.kind.name());
+/// Returns the message key for a failed check. Too few signatures, or signatures by unknown keys, are reported
+/// differently from invalid ones.
+fn failure_key(check: &Check, verification: &Verification) -> String {
+    let are_valid = verification.signatures.as_ref().is_none_or(|signatures| signatures.first_wrong().is_none());
+    let is_required = check.difference.as_ref().is_some_and(|difference| difference.file == check.kind.name());
     match check.kind {
-        CheckKind::Signatures if are_true && verification.backing.is_some() => TOO_FEW.to_owned(),
-        CheckKind::Signatures if are_true => "failed-commission".to_owned(),
-        // A check that was required and could not be made names itself in the place of a file.
-        _ if is_asked_for && check.kind != CheckKind::Signatures => "failed-not-made".to_owned(),
+        CheckKind::Signatures if are_valid && verification.backing.is_some() => TOO_FEW_SIGNATURES.to_owned(),
+        CheckKind::Signatures if are_valid => "failed-commission".to_owned(),
+        // A required check that could not run has its own name in place of a file name.
+        _ if is_required && check.kind != CheckKind::Signatures => "failed-not-made".to_owned(),
         kind => format!("failed-{}", kind.name()),
     }
 }

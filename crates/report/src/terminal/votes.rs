@@ -1,4 +1,4 @@
-//! One ballot paper as a table: the votes, the ballots and the turnout, with a runoff beside its first round.
+//! Renders the votes, ballots and turnout of one ballot paper as a table, with a runoff next to its first round.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,49 +10,49 @@ use saylau_tally::text::Id;
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words, numbers};
 
-use crate::terminal::summary::base;
+use crate::terminal::summary::share_base;
 use crate::terminal::table::{self, Align};
 use crate::view::quorum::Quorum;
 use crate::view::ranked::Ranked;
-use crate::view::regions::all_ballots;
+use crate::view::regions::base_is_all_ballots;
 use crate::view::{accounts, contest, rounds};
 
-/// How many options of a ballot paper are listed without the steps, unless more have won.
-const LISTED: usize = 10;
+/// The number of options listed by default. Winners are always listed.
+const MAX_LISTED: usize = 10;
 
-/// One round in one constituency, of which anything is counted.
+/// One round in one constituency, with at least one counted station.
 pub(super) struct Round<'r> {
     record: &'r Record,
     words: &'r Words,
     pub(super) contest: &'r Contest,
     pub(super) paper: &'r Constituency,
-    pub(super) of: &'r Determination,
+    pub(super) determination: &'r Determination,
     pub(super) count: Count,
     by_option: BTreeMap<&'r Id, u64>,
     pub(super) names: Names<'r>,
-    /// Whether all its stations are in, so that the law has decided.
-    pub(super) is_whole: bool,
+    /// Whether all stations have reported, so that the outcome is decided.
+    pub(super) is_complete: bool,
 }
 
 impl<'r> Round<'r> {
     pub(super) fn new(
         record: &'r Record,
         contest: &'r Contest,
-        of: &'r Determination,
+        determination: &'r Determination,
         words: &'r Words,
     ) -> Option<Self> {
-        let paper = contest.constituency(&of.constituency)?;
-        let count = accounts::with_voters(record, contest, paper)?;
+        let paper = contest.constituency(&determination.constituency)?;
+        let count = accounts::count_with_voters(record, contest, paper)?;
         Some(Self {
             by_option: paper.options.iter().map(|option| &option.id).zip(count.votes.iter().copied()).collect(),
             count,
             names: Names::of(&record.election, &contest.id, &paper.id, words).short(),
-            is_whole: record.progress_in(&contest.id, &paper.id).is_none(),
+            is_complete: record.progress_in(&contest.id, &paper.id).is_none(),
             record,
             words,
             contest,
             paper,
-            of,
+            determination,
         })
     }
 
@@ -61,14 +61,14 @@ impl<'r> Round<'r> {
     }
 
     pub(super) fn ballots(&self) -> Option<u64> {
-        accounts::ballots(self.contest, &self.count)
+        accounts::ballots_cast(self.contest, &self.count)
     }
 
     fn quorum(&self) -> Option<Quorum> {
-        Quorum::of(self.of, &self.names, self.words).filter(|_| self.is_whole)
+        Quorum::new(self.determination, &self.names, self.words).filter(|_| self.is_complete)
     }
 
-    /// Where there is a quorum, the share that is held against it.
+    /// Returns the turnout, preferring the share that was compared with the quorum.
     pub(super) fn turnout(&self) -> Option<String> {
         self.quorum()
             .filter(|quorum| quorum.is_turnout)
@@ -76,14 +76,14 @@ impl<'r> Round<'r> {
             .or_else(|| accounts::turnout(self.contest, &self.count, self.words))
     }
 
-    /// How many votes it takes to win or to clear the threshold.
-    pub(super) fn least(&self) -> Option<u64> {
-        contest::bar(self.of).and_then(|comparison| comparison.bar.least(comparison.whole))
+    /// Returns the number of votes needed to win or to reach the threshold.
+    pub(super) fn votes_needed(&self) -> Option<u64> {
+        contest::threshold(self.determination).and_then(|comparison| comparison.bar.least(comparison.whole))
     }
 
-    /// What the percentages are of.
-    fn whole(&self) -> u64 {
-        base(self.of).unwrap_or_else(|| self.count.votes_cast().unwrap_or(0))
+    /// Returns the base of the percentages.
+    fn share_base(&self) -> u64 {
+        share_base(self.determination).unwrap_or_else(|| self.count.votes_cast().unwrap_or(0))
     }
 
     fn number(&self, number: Option<u64>) -> String {
@@ -91,110 +91,125 @@ impl<'r> Round<'r> {
     }
 
     fn share_of(&self, id: &Id) -> String {
-        let share = |votes| contest::share(votes, self.whole(), contest::bar_for(self.of, id), self.words);
+        let share = |votes| {
+            contest::format_share(
+                votes,
+                self.share_base(),
+                contest::option_threshold(self.determination, id),
+                self.words,
+            )
+        };
         self.votes(id).map(share).unwrap_or_default()
     }
 
     fn share(&self, votes: Option<u64>) -> String {
-        votes.map(|votes| contest::share(votes, self.whole(), contest::bar(self.of), self.words)).unwrap_or_default()
+        votes
+            .map(|votes| {
+                contest::format_share(votes, self.share_base(), contest::threshold(self.determination), self.words)
+            })
+            .unwrap_or_default()
     }
 
     fn order(&self) -> impl Iterator<Item = &'r Id> {
         contest::ballot_order(self.paper, &self.count).into_iter().map(|index| &self.paper.options[index].id)
     }
 
-    /// The figures below the votes, each with its key: a number, a share, or both.
+    /// Returns the rows below the votes, each as a message key with a number, a share or both.
     fn accounts(&self) -> [(&'static str, [String; 2]); 5] {
         let (ballots, spoilt) = (self.ballots(), self.count.account(Account::Invalid));
         let votes = self.count.votes_cast().ok().filter(|_| ballots.is_none());
-        let of_all = spoilt.filter(|spoilt| *spoilt > 0 && ballots == Some(self.whole()));
+        let spoilt_in_base = spoilt.filter(|spoilt| *spoilt > 0 && ballots == Some(self.share_base()));
         let entitled = if self.contest.kind == ContestKind::Senate { "text-electors" } else { "text-voters" };
         [
             ("text-votes", [self.number(votes), String::new()]),
-            ("text-spoilt", [self.number(spoilt), self.share(of_all)]),
+            ("text-spoilt", [self.number(spoilt), self.share(spoilt_in_base)]),
             ("text-ballots", [self.number(ballots), String::new()]),
             (entitled, [self.number(self.count.account(Account::OnList)), String::new()]),
             ("column-turnout", [String::new(), self.turnout().unwrap_or_default()]),
         ]
     }
 
-    /// What became of an option. Who alone has won is said by the headline, unless there are other contests.
-    fn mark(&self, id: &Id, is_alone: bool) -> String {
+    /// Returns the outcome mark of an option. A sole winner is not marked if the headline already names them.
+    fn mark(&self, id: &Id, is_single: bool) -> String {
         let words = self.words;
-        match &self.of.outcome {
-            _ if !self.is_whole || self.names.are_answers() => String::new(),
+        match &self.determination.outcome {
+            _ if !self.is_complete || self.names.are_answers() => String::new(),
             Outcome::Elected { elected }
-                if elected.contains(id) && (elected.len() > 1 || !is_alone || wording::is_won_by_lot(self.of)) =>
+                if elected.contains(id)
+                    && (elected.len() > 1 || !is_single || wording::is_won_by_lot(self.determination)) =>
             {
                 words.plain("mark-elected")
             }
-            Outcome::Runoff { between } if between.contains(id) && !is_alone => words.plain("mark-runoff"),
-            Outcome::Seats { .. } => self.seats(id).or_else(|| self.just_below(id)).unwrap_or_default(),
+            Outcome::Runoff { between } if between.contains(id) && !is_single => words.plain("mark-runoff"),
+            Outcome::Seats { .. } => self.seats(id).or_else(|| self.shortfall_note(id)).unwrap_or_default(),
             _ => String::new(),
         }
     }
 
-    /// The seats of a list that has any.
+    /// Formats the seats of a list, or returns `None` if it won none.
     fn seats(&self, id: &Id) -> Option<String> {
-        let list = contest::seats_of(&self.of.outcome, id).filter(|list| list.seats > 0)?;
+        let list = contest::list_seats(&self.determination.outcome, id).filter(|list| list.seats > 0)?;
         let seats = self.words.say("text-seats", &Values::default().number("seats", list.taken(), self.words));
-        Some(if list.vacant > 0 { format!("{seats}, {}", contest::vacant(list, self.words)) } else { seats })
+        Some(if list.vacant > 0 { format!("{seats}, {}", contest::vacancy_note(list, self.words)) } else { seats })
     }
 
-    /// How many votes a list lacks that misses the threshold by at most one per cent of all.
-    fn just_below(&self, id: &Id) -> Option<String> {
-        let Comparison { part, whole, bar, .. } = contest::bar_of_list(self.of, id)?;
-        let lacks = bar.least(whole)?.checked_sub(part).filter(|lacks| (1..=whole / 100).contains(lacks))?;
-        Some(self.words.say("mark-short", &Values::default().number("votes", lacks, self.words)))
+    /// Formats the shortfall of a list that missed the threshold by at most one per cent of the base.
+    fn shortfall_note(&self, id: &Id) -> Option<String> {
+        let Comparison { part, whole, bar, .. } = contest::list_threshold(self.determination, id)?;
+        let shortfall =
+            bar.least(whole)?.checked_sub(part).filter(|shortfall| (1..=whole / 100).contains(shortfall))?;
+        Some(self.words.say("mark-short", &Values::default().number("votes", shortfall, self.words)))
     }
 
-    /// The sentences below the table: the quorum, the votes that were needed, and the base of the percentages.
+    /// Returns the sentences below the table: the quorum, the votes needed and the base of the percentages.
     fn sentences(&self, has_other_round: bool) -> Vec<String> {
         let words = self.words;
-        let needed = match self.least().zip(contest::required_share(self.contest, self.of, true, words)) {
-            _ if !self.is_whole => None,
-            Some((least, share)) if has_other_round && self.contest.first_round().is_none() => {
-                let values = Values::default().number("least", least, words).text("bar", share);
-                Some(words.say("text-first-round-needed", &values))
-            }
-            _ => contest::needed(self.contest, self.of, false, words)
-                .map(|needed| words.say("sentence", &Values::default().text("text", needed))),
-        };
-        let of_ballots = all_ballots(self.of);
+        let needed =
+            match self.votes_needed().zip(contest::required_share(self.contest, self.determination, true, words)) {
+                _ if !self.is_complete => None,
+                Some((least, share)) if has_other_round && self.contest.first_round().is_none() => {
+                    let values = Values::default().number("least", least, words).text("bar", share);
+                    Some(words.say("text-first-round-needed", &values))
+                }
+                _ => contest::describe_votes_needed(self.contest, self.determination, false, words)
+                    .map(|needed| words.say("sentence", &Values::default().text("text", needed))),
+            };
+        let base_is_ballots = base_is_all_ballots(self.determination);
         // "All ballots" needs no number if it is the last row of the table.
-        let is_named = needed.is_some() && (!of_ballots || self.ballots() == Some(self.whole()));
-        let base = (!is_named && self.whole() > 0).then(|| {
-            if has_other_round && self.contest.first_round().is_some() && !of_ballots {
-                words.say("text-runoff-base", &Values::default().number("base", self.whole(), words))
+        let is_named = needed.is_some() && (!base_is_ballots || self.ballots() == Some(self.share_base()));
+        let base = (!is_named && self.share_base() > 0).then(|| {
+            if has_other_round && self.contest.first_round().is_some() && !base_is_ballots {
+                words.say("text-runoff-base", &Values::default().number("base", self.share_base(), words))
             } else {
-                contest::base_line(self.of, self.whole(), words)
+                contest::base_line(self.determination, self.share_base(), words)
             }
         });
         self.quorum().map(|quorum| quorum.said).into_iter().chain(needed).chain(base).collect()
     }
 
-    /// The name of the round, with its day.
+    /// Returns the name and date of the round.
     fn heading(&self) -> String {
         let round = self.words.plain(if self.contest.first_round().is_some() { "mark-runoff" } else { "round-first" });
-        let day = rounds::day(self.record, self.contest, self.words).map(|day| format!(", {day}"));
+        let day = rounds::format_round_date(self.record, self.contest, self.words).map(|day| format!(", {day}"));
         wording::capital(&round) + &day.unwrap_or_default()
     }
 }
 
-/// The table of a ballot paper and the sentences below it; `rounds` has the deciding one first. With `all`, no option is left out.
-pub(super) fn lines(rounds: &[Round], is_alone: bool, all: bool) -> Vec<String> {
+/// Renders the table of a ballot paper and the sentences below it. The deciding round comes first in `rounds`. If `all`
+/// is set, every option is listed.
+pub(super) fn lines(rounds: &[Round], is_single: bool, all: bool) -> Vec<String> {
     let Some(last @ Round { words, .. }) = rounds.first() else { return Vec::new() };
-    let ranked = Ranked::of(last.record, last.contest, last.of, words);
-    let (by_fate, mut seen) = (ranked.iter().flat_map(|ranked| &ranked.bars).map(|bar| &bar.id), BTreeSet::new());
+    let ranked = Ranked::new(last.record, last.contest, last.determination, words);
+    let (ranked_order, mut seen) = (ranked.iter().flat_map(|ranked| &ranked.bars).map(|bar| &bar.id), BTreeSet::new());
     let mut options: Vec<&Id> =
-        by_fate.chain(rounds.iter().flat_map(Round::order)).filter(|id| seen.insert(*id)).collect();
+        ranked_order.chain(rounds.iter().flat_map(Round::order)).filter(|id| seen.insert(*id)).collect();
     let mark = |id: &Id| match &ranked {
         Some(ranked) => ranked.bars.iter().find(|bar| bar.id == *id).map(|bar| bar.mark.clone()).unwrap_or_default(),
-        None => last.mark(id, is_alone),
+        None => last.mark(id, is_single),
     };
     let winners = options.iter().rposition(|id| !last.mark(id, false).is_empty()).map_or(0, |place| place + 1);
-    let listed = winners.max(LISTED);
-    // One option takes no more room than the line that counts it.
+    let listed = winners.max(MAX_LISTED);
+    // Do not collapse a single option, since the summary row would take as much space.
     let others = options.split_off(if all || options.len() <= listed + 1 { options.len() } else { listed });
 
     let mut labels: Vec<(String, String)> = Vec::new();

@@ -1,51 +1,52 @@
-//! Who could vote and who did: voters, ballots, spoilt ballots and turnout.
+//! Ballot accounting: voters, ballots, spoilt ballots and turnout.
 
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count, Figure};
 use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_words::{Values, Words, numbers};
 
-/// One line of the accounts of the ballots.
+/// One row of the ballot accounts.
 pub(crate) struct AccountRow {
     pub(crate) account: Account,
     pub(crate) name: String,
     pub(crate) number: u64,
     pub(crate) sum: String,
-    /// What part of the voters on the lists that is, in thousandths and in words; empty where they are not known.
+    /// The share of registered voters, in thousandths and as text, or `None` if their number is unknown.
     pub(crate) of_voters: Option<(u64, String)>,
-    /// Said where not every station reported it.
+    /// The note shown if only some stations reported this account.
     pub(crate) partial: Option<String>,
 }
 
-/// The count of a constituency, with the voters that are stated for it where its stations do not report theirs. While stations are missing, the
-/// voters of all are no measure of the ballots of some.
-pub(crate) fn with_voters(record: &Record, contest: &Contest, constituency: &Constituency) -> Option<Count> {
+/// Returns the count of a constituency, filling in its stated electorate if the stations report none. The electorate is
+/// left out while stations are missing, since it would distort the turnout.
+pub(crate) fn count_with_voters(record: &Record, contest: &Contest, constituency: &Constituency) -> Option<Count> {
     let mut count = record.count_of(&contest.id, &constituency.id)?.clone();
-    let is_whole = record.progress_in(&contest.id, &constituency.id).is_none();
-    if let Some(sum) = constituency.entitled.filter(|_| is_whole && count.account(Account::OnList).is_none()) {
+    let is_complete = record.progress_in(&contest.id, &constituency.id).is_none();
+    if let Some(sum) = constituency.entitled.filter(|_| is_complete && count.account(Account::OnList).is_none()) {
         count.accounts.insert(Account::OnList, Figure { sum, stations: count.stations });
     }
     Some(count)
 }
 
-/// The accounts of all constituencies together.
-pub(crate) fn in_all(record: &Record, contest: &Contest) -> Count {
+/// Sums the accounts of all constituencies.
+pub(crate) fn contest_total(record: &Record, contest: &Contest) -> Count {
     let counts: Vec<Count> =
-        contest.constituencies.iter().filter_map(|one| with_voters(record, contest, one)).collect();
-    together(counts.iter())
+        contest.constituencies.iter().filter_map(|paper| count_with_voters(record, contest, paper)).collect();
+    sum_counts(counts.iter())
 }
 
-/// The accounts of several counts together, with all their votes as one number; a sum that does not fit is left out.
-pub(crate) fn together<'a>(counts: impl Iterator<Item = &'a Count>) -> Count {
+/// Sums the accounts of several counts, collapsing their votes into one number. A count that would overflow the sum is
+/// skipped.
+pub(crate) fn sum_counts<'a>(counts: impl Iterator<Item = &'a Count>) -> Count {
     let mut all = Count::empty(1);
     for count in counts {
-        // On overflow the sum so far stays: it lacks stations, so that no account passes for a complete one.
+        // On overflow, keep the partial sum. It lacks stations, so no account appears complete.
         let _ = count.votes_cast().and_then(|votes| all.add(&Count { votes: vec![votes], ..count.clone() }));
     }
     all
 }
 
-/// The accounts of a count, in the order of a protocol.
+/// Returns the accounts of a count in protocol order.
 pub(crate) fn rows(contest: &Contest, count: &Count, words: &Words) -> Vec<AccountRow> {
     let language = words.language();
     let on_list = count.account(Account::OnList).filter(|voters| *voters > 0);
@@ -64,33 +65,35 @@ pub(crate) fn rows(contest: &Contest, count: &Count, words: &Words) -> Vec<Accou
             words.say("account-partial", &values.number("stations", count.stations, words))
         }),
     };
-    // A file that says only “invalid” does not say that none of them was blank.
+    // A file that reports only invalid ballots does not imply that none were blank.
     let is_stated = |(account, figure): &(&Account, &Figure)| {
         figure.sum > 0 || !matches!(account, Account::Blank | Account::Overvoted)
     };
     count.accounts.iter().filter(is_stated).map(row).collect()
 }
 
-/// How many stations a count holds. One row may be the sum of all of them, as published results have it, so one is no number to tell.
-pub(crate) fn stations(count: &Count) -> Option<u64> {
+/// Returns the number of stations in a count, or `None` for a single row, which may be a published total.
+pub(crate) fn station_count(count: &Count) -> Option<u64> {
     (count.stations > 1).then_some(count.stations)
 }
 
-/// The ballots that were cast, as the stations report them or as they add up.
-pub(crate) fn ballots(contest: &Contest, count: &Count) -> Option<u64> {
-    count.account(Account::InBoxes).or_else(|| valid(contest, count)?.checked_add(count.account(Account::Invalid)?))
+/// Returns the number of ballots cast, as reported or as the sum of valid and invalid ballots.
+pub(crate) fn ballots_cast(contest: &Contest, count: &Count) -> Option<u64> {
+    count
+        .account(Account::InBoxes)
+        .or_else(|| valid_ballots(contest, count)?.checked_add(count.account(Account::Invalid)?))
 }
 
-/// The valid ones among them. Where a voter has several votes, the votes do not tell.
-pub(crate) fn valid(contest: &Contest, count: &Count) -> Option<u64> {
+/// Returns the number of valid ballots. It cannot be derived from the votes if voters have several each.
+pub(crate) fn valid_ballots(contest: &Contest, count: &Count) -> Option<u64> {
     count.account(Account::Valid).or_else(|| {
         let votes = count.votes_cast().ok().filter(|_| contest.votes_each == 1)?;
         votes.checked_add(count.account(Account::NotCounted).unwrap_or(0))
     })
 }
 
-/// The share of the voters who received a ballot; where that is not reported, who cast one.
+/// Returns the share of voters who received a ballot or, if that is not reported, who cast one.
 pub(crate) fn turnout(contest: &Contest, count: &Count, words: &Words) -> Option<String> {
-    let took_part = count.account(Account::Issued).or_else(|| ballots(contest, count))?;
+    let took_part = count.account(Account::Issued).or_else(|| ballots_cast(contest, count))?;
     Some(numbers::percent(took_part, count.account(Account::OnList)?, words.language()))
 }

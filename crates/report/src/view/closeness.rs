@@ -1,4 +1,4 @@
-//! How close an election was, the closest first over all of it, and what is certain while stations are missing.
+//! The closest margins of an election, and what is already certain while stations are missing.
 
 use saylau_tally::comparisons::Change;
 use saylau_tally::election::Contest;
@@ -7,110 +7,123 @@ use saylau_tally::outcome::Determination;
 use saylau_tally::text::Id;
 
 use crate::terminal::summary;
-use crate::view::margins::{Lead, closest};
+use crate::view::margins::{Lead, describe_closest};
 use crate::view::{contest, titles};
 use saylau_record::record::Record;
 use saylau_words::numbers;
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words};
 
-/// One change that was near.
-pub(crate) struct Near {
-    /// The contest and constituency; empty where the election has only one.
+/// A close margin, formatted for display.
+pub(crate) struct MarginView {
+    /// The contest and constituency, or an empty string if the election has only one.
     place: String,
-    /// The number that says how near: votes between two, or ballots.
+    /// The size of the margin, in votes or ballots.
     pub(crate) figure: String,
-    said: String,
+    sentence: String,
 }
 
-/// A change that was near, before it is worded.
-enum Found<'r> {
-    /// How many ballots it takes is known. Before any but the closest change of a constituency another may come.
+/// A close margin before formatting.
+enum RawMargin<'r> {
+    /// A margin in ballots. The flag marks the closest margin of its constituency; for the rest, another change may
+    /// occur first.
     Margin(&'r Closeness, &'r Margin, bool),
-    /// Ballots have several votes, so only the votes between two are known.
+    /// A lead in votes. The margin in ballots is unknown, because each ballot has several votes.
     Lead(&'r Contest, &'r Determination, Lead<'r>),
 }
 
-/// The closest changes of all constituencies, at most so many.
-pub(crate) fn nearest(record: &Record, most: usize, words: &Words) -> Vec<Near> {
-    let margins = record.closeness.iter().flat_map(|of| {
-        of.margins.iter().enumerate().map(move |(at, margin)| (margin.ballots, Found::Margin(of, margin, at == 0)))
+/// Returns up to `limit` of the closest margins across all constituencies.
+pub(crate) fn closest_margins(record: &Record, limit: usize, words: &Words) -> Vec<MarginView> {
+    let margins = record.closeness.iter().flat_map(|closeness| {
+        closeness
+            .margins
+            .iter()
+            .enumerate()
+            .map(move |(at, margin)| (margin.ballots, RawMargin::Margin(closeness, margin, at == 0)))
     });
-    let mut found: Vec<_> = margins.chain(leads(record)).collect();
-    found.sort_by_key(|(ballots, _)| *ballots);
-    found.into_iter().filter_map(|(_, found)| found.near(record, words)).take(most).collect()
+    let mut margins_found: Vec<_> = margins.chain(leads(record)).collect();
+    margins_found.sort_by_key(|(ballots, _)| *ballots);
+    margins_found
+        .into_iter()
+        .filter_map(|(_, margins_found)| margins_found.to_view(record, words))
+        .take(limit)
+        .collect()
 }
 
-/// The note that a contest with a national threshold has no margins.
-pub(crate) fn withheld(record: &Record, words: &Words) -> Option<String> {
+/// Returns a note that margins are unavailable, if any contest has a national threshold.
+pub(crate) fn unavailable_note(record: &Record, words: &Words) -> Option<String> {
     let is_withheld = |contest: &Contest| record.election.part.is_none() && record.has_national_threshold(contest);
     record.election.contests.iter().any(is_withheld).then(|| words.plain("close-national-threshold"))
 }
 
-/// Who is ahead where voters have several votes. One ballot less for one and more for another is two votes.
-fn leads(record: &Record) -> impl Iterator<Item = (u64, Found<'_>)> {
+/// Returns the leads in contests with several votes per voter. Changing one ballot reduces a lead by two votes.
+fn leads(record: &Record) -> impl Iterator<Item = (u64, RawMargin<'_>)> {
     let contests = record.results.iter().filter_map(|result| Some((record.election.contest(&result.contest)?, result)));
     let several = contests.filter(|(contest, _)| contest.votes_each > 1 && record.progress(&contest.id).is_none());
     several.flat_map(move |(contest, result)| {
         result.determinations.iter().filter_map(move |determination| {
             let id = &determination.constituency;
-            let lead = Lead::of(contest.constituency(id)?, record.count_of(&contest.id, id)?, determination)?;
-            Some((lead.votes.div_ceil(2), Found::Lead(contest, determination, lead)))
+            let lead = Lead::new(contest.constituency(id)?, record.count_of(&contest.id, id)?, determination)?;
+            Some((lead.votes.div_ceil(2), RawMargin::Lead(contest, determination, lead)))
         })
     })
 }
 
-impl Found<'_> {
-    fn near(&self, record: &Record, words: &Words) -> Option<Near> {
+impl RawMargin<'_> {
+    fn to_view(&self, record: &Record, words: &Words) -> Option<MarginView> {
         let (contest, id) = match self {
-            Self::Margin(of, ..) => (record.election.contest(&of.contest)?, &of.constituency),
+            Self::Margin(closeness, ..) => (record.election.contest(&closeness.contest)?, &closeness.constituency),
             Self::Lead(contest, determination, _) => (*contest, &determination.constituency),
         };
         let names = Names::of(&record.election, &contest.id, id, words).short();
         let outcomes: usize = record.results.iter().map(|result| result.determinations.len()).sum();
         let votes = |votes: u64| words.say("close-votes", &Values::default().number("votes", votes, words));
-        let (figure, said) = match self {
-            Self::Lead(.., lead) => {
-                (votes(lead.votes), words.say("sentence", &Values::default().text("text", lead.say(&names, words))))
-            }
+        let (figure, sentence) = match self {
+            Self::Lead(.., lead) => (
+                votes(lead.votes),
+                words.say("sentence", &Values::default().text("text", lead.describe(&names, words))),
+            ),
             Self::Margin(_, margin, true) => {
                 let result = record.results.iter().find(|result| result.contest == contest.id)?;
-                let determination = result.determinations.iter().find(|one| one.constituency == *id)?;
+                let determination = result.determinations.iter().find(|entry| entry.constituency == *id)?;
                 let (constituency, count) = (contest.constituency(id)?, record.count_of(&contest.id, id)?);
-                let (between, said) = closest(constituency, count, determination, margin, &names, words);
+                let (between, sentence) = describe_closest(constituency, count, determination, margin, &names, words);
                 let ballots =
                     || words.say("close-ballots", &Values::default().number("ballots", margin.ballots, words));
-                (between.filter(|votes| *votes > 0).map_or_else(ballots, votes), said)
+                (between.filter(|votes| *votes > 0).map_or_else(ballots, votes), sentence)
             }
             Self::Margin(_, margin, false) => {
                 let values = Values::default().number("ballots", margin.ballots, words);
                 let figure = format!("≥ {}", words.say("close-ballots", &values));
                 (
                     figure,
-                    words.say("close-after", &values.text("change", change(contest, &margin.change, &names, words))),
+                    words.say(
+                        "close-after",
+                        &values.text("change", describe_change(contest, &margin.change, &names, words)),
+                    ),
                 )
             }
         };
         let place = if outcomes > 1 { titles::place(&record.election, contest, id, words) } else { String::new() };
-        Some(Near { place, figure, said })
+        Some(MarginView { place, figure, sentence })
     }
 }
 
-impl Near {
-    /// The change in one sentence.
+impl MarginView {
+    /// Formats the margin as one sentence.
     pub(crate) fn line(&self) -> String {
-        if self.place.is_empty() { self.said.clone() } else { format!("{}: {}", self.place, self.said) }
+        if self.place.is_empty() { self.sentence.clone() } else { format!("{}: {}", self.place, self.sentence) }
     }
 }
 
-fn change(contest: &Contest, change: &Change, names: &Names, words: &Words) -> String {
-    let of = |option: &Id| Values::default().text("option", names.option(option));
+fn describe_change(contest: &Contest, change: &Change, names: &Names, words: &Words) -> String {
+    let option_values = |option: &Id| Values::default().text("option", names.option(option));
     let between = |from: &Id, to: &Id| Values::default().text("from", names.option(from)).text("to", names.option(to));
     match change {
-        Change::BelowBar { option } if contest.is_of_lists() => words.say("change-below-bar", &of(option)),
-        Change::OverBar { option } if contest.is_of_lists() => words.say("change-over-bar", &of(option)),
-        Change::BelowBar { option } => words.say("change-too-few", &of(option)),
-        Change::OverBar { option } => words.say("change-enough", &of(option)),
+        Change::BelowBar { option } if contest.is_of_lists() => words.say("change-below-bar", &option_values(option)),
+        Change::OverBar { option } if contest.is_of_lists() => words.say("change-over-bar", &option_values(option)),
+        Change::BelowBar { option } => words.say("change-too-few", &option_values(option)),
+        Change::OverBar { option } => words.say("change-enough", &option_values(option)),
         Change::Place { from, to } => words.say("change-place", &between(from, to)),
         Change::Seat { from, to } => words.say("change-seat", &between(from, to)),
         Change::Regions => words.plain("change-regions"),
@@ -119,41 +132,47 @@ fn change(contest: &Contest, change: &Change, names: &Names, words: &Words) -> S
     }
 }
 
-/// How many stations that could turn an outcome are named.
-const NAMED: usize = 10;
+/// The maximum number of potentially decisive stations to name.
+const MAX_NAMED_STATIONS: usize = 10;
 
-/// What is certain in a constituency of which stations are missing.
+/// What is already certain in a constituency with missing stations.
 #[derive(Default)]
 pub(crate) struct Certain {
-    /// How many voters the missing stations have, and what is certain or open as a whole.
+    /// The number of voters at the missing stations, and whether the outcome as a whole is certain.
     pub(crate) notes: Vec<String>,
     pub(crate) options: Vec<OptionView>,
-    /// Which stations could still turn it.
+    /// The sentence about the stations that could still change the outcome.
     pub(crate) last: Option<String>,
 }
 
-/// One option, and where its share can still end.
+/// An option and the range of its possible final share.
 pub(crate) struct OptionView {
     pub(crate) said: String,
     pub(crate) colour: usize,
-    /// `sure`, `open` or `out`.
+    /// The CSS class: `sure`, `open` or `out`.
     pub(crate) class: &'static str,
-    /// The least, the present and the largest share, in thousandths of all votes.
+    /// The minimum, current and maximum share, in thousandths.
     pub(crate) range: Option<(u64, u64, u64)>,
 }
 
 impl Certain {
-    /// The same as lines of text.
+    /// Converts the view to lines of text.
     pub(crate) fn lines(self) -> impl Iterator<Item = String> {
         let options = self.options.into_iter().map(|option| option.said);
         self.notes.into_iter().chain(options).chain(self.last)
     }
 }
 
-/// What is certain in a constituency of which stations are missing; nothing where nobody knows their voters.
-pub(crate) fn certain(record: &Record, contest: &Id, determination: &Determination, words: &Words) -> Option<Certain> {
-    let of = |one: &&Certainty| one.contest == *contest && one.constituency == determination.constituency;
-    let certainty = record.certainty.iter().find(of)?;
+/// Describes what is already certain in a constituency with missing stations. Returns `None` if their number of voters
+/// is unknown.
+pub(crate) fn certainty_view(
+    record: &Record,
+    contest: &Id,
+    determination: &Determination,
+    words: &Words,
+) -> Option<Certain> {
+    let is_match = |entry: &&Certainty| entry.contest == *contest && entry.constituency == determination.constituency;
+    let certainty = record.certainty.iter().find(is_match)?;
     let names = Names::of(&record.election, contest, &determination.constituency, words).short();
     let mut notes = vec![words.say("certain-voters", &Values::default().number("voters", certainty.voters, words))];
     if certainty.certain {
@@ -168,10 +187,10 @@ pub(crate) fn certain(record: &Record, contest: &Id, determination: &Determinati
     let constituency = contest.constituency(&determination.constituency);
     let count = record.count_of(&contest.id, &determination.constituency);
     let view = |option: &OptionStanding| OptionView {
-        said: standing(option, determination, &names, words),
+        said: describe_standing(option, determination, &names, words),
         colour: constituency
             .zip(count)
-            .map_or(0, |(paper, count)| contest::colour_of(record, contest, paper, count, &option.option)),
+            .map_or(0, |(paper, count)| contest::option_colour(record, contest, paper, count, &option.option)),
         class: match option.standing {
             Standing::Certain | Standing::GoesOn => "sure",
             Standing::Open => "open",
@@ -179,7 +198,7 @@ pub(crate) fn certain(record: &Record, contest: &Id, determination: &Determinati
         },
         range: constituency.zip(count).and_then(|(paper, count)| {
             let place = paper.options.iter().position(|other| other.id == option.option)?;
-            range(*count.votes.get(place)?, summary::base(determination)?, certainty.voters)
+            share_range(*count.votes.get(place)?, summary::share_base(determination)?, certainty.voters)
         }),
     };
     let last = if certainty.turning.is_empty() {
@@ -187,44 +206,44 @@ pub(crate) fn certain(record: &Record, contest: &Id, determination: &Determinati
             .stations
             .map(|stations| words.say("certain-stations", &Values::default().number("stations", stations, words)))
     } else {
-        let mut stations: Vec<&str> = certainty.turning.iter().take(NAMED).map(Id::as_str).collect();
-        stations.extend((certainty.turning.len() > NAMED).then_some("…"));
+        let mut stations: Vec<&str> = certainty.turning.iter().take(MAX_NAMED_STATIONS).map(Id::as_str).collect();
+        stations.extend((certainty.turning.len() > MAX_NAMED_STATIONS).then_some("…"));
         Some(words.say("certain-one-station", &Values::default().text("stations", stations.join(", "))))
     };
     Some(Certain { notes, options: certainty.options.iter().map(view).collect(), last })
 }
 
-/// Where a share can end if all missing voters vote, for others or for this one.
-fn range(votes: u64, base: u64, missing: u64) -> Option<(u64, u64, u64)> {
+/// Returns the minimum, current and maximum share, assuming that all missing voters vote.
+fn share_range(votes: u64, base: u64, missing: u64) -> Option<(u64, u64, u64)> {
     let all = base.checked_add(missing)?;
     let most = votes.checked_add(missing)?;
     Some((numbers::permille(votes, all), numbers::permille(votes, base), numbers::permille(most, all)))
 }
 
-fn standing(of: &OptionStanding, determination: &Determination, names: &Names, words: &Words) -> String {
-    let values = || Values::default().text("option", names.option(&of.option));
-    let said = match (of.standing, &of.seats) {
+fn describe_standing(prospect: &OptionStanding, determination: &Determination, names: &Names, words: &Words) -> String {
+    let values = || Values::default().text("option", names.option(&prospect.option));
+    let text_so_far = match (prospect.standing, &prospect.seats) {
         (Standing::Certain, None) => words.say("certain-elected", &values()),
         (Standing::Certain, Some(_)) => words.say("certain-admitted", &values()),
         (Standing::GoesOn, _) => words.say("certain-goes-on", &values()),
         (Standing::OutOfReach, _) => words.say("certain-out-of-reach", &values()),
-        (Standing::Open, _) => match short(&of.option, determination) {
+        (Standing::Open, _) => match shortfall(&prospect.option, determination) {
             Some(short) => words.say("certain-short", &values().number("short", short, words)),
             None => words.say("certain-open", &values()),
         },
     };
-    match &of.seats {
-        Some(seats) if of.standing != Standing::OutOfReach => {
+    match &prospect.seats {
+        Some(seats) if prospect.standing != Standing::OutOfReach => {
             let key = if seats.from == seats.to { "certain-seats-exactly" } else { "certain-seats" };
             let values = Values::default().number("from", seats.from, words).number("to", seats.to, words);
-            format!("{said}; {}", words.say(key, &values))
+            format!("{text_so_far}; {}", words.say(key, &values))
         }
-        _ => said,
+        _ => text_so_far,
     }
 }
 
-/// How many votes a list lacks to clear its bar by the votes so far.
-fn short(option: &Id, determination: &Determination) -> Option<u64> {
-    let comparison = contest::bar_of_list(determination, option).filter(|comparison| !comparison.met)?;
+/// Returns the number of votes that a list still needs to reach its threshold.
+fn shortfall(option: &Id, determination: &Determination) -> Option<u64> {
+    let comparison = contest::list_threshold(determination, option).filter(|comparison| !comparison.met)?;
     comparison.bar.least(comparison.whole)?.checked_sub(comparison.part)
 }

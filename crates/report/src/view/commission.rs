@@ -1,9 +1,9 @@
-//! Who is to sign the record and who has, as its page shows it.
+//! The commission's members and their signing status, as shown on the report page.
 
 use saylau_tally::commission::Commission;
 use saylau_tally::text::Id;
 
-use crate::terminal::signatures::role;
+use crate::terminal::signatures::role_name;
 use saylau_record::signers::fingerprint_of;
 use saylau_words::{Values, Words};
 
@@ -11,26 +11,26 @@ use saylau_words::{Values, Words};
 pub(crate) struct CommissionView {
     pub(crate) name: String,
     pub(crate) must_sign: String,
-    /// How to find out whose the keys are: everybody can write some into a result.
+    /// Advice on verifying the keys independently, since anyone can put keys in a result.
     pub(crate) compare: Option<String>,
-    /// Said where the number is the one of the law.
+    /// The note shown if the required number of signatures is the legal majority.
     pub(crate) majority: Option<String>,
     pub(crate) members: Vec<MemberRow>,
 }
 
-/// One member.
+/// One member of the commission.
 pub(crate) struct MemberRow {
     pub(crate) name: String,
     pub(crate) role: String,
     /// The fingerprint of the key.
     pub(crate) key: Option<String>,
-    /// Whether the member has signed, and the same in words.
+    /// Whether the member has signed. `signed` is the corresponding label.
     pub(crate) has_signed: bool,
     pub(crate) signed: String,
 }
 
 impl CommissionView {
-    pub(crate) fn of(commission: &Commission, signed: &[Id], words: &Words) -> Self {
+    pub(crate) fn new(commission: &Commission, signed: &[Id], words: &Words) -> Self {
         let all = u64::try_from(commission.members.len()).unwrap_or(u64::MAX);
         let values = Values::default()
             .number("members", all, words)
@@ -38,7 +38,7 @@ impl CommissionView {
             .number("signed", u64::try_from(signed.len()).unwrap_or(u64::MAX), words);
         let members = commission.members.iter().map(|member| MemberRow {
             name: member.name.get(words.language()).to_owned(),
-            role: role(member, words),
+            role: role_name(member, words),
             key: fingerprint_of(member),
             has_signed: signed.contains(&member.id),
             signed: words.plain(if signed.contains(&member.id) {
@@ -59,7 +59,7 @@ impl CommissionView {
     }
 }
 
-/// Whether no member has a key, so that no digital signature can be missing.
+/// Returns `true` if no member has a key, so that no digital signature is expected.
 pub(crate) fn signs_by_hand(commission: &Commission) -> bool {
     commission.members.iter().all(|member| member.key.is_none())
 }

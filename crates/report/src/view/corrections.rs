@@ -21,15 +21,15 @@ pub(crate) struct CorrectionsView {
     pub(crate) rows: Vec<CorrectionRow>,
     pub(crate) totals: Vec<TotalRow>,
     pub(crate) outcomes: Vec<OutcomeRow>,
-    /// Whether the result replaces another one, from which more may differ than single figures.
+    /// Whether the result replaces another, which may differ in more than the corrected figures.
     pub(crate) replaces: bool,
-    /// Whether `outcomes` are compared with the replaced result. Otherwise they are those before all corrections.
+    /// Whether `outcomes` are compared with the replaced result rather than with the uncorrected figures.
     is_compared: bool,
 }
 
 /// One correction.
 pub(crate) struct CorrectionRow {
-    /// The lower commission that made it; empty for the record's own.
+    /// The lower commission that made the correction, or an empty string for the record's own commission.
     pub(crate) part: String,
     pub(crate) line: String,
     pub(crate) date: String,
@@ -43,7 +43,7 @@ pub(crate) struct CorrectionRow {
     pub(crate) changed: Vec<String>,
 }
 
-/// A total of a constituency that all corrections together changed.
+/// A constituency total that the corrections changed.
 pub(crate) struct TotalRow {
     pub(crate) place: String,
     pub(crate) figure: String,
@@ -60,27 +60,28 @@ pub(crate) struct OutcomeRow {
 
 impl CorrectionsView {
     /// Returns `None` if the election has no table of corrections, no part was corrected and no result is compared.
-    pub(crate) fn of(record: &Record, words: &Words) -> Option<Self> {
-        let (own, lower) = (record.corrections.as_ref(), PartCorrection::all(record).collect::<Vec<_>>());
-        let compared = against_replaced(record, words);
-        if own.is_none() && lower.is_empty() && compared.is_none() {
+    pub(crate) fn new(record: &Record, words: &Words) -> Option<Self> {
+        let (local, lower) = (record.corrections.as_ref(), PartCorrection::all(record).collect::<Vec<_>>());
+        let compared = changes_since_replaced(record, words);
+        if local.is_none() && lower.is_empty() && compared.is_none() {
             return None;
         }
-        let of_parts = lower.iter().map(|one| CorrectionRow {
-            part: visible(&one.part).into_owned(),
-            ..row(&one.correction, &[], record, words)
+        let lower_rows = lower.iter().map(|entry| CorrectionRow {
+            part: visible(&entry.part).into_owned(),
+            ..row(&entry.correction, &[], record, words)
         });
-        let made = own.iter().flat_map(|own| &own.made).map(|made| row(&made.correction, &made.changed, record, words));
+        let made =
+            local.iter().flat_map(|local| &local.made).map(|made| row(&made.correction, &made.changed, record, words));
         Some(Self {
-            rows: of_parts.chain(made).collect(),
+            rows: lower_rows.chain(made).collect(),
             totals: totals(&lower, record, words),
             replaces: record.replaces.is_some(),
             is_compared: compared.is_some(),
-            outcomes: compared.unwrap_or_else(|| against_uncorrected(record, words)),
+            outcomes: compared.unwrap_or_else(|| changes_from_corrections(record, words)),
         })
     }
 
-    /// The keys of the headers of the earlier and the present outcome.
+    /// Returns the message keys of the headers for the earlier and the current outcome.
     pub(crate) fn outcome_headers(&self) -> [&'static str; 2] {
         if self.is_compared {
             ["column-outcome-replaced", "column-outcome-now"]
@@ -89,7 +90,8 @@ impl CorrectionsView {
         }
     }
 
-    /// The key of the sentence that says whether an outcome changed. `None` where nothing could be compared.
+    /// Returns the message key of the sentence that states whether an outcome changed, or `None` if nothing could be
+    /// compared.
     pub(crate) fn verdict(&self) -> Option<&'static str> {
         match (self.is_compared, self.outcomes.is_empty()) {
             (true, true) => Some("replaced-outcomes-same"),
@@ -103,12 +105,12 @@ impl CorrectionsView {
     }
 }
 
-/// The outcomes that differ from those of the replaced result, or `None` if the record does not compare them.
-pub(crate) fn against_replaced(record: &Record, words: &Words) -> Option<Vec<OutcomeRow>> {
+/// Returns the outcomes that differ from the replaced result, or `None` if the record does not compare them.
+pub(crate) fn changes_since_replaced(record: &Record, words: &Words) -> Option<Vec<OutcomeRow>> {
     let row = |earlier: ChangedOutcome| {
-        let outcome = |outcome| in_words(record, &earlier.contest, &earlier.constituency, outcome, words);
+        let outcome = |outcome| describe_outcome(record, &earlier.contest, &earlier.constituency, outcome, words);
         OutcomeRow {
-            place: place_in(&record.election, &earlier.contest, &earlier.constituency, words),
+            place: place_name(&record.election, &earlier.contest, &earlier.constituency, words),
             before: outcome(earlier.outcome.as_ref()),
             after: outcome(replaced::outcome_in(&record.results, &earlier)),
         }
@@ -118,16 +120,17 @@ pub(crate) fn against_replaced(record: &Record, words: &Words) -> Option<Vec<Out
     Some(changed.into_iter().map(row).collect())
 }
 
-/// The outcomes that differ from those before the record's own corrections.
-fn against_uncorrected(record: &Record, words: &Words) -> Vec<OutcomeRow> {
+/// Returns the outcomes that the record's own corrections changed.
+fn changes_from_corrections(record: &Record, words: &Words) -> Vec<OutcomeRow> {
     let Some(corrections) = &record.corrections else { return Vec::new() };
-    let all = record.results.iter().flat_map(|result| result.determinations.iter().map(move |one| (result, one)));
+    let all = record.results.iter().flat_map(|result| result.determinations.iter().map(move |entry| (result, entry)));
     let changed = all.filter_map(|(result, after)| {
-        let before = corrections.before.results.as_deref().and_then(|results| of(results, result, after));
-        let outcome = |outcome| in_words(record, &result.contest, &after.constituency, outcome, words);
+        let before =
+            corrections.before.results.as_deref().and_then(|results| find_determination(results, result, after));
+        let outcome = |outcome| describe_outcome(record, &result.contest, &after.constituency, outcome, words);
         let (before, after_outcome) = (before.map(|before| &before.outcome), Some(&after.outcome));
         (before != after_outcome).then(|| OutcomeRow {
-            place: place_in(&record.election, &result.contest, &after.constituency, words),
+            place: place_name(&record.election, &result.contest, &after.constituency, words),
             before: outcome(before),
             after: outcome(after_outcome),
         })
@@ -135,10 +138,14 @@ fn against_uncorrected(record: &Record, words: &Words) -> Vec<OutcomeRow> {
     changed.collect()
 }
 
-/// The same constituency's determination in other results.
-fn of<'a>(results: &'a [ContestResult], result: &ContestResult, of: &Determination) -> Option<&'a Determination> {
+/// Finds the determination for the same contest and constituency in `results`.
+fn find_determination<'a>(
+    results: &'a [ContestResult],
+    result: &ContestResult,
+    target: &Determination,
+) -> Option<&'a Determination> {
     let other = results.iter().find(|other| other.contest == result.contest)?;
-    other.determinations.iter().find(|other| other.constituency == of.constituency)
+    other.determinations.iter().find(|other| other.constituency == target.constituency)
 }
 
 fn row(correction: &Correction, changed: &[ChangedOutcome], record: &Record, words: &Words) -> CorrectionRow {
@@ -149,16 +156,17 @@ fn row(correction: &Correction, changed: &[ChangedOutcome], record: &Record, wor
         date: numbers::date(correction.date, language),
         author: correction.author.clone(),
         reason: correction.reason.clone(),
-        place: place_in(election, &correction.contest, &correction.constituency, words),
+        place: place_name(election, &correction.contest, &correction.constituency, words),
         station: correction.station.to_string(),
-        figure: figure(correction, election, words),
-        old: number(correction.old, words),
-        new: number(correction.new, words),
+        figure: figure_name(correction, election, words),
+        old: format_value(correction.old, words),
+        new: format_value(correction.new, words),
         changed: changed
             .iter()
-            .map(|one| {
-                let place = place_in(election, &one.contest, &one.constituency, words);
-                let outcome = in_words(record, &one.contest, &one.constituency, one.outcome.as_ref(), words);
+            .map(|entry| {
+                let place = place_name(election, &entry.contest, &entry.constituency, words);
+                let outcome =
+                    describe_outcome(record, &entry.contest, &entry.constituency, entry.outcome.as_ref(), words);
                 format!("{place}: {outcome}")
             })
             .collect(),
@@ -166,30 +174,30 @@ fn row(correction: &Correction, changed: &[ChangedOutcome], record: &Record, wor
 }
 
 fn totals(lower: &[PartCorrection], record: &Record, words: &Words) -> Vec<TotalRow> {
-    let (election, own, mut seen) = (&record.election, record.corrections.as_ref(), BTreeSet::new());
-    let lower = || lower.iter().map(|one| &one.correction);
-    let made = lower().chain(own.into_iter().flat_map(|own| &own.made).map(|made| &made.correction));
-    let row = |one: &Correction| {
-        let [old, new] =
-            [own.map_or(&record.sums, |own| &own.before.sums), &record.sums].map(|sums| total(one, election, sums));
-        // The sums before the record's own corrections include those of its parts.
+    let (election, local, mut seen) = (&record.election, record.corrections.as_ref(), BTreeSet::new());
+    let lower = || lower.iter().map(|entry| &entry.correction);
+    let made = lower().chain(local.into_iter().flat_map(|local| &local.made).map(|made| &made.correction));
+    let row = |entry: &Correction| {
+        let [old, new] = [local.map_or(&record.sums, |local| &local.before.sums), &record.sums]
+            .map(|sums| total(entry, election, sums));
+        // The earlier sums already include the corrections of lower commissions, so undo those.
         let same = lower().filter(|other| {
-            (&other.contest, &other.constituency, &other.figure) == (&one.contest, &one.constituency, &one.figure)
+            (&other.contest, &other.constituency, &other.figure) == (&entry.contest, &entry.constituency, &entry.figure)
         });
         let old = same.rev().fold(old, |sum, other| {
             Some(sum?.saturating_add(other.old.unwrap_or(0)).saturating_sub(other.new.unwrap_or(0)))
         });
         (old != new).then(|| TotalRow {
-            place: place_in(election, &one.contest, &one.constituency, words),
-            figure: figure(one, election, words),
-            old: number(old, words),
-            new: number(new, words),
+            place: place_name(election, &entry.contest, &entry.constituency, words),
+            figure: figure_name(entry, election, words),
+            old: format_value(old, words),
+            new: format_value(new, words),
         })
     };
-    made.filter(|one| seen.insert((&one.contest, &one.constituency, &one.figure))).filter_map(row).collect()
+    made.filter(|entry| seen.insert((&entry.contest, &entry.constituency, &entry.figure))).filter_map(row).collect()
 }
 
-/// The corrected figure, added up over its constituency.
+/// Returns the constituency total of the corrected figure.
 fn total(correction: &Correction, election: &Election, sums: &[ContestSums]) -> Option<u64> {
     let Correction { contest, constituency, figure, .. } = correction;
     let count = sums.iter().find(|sums| sums.contest == *contest)?.constituencies.get(constituency)?;
@@ -202,7 +210,7 @@ fn total(correction: &Correction, election: &Election, sums: &[ContestSums]) -> 
     }
 }
 
-fn figure(correction: &Correction, election: &Election, words: &Words) -> String {
+fn figure_name(correction: &Correction, election: &Election, words: &Words) -> String {
     let names = Names::of(election, &correction.contest, &correction.constituency, words);
     match &correction.figure {
         Corrected::Account(account) => words.plain(&format!("account-{}", account.name())),
@@ -210,17 +218,23 @@ fn figure(correction: &Correction, election: &Election, words: &Words) -> String
     }
 }
 
-fn number(number: Option<u64>, words: &Words) -> String {
+fn format_value(number: Option<u64>, words: &Words) -> String {
     number.map_or_else(|| words.plain("correction-not-reported"), |number| numbers::whole(number, words.language()))
 }
 
-/// A contest and its constituency, by their names.
-pub(crate) fn place_in(election: &Election, contest: &Id, constituency: &Id, words: &Words) -> String {
+/// Returns the display name of a contest and constituency.
+pub(crate) fn place_name(election: &Election, contest: &Id, constituency: &Id, words: &Words) -> String {
     election.contest(contest).map(|contest| place(election, contest, constituency, words)).unwrap_or_default()
 }
 
-/// An outcome in words; that there is none, where the law gave none or stations are missing.
-fn in_words(record: &Record, contest: &Id, constituency: &Id, outcome: Option<&Outcome>, words: &Words) -> String {
+/// Describes an outcome, or states that there is none or that stations are missing.
+fn describe_outcome(
+    record: &Record,
+    contest: &Id,
+    constituency: &Id,
+    outcome: Option<&Outcome>,
+    words: &Words,
+) -> String {
     if record.progress_in(contest, constituency).is_some() {
         return words.plain("word-outcome-counting");
     }

@@ -1,4 +1,4 @@
-//! Who takes the seats of each party list.
+//! The deputies who take the seats of each party list.
 
 use saylau_record::deputies;
 use saylau_record::record::Record;
@@ -8,9 +8,9 @@ use saylau_words::Words;
 use crate::findings_csv;
 use crate::view::titles;
 
-/// A list with seats.
+/// The deputies of a list that won seats.
 pub(crate) struct ListDeputies {
-    /// The list, its seats, and what decides who takes them.
+    /// A sentence that names the list, its seats and how they are assigned.
     pub(crate) said: String,
     /// The position and the name of each deputy.
     pub(crate) named: Vec<[String; 2]>,
@@ -19,12 +19,12 @@ pub(crate) struct ListDeputies {
 impl ListDeputies {
     pub(crate) fn all(record: &Record, words: &Words) -> Vec<Self> {
         let (election, mut all) = (&record.election, Vec::new());
-        let are_several = titles::papers(election).filter(|(contest, _)| contest.may_have_lists()).count() > 1;
+        let has_several_papers = titles::papers(election).filter(|(contest, _)| contest.may_have_lists()).count() > 1;
         for (contest, paper) in titles::papers(election).filter(|(contest, _)| contest.may_have_lists()) {
             for note in
                 paper.options.iter().filter_map(|list| deputies::of_list(record, (&contest.id, &paper.id, &list.id)))
             {
-                let place = are_several.then(|| titles::place(election, contest, &paper.id, words) + ". ");
+                let place = has_several_papers.then(|| titles::place(election, contest, &paper.id, words) + ". ");
                 let named = deputies::named(note)
                     .map(|(position, name)| [position, name].map(|text| visible(text).into_owned()));
                 all.push(Self {

@@ -1,184 +1,196 @@
-//! The first words of the page: who won, and what nearly went the other way.
+//! The headline of a result: the winner and any close call.
 //!
-//! They are built from the outcome and the margins and say no more than the record: while stations are missing nobody wins, and an open
-//! question is one.
+//! The headline is derived from the outcomes and margins, and never claims more than the record. It names no winner
+//! while stations are missing or a question is open.
 
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{DecisionKind, Determination, ListSeats, Outcome, QuestionKind, RecordedDecision};
 
 use crate::view::chamber::Chamber;
-use crate::view::contest::{colour_of, is_open};
-use crate::view::near_bar::NearBar;
-use crate::view::{assumed, decided, rounds, standing, titles};
+use crate::view::contest::{is_open, option_colour};
+use crate::view::near_threshold::NearThreshold;
+use crate::view::{assumptions, commission_decisions, rounds, standing, titles};
 use saylau_record::record::Record;
 use saylau_record::state::State;
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words, numbers};
 
-/// The first words of a result.
+/// The headline of a result.
 #[derive(Default)]
 pub(crate) struct Headline {
     pub(crate) first: String,
-    /// Whose fate hung on few votes: the colour, the name, and what the rest of the sentence says.
+    /// A close call, as the option's colour, its name and the rest of the sentence.
     pub(crate) then: Option<(usize, String, String)>,
-    /// The sentences below it.
+    /// The sentences below the headline.
     pub(crate) stand: Vec<String>,
 }
 
 impl Headline {
-    /// The headline of an election, of the body it fills, else of all its contests; and what the commission decided for it.
-    pub(crate) fn of(record: &Record, chamber: Option<&Chamber>, words: &Words) -> Self {
-        let mut said = Self::of_result(record, chamber, words);
-        said.stand.extend(settled_ties(record, &said.first, words));
-        said.stand.extend(behind_against_all(record, words));
-        said.stand.extend(assumed::conditions(record, words));
-        said.stand.extend(decided::lines(record, words));
-        said
+    /// Builds the headline for the body that the election fills, or else for all its contests, followed by caveats and
+    /// the commission's decisions.
+    pub(crate) fn new(record: &Record, chamber: Option<&Chamber>, words: &Words) -> Self {
+        let mut headline = Self::from_outcomes(record, chamber, words);
+        headline.stand.extend(settled_ties(record, &headline.first, words));
+        headline.stand.extend(against_all_remarks(record, words));
+        headline.stand.extend(assumptions::conditions(record, words));
+        headline.stand.extend(commission_decisions::lines(record, words));
+        headline
     }
 
-    fn of_result(record: &Record, chamber: Option<&Chamber>, words: &Words) -> Self {
+    fn from_outcomes(record: &Record, chamber: Option<&Chamber>, words: &Words) -> Self {
         let contests =
             record.results.iter().filter_map(|result| Some((record.election.contest(&result.contest)?, result)));
-        // What a second round decides stands for its first.
+        // A runoff supersedes its first round.
         let (contests, seconds): (Vec<_>, Vec<_>) = contests.partition(|(contest, _)| contest.first_round().is_none());
         let Some(&(contest, _)) = contests.first() else {
             return Self::default();
         };
-        // An election renews a part of the Senate, so no party wins a majority of it.
+        // An election renews only part of the Senate, so do not report a majority.
         let body = chamber.filter(|chamber| chamber.is_of_many && chamber.kind != ContestKind::Senate);
         let last: Vec<_> =
             contests.iter().flat_map(|(contest, result)| last_rounds(record, contest, result, &seconds)).collect();
         let is_whole_part = record.election.part.is_some() && !matches!(State::of(record, None), State::Counting(_));
-        let said = match (body, &last[..]) {
+        let headline = match (body, &last[..]) {
             _ if is_whole_part => Self { first: words.plain("outcome-figures"), ..Self::default() },
-            (Some(chamber), _) => of_chamber(record, chamber, words),
-            _ if contests.len() > 1 => of_contests(record, &last, words),
-            (_, [(contest, determination)]) => of_one(record, contest, determination, words),
-            _ if last.iter().any(|(contest, _)| record.progress(&contest.id).is_some()) => counting(words),
-            (_, many) => of_constituencies(record, contest, many, words),
+            (Some(chamber), _) => chamber_headline(record, chamber, words),
+            _ if contests.len() > 1 => multi_contest_headline(record, &last, words),
+            (_, [(contest, determination)]) => single_ballot_headline(record, contest, determination, words),
+            _ if last.iter().any(|(contest, _)| record.progress(&contest.id).is_some()) => counting_headline(words),
+            (_, many) => constituencies_headline(record, contest, many, words),
         };
-        // Where a finding is open, the figures may change, and with them who is elected.
+        // An unresolved finding may change the figures, and with them the winner.
         let decided = !last.iter().any(|(_, determination)| is_open(determination));
         if State::of(record, None) == State::Open && decided {
-            let values = Values::default().text("said", said.first);
+            let values = Values::default().text("said", headline.first);
             return Self {
                 first: words.plain("headline-open"),
                 then: None,
                 stand: vec![words.say("stand-as-they-are", &values)],
             };
         }
-        said
+        headline
     }
 }
 
-/// So many remarks of one kind stand beside the headline; each is with its constituency too.
-const REMARKS: usize = 5;
+/// The maximum number of remarks of one kind below the headline. Each also appears with its constituency.
+const MAX_REMARKS: usize = 5;
 
-/// Up to so many constituencies or contests are named in the headline, and more are counted.
-const NAMED: usize = 3;
+/// The maximum number of constituencies or contests named in the headline. Above it, only their number is shown.
+const MAX_NAMED: usize = 3;
 
-/// A sentence for each tie that a lot or a ruling settled, unless the `first` words say so.
+/// Returns a sentence for each tie that was settled by lot or ruling, unless the headline `first` already mentions it.
 fn settled_ties(record: &Record, first: &str, words: &Words) -> Vec<String> {
     let outcomes = record.results.iter().flat_map(|result| &result.determinations).count();
     let by_lot = ["headline-elected-by-lot", "headline-president-by-lot"];
     let remark = |decision: &RecordedDecision| {
         let contest = record.election.contest(&decision.contest)?;
         let names = Names::of(&record.election, &contest.id, &decision.constituency, words).short();
-        let says_it =
+        let is_in_headline =
             |id| by_lot.iter().any(|key| first == words.say(key, &Values::default().text("option", names.option(id))));
-        if decision.question == QuestionKind::Reading || decision.among.iter().any(says_it) {
+        if decision.question == QuestionKind::Reading || decision.among.iter().any(is_in_headline) {
             return None;
         }
         let key = if decision.by == DecisionKind::Lot { "stand-lot" } else { "stand-ruling" };
-        let said = words.say(key, &names.several(&decision.among));
+        let sentence = words.say(key, &names.several(&decision.among));
         let place = titles::place(&record.election, contest, &decision.constituency, words);
-        Some(if outcomes > 1 { format!("{place}: {said}") } else { said })
+        Some(if outcomes > 1 { format!("{place}: {sentence}") } else { sentence })
     };
-    record.decisions.iter().filter_map(remark).take(REMARKS).collect()
+    record.decisions.iter().filter_map(remark).take(MAX_REMARKS).collect()
 }
 
-/// A sentence for each who is elected though more voted against all.
-fn behind_against_all(record: &Record, words: &Words) -> Vec<String> {
-    let all = rounds::in_order(record).into_iter();
+/// Returns a sentence for each winner who received fewer votes than "against all".
+fn against_all_remarks(record: &Record, words: &Words) -> Vec<String> {
+    let all = rounds::display_order(record).into_iter();
     let all: Vec<_> =
-        all.flat_map(|(_, contest, of)| of.determinations.iter().map(move |one| (contest, one))).collect();
-    let remark = |(contest, one): &(&Contest, &Determination)| {
-        let id = &one.constituency;
+        all.flat_map(|(_, contest, result)| result.determinations.iter().map(move |entry| (contest, entry))).collect();
+    let remark = |(contest, entry): &(&Contest, &Determination)| {
+        let id = &entry.constituency;
         let is_elected =
-            matches!(one.outcome, Outcome::Elected { .. }) && record.progress_in(&contest.id, id).is_none();
-        let flag = standing::against_all(one).filter(|_| is_elected)?;
-        let said = wording::step(flag, &Names::of(&record.election, &contest.id, id, words), words);
+            matches!(entry.outcome, Outcome::Elected { .. }) && record.progress_in(&contest.id, id).is_none();
+        let flag = standing::against_all_flag(entry).filter(|_| is_elected)?;
+        let sentence = wording::step(flag, &Names::of(&record.election, &contest.id, id, words), words);
         Some(if all.len() > 1 {
-            format!("{}: {said}", titles::place(&record.election, contest, id, words))
+            format!("{}: {sentence}", titles::place(&record.election, contest, id, words))
         } else {
-            said
+            sentence
         })
     };
-    all.iter().filter_map(remark).take(REMARKS).collect()
+    all.iter().filter_map(remark).take(MAX_REMARKS).collect()
 }
 
-/// What stands last of each constituency of a first round: its second round, once anything of that is counted.
+/// Returns the latest round in each constituency: the runoff if any of it is counted, or else the first round.
 fn last_rounds<'r>(
     record: &'r Record,
     first: &'r Contest,
     result: &'r ContestResult,
     seconds: &[(&'r Contest, &'r ContestResult)],
 ) -> Vec<(&'r Contest, &'r Determination)> {
-    let second_of = |constituency| {
+    let find_runoff = |constituency| {
         seconds.iter().find_map(|&(contest, result)| {
             let follows = contest.first_round() == Some(&first.id);
             follows.then(|| record.count_of(&contest.id, constituency))??;
-            Some((contest, result.determinations.iter().find(|one| one.constituency == *constituency)?))
+            Some((contest, result.determinations.iter().find(|entry| entry.constituency == *constituency)?))
         })
     };
-    result.determinations.iter().map(|one| second_of(&one.constituency).unwrap_or((first, one))).collect()
+    result.determinations.iter().map(|entry| find_runoff(&entry.constituency).unwrap_or((first, entry))).collect()
 }
 
-/// A chamber by its seats. While some are open, or nothing says whose they are, no party is called the first but one with a majority of all; and
-/// none where constituencies are missing.
-fn of_chamber(record: &Record, chamber: &Chamber, words: &Words) -> Headline {
+/// Builds the headline for a chamber. If seats are undecided or parties are unknown, only a party with an absolute
+/// majority is named. If constituencies are missing, no party is named.
+fn chamber_headline(record: &Record, chamber: &Chamber, words: &Words) -> Headline {
     let values = |seats: u64| Values::default().number("seats", seats, words).number("all", chamber.all, words);
     let open = chamber.all - chamber.filled;
     let filled = match chamber.kind {
-        _ if open == 0 && chamber.is_whole => "headline-all-filled",
+        _ if open == 0 && chamber.is_complete => "headline-all-filled",
         ContestKind::Custom(_) => "headline-filled",
         _ => "headline-deputies-elected",
     };
     let filled = words.say(filled, &values(chamber.filled));
     if matches!(State::of(record, None), State::Counting(_)) {
-        return if chamber.filled == 0 { counting(words) } else { Headline { stand: vec![filled], ..counting(words) } };
+        return if chamber.filled == 0 {
+            counting_headline(words)
+        } else {
+            Headline { stand: vec![filled], ..counting_headline(words) }
+        };
     }
     let first = match chamber.parties.as_slice() {
-        _ if !chamber.is_whole => filled,
+        _ if !chamber.is_complete => filled,
         [first, ..] if first.seats * 2 > chamber.all => {
             words.say("headline-majority", &values(first.seats).text("party", &first.name))
         }
-        _ if open > 0 || !chamber.is_by_parties => filled,
+        _ if open > 0 || !chamber.can_rank_parties => filled,
         [first, second, ..] if first.seats == second.seats => {
-            let level =
+            let tied =
                 chamber.parties.iter().filter(|party| party.seats == first.seats).map(|party| party.name.clone());
-            words.say("headline-no-first", &values(first.seats).names("option", level, words))
+            words.say("headline-no-first", &values(first.seats).names("option", tied, words))
         }
         [first, ..] => words.say("headline-most-seats", &values(first.seats).text("party", &first.name)),
         [] => filled,
     };
     let others = open.saturating_sub(chamber.vacant + chamber.runoffs.len() as u64);
     let others = (others > 0).then(|| words.say("stand-seats-open", &Values::default().number("seats", others, words)));
-    Headline { first, then: None, stand: runoffs(&chamber.runoffs, words).into_iter().chain(others).collect() }
+    Headline { first, then: None, stand: pending_runoffs(&chamber.runoffs, words).into_iter().chain(others).collect() }
 }
 
-/// Where a second round is still to be held.
-fn runoffs(places: &[String], words: &Words) -> Option<String> {
+/// Describes the runoffs that are still to be held.
+fn pending_runoffs(places: &[String], words: &Words) -> Option<String> {
     match places.len() {
         0 => None,
-        1..=NAMED => Some(words.say("stand-runoffs-in", &Values::default().names("places", places.to_vec(), words))),
+        1..=MAX_NAMED => {
+            Some(words.say("stand-runoffs-in", &Values::default().names("places", places.to_vec(), words)))
+        }
         many => Some(words.say("stand-runoffs", &Values::default().number("runoffs", many as u64, words))),
     }
 }
 
-/// What came of one contest among a few, with its title; nothing unless it is settled.
-fn of_contest(record: &Record, contest: &Contest, determination: &Determination, words: &Words) -> Option<String> {
+/// Describes the outcome of one contest among a few, with its title. Returns `None` unless it is settled.
+fn contest_sentence(
+    record: &Record,
+    contest: &Contest,
+    determination: &Determination,
+    words: &Words,
+) -> Option<String> {
     let names = Names::of(&record.election, &contest.id, &determination.constituency, words);
     let (key, values) = match &determination.outcome {
         Outcome::Elected { elected } if names.are_answers() => {
@@ -195,29 +207,35 @@ fn of_contest(record: &Record, contest: &Contest, determination: &Determination,
     Some(words.say(key, &values.text("title", title)))
 }
 
-/// Several contests, each for itself: what came of a few, else how many seats and questions are decided.
-fn of_contests(record: &Record, last: &[(&Contest, &Determination)], words: &Words) -> Headline {
+/// Builds the headline for several contests: each outcome if there are few, or else the number of seats and questions
+/// decided.
+fn multi_contest_headline(record: &Record, last: &[(&Contest, &Determination)], words: &Words) -> Headline {
     let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
-    let seats = |(_, one): &(&Contest, &Determination)| match &one.outcome {
+    let seats = |(_, entry): &(&Contest, &Determination)| match &entry.outcome {
         Outcome::Elected { elected } => Some(number(elected.len())),
         Outcome::Seats { seats, .. } => Some(seats.iter().map(ListSeats::taken).sum()),
         _ => None,
     };
-    let is_question = |(_, one): &&(&Contest, &Determination)| {
-        matches!(one.outcome, Outcome::Adopted | Outcome::NotAdopted | Outcome::NotValid)
+    let is_question = |(_, entry): &&(&Contest, &Determination)| {
+        matches!(entry.outcome, Outcome::Adopted | Outcome::NotAdopted | Outcome::NotValid)
     };
-    let adopted = last.iter().filter(|(_, one)| one.outcome == Outcome::Adopted).count();
+    let adopted = last.iter().filter(|(_, entry)| entry.outcome == Outcome::Adopted).count();
     let counted = last.iter().filter(|(contest, _)| record.progress(&contest.id).is_none());
-    let decided = counted.filter(|one| seats(one).is_some() || is_question(one)).count();
+    let decided = counted.filter(|entry| seats(entry).is_some() || is_question(entry)).count();
     let values = Values::default().number("all", number(last.len()), words);
     if last.iter().any(|(contest, _)| record.progress(&contest.id).is_some()) {
         let so_far = vec![words.say("headline-contests", &values.number("decided", number(decided), words))];
-        return if decided == 0 { counting(words) } else { Headline { stand: so_far, ..counting(words) } };
+        return if decided == 0 {
+            counting_headline(words)
+        } else {
+            Headline { stand: so_far, ..counting_headline(words) }
+        };
     }
-    let each =
-        last.iter().map(|(contest, one)| of_contest(record, contest, one, words).filter(|_| last.len() <= NAMED));
-    let asks = |(contest, one): &(&Contest, &Determination)| {
-        Names::of(&record.election, &contest.id, &one.constituency, words).are_answers()
+    let each = last
+        .iter()
+        .map(|(contest, entry)| contest_sentence(record, contest, entry, words).filter(|_| last.len() <= MAX_NAMED));
+    let has_answers = |(contest, entry): &(&Contest, &Determination)| {
+        Names::of(&record.election, &contest.id, &entry.constituency, words).are_answers()
     };
     let each: Option<Vec<String>> = each.collect();
     if last.iter().filter(is_question).count() == last.len() {
@@ -226,7 +244,9 @@ fn of_contests(record: &Record, last: &[(&Contest, &Determination)], words: &Wor
     }
     let first = if let Some(each) = each {
         each.join(" ")
-    } else if let Some(seats) = last.iter().map(|one| seats(one).filter(|_| !asks(one))).sum::<Option<u64>>() {
+    } else if let Some(seats) =
+        last.iter().map(|entry| seats(entry).filter(|_| !has_answers(entry))).sum::<Option<u64>>()
+    {
         words.say("headline-seats-decided", &values.number("seats", seats, words))
     } else {
         words.say("headline-contests", &values.number("decided", number(decided), words))
@@ -234,42 +254,53 @@ fn of_contests(record: &Record, last: &[(&Contest, &Determination)], words: &Wor
     Headline { first, ..Headline::default() }
 }
 
-fn counting(words: &Words) -> Headline {
+fn counting_headline(words: &Words) -> Headline {
     Headline { first: words.plain("headline-counting"), then: None, stand: vec![words.plain("stand-counting")] }
 }
 
-/// Constituencies whose parties nobody states: how many have a winner.
-fn of_constituencies(record: &Record, first: &Contest, last: &[(&Contest, &Determination)], words: &Words) -> Headline {
+/// Builds the headline for constituencies without party data, stating how many have a winner.
+fn constituencies_headline(
+    record: &Record,
+    first: &Contest,
+    last: &[(&Contest, &Determination)],
+    words: &Words,
+) -> Headline {
     let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
-    let decided = |(_, one): &&(&Contest, &Determination)| {
+    let decided = |(_, entry): &&(&Contest, &Determination)| {
         matches!(
-            one.outcome,
+            entry.outcome,
             Outcome::Elected { .. } | Outcome::Seats { .. } | Outcome::Adopted | Outcome::Leads { .. }
         )
     };
-    let of_them = last.iter().filter(decided).count();
-    let values = Values::default().number("decided", number(of_them), words).number("all", number(last.len()), words);
+    let decided_count = last.iter().filter(decided).count();
+    let values =
+        Values::default().number("decided", number(decided_count), words).number("all", number(last.len()), words);
     let key = match first.kind {
         ContestKind::Senate => "headline-senators",
         ContestKind::MajilisConstituency | ContestKind::Maslikhat { .. } => "headline-deputies",
-        _ if of_them == last.len() => "headline-all-constituencies",
+        _ if decided_count == last.len() => "headline-all-constituencies",
         _ => "headline-constituencies",
     };
-    let with = |is: fn(&Outcome) -> bool| last.iter().filter(move |(_, one)| is(&one.outcome));
+    let with = |is: fn(&Outcome) -> bool| last.iter().filter(move |(_, entry)| is(&entry.outcome));
     let waiting = titles::constituencies(with(|outcome| matches!(outcome, Outcome::Runoff { .. })), words);
     let void = titles::constituencies(with(|outcome| *outcome == Outcome::NotValid), words);
     let void = (!void.is_empty()).then(|| words.say("stand-no-quorum", &Values::default().names("list", void, words)));
-    let only = last.iter().find(decided).filter(|_| of_them == 1);
-    let senator = only.and_then(|(contest, one)| senator(record, contest, one, words));
+    let only = last.iter().find(decided).filter(|_| decided_count == 1);
+    let senator = only.and_then(|(contest, entry)| senator_sentence(record, contest, entry, words));
     Headline {
         first: senator.unwrap_or_else(|| words.say(key, &values)),
         then: None,
-        stand: void.into_iter().chain(runoffs(&waiting, words)).collect(),
+        stand: void.into_iter().chain(pending_runoffs(&waiting, words)).collect(),
     }
 }
 
-/// Who is elected to the Senate for a region.
-fn senator(record: &Record, contest: &Contest, determination: &Determination, words: &Words) -> Option<String> {
+/// Names the senator elected for a region.
+fn senator_sentence(
+    record: &Record,
+    contest: &Contest,
+    determination: &Determination,
+    words: &Words,
+) -> Option<String> {
     let Outcome::Elected { elected } = &determination.outcome else { return None };
     let region = contest.constituency(&determination.constituency).filter(|_| contest.kind == ContestKind::Senate)?;
     let names = Names::of(&record.election, &contest.id, &region.id, words);
@@ -277,12 +308,17 @@ fn senator(record: &Record, contest: &Contest, determination: &Determination, wo
     Some(words.say("headline-senator", &values.text("region", titles::constituency(region, words))))
 }
 
-/// One ballot paper for all voters.
-fn of_one(record: &Record, contest: &Contest, determination: &Determination, words: &Words) -> Headline {
+/// Builds the headline for an election with a single ballot paper.
+fn single_ballot_headline(
+    record: &Record,
+    contest: &Contest,
+    determination: &Determination,
+    words: &Words,
+) -> Headline {
     let names = Names::of(&record.election, &contest.id, &determination.constituency, words).short();
     let constituency = contest.constituency(&determination.constituency);
     let count = record.count_of(&contest.id, &determination.constituency);
-    let near = NearBar::of(determination);
+    let near = NearThreshold::find(determination);
     let then = |in_key: &str, out_key: &str| {
         near.as_ref().map(|near| {
             let values = Values::default().number("votes", near.votes, words);
@@ -292,8 +328,8 @@ fn of_one(record: &Record, contest: &Contest, determination: &Determination, wor
                 _ => out_key,
             };
             let colour = constituency.zip(count);
-            let colour =
-                colour.map_or(0, |(constituency, count)| colour_of(record, contest, constituency, count, &near.option));
+            let colour = colour
+                .map_or(0, |(constituency, count)| option_colour(record, contest, constituency, count, &near.option));
             (colour, names.option(&near.option), words.say(key, &values))
         })
     };
@@ -316,26 +352,28 @@ fn of_one(record: &Record, contest: &Contest, determination: &Determination, wor
                 .collect(),
         };
     }
-    let said = || wording::outcome(determination, &names, words);
+    let outcome_text = || wording::outcome(determination, &names, words);
     match &determination.outcome {
-        _ if wording::tie(determination, &names, words).is_some() => Headline { first: said(), ..Headline::default() },
+        _ if wording::tie(determination, &names, words).is_some() => {
+            Headline { first: outcome_text(), ..Headline::default() }
+        }
         _ if is_open(determination) => {
-            Headline { first: words.plain("headline-open"), then: None, stand: vec![said()] }
+            Headline { first: words.plain("headline-open"), then: None, stand: vec![outcome_text()] }
         }
         Outcome::Seats { seats, vacant } => {
             let all = seats.iter().map(ListSeats::taken).sum::<u64>() + vacant;
             let mut won: Vec<_> = seats.iter().filter(|list| list.seats > 0).collect();
             won.sort_by_key(|list| std::cmp::Reverse(list.taken()));
-            let Some(first) = won.first() else { return Headline { first: said(), ..Headline::default() } };
+            let Some(first) = won.first() else { return Headline { first: outcome_text(), ..Headline::default() } };
             let values = Values::default().number("seats", first.taken(), words).number("all", all, words);
-            let (level, behind) = won.split_at(won.partition_point(|list| list.taken() == first.taken()));
-            let key = if level.len() > 1 { "headline-no-first" } else { "headline-seats" };
+            let (tied, behind) = won.split_at(won.partition_point(|list| list.taken() == first.taken()));
+            let key = if tied.len() > 1 { "headline-no-first" } else { "headline-seats" };
             let say = |key: &str, lists: &[&ListSeats], seats: fn(&ListSeats) -> u64| {
-                let of = |list: &&ListSeats| {
+                let format_list = |list: &&ListSeats| {
                     format!("{}\u{a0}— {}", names.option(&list.option), numbers::whole(seats(list), words.language()))
                 };
-                let said: Vec<_> = lists.iter().filter(|list| seats(list) > 0).map(of).collect();
-                (!said.is_empty()).then(|| words.say(key, &Values::default().text("list", said.join(", "))))
+                let items: Vec<_> = lists.iter().filter(|list| seats(list) > 0).map(format_list).collect();
+                (!items.is_empty()).then(|| words.say(key, &Values::default().text("list", items.join(", "))))
             };
             let others = say("stand-others", behind, ListSeats::taken);
             let vacant = say("stand-vacant", &won, |list| list.vacant);
@@ -348,7 +386,7 @@ fn of_one(record: &Record, contest: &Contest, determination: &Determination, wor
             let below = (below > 0).then(|| words.say("stand-below", &Values::default().number("lists", below, words)));
             Headline {
                 first: words
-                    .say(key, &values.names("option", level.iter().map(|list| names.option(&list.option)), words)),
+                    .say(key, &values.names("option", tied.iter().map(|list| names.option(&list.option)), words)),
                 then: then("then-in", "then-out"),
                 stand: others.into_iter().chain(vacant).chain(below).collect(),
             }
@@ -361,8 +399,10 @@ fn of_one(record: &Record, contest: &Contest, determination: &Determination, wor
                 (false, true) => "headline-elected-by-lot",
             };
             let first = match elected.as_slice() {
-                [one] if !names.are_answers() => words.say(key, &Values::default().text("option", names.option(one))),
-                _ => said(),
+                [winner] if !names.are_answers() => {
+                    words.say(key, &Values::default().text("option", names.option(winner)))
+                }
+                _ => outcome_text(),
             };
             Headline { first, then: then("then-over-half", "then-short-of-half"), stand: Vec::new() }
         }
@@ -372,6 +412,6 @@ fn of_one(record: &Record, contest: &Contest, determination: &Determination, wor
         }
         Outcome::Adopted => Headline { first: words.plain("headline-adopted"), ..Headline::default() },
         Outcome::NotValid => Headline { first: words.plain("headline-no-quorum"), ..Headline::default() },
-        _ => Headline { first: said(), ..Headline::default() },
+        _ => Headline { first: outcome_text(), ..Headline::default() },
     }
 }

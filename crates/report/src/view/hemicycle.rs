@@ -1,14 +1,14 @@
-//! Seats drawn as a half circle, as parliaments sit.
+//! Lays out seats in a hemicycle.
 //!
-//! The same record must give the same bytes on every machine, and sines of floating-point numbers need not: positions are
-//! integers, found with the rational approximation of the sine that Bhaskara I gave, which is off by less than a thousandth
-//! and a half of the radius: invisible.
+//! The output must be identical on every machine, which floating-point sines do not guarantee. Positions are therefore
+//! computed in integers with Bhaskara I's rational approximation of the sine, whose error of about 0.15% of the radius
+//! is invisible.
 
 /// The radius of the outermost row.
-const OUTER: u64 = 1000;
+const OUTER_RADIUS: u64 = 1000;
 /// The radius of the innermost row.
-const INNER: u64 = 440;
-/// Room around the rows for half a seat.
+const INNER_RADIUS: u64 = 440;
+/// The margin around the rows, which fits half a seat.
 const MARGIN: u64 = 90;
 /// Half a turn in thousandths of a degree.
 const HALF_TURN: u64 = 180_000;
@@ -27,22 +27,21 @@ pub(crate) struct Hemicycle {
 
 /// One seat of the drawing.
 pub(crate) struct Seat {
-    /// Its centre from the left.
+    /// The distance of the centre from the left edge.
     pub(crate) x: u64,
-    /// Its centre from the top.
+    /// The distance of the centre from the top edge.
     pub(crate) y: u64,
-    /// Its colour: the number of the list in the order given, from 1; 0 where it is vacant.
+    /// The one-based index of the seat's list, or 0 if the seat is vacant.
     pub(crate) colour: usize,
 }
 
-/// The half circle for these numbers of seats, list by list from the left; `None` where there are too few or too many to
-/// draw.
+/// Lays out the seats of each list from left to right. Returns `None` if there are too few or too many to draw.
 pub(crate) fn draw(lists: &[u64], vacant: u64) -> Option<Hemicycle> {
     let total = lists.iter().try_fold(vacant, |sum, seats| sum.checked_add(*seats))?;
     if !(2..=1000).contains(&total) {
         return None;
     }
-    let rows = rows(total);
+    let rows = seats_per_row(total);
     let mut places: Vec<(u64, u64, u64)> = Vec::new();
     for (row, count) in rows.iter().enumerate() {
         let radius = radius(row, rows.len());
@@ -51,44 +50,50 @@ pub(crate) fn draw(lists: &[u64], vacant: u64) -> Option<Hemicycle> {
             places.push((angle, radius, index));
         }
     }
-    // From left to right; within one angle from the outside, so that a list's seats hang together.
+    // Sort from left to right, then from the outside in, so that each list's seats are contiguous.
     places.sort_by(|a, b| a.0.cmp(&b.0).then(b.1.cmp(&a.1)));
     let colours = lists.iter().zip(1..).flat_map(|(seats, colour)| (0..*seats).map(move |_| colour));
     let colours = colours.chain((0..vacant).map(|_| 0));
     let seats = places.iter().zip(colours).map(|((angle, radius, _), colour)| seat(*angle, *radius, colour)).collect();
-    let gap = if rows.len() > 1 { (OUTER - INNER) / u64::try_from(rows.len() - 1).ok()? } else { OUTER };
-    // Neighbours in a row stand about 3.14 radii / seats apart.
+    let gap =
+        if rows.len() > 1 { (OUTER_RADIUS - INNER_RADIUS) / u64::try_from(rows.len() - 1).ok()? } else { OUTER_RADIUS };
+    // Adjacent seats in a row are about 3.14 * radius / seats apart.
     let along = rows.iter().enumerate().map(|(row, count)| radius(row, rows.len()) * 314 / 100 / count.max(&1)).min();
     let size = gap.min(along.unwrap_or(gap)) * 43 / 100;
-    Some(Hemicycle { width: 2 * (OUTER + MARGIN), height: OUTER + 2 * MARGIN, radius: size.min(MARGIN - 5), seats })
+    Some(Hemicycle {
+        width: 2 * (OUTER_RADIUS + MARGIN),
+        height: OUTER_RADIUS + 2 * MARGIN,
+        radius: size.min(MARGIN - 5),
+        seats,
+    })
 }
 
 fn seat(angle: u64, radius: u64, colour: usize) -> Seat {
-    // From the left end: the angle grows clockwise over the top.
+    // The angle increases clockwise from the left end.
     let (x, left) = if angle <= HALF_TURN / 2 {
         (radius * cosine(angle) / 1_000_000, true)
     } else {
         (radius * cosine(HALF_TURN - angle) / 1_000_000, false)
     };
-    let centre = OUTER + MARGIN;
+    let centre = OUTER_RADIUS + MARGIN;
     let x = if left { centre - x } else { centre + x };
     Seat { x, y: centre - radius * sine(angle) / 1_000_000, colour }
 }
 
-/// The sine of an angle up to half a turn, in millionths.
+/// Returns the sine of an angle of up to half a turn, in millionths.
 fn sine(angle: u64) -> u64 {
     // In thousandths of a degree: 4 a (180 - a) / (40500 - a (180 - a)).
     let product = angle * (HALF_TURN - angle);
     4 * product * 1_000 / ((40_500_000_000 - product) / 1_000)
 }
 
-/// The cosine of an angle up to a quarter turn, in millionths.
+/// Returns the cosine of an angle of up to a quarter turn, in millionths.
 fn cosine(angle: u64) -> u64 {
     sine(HALF_TURN / 2 + angle)
 }
 
-/// How many seats each row has, the innermost first, in proportion to its length.
-fn rows(total: u64) -> Vec<u64> {
+/// Returns the number of seats in each row, innermost first, in proportion to the row's length.
+fn seats_per_row(total: u64) -> Vec<u64> {
     let count: usize = match total {
         0..=14 => 1,
         15..=34 => 2,
@@ -116,9 +121,9 @@ fn rows(total: u64) -> Vec<u64> {
 
 fn radius(row: usize, rows: usize) -> u64 {
     let number = |rows: usize| u64::try_from(rows).unwrap_or(0);
-    let out = ((OUTER - INNER) * number(row)).checked_div(number(rows.saturating_sub(1)));
-    // A single row stands a little inside the outermost one, where it leaves room for the number of seats.
-    out.map_or((OUTER * 4 + INNER) / 5, |out| INNER + out)
+    let out = ((OUTER_RADIUS - INNER_RADIUS) * number(row)).checked_div(number(rows.saturating_sub(1)));
+    // A single row is drawn slightly inside the outer radius, leaving room for the seat count.
+    out.map_or((OUTER_RADIUS * 4 + INNER_RADIUS) / 5, |out| INNER_RADIUS + out)
 }
 
 #[cfg(test)]
@@ -126,7 +131,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_seat_is_drawn_once_in_its_colour() {
+    fn draws_each_seat_once() {
         for total in 2..=600_u64 {
             let drawing = draw(&[total - 1], 1).unwrap();
             let colours: Vec<_> = drawing.seats.iter().map(|seat| seat.colour).collect();
@@ -150,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn the_sine_is_that_of_the_tables() {
+    fn sine_matches_reference_values() {
         let pairs = [(0, 0), (30_000, 500_000), (45_000, 707_107), (90_000, 1_000_000), (150_000, 500_000)];
         for (angle, expected) in pairs {
             assert!(sine(angle).abs_diff(expected) < 1_800, "{angle}");
@@ -158,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn a_single_seat_and_none_are_not_drawn() {
+    fn needs_at_least_two_seats() {
         assert!(draw(&[1], 0).is_none() && draw(&[], 0).is_none());
     }
 }

@@ -1,4 +1,4 @@
-//! The end of the page: what was found in the inputs, what was decided about it, the law, and the inputs themselves.
+//! The last part of the report page: findings, acceptances, decisions, legal parameters and input files.
 
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Severity, Source};
@@ -6,24 +6,24 @@ use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::text::Id;
 
 use crate::findings_csv;
-use crate::view::assumed;
+use crate::view::assumptions;
 use crate::view::mappings::MappingsView;
 use crate::view::titles::place;
 use saylau_record::record::{FindingsRecord, Record, is_table_row};
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words, numbers};
 
-/// What the page says about its sources.
+/// The view of a result's inputs.
 pub(crate) struct InputsView {
-    /// What nobody stated or confirmed.
+    /// The unconfirmed assumptions.
     pub(crate) assumed: Vec<String>,
-    /// What the result rests on, in one line.
+    /// One line that states what was guessed and what was checked.
     pub(crate) basis: String,
     pub(crate) counts: Vec<FindingRow>,
-    /// Said where no finding is to be listed.
+    /// The text shown if there are no findings to list.
     pub(crate) none: String,
     pub(crate) listed: Vec<ListedRow>,
-    /// Said where not all findings are listed.
+    /// The note shown if only some findings are listed.
     pub(crate) unlisted: Option<String>,
     pub(crate) rows_set_aside: Option<String>,
     pub(crate) acceptances: Vec<AcceptanceRow>,
@@ -34,14 +34,14 @@ pub(crate) struct InputsView {
     pub(crate) mappings: MappingsView,
 }
 
-/// How many findings of one code there are.
+/// The number of findings with one code.
 pub(crate) struct FindingRow {
-    /// The name of the severity for style sheets.
+    /// The CSS class of the severity.
     pub(crate) class: &'static str,
     pub(crate) heading: String,
     pub(crate) code: String,
 
-    /// The same in a few words: `3 problems · 2 accepted`.
+    /// The count as text, such as `3 problems · 2 accepted`.
     pub(crate) said: String,
 }
 
@@ -93,24 +93,28 @@ pub(crate) struct SourceRow {
 }
 
 impl InputsView {
-    pub(crate) fn of(record: &Record, words: &Words) -> Self {
-        let assumed = assumed::lines(record, words);
-        let is_clean = assumed.is_empty() && !assumed::has_flags(record);
+    pub(crate) fn new(record: &Record, words: &Words) -> Self {
+        let assumed = assumptions::lines(record, words);
+        let is_clean = assumed.is_empty() && !assumptions::has_flags(record);
         Self {
             none: words.plain(if is_clean { "findings-none" } else { "findings-no-warnings" }),
             assumed,
-            basis: assumed::basis(record, words),
-            acceptances: acceptances(record, words),
-            decisions: record.decisions.iter().map(|decision| decided(&record.election, decision, words)).collect(),
-            parameters: parameters(record, words),
+            basis: assumptions::basis(record, words),
+            acceptances: acceptance_rows(record, words),
+            decisions: record
+                .decisions
+                .iter()
+                .map(|decision| decision_row(&record.election, decision, words))
+                .collect(),
+            parameters: parameter_rows(record, words),
             edition_sha256: record.edition.sha256.clone(),
-            mappings: MappingsView::of(record, words),
-            ..Self::found(&record.findings, Some(&record.election), &record.sources, words)
+            mappings: MappingsView::new(record, words),
+            ..Self::from_findings(&record.findings, Some(&record.election), &record.sources, words)
         }
     }
 
-    /// What was found in the sources, and the sources; a vote has no more, and no election.
-    pub(crate) fn found(
+    /// Builds a view of only the findings and sources, which is all that a parliamentary vote has.
+    pub(crate) fn from_findings(
         findings: &FindingsRecord,
         election: Option<&Election>,
         sources: &[Source],
@@ -128,7 +132,7 @@ impl InputsView {
         Self {
             assumed: Vec::new(),
             basis: String::new(),
-            counts: counts(findings, words),
+            counts: count_rows(findings, words),
             none: words.plain("findings-none"),
             listed: listed_rows(findings, election, words),
             unlisted,
@@ -162,19 +166,19 @@ fn severity(severity: Severity, words: &Words) -> (String, &'static str) {
     (words.plain(&format!("severity-{name}")), name)
 }
 
-fn counts(findings: &FindingsRecord, words: &Words) -> Vec<FindingRow> {
+fn count_rows(findings: &FindingsRecord, words: &Words) -> Vec<FindingRow> {
     let row = |count: &saylau_record::record::FindingCount| {
         let class = findings_csv::severity_name(count.severity);
-        let say = |key: &str, found: u64| words.say(key, &Values::default().number("found", found, words));
-        let accepted = (count.accepted > 0).then(|| format!(" · {}", say("found-accepted", count.accepted)));
+        let format_count = |key: &str, found: u64| words.say(key, &Values::default().number("found", found, words));
+        let accepted = (count.accepted > 0).then(|| format!(" · {}", format_count("found-accepted", count.accepted)));
         FindingRow {
-            said: say(&format!("found-{class}"), count.found) + &accepted.unwrap_or_default(),
+            said: format_count(&format!("found-{class}"), count.found) + &accepted.unwrap_or_default(),
             class,
             heading: words.heading(&format!("finding-{}", count.code)),
             code: count.code.clone(),
         }
     };
-    findings.counts.iter().filter(|count| !assumed::is_told(&count.code, count.severity)).map(row).collect()
+    findings.counts.iter().filter(|count| !assumptions::is_always_shown(&count.code, count.severity)).map(row).collect()
 }
 
 fn listed_rows(findings: &FindingsRecord, election: Option<&Election>, words: &Words) -> Vec<ListedRow> {
@@ -183,7 +187,7 @@ fn listed_rows(findings: &FindingsRecord, election: Option<&Election>, words: &W
         ListedRow {
             class,
             severity,
-            place: listed.finding.place.as_ref().map(findings_csv::place).unwrap_or_default(),
+            place: listed.finding.place.as_ref().map(findings_csv::format_place).unwrap_or_default(),
             station: listed.finding.station.as_ref().map(Id::to_string).unwrap_or_default(),
             message: findings_csv::message(&listed.finding, election, words),
             accepted: listed.accepted,
@@ -192,12 +196,12 @@ fn listed_rows(findings: &FindingsRecord, election: Option<&Election>, words: &W
     findings
         .listed
         .iter()
-        .filter(|one| one.finding.severity != Severity::Note || !is_table_row(&one.finding.code))
+        .filter(|entry| entry.finding.severity != Severity::Note || !is_table_row(&entry.finding.code))
         .map(row)
         .collect()
 }
 
-fn acceptances(record: &Record, words: &Words) -> Vec<AcceptanceRow> {
+fn acceptance_rows(record: &Record, words: &Words) -> Vec<AcceptanceRow> {
     let language = words.language();
     let row = |acceptance: &saylau_tally::finding::Acceptance| AcceptanceRow {
         heading: words.heading(&format!("finding-{}", acceptance.code)),
@@ -214,7 +218,7 @@ fn acceptances(record: &Record, words: &Words) -> Vec<AcceptanceRow> {
     record.acceptances.iter().map(row).collect()
 }
 
-pub(crate) fn decided(election: &Election, decision: &RecordedDecision, words: &Words) -> DecisionRow {
+pub(crate) fn decision_row(election: &Election, decision: &RecordedDecision, words: &Words) -> DecisionRow {
     let language = words.language();
     let names = Names::of(election, &decision.contest, &decision.constituency, words);
     let kind = match decision.by {
@@ -232,13 +236,19 @@ pub(crate) fn decided(election: &Election, decision: &RecordedDecision, words: &
     }
 }
 
-fn parameters(record: &Record, words: &Words) -> Vec<ParameterRow> {
+fn parameter_rows(record: &Record, words: &Words) -> Vec<ParameterRow> {
     let row = |parameter: &saylau_tally::law::Parameter| ParameterRow {
         name: words.plain(&format!("parameter-{}", parameter.key)),
         value: wording::parameter(parameter, words),
         from: numbers::date(parameter.from, words.language()),
         source: parameter.source.clone(),
     };
-    // The list settings are worded with the rule.
-    record.edition.parameters.iter().filter(|one| one.key != saylau_tally::law::Edition::OWN_LISTS).map(row).collect()
+    // The list settings are described with the rule instead.
+    record
+        .edition
+        .parameters
+        .iter()
+        .filter(|entry| entry.key != saylau_tally::law::Edition::OWN_LISTS)
+        .map(row)
+        .collect()
 }

@@ -1,17 +1,17 @@
-//! The regions as tiles, and beside them the same in a list: by the share that decides, by who leads, by turnout; while stations are missing,
-//! by how many have reported.
+//! The tile map of regions and its accompanying list. It can show the decisive share, the leader, the turnout or the
+//! reporting progress.
 //!
-//! Every class is found with whole numbers, so a region with exactly 70 % is in the class that begins at 70 %.
+//! Classes are computed in integers, so a region with exactly 70% falls in the class that starts at 70%.
 
-use crate::view::accounts::together;
+use crate::view::accounts::sum_counts;
 use saylau_tally::count::{Account, ContestSums, Count};
 use saylau_tally::election::{Contest, Role};
 use saylau_tally::outcome::{Comparison, Determination, Outcome};
 use saylau_tally::text::Id;
 
-use crate::view::contest::{self, ballot_order, colour_of};
-use crate::view::near_bar::NearBar;
-use crate::view::regions::{all_ballots, base};
+use crate::view::contest::{self, ballot_order, option_colour};
+use crate::view::near_threshold::NearThreshold;
+use crate::view::regions::{base, base_is_all_ballots};
 use crate::view::standing;
 use crate::view::tiles::{self, Tile};
 use saylau_record::record::Record;
@@ -19,21 +19,21 @@ use saylau_words::Words;
 use saylau_words::numbers;
 use saylau_words::wording::Names;
 
-/// The map of a contest: the regions by one thing or another.
+/// The map of a contest, with all its display modes.
 pub(crate) struct MapView {
     pub(crate) modes: Vec<Mode>,
 }
 
-/// What the tiles show at a time.
+/// One display mode of the map.
 pub(crate) struct Mode {
     pub(crate) name: String,
     /// The regions in the order of the election.
     pub(crate) tiles: Vec<TileView>,
-    /// The classes in use, with their names in the style sheet.
+    /// The CSS class and label of each legend entry.
     pub(crate) legend: Vec<(String, String)>,
 }
 
-/// One region.
+/// The tile of one region.
 pub(crate) struct TileView {
     pub(crate) column: u8,
     pub(crate) row: u8,
@@ -41,29 +41,29 @@ pub(crate) struct TileView {
     pub(crate) id: String,
     pub(crate) name: String,
     pub(crate) short: &'static str,
-    /// The class in the style sheet; empty where there is no figure.
+    /// The CSS class, or an empty string if there is no figure.
     pub(crate) class: String,
     /// The share in per cent, or a dash.
     pub(crate) value: String,
-    /// The same in thousandths.
+    /// The share in thousandths.
     pub(crate) fill: u64,
-    /// What is said beside the share, such as who leads.
+    /// The label next to the share, such as the leader's name.
     pub(crate) beside: String,
 }
 
-/// A part of a whole in one region.
-type Part = Option<(u64, u64)>;
+/// The numerator and denominator of a region's share, if known.
+type Fraction = Option<(u64, u64)>;
 
-/// Shares above this many per cent, which only contradictory protocols have, share a class.
-const LARGEST: u64 = 999;
+/// The upper limit for percentages. Only inconsistent protocols can exceed it.
+const MAX_PERCENT: u64 = 999;
 
-/// How many classes a legend has.
+/// The number of classes in a legend.
 const CLASSES: u64 = 5;
 
 impl MapView {
-    /// The map, where the election's regions are known; `only` is the one determination of a contest with one ballot paper, and
-    /// without it there is turnout alone.
-    pub(crate) fn of(
+    /// Builds the map, or returns `None` if the election's regions are not recognised. `only` is the determination of a
+    /// contest with a single ballot paper; without it, the map shows no votes.
+    pub(crate) fn new(
         record: &Record,
         contest: &Contest,
         sums: &ContestSums,
@@ -71,50 +71,54 @@ impl MapView {
         words: &Words,
     ) -> Option<Self> {
         let places = tiles::tiles(&record.election)?;
-        let draw = |name: String, part: &dyn Fn(&Id) -> Part| Mode::shares(record, &places, name, part, None, words);
-        let reported = |region: &Id| reported(record, contest, sums, region);
+        let draw =
+            |name: String, part: &dyn Fn(&Id) -> Fraction| Mode::from_shares(record, &places, name, part, None, words);
+        let reported = |region: &Id| reporting_progress(record, contest, sums, region);
         let turnout = |region: &Id| {
-            let count = accounts(sums, region);
+            let count = region_accounts(sums, region);
             count.account(Account::Issued).zip(count.account(Account::OnList))
         };
         let mut modes = Vec::new();
         if record.progress(&contest.id).is_some() {
             modes.extend(draw(words.plain("map-reported"), &reported));
         }
-        modes.extend(only.and_then(|only| of_votes(record, contest, sums, only, &places, words)).into_iter().flatten());
+        modes.extend(
+            only.and_then(|only| vote_modes(record, contest, sums, only, &places, words)).into_iter().flatten(),
+        );
         modes.extend(draw(words.plain("column-turnout"), &turnout));
         (!modes.is_empty()).then_some(Self { modes })
     }
 }
 
 impl Mode {
-    /// The regions, the largest share first.
+    /// Returns the regions by decreasing share.
     pub(crate) fn ranked(&self) -> Vec<&TileView> {
         let mut tiles: Vec<_> = self.tiles.iter().collect();
         tiles.sort_by_key(|tile| std::cmp::Reverse(tile.fill));
         tiles
     }
 
-    /// The regions by a share of something in each; nothing where no region has any.
-    fn shares(
+    /// Builds a mode that shades each region by a share. Returns `None` if no region has one.
+    fn from_shares(
         record: &Record,
         places: &[Tile],
         name: String,
-        part: &dyn Fn(&Id) -> Part,
+        part: &dyn Fn(&Id) -> Fraction,
         bar: Option<Comparison>,
         words: &Words,
     ) -> Option<Self> {
         let regions = record.election.regions.iter();
-        let parts: Vec<Part> = regions.clone().map(|region| part(&region.id).filter(|(_, whole)| *whole > 0)).collect();
+        let parts: Vec<Fraction> =
+            regions.clone().map(|region| part(&region.id).filter(|(_, whole)| *whole > 0)).collect();
         let percents = parts.iter().flatten().map(|(part, whole)| percent(*part, *whole));
         let (start, width) = scale(percents.clone().min()?, percents.max()?);
         let class = |part: u64, whole: u64| ((percent(part, whole) - start) / width).min(CLASSES - 1) + 1;
         let tiles = regions.zip(places).zip(&parts).map(|((region, place), part)| {
-            let empty = empty(*place, &region.id, region.name.get(words.language()).to_owned(), words);
+            let empty = empty_tile(*place, &region.id, region.name.get(words.language()).to_owned(), words);
             match part {
                 Some((part, whole)) => TileView {
                     class: format!("q{}", class(*part, *whole)),
-                    value: contest::share(*part, *whole, bar, words),
+                    value: contest::format_share(*part, *whole, bar, words),
                     fill: numbers::permille(*part, *whole),
                     ..empty
                 },
@@ -128,8 +132,8 @@ impl Mode {
     }
 }
 
-/// By votes: the share of the option that the outcome hangs on, and who leads where that is not the same everywhere.
-fn of_votes(
+/// Builds the modes that show votes: the share of the decisive option, and the leader if that varies by region.
+fn vote_modes(
     record: &Record,
     contest: &Contest,
     sums: &ContestSums,
@@ -139,7 +143,7 @@ fn of_votes(
 ) -> Option<Vec<Mode>> {
     let constituency = contest.constituency(&only.constituency)?;
     let (nation, regions) = (sums.constituencies.get(&constituency.id)?, sums.regions.get(&constituency.id)?);
-    let (all, bar) = (all_ballots(only), contest::bar(only));
+    let (all, bar) = (base_is_all_ballots(only), contest::threshold(only));
     let share = |index: usize| {
         move |region: &Id| {
             let count = regions.get(region)?;
@@ -148,18 +152,19 @@ fn of_votes(
     };
     let place = |id: &Id| constituency.options.iter().position(|option| option.id == *id);
     let yes = constituency.options.iter().position(|option| option.role == Role::Yes);
-    let near = NearBar::of(only).filter(|_| yes.is_none()).and_then(|near| place(&near.option));
+    let near = NearThreshold::find(only).filter(|_| yes.is_none()).and_then(|near| place(&near.option));
     let first = yes.or_else(|| place(standing::leaders(constituency, nation).first()?.0));
     let names = Names::of(&record.election, &contest.id, &constituency.id, words).short();
-    let called = |index: &usize| names.option(&constituency.options[*index].id);
+    let option_name = |index: &usize| names.option(&constituency.options[*index].id);
     let mut shown: Vec<usize> = near.into_iter().chain(first).collect();
     shown.dedup();
-    let modes =
-        shown.iter().filter_map(|index| Mode::shares(record, places, called(index), &share(*index), bar, words));
+    let modes = shown
+        .iter()
+        .filter_map(|index| Mode::from_shares(record, places, option_name(index), &share(*index), bar, words));
     let mut modes: Vec<Mode> = modes.collect();
     let tiles = record.election.regions.iter().zip(places).map(|(region, place)| {
         let name = region.name.get(words.language()).to_owned();
-        let empty = empty(*place, &region.id, name, words);
+        let empty = empty_tile(*place, &region.id, name, words);
         let Some(count) = regions.get(&region.id) else { return (None, empty) };
         let order = ballot_order(constituency, count);
         let most = order.iter().map(|index| count.votes[*index]).max().unwrap_or(0);
@@ -167,13 +172,13 @@ fn of_votes(
         let [leader] = leading.as_slice() else {
             return (None, TileView { beside: words.plain("map-tie"), ..empty });
         };
-        let colour = colour_of(record, contest, constituency, nation, &constituency.options[*leader].id);
+        let colour = option_colour(record, contest, constituency, nation, &constituency.options[*leader].id);
         let base = base(count, all).unwrap_or(0);
         let tile = TileView {
             class: format!("tint p{colour}"),
-            value: contest::share(most, base, bar, words),
+            value: contest::format_share(most, base, bar, words),
             fill: numbers::permille(most, base),
-            beside: called(leader),
+            beside: option_name(leader),
             ..empty
         };
         (Some((colour, *leader)), tile)
@@ -183,30 +188,30 @@ fn of_votes(
     leaders.sort_unstable();
     leaders.dedup();
     if leaders.len() > 1 && !matches!(only.outcome, Outcome::Adopted | Outcome::NotAdopted) {
-        let legend = leaders.iter().map(|(colour, leader)| (format!("tint p{colour}"), called(leader))).collect();
+        let legend = leaders.iter().map(|(colour, leader)| (format!("tint p{colour}"), option_name(leader))).collect();
         modes.push(Mode { name: words.plain("column-leader"), tiles, legend });
     }
     Some(modes)
 }
 
-/// How many stations of a region have reported, of all of which anybody says that they are in it.
-fn reported(record: &Record, contest: &Contest, sums: &ContestSums, region: &Id) -> Part {
+/// Returns the number of a region's stations that have reported, and the number expected.
+fn reporting_progress(record: &Record, contest: &Contest, sums: &ContestSums, region: &Id) -> Fraction {
     let expected = record.expected.iter().find(|expected| expected.contest == contest.id)?;
-    // Where some of the missing have no region, how many a region lacks is not known.
+    // If a missing station has no region, the regional totals are unknown.
     if expected.missing.iter().any(|station| station.region.is_none()) {
         return None;
     }
     let missing = expected.missing.iter().filter(|station| station.region.as_ref() == Some(region)).count();
-    let counted = accounts(sums, region).stations;
+    let counted = region_accounts(sums, region).stations;
     Some((counted, counted.checked_add(u64::try_from(missing).ok()?)?))
 }
 
 fn percent(part: u64, whole: u64) -> u64 {
     let percent = u128::from(part) * 100 / u128::from(whole.max(1));
-    u64::try_from(percent).unwrap_or(LARGEST).min(LARGEST)
+    u64::try_from(percent).unwrap_or(MAX_PERCENT).min(MAX_PERCENT)
 }
 
-fn empty(place: Tile, id: &Id, name: String, words: &Words) -> TileView {
+fn empty_tile(place: Tile, id: &Id, name: String, words: &Words) -> TileView {
     TileView {
         column: place.column,
         row: place.row,
@@ -220,12 +225,12 @@ fn empty(place: Tile, id: &Id, name: String, words: &Words) -> TileView {
     }
 }
 
-/// The accounts of a region in all constituencies together.
-fn accounts(sums: &ContestSums, region: &Id) -> Count {
-    together(sums.regions.values().filter_map(|regions| regions.get(region)))
+/// Sums the accounts of a region over all constituencies.
+fn region_accounts(sums: &ContestSums, region: &Id) -> Count {
+    sum_counts(sums.regions.values().filter_map(|regions| regions.get(region)))
 }
 
-/// Where five classes begin and how wide each is, in per cent, so that all from `least` to `most` are in one.
+/// Returns the start and width, in per cent, of five classes that cover the range from `least` to `most`.
 fn scale(least: u64, most: u64) -> (u64, u64) {
     let widths = [1, 2, 5, 10, 20, 50, 100, 200];
     let scale = widths.map(|width| (least / width * width, width));
@@ -237,10 +242,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_classes_hold_every_share_and_begin_at_round_numbers() {
+    fn scale_covers_range_from_round_start() {
         assert_eq!([scale(70, 74), scale(70, 75), scale(43, 89), scale(0, 100)], [(70, 1), (70, 2), (40, 10), (0, 50)]);
         for least in 0..=100 {
-            for most in least..=LARGEST {
+            for most in least..=MAX_PERCENT {
                 let (start, width) = scale(least, most);
                 assert!(start <= least && most < start + CLASSES * width, "{least} to {most}");
             }

@@ -1,4 +1,4 @@
-//! Which column of a file became which figure, for readers: whoever has the file can look whether it is the right one.
+//! Shows which column each figure was read from, so that anyone with the file can check the mapping.
 
 use std::collections::BTreeSet;
 
@@ -11,89 +11,93 @@ use saylau_record::record::Record;
 use saylau_words::numbers;
 use saylau_words::{Values, Words};
 
-/// How many mappings the page shows; the record has all of them.
-const SHOWN: usize = 20;
+/// The maximum number of mappings on the page. The record has all of them.
+const MAX_MAPPINGS: usize = 20;
 
-/// How many files of one mapping are named.
-const FILES: usize = 3;
+/// The maximum number of files named for one mapping.
+const MAX_FILES: usize = 3;
 
-/// What the page says of the columns.
+/// The view of all column mappings.
 #[derive(Default)]
 pub(crate) struct MappingsView {
     pub(crate) mappings: Vec<MappingView>,
-    /// Said where not all are shown.
+    /// The note shown if some mappings are omitted.
     pub(crate) more: Option<String>,
 }
 
-/// One way of reading files.
+/// The view of one column mapping.
 pub(crate) struct MappingView {
-    /// The files that were read so.
+    /// The files that use this mapping.
     pub(crate) files: String,
-    /// What holds for all of its rows.
+    /// Notes that apply to the whole mapping.
     pub(crate) notes: Vec<String>,
     pub(crate) rows: Vec<MappingRow>,
 }
 
-/// One figure, or something that a row says.
+/// A figure or field, and its source.
 pub(crate) struct MappingRow {
     pub(crate) name: String,
-    /// Its identifier; empty where it has none.
+    /// The identifier, or an empty string if there is none.
     pub(crate) id: String,
-    /// The columns or texts it was read from.
+    /// The columns or cell values that it was read from.
     pub(crate) read: String,
 }
 
 impl MappingsView {
-    pub(crate) fn of(record: &Record, words: &Words) -> Self {
+    pub(crate) fn new(record: &Record, words: &Words) -> Self {
         let all = record.mappings.len();
-        let shown = record.mappings.iter().enumerate().take(SHOWN);
+        let shown = record.mappings.iter().enumerate().take(MAX_MAPPINGS);
         let whole = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
-        let values = Values::default().number("shown", whole(SHOWN), words).number("all", whole(all), words);
+        let values = Values::default().number("shown", whole(MAX_MAPPINGS), words).number("all", whole(all), words);
         Self {
-            mappings: shown.map(|(number, mapping)| of(record, whole(number), mapping, words)).collect(),
-            more: (all > SHOWN).then(|| words.say("mappings-more", &values)),
+            mappings: shown.map(|(number, mapping)| mapping_view(record, whole(number), mapping, words)).collect(),
+            more: (all > MAX_MAPPINGS).then(|| words.say("mappings-more", &values)),
         }
     }
 }
 
-fn of(record: &Record, number: u64, mapping: &Mapping, words: &Words) -> MappingView {
+fn mapping_view(record: &Record, number: u64, mapping: &Mapping, words: &Words) -> MappingView {
     let row = |name: String, id: &str, read: String| MappingRow { name, id: id.to_owned(), read };
-    let several = |columns: &[Column], between: &str| {
-        columns.iter().map(|column| said(column, mapping.layout, words)).collect::<Vec<_>>().join(between)
+    let join_columns = |columns: &[Column], between: &str| {
+        columns.iter().map(|column| describe_column(column, mapping.layout, words)).collect::<Vec<_>>().join(between)
     };
     let mut rows = Vec::new();
     for (meaning, columns) in &mapping.columns {
-        // Where the stations stand are columns even where a row of the table stands for one.
-        let ends = ["line", "first_station", "last_station"].contains(&meaning.name());
-        let layout = if ends { Layout::Wide } else { mapping.layout };
-        let read = columns.iter().map(|column| said(column, layout, words)).collect::<Vec<_>>();
+        // These three always refer to columns, even if the table is transposed.
+        let is_always_column = ["line", "first_station", "last_station"].contains(&meaning.name());
+        let layout = if is_always_column { Layout::Wide } else { mapping.layout };
+        let read = columns.iter().map(|column| describe_column(column, layout, words)).collect::<Vec<_>>();
         rows.push(row(words.plain(&format!("meaning-{}", meaning.name())), "", read.join(" / ")));
     }
     for (contest, column) in &mapping.constituencies {
-        rows.push(row(words.plain("meaning-constituency"), contest.as_str(), said(column, mapping.layout, words)));
+        rows.push(row(
+            words.plain("meaning-constituency"),
+            contest.as_str(),
+            describe_column(column, mapping.layout, words),
+        ));
     }
     for (id, name) in options(record, mapping, words) {
-        let column = mapping.options.get(&id).map(|column| said(column, mapping.layout, words));
+        let column = mapping.options.get(&id).map(|column| describe_column(column, mapping.layout, words));
         let texts = mapping.choices.iter().filter(|(_, meaning)| *meaning == id.as_str());
-        let texts = texts.map(|(text, _)| quoted(text, words));
+        let texts = texts.map(|(text, _)| quote(text, words));
         let read: Vec<String> = column.into_iter().chain(texts).collect();
         if !read.is_empty() {
             rows.push(row(name, id.as_str(), read.join("; ")));
         }
     }
     for account in Account::ALL {
-        let columns = mapping.accounts.get(&account).map(|columns| several(columns, " + "));
+        let columns = mapping.accounts.get(&account).map(|columns| join_columns(columns, " + "));
         let texts = mapping.choices.iter().filter(|(_, meaning)| *meaning == account.name());
-        let texts = texts.map(|(text, _)| quoted(text, words));
+        let texts = texts.map(|(text, _)| quote(text, words));
         let read: Vec<String> = columns.into_iter().chain(texts).collect();
         if !read.is_empty() {
             rows.push(row(words.plain(&format!("account-{}", account.name())), account.name(), read.join("; ")));
         }
     }
-    MappingView { files: files(record, number, words), notes: notes(record, mapping, words), rows }
+    MappingView { files: describe_files(record, number, words), notes: notes(record, mapping, words), rows }
 }
 
-/// The options that may be read so, in the order of the ballot papers, with their names.
+/// Returns the options that a mapping can refer to, with their names, in ballot order.
 fn options(record: &Record, mapping: &Mapping, words: &Words) -> Vec<(Id, String)> {
     let contests = record.election.contests.iter();
     let contests = contests.filter(|contest| mapping.contest.as_ref().is_none_or(|id| *id == contest.id));
@@ -103,11 +107,11 @@ fn options(record: &Record, mapping: &Mapping, words: &Words) -> Vec<(Id, String
     options.map(|option| (option.id.clone(), option.name.get(words.language()).to_owned())).collect()
 }
 
-/// The files that were read so: the first ones by name, the others by their number.
-fn files(record: &Record, number: u64, words: &Words) -> String {
-    let of_mapping = || record.sources.iter().filter(|source| source.mappings.contains(&number));
-    let named = of_mapping().take(FILES).map(|source| source.path.as_str()).collect::<Vec<_>>().join(", ");
-    match of_mapping().count().saturating_sub(FILES) {
+/// Names the first few files that use a mapping and counts the rest.
+fn describe_files(record: &Record, number: u64, words: &Words) -> String {
+    let mapped_sources = || record.sources.iter().filter(|source| source.mappings.contains(&number));
+    let named = mapped_sources().take(MAX_FILES).map(|source| source.path.as_str()).collect::<Vec<_>>().join(", ");
+    match mapped_sources().count().saturating_sub(MAX_FILES) {
         0 => named,
         more => {
             let more = numbers::whole(u64::try_from(more).unwrap_or(u64::MAX), words.language());
@@ -130,32 +134,32 @@ fn notes(record: &Record, mapping: &Mapping, words: &Words) -> Vec<String> {
         notes.push(words.say("mapping-contest", &values));
     }
     for condition in &mapping.only {
-        let texts = condition.values.iter().map(|text| quoted(text, words)).collect::<Vec<_>>().join(", ");
-        let column = said(&condition.column, mapping.layout, words);
+        let texts = condition.values.iter().map(|text| quote(text, words)).collect::<Vec<_>>().join(", ");
+        let column = describe_column(&condition.column, mapping.layout, words);
         notes.push(words.say("mapping-where", &Values::default().text("column", column).text("texts", texts)));
     }
     notes.extend(mapping.check.then(|| words.plain("mapping-check")));
     notes
 }
 
-fn quoted(text: &str, words: &Words) -> String {
+fn quote(text: &str, words: &Words) -> String {
     words.say("mapping-text", &Values::default().text("text", saylau_tally::text::visible(text)))
 }
 
-/// A column in words. In a table with a column a station it is a row.
-fn said(column: &Column, layout: Layout, words: &Words) -> String {
+/// Describes a column. In a table with one column per station, it is described as a row.
+fn describe_column(column: &Column, layout: Layout, words: &Words) -> String {
     if let Some(part) = &column.file {
-        let said = words.plain(match part.as_str() {
+        let label = words.plain(match part.as_str() {
             "folder" => "mapping-folder",
             "sheet" => "mapping-sheet",
             _ => "mapping-name",
         });
         return match &column.pattern {
-            Some(pattern) => format!("{said}: {pattern}"),
-            None => said,
+            Some(pattern) => format!("{label}: {pattern}"),
+            None => label,
         };
     }
-    let header = column.header.as_deref().map(|header| quoted(header, words));
+    let header = column.header.as_deref().map(|header| quote(header, words));
     let position = column.position.map(|position| {
         let key = if layout == Layout::Columns { "mapping-row" } else { "mapping-column" };
         words.say(key, &Values::default().number("position", position, words))

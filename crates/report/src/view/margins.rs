@@ -1,4 +1,4 @@
-//! A margin in one sentence: who is how many votes ahead, and what a few ballots would have changed.
+//! Describes a margin in one sentence: the lead in votes, and what a few ballots would have changed.
 
 use std::collections::BTreeMap;
 
@@ -9,22 +9,22 @@ use saylau_tally::law::Margin;
 use saylau_tally::outcome::{Determination, ListSeats, Outcome, QuestionKind};
 use saylau_tally::text::Id;
 
-use crate::view::contest::bar_of_list;
+use crate::view::contest::list_threshold;
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words};
 
-/// Who is how far ahead of whom.
+/// The lead of one option over another.
 pub(crate) struct Lead<'r> {
     first: &'r Id,
     second: &'r Id,
     pub(crate) votes: u64,
-    /// Whether it is the last of several seats that lies between them.
+    /// Whether the lead decides the last of several seats.
     last_seat: bool,
 }
 
 impl<'r> Lead<'r> {
-    /// Between the last who is elected by the most votes and the first who is not.
-    pub(crate) fn of(constituency: &'r Constituency, count: &Count, determination: &Determination) -> Option<Self> {
+    /// Returns the lead of the last winner over the first loser in a plurality contest.
+    pub(crate) fn new(constituency: &'r Constituency, count: &Count, determination: &Determination) -> Option<Self> {
         let Outcome::Elected { elected } = &determination.outcome else { return None };
         if determination.steps.last()?.key != "most-votes-elected" {
             return None;
@@ -39,7 +39,7 @@ impl<'r> Lead<'r> {
         Some(Self { first: &first.id, second: &second.id, votes, last_seat: elected.len() > 1 })
     }
 
-    pub(crate) fn say(&self, names: &Names, words: &Words) -> String {
+    pub(crate) fn describe(&self, names: &Names, words: &Words) -> String {
         let key = if self.last_seat { "close-last-seat" } else { "close-ahead" };
         let values =
             Values::default().text("first", names.option(self.first)).text("second", names.option(self.second));
@@ -47,8 +47,9 @@ impl<'r> Lead<'r> {
     }
 }
 
-/// The closest change of a constituency: how many votes lay before it, where that is a number of votes, and all of it in a sentence.
-pub(crate) fn closest(
+/// Describes the closest margin of a constituency. Returns the gap in votes, if it can be expressed in votes, and a
+/// sentence.
+pub(crate) fn describe_closest(
     constituency: &Constituency,
     count: &Count,
     determination: &Determination,
@@ -57,7 +58,7 @@ pub(crate) fn closest(
     words: &Words,
 ) -> (Option<u64>, String) {
     let votes = |votes: &[u64], option: &Id| {
-        let place = constituency.options.iter().position(|one| one.id == *option)?;
+        let place = constituency.options.iter().position(|entry| entry.id == *option)?;
         votes.get(place).copied()
     };
     let lead = match &margin.change {
@@ -65,19 +66,21 @@ pub(crate) fn closest(
             let several = matches!(&determination.outcome, Outcome::Elected { elected } if elected.len() > 1);
             let ahead = votes(&count.votes, from).zip(votes(&count.votes, to));
             let ahead = ahead.and_then(|(from, to)| from.checked_sub(to));
-            ahead.map(|votes| (votes, Lead { first: from, second: to, votes, last_seat: several }.say(names, words)))
-        }
-        Change::BelowBar { option } | Change::OverBar { option } => {
-            votes(&count.votes, option).and_then(|votes| from_bar(determination, option, votes)).map(|(met, votes)| {
-                let values = Values::default().text("option", names.option(option)).number("votes", votes, words);
-                (votes, words.say(if met { "close-over-bar" } else { "close-below-bar" }, &values))
+            ahead.map(|votes| {
+                (votes, Lead { first: from, second: to, votes, last_seat: several }.describe(names, words))
             })
         }
+        Change::BelowBar { option } | Change::OverBar { option } => votes(&count.votes, option)
+            .and_then(|votes| distance_to_threshold(determination, option, votes))
+            .map(|(met, votes)| {
+                let values = Values::default().text("option", names.option(option)).number("votes", votes, words);
+                (votes, words.say(if met { "close-over-bar" } else { "close-below-bar" }, &values))
+            }),
         Change::Seat { .. } | Change::Regions | Change::Quorum | Change::Nobody => None,
     };
     let then = Values::default()
         .number("ballots", margin.ballots, words)
-        .text("change", would(&determination.outcome, margin, names, words));
+        .text("change", describe_alternative(&determination.outcome, margin, names, words));
     let then = words.say("close-would", &then);
     match lead {
         Some((votes, lead)) => {
@@ -87,22 +90,24 @@ pub(crate) fn closest(
     }
 }
 
-/// Whether so many votes clear the bar that they were held against, and how many more or fewer they are than it asks.
-fn from_bar(determination: &Determination, option: &Id, votes: u64) -> Option<(bool, u64)> {
-    let of_votes = |key: &str| ["list-", "majority-", "question-"].iter().any(|prefix| key.starts_with(prefix));
-    let compared = determination.steps.iter().filter(|step| of_votes(&step.key)).filter_map(|step| step.comparison);
-    let comparison =
-        bar_of_list(determination, option).into_iter().chain(compared).find(|comparison| comparison.part == votes)?;
+/// Returns whether `votes` reach the threshold, and their distance from the number required.
+fn distance_to_threshold(determination: &Determination, option: &Id, votes: u64) -> Option<(bool, u64)> {
+    let is_vote_step = |key: &str| ["list-", "majority-", "question-"].iter().any(|prefix| key.starts_with(prefix));
+    let compared = determination.steps.iter().filter(|step| is_vote_step(&step.key)).filter_map(|step| step.comparison);
+    let comparison = list_threshold(determination, option)
+        .into_iter()
+        .chain(compared)
+        .find(|comparison| comparison.part == votes)?;
     Some((comparison.met, votes.abs_diff(comparison.bar.least(comparison.whole)?)))
 }
 
-/// What the law makes of the votes then, as the end of a sentence that begins with the ballots.
-fn would(before: &Outcome, margin: &Margin, names: &Names, words: &Words) -> String {
+/// Describes the outcome that a margin would produce, as the end of a sentence that starts with the number of ballots.
+fn describe_alternative(before: &Outcome, margin: &Margin, names: &Names, words: &Words) -> String {
     let options = |key: &str, ids: &[Id]| words.say(key, &names.several(ids));
     match &margin.outcome {
         Outcome::Elected { elected } => {
             let already = if let Outcome::Elected { elected } = before { &elected[..] } else { &[] };
-            let new: Vec<Id> = elected.iter().filter(|one| !already.contains(one)).cloned().collect();
+            let new: Vec<Id> = elected.iter().filter(|winner| !already.contains(winner)).cloned().collect();
             options(
                 if names.are_answers() { "would-answer" } else { "would-elect" },
                 if new.is_empty() { elected } else { &new },
@@ -125,7 +130,7 @@ fn would(before: &Outcome, margin: &Margin, names: &Names, words: &Words) -> Str
         Outcome::NotValid => words.plain("would-not-valid"),
         Outcome::Adopted => words.plain("would-adopt"),
         Outcome::NotAdopted => words.plain("would-reject"),
-        // What the law says, or a figure that is missing, is no tie.
+        // A question of interpretation or a missing figure is not a tie.
         Outcome::Unresolved { question } => match question.kind {
             QuestionKind::Reading | QuestionKind::MissingFigure => words.plain("would-open"),
             _ => words.plain("would-tie"),
@@ -134,7 +139,7 @@ fn would(before: &Outcome, margin: &Margin, names: &Names, words: &Words) -> Str
     }
 }
 
-/// Which list would have lost a seat to which, where nothing else would have changed.
+/// Returns the list that would lose a seat and the list that would gain it, if that is the only change.
 fn moved_seat<'s>(before: &'s [ListSeats], after: &'s [ListSeats]) -> Option<(&'s Id, &'s Id)> {
     let mut changed: BTreeMap<&Id, (u64, u64)> = before.iter().map(|list| (&list.option, (list.taken(), 0))).collect();
     for list in after {

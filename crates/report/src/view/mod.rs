@@ -1,34 +1,35 @@
-//! What a reader is shown of a record, in one language: worded, ordered and gathered into tables, but in no format.
+//! Format-independent views of a record, translated, sorted and arranged in tables.
 //!
-//! The page and the documents on paper are made from these views alone. No format knows the law, and no view knows a format.
+//! The report page and the printed documents are rendered from these views. Templates contain no legal logic, and views
+//! contain no markup.
 
 pub(crate) mod accounts;
-pub(crate) mod assumed;
-pub(crate) mod below;
+pub(crate) mod assumptions;
 pub(crate) mod chamber;
 pub(crate) mod closeness;
 pub(crate) mod commission;
+pub(crate) mod commission_decisions;
 pub(crate) mod contest;
 pub(crate) mod corrections;
-pub(crate) mod decided;
 pub(crate) mod deputies;
 pub(crate) mod facts;
 pub(crate) mod headline;
 pub(crate) mod hemicycle;
 pub(crate) mod inputs;
 pub(crate) mod law;
+pub(crate) mod live_count;
+pub(crate) mod lower_commissions;
 pub(crate) mod map;
 pub(crate) mod mappings;
 pub(crate) mod margins;
-pub(crate) mod near_bar;
+pub(crate) mod near_threshold;
 pub(crate) mod palette;
 pub(crate) mod parts;
+pub(crate) mod previous;
 pub(crate) mod quorum;
 pub(crate) mod ranked;
 pub(crate) mod regions;
 pub(crate) mod rounds;
-pub(crate) mod since;
-pub(crate) mod so_far;
 pub(crate) mod standing;
 pub(crate) mod status;
 pub(crate) mod steps;

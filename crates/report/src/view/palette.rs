@@ -1,16 +1,16 @@
-//! In which colour a party or a candidate is drawn.
+//! Assigns colours to parties and candidates.
 //!
-//! A colour is a number that a style sheet knows: 1 to 12, and 0 for those without one of their own. A party keeps its colour in every
-//! contest; without parties the colours follow the votes. A name or a figure always stands beside a colour.
+//! A colour is an index into the style sheet's palette: 1 to 12, or 0 for neutral. A party has the same colour in every
+//! contest. Without parties, colours are assigned by votes. A colour is always accompanied by a name or a figure.
 
 use std::fmt::Write as _;
 
 use saylau_tally::election::{BallotOption, Election, Role};
 
-/// How many colours there are besides the one of those without any.
+/// The number of colours, excluding the neutral one.
 const COLOURS: usize = 12;
 
-/// The colour of an option that is the `place`-th of its ballot, from 0, in the order in which the options are shown.
+/// Returns the colour of the option at the zero-based position `place` in display order.
 pub(crate) fn colour(election: &Election, option: &BallotOption, place: usize) -> usize {
     match option.role {
         Role::Yes => 1,
@@ -21,15 +21,16 @@ pub(crate) fn colour(election: &Election, option: &BallotOption, place: usize) -
                 let place = election.parties.iter().position(|party| party.id == *id);
                 place.map_or(0, |place| if place < COLOURS { place + 1 } else { 0 })
             }
-            // Beside parties with colours of their own, a colour by votes would be taken for a party.
+            // If there are parties, any other colour could be mistaken for a party's.
             None if !election.parties.is_empty() => 0,
             None => place % COLOURS + 1,
         },
     }
 }
 
-/// The colours that the election's file gives to parties, as a style sheet; the lightness is held to what is readable on the page's ground.
-pub(crate) fn own_colours(election: &Election) -> Option<String> {
+/// Returns a style sheet with the party colours from the election file. Their lightness is clamped to stay legible on
+/// the page background.
+pub(crate) fn party_colours_css(election: &Election) -> Option<String> {
     let mut style = String::new();
     for (party, number) in election.parties.iter().zip(1..=COLOURS) {
         if let Some(colour) = &party.color {

@@ -8,14 +8,14 @@ use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::text::visible;
 use saylau_words::{Words, numbers};
 
-use crate::view::{accounts, assumed, titles};
+use crate::view::{accounts, assumptions, titles};
 
 /// The summary table of one ballot paper.
 pub(crate) struct PartsTable {
-    /// The contest and the constituency, where the election has several.
+    /// The contest and constituency, if the election has several.
     pub(crate) place: Option<String>,
     pub(crate) head: Vec<String>,
-    /// Each begins with a name and ends with the votes. The total comes last.
+    /// The rows, each starting with a name and ending with the votes. The total comes last.
     pub(crate) rows: Vec<Vec<String>>,
 }
 
@@ -23,21 +23,23 @@ impl PartsTable {
     pub(crate) fn all(record: &Record, words: &Words) -> Vec<Self> {
         let parts: Vec<PartRow> = PartRow::all(record).collect();
         titles::papers(&record.election)
-            .filter_map(|(contest, paper)| Self::of(record, contest, paper, &parts, words))
+            .filter_map(|(contest, paper)| Self::new(record, contest, paper, &parts, words))
             .collect()
     }
 
-    fn of(record: &Record, contest: &Contest, paper: &Constituency, parts: &[PartRow], words: &Words) -> Option<Self> {
-        let own = parts.iter().filter(|row| *row.contest == contest.id && row.constituency == paper.id.as_str());
-        let mut counts: Vec<(String, &Count)> = own.map(|row| (visible(row.part).into_owned(), &row.count)).collect();
+    fn new(record: &Record, contest: &Contest, paper: &Constituency, parts: &[PartRow], words: &Words) -> Option<Self> {
+        let matching = parts.iter().filter(|row| *row.contest == contest.id && row.constituency == paper.id.as_str());
+        let mut counts: Vec<(String, &Count)> =
+            matching.map(|row| (visible(row.part).into_owned(), &row.count)).collect();
         if counts.is_empty() {
             return None;
         }
         let total = record.count_of(&contest.id, &paper.id)?;
         counts.push((words.plain("parts-total"), total));
-        // A commission signs nothing that was only assumed.
-        let is_assumed =
-            |account| matches!(account, Account::Invalid | Account::InBoxes) && assumed::lacks_invalid(record, contest);
+        // Omit assumed figures, since the commission signs this table.
+        let is_assumed = |account| {
+            matches!(account, Account::Invalid | Account::InBoxes) && assumptions::lacks_invalid(record, contest)
+        };
         let mut lines = accounts::rows(contest, total, words);
         lines.retain(|line| !is_assumed(line.account));
         let has_stations = are_stations(record, contest);

@@ -1,4 +1,4 @@
-//! The rounds of a ranked count: a sentence, a bar for each candidate, the table, and what happened in each round.
+//! The view of a ranked count: a summary, a bar for each candidate, a table of rounds and a narrative.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -13,21 +13,21 @@ use saylau_words::{Values, Words, numbers};
 
 use crate::view::palette;
 
-/// So many rounds fit across a sheet of paper or a screen.
-const SIDE_BY_SIDE: usize = 5;
+/// The number of rounds that fit across a sheet or screen.
+const ROUNDS_PER_TABLE: usize = 5;
 
 /// A ranked count.
 pub(crate) struct Ranked {
-    /// Who is elected in which round, and who led at first.
+    /// A sentence on who was elected in which round and who led on first preferences.
     pub(crate) summary: String,
     pub(crate) bars: Vec<Bar>,
-    /// Where the quota stands, in thousandths of the drawn length.
+    /// The position of the quota, in thousandths of the chart width.
     pub(crate) line: u64,
-    /// How the bars are read.
+    /// The chart legend.
     pub(crate) legend: String,
-    /// The rounds, a few to a table.
+    /// The rounds, split over several tables.
     pub(crate) tables: Vec<Table>,
-    /// What happened, a round each.
+    /// A description of each round.
     pub(crate) story: Vec<String>,
 }
 
@@ -35,66 +35,72 @@ pub(crate) struct Ranked {
 pub(crate) struct Bar {
     pub(crate) id: Id,
     pub(crate) name: String,
-    /// The round of their election or elimination, with their votes in it.
+    /// The round in which the candidate was elected or eliminated, and their votes in that round.
     pub(crate) mark: String,
     pub(crate) won: bool,
     pub(crate) colour: usize,
     pub(crate) votes: String,
     pub(crate) share: String,
-    /// The first preferences, and these with all transfers, in thousandths of the drawn length.
+    /// The first preferences, in thousandths of the chart width. `all` also includes transfers.
     pub(crate) first: u64,
     pub(crate) all: u64,
 }
 
-/// Rounds side by side.
+/// A table with a column for each round.
 pub(crate) struct Table {
     pub(crate) head: Vec<String>,
     pub(crate) rows: Vec<Row>,
 }
 
-/// A candidate, a reason for which votes are inactive, or the quota.
+/// A row for a candidate, a kind of inactive vote, or the quota.
 pub(crate) struct Row {
     pub(crate) name: String,
     pub(crate) is_candidate: bool,
     pub(crate) cells: Vec<Cell>,
 }
 
-/// The votes in one round; empty for somebody eliminated.
+/// The votes in one round. Empty for an eliminated candidate.
 #[derive(Clone, Default)]
 pub(crate) struct Cell {
     pub(crate) votes: String,
-    /// The change since the round before.
+    /// The change since the previous round.
     pub(crate) gain: String,
     pub(crate) elected: bool,
 }
 
 impl Ranked {
-    /// Nothing where there are no rounds, or while stations are missing: the rounds of some ballots say nothing of those of all.
-    pub(crate) fn of(record: &Record, contest: &Contest, of: &Determination, words: &Words) -> Option<Self> {
-        let constituency = contest.constituency(&of.constituency)?;
+    /// Returns `None` if there are no rounds or if stations are missing, since the rounds of a partial count are
+    /// meaningless.
+    pub(crate) fn new(
+        record: &Record,
+        contest: &Contest,
+        determination: &Determination,
+        words: &Words,
+    ) -> Option<Self> {
+        let constituency = contest.constituency(&determination.constituency)?;
         let (method, _) = contest.ranked_method(constituency)?;
-        let (first, last) = (of.rounds.first()?, of.rounds.last()?);
-        if record.progress_in(&contest.id, &constituency.id).is_some() || active(first) == 0 {
+        let (first, last) = (determination.rounds.first()?, determination.rounds.last()?);
+        if record.progress_in(&contest.id, &constituency.id).is_some() || active_votes(first) == 0 {
             return None;
         }
         let names = Names::of(&record.election, &contest.id, &constituency.id, words);
-        let telling = Telling { of, method, names, words };
-        let order = telling.order(constituency);
-        let longest = order.iter().map(|id| telling.fate(id).1).max().unwrap_or(0).max(last.quota);
+        let formatter = RoundFormatter { determination, method, names, words };
+        let order = formatter.order(constituency);
+        let longest = order.iter().map(|id| formatter.final_round(id).1).max().unwrap_or(0).max(last.quota);
         let length = longest.saturating_add(longest / 20);
         let bar = |(place, id): (usize, &&Id)| {
-            let (at, votes) = telling.fate(id);
-            let (round, firsts) = (&of.rounds[at], votes_of(first, id));
+            let (at, votes) = formatter.final_round(id);
+            let (round, firsts) = (&determination.rounds[at], votes_of(first, id));
             let won = round.elected.contains(id);
             let mark = match (won, round.eliminated.contains(id)) {
                 (true, _) => Some("ranked-mark-elected"),
                 (false, true) => Some("ranked-mark-eliminated"),
                 (false, false) => (at > 0).then_some("ranked-mark-last"),
             };
-            // A fraction takes the plural of two.
+            // Fractions use the same plural form as the number two.
             let whole = if votes.is_multiple_of(method.one()) { votes / method.one() } else { 2 };
             let values = Values::default().number("round", at as u64 + 1, words).number("votes", whole, words);
-            let values = values.text("votes", telling.votes(votes));
+            let values = values.text("votes", formatter.votes(votes));
             let option = constituency.option(id).filter(|_| won);
             Bar {
                 name: names.option(id),
@@ -102,27 +108,32 @@ impl Ranked {
                 mark: mark.map(|key| words.say(key, &values)).unwrap_or_default(),
                 won,
                 colour: option.map_or(0, |option| palette::colour(&record.election, option, place)),
-                votes: telling.votes(firsts),
-                share: numbers::percent(firsts, active(first), words.language()),
+                votes: formatter.votes(firsts),
+                share: numbers::percent(firsts, active_votes(first), words.language()),
                 first: numbers::permille(firsts, length),
                 all: numbers::permille(votes, length),
             }
         };
         Some(Self {
-            summary: telling.summary(first, &order),
+            summary: formatter.summary(first, &order),
             bars: order.iter().enumerate().map(bar).collect(),
             line: numbers::permille(last.quota, length),
-            legend: words.say("ranked-legend", &Values::default().text("quota", telling.votes(last.quota))),
-            tables: telling.table(&order).split(),
-            story: of.rounds.iter().zip(1..).map(|(round, number)| telling.story(round, number, &order)).collect(),
+            legend: words.say("ranked-legend", &Values::default().text("quota", formatter.votes(last.quota))),
+            tables: formatter.table(&order).split(),
+            story: determination
+                .rounds
+                .iter()
+                .zip(1..)
+                .map(|(round, number)| formatter.describe_round(round, number, &order))
+                .collect(),
         })
     }
 }
 
 impl Table {
-    /// Tables of about as many rounds each that fit side by side, each without those who are out.
+    /// Splits the table into parts of similar width that fit on a sheet, dropping empty rows from each.
     fn split(&self) -> Vec<Self> {
-        let width = self.head.len().div_ceil(self.head.len().div_ceil(SIDE_BY_SIDE));
+        let width = self.head.len().div_ceil(self.head.len().div_ceil(ROUNDS_PER_TABLE));
         let part = |from: usize| {
             let rounds = from..self.head.len().min(from + width);
             let row = |row: &Row| Row { name: row.name.clone(), cells: row.cells[rounds.clone()].to_vec(), ..*row };
@@ -133,7 +144,7 @@ impl Table {
     }
 }
 
-fn active(round: &RankedRound) -> u64 {
+fn active_votes(round: &RankedRound) -> u64 {
     round.votes.values().fold(0, |all, votes| all.saturating_add(*votes))
 }
 
@@ -141,15 +152,15 @@ fn votes_of(round: &RankedRound, id: &Id) -> u64 {
     round.votes.get(id).copied().unwrap_or(0)
 }
 
-struct Telling<'a> {
-    of: &'a Determination,
+struct RoundFormatter<'a> {
+    determination: &'a Determination,
     method: Method,
     names: Names<'a>,
     words: &'a Words,
 }
 
-impl Telling<'_> {
-    /// Whole votes have no decimals, and all others every decimal that the method keeps.
+impl RoundFormatter<'_> {
+    /// Formats votes. Whole numbers have no decimals, and all others have the method's full precision.
     fn votes(&self, units: u64) -> String {
         let language = self.words.language();
         let whole = numbers::whole(units / self.method.one(), language);
@@ -161,21 +172,22 @@ impl Telling<'_> {
         }
     }
 
-    /// The round in which a candidate was elected or eliminated, else the last; and their votes in it.
-    fn fate(&self, id: &Id) -> (usize, u64) {
-        let rounds = &self.of.rounds;
+    /// Returns the round in which a candidate was elected or eliminated (or else the last round), and their votes in
+    /// it.
+    fn final_round(&self, id: &Id) -> (usize, u64) {
+        let rounds = &self.determination.rounds;
         let at = rounds.iter().position(|round| round.elected.contains(id) || round.eliminated.contains(id));
         let at = at.unwrap_or(rounds.len() - 1);
         (at, votes_of(&rounds[at], id))
     }
 
-    /// The elected in their order, then the others by how long they stayed.
+    /// Returns the winners in order of election, followed by the others, last eliminated first.
     fn order<'c>(&self, constituency: &'c Constituency) -> Vec<&'c Id> {
-        let elected: Vec<&Id> = self.of.rounds.iter().flat_map(|round| &round.elected).collect();
+        let elected: Vec<&Id> = self.determination.rounds.iter().flat_map(|round| &round.elected).collect();
         let ids = constituency.options.iter().map(|option| &option.id);
-        let mut order: Vec<&Id> = ids.filter(|id| self.of.rounds[0].votes.contains_key(*id)).collect();
+        let mut order: Vec<&Id> = ids.filter(|id| self.determination.rounds[0].votes.contains_key(*id)).collect();
         order.sort_by_cached_key(|id| {
-            (elected.iter().position(|one| one == id).unwrap_or(usize::MAX), Reverse(self.fate(id)))
+            (elected.iter().position(|winner| winner == id).unwrap_or(usize::MAX), Reverse(self.final_round(id)))
         });
         order
     }
@@ -186,16 +198,16 @@ impl Telling<'_> {
         let leaders: Vec<Id> = order.iter().filter(|id| votes_of(first, id) == most).map(|id| (*id).clone()).collect();
         let led = self.names.several(&leaders).text("votes", self.votes(most));
         let led = words.say("ranked-led", &led);
-        let Outcome::Elected { elected } = &self.of.outcome else { return led };
+        let Outcome::Elected { elected } = &self.determination.outcome else { return led };
         let in_round = |id: &Id| {
             let values = Values::default().text("option", self.names.option(id));
-            words.say("ranked-in-round", &values.number("round", self.fate(id).0 as u64 + 1, words))
+            words.say("ranked-in-round", &values.number("round", self.final_round(id).0 as u64 + 1, words))
         };
         elected.iter().map(in_round).chain([led]).collect::<Vec<_>>().join(" ")
     }
 
     fn table(&self, order: &[&Id]) -> Table {
-        let (rounds, words) = (&self.of.rounds, self.words);
+        let (rounds, words) = (&self.determination.rounds, self.words);
         let row = |name: String, id: Option<&Id>, gains: bool, votes: &dyn Fn(&RankedRound) -> Option<u64>| {
             let cell = |(at, round): (usize, &RankedRound)| {
                 let Some(now) = votes(round) else { return Cell::default() };
@@ -218,7 +230,7 @@ impl Telling<'_> {
             .iter()
             .map(|id| row(self.names.option(id), Some(id), true, &|round| round.votes.get(*id).copied()))
             .collect();
-        rows.push(row(words.plain("ranked-active"), None, false, &|round| Some(active(round))));
+        rows.push(row(words.plain("ranked-active"), None, false, &|round| Some(active_votes(round))));
         rows.push(row(words.plain("ranked-quota"), None, false, &|round| Some(round.quota)));
         for reason in rounds.iter().flat_map(|round| round.inactive.keys()).collect::<BTreeSet<_>>() {
             let name = words.plain(&format!("ranked-inactive-{}", reason.name()));
@@ -229,22 +241,22 @@ impl Telling<'_> {
         Table { head: head.collect(), rows }
     }
 
-    fn story(&self, round: &RankedRound, number: u64, order: &[&Id]) -> String {
+    fn describe_round(&self, round: &RankedRound, number: u64, order: &[&Id]) -> String {
         let words = self.words;
         let with_votes = |id: &Id| format!("{} ({})", self.names.option(id), self.votes(votes_of(round, id)));
-        let of = |key: &str, ids: &[Id]| {
+        let describe_group = |key: &str, ids: &[Id]| {
             (!ids.is_empty())
                 .then(|| words.say(key, &Values::default().names("list", ids.iter().map(with_votes), words)))
         };
         let (with_quota, left): (Vec<Id>, Vec<Id>) =
             round.elected.iter().cloned().partition(|id| votes_of(round, id) >= round.quota);
-        let mut said: Vec<String> = of("ranked-elected", &with_quota).into_iter().collect();
-        said.extend(self.ties(number));
-        said.extend(of("ranked-elected-without-quota", &left));
-        said.extend(of("ranked-eliminated", &round.eliminated));
+        let mut sentences: Vec<String> = describe_group("ranked-elected", &with_quota).into_iter().collect();
+        sentences.extend(self.ties(number));
+        sentences.extend(describe_group("ranked-elected-without-quota", &left));
+        sentences.extend(describe_group("ranked-eliminated", &round.eliminated));
         for from in order.iter().filter(|id| round.transfers.contains_key(**id) && !round.eliminated.contains(id)) {
             let surplus = self.votes(votes_of(round, from).saturating_sub(round.quota));
-            said.push(words.say(
+            sentences.push(words.say(
                 "ranked-surplus",
                 &Values::default().text("option", self.names.option(from)).text("votes", surplus),
             ));
@@ -257,21 +269,26 @@ impl Telling<'_> {
             Some(format!("{name}\u{a0}+{}", self.votes(got)))
         });
         let gains = gains.collect::<Vec<_>>().join("; ");
-        said.extend((!gains.is_empty()).then(|| words.say("ranked-transfers", &Values::default().text("list", gains))));
-        format!("{}. {}", words.say("ranked-round", &Values::default().number("round", number, words)), said.join(" "))
+        sentences
+            .extend((!gains.is_empty()).then(|| words.say("ranked-transfers", &Values::default().text("list", gains))));
+        format!(
+            "{}. {}",
+            words.say("ranked-round", &Values::default().number("round", number, words)),
+            sentences.join(" ")
+        )
     }
 
-    /// The steps about the ties of a round, each with the lot or the ruling that follows it.
+    /// Describes the ties in a round, each followed by the lot or ruling that settled it.
     fn ties(&self, number: u64) -> Vec<String> {
-        let (mut said, mut here) = (Vec::new(), false);
-        for step in &self.of.steps {
+        let (mut sentences, mut in_round) = (Vec::new(), false);
+        for step in &self.determination.steps {
             if !step.key.starts_with("decided-by-") {
-                here = step.key != "ranked-elected" && step.values.get("round") == Some(&Value::Number(number));
+                in_round = step.key != "ranked-elected" && step.values.get("round") == Some(&Value::Number(number));
             }
-            if here {
-                said.push(wording::step(step, &self.names, self.words));
+            if in_round {
+                sentences.push(wording::step(step, &self.names, self.words));
             }
         }
-        said
+        sentences
     }
 }

@@ -1,31 +1,31 @@
-//! The votes of a nationwide contest region by region.
+//! The votes of a national contest by region.
 
 use saylau_tally::count::{Account, ContestSums, Count};
 use saylau_tally::election::Contest;
 use saylau_tally::outcome::Determination;
 use saylau_tally::text::Id;
 
-use crate::view::contest::{bar, region_name, share};
+use crate::view::contest::{format_share, region_name, threshold};
 use saylau_record::record::Record;
 use saylau_words::numbers;
 use saylau_words::{Values, Words};
 
-/// How many options have a column; a sheet of paper has no room for more, and `results.csv` has all.
-const COLUMNS: u64 = 10;
+/// The maximum number of option columns that fit on a sheet. `results.csv` has all options.
+const MAX_COLUMNS: u64 = 10;
 
 /// Votes by region.
 pub(crate) struct RegionTable {
     pub(crate) options: Vec<String>,
-    /// Said where some options have no column.
+    /// The note shown if some options are omitted.
     pub(crate) shortened: Option<String>,
-    /// Whether the stations of any region are known.
+    /// Whether any region has more than one station row.
     pub(crate) has_stations: bool,
     /// Whether any region has a turnout.
     pub(crate) has_turnout: bool,
     pub(crate) rows: Vec<RegionRow>,
 }
 
-/// One region.
+/// The row of one region.
 pub(crate) struct RegionRow {
     /// The region's identifier.
     pub(crate) id: String,
@@ -33,7 +33,7 @@ pub(crate) struct RegionRow {
     pub(crate) stations: String,
     pub(crate) stations_number: u64,
     pub(crate) turnout: String,
-    /// For each option with a column: its votes, their number, and their share in the region.
+    /// A cell for each option that has a column.
     pub(crate) cells: Vec<RegionCell>,
 }
 
@@ -41,12 +41,12 @@ pub(crate) struct RegionRow {
 pub(crate) struct RegionCell {
     pub(crate) votes: String,
     pub(crate) share: String,
-    /// Whether it has the most votes of the region.
+    /// Whether the option has the most votes in the region.
     pub(crate) leads: bool,
 }
 
 impl RegionTable {
-    pub(crate) fn of(
+    pub(crate) fn new(
         record: &Record,
         contest: &Contest,
         sums: &ContestSums,
@@ -58,10 +58,10 @@ impl RegionTable {
         let nation = sums.constituencies.get(&constituency.id)?;
         let mut order: Vec<usize> = (0..constituency.options.len()).collect();
         order.sort_by(|a, b| nation.votes[*b].cmp(&nation.votes[*a]));
-        order.truncate(usize::try_from(COLUMNS).unwrap_or(usize::MAX));
+        order.truncate(usize::try_from(MAX_COLUMNS).unwrap_or(usize::MAX));
         let named = record.election.regions.iter().map(|region| &region.id).filter(|id| regions.contains_key(*id));
         let unnamed = regions.keys().filter(|id| record.election.regions.iter().all(|region| &region.id != *id));
-        let (all_ballots, bar) = (all_ballots(determination), bar(determination));
+        let (all_ballots, bar) = (base_is_all_ballots(determination), threshold(determination));
         let row = |id: &Id| {
             let count = &regions[id];
             let base = base(count, all_ballots).unwrap_or(0);
@@ -70,7 +70,7 @@ impl RegionTable {
                 let number = count.votes[*index];
                 RegionCell {
                     votes: numbers::whole(number, words.language()),
-                    share: share(number, base, bar, words),
+                    share: format_share(number, base, bar, words),
                     leads: number == most && most > 0,
                 }
             };
@@ -88,7 +88,7 @@ impl RegionTable {
         Some(Self {
             options: order.iter().map(name).collect(),
             shortened: (order.len() < constituency.options.len())
-                .then(|| words.say("regions-shortened", &Values::default().number("columns", COLUMNS, words))),
+                .then(|| words.say("regions-shortened", &Values::default().number("columns", MAX_COLUMNS, words))),
             has_stations: rows.iter().any(|row| row.stations_number > 1),
             has_turnout: rows.iter().any(|row| !row.turnout.is_empty()),
             rows,
@@ -96,12 +96,12 @@ impl RegionTable {
     }
 }
 
-/// Whether shares are taken of all ballots and not of the votes.
-pub(crate) fn all_ballots(determination: &Determination) -> bool {
+/// Returns `true` if shares are relative to all ballots rather than to the votes.
+pub(crate) fn base_is_all_ballots(determination: &Determination) -> bool {
     determination.steps.iter().any(|step| step.key.starts_with("base-ballots"))
 }
 
-/// What shares are taken of in a region: the same as in the nation.
+/// Returns the base of a region's shares, defined in the same way as nationally.
 pub(crate) fn base(count: &Count, all_ballots: bool) -> Option<u64> {
     let votes = count.votes_cast().ok()?;
     if !all_ballots {

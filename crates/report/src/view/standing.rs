@@ -1,4 +1,4 @@
-//! The outcome of a constituency as far as its count allows to speak of one: who leads while stations are missing.
+//! Describes the outcome of a constituency, or its leader while stations are missing.
 
 use saylau_tally::count::Count;
 use saylau_tally::election::{Constituency, Contest, Role};
@@ -10,17 +10,17 @@ use saylau_record::record::Record;
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words};
 
-/// The outcome of a constituency in one sentence, or who leads.
-pub(crate) fn outcome(record: &Record, of: &Contest, determination: &Determination, words: &Words) -> String {
-    let contest = &of.id;
+/// Describes the outcome of a constituency in one sentence, or its leader if the count is incomplete.
+pub(crate) fn outcome(record: &Record, contest: &Contest, determination: &Determination, words: &Words) -> String {
+    let contest_id = &contest.id;
     let id = &determination.constituency;
-    let names = Names::of(&record.election, contest, id, words);
-    match (record.progress_in(contest, id), record.count_of(contest, id)) {
+    let names = Names::of(&record.election, contest_id, id, words);
+    match (record.progress_in(contest_id, id), record.count_of(contest_id, id)) {
         (None, count) => {
-            let outcome = led_to_second(record, of, determination, &names, words)
+            let outcome = describe_first_round(record, contest, determination, &names, words)
                 .unwrap_or_else(|| wording::outcome(determination, &names, words));
-            // Beside others that are still counted it must be seen that this one is not.
-            match count.filter(|_| record.progress(contest).is_some()) {
+            // Other constituencies are still being counted, so show that this one is complete.
+            match count.filter(|_| record.progress(contest_id).is_some()) {
                 Some(count) => {
                     let all =
                         saylau_record::state::Progress { counted: count.stations, stations: Some(count.stations) };
@@ -31,15 +31,19 @@ pub(crate) fn outcome(record: &Record, of: &Contest, determination: &Determinati
         }
         (Some(_), None) => words.plain("leads-not-reported"),
         (Some(progress), Some(count)) => {
-            let lead = of.constituency(id).map(|constituency| lead(constituency, count, words)).unwrap_or_default();
-            let by = of.ranked_reading().map(|_| format!(" {}", words.plain("ranked-first-only"))).unwrap_or_default();
-            format!("{}. {lead}{by}", status::progress(progress, words))
+            let lead = contest
+                .constituency(id)
+                .map(|constituency| describe_lead(constituency, count, words))
+                .unwrap_or_default();
+            let ranked_note =
+                contest.ranked_reading().map(|_| format!(" {}", words.plain("ranked-first-only"))).unwrap_or_default();
+            format!("{}. {lead}{ranked_note}", status::progress(progress, words))
         }
     }
 }
 
-/// What is said of a first round whose second has been held.
-fn led_to_second(
+/// Describes a first round whose runoff has been held.
+fn describe_first_round(
     record: &Record,
     first: &Contest,
     determination: &Determination,
@@ -47,11 +51,11 @@ fn led_to_second(
     words: &Words,
 ) -> Option<String> {
     let Outcome::Runoff { between } = &determination.outcome else { return None };
-    rounds::held_after(record, first, &determination.constituency)?;
+    rounds::counted_runoff(record, first, &determination.constituency)?;
     Some(words.say("outcome-led-to-runoff", &names.several(between)))
 }
 
-/// Those who can win with the most votes so far.
+/// Returns the options other than "against all", by decreasing votes.
 pub(crate) fn leaders<'a>(constituency: &'a Constituency, count: &Count) -> Vec<(&'a Id, u64)> {
     let options = constituency.options.iter().zip(&count.votes);
     let mut ranked: Vec<_> = options.filter(|(option, _)| option.role != Role::AgainstAll).collect();
@@ -59,13 +63,13 @@ pub(crate) fn leaders<'a>(constituency: &'a Constituency, count: &Count) -> Vec<
     ranked.into_iter().map(|(option, votes)| (&option.id, *votes)).collect()
 }
 
-/// The remark that more voted against all than for the leader, where it is so.
-pub(crate) fn against_all(determination: &Determination) -> Option<&Step> {
+/// Returns the flag that "against all" has more votes than the leader, if it is set.
+pub(crate) fn against_all_flag(determination: &Determination) -> Option<&Step> {
     determination.flags.iter().find(|flag| flag.key == "against-all-leads")
 }
 
-/// Who leads, and by how much.
-pub(crate) fn lead(constituency: &Constituency, count: &Count, words: &Words) -> String {
+/// Describes the leader and the size of the lead.
+pub(crate) fn describe_lead(constituency: &Constituency, count: &Count, words: &Words) -> String {
     let name = |id: &Id| constituency.option(id).map_or("", |option| option.name.get(words.language())).to_owned();
     let ranked = leaders(constituency, count);
     let Some(&(first, most)) = ranked.first().filter(|(_, votes)| *votes > 0) else {

@@ -1,20 +1,20 @@
-//! What a result is called, in words, and what is open about it.
+//! Describes the status of a result and anything that is unresolved.
 
 use saylau_tally::election::Contest;
 use saylau_tally::finding::Severity;
 
-use crate::view::decided::LeftOut;
+use crate::view::commission_decisions::OmittedStations;
 use crate::view::{contest, titles};
 use saylau_record::record::Record;
 use saylau_record::state::{Progress, State};
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words};
 
-/// What a result is called.
+/// Returns the status label of a result.
 pub(crate) fn label(record: &Record, state: &State, words: &Words) -> String {
     match state {
         State::Counting(progress) => self::progress(*progress, words),
-        State::OtherEdition { edition } => what_if(edition, words),
+        State::OtherEdition { edition } => other_edition_label(edition, words),
         State::Open => words.plain("state-open"),
         State::Certified { signed, members } => {
             let values = Values::default().number("signed", *signed, words).number("members", *members, words);
@@ -25,12 +25,12 @@ pub(crate) fn label(record: &Record, state: &State, words: &Words) -> String {
     }
 }
 
-/// A result by another edition of the law than the one in force.
-pub(crate) fn what_if(edition: &str, words: &Words) -> String {
+/// Returns the label of a result that is decided under an edition of the law that was not in force.
+pub(crate) fn other_edition_label(edition: &str, words: &Words) -> String {
     words.say("state-other-edition", &Values::default().text("name", edition))
 }
 
-/// How many stations are in.
+/// Describes how many stations have reported.
 pub(crate) fn progress(progress: Progress, words: &Words) -> String {
     let values = Values::default().number("counted", progress.counted, words);
     match progress.stations {
@@ -39,34 +39,35 @@ pub(crate) fn progress(progress: Progress, words: &Words) -> String {
     }
 }
 
-/// What is said on every sheet of a result that is not final.
+/// Returns the banner printed on every sheet of a result that is not final.
 pub(crate) fn banner(record: &Record, words: &Words) -> Option<String> {
     let state = State::of(record, None);
     (!state.is_final()).then(|| label(record, &state, words))
 }
 
-/// Whether some stations are known to be missing, or a commission decided without them.
+/// Returns `true` if stations are missing or were left out by the commission.
 fn lacks_stations(record: &Record) -> bool {
-    let lacks = |contest: &Contest| record.progress(&contest.id).is_some() || LeftOut::of(record, contest).is_some();
+    let lacks =
+        |contest: &Contest| record.progress(&contest.id).is_some() || OmittedStations::new(record, contest).is_some();
     record.election.contests.iter().any(lacks)
 }
 
-/// How many stations there are, where that is stated for every contest.
-fn stated(record: &Record) -> Option<u64> {
+/// Returns the number of stations, if every contest states it.
+fn expected_station_count(record: &Record) -> Option<u64> {
     let stated = |contest: &Contest| record.expected.iter().find(|expected| expected.contest == contest.id)?.stations;
     record.election.contests.iter().map(stated).collect::<Option<Vec<u64>>>()?.into_iter().max()
 }
 
-/// Which stations are counted, and that all of them are in; nothing where that is not known.
-pub(crate) fn stations(record: &Record, words: &Words) -> Option<String> {
+/// Describes the area covered and states that all its stations have reported. Returns `None` if that is not known.
+pub(crate) fn coverage_note(record: &Record, words: &Words) -> Option<String> {
     let part = record.election.part.as_ref();
     let part = part.map(|part| words.say("expected-part", &Values::default().text("part", part.get(words.language()))));
-    let all_in = stated(record)
+    let all_in = expected_station_count(record)
         .map(|stations| words.say("expected-all-in", &Values::default().number("stations", stations, words)));
     part.into_iter().chain(all_in).reduce(|part, all_in| format!("{part} {all_in}")).filter(|_| !lacks_stations(record))
 }
 
-/// What is open about the result; empty where nothing is.
+/// Returns a sentence for each reason why the result is unresolved.
 pub(crate) fn reasons(record: &Record, words: &Words) -> Vec<String> {
     let mut reasons = Vec::new();
     let (blocking, accepted) = record.findings.of_severity(Severity::Blocking);

@@ -1,7 +1,7 @@
-//! Where the regions of Kazakhstan stand on a map of tiles, edition by edition.
+//! The positions of Kazakhstan's regions on a tile map, for each administrative division since 1998.
 //!
-//! A map is drawn only where the regions of an election are exactly those of its day, each known by its name: a tile in the
-//! wrong place, or in the place of a neighbour with a similar name, is worse than no map.
+//! A map is drawn only if the election's regions match those of its date exactly by name, because a misplaced tile is
+//! worse than no map.
 
 use std::ops::RangeInclusive;
 
@@ -13,27 +13,27 @@ use saylau_tally::text::{Language, Text};
 /// One region on the map.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Tile {
-    /// Its column from the west, from 1.
+    /// The one-based column, from the west.
     pub(crate) column: u8,
-    /// Its row from the north, from 1.
+    /// The one-based row, from the north.
     pub(crate) row: u8,
     place: &'static Place,
 }
 
-/// A region as names and codes know it.
+/// The names and codes of a region.
 #[derive(Debug)]
 struct Place {
-    /// The former letter code of ISO 3166-2:KZ, or one made like it.
+    /// The former ISO 3166-2:KZ letter code, or one in the same style.
     code: &'static str,
     city: bool,
-    /// Its names without the word for oblast or city, in small letters.
+    /// The lower-case names, without the word for oblast or city.
     names: &'static [&'static str],
-    /// Its name in three or four letters: Kazakh, Russian, English.
+    /// The abbreviations in Kazakh, Russian and English.
     short: [&'static str; 3],
 }
 
 impl Tile {
-    /// Its name in a few letters, for small screens.
+    /// Returns the region's abbreviation, for small screens.
     pub(crate) fn short(&self, language: Language) -> &'static str {
         let [kk, ru, en] = self.place.short;
         match language {
@@ -89,15 +89,15 @@ static ASTANA: Place =
 static ALMATY: Place = city("ALA", &["алматы", "алма-ата", "almaty", "kz-75"], ["Алм", "Алм", "Alm"]);
 static SHYMKENT: Place = city("SHY", &["шымкент", "shymkent", "kz-79"], ["Шым", "Шым", "Shy"]);
 
-/// The first days of the layouts: the capital is Astana; South Kazakhstan is divided; three oblasts are founded.
+/// The start date of each layout: the capital is named Astana; South Kazakhstan is divided; three oblasts are created.
 const LAYOUTS: [Date; 3] = [date(1998, 5, 6), date(2018, 6, 19), date(2022, 6, 8)];
 
-/// A place on the map: the layouts it belongs to, its column and row, and the region.
-type Spot = (RangeInclusive<usize>, u8, u8, &'static Place);
+/// A position on the map: the layouts that use it, the column, the row and the region.
+type Position = (RangeInclusive<usize>, u8, u8, &'static Place);
 
-/// Every place there has been. Since the second layout Shymkent is a city of republican significance, and what remains of South
-/// Kazakhstan is Turkistan; since the third Abai, Zhetisu and Ulytau are oblasts of their own.
-const SPOTS: &[Spot] = &[
+/// The positions of all layouts. The second layout makes Shymkent a city of republican significance and renames the
+/// rest of South Kazakhstan to Turkistan. The third adds the oblasts Abai, Zhetisu and Ulytau.
+const POSITIONS: &[Position] = &[
     (0..=2, 4, 1, &NORTH),
     (0..=2, 1, 2, &WEST),
     (0..=2, 2, 2, &AKTOBE),
@@ -122,41 +122,43 @@ const SPOTS: &[Spot] = &[
     (0..=2, 6, 5, &ALMATY),
 ];
 
-/// The tile of each region of an election, in the order of its regions; `None` where they are not exactly the regions of the day.
+/// Returns the tile of each region of an election, in order. Returns `None` unless the regions are exactly those of the
+/// election date.
 pub(crate) fn tiles(election: &Election) -> Option<Vec<Tile>> {
     let layout = LAYOUTS.iter().rposition(|from| *from <= election.date)?;
-    let layout: Vec<&Spot> = SPOTS.iter().filter(|(layouts, ..)| layouts.contains(&layout)).collect();
+    let layout: Vec<&Position> = POSITIONS.iter().filter(|(layouts, ..)| layouts.contains(&layout)).collect();
     if election.regions.len() != layout.len() {
         return None;
     }
-    let tiles: Vec<Tile> = election.regions.iter().map(|region| tile(region, &layout)).collect::<Option<_>>()?;
-    let twice = tiles
+    let tiles: Vec<Tile> = election.regions.iter().map(|region| find_tile(region, &layout)).collect::<Option<_>>()?;
+    let has_duplicate = tiles
         .iter()
         .enumerate()
         .any(|(index, tile)| tiles[..index].iter().any(|other| std::ptr::eq(other.place, tile.place)));
-    (!twice).then_some(tiles)
+    (!has_duplicate).then_some(tiles)
 }
 
-/// The one tile that every name of a region may mean.
-fn tile(region: &Region, layout: &[&Spot]) -> Option<Tile> {
+/// Returns the unique tile that matches all names of a region.
+fn find_tile(region: &Region, layout: &[&Position]) -> Option<Tile> {
     let Text { kk, ru, en } = &region.name;
-    let names: Vec<_> = [kk, ru, en].into_iter().flatten().map(|name| stem(name)).collect();
-    let means = |place: &Place| {
+    let names: Vec<_> = [kk, ru, en].into_iter().flatten().map(|name| strip_kind(name)).collect();
+    let is_match = |place: &Place| {
         names.iter().all(|(name, city)| {
-            let known = place.names.iter().any(|known| one_script(known) == *name);
-            (known && city.is_none_or(|city| city == place.city)) || *name == one_script(&place.code.to_lowercase())
+            let known = place.names.iter().any(|known| normalize_script(known) == *name);
+            (known && city.is_none_or(|city| city == place.city))
+                || *name == normalize_script(&place.code.to_lowercase())
         })
     };
-    let mut candidates = layout.iter().filter(|(.., place)| means(place));
+    let mut candidates = layout.iter().filter(|(.., place)| is_match(place));
     let (_, column, row, place) = candidates.next().filter(|_| !names.is_empty())?;
     candidates.next().is_none().then_some(Tile { column: *column, row: *row, place })
 }
 
-/// A name without the word for oblast or city, and which of the two it had.
-fn stem(name: &str) -> (String, Option<bool>) {
-    const BEFORE: [(&str, bool); 5] =
+/// Strips the word for oblast or city from a name. Also returns whether that word was "city", if there was one.
+fn strip_kind(name: &str) -> (String, Option<bool>) {
+    const PREFIXES: [(&str, bool); 5] =
         [("область ", false), ("город ", true), ("г. ", true), ("г.", true), ("city of ", true)];
-    const AFTER: [(&str, bool); 8] = [
+    const SUFFIXES: [(&str, bool); 8] = [
         (" облысы", false),
         (" область", false),
         (" обл.", false),
@@ -167,21 +169,21 @@ fn stem(name: &str) -> (String, Option<bool>) {
         (" city", true),
     ];
     let name = name.to_lowercase().split_whitespace().collect::<Vec<_>>().join(" ");
-    for (word, city) in BEFORE {
+    for (word, city) in PREFIXES {
         if let Some(rest) = name.strip_prefix(word) {
-            return (one_script(rest), Some(city));
+            return (normalize_script(rest), Some(city));
         }
     }
-    for (word, city) in AFTER {
+    for (word, city) in SUFFIXES {
         if let Some(rest) = name.strip_suffix(word) {
-            return (one_script(rest), Some(city));
+            return (normalize_script(rest), Some(city));
         }
     }
-    (one_script(&name), None)
+    (normalize_script(&name), None)
 }
 
-/// The text with the Latin letter i for the Cyrillic one: older Kazakh texts mix the two.
-fn one_script(text: &str) -> String {
+/// Replaces the Cyrillic letter і with the Latin i, since older Kazakh texts mix the two.
+fn normalize_script(text: &str) -> String {
     text.replace('і', "i")
 }
 
@@ -209,7 +211,7 @@ mod tests {
         }
     }
 
-    /// The twenty regions by their official names.
+    /// The official names of the twenty regions.
     const NAMES_2022: [[&str; 3]; 20] = [
         ["Абай облысы", "область Абай", "Abai"],
         ["Ақмола облысы", "Акмолинская область", "Akmola"],
@@ -233,40 +235,41 @@ mod tests {
         ["Шымкент қаласы", "город Шымкент", "Shymkent"],
     ];
 
-    /// The names of 2022 with some left out and others put in.
-    fn with(out: &[&str], more: &[[&'static str; 3]]) -> Vec<[&'static str; 3]> {
+    /// Returns the 2022 names without those in `out` and with those in `more`.
+    fn edited_names(out: &[&str], more: &[[&'static str; 3]]) -> Vec<[&'static str; 3]> {
         let kept = NAMES_2022.into_iter().filter(|[.., en]| !out.contains(en));
         kept.chain(more.iter().copied()).collect()
     }
 
     #[test]
-    fn no_two_regions_stand_on_one_tile() {
+    fn tiles_do_not_overlap() {
         for layout in 0..LAYOUTS.len() {
-            let spots: Vec<&Spot> = SPOTS.iter().filter(|(layouts, ..)| layouts.contains(&layout)).collect();
-            for (index, (_, column, row, _)) in spots.iter().enumerate() {
-                assert!(spots[..index].iter().all(|(_, c, r, _)| (c, r) != (column, row)), "{column} {row}");
+            let positions: Vec<&Position> =
+                POSITIONS.iter().filter(|(layouts, ..)| layouts.contains(&layout)).collect();
+            for (index, (_, column, row, _)) in positions.iter().enumerate() {
+                assert!(positions[..index].iter().all(|(_, c, r, _)| (c, r) != (column, row)), "{column} {row}");
             }
         }
     }
 
     #[test]
-    fn the_regions_of_the_day_have_a_map_and_those_of_another_day_have_none() {
+    fn regions_must_match_election_date() {
         const NEW: [&str; 3] = ["Abai", "Zhetisu", "Ulytau"];
         let south = ["Оңтүстік Қазақстан облысы", "Южно-Казахстанская область", "South Kazakhstan"];
-        let of_2004 = with(&[&NEW[..], &["Turkistan", "Shymkent"]].concat(), &[south]);
-        let of_2019 = with(&NEW, &[]);
+        let names_2004 = edited_names(&[&NEW[..], &["Turkistan", "Shymkent"]].concat(), &[south]);
+        let names_2019 = edited_names(&NEW, &[]);
         let days = [date(2004, 9, 19), date(2022, 6, 5), date(2022, 11, 20)];
-        let of_days = [of_2004, of_2019, NAMES_2022.to_vec()];
-        assert_eq!(of_days.each_ref().map(Vec::len), [16, 17, 20]);
+        let name_sets = [names_2004, names_2019, NAMES_2022.to_vec()];
+        assert_eq!(name_sets.each_ref().map(Vec::len), [16, 17, 20]);
         for (at, day) in days.into_iter().enumerate() {
-            for (of, names) in of_days.iter().enumerate() {
-                assert_eq!(tiles(&election(day, names)).is_some(), at == of, "{day} with {} regions", names.len());
+            for (layout, names) in name_sets.iter().enumerate() {
+                assert_eq!(tiles(&election(day, names)).is_some(), at == layout, "{day} with {} regions", names.len());
             }
         }
     }
 
     #[test]
-    fn almaty_is_the_city_only_where_a_name_says_so() {
+    fn bare_almaty_is_ambiguous() {
         let day = date(2023, 3, 19);
         let place = |names: &[[&str; 3]], name: &str| {
             let election = election(day, names);
@@ -275,21 +278,21 @@ mod tests {
         };
         assert_eq!(place(&NAMES_2022, "Almaty"), Some("ALA"));
         assert_eq!(place(&NAMES_2022, "Almaty Region"), Some("ALM"));
-        let bare = with(&["Almaty"], &[["", "", "Almaty"]]);
+        let bare = edited_names(&["Almaty"], &[["", "", "Almaty"]]);
         assert_eq!(place(&bare, "Almaty"), None, "the name alone may mean either");
     }
 
     #[test]
-    fn a_region_nobody_knows_a_missing_one_or_one_that_stands_twice_leaves_no_map() {
+    fn rejects_unknown_missing_or_duplicate_region() {
         let day = date(2023, 3, 19);
         assert!(tiles(&election(day, &NAMES_2022)).is_some());
         let abroad = ["Шет елдер", "За рубежом", "Abroad"];
         for names in [
-            with(&[], &[abroad]),
-            with(&["Abai"], &[abroad]),
-            with(&["Abai"], &[]),
-            with(&["Abai"], &[["Астана қаласы", "город Астана", "Astana City"]]),
-            with(&["Abai"], &[["Абай облысы", "город Астана", "Abai"]]),
+            edited_names(&[], &[abroad]),
+            edited_names(&["Abai"], &[abroad]),
+            edited_names(&["Abai"], &[]),
+            edited_names(&["Abai"], &[["Астана қаласы", "город Астана", "Astana City"]]),
+            edited_names(&["Abai"], &[["Абай облысы", "город Астана", "Abai"]]),
         ] {
             assert!(tiles(&election(day, &names)).is_none());
         }
@@ -297,9 +300,11 @@ mod tests {
     }
 
     #[test]
-    fn the_letter_i_of_either_script_and_codes_will_do() {
-        let names =
-            with(&["Zhetisu", "Akmola"], &[["Жетiсу облысы", "область Жетiсу", "Zhetisu"], ["AKM", "AKM", "AKM"]]);
+    fn accepts_mixed_scripts_and_codes() {
+        let names = edited_names(
+            &["Zhetisu", "Akmola"],
+            &[["Жетiсу облысы", "область Жетiсу", "Zhetisu"], ["AKM", "AKM", "AKM"]],
+        );
         assert!(tiles(&election(date(2023, 3, 19), &names)).is_some());
     }
 }

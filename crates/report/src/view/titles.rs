@@ -1,6 +1,7 @@
-//! What an election, its contests and its constituencies are called.
+//! Display titles of elections, contests and constituencies.
 //!
-//! Where nobody gave a title, a record has the identifier in its place. Readers get what is elected instead.
+//! A record stores the identifier in place of a missing title. Such titles are replaced with a description of what is
+//! elected.
 
 use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest, ContestKind, Election, Round};
@@ -11,53 +12,54 @@ use saylau_words::{Values, Words, wording};
 
 use crate::view::rounds;
 
-fn is_nameless(title: &Text, id: &Id) -> bool {
+fn is_placeholder(title: &Text, id: &Id) -> bool {
     Language::ALL.iter().all(|language| title.get(*language) == id.as_str())
 }
 
-/// A title in all three languages.
+/// Evaluates `title` in all three languages.
 pub(crate) fn in_all_languages(title: impl Fn(&Words) -> String) -> Text {
     let [kk, ru, en] = Language::ALL.map(|language| Some(title(&Words::of(language))));
     Text { kk, ru, en }
 }
 
-/// The title of an election.
+/// Returns the title of an election.
 pub(crate) fn election(election: &Election, words: &Words) -> String {
     let kinds = || election.contests.iter().map(|contest| kind_key(election, contest));
-    let first = kinds().next().flatten().filter(|_| is_nameless(&election.title, &election.id));
+    let first = kinds().next().flatten().filter(|_| is_placeholder(&election.title, &election.id));
     match first.filter(|_| kinds().all(|key| key.is_some())) {
         None => election.title.get(words.language()).to_owned(),
         Some(first) if kinds().all(|key| key == Some(first)) => words.plain(first),
-        Some(_) if election.contests.iter().all(is_of_majilis) => words.plain("kind-majilis"),
+        Some(_) if election.contests.iter().all(is_majilis) => words.plain("kind-majilis"),
         Some(_) => words.plain("kind-several"),
     }
 }
 
-pub(crate) fn is_of_majilis(contest: &Contest) -> bool {
+pub(crate) fn is_majilis(contest: &Contest) -> bool {
     matches!(contest.kind, ContestKind::MajilisList | ContestKind::MajilisConstituency)
 }
 
-/// Whether somebody gave a contest a title.
+/// Returns `true` if the contest has an explicit title.
 pub(crate) fn has_title(contest: &Contest) -> bool {
-    !is_nameless(&contest.title, &contest.id)
+    !is_placeholder(&contest.title, &contest.id)
 }
 
-/// The title of a contest. An identifier stays only where nothing else tells contests apart, as when they are named by the cells of a file.
+/// Returns the title of a contest. The identifier is used only if nothing else distinguishes the contests, as when they
+/// are named by cells in a file.
 pub(crate) fn contest(election: &Election, contest: &Contest, words: &Words) -> String {
-    let own = || contest.title.get(words.language()).to_owned();
+    let stored_title = || contest.title.get(words.language()).to_owned();
     if has_title(contest) {
-        return own();
+        return stored_title();
     }
     if election.contests.len() == 1 {
         let title = self::election(election, words);
         return round(election, contest, words).map_or(title.clone(), |round| format!("{title}, {round}"));
     }
-    let first = rounds::first_of(election, contest);
+    let first = rounds::first_round(election, contest);
     let round = round(election, contest, words);
     let mut others =
         election.contests.iter().filter(|other| other.first_round().is_none() && other.id != first.id).peekable();
     if others.peek().is_none() {
-        return round.map_or_else(own, |round| wording::capital(&round));
+        return round.map_or_else(stored_title, |round| wording::capital(&round));
     }
     let key = kind_key(election, first).filter(|_| !has_title(first));
     let name = match key.filter(|key| others.all(|other| kind_key(election, other) != Some(key))) {
@@ -67,10 +69,10 @@ pub(crate) fn contest(election: &Election, contest: &Contest, words: &Words) -> 
     round.map_or(name.clone(), |round| format!("{name}, {round}"))
 }
 
-/// Which round a contest is; nothing where the election has no other.
+/// Returns the name of a contest's round, or `None` if there is only one round.
 fn round(election: &Election, contest: &Contest, words: &Words) -> Option<String> {
     match contest.round {
-        Round::First => rounds::second_of(election, contest).map(|_| words.plain("round-first")),
+        Round::First => rounds::runoff(election, contest).map(|_| words.plain("round-first")),
         Round::Second { .. } => Some(words.plain("round-second")),
     }
 }
@@ -88,7 +90,7 @@ fn kind_key(election: &Election, contest: &Contest) -> Option<&'static str> {
     })
 }
 
-/// What a contest decides: by the law, or by its own rule.
+/// Describes what a contest elects under the law, or its custom rule.
 pub(crate) fn kind(record: &Record, contest: &Contest, words: &Words) -> String {
     let election = &record.election;
     match &contest.kind {
@@ -96,12 +98,12 @@ pub(crate) fn kind(record: &Record, contest: &Contest, words: &Words) -> String 
             words.plain("kind-kurultai-list")
         }
         ContestKind::MajilisList => words.plain("kind-majilis-list"),
-        ContestKind::Custom(rule) => super::law::rule(record, contest, rule, words).join(". "),
+        ContestKind::Custom(rule) => super::law::describe_rule(record, contest, rule, words).join(". "),
         _ => kind_key(election, contest).map(|key| words.plain(key)).unwrap_or_default(),
     }
 }
 
-/// The name of a constituency. A bare number would say nothing.
+/// Returns the name of a constituency, adding a label if it is just a number.
 pub(crate) fn constituency(constituency: &Constituency, words: &Words) -> String {
     let name = constituency.name.get(words.language());
     if name.bytes().all(|byte| byte.is_ascii_digit()) {
@@ -110,30 +112,34 @@ pub(crate) fn constituency(constituency: &Constituency, words: &Words) -> String
     name.to_owned()
 }
 
-/// The names of the constituencies of some outcomes.
+/// Returns the constituency name of each outcome.
 pub(crate) fn constituencies<'r>(
     outcomes: impl Iterator<Item = &'r (&'r Contest, &'r Determination)>,
     words: &Words,
 ) -> Vec<String> {
-    outcomes.filter_map(|(contest, one)| Some(constituency(contest.constituency(&one.constituency)?, words))).collect()
+    outcomes
+        .filter_map(|(contest, determination)| {
+            Some(constituency(contest.constituency(&determination.constituency)?, words))
+        })
+        .collect()
 }
 
-/// Where an outcome is: its constituency, with as much of its contest as tells it from others.
+/// Returns the name of a constituency, with as much of the contest title as is needed to identify it.
 pub(crate) fn place(election: &Election, contest: &Contest, id: &Id, words: &Words) -> String {
-    let first = rounds::first_of(election, contest);
-    let Some(one) = contest.constituency(id).filter(|_| first.constituencies.len() > 1) else {
+    let first = rounds::first_round(election, contest);
+    let Some(paper) = contest.constituency(id).filter(|_| first.constituencies.len() > 1) else {
         return self::contest(election, contest, words);
     };
-    let name = constituency(one, words);
-    let has_them_too =
+    let name = constituency(paper, words);
+    let also_has_constituencies =
         |other: &Contest| other.first_round().is_none() && other.id != first.id && other.constituencies.len() > 1;
-    if election.contests.iter().any(has_them_too) {
+    if election.contests.iter().any(also_has_constituencies) {
         return format!("{}, {name}", self::contest(election, contest, words));
     }
     round(election, contest, words).map_or(name.clone(), |round| format!("{name}, {round}"))
 }
 
-/// Every ballot paper of an election, with its contest.
+/// Returns every ballot paper of an election with its contest.
 pub(crate) fn papers(election: &Election) -> impl Iterator<Item = (&Contest, &Constituency)> {
     election.contests.iter().flat_map(|contest| contest.constituencies.iter().map(move |paper| (contest, paper)))
 }

@@ -1,10 +1,11 @@
-//! `election-results.json`: the result in the Common Data Format of NIST for election results, SP 1500-100, version 2.0, as JSON.
+//! `election-results.json`: the result in the Common Data Format of NIST for election results, SP 1500-100, version
+//! 2.0, as JSON.
 //!
-//! The format has a contest for each ballot paper, so a contest of the record with constituencies becomes as many. What has no
-//! place in it, such as the steps of the law or the unused ballots, is left to the record and the tables.
+//! The format has one contest per ballot paper, so each constituency becomes a separate contest. Data that the format
+//! cannot express, such as the legal steps or unused ballots, is available in the record and the tables.
 
 mod contests;
-mod form;
+mod schema;
 mod units;
 
 use std::collections::BTreeMap;
@@ -17,27 +18,27 @@ use saylau_tally::text::{Id, Language};
 use crate::export::Source;
 use saylau_record::error::Error;
 
-use form::{BallotCounts, Election, ElectionReport, ExternalIdentifier, InternationalizedText, ReportingUnit};
+use schema::{BallotCounts, Election, ElectionReport, ExternalIdentifier, InternationalizedText, ReportingUnit};
 use units::{COUNTRY, Kind, Unit, Units};
 
 /// The name of the file.
 pub(super) const FILE: &str = "election-results.json";
-/// What stands where the record does not say who issues the result.
-const UNKNOWN: &str = "unknown";
-/// How `saylau generate` ends the identifier of an election that is only rehearsed.
-const REHEARSAL: &str = "-rehearsal";
+/// The issuer to use if the record names none.
+const UNKNOWN_ISSUER: &str = "unknown";
+/// The suffix that `saylau generate` gives to the identifier of a rehearsal election.
+const REHEARSAL_SUFFIX: &str = "-rehearsal";
 
-/// A ballot paper with the counts of the votes on it.
+/// A ballot paper with its vote counts.
 struct Paper<'a> {
     contest: &'a Contest,
     constituency: &'a Constituency,
-    /// Its identifier in the file.
+    /// The contest identifier in the output file.
     id: String,
-    /// The place of its area among the units.
+    /// The index of the unit in which this ballot paper is used.
     district: usize,
-    /// The sum of the area, the sums of its regions, and the rows of its stations.
+    /// The district total, the regional totals and the station rows.
     rows: Vec<Row<'a>>,
-    /// What the law makes of it, where that is final.
+    /// The outcome, if it is final.
     outcome: Option<&'a Outcome>,
 }
 
@@ -47,42 +48,43 @@ struct Row<'a> {
     count: &'a Count,
 }
 
-/// The bytes of the file.
+/// Serialises the result as JSON.
 pub(super) fn write(source: &Source) -> Result<Vec<u8>, Error> {
     let record = source.record;
     let election = &record.election;
-    let mut units = Units::of(election);
-    let papers = papers(source, &mut units);
+    let mut units = Units::new(election);
+    let papers = collect_papers(source, &mut units);
     let units = units.list;
     let (mut parties, mut candidates) = (Vec::new(), Vec::new());
     let contests = papers.iter().zip(1..);
-    let contests =
-        contests.map(|(paper, order)| contests::contest(paper, order, &units, &mut parties, &mut candidates)).collect();
+    let contests = contests
+        .map(|(paper, order)| contests::build_contest(paper, order, &units, &mut parties, &mut candidates))
+        .collect();
     let day = election.date.to_string();
     let is_runoff = election.contests.iter().all(|contest| contest.round != Round::First);
-    let of_country = !record.is_all_custom();
+    let is_national = !record.is_all_custom();
     let report = ElectionReport {
         format: "precinct-level",
-        // No clock has a say in an export, and the record knows one day for sure.
+        // Use the election date rather than the clock, so that the output is reproducible.
         generated_date: format!("{day}T00:00:00Z"),
-        issuer: record.commission.as_ref().map_or(UNKNOWN, |commission| commission.name.get(Language::English)),
-        issuer_abbreviation: if of_country { "KZ" } else { UNKNOWN },
-        is_test: election.id.as_str().ends_with(REHEARSAL),
-        notes: source.status_in_words(),
+        issuer: record.commission.as_ref().map_or(UNKNOWN_ISSUER, |commission| commission.name.get(Language::English)),
+        issuer_abbreviation: if is_national { "KZ" } else { UNKNOWN_ISSUER },
+        is_test: election.id.as_str().ends_with(REHEARSAL_SUFFIX),
+        notes: source.status_label(),
         sequence_start: 1,
         sequence_end: 1,
         status: source.status(),
         vendor_application_id: &record.program,
         external_identifier: ExternalIdentifier::other("sha256 of record.json", &source.sha256),
-        gp_unit: reporting_units(&units, &papers, of_country.then(|| country(source))),
+        gp_unit: reporting_units(&units, &papers, is_national.then(|| country_name(source))),
         party: parties,
         election: [Election {
             kind: if is_runoff { "runoff" } else { "general" },
-            name: InternationalizedText::of(&election.title, election.id.as_str()),
+            name: InternationalizedText::from_name(&election.title, election.id.as_str()),
             start_date: day.clone(),
             end_date: day,
             election_scope_id: &units[COUNTRY].id,
-            external_identifier: ExternalIdentifier::of(election.id.as_str()),
+            external_identifier: ExternalIdentifier::from_record_id(election.id.as_str()),
             candidate: candidates,
             contest: contests,
             ballot_counts: ballot_counts(&units, &papers),
@@ -94,12 +96,14 @@ pub(super) fn write(source: &Source) -> Result<Vec<u8>, Error> {
     Ok(bytes)
 }
 
-fn country<'a>(source: &Source) -> InternationalizedText<'a> {
-    InternationalizedText::own(source.words.iter().map(|words| (words.language(), words.plain("export-country"))))
+fn country_name<'a>(source: &Source) -> InternationalizedText<'a> {
+    InternationalizedText::from_translations(
+        source.words.iter().map(|words| (words.language(), words.plain("export-country"))),
+    )
 }
 
-/// Every ballot paper of the election, also one that no station counted.
-fn papers<'a>(source: &'a Source, units: &mut Units<'a>) -> Vec<Paper<'a>> {
+/// Returns every ballot paper of the election, including those without any counted station.
+fn collect_papers<'a>(source: &'a Source, units: &mut Units<'a>) -> Vec<Paper<'a>> {
     let record = source.record;
     let merged: BTreeMap<_, _> =
         record.secrecy.merged.iter().map(|row| ((&row.contest, &row.constituency, &row.row), row)).collect();
@@ -138,20 +142,20 @@ fn reporting_units<'a>(
     papers: &[Paper],
     mut country: Option<InternationalizedText<'a>>,
 ) -> Vec<ReportingUnit<'a>> {
-    let registered = voters(units, papers, Account::OnList);
-    let participated = voters(units, papers, Account::Issued);
+    let registered = voter_totals(units, papers, Account::OnList);
+    let participated = voter_totals(units, papers, Account::Issued);
     let voters = registered.into_iter().zip(participated);
     let unit = |(unit, (voters_registered, voters_participated)): (&'a Unit<'a>, _)| {
-        let (kind, other_type) = unit.kind.types();
-        let named = unit.name.map(|name| InternationalizedText::of(name, unit.own));
-        let own = if unit.kind == Kind::Country { country.take() } else { None };
+        let (kind, other_type) = unit.kind.nist_types();
+        let named = unit.name.map(|name| InternationalizedText::from_name(name, unit.record_id));
+        let country_name = if unit.kind == Kind::Country { country.take() } else { None };
         ReportingUnit {
             id: &unit.id,
             kind,
             other_type,
             is_districted: (unit.kind == Kind::Constituency).then_some(true),
-            name: named.or(own).unwrap_or_else(|| InternationalizedText::bare(unit.own)),
-            external_identifier: ExternalIdentifier::of(unit.own),
+            name: named.or(country_name).unwrap_or_else(|| InternationalizedText::untagged(unit.record_id)),
+            external_identifier: ExternalIdentifier::from_record_id(unit.record_id),
             voters_registered,
             voters_participated,
             composing_gp_unit_ids: unit.parts.iter().map(|part| units[*part].id.as_str()).collect(),
@@ -160,20 +164,20 @@ fn reporting_units<'a>(
     units.iter().zip(voters).map(unit).collect()
 }
 
-/// For each unit the number of its voters in an account, by the contest that most of its stations held; none where two such contests
-/// differ. A second round, say, is held in some constituencies of a region only.
-fn voters(units: &[Unit], papers: &[Paper], account: Account) -> Vec<Option<u64>> {
-    let mut of_contests: BTreeMap<(usize, &Id), (u64, Option<u64>)> = BTreeMap::new();
+/// Returns the value of `account` for each unit, taken from the contest that covers most of the unit's stations. (A
+/// runoff, for example, may cover only part of a region.) The value is `None` if two such contests disagree.
+fn voter_totals(units: &[Unit], papers: &[Paper], account: Account) -> Vec<Option<u64>> {
+    let mut by_contest: BTreeMap<(usize, &Id), (u64, Option<u64>)> = BTreeMap::new();
     for paper in papers {
         for row in &paper.rows {
-            // A region or a station may lie in several constituencies of a contest.
-            let (stations, sum) = of_contests.entry((row.unit, &paper.contest.id)).or_insert((0, Some(0)));
+            // A region or a station may belong to several constituencies of a contest.
+            let (stations, sum) = by_contest.entry((row.unit, &paper.contest.id)).or_insert((0, Some(0)));
             *stations = stations.saturating_add(row.count.stations);
             *sum = sum.zip(row.count.account(account)).and_then(|(sum, more)| sum.checked_add(more));
         }
     }
     let mut voters = vec![(0, None); units.len()];
-    for ((unit, _), (stations, number)) in of_contests {
+    for ((unit, _), (stations, number)) in by_contest {
         let (most, known) = &mut voters[unit];
         if stations > *most {
             (*most, *known) = (stations, number);
@@ -184,7 +188,8 @@ fn voters(units: &[Unit], papers: &[Paper], account: Account) -> Vec<Option<u64>
     voters.into_iter().map(|(_, number)| number).collect()
 }
 
-/// The ballots of every unit. Where several ballot papers were used in it, each has counts of its own, which name its contest.
+/// Returns the ballot counts of every unit. A unit with several ballot papers gets one entry for each, tagged with its
+/// contest.
 fn ballot_counts<'a>(units: &'a [Unit<'a>], papers: &[Paper]) -> Vec<BallotCounts<'a>> {
     let mut used = vec![0_u64; units.len()];
     for row in papers.iter().flat_map(|paper| &paper.rows) {

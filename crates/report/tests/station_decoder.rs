@@ -1,9 +1,9 @@
-//! Reads the stations out of a page as its script does, from the description of their form alone.
+//! An independent decoder for the station data in a report page, written from the format description.
 
 use saylau_tally::base64;
 use serde_json::Value;
 
-/// A row as `results.csv` has it: the contest, the region, the constituency, the station, then every figure that was reported.
+/// Decodes the rows in the layout of `results.csv`: contest, region, constituency, station, then every reported figure.
 pub fn rows(page: &str) -> Vec<Vec<String>> {
     let element = |id: &str| {
         let (_, rest) = page.split_once(&format!(" id=\"{id}\">")).unwrap();
@@ -16,15 +16,15 @@ pub fn rows(page: &str) -> Vec<Vec<String>> {
     let mut rows = Vec::new();
     for contest in names["contests"].as_array().unwrap() {
         let stations = usize::try_from(contest["stations"].as_u64().unwrap()).unwrap();
-        let ids = ids(stations, &mut bytes);
-        let columns = columns(contest["columns"].as_array().unwrap(), stations, &mut bytes);
+        let ids = read_ids(stations, &mut bytes);
+        let columns = read_columns(contest["columns"].as_array().unwrap(), stations, &mut bytes);
         let accounts = contest["accounts"].as_array().unwrap().len();
         let text = |value: &Value| value.as_str().unwrap().to_owned();
-        let entry = |list: &Value, number: i64, of: &dyn Fn(&Value) -> String| {
-            usize::try_from(number - 1).map(|number| of(&list[number])).unwrap_or_default()
+        let entry = |list: &Value, number: i64, format_entry: &dyn Fn(&Value) -> String| {
+            usize::try_from(number - 1).map(|number| format_entry(&list[number])).unwrap_or_default()
         };
         for (row, id) in ids.into_iter().enumerate() {
-            assert_eq!(columns[2][row], 1, "every station of these has a protocol");
+            assert_eq!(columns[2][row], 1, "every sample station has a protocol");
             let paper = usize::try_from(columns[1][row] - 1).unwrap();
             let options = contest["constituencies"][paper]["options"].as_array().unwrap().len();
             let reported =
@@ -39,11 +39,11 @@ pub fn rows(page: &str) -> Vec<Vec<String>> {
             rows.push(place.into_iter().chain(reported.chain(votes).map(|figure| figure.to_string())).collect());
         }
     }
-    assert!(bytes.is_empty(), "all that is packed is read");
+    assert!(bytes.is_empty(), "all packed bytes are consumed");
     rows
 }
 
-fn number(bytes: &mut &[u8]) -> i64 {
+fn read_varint(bytes: &mut &[u8]) -> i64 {
     let (mut sum, mut shift) = (0, 0);
     loop {
         let (byte, rest) = bytes.split_first().unwrap();
@@ -56,10 +56,10 @@ fn number(bytes: &mut &[u8]) -> i64 {
     }
 }
 
-fn ids(stations: usize, bytes: &mut &[u8]) -> Vec<String> {
+fn read_ids(stations: usize, bytes: &mut &[u8]) -> Vec<String> {
     let mut ids: Vec<String> = Vec::new();
     for _ in 0..stations {
-        let id = if let Ok(length) = usize::try_from(number(bytes) - 1) {
+        let id = if let Ok(length) = usize::try_from(read_varint(bytes) - 1) {
             let (id, rest) = bytes.split_at(length);
             *bytes = rest;
             String::from_utf8(id.to_vec()).unwrap()
@@ -74,20 +74,25 @@ fn ids(stations: usize, bytes: &mut &[u8]) -> Vec<String> {
     ids
 }
 
-fn columns(ways: &[Value], stations: usize, bytes: &mut &[u8]) -> Vec<Vec<i64>> {
+fn read_columns(predictors: &[Value], stations: usize, bytes: &mut &[u8]) -> Vec<Vec<i64>> {
     let mut columns: Vec<Vec<i64>> = Vec::new();
-    for way in ways {
-        let of = |name: &str| way.get(name).map(|of| usize::try_from(of.as_u64().unwrap()).unwrap());
+    for predictor in predictors {
+        let column_index =
+            |name: &str| predictor.get(name).map(|index| usize::try_from(index.as_u64().unwrap()).unwrap());
         let mut column: Vec<i64> = Vec::new();
         for row in 0..stations {
-            let expected = match (of("rest"), of("like"), column.last()) {
-                (Some(of), ..) => columns[of][row] - columns[of + 1..].iter().map(|column| column[row]).sum::<i64>(),
-                (_, Some(of), Some(last)) if columns[of][row - 1] > 0 => last * columns[of][row] / columns[of][row - 1],
+            let expected = match (column_index("rest"), column_index("like"), column.last()) {
+                (Some(source), ..) => {
+                    columns[source][row] - columns[source + 1..].iter().map(|column| column[row]).sum::<i64>()
+                }
+                (_, Some(source), Some(last)) if columns[source][row - 1] > 0 => {
+                    last * columns[source][row] / columns[source][row - 1]
+                }
                 (_, Some(_), _) | (.., None) => 0,
                 (_, None, Some(last)) => *last,
             };
-            let far = number(bytes);
-            column.push(expected + if far % 2 == 1 { -(far + 1) / 2 } else { far / 2 });
+            let residual = read_varint(bytes);
+            column.push(expected + if residual % 2 == 1 { -(residual + 1) / 2 } else { residual / 2 });
         }
         columns.push(column);
     }

@@ -1,4 +1,4 @@
-//! The classes of NIST SP 1500-100, version 2.0, that a result fills, with the members it has something to say in.
+//! The classes and fields of NIST SP 1500-100, version 2.0, that an export uses.
 
 #![allow(clippy::struct_field_names, reason = "the names are those of the standard")]
 
@@ -8,10 +8,10 @@ use serde::Serialize;
 
 use saylau_tally::text::{Language, Text};
 
-/// What identifiers taken from the record are called in `OtherType`.
-const OF_RECORD: &str = "saylau";
-/// The language of a text that is in none, by ISO 639-2.
-const NO_LANGUAGE: &str = "und";
+/// The `OtherType` of identifiers that come from the record.
+const RECORD_ID_TYPE: &str = "saylau";
+/// The ISO 639-2 code for an undetermined language.
+const UNDETERMINED_LANGUAGE: &str = "und";
 
 #[derive(Serialize)]
 #[serde(tag = "@type", rename = "ElectionResults.ElectionReport", rename_all = "PascalCase")]
@@ -88,7 +88,7 @@ pub(super) struct Candidate<'a> {
     pub(super) post_election_status: Option<&'static str>,
 }
 
-/// A contest of any class: they differ in a few members only.
+/// A contest of any class. The classes differ in only a few fields.
 #[derive(Serialize)]
 #[serde(rename_all = "PascalCase")]
 pub(super) struct Contest<'a> {
@@ -115,7 +115,7 @@ pub(super) struct Contest<'a> {
     pub(super) other_counts: Vec<OtherCounts<'a>>,
 }
 
-/// A line of a ballot paper, of any class.
+/// An option on a ballot paper, of any class.
 #[derive(Serialize)]
 #[serde(rename_all = "PascalCase")]
 pub(super) struct Selection<'a> {
@@ -178,12 +178,12 @@ pub(super) struct ExternalIdentifier<'a> {
 }
 
 impl<'a> ExternalIdentifier<'a> {
-    /// An identifier as the record has it.
-    pub(super) fn of(id: &'a str) -> [Self; 1] {
-        Self::other(OF_RECORD, id)
+    /// Wraps an identifier from the record.
+    pub(super) fn from_record_id(id: &'a str) -> [Self; 1] {
+        Self::other(RECORD_ID_TYPE, id)
     }
 
-    /// An identifier of a type that the standard does not list.
+    /// Creates an identifier of a type that the standard does not list.
     pub(super) fn other(other_type: &'static str, value: &'a str) -> [Self; 1] {
         [Self { kind: "other", other_type, value }]
     }
@@ -203,24 +203,24 @@ struct LanguageString<'a> {
 }
 
 impl<'a> InternationalizedText<'a> {
-    /// A name in the languages that have one; where none has, the identifier, which is in no language.
-    pub(super) fn of(name: &'a Text, id: &'a str) -> Self {
+    /// Converts a name with all its translations. Falls back to `id`, in an undetermined language, if there are none.
+    pub(super) fn from_name(name: &'a Text, id: &'a str) -> Self {
         let names = [&name.kk, &name.ru, &name.en];
         let names =
             Language::ALL.into_iter().zip(names).filter_map(|(language, name)| Some((language, name.as_ref()?)));
         let text: Vec<_> = names
             .map(|(language, name)| LanguageString { language: language.code(), content: Cow::Borrowed(name) })
             .collect();
-        if text.is_empty() { Self::bare(id) } else { Self { text } }
+        if text.is_empty() { Self::untagged(id) } else { Self { text } }
     }
 
-    /// A text that is in no language.
-    pub(super) fn bare(text: &'a str) -> Self {
-        Self { text: vec![LanguageString { language: NO_LANGUAGE, content: Cow::Borrowed(text) }] }
+    /// Creates a text in an undetermined language.
+    pub(super) fn untagged(text: &'a str) -> Self {
+        Self { text: vec![LanguageString { language: UNDETERMINED_LANGUAGE, content: Cow::Borrowed(text) }] }
     }
 
-    /// A text of the program's own words.
-    pub(super) fn own(texts: impl IntoIterator<Item = (Language, String)>) -> Self {
+    /// Creates a text from its translations.
+    pub(super) fn from_translations(texts: impl IntoIterator<Item = (Language, String)>) -> Self {
         let text = texts.into_iter();
         Self {
             text: text

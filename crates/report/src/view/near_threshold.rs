@@ -1,4 +1,4 @@
-//! The option whose votes are nearest to the bar that they are held against, and where it stands on a magnified scale.
+//! Finds the option nearest to its threshold and places it on a magnified scale.
 
 use saylau_tally::outcome::{Comparison, Determination, Value};
 use saylau_tally::text::Id;
@@ -6,19 +6,19 @@ use saylau_tally::text::Id;
 use saylau_words::Words;
 use saylau_words::numbers;
 
-/// An option within one hundredth of the whole of its bar.
-pub(crate) struct NearBar {
+/// An option within one percentage point of its threshold.
+pub(crate) struct NearThreshold {
     pub(crate) option: Id,
-    /// Whether it reaches the bar.
+    /// Whether the option reaches the threshold.
     pub(crate) met: bool,
-    /// The votes that it has more than it needs, or lacks.
+    /// The option's surplus or shortfall in votes.
     pub(crate) votes: u64,
     comparison: Comparison,
 }
 
-/// A magnified scale with the bar in its middle and one point of a hundred to either side.
+/// A magnified scale that spans one percentage point on either side of the threshold.
 pub(crate) struct Lens {
-    /// Where the option stands, in thousandths of the scale.
+    /// The option's position, in thousandths of the scale.
     pub(crate) at: u64,
     pub(crate) share: String,
     pub(crate) from: String,
@@ -26,9 +26,9 @@ pub(crate) struct Lens {
     pub(crate) to: String,
 }
 
-impl NearBar {
-    /// The nearest of a constituency; nothing where all are further away than one hundredth.
-    pub(crate) fn of(determination: &Determination) -> Option<Self> {
+impl NearThreshold {
+    /// Returns the option nearest to its threshold, or `None` if none is within one percentage point.
+    pub(crate) fn find(determination: &Determination) -> Option<Self> {
         let compared = determination.steps.iter().filter_map(|step| {
             let (name, met) = match step.key.as_str() {
                 "list-admitted" | "own-bar-met" => ("list", true),
@@ -45,7 +45,7 @@ impl NearBar {
         compared.min_by_key(|near| near.votes)
     }
 
-    /// The bar in per cent, where it is a whole number of them.
+    /// Returns the threshold in per cent, if it is a whole percentage.
     pub(crate) fn percent(&self) -> Option<u64> {
         let ratio = self.comparison.bar.ratio();
         let hundredths = u128::from(ratio.numerator()) * 100;
@@ -53,17 +53,17 @@ impl NearBar {
         hundredths.is_multiple_of(u128::from(ratio.denominator())).then_some(whole)
     }
 
-    /// The scale; nothing for a bar that is not a whole number of hundredths with room on both sides.
+    /// Returns the magnified scale, or `None` unless the threshold is a whole percentage from 1 to 99.
     pub(crate) fn lens(&self, words: &Words) -> Option<Lens> {
         let (ratio, whole) = (self.comparison.bar.ratio(), i128::from(self.comparison.whole));
-        let (above, below) = (i128::from(ratio.numerator()), i128::from(ratio.denominator()));
+        let (numerator, denominator) = (i128::from(ratio.numerator()), i128::from(ratio.denominator()));
         let percent = self.percent()?;
         if !(1..100).contains(&percent) || whole == 0 {
             return None;
         }
-        // Half the scale is a hundredth of the whole: 500 thousandths of the drawing.
-        let off = i128::from(self.comparison.part) * below - above * whole;
-        let at = 500 + off * 500 * 100 / (below * whole);
+        // One percentage point spans half the scale, or 500 thousandths.
+        let off = i128::from(self.comparison.part) * denominator - numerator * whole;
+        let at = 500 + off * 500 * 100 / (denominator * whole);
         let language = words.language();
         Some(Lens {
             at: u64::try_from(at.clamp(0, 1000)).ok()?,

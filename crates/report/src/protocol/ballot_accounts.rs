@@ -1,45 +1,45 @@
-//! The voters and ballots that a commission establishes: only what was stated or counted, and nothing assumed.
+//! The voter and ballot figures that a commission certifies. Assumed figures are excluded.
 
 use saylau_record::places;
 use saylau_tally::count::{Account, Count, Figure};
 use saylau_tally::election::ContestKind;
 
-use super::blocks::{Block, Column, figure};
+use super::blocks::{Block, Column, spell_number};
 use super::contest::ContestPart;
 use crate::view::quorum::Quorum;
-use crate::view::{accounts, assumed};
+use crate::view::{accounts, assumptions};
 
 impl ContestPart<'_> {
-    /// The table of a count, in digits and in words.
-    pub(super) fn established(&self, count: &Count, quorum: Option<&Quorum>) -> Option<Block> {
+    /// Returns the table of a count's accounts, in digits and in words.
+    pub(super) fn accounts_table(&self, count: &Count, quorum: Option<&Quorum>) -> Option<Block> {
         let Self { record, contest, words, .. } = self;
         let rows = self.accounts(count).into_iter().map(|(name, number)| {
-            let (digits, in_words) = figure(number, words);
+            let (digits, in_words) = spell_number(number, words);
             [name, digits, in_words]
         });
-        let is_known = count.account(Account::Issued).is_some() || !assumed::lacks_invalid(record, contest);
-        // The share of a quorum is never rounded onto its bar.
+        let is_known = count.account(Account::Issued).is_some() || !assumptions::lacks_invalid(record, contest);
+        // Prefer the quorum's share, which is never rounded onto its threshold.
         let turnout = quorum.filter(|quorum| quorum.is_turnout).map(|quorum| quorum.share.clone());
         let turnout = turnout.or_else(|| accounts::turnout(contest, count, words)).filter(|_| is_known);
         let turnout = turnout.map(|share| [words.plain("accounts-turnout"), share, String::new()]);
         Block::table([(Column::Text, ""), (Column::Figure, ""), (Column::Note, "")], rows.chain(turnout), words)
     }
 
-    /// The lines of a count with their numbers, in the order of a protocol.
+    /// Returns the label and value of each account, in protocol order.
     pub(super) fn accounts(&self, count: &Count) -> Vec<(String, u64)> {
         let Self { record, contest, words, .. } = self;
         if count.stations == 0 {
             return Vec::new();
         }
-        let lacks_invalid = assumed::lacks_invalid(record, contest);
+        let lacks_invalid = assumptions::lacks_invalid(record, contest);
         let is_summed = count.account(Account::InBoxes).is_none() && !lacks_invalid;
-        let cast = accounts::ballots(contest, count).filter(|_| is_summed);
+        let cast = accounts::ballots_cast(contest, count).filter(|_| is_summed);
         let mut whole = count.clone();
-        if let Some(sum) = accounts::valid(contest, count) {
+        if let Some(sum) = accounts::valid_ballots(contest, count) {
             whole.accounts.insert(Account::Valid, Figure { sum, stations: count.stations });
         }
         let has_stations = contest.kind != ContestKind::Senate && places::are_stations(record, contest);
-        let stations = accounts::stations(count).filter(|_| has_stations);
+        let stations = accounts::station_count(count).filter(|_| has_stations);
         let mut lines: Vec<_> = stations.map(|number| (words.plain("protocol-stations"), number)).into_iter().collect();
         for row in accounts::rows(contest, &whole, words) {
             if row.account == Account::Invalid {

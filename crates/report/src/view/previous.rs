@@ -1,9 +1,9 @@
-//! What changed since an earlier result: shares of the votes and seats, then and now.
+//! Compares vote shares and seats with an earlier result.
 
 use saylau_tally::election::Role;
 use saylau_tally::text::Id;
 
-use crate::view::contest::{self, ballot_order, colour_of, seats_of};
+use crate::view::contest::{self, ballot_order, list_seats, option_colour};
 use crate::view::titles;
 use saylau_record::previous::{Previous, PreviousContest};
 use saylau_record::record::Record;
@@ -11,47 +11,52 @@ use saylau_words::numbers;
 use saylau_words::wording::Names;
 use saylau_words::{Values, Words};
 
-/// How many options of a contest are shown, those with the most votes first.
-const SHOWN: usize = 10;
+/// The maximum number of options shown per contest.
+const MAX_OPTIONS: usize = 10;
 
-/// The shares and seats of an earlier result beside those of this one.
-pub(crate) struct Since {
-    /// Which result it was.
+/// The shares and seats of an earlier result and the current one.
+pub(crate) struct PreviousView {
+    /// The title and date of the earlier result.
     pub(crate) title: String,
-    pub(crate) contests: Vec<SinceContest>,
+    pub(crate) contests: Vec<ContestChange>,
 }
 
-/// One contest that both have.
-pub(crate) struct SinceContest {
-    /// Its title, where there are several.
+/// A contest that both results have.
+pub(crate) struct ContestChange {
+    /// The contest title, or an empty string if there is only one contest.
     pub(crate) title: String,
-    pub(crate) rows: Vec<SinceRow>,
+    pub(crate) rows: Vec<OptionChange>,
 }
 
-/// One option then and now.
-pub(crate) struct SinceRow {
+/// One option in both results.
+pub(crate) struct OptionChange {
     pub(crate) name: String,
     pub(crate) colour: usize,
-    /// Shares and seats in words.
+    /// The change in share and seats, as text.
     pub(crate) said: String,
-    /// The earlier share in thousandths; nothing where there is none of the same identifier or name.
+    /// The earlier share in thousandths, or `None` if no earlier option has the same identifier or name.
     pub(crate) before: Option<u64>,
     pub(crate) now: u64,
 }
 
-impl Since {
-    /// The comparison, where the record names an earlier result and nothing is missing of this one.
-    pub(crate) fn of(record: &Record, words: &Words) -> Option<Self> {
+impl PreviousView {
+    /// Builds the comparison, if the record names an earlier result and a shared contest is fully counted.
+    pub(crate) fn new(record: &Record, words: &Words) -> Option<Self> {
         let previous = record.previous.as_ref()?;
         let contests: Vec<_> =
-            previous.contests.iter().filter_map(|then| of_contest(record, previous, then, words)).collect();
+            previous.contests.iter().filter_map(|then| compare_contest(record, previous, then, words)).collect();
         let date = numbers::date(previous.date, words.language());
         let title = format!("{}, {date}", previous.title.get(words.language()));
         (!contests.is_empty()).then_some(Self { title, contests })
     }
 }
 
-fn of_contest(record: &Record, previous: &Previous, then: &PreviousContest, words: &Words) -> Option<SinceContest> {
+fn compare_contest(
+    record: &Record,
+    previous: &Previous,
+    then: &PreviousContest,
+    words: &Words,
+) -> Option<ContestChange> {
     if record.progress(&then.contest).is_some() {
         return None;
     }
@@ -65,9 +70,9 @@ fn of_contest(record: &Record, previous: &Previous, then: &PreviousContest, word
     let cast = count.votes_cast().ok()?;
     let row = |id: &Id, votes: u64| {
         let before = then.options.iter().find(|option| option.option == *id);
-        let seats = seats_of(outcome, id).map(saylau_tally::outcome::ListSeats::taken);
-        let share = |votes: u64, seats: Option<u64>, of: u64| {
-            let share = contest::share(votes, of, contest::bar(determination), words);
+        let seats = list_seats(outcome, id).map(saylau_tally::outcome::ListSeats::taken);
+        let share = |votes: u64, seats: Option<u64>, base: u64| {
+            let share = contest::format_share(votes, base, contest::threshold(determination), words);
             match seats {
                 Some(seats) => {
                     format!("{share}, {}", words.say("text-seats", &Values::default().number("seats", seats, words)))
@@ -76,10 +81,10 @@ fn of_contest(record: &Record, previous: &Previous, then: &PreviousContest, word
             }
         };
         let now = share(votes, seats, cast);
-        SinceRow {
+        OptionChange {
             name: names.option(id),
-            colour: colour_of(record, contest, constituency, count, id),
-            // Who has another name or identifier now may be the same: a dash says no more than that nothing is known.
+            colour: option_colour(record, contest, constituency, count, id),
+            // Show a dash rather than zero, since the option may have run under another name or identifier.
             said: match before {
                 Some(before) => format!("{} → {now}", share(before.votes, before.seats, then.votes)),
                 None => format!("– → {now}"),
@@ -91,8 +96,8 @@ fn of_contest(record: &Record, previous: &Previous, then: &PreviousContest, word
     let order = ballot_order(constituency, count)
         .into_iter()
         .filter(|index| constituency.options[*index].role != Role::AgainstAll);
-    let rows = order.take(SHOWN).map(|index| row(&constituency.options[index].id, count.votes[index])).collect();
+    let rows = order.take(MAX_OPTIONS).map(|index| row(&constituency.options[index].id, count.votes[index])).collect();
     let title =
         if previous.contests.len() > 1 { titles::contest(&record.election, contest, words) } else { String::new() };
-    Some(SinceContest { title, rows })
+    Some(ContestChange { title, rows })
 }

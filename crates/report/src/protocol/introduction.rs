@@ -1,4 +1,4 @@
-//! What a contest is about: who is elected or what is asked, where, and on which day.
+//! The introduction of a contest: the office or question, the place and the date.
 
 use saylau_tally::election::ContestKind;
 use saylau_tally::law::Edition;
@@ -10,8 +10,8 @@ use super::contest::ContestPart;
 use crate::view::contest::is_question;
 use crate::view::titles;
 
-/// Headers that say where the votes are, and not what they are for.
-const NO_SUBJECT: [&str; 15] = [
+/// Generic column headers that do not describe the subject of a contest.
+const GENERIC_HEADERS: [&str; 15] = [
     "answer",
     "choice",
     "vote",
@@ -30,16 +30,16 @@ const NO_SUBJECT: [&str; 15] = [
 ];
 
 impl ContestPart<'_> {
-    /// The lines above its figures.
-    pub(super) fn about(&self) -> Vec<Block> {
+    /// Returns the lines above the contest's figures.
+    pub(super) fn introduction(&self) -> Vec<Block> {
         let Self { record, contest, view, words, .. } = self;
         let line = |key: &str, text: &str| Block::text(format!("{}: {text}", words.plain(key)));
         let (is_by_law, is_one_of_many) = (!matches!(contest.kind, ContestKind::Custom(_)), record.results.len() > 1);
-        let names_office = !is_by_law && !is_question(contest) && self.own_title().is_some();
+        let names_office = !is_by_law && !is_question(contest) && self.distinct_title().is_some();
         let mut blocks = Vec::new();
         blocks.extend((is_one_of_many || names_office).then(|| Block::title(&view.title)));
         blocks.extend(self.office().map(|key| line("protocol-office", &words.plain(key))));
-        if is_by_law && is_question(contest) && !names_referendum(&titles::election(&record.election, words)) {
+        if is_by_law && is_question(contest) && !mentions_referendum(&titles::election(&record.election, words)) {
             blocks.push(Block::text(words.plain("kind-referendum")));
         }
         match self.question() {
@@ -58,7 +58,7 @@ impl ContestPart<'_> {
         blocks
     }
 
-    /// Its one constituency, or how many it has.
+    /// Returns the name of the only constituency, or the number of constituencies.
     fn place(&self) -> Option<String> {
         let Self { contest, words, .. } = self;
         let named = |name: &str| format!("{}: {name}", words.plain("protocol-constituency"));
@@ -75,23 +75,23 @@ impl ContestPart<'_> {
         }
     }
 
-    /// The question that was put to the voters, where anybody gave it.
+    /// Returns the question that was put to the voters, if it is known.
     pub(super) fn question(&self) -> Option<String> {
         let is_referendum = matches!(self.contest.kind, ContestKind::Referendum { .. });
-        let of_election = Some(titles::election(&self.record.election, self.words));
-        let of_election =
-            of_election.filter(|title| self.record.results.len() == 1 && (is_referendum || title.contains('?')));
-        let mut given = self.own_title().into_iter().chain(of_election).filter(|_| is_question(self.contest));
-        given.find(|title| title.contains('?') || !names_referendum(title))
+        let election_title = Some(titles::election(&self.record.election, self.words));
+        let election_title =
+            election_title.filter(|title| self.record.results.len() == 1 && (is_referendum || title.contains('?')));
+        let mut given = self.distinct_title().into_iter().chain(election_title).filter(|_| is_question(self.contest));
+        given.find(|title| title.contains('?') || !mentions_referendum(title))
     }
 
-    /// Its title, where that says more than the title of the election.
-    fn own_title(&self) -> Option<String> {
+    /// Returns the contest's title if it adds information to the election's title.
+    fn distinct_title(&self) -> Option<String> {
         let title = &self.view.title;
-        let says_more = (titles::has_title(self.contest) || title.contains('?'))
+        let is_informative = (titles::has_title(self.contest) || title.contains('?'))
             && *title != titles::election(&self.record.election, self.words)
-            && !NO_SUBJECT.contains(&title.to_lowercase().as_str());
-        says_more.then(|| title.clone())
+            && !GENERIC_HEADERS.contains(&title.to_lowercase().as_str());
+        is_informative.then(|| title.clone())
     }
 
     fn office(&self) -> Option<&'static str> {
@@ -106,6 +106,6 @@ impl ContestPart<'_> {
     }
 }
 
-fn names_referendum(title: &str) -> bool {
+fn mentions_referendum(title: &str) -> bool {
     ["referendum", "референдум"].iter().any(|word| title.to_lowercase().contains(word))
 }

@@ -1,0 +1,178 @@
+//! The commission's actions other than counting: corrections, accepted findings, lots and rulings.
+
+use std::collections::BTreeMap;
+
+use saylau_record::record::{FindingCount, Record};
+use saylau_tally::finding::{Acceptance, Finding};
+use saylau_tally::text::Id;
+use saylau_words::wording::capital;
+use saylau_words::{Values, Words, numbers};
+
+use super::blocks::{Block, Column, Section, prepend_heading};
+use super::reading::strip_advice;
+use crate::findings_csv;
+use crate::view::corrections::{CorrectionRow, CorrectionsView};
+use crate::view::lower_commissions::{self, AcceptedRow};
+use crate::view::{inputs, titles};
+
+pub(super) fn sections(record: &Record, words: &Words) -> Vec<Section> {
+    let all = [
+        (
+            "section-corrections",
+            CorrectionsView::new(record, words)
+                .map(|view| correction_sections(record, view, words))
+                .unwrap_or_default(),
+        ),
+        ("section-accepted-below", lower_acceptance_sections(record, words)),
+        ("section-acceptances", acceptance_sections(record, words)),
+        ("protocol-lots", lot_sections(record, words)),
+    ];
+    all.into_iter().flat_map(|(key, sections)| prepend_heading([Block::title(words.plain(key))], sections)).collect()
+}
+
+/// Returns a line with the author, date and reason of an action.
+fn action_line(author: &str, date: &str, reason: &str, words: &Words) -> Block {
+    Block::text(format!("{author}, {date}. {}: {reason}", words.plain("protocol-reason")))
+}
+
+/// Returns `place`, or an empty string if the election has only one outcome.
+fn place_if_ambiguous(record: &Record, place: &str) -> String {
+    let is_single = record.results.iter().flat_map(|result| &result.determinations).nth(1).is_none();
+    if is_single { String::new() } else { place.to_owned() }
+}
+
+/// Returns the author's name, prefixed with the lower commission if there is one.
+fn qualified_author(part: &str, author: &str) -> String {
+    if part.is_empty() { author.to_owned() } else { format!("{part}: {author}") }
+}
+
+fn correction_sections(record: &Record, view: CorrectionsView, words: &Words) -> Vec<Section> {
+    let (verdict, [before, after]) = (view.verdict(), view.outcome_headers());
+    let (place, line) = ((Column::Text, "column-question"), (Column::Text, "column-figure"));
+    let (old, new) = ((Column::Number, "column-old"), (Column::Figure, "column-new"));
+    let to_section = |rows: &[CorrectionRow]| {
+        let cells = rows.iter().map(|row| {
+            [
+                place_if_ambiguous(record, &row.place),
+                row.station.clone(),
+                capital(&row.figure),
+                row.old.clone(),
+                row.new.clone(),
+            ]
+        });
+        let table = Block::table([place, (Column::Label, "column-station"), line, old, new], cells, words);
+        Section::new(
+            [action_line(&qualified_author(&rows[0].part, &rows[0].author), &rows[0].date, &rows[0].reason, words)]
+                .into_iter()
+                .chain(table),
+        )
+    };
+    let acts =
+        view.rows.chunk_by(|a, b| (&a.part, &a.author, &a.date, &a.reason) == (&b.part, &b.author, &b.date, &b.reason));
+    let mut sections: Vec<Section> = acts.map(to_section).collect();
+
+    let totals = view
+        .totals
+        .into_iter()
+        .map(|row| [place_if_ambiguous(record, &row.place), capital(&row.figure), row.old, row.new]);
+    let outcomes = view.outcomes.into_iter().map(|row| [place_if_ambiguous(record, &row.place), row.before, row.after]);
+    let totals = Block::table([place, line, old, new], totals, words);
+    let mut effect: Vec<Block> =
+        totals.into_iter().flat_map(|table| [Block::heading(words.plain("corrections-totals")), table]).collect();
+    let outcomes = Block::table([place, (Column::Text, before), (Column::Text, after)], outcomes, words);
+    let verdict = verdict.map(|key| words.plain(key));
+    effect
+        .extend(verdict.map(if outcomes.is_some() { Block::strong } else { Block::text }).into_iter().chain(outcomes));
+    sections.extend((!effect.is_empty()).then(|| Section::new(effect)));
+    sections
+}
+
+const ACCEPTED_COLUMNS: [(Column, &str); 3] =
+    [(Column::Label, "column-question"), (Column::Label, "column-station"), (Column::Text, "column-finding")];
+
+fn lower_acceptance_sections(record: &Record, words: &Words) -> Vec<Section> {
+    let to_section = |rows: &[AcceptedRow]| {
+        let AcceptedRow { part, author, date, reason, .. } = &rows[0];
+        let cells = rows.iter().map(|row| [row.contest.clone(), row.station.clone(), strip_advice(&row.finding)]);
+        Section::new(
+            [action_line(&qualified_author(part, author), date, reason, words)].into_iter().chain(Block::table(
+                ACCEPTED_COLUMNS,
+                cells,
+                words,
+            )),
+        )
+    };
+    let rows = lower_commissions::accepted_rows(record, words);
+    let acts =
+        rows.chunk_by(|a, b| (&a.part, &a.author, &a.date, &a.reason) == (&b.part, &b.author, &b.date, &b.reason));
+    acts.map(to_section).collect()
+}
+
+fn acceptance_sections(record: &Record, words: &Words) -> Vec<Section> {
+    let language = words.language();
+    let to_section = |all: &[Acceptance]| {
+        let Acceptance { author, date, reason, .. } = &all[0];
+        let act = action_line(author.get(language), &numbers::date(*date, language), reason.get(language), words);
+        let rows = all.iter().flat_map(|acceptance| covered_findings(record, acceptance, words));
+        Section::new([act].into_iter().chain(Block::table(ACCEPTED_COLUMNS, rows, words)))
+    };
+    let acts = record.acceptances.chunk_by(|a, b| (&a.author, a.date, &a.reason) == (&b.author, b.date, &b.reason));
+    let mut sections: Vec<Section> = acts.map(to_section).collect();
+    if let Some(last) = sections.last_mut() {
+        last.blocks.extend(unlisted_totals(record, words));
+        let rows = record.findings.rows_set_aside;
+        let not_counted = || words.say("protocol-rows-not-counted", &Values::default().number("rows", rows, words));
+        last.blocks.extend((rows > 0).then(|| Block::text(not_counted())));
+    }
+    sections
+}
+
+/// Returns the contest, station and message of each finding that an acceptance covers.
+fn covered_findings(record: &Record, acceptance: &Acceptance, words: &Words) -> Vec<[String; 3]> {
+    let election = &record.election;
+    let row = |contest: Option<&Id>, station: Option<&Id>, message_text: String| {
+        let contest = contest.and_then(|id| election.contest(id)).filter(|_| election.contests.len() > 1);
+        let contest = contest.map(|contest| titles::contest(election, contest, words));
+        [contest.unwrap_or_default(), station.map(Id::to_string).unwrap_or_default(), message_text]
+    };
+    let heading = words.heading(&format!("finding-{}", acceptance.code));
+    let finding_row = |finding: &Finding| {
+        let message_text = strip_advice(&findings_csv::message(finding, Some(election), words));
+        row(finding.contest.as_ref(), finding.station.as_ref(), format!("{heading}. {message_text}"))
+    };
+    let listed = record.findings.listed.iter().map(|listed| &listed.finding);
+    let rows: Vec<_> = listed.filter(|finding| acceptance.covers(finding)).map(finding_row).collect();
+    if rows.is_empty() { vec![row(acceptance.contest.as_ref(), acceptance.station.as_ref(), heading)] } else { rows }
+}
+
+/// Returns the total of accepted findings for each code that the record does not list in full.
+fn unlisted_totals(record: &Record, words: &Words) -> Vec<Block> {
+    let mut listed: BTreeMap<&str, u64> = BTreeMap::new();
+    for entry in record.findings.listed.iter().filter(|entry| entry.accepted) {
+        *listed.entry(&entry.finding.code).or_default() += 1;
+    }
+    let has_more = |count: &&FindingCount| count.accepted > listed.get(count.code.as_str()).copied().unwrap_or(0);
+    let total_line = |count: &FindingCount| {
+        let values = Values::default().text("finding", words.heading(&format!("finding-{}", count.code)));
+        Block::text(words.say("protocol-accepted-in-all", &values.number("accepted", count.accepted, words)))
+    };
+    record.findings.counts.iter().filter(has_more).map(total_line).collect()
+}
+
+fn lot_sections(record: &Record, words: &Words) -> Vec<Section> {
+    let rows = record.decisions.iter().map(|decision| inputs::decision_row(&record.election, decision, words));
+    let rows = rows.map(|row| {
+        [
+            place_if_ambiguous(record, &row.place),
+            row.among,
+            format!("{} ({})", row.chosen, row.kind),
+            row.author,
+            row.date,
+        ]
+    });
+    let columns = ["column-question", "column-among", "column-chosen", "column-author", "column-date"];
+    Block::table(columns.map(|key| (Column::Text, key)), rows, words)
+        .into_iter()
+        .map(|table| Section::new([table]))
+        .collect()
+}

@@ -1,0 +1,74 @@
+//! The acceptances and corrections of lower commissions, as shown in a higher commission's result.
+
+use std::collections::BTreeSet;
+
+use saylau_record::part_acts::{PartAcceptance, PartCorrection};
+use saylau_record::record::Record;
+use saylau_tally::finding::LaterCode;
+use saylau_tally::text::{Id, visible};
+use saylau_words::{Values, Words, numbers};
+
+use crate::findings_csv;
+use crate::view::titles;
+
+/// A finding that a lower commission accepted.
+pub(crate) struct AcceptedRow {
+    pub(crate) part: String,
+    pub(crate) author: String,
+    pub(crate) date: String,
+    pub(crate) reason: String,
+    /// The contest, or an empty string if the election has only one.
+    pub(crate) contest: String,
+    pub(crate) station: String,
+    pub(crate) finding: String,
+}
+
+/// Returns the findings that lower commissions accepted, by commission.
+pub(crate) fn accepted_rows(record: &Record, words: &Words) -> Vec<AcceptedRow> {
+    let election = &record.election;
+    let row = |acceptance: PartAcceptance| {
+        let contest = acceptance
+            .finding
+            .contest
+            .as_ref()
+            .and_then(|id| election.contest(id))
+            .filter(|_| election.contests.len() > 1);
+        let heading = words.heading(&format!("finding-{}", acceptance.finding.code));
+        let details = if acceptance.unlisted > 0 {
+            words.say("below-unlisted", &Values::default().number("more", acceptance.unlisted, words))
+        } else {
+            findings_csv::message(&acceptance.finding, Some(election), words)
+        };
+        AcceptedRow {
+            part: visible(&acceptance.part).into_owned(),
+            date: numbers::date(acceptance.date, words.language()),
+            contest: contest.map(|contest| titles::contest(election, contest, words)).unwrap_or_default(),
+            station: acceptance.finding.station.as_ref().map(Id::to_string).unwrap_or_default(),
+            finding: format!("{heading}. {details}"),
+            author: acceptance.author.get(words.language()).to_owned(),
+            reason: acceptance.reason.get(words.language()).to_owned(),
+        }
+    };
+    let mut rows: Vec<_> = PartAcceptance::all(record).map(row).collect();
+    rows.sort_by(|a, b| a.part.cmp(&b.part));
+    rows
+}
+
+/// Returns the sentences shown with the headline: each missing part, and the commissions that corrected or accepted
+/// anything.
+pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
+    let (missing, others): (Vec<_>, Vec<_>) = PartAcceptance::all(record)
+        .partition(|entry| entry.finding.code == LaterCode::PartMissing.name() && entry.unlisted == 0);
+    let describe = |entry: &PartAcceptance| {
+        format!("{}: {}", entry.part, findings_csv::message(&entry.finding, Some(&record.election), words))
+    };
+    let mut lines: Vec<String> = missing.iter().map(describe).collect::<BTreeSet<_>>().into_iter().collect();
+    let corrected: BTreeSet<String> = PartCorrection::all(record).map(|entry| entry.part).collect();
+    let accepted: BTreeSet<String> = others.into_iter().map(|entry| entry.part).collect();
+    for (key, parts) in [("below-corrected", corrected), ("below-accepted", accepted)] {
+        if !parts.is_empty() {
+            lines.push(words.say(key, &Values::default().text("list", Vec::from_iter(parts).join(", "))));
+        }
+    }
+    lines.iter().map(|line| visible(line).into_owned()).collect()
+}
