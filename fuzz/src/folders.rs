@@ -12,7 +12,7 @@ use saylau_tally::count::ContestCount;
 use saylau_tally::law::{ContestResult, Edition, decide_election};
 use saylau_tally::text::Language;
 
-use super::polls::keeps_to_messages;
+use super::polls::assert_steps_are_listed;
 use super::scratch::Scratch;
 use super::{Target, seed, split};
 
@@ -324,7 +324,7 @@ pub(crate) fn decided(loaded: &Loaded) -> Option<(&'static Edition, Vec<ContestR
     let edition = Edition::on(loaded.election.date).or(Edition::all().first())?;
     let sums = loaded.counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>().ok()?;
     let results = decide_election(&loaded.election, &sums, &loaded.decisions, edition).ok()?;
-    results.iter().flat_map(|result| &result.determinations).for_each(keeps_to_messages);
+    results.iter().flat_map(|result| &result.determinations).for_each(assert_steps_are_listed);
     Some((edition, results))
 }
 

@@ -248,7 +248,7 @@ fn decision(bytes: &[u8]) {
     let decide = |options: &[(&str, u64)], edition: &str| {
         poll(kind.clone(), options)
             .account(InBoxes, in_boxes)
-            .under(edition)
+            .decide(edition)
             .map(|determination| plain(determination.outcome))
     };
     let mut others = options.clone();

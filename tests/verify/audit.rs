@@ -310,7 +310,7 @@ fn what_a_sample_cannot_confirm_is_said_with_what_to_do() {
         format!("{}{}", run.stdout, run.stderr)
     };
     for (fixture, more, expected) in [
-        ("oddities/equal-remainders-drawn", &[][..], "hangs on a lot, a ruling or equal votes"),
+        ("oddities/equal-remainders-drawn", &[][..], "depends on a lot, a ruling or a tie"),
         ("inputs/two-votes-a-voter-on-ballots", &[], "its ballots have several marks"),
         ("inputs/fewer-stations-than-stated", &["--provisional"], "stations are missing from contest"),
         ("oddities/custom-plurality-three-seats", &[], "how many ballots each station can hold"),

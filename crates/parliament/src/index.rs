@@ -155,7 +155,7 @@ impl Row {
         used.map(|parameter| parameter.sure).chain([self.sure]).max().unwrap_or(self.sure)
     }
 
-    /// The path of the code: `tally::law::president::first`.
+    /// The path of the code: `tally::law::president::decide_first_round`.
     pub fn path(&self) -> String {
         let module = self.file.trim_end_matches(".rs").trim_end_matches("/mod").replace('/', "::");
         format!("{module}::{}", self.item)

@@ -1,8 +1,10 @@
-//! Answers elections given as lines on standard input, a line each, so that other programs can be asked the same.
+//! Reads one election per line from standard input and prints its allocation, for comparison with other programs.
 //!
-//! `METHOD SEATS BAR VOTES...`, where METHOD is `largest-remainders`, `d-hondt`, `sainte-lague` or `plurality`, and BAR the least
-//! share of the votes that admits a list (`7/100`), or `-`. The answer has the certain seats of each list, and of a tie those among
-//! whom to choose and how many: `2 1 0 tie 1,2 choose 1`; or `none` where nothing can be distributed.
+//! Each line is `METHOD SEATS THRESHOLD VOTES...`. METHOD is `largest-remainders`, `d-hondt`, `sainte-lague` or
+//! `plurality`. THRESHOLD is the minimum share of the votes that admits a list (`7/100`), or `-` for none.
+//!
+//! The output has the seats that each list wins outright, followed by any tied lists and the number to choose:
+//! `2 1 0 tie 1,2 choose 1`. It is `none` if no seats can be distributed.
 
 use std::error::Error;
 use std::io::{self, BufRead as _, BufWriter, Write as _};
@@ -15,24 +17,24 @@ fn main() -> Result<(), Box<dyn Error>> {
     let mut out = BufWriter::new(io::stdout().lock());
     for line in io::stdin().lock().lines() {
         let line = line?;
-        let answer = answer(&line).map_err(|error| format!("{line}: {error}"))?;
+        let answer = process_line(&line).map_err(|error| format!("{line}: {error}"))?;
         writeln!(out, "{answer}")?;
     }
     Ok(out.flush()?)
 }
 
-fn answer(line: &str) -> Result<String, Box<dyn Error>> {
+fn process_line(line: &str) -> Result<String, Box<dyn Error>> {
     let mut words = line.split(' ');
-    let mut word = || words.next().ok_or("a word is missing");
-    let (method, seats, bar) = (word()?, word()?.parse()?, word()?);
+    let mut word = || words.next().ok_or("missing field");
+    let (method, seats, threshold) = (word()?, word()?.parse()?, word()?);
     let votes = words.map(str::parse).collect::<Result<Vec<u64>, _>>()?;
     let all: Vec<usize> = (0..votes.len()).collect();
-    let lists = match bar.split_once('/') {
+    let lists = match threshold.split_once('/') {
         None => all,
-        Some((above, below)) => {
-            let bar = Bar::NotLessThan(Ratio::new(above.parse()?, below.parse()?)?);
-            let held = against_bar(&votes, &all, votes.iter().sum(), bar);
-            held.into_iter().filter(|(_, comparison)| comparison.met).map(|(list, _)| list).collect()
+        Some((numerator, denominator)) => {
+            let threshold = Bar::NotLessThan(Ratio::new(numerator.parse()?, denominator.parse()?)?);
+            let comparisons = against_bar(&votes, &all, votes.iter().sum(), threshold);
+            comparisons.into_iter().filter(|(_, comparison)| comparison.met).map(|(list, _)| list).collect()
         }
     };
     let mut certain = vec![0; votes.len()];

@@ -1,6 +1,7 @@
-//! Figures by account: a map from [`Account`] to [`Figure`].
+//! A compact map from [`Account`] to [`Figure`].
 //!
-//! A nation has hundreds of thousands of counts, most with few accounts or none. So only those that are there take room.
+//! A national election has hundreds of thousands of counts, most with few or no accounts, so the map allocates space
+//! only for the accounts that are present.
 
 use std::fmt;
 
@@ -9,64 +10,64 @@ use serde::ser::{Serialize, Serializer};
 
 use crate::count::{Account, Figure};
 
-/// Every account, at its place.
-static PLACES: [Account; Account::ALL.len()] = Account::ALL;
+/// All accounts, indexed by discriminant.
+static ACCOUNTS: [Account; Account::ALL.len()] = Account::ALL;
 
-/// The accounts that at least one station reported, in the order of a protocol.
+/// The accounts that at least one station reported, in protocol order.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Accounts {
-    /// A bit for each account that is there.
-    known: u16,
-    /// Their figures, in their order.
+    /// A bit set of the accounts that are present.
+    present: u16,
+    /// The figures of the accounts that are present, in account order.
     figures: Box<[Figure]>,
 }
 
 impl Accounts {
-    /// No accounts.
+    /// Creates an empty map.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Whether there are none.
+    /// Returns `true` if the map contains no accounts.
     pub fn is_empty(&self) -> bool {
-        self.known == 0
+        self.present == 0
     }
 
-    /// Whether an account is there.
+    /// Returns `true` if the map contains `account`.
     pub fn contains_key(&self, account: &Account) -> bool {
-        self.known >> (*account as usize) & 1 == 1
+        self.present >> (*account as usize) & 1 == 1
     }
 
-    /// The figure of an account.
+    /// Returns the figure for `account`, if any.
     pub fn get(&self, account: &Account) -> Option<&Figure> {
-        self.contains_key(account).then(|| &self.figures[self.place(*account)])
+        self.contains_key(account).then(|| &self.figures[self.index(*account)])
     }
 
-    /// How many of the accounts before this one are there.
-    fn place(&self, account: Account) -> usize {
-        (self.known & ((1 << account as usize) - 1)).count_ones() as usize
+    /// Returns the index of `account` in `figures`, which is the number of present accounts that precede it.
+    fn index(&self, account: Account) -> usize {
+        (self.present & ((1 << account as usize) - 1)).count_ones() as usize
     }
 
-    /// The figure of an account, which begins with `first` where it is not there yet.
-    pub fn get_or_insert(&mut self, account: Account, first: Figure) -> &mut Figure {
+    /// Returns the figure for `account`, inserting `default` if the account is absent.
+    pub fn get_or_insert(&mut self, account: Account, default: Figure) -> &mut Figure {
         if !self.contains_key(&account) {
-            self.insert(account, first);
+            self.insert(account, default);
         }
-        &mut self.figures[self.place(account)]
+        &mut self.figures[self.index(account)]
     }
 
-    /// Puts a figure in its place, and gives the one that was there.
+    /// Inserts a figure and returns the previous one, if any.
     pub fn insert(&mut self, account: Account, figure: Figure) -> Option<Figure> {
-        let place = self.place(account);
+        let index = self.index(account);
         if self.contains_key(&account) {
-            return Some(std::mem::replace(&mut self.figures[place], figure));
+            return Some(std::mem::replace(&mut self.figures[index], figure));
         }
-        self.known |= 1 << account as usize;
-        self.figures = [&self.figures[..place], &[figure], &self.figures[place..]].concat().into();
+        self.present |= 1 << account as usize;
+        self.figures = [&self.figures[..index], &[figure], &self.figures[index..]].concat().into();
         None
     }
 
-    /// Adds the figures of others; where a sum is too large, nothing is changed.
+    /// Adds the figures of `other`. On overflow, returns `None` and leaves `self` unchanged.
     pub(crate) fn add(&mut self, other: &Self) -> Option<()> {
         let sum = |ours: &Figure, theirs: &Figure| {
             Some(Figure {
@@ -74,9 +75,9 @@ impl Accounts {
                 stations: ours.stations.checked_add(theirs.stations)?,
             })
         };
-        if self.known != other.known {
-            let own = |account| self.get(account).copied().unwrap_or_default();
-            let sums = other.iter().map(|(account, theirs)| Some((*account, sum(&own(account), theirs)?)));
+        if self.present != other.present {
+            let existing = |account| self.get(account).copied().unwrap_or_default();
+            let sums = other.iter().map(|(account, theirs)| Some((*account, sum(&existing(account), theirs)?)));
             *self = self.iter().map(|(account, ours)| Some((*account, *ours))).chain(sums).collect::<Option<_>>()?;
             return Some(());
         }
@@ -87,35 +88,35 @@ impl Accounts {
         Some(())
     }
 
-    /// Takes an account away, and gives the figure that was there.
+    /// Removes `account` and returns its figure, if any.
     pub fn remove(&mut self, account: &Account) -> Option<Figure> {
-        let (before, place) = (*self.get(account)?, self.place(*account));
-        self.known &= !(1 << *account as usize);
-        self.figures = [&self.figures[..place], &self.figures[place + 1..]].concat().into();
-        Some(before)
+        let (removed, index) = (*self.get(account)?, self.index(*account));
+        self.present &= !(1 << *account as usize);
+        self.figures = [&self.figures[..index], &self.figures[index + 1..]].concat().into();
+        Some(removed)
     }
 
-    /// The accounts with their figures.
+    /// Returns an iterator over the accounts and their figures.
     pub fn iter(&self) -> impl Iterator<Item = (&Account, &Figure)> + Clone {
-        let mut left = self.known;
+        let mut remaining = self.present;
         self.figures.iter().map(move |figure| {
-            let account = &PLACES[left.trailing_zeros() as usize];
-            left &= left - 1;
+            let account = &ACCOUNTS[remaining.trailing_zeros() as usize];
+            remaining &= remaining - 1;
             (account, figure)
         })
     }
 
-    /// The accounts.
+    /// Returns an iterator over the accounts.
     pub fn keys(&self) -> impl Iterator<Item = &Account> + Clone {
         self.iter().map(|(account, _)| account)
     }
 
-    /// The figures.
+    /// Returns an iterator over the figures.
     pub fn values(&self) -> impl Iterator<Item = &Figure> + Clone {
         self.figures.iter()
     }
 
-    /// The figures, to be changed.
+    /// Returns an iterator over mutable references to the figures.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut Figure> {
         self.figures.iter_mut()
     }
@@ -123,14 +124,15 @@ impl Accounts {
 
 impl FromIterator<(Account, Figure)> for Accounts {
     fn from_iter<I: IntoIterator<Item = (Account, Figure)>>(figures: I) -> Self {
-        let (mut known, mut all) = (0_u16, [Figure::default(); PLACES.len()]);
+        let (mut present, mut all) = (0_u16, [Figure::default(); ACCOUNTS.len()]);
         for (account, figure) in figures {
-            known |= 1 << account as usize;
+            present |= 1 << account as usize;
             all[account as usize] = figure;
         }
-        let mut there = (0..all.len()).filter(|place| known >> place & 1 == 1);
-        let figures = (0..known.count_ones()).map(|_| there.next().map_or_else(Figure::default, |place| all[place]));
-        Self { known, figures: figures.collect() }
+        let mut indices = (0..all.len()).filter(|index| present >> index & 1 == 1);
+        let figures =
+            (0..present.count_ones()).map(|_| indices.next().map_or_else(Figure::default, |index| all[index]));
+        Self { present, figures: figures.collect() }
     }
 }
 
@@ -148,9 +150,9 @@ impl Serialize for Accounts {
 
 impl<'de> Deserialize<'de> for Accounts {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct Figures;
+        struct AccountsVisitor;
 
-        impl<'de> Visitor<'de> for Figures {
+        impl<'de> Visitor<'de> for AccountsVisitor {
             type Value = Accounts;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -161,14 +163,14 @@ impl<'de> Deserialize<'de> for Accounts {
                 let mut accounts = Accounts::new();
                 while let Some((account, figure)) = map.next_entry::<Account, Figure>()? {
                     if accounts.insert(account, figure).is_some() {
-                        return Err(A::Error::custom(format_args!("`{}` stands twice", account.name())));
+                        return Err(A::Error::custom(format_args!("duplicate account `{}`", account.name())));
                     }
                 }
                 Ok(accounts)
             }
         }
 
-        deserializer.deserialize_map(Figures)
+        deserializer.deserialize_map(AccountsVisitor)
     }
 }
 
@@ -177,23 +179,23 @@ mod tests {
     use super::*;
 
     impl Accounts {
-        fn plus(&self, other: &Self) -> Option<Self> {
+        fn checked_add(&self, other: &Self) -> Option<Self> {
             let mut sum = self.clone();
             let added = sum.add(other);
-            assert!(added.is_some() || sum == *self, "a sum that is too large has changed something");
+            assert!(added.is_some() || sum == *self, "a failed addition modified the map");
             added.map(|()| sum)
         }
     }
 
     #[test]
-    fn every_account_has_its_own_place() {
-        for (place, account) in PLACES.into_iter().enumerate() {
-            assert_eq!(account as usize, place);
+    fn discriminants_match_indices() {
+        for (index, account) in ACCOUNTS.into_iter().enumerate() {
+            assert_eq!(account as usize, index);
         }
     }
 
     #[test]
-    fn what_was_taken_away_leaves_nothing() {
+    fn removing_all_accounts_empties_map() {
         let figure = Figure { sum: 7, stations: 1 };
         let mut accounts = Accounts::new();
         assert_eq!(accounts.insert(Account::Valid, figure), None);
@@ -206,32 +208,32 @@ mod tests {
     }
 
     #[test]
-    fn a_sum_holds_every_account_of_either_side() {
-        let of = |figures: [(Account, u64, u64); 2]| {
+    fn add_merges_accounts() {
+        let accounts = |figures: [(Account, u64, u64); 2]| {
             figures
                 .into_iter()
                 .map(|(account, sum, stations)| (account, Figure { sum, stations }))
                 .collect::<Accounts>()
         };
-        let sum = of([(Account::OnList, 9, 1), (Account::Valid, 7, 1)])
-            .plus(&of([(Account::Invalid, 2, 1), (Account::Valid, 8, 3)]))
+        let sum = accounts([(Account::OnList, 9, 1), (Account::Valid, 7, 1)])
+            .checked_add(&accounts([(Account::Invalid, 2, 1), (Account::Valid, 8, 3)]))
             .unwrap();
         let figures: Vec<_> = sum.iter().map(|(account, figure)| (*account, figure.sum, figure.stations)).collect();
         assert_eq!(figures, [(Account::OnList, 9, 1), (Account::Invalid, 2, 1), (Account::Valid, 15, 4)]);
     }
 
     #[test]
-    fn there_is_no_sum_where_the_votes_or_the_stations_or_both_are_too_many() {
-        let of = |sum, stations| Accounts::from_iter([(Account::Received, Figure { sum, stations })]);
-        let one = of(1, 1);
-        assert_eq!(of(u64::MAX - 1, u64::MAX - 1).plus(&one), Some(of(u64::MAX, u64::MAX)));
-        assert_eq!(of(u64::MAX, 1).plus(&one), None);
-        assert_eq!(of(1, u64::MAX).plus(&one), None);
-        assert_eq!(of(u64::MAX, u64::MAX).plus(&one), None);
+    fn add_detects_overflow() {
+        let accounts = |sum, stations| Accounts::from_iter([(Account::Received, Figure { sum, stations })]);
+        let one = accounts(1, 1);
+        assert_eq!(accounts(u64::MAX - 1, u64::MAX - 1).checked_add(&one), Some(accounts(u64::MAX, u64::MAX)));
+        assert_eq!(accounts(u64::MAX, 1).checked_add(&one), None);
+        assert_eq!(accounts(1, u64::MAX).checked_add(&one), None);
+        assert_eq!(accounts(u64::MAX, u64::MAX).checked_add(&one), None);
     }
 
     #[test]
-    fn only_the_figures_that_are_there_can_be_changed() {
+    fn values_mut_visits_present_figures() {
         let figure = |sum| Figure { sum, stations: 1 };
         let mut accounts = Accounts::from_iter([(Account::Valid, figure(7)), (Account::OnList, figure(9))]);
         accounts.values_mut().for_each(|figure| figure.sum *= 10);
@@ -241,17 +243,17 @@ mod tests {
     }
 
     #[test]
-    fn an_account_that_stands_twice_is_refused() {
+    fn rejects_duplicate_or_unknown_account() {
         let figure = r#"{"sum":7,"stations":1}"#;
-        let read = |text: &str| serde_json::from_str::<Accounts>(text);
-        let once = read(&format!(r#"{{"valid":{figure}}}"#)).unwrap();
+        let parse = |text: &str| serde_json::from_str::<Accounts>(text);
+        let once = parse(&format!(r#"{{"valid":{figure}}}"#)).unwrap();
         assert_eq!(serde_json::to_string(&once).unwrap(), format!(r#"{{"valid":{figure}}}"#));
-        assert!(read(&format!(r#"{{"valid":{figure},"valid":{figure}}}"#)).is_err());
-        assert!(read(&format!(r#"{{"votes":{figure}}}"#)).is_err());
+        assert!(parse(&format!(r#"{{"valid":{figure},"valid":{figure}}}"#)).is_err());
+        assert!(parse(&format!(r#"{{"votes":{figure}}}"#)).is_err());
     }
 
     #[test]
-    fn accounts_are_shown_as_a_map_and_asked_for_where_something_else_stands() {
+    fn debug_format_and_type_error() {
         let accounts = Accounts::from_iter([(Account::Valid, Figure { sum: 7, stations: 1 })]);
         assert_eq!(format!("{accounts:?}"), "{Valid: Figure { sum: 7, stations: 1 }}");
         let error = serde_json::from_str::<Accounts>("7").unwrap_err().to_string();

@@ -1,8 +1,9 @@
-//! The comparisons that hold an outcome up: how many ballots it hangs on, and how many more it bears.
+//! The comparisons that determine an outcome, and the number of changed or additional ballots that would break them.
 //!
-//! An outcome is the outcome exactly where all of its comparisons hold, and each is a sum of ballots, weighted, that must be greater than
-//! zero. So the fewest ballots that change the outcome are the fewest that break one comparison; no search is needed, and no interplay
-//! counts. Everything is exact in 128 bits, or refused.
+//! An outcome holds if and only if all of its comparisons hold. Each comparison is a weighted sum of ballots that must
+//! be greater than zero. The smallest number of ballots that changes the outcome is therefore the smallest that breaks
+//! any one comparison, so no search is needed and each comparison can be examined separately. All arithmetic is exact
+//! in 128 bits, and overflow is an error.
 
 use std::cmp::Reverse;
 
@@ -12,69 +13,73 @@ use crate::count::Overflow;
 use crate::law::Citation;
 use crate::text::Id;
 
-/// What changes where a comparison no longer holds: who loses what, and to whom.
+/// The change to an outcome when a comparison no longer holds.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum Change {
-    /// An option no longer clears the bar that it clears.
+    /// An option falls below a threshold that it had met.
     BelowBar {
         /// The option.
         option: Id,
     },
-    /// An option clears the bar that it does not clear.
+    /// An option meets a threshold that it had missed.
     OverBar {
         /// The option.
         option: Id,
     },
-    /// An option no longer has more votes than another, and loses its place to it.
+    /// An option no longer has more votes than another option, and loses its place to that option.
     Place {
-        /// Who loses it.
+        /// The option that loses the place.
         from: Id,
-        /// Who takes it.
+        /// The option that takes the place.
         to: Id,
     },
-    /// A list loses a seat to another.
+    /// A list loses a seat to another list.
     Seat {
-        /// Who loses it.
+        /// The list that loses the seat.
         from: Id,
-        /// Who takes it.
+        /// The list that takes the seat.
         to: Id,
     },
-    /// A question has, or no longer has, a majority in enough regions.
+    /// A question gains or loses its majority in the required number of regions.
     Regions,
-    /// Enough took part, or no longer enough.
+    /// The quorum is gained or lost.
     Quorum,
-    /// Nobody has a valid vote any more.
+    /// No valid votes remain.
     Nobody,
 }
 
-/// One comparison: it holds where the sum of weight times ballots, plus the constant, is greater than zero.
+/// A linear comparison, which holds if the weighted sum of the ballot counts plus a constant is greater than zero.
 ///
-/// There is a weight for each line of the ballot paper and a last one for ballots without a valid vote. All numbers are whole, so "not
-/// less than zero" is the same with the constant greater by one.
+/// There is one weight for each line of the ballot paper, followed by one for ballots without a valid vote. All numbers
+/// are integers, so "at least zero" is expressed by adding one to the constant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decisive {
-    /// What changes where it breaks.
+    /// The change that results if the comparison breaks.
     pub change: Change,
-    /// Where it stands that this decides.
+    /// The provision that makes this comparison decisive.
     pub citation: Citation,
-    /// The weights.
+    /// The weight of each class of ballots.
     pub weights: Vec<i128>,
-    /// The constant.
+    /// The constant term.
     pub constant: i128,
 }
 
-/// The fewest ballots that break a comparison once they are marked differently.
+/// The smallest set of ballots that would break a comparison if they were marked differently.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fewest {
-    /// How many.
+    /// The number of ballots to change.
     pub ballots: u64,
-    /// The ballots of each class then.
+    /// The number of ballots in each class after the change.
     pub counts: Vec<u64>,
 }
 
 impl Decisive {
-    /// By how much the comparison holds.
+    /// Returns the value of the weighted sum, which is positive if the comparison holds.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the sum overflows `i128`.
     pub fn slack(&self, counts: &[u64]) -> Result<i128, Overflow> {
         let mut slack = self.constant;
         for (weight, count) in self.weights.iter().zip(counts) {
@@ -83,127 +88,152 @@ impl Decisive {
         Ok(slack)
     }
 
-    /// The fewest ballots that break it: taken from the classes of the largest weights, and marked for the class of the smallest. Nothing
-    /// where no marking breaks it.
+    /// Returns the fewest ballots that would break the comparison, or `None` if no change to the ballots can break it.
+    ///
+    /// Ballots are moved from the classes with the largest weights to the class with the smallest.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a weighted sum overflows `i128` or a ballot count overflows `u64`.
     pub fn fewest(&self, counts: &[u64]) -> Result<Option<Fewest>, Overflow> {
         let mut slack = self.slack(counts)?;
-        let Some((target, low)) = self.weights.iter().enumerate().min_by_key(|(_, weight)| **weight) else {
+        let Some((target, min_weight)) = self.weights.iter().enumerate().min_by_key(|(_, weight)| **weight) else {
             return Ok(None);
         };
         let mut classes: Vec<usize> = (0..self.weights.len().min(counts.len())).collect();
         classes.sort_by_key(|class| Reverse(self.weights[*class]));
         let (mut counts, mut ballots) = (counts.to_vec(), 0_u64);
         for class in classes {
-            let gain = self.weights[class].checked_sub(*low).ok_or(Overflow)?;
+            let gain = self.weights[class].checked_sub(*min_weight).ok_or(Overflow)?;
             if slack <= 0 || gain == 0 {
                 break;
             }
             let needed = u64::try_from((slack - 1) / gain + 1).unwrap_or(u64::MAX);
-            let here = needed.min(counts[class]);
-            counts[class] -= here;
-            counts[target] = counts[target].checked_add(here).ok_or(Overflow)?;
-            ballots = ballots.checked_add(here).ok_or(Overflow)?;
-            slack -= gain.checked_mul(i128::from(here)).ok_or(Overflow)?;
+            let moved = needed.min(counts[class]);
+            counts[class] -= moved;
+            counts[target] = counts[target].checked_add(moved).ok_or(Overflow)?;
+            ballots = ballots.checked_add(moved).ok_or(Overflow)?;
+            slack -= gain.checked_mul(i128::from(moved)).ok_or(Overflow)?;
         }
         Ok((slack <= 0).then_some(Fewest { ballots, counts }))
     }
 
-    /// How far it is to the point where it breaks, as a fraction of ballots: it tells apart what the same whole number turns.
+    /// Returns the distance to the breaking point in ballots, as a numerator and a denominator. The fraction orders
+    /// comparisons that the same whole number of ballots would break.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if there are no weights, or if the weighted sum or the range of the weights overflows `i128`.
     pub fn reach(&self, counts: &[u64]) -> Result<(i128, i128), Overflow> {
-        let (high, low) = (self.weights.iter().max(), self.weights.iter().min());
-        let range = high.zip(low).and_then(|(high, low)| high.checked_sub(*low)).ok_or(Overflow)?;
+        let (max, min) = (self.weights.iter().max(), self.weights.iter().min());
+        let range = max.zip(min).and_then(|(max, min)| max.checked_sub(*min)).ok_or(Overflow)?;
         Ok((self.slack(counts)?, range.max(1)))
     }
 
-    /// How many further ballots it bears, whatever is on them; nothing where it bears any number.
+    /// Returns the number of additional ballots that the comparison tolerates however they are marked, or `None` if
+    /// there is no limit.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the arithmetic overflows `i128`.
     pub fn bears(&self, counts: &[u64]) -> Result<Option<u64>, Overflow> {
-        let (slack, low) = (self.slack(counts)?, self.weights.iter().copied().min().unwrap_or(0));
-        let borne = if low >= 0 { return Ok(None) } else { (slack.max(1) - 1) / low.checked_neg().ok_or(Overflow)? };
-        Ok(Some(u64::try_from(borne).unwrap_or(u64::MAX)))
+        let (slack, min_weight) = (self.slack(counts)?, self.weights.iter().copied().min().unwrap_or(0));
+        let tolerated = if min_weight >= 0 {
+            return Ok(None);
+        } else {
+            (slack.max(1) - 1) / min_weight.checked_neg().ok_or(Overflow)?
+        };
+        Ok(Some(u64::try_from(tolerated).unwrap_or(u64::MAX)))
     }
 
-    /// Whether it holds whatever so many further ballots say.
-    pub fn holds_with(&self, counts: &[u64], further: u64) -> Result<bool, Overflow> {
-        Ok(self.slack(counts)? > 0 && self.bears(counts)?.is_none_or(|borne| borne >= further))
+    /// Returns `true` if the comparison still holds after `additional` more ballots, however they are marked.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the arithmetic overflows `i128`.
+    pub fn holds_with(&self, counts: &[u64], additional: u64) -> Result<bool, Overflow> {
+        Ok(self.slack(counts)? > 0 && self.bears(counts)?.is_none_or(|tolerated| tolerated >= additional))
     }
 }
 
-/// The votes for a question in one of the groups it is put to, of those who took part there.
+/// The votes on a question in one group of voters, such as a region or a chamber.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Group {
-    /// The votes for.
+    /// The number of votes in favour.
     pub yes: u64,
-    /// Those who took part.
+    /// The number of voters who took part.
     pub whole: u64,
-    /// The fewest votes for that clear the group's bar; nothing where nobody took part.
+    /// The fewest votes in favour that meet the group's threshold, or `None` if nobody took part.
     pub least: Option<u64>,
 }
 
 impl Group {
-    fn clears(&self) -> bool {
+    fn meets_threshold(&self) -> bool {
         self.least.is_some_and(|least| self.yes >= least)
     }
 
-    /// How many votes for it can lose until it does not clear the threshold.
-    fn spare(&self) -> u64 {
+    /// Returns the number of votes in favour that the group must lose to fall below the threshold.
+    fn votes_to_fail(&self) -> u64 {
         self.least.map_or(0, |least| (self.yes + 1).saturating_sub(least))
     }
 
-    /// How many votes for it lacks.
-    fn short(&self) -> u64 {
+    /// Returns the number of votes in favour that the group needs to meet the threshold.
+    fn votes_to_pass(&self) -> u64 {
         self.least.map_or(0, |least| least.saturating_sub(self.yes))
     }
 }
 
-/// The fewest ballots that turn a question which needs a majority in `needed` groups, and where `together` is given one of all ballots too.
-/// Nothing where no marking turns it. No ballot moves between groups.
+/// Returns the fewest ballots that would reverse the outcome of a question, and the resulting votes in favour in each
+/// group.
 ///
-/// The votes for in each group afterwards stand beside the number.
-pub fn fewest_in_groups(groups: &[Group], needed: usize, together: Option<Group>) -> Option<(u64, Vec<u64>)> {
-    let cleared: Vec<usize> = (0..groups.len()).filter(|group| groups[*group].clears()).collect();
+/// The question needs a majority in `needed` groups and, if `overall` is given, a majority of all ballots. Ballots
+/// never move between groups. Returns `None` if no change to the ballots reverses the outcome.
+pub fn fewest_in_groups(groups: &[Group], needed: usize, overall: Option<Group>) -> Option<(u64, Vec<u64>)> {
+    let passing: Vec<usize> = (0..groups.len()).filter(|group| groups[*group].meets_threshold()).collect();
     let yes: Vec<u64> = groups.iter().map(|group| group.yes).collect();
-    if cleared.len() >= needed && together.is_none_or(|all| all.clears()) {
-        let mut order = cleared.clone();
-        order.sort_by_key(|group| groups[*group].spare());
-        order.truncate(cleared.len() + 1 - needed);
-        let in_groups: u64 = order.iter().map(|group| groups[*group].spare()).sum();
-        let in_all = together.map(|all| all.spare()).filter(|spare| needed == 0 || *spare < in_groups);
-        if needed == 0 && in_all.is_none() {
+    if passing.len() >= needed && overall.is_none_or(|all| all.meets_threshold()) {
+        let mut order = passing.clone();
+        order.sort_by_key(|group| groups[*group].votes_to_fail());
+        order.truncate(passing.len() + 1 - needed);
+        let group_margin: u64 = order.iter().map(|group| groups[*group].votes_to_fail()).sum();
+        let overall_margin =
+            overall.map(|all| all.votes_to_fail()).filter(|spare| needed == 0 || *spare < group_margin);
+        if needed == 0 && overall_margin.is_none() {
             return None;
         }
-        if let Some(spare) = in_all {
-            return Some((spare, moved(groups, yes, spare, |yes, _| yes, |yes, by| yes - by)));
+        if let Some(spare) = overall_margin {
+            return Some((spare, shift_votes(groups, yes, spare, |yes, _| yes, |yes, by| yes - by)));
         }
-        let after = |group: usize| yes[group] - if order.contains(&group) { groups[group].spare() } else { 0 };
-        return Some((in_groups, (0..groups.len()).map(after).collect()));
+        let after = |group: usize| yes[group] - if order.contains(&group) { groups[group].votes_to_fail() } else { 0 };
+        return Some((group_margin, (0..groups.len()).map(after).collect()));
     }
     let mut order: Vec<usize> = (0..groups.len()).filter(|group| groups[*group].least.is_some()).collect();
     if order.len() < needed {
         return None;
     }
-    order.sort_by_key(|group| groups[*group].short());
+    order.sort_by_key(|group| groups[*group].votes_to_pass());
     order.truncate(needed);
-    let in_groups: u64 = order.iter().map(|group| groups[*group].short()).sum();
+    let group_margin: u64 = order.iter().map(|group| groups[*group].votes_to_pass()).sum();
     let after: Vec<u64> = (0..groups.len())
-        .map(|group| yes[group] + if order.contains(&group) { groups[group].short() } else { 0 })
+        .map(|group| yes[group] + if order.contains(&group) { groups[group].votes_to_pass() } else { 0 })
         .collect();
-    // Votes that win a group count for all together as well.
-    let more = together.map_or(0, |all| all.short()).saturating_sub(in_groups);
-    Some((in_groups + more, moved(groups, after, more, |yes, whole| whole - yes, |yes, by| yes + by)))
+    // Votes that win a group also count towards the overall majority.
+    let extra = overall.map_or(0, |all| all.votes_to_pass()).saturating_sub(group_margin);
+    Some((group_margin + extra, shift_votes(groups, after, extra, |yes, whole| whole - yes, |yes, by| yes + by)))
 }
 
-/// Moves `left` votes in the groups one after the other, as many in each as there is `room`.
-fn moved(
+/// Changes `remaining` votes with `apply`, one group at a time, and at most `capacity` votes in each group.
+fn shift_votes(
     groups: &[Group],
     mut yes: Vec<u64>,
-    mut left: u64,
-    room: impl Fn(u64, u64) -> u64,
-    put: impl Fn(u64, u64) -> u64,
+    mut remaining: u64,
+    capacity: impl Fn(u64, u64) -> u64,
+    apply: impl Fn(u64, u64) -> u64,
 ) -> Vec<u64> {
     for (yes, group) in yes.iter_mut().zip(groups) {
-        let here = room(*yes, group.whole).min(left);
-        *yes = put(*yes, here);
-        left -= here;
+        let amount = capacity(*yes, group.whole).min(remaining);
+        *yes = apply(*yes, amount);
+        remaining -= amount;
     }
     yes
 }

@@ -1,7 +1,7 @@
-//! A figure of one protocol corrected after the fact: who, when, why, what it was and what it is now.
+//! Corrections to the figures in a station's protocol, with the author, date, reason, and old and new values.
 //!
-//! Corrections are a list that only grows. Each says what the figure was, so that none can be left out, doubled or put elsewhere
-//! without being noticed, and the sums before them can be made again from those after.
+//! The list of corrections is append-only. Each correction records the old value, so an omitted, duplicated or
+//! reordered correction is detected, and the original sums can be recovered from the corrected ones.
 
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -11,99 +11,107 @@ use crate::election::Election;
 use crate::message::ToMessage;
 use crate::text::Id;
 
-/// One corrected figure of one station.
+/// A correction to one figure of one station.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Correction {
-    /// Where it stands in the file of corrections, 1 for the first line.
+    /// The 1-based line number in the corrections file.
     pub line: u64,
-    /// When it was made.
+    /// The date of the correction.
     pub date: Date,
-    /// Who made it.
+    /// The author of the correction.
     pub author: String,
-    /// Why, and on what it rests.
+    /// The reason for the correction and the evidence for it.
     pub reason: String,
     /// The contest.
     pub contest: Id,
     /// The constituency of the station.
     pub constituency: Id,
-    /// The region of the station, where known.
+    /// The region of the station, if known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub region: Option<Id>,
     /// The station.
     pub station: Id,
-    /// The figure.
+    /// The figure that is corrected.
     pub figure: Corrected,
-    /// What it was; absent where the station had not reported it.
+    /// The old value, or `None` if the station had not reported the figure.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub old: Option<u64>,
-    /// What it is now; absent where it counts as not reported.
+    /// The new value, or `None` if the figure now counts as not reported.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub new: Option<u64>,
 }
 
-/// The figure that a correction is about.
+/// The figure that a correction applies to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Corrected {
     /// The votes for an option.
     Option(Id),
-    /// A line that accounts for ballots or voters.
+    /// A protocol line that accounts for ballots or voters.
     Account(Account),
 }
 
-/// A correction that does not fit the figures it is to be made in.
+/// The error returned when a correction is inconsistent with the figures it is applied to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
-#[error("the correction of line {line} does not fit the figures")]
+#[error("the correction on line {line} does not match the figures")]
 pub struct Misfit {
-    /// The line of the correction.
+    /// The line number of the correction.
     pub line: u64,
 }
 
 impl Correction {
-    /// Whether both were made at once: by the same person on the same day for the same reason, at one station in one contest.
+    /// Returns `true` if both corrections belong to the same batch: they have the same author, date and reason, and
+    /// apply to the same station and contest.
     pub fn is_of_one_act_with(&self, other: &Self) -> bool {
-        let act = |one: &Self| (one.date, one.author.clone(), one.reason.clone());
-        let place = |one: &Self| (one.contest.clone(), one.constituency.clone(), one.station.clone());
-        act(self) == act(other) && place(self) == place(other)
+        let origin = |correction: &Self| (correction.date, correction.author.clone(), correction.reason.clone());
+        let location = |correction: &Self| {
+            (correction.contest.clone(), correction.constituency.clone(), correction.station.clone())
+        };
+        origin(self) == origin(other) && location(self) == location(other)
     }
 
-    /// The correction that takes this one back.
+    /// Returns the correction that undoes this one.
     #[must_use]
     pub fn inverse(&self) -> Self {
         Self { old: self.new, new: self.old, ..self.clone() }
     }
 
-    /// Makes the correction in the sums of its contest. On a misfit `sums` are of no more use.
+    /// Applies the correction to the sums of its contest.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the contest, constituency, region or option is unknown, or if the old and new values are
+    /// inconsistent with the sums. `sums` may then be partly modified and must be discarded.
     pub fn apply(&self, election: &Election, sums: &mut [ContestSums]) -> Result<(), Misfit> {
-        self.apply_to(election, sums).ok_or(Misfit { line: self.line })
+        self.try_apply(election, sums).ok_or(Misfit { line: self.line })
     }
 
-    fn apply_to(&self, election: &Election, sums: &mut [ContestSums]) -> Option<()> {
+    fn try_apply(&self, election: &Election, sums: &mut [ContestSums]) -> Option<()> {
         let constituency = election.contest(&self.contest)?.constituency(&self.constituency)?;
-        let place = match &self.figure {
+        let index = match &self.figure {
             Corrected::Account(_) => None,
             Corrected::Option(id) => Some(constituency.options.iter().position(|option| option.id == *id)?),
         };
         let sums = sums.iter_mut().find(|sums| sums.contest == self.contest)?;
-        self.change(sums.constituencies.get_mut(&self.constituency)?, place)?;
+        self.apply_to_count(sums.constituencies.get_mut(&self.constituency)?, index)?;
         match &self.region {
-            Some(region) => self.change(sums.regions.get_mut(&self.constituency)?.get_mut(region)?, place),
+            Some(region) => self.apply_to_count(sums.regions.get_mut(&self.constituency)?.get_mut(region)?, index),
             None => Some(()),
         }
     }
 
-    /// Changes one count, in which `place` is that of the option.
-    fn change(&self, count: &mut Count, place: Option<usize>) -> Option<()> {
-        match (&self.figure, place) {
-            (Corrected::Option(_), Some(place)) => {
-                let votes = count.votes.get_mut(place)?;
+    /// Applies the correction to one count. `index` is the index of the option, if an option is corrected.
+    fn apply_to_count(&self, count: &mut Count, index: Option<usize>) -> Option<()> {
+        match (&self.figure, index) {
+            (Corrected::Option(_), Some(index)) => {
+                let votes = count.votes.get_mut(index)?;
                 *votes = votes.checked_sub(self.old?)?.checked_add(self.new?)?;
             }
             (Corrected::Account(account), None) => {
                 let mut figure = count.accounts.remove(account).unwrap_or_default();
-                figure = without(figure, self.old)?;
-                figure = with(figure, self.new)?;
+                figure = remove_value(figure, self.old)?;
+                figure = add_value(figure, self.new)?;
                 if figure.stations > count.stations {
                     return None;
                 }
@@ -119,12 +127,12 @@ impl Correction {
     }
 }
 
-fn without(figure: Figure, old: Option<u64>) -> Option<Figure> {
+fn remove_value(figure: Figure, old: Option<u64>) -> Option<Figure> {
     let Some(old) = old else { return Some(figure) };
     Some(Figure { sum: figure.sum.checked_sub(old)?, stations: figure.stations.checked_sub(1)? })
 }
 
-fn with(figure: Figure, new: Option<u64>) -> Option<Figure> {
+fn add_value(figure: Figure, new: Option<u64>) -> Option<Figure> {
     let Some(new) = new else { return Some(figure) };
     Some(Figure { sum: figure.sum.checked_add(new)?, stations: figure.stations.checked_add(1)? })
 }
@@ -177,7 +185,7 @@ mod tests {
         }
     }
 
-    /// The sums of two stations, of which one reported its invalid ballots.
+    /// Returns the sums of two stations. The first has `first` votes for option `a` and may not report invalid ballots.
     fn sums(first: u64, invalid: Option<u64>) -> Vec<ContestSums> {
         let station = |name, region, votes, invalid: Option<u64>| StationCount {
             station: id(name),
@@ -206,7 +214,7 @@ mod tests {
     }
 
     #[test]
-    fn a_correction_and_its_inverse_lead_to_the_sums_of_the_other_figures() {
+    fn inverse_undoes_correction() {
         let votes = correction(Corrected::Option(id("a")), Some(10), Some(4));
         let invalid = Corrected::Account(Account::Invalid);
         let cases = [
@@ -225,28 +233,31 @@ mod tests {
     }
 
     #[test]
-    fn a_correction_that_no_figure_allows_is_a_misfit() {
+    fn rejects_inconsistent_correction() {
         let option = |name| Corrected::Option(id(name));
-        let other = |change: fn(&mut Correction)| {
+        let modified = |change: fn(&mut Correction)| {
             let mut correction = correction(Corrected::Option(id("a")), Some(10), Some(4));
             change(&mut correction);
             correction
         };
-        let misfits = [
+        let invalid = [
             correction(option("a"), Some(18), Some(4)),
             correction(option("a"), Some(10), Some(u64::MAX)),
             correction(option("a"), None, Some(4)),
             correction(option("a"), Some(10), None),
             correction(option("z"), Some(10), Some(4)),
             correction(Corrected::Account(Account::Lost), Some(1), Some(2)),
-            other(|correction| correction.contest = id("other")),
-            other(|correction| correction.constituency = id("other")),
-            other(|correction| correction.region = Some(id("z"))),
+            modified(|correction| correction.contest = id("other")),
+            modified(|correction| correction.constituency = id("other")),
+            modified(|correction| correction.region = Some(id("z"))),
         ];
-        for misfit in misfits {
+        for misfit in invalid {
             assert_eq!(misfit.apply(&election(), &mut sums(10, None)), Err(Misfit { line: 2 }), "{misfit:?}");
         }
-        let again = correction(Corrected::Account(Account::Invalid), None, Some(3));
-        assert!(again.apply(&election(), &mut sums(10, Some(1))).is_err(), "two figures of one station");
+        let duplicate = correction(Corrected::Account(Account::Invalid), None, Some(3));
+        assert!(
+            duplicate.apply(&election(), &mut sums(10, Some(1))).is_err(),
+            "a station cannot report a figure twice"
+        );
     }
 }

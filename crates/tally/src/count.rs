@@ -1,7 +1,7 @@
-//! Votes and the accounts of the ballots, which add up like numbers.
+//! Counts of votes and ballots, and their sums.
 //!
-//! Counts form a commutative monoid: adding them is associative and commutative and the empty count changes nothing. So any
-//! order of files, any split of the work and any number of threads give the same figures to the last bit.
+//! Counts form a commutative monoid: addition is associative and commutative, and the empty count is the identity. The
+//! totals therefore do not depend on the order of files, the division of work or the number of threads.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use crate::message::ToMessage;
 use crate::rules::ranked::Path;
 use crate::text::Id;
 
-/// A line of a protocol that accounts for ballots and voters (Law on Elections, Art. 43; Law on the Referendum, Art. 30).
+/// A protocol line that accounts for ballots or voters (Law on Elections, Art. 43; Law on the Referendum, Art. 30).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Account {
@@ -22,34 +22,34 @@ pub enum Account {
     Present,
     /// Ballots received by the commission.
     Received,
-    /// Ballots issued to voters, in the premises and outside.
+    /// Ballots issued to voters, inside and outside the polling station.
     Issued,
-    /// Of the issued ballots, those issued outside the premises on a written application.
+    /// The issued ballots that were issued outside the polling station on written application.
     IssuedOutside,
-    /// Ballots left over and cancelled.
+    /// Unused ballots that were cancelled.
     Unused,
     /// Ballots lost by the commission.
     Lost,
-    /// Ballots used but not entered on receipt.
+    /// Ballots that were used but not recorded as received.
     Unaccounted,
     /// Ballots taken out of all boxes.
     InBoxes,
-    /// Of the ballots in the boxes, those in mobile boxes.
+    /// The ballots in the boxes that were in mobile boxes.
     InMobileBoxes,
-    /// Invalid ballots, blank and overvoted ones among them.
+    /// Invalid ballots, including blank and overvoted ones.
     Invalid,
-    /// Of the invalid ballots, those with no mark.
+    /// The invalid ballots that have no mark.
     Blank,
-    /// Of the invalid ballots, those with more marks than the voter has votes.
+    /// The invalid ballots that have more marks than the voter has votes.
     Overvoted,
-    /// Valid ballots as the protocol states them.
+    /// Valid ballots, as stated in the protocol.
     Valid,
-    /// Valid ballots that are not counted: every answer struck out (Law on the Referendum, Art. 28).
+    /// Valid ballots that are not counted because every answer is struck out (Law on the Referendum, Art. 28).
     NotCounted,
 }
 
 impl Account {
-    /// Every account, in the order of a protocol.
+    /// All accounts, in protocol order.
     pub const ALL: [Self; 15] = [
         Self::OnList,
         Self::Present,
@@ -68,7 +68,7 @@ impl Account {
         Self::NotCounted,
     ];
 
-    /// The name used in files: `on_list`, `in_boxes`, ...
+    /// Returns the name used in files, such as `on_list` or `in_boxes`.
     pub fn name(self) -> &'static str {
         match self {
             Self::OnList => "on_list",
@@ -89,61 +89,66 @@ impl Account {
         }
     }
 
-    /// The account of this name in files.
+    /// Returns the account with the given [name](Self::name), if any.
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|account| account.name() == name)
     }
 }
 
-/// A sum that no 64-bit number holds.
+/// The error returned when a sum does not fit in a `u64`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
 #[error("the sum is larger than {}", u64::MAX)]
 pub struct Overflow;
 
-/// The sum of one account, and how many stations reported it.
+/// The sum of one account and the number of stations that reported it.
 ///
-/// The two together keep sums honest: a national sum in which stations are missing is never taken for a complete one.
+/// Keeping both ensures that a sum with missing stations is never mistaken for a complete one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Figure {
     /// The sum over the stations that reported the account.
     pub sum: u64,
-    /// How many stations reported it.
+    /// The number of stations that reported the account.
     pub stations: u64,
 }
 
-/// The votes and accounts of some stations: one, a region's, a constituency's, the nation's.
+/// The votes and accounts of a set of stations, such as a single station, a region, a constituency or the nation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Count {
-    /// How many stations are in the count.
+    /// The number of stations in the count.
     pub stations: u64,
-    /// Votes, one number for each option in the order of the ballot paper.
+    /// The votes for each option, in ballot order.
     pub votes: Vec<u64>,
     /// The accounts that at least one station reported.
     pub accounts: Accounts,
 }
 
 impl Count {
-    /// The empty count of a ballot with this many options; adding it changes nothing.
+    /// Creates an empty count for a ballot paper with the given number of options.
     pub fn empty(options: usize) -> Self {
         Self { stations: 0, votes: vec![0; options], accounts: Accounts::new() }
     }
 
-    /// The count of one station.
+    /// Creates the count of a single station.
     pub fn of_station(votes: Vec<u64>, accounts: impl IntoIterator<Item = (Account, u64)>) -> Self {
         let accounts = accounts.into_iter().map(|(account, sum)| (account, Figure { sum, stations: 1 })).collect();
         Self { stations: 1, votes, accounts }
     }
 
-    /// Adds another count of the same ballot. On overflow `self` keeps what it held.
+    /// Adds another count of the same ballot paper.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if any sum overflows. `self` is then unchanged.
     ///
     /// # Panics
-    /// Where the two ballots differ in the number of options: such counts have no sum.
+    ///
+    /// Panics if the two counts have different numbers of options.
     pub fn add(&mut self, other: &Self) -> Result<(), Overflow> {
         assert_eq!(self.votes.len(), other.votes.len(), "counts of different ballots cannot be added");
-        let fits = |ours: u64, theirs: u64| checked(ours, theirs).map(drop);
-        fits(self.stations, other.stations)?;
+        let check_sum = |ours: u64, theirs: u64| checked_sum(ours, theirs).map(drop);
+        check_sum(self.stations, other.stations)?;
         for (ours, theirs) in self.votes.iter().zip(&other.votes) {
-            fits(*ours, *theirs)?;
+            check_sum(*ours, *theirs)?;
         }
         self.accounts.add(&other.accounts).ok_or(Overflow)?;
         self.stations += other.stations;
@@ -153,12 +158,16 @@ impl Count {
         Ok(())
     }
 
-    /// All votes together, those against all included.
+    /// Returns the total number of votes, including votes against all.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the total overflows.
     pub fn votes_cast(&self) -> Result<u64, Overflow> {
-        self.votes.iter().try_fold(0, |sum, votes| checked(sum, *votes))
+        self.votes.iter().try_fold(0, |sum, votes| checked_sum(sum, *votes))
     }
 
-    /// The sum of an account, where every station of the count reported it.
+    /// Returns the sum of `account`, or `None` if the count has no stations or any station did not report the account.
     pub fn account(&self, account: Account) -> Option<u64> {
         let figure = self.accounts.get(&account)?;
         (figure.stations == self.stations && self.stations > 0).then_some(figure.sum)
@@ -170,37 +179,42 @@ impl Count {
 pub struct StationCount {
     /// The station.
     pub station: Id,
-    /// The region it lies in, where known.
+    /// The region of the station, if known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub region: Option<Id>,
-    /// The constituency whose ballot paper it used.
+    /// The constituency whose ballot paper the station used.
     pub constituency: Id,
-    /// Its figures: `stations` is 1 and `votes` has the length of the constituency's ballot.
+    /// The station's figures. `stations` is 1, and `votes` has one entry for each option of the constituency.
     pub count: Count,
 }
 
-/// The count of one contest, station by station, ordered by constituency and station.
+/// The station counts of one contest, ordered by constituency and station.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ContestCount {
     /// The contest.
     pub contest: Id,
-    /// Its stations.
+    /// The count of each station.
     pub stations: Vec<StationCount>,
 }
 
 impl ContestCount {
-    /// The sums over the stations.
+    /// Sums the stations by constituency and region.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if any sum overflows.
     pub fn sums(&self) -> Result<ContestSums, Overflow> {
         let mut constituencies = BTreeMap::new();
         let mut regions: BTreeMap<Id, BTreeMap<Id, Count>> = BTreeMap::new();
-        for here in self.stations.chunk_by(|one, next| one.constituency == next.constituency) {
-            // A station is added to its region alone, and the regions to their constituency.
-            let (constituency, mut parts) = (&here[0].constituency, BTreeMap::new());
-            for run in here.chunk_by(|one, next| one.region == next.region) {
-                let sum = parts.entry(run[0].region.as_ref()).or_insert_with(|| Count::empty(run[0].count.votes.len()));
+        for stations in self.stations.chunk_by(|a, b| a.constituency == b.constituency) {
+            // Add each station to its region only, then add the regions to their constituency.
+            let (constituency, mut by_region) = (&stations[0].constituency, BTreeMap::new());
+            for run in stations.chunk_by(|a, b| a.region == b.region) {
+                let sum =
+                    by_region.entry(run[0].region.as_ref()).or_insert_with(|| Count::empty(run[0].count.votes.len()));
                 run.iter().try_for_each(|station| sum.add(&station.count))?;
             }
-            for (region, sum) in parts {
+            for (region, sum) in by_region {
                 add_to(&mut constituencies, constituency, &sum)?;
                 if let Some(region) = region {
                     add_to(regions.entry(constituency.clone()).or_default(), region, &sum)?;
@@ -211,21 +225,21 @@ impl ContestCount {
     }
 }
 
-/// The sums of one contest: all that the law decides on.
+/// The sums of one contest, from which its outcome is decided.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ContestSums {
     /// The contest.
     pub contest: Id,
     /// The sums of each constituency that has a station.
     pub constituencies: BTreeMap<Id, Count>,
-    /// For each constituency, the sums of its regions; stations without a region are in no region's sum.
+    /// The sums of each region, by constituency. Stations without a region are not included.
     pub regions: BTreeMap<Id, BTreeMap<Id, Count>>,
-    /// Under a ranked rule, the paths of the ballots of each constituency. No station has any: see [`Path`].
+    /// The ballot paths of each constituency under a ranked rule. Paths are not kept by station; see [`Path`].
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub paths: BTreeMap<Id, Vec<Path>>,
 }
 
-/// Ranked ballots, added up: by contest, and in it by constituency.
+/// Aggregated ranked ballots, by contest and then by constituency.
 pub type Rankings = BTreeMap<Id, BTreeMap<Id, Vec<Path>>>;
 
 fn add_to(sums: &mut BTreeMap<Id, Count>, key: &Id, count: &Count) -> Result<(), Overflow> {
@@ -237,7 +251,7 @@ fn add_to(sums: &mut BTreeMap<Id, Count>, key: &Id, count: &Count) -> Result<(),
     }
 }
 
-fn checked(a: u64, b: u64) -> Result<u64, Overflow> {
+fn checked_sum(a: u64, b: u64) -> Result<u64, Overflow> {
     a.checked_add(b).ok_or(Overflow)
 }
 
@@ -246,7 +260,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_account_that_a_station_left_out_has_no_national_sum() {
+    fn partly_reported_account_has_no_sum() {
         let mut nation = Count::of_station(vec![5], [(Account::Invalid, 1)]);
         nation.add(&Count::of_station(vec![7], [])).unwrap();
         assert_eq!(nation.account(Account::Invalid), None);
@@ -255,7 +269,7 @@ mod tests {
     }
 
     #[test]
-    fn an_overflow_is_an_error_and_changes_nothing() {
+    fn overflow_leaves_count_unchanged() {
         let mut count = Count::of_station(vec![1, u64::MAX], []);
         let before = count.clone();
         assert_eq!(count.add(&Count::of_station(vec![1, 1], [])), Err(Overflow));
@@ -264,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn every_account_has_a_name_of_its_own() {
+    fn account_names_round_trip() {
         for account in Account::ALL {
             assert_eq!(Account::from_name(account.name()), Some(account));
         }

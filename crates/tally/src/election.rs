@@ -1,4 +1,4 @@
-//! What is voted on: an election, its contests, their constituencies and the options on each ballot.
+//! The definition of an election: its contests, their constituencies and the options on each ballot paper.
 
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -7,35 +7,36 @@ use crate::rules::Rule;
 use crate::rules::ranked::{self, Reading, Ties};
 use crate::text::{Id, Text};
 
-/// One election: a day, and the contests decided on it.
+/// An election: a date and the contests decided on that date.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Election {
-    /// The election's own identifier.
+    /// The identifier of the election.
     pub id: Id,
-    /// Its title.
+    /// The title of the election.
     pub title: Text,
-    /// The day of voting; it picks the edition of the law.
+    /// The day of voting, which selects the edition of the law.
     pub date: Date,
-    /// The part of the election whose stations alone are counted, such as a district. Nothing is decided by them: that takes all stations.
+    /// The part of the election, such as a district, if only its stations are counted. A part has no outcome, because
+    /// an outcome needs all stations.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub part: Option<Text>,
-    /// The regions (oblasts, cities of republican significance, the capital), in the order results list them.
+    /// The regions (oblasts, cities of republican significance and the capital), in the order of the results.
     #[serde(default)]
     pub regions: Vec<Region>,
-    /// The parties whose lists and candidates are on the ballot papers, where the election's file names them.
+    /// The parties whose lists and candidates are on the ballot papers, if the election file lists them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub parties: Vec<Party>,
-    /// The contests, in the order results list them.
+    /// The contests, in the order of the results.
     pub contests: Vec<Contest>,
 }
 
 impl Election {
-    /// The contest with this identifier.
+    /// Returns the contest with the given identifier, if any.
     pub fn contest(&self, id: &Id) -> Option<&Contest> {
         self.contests.iter().find(|contest| &contest.id == id)
     }
 
-    /// The party whose list or candidate an option is; nothing where the election's file does not say it.
+    /// Returns the party of a list or candidate, or `None` if the election file does not specify one.
     pub fn party_of(&self, option: &BallotOption) -> Option<&Party> {
         let id = option.party.as_ref()?;
         self.parties.iter().find(|party| &party.id == id)
@@ -45,57 +46,58 @@ impl Election {
 /// An oblast, a city of republican significance, or the capital.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Region {
-    /// The region's identifier, as the files use it.
+    /// The region's identifier, as used in the input files.
     pub id: Id,
-    /// Its name.
+    /// The region's name.
     pub name: Text,
 }
 
-/// A party or bloc: what ties a list to the candidates of the same party in other contests. It decides nothing.
+/// A party or bloc. It links a list to the same party's candidates in other contests, and does not affect any outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Party {
     /// The party's identifier.
     pub id: Id,
-    /// Its name.
+    /// The party's name.
     pub name: Text,
-    /// The colour in which it is drawn, as `#rrggbb`.
+    /// The party's colour in charts, as `#rrggbb`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub color: Option<String>,
 }
 
-/// One thing decided by one ballot paper in each constituency.
+/// An office, set of seats or question, decided by one ballot paper in each constituency.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Contest {
     /// The contest's identifier.
     pub id: Id,
-    /// Its title.
+    /// The contest's title.
     pub title: Text,
-    /// What is decided, and so by which part of the law.
+    /// The kind of contest, which selects the applicable rules.
     pub kind: ContestKind,
     /// First or second round.
     #[serde(default)]
     pub round: Round,
-    /// How many votes a voter has.
-    #[serde(default = "one", skip_serializing_if = "is_one")]
+    /// The number of votes that each voter has.
+    #[serde(default = "default_votes_each", skip_serializing_if = "is_one")]
     pub votes_each: u64,
-    /// Whether voters ranked the options and nobody says that first preferences decide: then their count elects nobody.
+    /// Whether voters ranked the options without a rule stating that first preferences decide. If so, the count of
+    /// first preferences elects nobody.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub ranked: bool,
-    /// The constituencies. A contest of the whole nation has exactly one, [`Id::nation`].
+    /// The constituencies. A nationwide contest has exactly one, [`Id::nation`].
     pub constituencies: Vec<Constituency>,
 }
 
-fn one() -> u64 {
+fn default_votes_each() -> u64 {
     1
 }
 
-#[allow(clippy::trivially_copy_pass_by_ref, reason = "the signature that serde asks for")]
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "serde requires this signature")]
 fn is_one(votes: &u64) -> bool {
     *votes == 1
 }
 
 impl Contest {
-    /// The contest of its first round, if it is a second round and the election has the first.
+    /// Returns the identifier of the first round, if this contest is a second round that follows another contest.
     #[doc(hidden)]
     pub fn first_round(&self) -> Option<&Id> {
         match &self.round {
@@ -104,7 +106,7 @@ impl Contest {
         }
     }
 
-    /// Whether lists of parties stand on the ballot paper, as far as its kind says it.
+    /// Returns `true` if the kind of contest implies that the options are party lists.
     pub fn is_of_lists(&self) -> bool {
         match &self.kind {
             ContestKind::MajilisList | ContestKind::Maslikhat { by: Some(FilledBy::Lists), .. } => true,
@@ -113,14 +115,16 @@ impl Contest {
         }
     }
 
-    /// Whether it is of lists by its kind, or of a maslikhat with several seats in a constituency.
+    /// Returns `true` if the contest has party lists, or is a maslikhat contest of unspecified type with a multi-seat
+    /// constituency.
     #[doc(hidden)]
     pub fn may_have_lists(&self) -> bool {
-        let is_open = matches!(self.kind, ContestKind::Maslikhat { by: None, .. });
-        self.is_of_lists() || (is_open && self.constituencies.iter().any(|one| one.seats > Some(1)))
+        let is_unspecified = matches!(self.kind, ContestKind::Maslikhat { by: None, .. });
+        self.is_of_lists()
+            || (is_unspecified && self.constituencies.iter().any(|constituency| constituency.seats > Some(1)))
     }
 
-    /// How marks become rankings, where its rule counts ranked ballots in rounds; nothing under any other rule.
+    /// Returns the rules for converting marks to rankings, or `None` if the contest does not use a ranked rule.
     pub fn ranked_reading(&self) -> Option<Reading> {
         match self.kind {
             ContestKind::Custom(Rule::InstantRunoff { reading, .. } | Rule::Stv { reading, .. }) => Some(reading),
@@ -128,7 +132,8 @@ impl Contest {
         }
     }
 
-    /// How the rounds go in one of its constituencies, where its rule counts ranked ballots in rounds.
+    /// Returns the counting method and tie-breaking rule for `constituency`, or `None` if the contest does not use a
+    /// ranked rule.
     pub fn ranked_method(&self, constituency: &Constituency) -> Option<(ranked::Method, Ties)> {
         match self.kind {
             ContestKind::Custom(Rule::InstantRunoff { batch, until_two, ties, .. }) => {
@@ -141,13 +146,13 @@ impl Contest {
         }
     }
 
-    /// The constituency with this identifier.
+    /// Returns the constituency with the given identifier, if any.
     pub fn constituency(&self, id: &Id) -> Option<&Constituency> {
         self.constituencies.iter().find(|constituency| &constituency.id == id)
     }
 }
 
-/// What a contest decides.
+/// The office, seats or question that a contest decides.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ContestKind {
@@ -157,27 +162,29 @@ pub enum ContestKind {
     MajilisList,
     /// The Majilis seats of single-mandate constituencies (Art. 50(3), 51(5)).
     MajilisConstituency,
-    /// The elected senators; a constituency is the college of electors of a region (Art. 50(2), 51(5)).
+    /// The elected senators (Art. 50(2), 51(5)). Each constituency is the college of electors of a region.
     Senate,
-    /// Deputies of maslikhats (Art. 86). A constituency is one of a maslikhat, or for party lists the whole unit.
+    /// Deputies of maslikhats (Art. 86). Each constituency is a constituency of a maslikhat or, for party lists, the
+    /// whole administrative unit.
     Maslikhat {
-        /// The level of the unit, where it is stated.
+        /// The level of the administrative unit, if specified.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         level: Option<Level>,
-        /// How the seats are filled; by the law of the day where absent.
+        /// How the seats are filled. If `None`, the law in force decides.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         by: Option<FilledBy>,
     },
     /// One question of a republican referendum (Art. 91).
     Referendum {
-        /// Whether the question amends the Constitution, which asks for more since 2008; open where absent.
+        /// Whether the question amends the Constitution, which has stricter requirements since 2008. `None` if
+        /// unspecified.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         amends_constitution: Option<bool>,
-        /// What was announced of the regions, where their figures are not to be had.
+        /// The announced regional results, used if the regional figures are unavailable.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         announced_regions: Option<AnnouncedRegions>,
     },
-    /// A vote under a rule written out in full, of any country.
+    /// A contest under an explicitly specified rule, for any country.
     Custom(Rule),
 }
 
@@ -199,19 +206,19 @@ pub enum FilledBy {
     Lists,
     /// In constituencies, one deputy each.
     Constituencies,
-    /// The same, at a by-election for a seat that was won in a constituency.
+    /// In a by-election for a seat that was won in a constituency.
     ByElection,
 }
 
-/// The regions in which a referendum's question had a majority, as a commission announced them.
+/// The number of regions in which a referendum question had a majority, as announced by a commission.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AnnouncedRegions {
-    /// How many had a majority.
+    /// The number of regions with a majority.
     pub with_majority: u64,
-    /// Of how many.
+    /// The total number of regions.
     pub of: u64,
-    /// Who announced it, and when or where.
+    /// The source of the announcement: its author, and its date or place.
     pub source: Text,
 }
 
@@ -219,52 +226,54 @@ pub struct AnnouncedRegions {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Round {
-    /// The round every contest starts with.
+    /// The first or only round.
     #[default]
     First,
-    /// The second round between the two with the most votes.
+    /// The second round, between the two candidates with the most votes.
     Second {
-        /// The contest of the first round in the same election; its own identifier where the first round is not at hand.
+        /// The identifier of the first round in the same election, or of this contest if the first round is not
+        /// available.
         follows: Id,
-        /// Those who dropped out since; the next by votes takes the place (Law on Elections, Art. 63, 79, 95).
+        /// The candidates who dropped out after the first round. The candidate with the next most votes replaces each
+        /// (Law on Elections, Art. 63, 79, 95).
         #[serde(default)]
         dropped_out: Vec<DroppedOut>,
     },
 }
 
-/// A candidate who was in the pair of the second round and dropped out of it.
+/// A candidate who qualified for the second round and then dropped out.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DroppedOut {
     /// The constituency.
     pub constituency: Id,
-    /// The option of the first round's ballot that is out.
+    /// The candidate's identifier in the first round.
     pub option: Id,
 }
 
-/// The voters who share one ballot paper and choose together: the nation, a single-mandate constituency, a college of
-/// electors, a maslikhat's constituency.
+/// A body of voters who share one ballot paper and one outcome: the nation, a single-mandate constituency, a college of
+/// electors or a constituency of a maslikhat.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Constituency {
     /// The constituency's identifier.
     pub id: Id,
-    /// Its name.
+    /// The constituency's name.
     pub name: Text,
-    /// The region it lies in, where it lies in one.
+    /// The region that contains the constituency, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub region: Option<Id>,
-    /// How many seats it fills, where the law does not fix it; the law's number where absent.
+    /// The number of seats, if the law does not fix it. If `None`, the number in the law applies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seats: Option<u64>,
-    /// The number of electors or citizens entitled to vote, where a quorum is taken of it and the protocols do not
-    /// hold it.
+    /// The number of electors or citizens entitled to vote. It is needed if there is a quorum and the protocols do not
+    /// report the number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub entitled: Option<u64>,
-    /// The options in the order of the ballot paper.
+    /// The options, in ballot order.
     pub options: Vec<BallotOption>,
 }
 
 impl Constituency {
-    /// The option with this identifier.
+    /// Returns the option with the given identifier, if any.
     pub fn option(&self, id: &Id) -> Option<&BallotOption> {
         self.options.iter().find(|option| &option.id == id)
     }
@@ -275,38 +284,40 @@ impl Constituency {
 pub struct BallotOption {
     /// The option's identifier within its constituency.
     pub id: Id,
-    /// Its name.
+    /// The option's name.
     pub name: Text,
-    /// What a vote for it means.
+    /// The meaning of a vote for the option.
     #[serde(default)]
     pub role: Role,
-    /// Its place in the order of registration, 1 for the earliest; decides equal remainders (Law on Elections,
+    /// The 1-based position in the order of registration, which breaks ties between equal remainders (Law on Elections,
     /// Art. 97-1).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub registered: Option<u64>,
-    /// How many candidates the party list holds; seats beyond it stay vacant.
+    /// The number of candidates on the party list. Any seats beyond this number stay vacant.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub candidates: Option<u64>,
-    /// The party whose list or candidate it is, where the election's file says it.
+    /// The party of the list or candidate, if the election file specifies one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub party: Option<Id>,
 }
 
-/// What a vote for an option means.
+/// The meaning of a vote for an option.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Role {
-    /// A candidate or a party list: it can win.
+    /// A candidate or party list that can win.
     #[default]
     Contender,
-    /// Against all: in the base of the percentages where the ballot has it, and never elected.
+    /// The option "against all". Its votes count towards the base of the percentages, but it is never elected.
     AgainstAll,
-    /// All names that voters wrote in, counted together: in the base of the percentages, and nobody who could be elected.
+    /// All write-in names, counted together. Their votes count towards the base of the percentages, but the option
+    /// cannot be elected.
     WriteIn,
-    /// A candidate who dropped out and is still on the ballot paper: votes for it are cast, and nobody is elected by them.
+    /// A candidate who dropped out but is still on the ballot paper. Votes for the candidate count as cast, but cannot
+    /// elect.
     Withdrawn,
-    /// The answer that adopts a referendum's question.
+    /// The answer that adopts a referendum question.
     Yes,
-    /// The answer that rejects it.
+    /// The answer that rejects a referendum question.
     No,
 }

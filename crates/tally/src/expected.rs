@@ -1,43 +1,44 @@
-//! How many stations a contest has, and which of them have not reported.
+//! The number of stations in a contest, and the stations that have not reported.
 //!
-//! A count knows the stations that are in it and no others. Whether it is the whole has to come from elsewhere: the register, a number in
-//! the election's file, or rows of stations whose protocols could not be counted. Where nobody says anything, there is no [`Expected`].
+//! A count contains only the stations that reported, so its completeness must be established from another source: the
+//! station register, a number in the election file, or rows of stations whose protocols could not be counted. Without
+//! such a source, the contest has no [`Expected`].
 
 use serde::{Deserialize, Serialize};
 
 use crate::text::Id;
 
-/// What is known of the stations of one contest beyond those that are counted.
+/// The stations that one contest is expected to have.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Expected {
     /// The contest.
     pub contest: Id,
-    /// How many stations there are, counted or not; absent where some are missing and nobody says how many.
+    /// The total number of stations, or `None` if an unknown number of stations is missing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stations: Option<u64>,
-    /// How many of them are counted, where the rows are sums of several stations.
+    /// The number of stations counted, if the input rows are sums of several stations.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reported: Option<u64>,
-    /// Who says so.
+    /// The source of this information.
     pub stated_by: StatedBy,
-    /// The stations without a count, as far as they are known by name, ordered by constituency and name.
+    /// The missing stations whose names are known, ordered by constituency and name.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub missing: Vec<MissingStation>,
-    /// The regions of which no station is counted, in the order of the election.
+    /// The regions with no counted station, in the order of the election.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub regions: Vec<Id>,
 }
 
-/// Who says how many stations there are.
+/// The source of the expected number of stations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum StatedBy {
     /// The register of stations.
     Register,
-    /// A number in the election's file.
+    /// A number in the election file.
     Number,
-    /// Nobody, but the files name stations or regions without figures.
+    /// No number is given, but the input files name stations or regions that have no figures.
     Files,
 }
 
@@ -45,15 +46,15 @@ pub enum StatedBy {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct MissingStation {
-    /// Its constituency, where that is known.
+    /// The station's constituency, if known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub constituency: Option<Id>,
     /// The station.
     pub station: Id,
-    /// Its region, where that is known.
+    /// The station's region, if known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub region: Option<Id>,
-    /// The voters on its list, where the register has them: no more ballots can come from it.
+    /// The number of registered voters, if the register has it. This is an upper bound on the station's ballots.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on_list: Option<u64>,
 }

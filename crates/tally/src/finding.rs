@@ -1,7 +1,7 @@
-//! Doubts about the inputs, with their place.
+//! Problems found in the input files, with their locations.
 //!
-//! A finding says what does not add up or could not be taken. It never changes a figure. A blocking one stops a
-//! certification until the input is corrected or the commission records that it accepts it.
+//! A finding reports input that is inconsistent or could not be used. It never changes a figure. A blocking finding
+//! prevents certification until the input is corrected or the commission records its acceptance.
 
 use std::collections::BTreeMap;
 
@@ -12,29 +12,29 @@ pub use crate::finding_code::{Code, LaterCode};
 use crate::outcome::Value;
 use crate::text::{Id, Text};
 
-/// One doubt about the inputs.
+/// A problem found in the input files.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Finding {
-    /// The name of its [code](Code), such as `boxes-not-accounted`.
+    /// The name of the finding's [code](Code), such as `boxes-not-accounted`.
     pub code: String,
-    /// What it means for a certification.
+    /// The effect of the finding on certification.
     pub severity: Severity,
-    /// Where the doubt stands, where it has a place.
+    /// The location in the input, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub place: Option<Place>,
-    /// The contest it concerns, where it concerns one.
+    /// The affected contest, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contest: Option<Id>,
-    /// The station it concerns, where it concerns one.
+    /// The affected station, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub station: Option<Id>,
-    /// The figures and names the message speaks of.
+    /// The arguments of the finding's message, by name.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub values: BTreeMap<String, Value>,
 }
 
-/// Findings about figures that nobody could read or that are not there.
-const MISSING_FIGURES: [Code; 5] = [
+/// The codes of findings about unreadable or missing figures.
+const MISSING_FIGURE_CODES: [Code; 5] = [
     Code::CellEmpty,
     Code::ProtocolWithoutFigures,
     Code::VotesNotANumber,
@@ -43,28 +43,29 @@ const MISSING_FIGURES: [Code; 5] = [
 ];
 
 impl Finding {
-    /// Whether a station lacks figures for it: the commission can accept what they are, and not that there are none.
+    /// Returns `true` if the finding reports a station with missing figures. A commission can accept doubtful figures,
+    /// but not missing ones.
     pub fn lacks_figures(&self) -> bool {
-        self.station.is_some() && MISSING_FIGURES.iter().any(|code| self.code == *code)
+        self.station.is_some() && MISSING_FIGURE_CODES.iter().any(|code| self.code == *code)
     }
 
-    /// Returns `true` if this finding reports an empty contest whose rows one of `others` refused.
+    /// Returns `true` if this finding reports an empty contest whose rows were rejected by one of `others`.
     #[doc(hidden)]
     pub fn is_caused_by<'f>(&self, mut others: impl Iterator<Item = &'f Self>) -> bool {
         self.code == Code::ContestWithoutRows
             && others.any(|other| other.contest == self.contest && other.lacks_figures())
     }
 
-    /// A finding without place or figures.
+    /// Creates a finding with no location or values.
     pub fn new(code: Code, severity: Severity) -> Self {
-        Self::named(code.name(), severity)
+        Self::from_code_name(code.name(), severity)
     }
 
-    fn named(code: &str, severity: Severity) -> Self {
+    fn from_code_name(code: &str, severity: Severity) -> Self {
         Self { code: code.to_owned(), severity, place: None, contest: None, station: None, values: BTreeMap::new() }
     }
 
-    /// The value of this name, if it is a text or an option.
+    /// Returns the named value if it is a text or an option.
     #[doc(hidden)]
     pub fn text(&self, name: &str) -> Option<&str> {
         match self.values.get(name)? {
@@ -74,16 +75,18 @@ impl Finding {
         }
     }
 
-    /// Whether an outcome holds only on this assumption. Signed records have no key for that, so the first words of the
-    /// English sentence are part of their format.
+    /// Returns `true` if an outcome depends on the assumption that this finding reports.
+    ///
+    /// Signed records have no field for this, so the first words of the English sentence are part of the record format.
     #[doc(hidden)]
     pub fn is_condition(&self) -> bool {
         ["This outcome holds if ", "These outcomes hold if "]
             .iter()
-            .any(|first| self.stored_sentence().starts_with(first))
+            .any(|prefix| self.stored_sentence().starts_with(prefix))
     }
 
-    /// Whether it notes that stations of this contest state no invalid ballots. These words are part of the format too.
+    /// Returns `true` if this finding notes that stations of `contest` report no invalid ballots. The matched words are
+    /// part of the record format.
     #[doc(hidden)]
     pub fn says_no_invalid(&self, contest: &Id) -> bool {
         self.contest.as_ref() == Some(contest)
@@ -94,40 +97,40 @@ impl Finding {
         self.text("en").filter(|_| self.code == Code::ReadingAssumed).unwrap_or_default()
     }
 
-    /// Returns the code of the check that raised this warning about the reading of files, such as `near-names`.
+    /// Returns the code of the check that raised this warning about how the files were read, such as `near-names`.
     #[doc(hidden)]
     pub fn check(&self) -> Option<&str> {
         self.text("check").filter(|_| self.code == Code::ReadingAssumed)
     }
 
-    /// The value of this name, if it is a number.
+    /// Returns the named value if it is a number.
     #[doc(hidden)]
     pub fn number(&self, name: &str) -> Option<u64> {
         if let Value::Number(number) = self.values.get(name)? { Some(*number) } else { None }
     }
 
-    /// The same finding at a place.
+    /// Sets the location of the finding.
     #[must_use]
     pub fn at(mut self, place: Place) -> Self {
         self.place = Some(place);
         self
     }
 
-    /// The same finding about a contest.
+    /// Sets the affected contest.
     #[must_use]
     pub fn about(mut self, contest: &Id) -> Self {
         self.contest = Some(contest.clone());
         self
     }
 
-    /// The same finding about a station.
+    /// Sets the affected station.
     #[must_use]
     pub fn station(mut self, station: &Id) -> Self {
         self.station = Some(station.clone());
         self
     }
 
-    /// The same finding with one more value.
+    /// Adds a named value.
     #[must_use]
     pub fn with(mut self, name: &str, value: impl Into<Value>) -> Self {
         self.values.insert(name.to_owned(), value.into());
@@ -136,47 +139,47 @@ impl Finding {
 }
 
 impl LaterCode {
-    /// A finding of this code, without place or figures.
+    /// Creates a finding with this code and no location or values.
     pub fn finding(self, severity: Severity) -> Finding {
-        Finding::named(self.name(), severity)
+        Finding::from_code_name(self.name(), severity)
     }
 }
 
-/// What a finding means for a certification.
+/// The effect of a finding on certification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Severity {
-    /// Worth knowing.
+    /// Information only.
     Note,
-    /// Needs an explanation; the figures stand.
+    /// Needs an explanation, but the figures remain valid.
     Warning,
-    /// Stops a certification.
+    /// Prevents certification.
     Blocking,
 }
 
-/// A blocking finding that the commission has looked at and accepts, as it recorded it.
+/// A commission's recorded acceptance of a blocking finding.
 ///
-/// It lets a certification pass; the finding and its acceptance both stay in the record.
+/// An acceptance allows certification to proceed. Both the finding and its acceptance remain in the record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Acceptance {
     /// The code of the finding.
     pub code: String,
-    /// The contest the finding concerns; every contest where absent.
+    /// The contest of the finding, or `None` to match every contest.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contest: Option<Id>,
-    /// The station the finding concerns; every station where absent.
+    /// The station of the finding, or `None` to match every station.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub station: Option<Id>,
-    /// Who accepted it.
+    /// The person or body that accepted the finding.
     pub author: Text,
-    /// When.
+    /// The date of the acceptance.
     pub date: Date,
-    /// Why.
+    /// The reason for the acceptance.
     pub reason: Text,
 }
 
 impl Acceptance {
-    /// Whether this acceptance is about `finding`.
+    /// Returns `true` if this acceptance applies to `finding`.
     pub fn covers(&self, finding: &Finding) -> bool {
         self.code == finding.code
             && (self.contest.is_none() || self.contest == finding.contest)
@@ -184,71 +187,73 @@ impl Acceptance {
     }
 }
 
-/// A place in an input file.
+/// A location in an input file.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Place {
-    /// The file, relative to the election's folder, with `/` between its parts.
+    /// The path relative to the election folder, with `/` as the separator.
     pub file: String,
-    /// The line, in a workbook the row of the sheet, 1 for the first.
+    /// The 1-based line number, or the row number in a workbook.
     pub line: u64,
-    /// The column in characters, in a workbook the column of the sheet, 1 for the first; absent where the whole line is meant.
+    /// The 1-based column in characters, or the column number in a workbook. `None` refers to the whole line.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub column: Option<u64>,
 }
 
-/// An input file as it was read.
+/// Metadata and row statistics of an input file.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Source {
-    /// The file, relative to the election's folder, with `/` between its parts.
+    /// The path relative to the election folder, with `/` as the separator.
     pub path: String,
-    /// The SHA-256 digest of its bytes, in lower-case hexadecimal digits; empty where a result withholds it.
+    /// The SHA-256 digest of the file in lower-case hexadecimal. Empty if the result withholds it.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub sha256: String,
-    /// Its length in bytes; 0 where that is withheld too.
+    /// The size in bytes, or 0 if the result withholds it.
     pub bytes: u64,
-    /// Data rows read, header lines not counted; zero for a file that holds no rows.
+    /// The number of data rows read, excluding headers. Zero for a file without rows.
     pub rows_read: u64,
-    /// Rows whose figures are in the count.
+    /// The number of rows included in the count.
     pub rows_counted: u64,
-    /// Rows set aside, each with its reason. Read = counted + set aside, always.
+    /// The number of rows set aside, each with a reason. Always equal to `rows_read - rows_counted`.
     pub rows_set_aside: u64,
-    /// Rows that the election's file told to pass over, such as lines of totals; they are not among those read.
+    /// The number of rows skipped as configured in the election file, such as total rows. These are not included in
+    /// `rows_read`.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub rows_skipped: u64,
-    /// What its bytes had to be taken out of to become text; absent for plain UTF-8 text.
+    /// The container and encoding of the file, or `None` for plain UTF-8 text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub read_as: Option<ReadAs>,
-    /// By which mappings of the result its rows were read, 0 for the first; empty for a file without columns to name.
+    /// The 0-based indices of the result's mappings that were used to read the rows. Empty for a file without columns.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub mappings: Vec<u64>,
 }
 
-#[allow(clippy::trivially_copy_pass_by_ref, reason = "the signature is the one serde asks for")]
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "serde requires this signature")]
 fn is_zero(number: &u64) -> bool {
     *number == 0
 }
 
-/// How the bytes of a file became text: what they were packed in, and how their letters are written.
+/// The container format and character encoding of an input file.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct ReadAs {
-    /// What the text is packed in: `gzip`, `zstd`, `zip`, `xlsx`, `xlsb`, `xls` or `ods`; absent for a bare text.
+    /// The container format (`gzip`, `zstd`, `zip`, `xlsx`, `xlsb`, `xls` or `ods`), or `None` for plain text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub container: Option<String>,
     /// The member of the archive, or the sheet of the workbook.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub part: Option<String>,
-    /// The encoding of the text, such as `windows-1251`; absent for UTF-8 and for a workbook, which names its own.
+    /// The character encoding, such as `windows-1251`. `None` for UTF-8 and for workbooks, which declare their
+    /// encoding.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub encoding: Option<String>,
 }
 
-/// A row that was read and not counted.
+/// A row that was read but not counted.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct SetAside {
-    /// Where the row stands.
+    /// The location of the row.
     pub place: Place,
-    /// The code of the finding that says why.
+    /// The code of the finding that explains why the row was set aside.
     pub code: String,
-    /// The row as it stands in the file, without its line end.
+    /// The original text of the row, without its line terminator.
     pub row: String,
 }

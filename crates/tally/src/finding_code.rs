@@ -3,19 +3,19 @@
 use std::fmt;
 
 macro_rules! codes {
-    ($(#[$about:meta])* $Type:ident: $($Code:ident = $name:literal,)+) => {
-        $(#[$about])*
-        #[allow(missing_docs, reason = "the words say what each is")]
+    ($(#[$attr:meta])* $Type:ident: $($Code:ident = $name:literal,)+) => {
+        $(#[$attr])*
+        #[allow(missing_docs, reason = "the message catalogue describes each code")]
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum $Type {
             $($Code,)+
         }
 
         impl $Type {
-            /// Every code.
+            /// All codes.
             pub const ALL: &'static [Self] = &[$(Self::$Code,)+];
 
-            /// The name of the code.
+            /// Returns the name of the code.
             pub const fn name(self) -> &'static str {
                 match self {
                     $(Self::$Code => $name,)+
@@ -26,7 +26,7 @@ macro_rules! codes {
 }
 
 codes! {
-    /// What a finding is about. It never changes its name, by which documents have the words for it: `finding-<name>`.
+    /// The kind of a finding. Names are stable, because documents look up each message as `finding-<name>`.
     Code:
     ValidNotVotes = "valid-not-votes", BoxesNotAccounted = "boxes-not-accounted",
     MoreVotesThanBallots = "more-votes-than-ballots", VotesNotOfBallots = "votes-not-of-ballots",
@@ -76,7 +76,7 @@ codes! {
 }
 
 codes! {
-    /// The codes since 0.4.0. Programs may match on every [`Code`], so that list cannot grow; new ones go here.
+    /// Codes added since 0.4.0. Programs may match exhaustively on [`Code`], so new codes must be added here.
     #[doc(hidden)]
     #[non_exhaustive]
     LaterCode:
@@ -94,7 +94,8 @@ codes! {
 }
 
 impl Code {
-    /// The code of this name; none where another release has it.
+    /// Returns the code with the given name, or `None` if the name is unknown, as it may be if it comes from another
+    /// release.
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|code| code.name() == name)
     }
@@ -106,7 +107,7 @@ impl fmt::Display for Code {
     }
 }
 
-/// Findings and acceptances keep the names of codes, for another release may have others.
+/// Findings and acceptances store codes by name, because other releases may have different codes.
 impl PartialEq<Code> for String {
     fn eq(&self, code: &Code) -> bool {
         self == code.name()

@@ -29,11 +29,13 @@
 //!
 //! # Beyond the four rules
 //!
-//! - [`rules`] has the arithmetic by itself, including plurality and ranked ballots.
-//! - [`law::decide_election`] decides a whole [`election`] from its [`count`] by the [`law`] in force on its day. Each
-//!   [`outcome`] has its steps, figures and articles.
+//! - [`rules`] contains the arithmetic alone, including plurality and ranked ballots.
+//! - [`law::decide_election`] decides a whole [`election`] from its [`count`] under the [`law`] in force on election
+//!   day. Each [`outcome`] includes its steps, figures and legal citations.
 
-// The macros for messages name this crate.
+#![warn(clippy::missing_errors_doc)]
+
+// The message macros refer to this crate by name.
 extern crate self as saylau_tally;
 
 pub mod accounts;

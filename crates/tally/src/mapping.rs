@@ -1,7 +1,7 @@
-//! Which column of an input file became which figure.
+//! Mappings from the columns of input files to figures.
 //!
-//! A wrong column in an election's file gives figures that may contradict nothing. So a result says of every figure what it was read
-//! from, and whoever has the file can look.
+//! A wrong column in the election file can produce figures that pass every consistency check. A result therefore
+//! records the source of every figure, so that anyone with the input file can check it.
 
 use std::collections::BTreeMap;
 
@@ -10,44 +10,45 @@ use serde::{Deserialize, Serialize};
 use crate::count::Account;
 use crate::text::Id;
 
-/// One way of reading files: what each column was taken for. Files with the same columns share it.
+/// The meaning of each column of an input file. Files with the same columns share a mapping.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Mapping {
-    /// What a row holds.
+    /// The contents of a row.
     pub layout: Layout,
-    /// Whether the rows were compared with the count and not counted.
+    /// Whether the rows were only compared with the count, rather than counted.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub check: bool,
-    /// The contest of all rows; absent where a column names it, where rows have several, and in the register.
+    /// The contest of all rows. `None` if a column names the contest, if rows have several contests, or for the
+    /// register.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contest: Option<Id>,
-    /// The contests that a row has, by what the file calls them, where it has several.
+    /// The contests of a row that has several, keyed by their names in the file.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub contests: BTreeMap<String, Id>,
-    /// The rows that were read, where not all were: those with one of these values in each of the columns.
+    /// The row filter. A row was read only if it met every condition.
     #[serde(default, rename = "where", skip_serializing_if = "Vec::is_empty")]
     pub only: Vec<Condition>,
-    /// The columns that say what a row is about.
+    /// The columns that identify the subject of a row.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub columns: BTreeMap<Meaning, Vec<Column>>,
-    /// In a register, the column of the constituencies of each contest, where it is not the same for all.
+    /// In a register, the constituency column of each contest, if the contests use different columns.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub constituencies: BTreeMap<Id, Column>,
     /// The column of each option.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub options: BTreeMap<Id, Column>,
-    /// The columns of each account, which were added up.
+    /// The columns that were summed for each account.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub accounts: BTreeMap<Account, Vec<Column>>,
-    /// Texts of the file, each with the option or account that it was read as, where that is called otherwise; behind its contest where
-    /// there are several.
+    /// The texts in the file that were read as a differently named option or account. Each is prefixed with its contest
+    /// if there are several.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub choices: BTreeMap<String, String>,
 }
 
 impl Mapping {
-    /// A mapping that says nothing yet.
+    /// Creates an empty mapping.
     pub fn new(layout: Layout) -> Self {
         Self {
             layout,
@@ -64,15 +65,15 @@ impl Mapping {
     }
 }
 
-/// What a row of a file holds, by the names of `election.toml`.
+/// The contents of a row of an input file, named as in `election.toml`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Layout {
-    /// A station of the register.
+    /// A station in the register.
     Register,
     /// The protocol of a station.
     Wide,
-    /// A line of all protocols, with a column a station.
+    /// One line of all protocols, with one column for each station.
     Columns,
     /// One figure of a protocol.
     Long,
@@ -80,11 +81,11 @@ pub enum Layout {
     Choice,
     /// A ballot with a mark in the column of an option.
     Marks,
-    /// A ballot with all contests on it, as a voting system exports it.
+    /// A cast vote record: a ballot with all its contests, as exported by a voting system.
     Cvr,
 }
 
-/// What a column says of its row, by the names of `election.toml`.
+/// The meaning of a column, named as in `election.toml`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Meaning {
@@ -96,26 +97,26 @@ pub enum Meaning {
     Constituency,
     /// The contest.
     Contest,
-    /// Where the columns of the stations begin, in a table with a column a station.
+    /// The first station column, in a table with one column for each station.
     FirstStation,
-    /// Where they end.
+    /// The last station column, in a table with one column for each station.
     LastStation,
-    /// The name of the line, in a table with a column a station.
+    /// The name of the protocol line, in a table with one column for each station.
     Line,
-    /// The option or account that the row's figure is of.
+    /// The option or account that the row's figure belongs to.
     Option,
     /// The region.
     Region,
     /// The station.
     Station,
-    /// Which version of the protocol it is.
+    /// The version of the protocol.
     Version,
     /// The figure.
     Votes,
 }
 
 impl Meaning {
-    /// The name used in files: `station`, `first_station`, ...
+    /// Returns the name used in files, such as `station` or `first_station`.
     pub fn name(self) -> &'static str {
         match self {
             Self::Ballot => "ballot",
@@ -134,31 +135,31 @@ impl Meaning {
     }
 }
 
-/// A column as the file has it.
+/// A column of an input file.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Column {
-    /// Its position, 1 for the first; absent for a member of a cast vote record and for what the file's name says.
+    /// The 1-based position. `None` for a field of a cast vote record or a value taken from the file's path.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub position: Option<u64>,
-    /// Its header, where it has one.
+    /// The header, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub header: Option<String>,
-    /// No column of the rows but a part of the file's path: `name`, `folder` or `sheet`.
+    /// The part of the file's path that is used instead of a column: `name`, `folder` or `sheet`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
-    /// How that part is written, `*` standing for what is meant; all of it is meant where absent.
+    /// The pattern of that part, in which `*` matches the value. If `None`, the whole part is the value.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pattern: Option<String>,
 }
 
-/// A column, and the values of which a row must have one there to be read.
+/// A row filter: the column must contain one of the values.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Condition {
     /// The column.
     pub column: Column,
-    /// The values, ordered.
+    /// The accepted values, sorted.
     pub values: Vec<String>,
 }
 
@@ -167,7 +168,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_meaning_has_one_name_in_all_files() {
+    fn meaning_names_match_serde() {
         let names =
             "ballot choice constituency contest first_station last_station line option region station version votes";
         for name in names.split(' ') {

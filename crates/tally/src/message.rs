@@ -1,6 +1,7 @@
-//! What the program says of a mistake, in each language: ``say!("there is no column `{header}`")``.
+//! Localised error messages, created with a macro: ``say!("there is no column `{header}`")``.
 //!
-//! The translations stand in the module `texts` of the crate that says it. A text without them does not compile.
+//! The translations are in the `texts` module of the crate that uses the message. A message without translations does
+//! not compile.
 
 use std::borrow::Cow;
 use std::{fmt, io, path};
@@ -10,81 +11,84 @@ pub use saylau_messages::{ToMessage, say, texts};
 
 use crate::text::{Id, Language};
 
-/// A sentence with its values, in Kazakh, Russian and English.
+/// A formatted message in Kazakh, Russian and English.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Message(Said);
+pub struct Message(Repr);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Said {
-    Fixed(&'static [&'static str; 3]),
-    Made(Box<[String; 3]>),
+enum Repr {
+    Static(&'static [&'static str; 3]),
+    Owned(Box<[String; 3]>),
 }
 
 impl Message {
-    /// A text without values.
+    /// Creates a message without arguments.
     pub const fn fixed(texts: &'static [&'static str; 3]) -> Self {
-        Self(Said::Fixed(texts))
+        Self(Repr::Static(texts))
     }
 
-    /// A text in which each value stands where the character of its number does. Between U+000E and U+000F stand such a character and the
-    /// plural forms that its value chooses from.
+    /// Creates a message from templates and arguments.
+    ///
+    /// In a template, the character with code point `n` is replaced with `values[n]`. A plural is written as U+000E,
+    /// such a character, the plural forms separated by `|`, and U+000F.
     pub fn new(texts: &[&str; 3], values: &[Self]) -> Self {
-        let filled = |language: Language| {
-            let value = |letter: char| Some(values.get(usize::try_from(u32::from(letter)).ok()?)?.get(language));
-            let (mut said, mut letters) = (String::new(), texts[language as usize].chars());
-            while let Some(letter) = letters.next() {
-                if letter == '\u{e}' {
-                    let number = letters.next().and_then(value).unwrap_or_default();
-                    let forms: String = letters.by_ref().take_while(|letter| *letter != '\u{f}').collect();
-                    said += plural_form(number, &forms, language);
-                } else if let Some(value) = value(letter) {
-                    said += value;
+        let render = |language: Language| {
+            let value = |ch: char| Some(values.get(usize::try_from(u32::from(ch)).ok()?)?.get(language));
+            let (mut output, mut chars) = (String::new(), texts[language as usize].chars());
+            while let Some(ch) = chars.next() {
+                if ch == '\u{e}' {
+                    let number = chars.next().and_then(value).unwrap_or_default();
+                    let forms: String = chars.by_ref().take_while(|ch| *ch != '\u{f}').collect();
+                    output += plural_form(number, &forms, language);
+                } else if let Some(value) = value(ch) {
+                    output += value;
                 } else {
-                    said.push(letter);
+                    output.push(ch);
                 }
             }
-            said
+            output
         };
-        Self(Said::Made(Box::new(Language::ALL.map(filled))))
+        Self(Repr::Owned(Box::new(Language::ALL.map(render))))
     }
 
-    /// What is the same in every language: a name, a number, or the words of another program.
+    /// Creates a message that is the same in every language, such as a name, a number or the output of another program.
     pub fn same(text: impl Into<String>) -> Self {
         let text = text.into();
-        Self(Said::Made(Box::new([text.clone(), text.clone(), text])))
+        Self(Repr::Owned(Box::new([text.clone(), text.clone(), text])))
     }
 
-    /// What a function says in each language.
+    /// Creates a message by calling `text` for each language.
     #[doc(hidden)]
     pub fn in_each_language(text: impl Fn(Language) -> String) -> Self {
-        Self(Said::Made(Box::new(Language::ALL.map(text))))
+        Self(Repr::Owned(Box::new(Language::ALL.map(text))))
     }
 
-    /// The sentence in a language.
+    /// Returns the message in `language`.
     pub fn get(&self, language: Language) -> &str {
         match &self.0 {
-            Said::Fixed(texts) => texts[language as usize],
-            Said::Made(texts) => &texts[language as usize],
+            Repr::Static(texts) => texts[language as usize],
+            Repr::Owned(texts) => &texts[language as usize],
         }
     }
 
-    /// As one text that can go through the error of a library, such as one that reads TOML; [`opened`](Self::opened) behind it.
+    /// Encodes the message as one string, so that it can pass through the error type of a library such as a TOML
+    /// parser. Decode it with [`opened`](Self::opened).
     pub fn sealed(&self) -> String {
         Language::ALL.map(|language| self.get(language)).join("\u{1f}")
     }
 
-    /// The message that was sealed into a text; the text itself where none was.
+    /// Decodes a string produced by [`sealed`](Self::sealed). Any other string is used as is for every language.
     pub fn opened(text: &str) -> Self {
         match text.split('\u{1f}').collect::<Vec<_>>().as_slice() {
             [kazakh, russian, english] => {
-                Self(Said::Made(Box::new([kazakh, russian, english].map(|text| (*text).to_owned()))))
+                Self(Repr::Owned(Box::new([kazakh, russian, english].map(|text| (*text).to_owned()))))
             }
             _ => Self::same(text),
         }
     }
 }
 
-/// The plural form that a number takes in a language: `one`, `few`, `many` or `other`, as the CLDR names them.
+/// Returns the CLDR plural category of `number` in `language`: `one`, `few`, `many` or `other`.
 #[doc(hidden)]
 pub fn plural(number: u64, language: Language) -> &'static str {
     match (language, number % 10, number % 100) {
@@ -96,9 +100,9 @@ pub fn plural(number: u64, language: Language) -> &'static str {
     }
 }
 
-/// The one of `forms` that goes with a number, whose thousands may be grouped.
+/// Selects the plural form for `number`, which may contain thousands separators.
 fn plural_form<'f>(number: &str, forms: &'f str, language: Language) -> &'f str {
-    let number = number.replace(|letter: char| !letter.is_ascii_digit(), "").parse().unwrap_or(0);
+    let number = number.replace(|ch: char| !ch.is_ascii_digit(), "").parse().unwrap_or(0);
     let mut forms = forms.split('|');
     let form = match plural(number, language) {
         "one" => forms.next(),
@@ -114,7 +118,7 @@ impl Default for Message {
     }
 }
 
-/// In English.
+/// Formats the message in English.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.pad(self.get(Language::English))
@@ -123,9 +127,9 @@ impl fmt::Display for Message {
 
 impl std::error::Error for Message {}
 
-/// What can be said in each language: an error, and a value in a message.
+/// Conversion to a localised message, implemented by errors and message arguments.
 pub trait ToMessage {
-    /// What is said of it.
+    /// Returns the value as a message.
     fn to_message(&self) -> Message;
 }
 
@@ -147,15 +151,15 @@ impl ToMessage for Message {
     }
 }
 
-/// What the system says, or the message that a stream of ours ended with.
+/// Uses the wrapped [`Message`] if there is one, and the system's error text otherwise.
 impl ToMessage for io::Error {
     fn to_message(&self) -> Message {
-        let ours = self.get_ref().and_then(|error| error.downcast_ref::<Message>());
-        ours.cloned().unwrap_or_else(|| Message::same(self.to_string()))
+        let wrapped = self.get_ref().and_then(|error| error.downcast_ref::<Message>());
+        wrapped.cloned().unwrap_or_else(|| Message::same(self.to_string()))
     }
 }
 
-/// Says values that are written in the same way in every language.
+/// Implements `ToMessage` for types whose `Display` output is the same in every language.
 #[macro_export]
 macro_rules! said_as_written {
     ($($value:ty),* $(,)?) => {
@@ -175,7 +179,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_message_holds_its_values_in_each_language() {
+    fn substitutes_arguments_in_each_language() {
         let reason = Message::fixed(&["себеп", "причина", "reason"]);
         let message = Message::new(&["\u{1}: \u{0}", "\u{0}: \u{1}", "\u{0}, \u{1}"], &[reason, 17_u64.to_message()]);
         assert_eq!(Language::ALL.map(|language| message.get(language)), ["17: себеп", "причина: 17", "reason, 17"]);
@@ -183,14 +187,14 @@ mod tests {
     }
 
     #[test]
-    fn a_number_chooses_its_plural_form() {
+    fn selects_plural_form() {
         let texts = ["\u{0} жол", "\u{0} \u{e}\u{0}строка|строки|строк\u{f}", "\u{0} \u{e}\u{0}row|rows\u{f}."];
-        let said = |rows: &str, language| Message::new(&texts, &[Message::same(rows)]).get(language).to_owned();
+        let render = |rows: &str, language| Message::new(&texts, &[Message::same(rows)]).get(language).to_owned();
         assert_eq!(
-            ["1", "21", "1,001"].map(|rows| said(rows, Language::English)),
+            ["1", "21", "1,001"].map(|rows| render(rows, Language::English)),
             ["1 row.", "21 rows.", "1,001 rows."]
         );
-        let russian = ["21", "3", "12", "0"].map(|rows| said(rows, Language::Russian));
+        let russian = ["21", "3", "12", "0"].map(|rows| render(rows, Language::Russian));
         assert_eq!(russian, ["21 строка", "3 строки", "12 строк", "0 строк"]);
     }
 }

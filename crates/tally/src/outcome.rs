@@ -1,8 +1,8 @@
-//! What the law makes of a count, and the steps that led there.
+//! Outcomes, and the steps that lead to them.
 //!
-//! An outcome never hides a gap: where the law leaves a question open, the outcome *is* the question, with those it is
-//! about and how many of them are to be chosen. The answer, drawn by lot or ruled by a commission, comes back as an input
-//! ([`RecordedDecision`]) and is replayed; it is never drawn here.
+//! If the law leaves a question open, the outcome *is* that question, with its options and the number to choose. The
+//! answer, drawn by lot or ruled by a commission, is supplied as an input ([`RecordedDecision`]) and replayed. This
+//! crate never draws lots.
 
 use std::collections::BTreeMap;
 
@@ -14,37 +14,38 @@ use crate::rules::ranked::Inactive;
 use crate::share::Bar;
 use crate::text::{Id, Text};
 
-/// What the law makes of the count of one constituency.
+/// The outcome in one constituency, with its justification.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Determination {
     /// The constituency.
     pub constituency: Id,
     /// The outcome.
     pub outcome: Outcome,
-    /// The steps in the order they were taken; the last one gives the outcome.
+    /// The steps in the order they were taken. The last step yields the outcome.
     pub steps: Vec<Step>,
-    /// Doubts that do not change the outcome and that its readers must know, such as two laws in conflict.
+    /// Caveats that do not change the outcome but must be reported, such as a conflict between two laws.
     pub flags: Vec<Step>,
-    /// The rounds, where ranked ballots are counted in rounds.
+    /// The rounds of a ranked count. Empty under other rules.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub rounds: Vec<RankedRound>,
 }
 
-/// A round of a ranked count. Votes are whole numbers of the last decimal that the [method](crate::rules::ranked::Method::votes) keeps.
+/// A round of a ranked count. Votes are integers in the smallest unit of the
+/// [method](crate::rules::ranked::Method::votes).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RankedRound {
-    /// The votes of all who are not eliminated, as the round begins.
+    /// The votes of each candidate who is not eliminated, at the start of the round.
     pub votes: BTreeMap<Id, u64>,
-    /// The votes that elect.
+    /// The number of votes needed to be elected.
     pub quota: u64,
-    /// The votes that count for nobody any more, where there are any.
+    /// The votes that no longer count for any candidate, by reason.
     pub inactive: BTreeMap<Inactive, u64>,
-    /// Those elected in this round, the most votes first.
+    /// The candidates elected in this round, most votes first.
     pub elected: Vec<Id>,
-    /// Those eliminated in it, the fewest votes first.
+    /// The candidates eliminated in this round, fewest votes first.
     pub eliminated: Vec<Id>,
-    /// Whose votes moved, and how many to whom; the empty name is nobody.
+    /// The votes transferred, by source and then by recipient. An empty recipient means that the votes became inactive.
     pub transfers: BTreeMap<Id, BTreeMap<String, u64>>,
 }
 
@@ -52,51 +53,51 @@ pub struct RankedRound {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum Outcome {
-    /// These are elected, in the order of their votes; in a ranked count, of their election.
+    /// Candidates are elected.
     Elected {
-        /// The elected.
+        /// The elected candidates, ordered by votes or, in a ranked count, by time of election.
         elected: Vec<Id>,
     },
-    /// Nobody is elected yet: a second round between these two.
+    /// Nobody is elected yet, and two candidates go to a second round.
     Runoff {
-        /// The pair, the one with more votes first.
+        /// The two candidates, the one with more votes first.
         between: Vec<Id>,
     },
-    /// Nobody is elected: the election is held anew with new nominations.
+    /// Nobody is elected, and the election is repeated with new nominations.
     RepeatElection,
-    /// No rule says who is elected; these have the most votes, several where they have equally many.
+    /// The contest has no rule that elects anyone, so only the leaders are reported.
     Leads {
-        /// Those with the most votes; nobody where there are none.
+        /// The options with the most votes. There are several if they are tied, and none if there are no votes.
         leading: Vec<Id>,
     },
-    /// The stations of a part of the election have figures; what follows from those of all stations is not theirs to say.
+    /// Only part of the election was counted, so there are figures but no outcome.
     Figures,
     /// Nobody is elected, and no further round follows from the count alone.
     NotElected,
     /// Seats are distributed among lists.
     Seats {
-        /// The seats of each list that was on the ballot, in the order of the ballot.
+        /// The seats of each list on the ballot paper, in ballot order.
         seats: Vec<ListSeats>,
-        /// Seats that nobody takes.
+        /// The number of seats that stay vacant.
         vacant: u64,
     },
-    /// No list clears the bar: no seat is distributed.
+    /// No list meets the threshold, so no seats are distributed.
     NotDistributed,
-    /// The quorum of voters or electors was not reached: the vote has no effect.
+    /// The quorum of voters or electors was not reached, so the vote has no effect.
     NotValid,
     /// A question is adopted.
     Adopted,
     /// A question is not adopted.
     NotAdopted,
-    /// The law leaves this open, or asks for something the inputs do not hold.
+    /// The law leaves the outcome open, or requires information that the inputs do not contain.
     Unresolved {
-        /// What has to be decided.
+        /// The question that must be answered.
         question: Question,
     },
 }
 
 impl Outcome {
-    /// The name of its kind, as the record, the words and the style sheets have it.
+    /// Returns the name of the variant, as used in records, message keys and style sheets.
     #[doc(hidden)]
     pub fn name(&self) -> &'static str {
         match self {
@@ -121,14 +122,14 @@ impl Outcome {
 pub struct ListSeats {
     /// The list.
     pub option: Id,
-    /// The seats the rule gives it.
+    /// The number of seats allocated to the list.
     pub seats: u64,
-    /// Of those, the seats that stay vacant because the list is too short.
+    /// The number of those seats that stay vacant because the list has too few candidates.
     pub vacant: u64,
 }
 
 impl ListSeats {
-    /// The seats that somebody of the list takes.
+    /// Returns the number of seats that the list fills.
     pub fn taken(&self) -> u64 {
         self.seats.saturating_sub(self.vacant)
     }
@@ -137,38 +138,38 @@ impl ListSeats {
 /// A question that a count cannot answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Question {
-    /// What is asked.
+    /// The kind of question.
     pub kind: QuestionKind,
-    /// Those the question is about, in the order of the ballot paper.
+    /// The options to choose from, in ballot order.
     pub among: Vec<Id>,
-    /// How many of them are to be chosen.
+    /// The number of options to choose.
     pub choose: u64,
 }
 
-/// What a [`Question`] asks.
+/// The kind of a [`Question`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum QuestionKind {
-    /// Who of those with equal votes goes to the second round.
+    /// Which of the tied candidates goes to the second round.
     RunoffPair,
-    /// Who of those with equal votes is elected.
+    /// Which of the tied candidates is elected.
     Winner,
     /// Which of the lists with equal remainders or quotients takes the seat.
     Seat,
-    /// Which of the lists with equal votes is admitted beside the only list over the bar.
+    /// Which of the tied lists is admitted in addition to the only list that meets the threshold.
     Admission,
-    /// Whether a vote is valid where two readings of the law differ; the choice is between the named readings.
+    /// Which of the named interpretations of the law applies, for example to the validity of a vote.
     Reading,
-    /// A figure is missing without which nothing can be said; no recorded decision can replace it.
+    /// A required figure is missing. A recorded decision cannot replace it.
     MissingFigure,
-    /// Who of those with equally few votes is eliminated from a ranked count.
+    /// Which of the candidates tied for last place is eliminated from a ranked count.
     Elimination,
-    /// Which of equal surpluses moves first.
+    /// Which of several equal surpluses is transferred first.
     Surplus,
 }
 
 impl QuestionKind {
-    /// The name used in files.
+    /// Returns the name used in files.
     pub fn name(self) -> &'static str {
         match self {
             Self::RunoffPair => "runoff-pair",
@@ -182,7 +183,7 @@ impl QuestionKind {
         }
     }
 
-    /// Whether those it is about are options of the ballot paper.
+    /// Returns `true` if the question is a choice among options on the ballot paper.
     pub fn is_about_options(self) -> bool {
         match self {
             Self::RunoffPair | Self::Winner | Self::Seat | Self::Admission | Self::Elimination | Self::Surplus => true,
@@ -191,28 +192,28 @@ impl QuestionKind {
     }
 }
 
-/// A lot drawn or a ruling given, as the commission recorded it.
+/// A lot or a ruling, as recorded by the commission.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordedDecision {
-    /// The contest it was given for.
+    /// The contest that the decision applies to.
     pub contest: Id,
-    /// The constituency it was given for.
+    /// The constituency that the decision applies to.
     pub constituency: Id,
-    /// The question it answers.
+    /// The kind of question that the decision answers.
     pub question: QuestionKind,
-    /// Those between whom it was to choose: exactly those the question is about, in any order.
+    /// The options to choose from. These must be exactly the options of the question, in any order.
     pub among: Vec<Id>,
-    /// Those it chose.
+    /// The chosen options.
     pub chosen: Vec<Id>,
-    /// Drawn by lot, or ruled.
+    /// Whether the decision is a lot or a ruling.
     pub by: DecisionKind,
-    /// Who decided.
+    /// The person or body that made the decision.
     pub author: Text,
-    /// When.
+    /// The date of the decision.
     pub date: Date,
 }
 
-/// How a recorded decision came about.
+/// The way a recorded decision was made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum DecisionKind {
@@ -222,43 +223,43 @@ pub enum DecisionKind {
     Ruling,
 }
 
-/// One step of the way from a count to an outcome: which article, what it asks, the figures, and the comparison made.
+/// One step in deciding an outcome: the provision applied, the figures used and the comparison made.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Step {
-    /// The provision the step obeys.
+    /// The provision that the step applies.
     pub citation: Citation,
-    /// The message that says the step in words; documents look it up in each language as `step-<key>`.
+    /// The key of the message that describes the step. Documents look it up in each language as `step-<key>`.
     pub key: String,
-    /// The figures, options and dates the message speaks of, by name.
+    /// The arguments of the message, by name.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub values: BTreeMap<String, Value>,
-    /// The comparison that decided the step, where one did.
+    /// The comparison that decided the step, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub comparison: Option<Comparison>,
 }
 
 impl Step {
-    /// A step without figures.
+    /// Creates a step without values.
     pub fn new(citation: Citation, key: &str) -> Self {
         Self { citation, key: key.to_owned(), values: BTreeMap::new(), comparison: None }
     }
 
-    /// The same step with one more value.
+    /// Adds a named value.
     #[must_use]
     pub fn with(mut self, name: &str, value: impl Into<Value>) -> Self {
         self.values.insert(name.to_owned(), value.into());
         self
     }
 
-    /// The same step with its comparison, made here and now.
+    /// Compares `part` of `whole` with `threshold` and attaches the comparison.
     #[must_use]
-    pub fn comparing(mut self, part: u64, whole: u64, bar: Bar) -> Self {
-        self.comparison = Some(Comparison::make(part, whole, bar));
+    pub fn comparing(mut self, part: u64, whole: u64, threshold: Bar) -> Self {
+        self.comparison = Some(Comparison::make(part, whole, threshold));
         self
     }
 }
 
-/// A value a step speaks of.
+/// An argument of a step's message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Value {
@@ -268,13 +269,13 @@ pub enum Value {
     Option(Id),
     /// Several options of the ballot.
     Options(Vec<Id>),
-    /// A fraction of two whole numbers, such as a quota.
+    /// A fraction of two integers, such as a quota.
     Fraction(u64, u64),
     /// A date.
     Date(Date),
-    /// A word of the program's own vocabulary, looked up in each language as `word-<word>`.
+    /// A word from the program's vocabulary, looked up in each language as `word-<word>`.
     Word(String),
-    /// A text taken from the inputs, shown as it is.
+    /// A text from the inputs, displayed verbatim.
     Text(String),
 }
 
@@ -302,22 +303,22 @@ impl From<Date> for Value {
     }
 }
 
-/// A share held against a bar: `part` of `whole`, met or not. Anybody can redo it by cross-multiplication.
+/// The comparison of a share with a threshold. It can be checked by cross-multiplication.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Comparison {
-    /// How many.
+    /// The numerator of the share.
     pub part: u64,
-    /// Of how many.
+    /// The denominator of the share.
     pub whole: u64,
-    /// The bar.
+    /// The threshold.
     pub bar: Bar,
-    /// Whether the share clears it.
+    /// Whether the share meets the threshold.
     pub met: bool,
 }
 
 impl Comparison {
-    /// Compares `part` of `whole` with `bar`.
-    pub fn make(part: u64, whole: u64, bar: Bar) -> Self {
-        Self { part, whole, bar, met: bar.is_met(part, whole) }
+    /// Compares `part` of `whole` with `threshold`.
+    pub fn make(part: u64, whole: u64, threshold: Bar) -> Self {
+        Self { part, whole, bar: threshold, met: threshold.is_met(part, whole) }
     }
 }

@@ -1,12 +1,12 @@
-//! What the lines of one protocol must have to do with each other (Law on Elections, Art. 43).
+//! Consistency checks between the lines of one protocol (Law on Elections, Art. 43).
 //!
-//! The law names the lines and not the equations between them; these follow from what the lines mean. A relation is looked at
-//! only where every line it needs is reported: what is not reported cannot contradict anything.
+//! The law names the lines but not the equations between them, which follow from the meaning of the lines. A check runs
+//! only if every line that it needs is reported.
 
 use crate::count::{Account, Count, Overflow};
 use crate::finding::{Code, Finding, Severity};
 
-/// The code of every finding that [`contradictions`] can make.
+/// The codes of all findings that [`contradictions`] can return.
 pub const CODES: [Code; 11] = [
     Code::ValidNotVotes,
     Code::MoreVotesThanBallots,
@@ -21,78 +21,89 @@ pub const CODES: [Code; 11] = [
     Code::MoreInBoxesThanOnList,
 ];
 
-/// Those of them that no release looked for at first, so that the findings of an early result do not have them.
+/// The subset of [`CODES`] that early releases did not check, and that their results therefore lack.
 pub const ADDED: [Code; 2] = [Code::MoreVotesThanBallots, Code::VotesNotOfBallots];
 
-/// The doubts about the count of one station in a contest in which a voter has `votes_each` votes, in a fixed order, without place, contest
-/// and station. An error where the figures that stand together in a relation have no sum in 64 bits.
+/// Checks the count of one station in a contest in which each voter has `votes_each` votes.
+///
+/// The findings are in a fixed order and have no location, contest or station.
+///
+/// # Errors
+///
+/// Returns an error if a sum of related figures overflows `u64`.
 pub fn contradictions(count: &Count, votes_each: u64) -> Result<Vec<Finding>, Overflow> {
     let mut findings = Vec::new();
     if votes_each > 1 {
-        findings.extend(several_votes(count, votes_each)?);
-        findings.extend(count.account(Account::Valid).map(|valid| boxes(count, valid)).transpose()?.flatten());
+        findings.extend(check_multiple_votes(count, votes_each)?);
+        findings.extend(count.account(Account::Valid).map(|valid| check_boxes(count, valid)).transpose()?.flatten());
     } else {
-        findings.extend(valid_and_votes(count)?);
-        findings.extend(boxes(count, count.votes_cast()?)?);
+        findings.extend(check_valid_ballots(count)?);
+        findings.extend(check_boxes(count, count.votes_cast()?)?);
     }
-    findings.extend(votes_of_ballots(count, votes_each)?);
-    findings.extend(received(count)?);
-    findings.extend(issued(count)?);
-    findings.extend(mobile_boxes(count));
-    findings.extend(parts_of_invalid(count)?);
-    for (code, more, less) in AT_MOST {
-        findings.extend(at_most(count, code, more, less));
+    findings.extend(check_votes_within_ballots(count, votes_each)?);
+    findings.extend(check_received(count)?);
+    findings.extend(check_issued(count)?);
+    findings.extend(check_mobile_boxes(count));
+    findings.extend(check_invalid_breakdown(count)?);
+    for (code, part, limit) in UPPER_BOUNDS {
+        findings.extend(check_upper_bound(count, code, part, limit));
     }
     Ok(findings)
 }
 
-/// Whether the votes of a protocol make its valid ballots, or with the invalid ones those in the boxes: then there are no others.
+/// Returns `true` if `votes` accounts for all votes in a protocol: it equals the valid ballots, or together with the
+/// invalid ballots equals the ballots in the boxes.
 pub fn are_all_votes(votes: u64, account: impl Fn(Account) -> Option<u64>) -> bool {
     let marked = account(Account::Invalid).and_then(|invalid| invalid.checked_add(votes));
     account(Account::Valid) == Some(votes) || (marked.is_some() && marked == account(Account::InBoxes))
 }
 
-/// The invalid ballots of a station plus its blank and overvoted ones, where a voter has one vote and those cannot be among the invalid ones: they
-/// exceed them, or the ballots in the boxes are stated without any invalid ones.
+/// Returns a station's invalid ballots plus its blank and overvoted ones, if the latter cannot already be included in
+/// the former.
+///
+/// This applies if each voter has one vote, and either the blank and overvoted ballots exceed the invalid ones, or the
+/// ballots in the boxes are reported without any invalid ones.
 #[doc(hidden)]
 pub fn invalid_with_parts(count: &Count, votes_each: u64) -> Option<u64> {
     let parts = [Account::Blank, Account::Overvoted].into_iter().filter_map(|part| count.account(part));
     let parts = parts.reduce(u64::saturating_add).filter(|_| votes_each == 1)?;
     let Some(invalid) = count.account(Account::Invalid) else { return count.account(Account::InBoxes).map(|_| parts) };
-    // If the boxes add up without them, it is their own figure that is wrong.
-    let adds_up = count.account(Account::InBoxes).is_some() && boxes(count, count.votes_cast().ok()?).ok()?.is_none();
+    // If the boxes add up without the blank and overvoted ballots, then those figures are the wrong ones.
+    let adds_up =
+        count.account(Account::InBoxes).is_some() && check_boxes(count, count.votes_cast().ok()?).ok()?.is_none();
     (parts > invalid && !adds_up).then(|| invalid.saturating_add(parts))
 }
 
-/// Lines of which the first cannot be larger than the second without an explanation.
-const AT_MOST: [(Code, Account, Account); 3] = [
+/// Pairs of accounts in which the first should not exceed the second.
+const UPPER_BOUNDS: [(Code, Account, Account); 3] = [
     (Code::MoreInBoxesThanIssued, Account::InBoxes, Account::Issued),
     (Code::MoreIssuedThanOnList, Account::Issued, Account::OnList),
     (Code::MoreInBoxesThanOnList, Account::InBoxes, Account::OnList),
 ];
 
-fn at_most(count: &Count, code: Code, more: Account, less: Account) -> Option<Finding> {
-    let (larger, smaller) = (count.account(more)?, count.account(less)?);
+fn check_upper_bound(count: &Count, code: Code, part: Account, limit: Account) -> Option<Finding> {
+    let (larger, smaller) = (count.account(part)?, count.account(limit)?);
     (larger > smaller)
-        .then(|| Finding::new(code, Severity::Warning).with(more.name(), larger).with(less.name(), smaller))
+        .then(|| Finding::new(code, Severity::Warning).with(part.name(), larger).with(limit.name(), smaller))
 }
 
-/// The valid ballots of the protocol are the votes; where valid ballots that are not counted have a line of their own, the
-/// protocol may have them among the valid ones.
-fn valid_and_votes(count: &Count) -> Result<Option<Finding>, Overflow> {
+/// Checks that the valid ballots equal the votes. If the protocol has a line for valid ballots that are not counted,
+/// the valid ballots may include them.
+fn check_valid_ballots(count: &Count) -> Result<Option<Finding>, Overflow> {
     let Some(valid) = count.account(Account::Valid) else { return Ok(None) };
     let votes = count.votes_cast()?;
     let with_not_counted = sum(&[votes, count.account(Account::NotCounted).unwrap_or(0)])?;
-    let fits = valid == votes || valid == with_not_counted;
-    Ok((!fits).then(|| Finding::new(Code::ValidNotVotes, Severity::Blocking).with("valid", valid).with("votes", votes)))
+    let is_consistent = valid == votes || valid == with_not_counted;
+    Ok((!is_consistent)
+        .then(|| Finding::new(Code::ValidNotVotes, Severity::Blocking).with("valid", valid).with("votes", votes)))
 }
 
-/// Where a voter has several votes, each valid ballot has one of them at least, and all at most.
-fn several_votes(count: &Count, votes_each: u64) -> Result<Option<Finding>, Overflow> {
+/// Checks that each valid ballot has between one and `votes_each` votes.
+fn check_multiple_votes(count: &Count, votes_each: u64) -> Result<Option<Finding>, Overflow> {
     let Some(valid) = count.account(Account::Valid) else { return Ok(None) };
     let votes = count.votes_cast()?;
-    let most = u128::from(valid) * u128::from(votes_each);
-    Ok((votes < valid || u128::from(votes) > most).then(|| {
+    let max_votes = u128::from(valid) * u128::from(votes_each);
+    Ok((votes < valid || u128::from(votes) > max_votes).then(|| {
         Finding::new(Code::VotesNotOfBallots, Severity::Blocking)
             .with("valid", valid)
             .with("votes", votes)
@@ -100,9 +111,9 @@ fn several_votes(count: &Count, votes_each: u64) -> Result<Option<Finding>, Over
     }))
 }
 
-/// Every ballot in the boxes has votes, is invalid, or valid and not counted. `votes` are the ballots with votes: as many as there are votes
-/// where a voter has one.
-fn boxes(count: &Count, votes: u64) -> Result<Option<Finding>, Overflow> {
+/// Checks that every ballot in the boxes has votes, is invalid, or is valid but not counted. `votes` is the number of
+/// ballots with votes, which equals the number of votes if each voter has one.
+fn check_boxes(count: &Count, votes: u64) -> Result<Option<Finding>, Overflow> {
     let (Some(in_boxes), Some(invalid)) = (count.account(Account::InBoxes), count.account(Account::Invalid)) else {
         return Ok(None);
     };
@@ -118,8 +129,9 @@ fn boxes(count: &Count, votes: u64) -> Result<Option<Finding>, Overflow> {
     }))
 }
 
-/// The ballots in the boxes have no more votes than their voters; where the invalid ones are reported, [`boxes`] says it.
-fn votes_of_ballots(count: &Count, votes_each: u64) -> Result<Option<Finding>, Overflow> {
+/// Checks that there are no more votes than the ballots in the boxes can contain. If invalid ballots are reported,
+/// [`check_boxes`] covers this.
+fn check_votes_within_ballots(count: &Count, votes_each: u64) -> Result<Option<Finding>, Overflow> {
     let (Some(in_boxes), None) = (count.account(Account::InBoxes), count.account(Account::Invalid)) else {
         return Ok(None);
     };
@@ -132,8 +144,8 @@ fn votes_of_ballots(count: &Count, votes_each: u64) -> Result<Option<Finding>, O
     }))
 }
 
-/// Every ballot the commission got was issued, left over or lost.
-fn received(count: &Count) -> Result<Option<Finding>, Overflow> {
+/// Checks that every ballot that the commission received was issued, unused or lost.
+fn check_received(count: &Count) -> Result<Option<Finding>, Overflow> {
     let line = |account| count.account(account);
     let (Some(received), Some(issued), Some(unused)) =
         (line(Account::Received), line(Account::Issued), line(Account::Unused))
@@ -153,20 +165,22 @@ fn received(count: &Count) -> Result<Option<Finding>, Overflow> {
     }))
 }
 
-/// No ballot is issued that was not received, unless it came without being entered on receipt.
-fn issued(count: &Count) -> Result<Option<Finding>, Overflow> {
+/// Checks that no more ballots were issued than received, allowing for ballots not recorded as received.
+fn check_issued(count: &Count) -> Result<Option<Finding>, Overflow> {
     let (Some(issued), Some(received)) = (count.account(Account::Issued), count.account(Account::Received)) else {
         return Ok(None);
     };
-    let had = sum(&[received, count.account(Account::Unaccounted).unwrap_or(0)])?;
-    Ok((issued > had).then(|| {
+    let available = sum(&[received, count.account(Account::Unaccounted).unwrap_or(0)])?;
+    Ok((issued > available).then(|| {
         Finding::new(Code::MoreIssuedThanReceived, Severity::Warning).with("issued", issued).with("received", received)
     }))
 }
 
-/// More ballots in a mobile box than were issued outside make all of its ballots invalid (Law on Elections, Art. 43(3-1)):
-/// only the commission can say which, so the finding stops a certification.
-fn mobile_boxes(count: &Count) -> Option<Finding> {
+/// Checks that the mobile boxes contain no more ballots than were issued outside the polling station.
+///
+/// An excess invalidates all ballots in a mobile box (Law on Elections, Art. 43(3-1)). Only the commission can identify
+/// them, so the finding blocks certification.
+fn check_mobile_boxes(count: &Count) -> Option<Finding> {
     let (mobile, outside) = (count.account(Account::InMobileBoxes)?, count.account(Account::IssuedOutside)?);
     (mobile > outside).then(|| {
         Finding::new(Code::MoreInMobileBoxesThanIssuedOutside, Severity::Blocking)
@@ -175,8 +189,8 @@ fn mobile_boxes(count: &Count) -> Option<Finding> {
     })
 }
 
-/// Blank and overvoted ballots are some of the invalid ones.
-fn parts_of_invalid(count: &Count) -> Result<Option<Finding>, Overflow> {
+/// Checks that the blank and overvoted ballots do not exceed the invalid ones.
+fn check_invalid_breakdown(count: &Count) -> Result<Option<Finding>, Overflow> {
     let Some(invalid) = count.account(Account::Invalid) else { return Ok(None) };
     let part = |account| count.account(account).unwrap_or(0);
     let (blank, overvoted) = (part(Account::Blank), part(Account::Overvoted));
@@ -204,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn a_protocol_that_adds_up_raises_no_doubt() {
+    fn consistent_protocol_has_no_findings() {
         let accounts = [
             (Account::OnList, 100),
             (Account::Received, 95),
@@ -224,14 +238,14 @@ mod tests {
     }
 
     #[test]
-    fn a_line_that_is_not_reported_contradicts_nothing() {
+    fn unreported_lines_are_ignored() {
         assert_eq!(codes(&[50], &[(Account::InBoxes, 50)]), [""; 0]);
         assert_eq!(codes(&[50], &[(Account::Received, 1), (Account::Unused, 7)]), [""; 0]);
         assert_eq!(codes(&[50], &[(Account::Blank, 1)]), [""; 0]);
     }
 
     #[test]
-    fn each_relation_is_looked_at_on_its_own() {
+    fn each_check_runs_independently() {
         use Account::{
             Blank, InBoxes, InMobileBoxes, Invalid, Issued, IssuedOutside, OnList, Overvoted, Received, Unused, Valid,
         };
@@ -249,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn with_two_votes_a_valid_ballot_has_one_or_two() {
+    fn checks_ballots_with_two_votes() {
         use Account::{InBoxes, Invalid, Valid};
         let codes = |votes: &[u64], accounts: &[(Account, u64)]| {
             let count = Count::of_station(votes.to_vec(), accounts.iter().copied());
@@ -262,18 +276,22 @@ mod tests {
             assert_eq!(codes(&votes, &[(Valid, 10), (InBoxes, 12), (Invalid, 2)]), ["votes-not-of-ballots"]);
         }
         assert_eq!(codes(&[9, 9], &[(Valid, 10), (InBoxes, 12), (Invalid, 1)]), ["boxes-not-accounted"]);
-        assert_eq!(codes(&[9, 9], &[(InBoxes, 12), (Invalid, 1)]), [""; 0], "how many ballots are valid is not said");
+        assert_eq!(
+            codes(&[9, 9], &[(InBoxes, 12), (Invalid, 1)]),
+            [""; 0],
+            "the number of valid ballots is not reported"
+        );
     }
 
     #[test]
-    fn ballots_not_entered_on_receipt_may_be_issued_too() {
+    fn unaccounted_ballots_may_be_issued() {
         let accounts = |issued| [(Account::Issued, issued), (Account::Received, 50), (Account::Unaccounted, 6)];
         assert_eq!(codes(&[5], &accounts(56)), [""; 0]);
         assert_eq!(codes(&[5], &accounts(57)), ["more-issued-than-received"]);
     }
 
     #[test]
-    fn the_difference_of_the_boxes_is_told() {
+    fn reports_box_difference() {
         let count =
             Count::of_station(vec![10], [(Account::InBoxes, 9), (Account::Invalid, 2), (Account::NotCounted, 1)]);
         let finding = contradictions(&count, 1).unwrap().remove(0);
@@ -282,14 +300,14 @@ mod tests {
     }
 
     #[test]
-    fn valid_ballots_that_are_not_counted_may_stand_among_the_valid_ones_or_apart() {
+    fn valid_may_include_not_counted() {
         assert_eq!(codes(&[10], &[(Account::Valid, 12), (Account::NotCounted, 2)]), [""; 0]);
         assert_eq!(codes(&[10], &[(Account::Valid, 10), (Account::NotCounted, 2)]), [""; 0]);
         assert_eq!(codes(&[10], &[(Account::Valid, 11), (Account::NotCounted, 2)]), ["valid-not-votes"]);
     }
 
     #[test]
-    fn a_sum_that_no_number_holds_is_an_error() {
+    fn overflow_is_an_error() {
         let count = Count::of_station(vec![u64::MAX, 1], [(Account::Valid, 1)]);
         assert_eq!(contradictions(&count, 1), Err(Overflow));
     }

@@ -1,8 +1,8 @@
-//! Parts of a whole and the bars they must reach, compared exactly.
+//! Shares and thresholds, with exact comparison.
 //!
-//! A seat may hang on one vote in millions, so nothing here divides: a share is compared with a bar by multiplying both
-//! sides out in `u128`, where the product of two `u64` always fits. A percentage exists only for the eye
-//! ([`Share::percent`]) and never flows back into a decision.
+//! A seat can depend on one vote in millions, so comparisons never divide. They cross-multiply in `u128`, which always
+//! fits the product of two `u64` values. Percentages ([`Share::percent`]) are for display only and never affect a
+//! decision.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -14,14 +14,14 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// A fixed fraction such as one half or seven hundredths, kept in lowest terms.
 ///
-/// It is read from and written to text as `1/2`.
+/// Its text format is `1/2`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Ratio {
     numerator: u64,
     denominator: u64,
 }
 
-/// Why a fraction could not be made.
+/// An error from creating or parsing a fraction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
 #[non_exhaustive]
 pub enum RatioError {
@@ -34,7 +34,7 @@ pub enum RatioError {
     /// The text is neither `part/whole` nor a decimal number.
     #[error("expected a fraction such as `2/3`")]
     Malformed,
-    /// The number has more digits than a fraction of two 64-bit numbers holds.
+    /// The number does not fit in a fraction of two 64-bit integers.
     #[error("the number has too many digits")]
     TooLarge,
     /// The share is greater than 100 per cent.
@@ -58,7 +58,11 @@ impl Ratio {
     /// One twentieth, the usual risk limit of an audit.
     pub const ONE_TWENTIETH: Self = Self { numerator: 1, denominator: 20 };
 
-    /// The fraction `numerator / denominator`, reduced.
+    /// Creates the fraction `numerator / denominator`, reduced to lowest terms.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if `denominator` is zero.
     pub fn new(numerator: u64, denominator: u64) -> Result<Self, RatioError> {
         if denominator == 0 {
             return Err(RatioError::ZeroDenominator);
@@ -67,7 +71,11 @@ impl Ratio {
         Ok(Self { numerator: numerator / divisor, denominator: denominator / divisor })
     }
 
-    /// The exact fraction a person means by writing `percent` per cent: `7` is 7/100, `0.5` is 1/200.
+    /// Converts a percentage to an exact fraction. For example, `7` becomes 7/100 and `0.5` becomes 1/200.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if `percent` is negative or has too many digits.
     pub fn from_percent(percent: Decimal) -> Result<Self, RatioError> {
         let percent = percent.normalize();
         let numerator = u64::try_from(percent.mantissa())
@@ -77,17 +85,17 @@ impl Ratio {
         Self::new(numerator, denominator)
     }
 
-    /// The number above the line, in lowest terms.
+    /// Returns the numerator, in lowest terms.
     pub fn numerator(self) -> u64 {
         self.numerator
     }
 
-    /// The number below the line, in lowest terms; never zero.
+    /// Returns the denominator, in lowest terms. It is never zero.
     pub fn denominator(self) -> u64 {
         self.denominator
     }
 
-    /// How `part / whole` compares with this fraction. A whole of zero counts as a share of zero.
+    /// Compares `part / whole` with this fraction by cross-multiplication. The caller must handle a `whole` of zero.
     fn compare(self, part: u64, whole: u64) -> Ordering {
         let left = u128::from(part) * u128::from(self.denominator);
         let right = u128::from(self.numerator) * u128::from(whole);
@@ -123,22 +131,22 @@ impl<'de> Deserialize<'de> for Ratio {
     }
 }
 
-/// A bar that a share must clear.
+/// A threshold that a share must meet.
 ///
-/// The two kinds differ only for a share of exactly the fraction: *more than* a half is not met by half, *not less than*
-/// seven per cent is met by seven per cent.
+/// The two variants differ only if the share equals the fraction: half does not meet *more than* a half, but seven per
+/// cent meets *not less than* seven per cent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[doc(alias = "threshold")]
 pub enum Bar {
     /// The share must be greater than the fraction.
     MoreThan(Ratio),
-    /// The share must be equal to the fraction or greater.
+    /// The share must be greater than or equal to the fraction.
     NotLessThan(Ratio),
 }
 
 impl Bar {
-    /// The bar as a parameter has it: `> 1/2` or `>= 2/3`.
+    /// Formats the threshold as a parameter value, such as `> 1/2` or `>= 2/3`.
     #[doc(hidden)]
     pub fn written(self) -> String {
         match self {
@@ -147,7 +155,7 @@ impl Bar {
         }
     }
 
-    pub(crate) fn from_written(text: &str) -> Option<Self> {
+    pub(crate) fn parse_parameter(text: &str) -> Option<Self> {
         match text.split_once(' ')? {
             (">", ratio) => ratio.parse().ok().map(Self::MoreThan),
             (">=", ratio) => ratio.parse().ok().map(Self::NotLessThan),
@@ -162,7 +170,8 @@ impl Bar {
     /// [`Ratio::from_percent`].
     ///
     /// # Errors
-    /// Fails if `percent` is greater than 100.
+    ///
+    /// Returns an error if `percent` is greater than 100.
     pub fn percent(percent: u8) -> Result<Self, RatioError> {
         if percent > 100 {
             return Err(RatioError::MoreThanWhole);
@@ -170,14 +179,14 @@ impl Bar {
         Ratio::new(percent.into(), 100).map(Self::NotLessThan)
     }
 
-    /// The fraction the bar stands at.
+    /// Returns the fraction of the threshold.
     pub fn ratio(self) -> Ratio {
         match self {
             Self::MoreThan(ratio) | Self::NotLessThan(ratio) => ratio,
         }
     }
 
-    /// Whether `part` of `whole` clears the bar. Nothing is a share of nothing: a whole of zero never does.
+    /// Returns `true` if `part` of `whole` meets the threshold. Always returns `false` if `whole` is zero.
     pub fn is_met(self, part: u64, whole: u64) -> bool {
         let order = self.ratio().compare(part, whole);
         whole > 0
@@ -187,8 +196,8 @@ impl Bar {
             }
     }
 
-    /// The smallest number that clears the bar for a given `whole`, or `None` where no `u64` does (a whole of zero, or a
-    /// bar above the largest number).
+    /// Returns the smallest part of `whole` that meets the threshold, or `None` if `whole` is zero or the result does
+    /// not fit in `u64`.
     pub fn least(self, whole: u64) -> Option<u64> {
         if whole == 0 {
             return None;
@@ -203,26 +212,26 @@ impl Bar {
     }
 }
 
-/// A part of a whole: votes of ballots, voters of the list, deputies of the total number.
+/// A part of a whole, such as votes out of ballots, voters out of those registered, or deputies out of a chamber.
 ///
-/// The part may exceed the whole: a protocol can say so, and that is for a finding to tell.
+/// The part may exceed the whole, because a protocol may contain such figures. A finding reports this.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Share {
-    /// How many.
+    /// The numerator.
     pub part: u64,
-    /// Of how many.
+    /// The denominator.
     pub whole: u64,
 }
 
 impl Share {
-    /// `part` of `whole`.
+    /// Creates the share `part` of `whole`.
     pub fn new(part: u64, whole: u64) -> Self {
         Self { part, whole }
     }
 
-    /// The share in per cent with `places` decimals, halves rounded away from zero; for display only.
+    /// Returns the share as a percentage with `places` decimals, rounding halves away from zero. For display only.
     ///
-    /// `None` where there is nothing to be a share of, or where the digits do not fit a [`Decimal`].
+    /// Returns `None` if the whole is zero or the result does not fit in a [`Decimal`].
     pub fn percent(self, places: u32) -> Option<Decimal> {
         let scale = 10_u128.checked_pow(places)?.checked_mul(100)?;
         let whole = u128::from(self.whole);
@@ -250,7 +259,7 @@ impl PartialOrd for Share {
 }
 
 impl Ord for Share {
-    /// Compares the fractions, not the numbers: 1 of 2 equals 2 of 4. A share of nothing counts as zero.
+    /// Compares by value, so 1 of 2 equals 2 of 4. A share with a whole of zero counts as zero.
     fn cmp(&self, other: &Self) -> Ordering {
         let left = if self.whole == 0 { Self::new(0, 1) } else { *self };
         let right = if other.whole == 0 { Self::new(0, 1) } else { *other };
@@ -274,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn a_share_of_exactly_the_bar_meets_not_less_than_and_not_more_than() {
+    fn exact_share_meets_only_inclusive_threshold() {
         assert!(seven_percent().is_met(7, 100));
         assert!(!seven_percent().is_met(6_999, 100_000));
         assert!(!Bar::MAJORITY.is_met(50, 100));
@@ -282,33 +291,36 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_a_share_of_nothing() {
+    fn zero_whole_has_no_share() {
         assert!(!seven_percent().is_met(0, 0));
         assert_eq!(seven_percent().least(0), None);
         assert_eq!(Share::new(0, 0).percent(2), None);
     }
 
     #[test]
-    fn the_least_number_is_the_first_that_meets_the_bar() {
-        let bars = [seven_percent(), Bar::MAJORITY, Bar::NotLessThan(Ratio::new(3, 4).unwrap())];
+    fn least_is_smallest_passing_value() {
+        let thresholds = [seven_percent(), Bar::MAJORITY, Bar::NotLessThan(Ratio::new(3, 4).unwrap())];
         for whole in 1..300 {
-            for bar in bars {
-                let least = bar.least(whole).unwrap();
-                assert!(bar.is_met(least, whole) && !bar.is_met(least - 1, whole), "{bar:?} of {whole}");
+            for threshold in thresholds {
+                let least = threshold.least(whole).unwrap();
+                assert!(
+                    threshold.is_met(least, whole) && !threshold.is_met(least - 1, whole),
+                    "{threshold:?} of {whole}"
+                );
             }
         }
     }
 
     #[test]
-    fn the_largest_numbers_do_not_overflow() {
-        let bar = Bar::MoreThan(Ratio::new(u64::MAX - 1, u64::MAX).unwrap());
-        assert!(bar.is_met(u64::MAX, u64::MAX));
+    fn extreme_values_do_not_overflow() {
+        let threshold = Bar::MoreThan(Ratio::new(u64::MAX - 1, u64::MAX).unwrap());
+        assert!(threshold.is_met(u64::MAX, u64::MAX));
         assert_eq!(Bar::MoreThan(Ratio::new(u64::MAX, 1).unwrap()).least(u64::MAX), None);
         assert!(Share::new(u64::MAX, 1) > Share::new(u64::MAX - 1, 1));
     }
 
     #[test]
-    fn percentages_written_by_people_become_exact_fractions() {
+    fn parses_percentages_and_fractions() {
         assert_eq!(Ratio::from_percent("7.50".parse().unwrap()), Ratio::new(3, 40));
         assert_eq!(Ratio::from_percent("-1".parse().unwrap()), Err(RatioError::Negative));
         assert_eq!("2/3".parse::<Ratio>().unwrap().to_string(), "2/3");
@@ -316,7 +328,7 @@ mod tests {
     }
 
     #[test]
-    fn a_percentage_is_rounded_half_away_from_zero_for_the_eye() {
+    fn percent_rounds_half_away_from_zero() {
         assert_eq!(Share::new(1, 3).percent(2).unwrap().to_string(), "33.33");
         assert_eq!(Share::new(1, 800).percent(2).unwrap().to_string(), "0.13");
         assert_eq!(Share::new(336_177, 4_757_773).percent(4).unwrap().to_string(), "7.0658");

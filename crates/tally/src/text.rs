@@ -12,7 +12,8 @@ pub use self::shell::{portable_word, quoted_word, shell_word};
 use crate::message::ToMessage;
 use serde::{Deserialize, Serialize, Serializer};
 
-/// A language in which results are published: the state language, the official language (Art. 7), and English.
+/// A language in which results are published: Kazakh, the state language; Russian, the official language (Art. 7); or
+/// English.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Language {
     /// Kazakh.
@@ -27,10 +28,10 @@ pub enum Language {
 }
 
 impl Language {
-    /// The three languages in the order the documents show them.
+    /// All languages, in the order in which documents show them.
     pub const ALL: [Self; 3] = [Self::Kazakh, Self::Russian, Self::English];
 
-    /// The code of ISO 639-1: `kk`, `ru` or `en`.
+    /// Returns the ISO 639-1 code: `kk`, `ru` or `en`.
     pub fn code(self) -> &'static str {
         match self {
             Self::Kazakh => "kk",
@@ -40,7 +41,7 @@ impl Language {
     }
 }
 
-/// A name in up to three languages; at least one is given.
+/// A name in one to three languages.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Text {
@@ -56,13 +57,14 @@ pub struct Text {
 }
 
 impl Text {
-    /// The same name in all three languages.
+    /// Creates a name that is the same in all three languages.
     pub fn same(name: impl Into<String>) -> Self {
         let name = Some(name.into());
         Self { kk: name.clone(), ru: name.clone(), en: name }
     }
 
-    /// The name in `language`, else in the first language that has one (Kazakh, Russian, English); empty where none has.
+    /// Returns the name in `language`, falling back to Kazakh, Russian and English in that order. Returns an empty
+    /// string if there is no name.
     pub fn get(&self, language: Language) -> &str {
         let wanted = match language {
             Language::Kazakh => &self.kk,
@@ -72,60 +74,66 @@ impl Text {
         [wanted, &self.kk, &self.ru, &self.en].into_iter().flatten().next().map_or("", String::as_str)
     }
 
-    /// Whether no language has a name.
+    /// Returns `true` if there is no name in any language.
     pub fn is_empty(&self) -> bool {
         self.kk.is_none() && self.ru.is_none() && self.en.is_none()
     }
 }
 
-/// Whether a character steers how text is shown instead of being shown: a line break, say, or a mark that turns the direction of what
-/// follows, so that it is read otherwise than it is stored.
+/// Returns `true` if `c` is a control character, such as a line break, or a bidirectional control, which can make text
+/// display in a different order than it is stored.
 pub fn is_control(c: char) -> bool {
     c.is_control() || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
-/// Whether a text has such a character. Most lack the bytes with which one begins, and need not be decoded.
+/// Returns `true` if `text` contains a control character. Most strings lack the possible leading bytes, so the byte
+/// scan avoids decoding them.
 fn has_control(text: &str) -> bool {
     text.bytes().any(|byte| matches!(byte, ..b' ' | 0x7f | 0xc2 | 0xe2)) && text.contains(is_control)
 }
 
-/// A text from somebody else as it may be printed: each [control character](is_control) by its number.
+/// Escapes untrusted text for printing, by replacing each [control character](is_control) with its code point.
 pub fn visible(text: &str) -> Cow<'_, str> {
     if !text.contains(is_control) {
         return text.into();
     }
-    let show = |c: char| if is_control(c) { format!("<U+{:04X}>", u32::from(c)) } else { c.to_string() };
-    text.chars().map(show).collect::<String>().into()
+    let escape = |c: char| if is_control(c) { format!("<U+{:04X}>", u32::from(c)) } else { c.to_string() };
+    text.chars().map(escape).collect::<String>().into()
 }
 
-/// Whether a file of this name is one that the file manager of macOS or Windows leaves in folders, where their owner does not see it.
+/// Returns `true` if `name` is a hidden file that the file manager of macOS or Windows creates.
 #[doc(hidden)]
 pub fn is_of_file_manager(name: &str) -> bool {
-    name.starts_with("._") || [".DS_Store", "Thumbs.db", "desktop.ini"].iter().any(|one| name.eq_ignore_ascii_case(one))
+    name.starts_with("._")
+        || [".DS_Store", "Thumbs.db", "desktop.ini"].iter().any(|known| name.eq_ignore_ascii_case(known))
 }
 
-/// The identifier of an election, contest, option, constituency, region or station, as its file gives it.
+/// The identifier of an election, contest, option, constituency, region or station, as written in the input files.
 ///
-/// It is never empty and holds no [control characters](is_control); apart from that any script will do. Copies share their text, for
-/// every station names its region and constituency.
+/// An identifier is never empty and contains no [control characters](is_control), but may use any script. Clones share
+/// their text, because every station refers to its region and constituency.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize)]
 #[serde(try_from = "String")]
 pub struct Id(Arc<str>);
 
-/// Why a text cannot be an identifier.
+/// An error from creating an identifier.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
 #[non_exhaustive]
 pub enum IdError {
     /// The text is empty.
     #[error("an identifier cannot be empty")]
     Empty,
-    /// The text holds a control character, such as a line break, or a mark that turns the direction of a text.
-    #[error("an identifier cannot hold a control character")]
+    /// The text contains a control character, such as a line break or a bidirectional control.
+    #[error("an identifier cannot contain a control character")]
     Control,
 }
 
 impl Id {
-    /// An identifier from a text.
+    /// Creates an identifier.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if `text` is empty or contains a control character.
     pub fn new(text: impl Into<Arc<str>>) -> Result<Self, IdError> {
         let text = text.into();
         if text.is_empty() {
@@ -137,14 +145,14 @@ impl Id {
         }
     }
 
-    /// The identifier of the one nationwide constituency, in which the President, party lists and referendums are voted
-    /// on (Law on Elections, Art. 21).
+    /// Returns the identifier of the single nationwide constituency, which is used for the President, party lists and
+    /// referendums (Law on Elections, Art. 21).
     pub fn nation() -> Self {
         static NATION: LazyLock<Id> = LazyLock::new(|| Id("nation".into()));
         NATION.clone()
     }
 
-    /// The identifier as text.
+    /// Returns the identifier as a string slice.
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -201,7 +209,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_missing_name_falls_back_to_the_first_language_that_has_one() {
+    fn missing_name_falls_back() {
         let text = Text { ru: Some("Отан".to_owned()), ..Text::default() };
         assert_eq!(text.get(Language::Kazakh), "Отан");
         assert_eq!(text.get(Language::English), "Отан");
@@ -209,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn an_identifier_is_neither_empty_nor_broken_over_lines() {
+    fn rejects_empty_and_control_ids() {
         assert_eq!(Id::new(""), Err(IdError::Empty));
         assert_eq!(Id::new("a\nb"), Err(IdError::Control));
         assert_eq!(Id::new("17\u{202e}1"), Err(IdError::Control));
@@ -217,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn an_identifier_is_written_as_its_text_and_found_by_it() {
+    fn id_serialises_and_borrows_as_str() {
         let region = Id::new("17").unwrap();
         assert_eq!(serde_json::to_string(&region).unwrap(), r#""17""#);
         let names = std::collections::BTreeMap::from([(region, "Shymkent")]);

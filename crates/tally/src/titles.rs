@@ -1,7 +1,7 @@
-//! What the lines above the table of a contest call it.
+//! Parses the title of a contest from the lines above its table.
 
-/// Words for how many are elected.
-const ELECTED: [&str; 22] = [
+/// Words that indicate the number of seats.
+const SEAT_WORDS: [&str; 22] = [
     "vote",
     "votes",
     "choose",
@@ -26,8 +26,8 @@ const ELECTED: [&str; 22] = [
     "mandate",
 ];
 
-/// Words for how many stations have reported.
-const REPORTED: [&str; 16] = [
+/// Words that indicate the number of stations that have reported.
+const REPORTING_WORDS: [&str; 16] = [
     "precinct",
     "precincts",
     "station",
@@ -46,57 +46,59 @@ const REPORTED: [&str; 16] = [
     "саналды",
 ];
 
-/// Words that may stand between them and their numbers.
-const BESIDE: [&str; 24] = [
+/// Number words and filler words that may accompany the words above.
+const FILLER_WORDS: [&str; 24] = [
     "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "for", "up", "to", "of", "out", "no",
     "not", "more", "than", "be", "any", "polling", "places", "fully", "из",
 ];
 
-/// The title of a contest, line by line: what stood `above`, and one more line. `Vote for 2` is a part of the title above it; how many stations have
-/// reported is none.
+/// Returns the title of a contest after reading `line`, given the title `above` it.
+///
+/// A line such as `Vote for 2` is appended to the title, and a line about reporting stations is ignored. Any other line
+/// replaces the title.
 pub fn titled(above: &str, line: &str) -> String {
     let line = line.trim();
     let lower = line.to_lowercase();
     let words: Vec<&str> = lower.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    let is_number = |word: &str| word.bytes().all(|byte| byte.is_ascii_digit()) || BESIDE[..9].contains(&word);
+    let is_number = |word: &str| word.bytes().all(|byte| byte.is_ascii_digit()) || FILLER_WORDS[..9].contains(&word);
     let numbers = words.iter().filter(|word| is_number(word)).count();
-    let only = |of: &[&str]| {
-        words.iter().any(|word| of.contains(word))
-            && words.iter().all(|word| is_number(word) || of.contains(word) || BESIDE.contains(word))
+    let consists_of = |keywords: &[&str]| {
+        words.iter().any(|word| keywords.contains(word))
+            && words.iter().all(|word| is_number(word) || keywords.contains(word) || FILLER_WORDS.contains(word))
     };
     if above.is_empty() {
         line.to_owned()
-    } else if numbers == 1 && only(&ELECTED) {
+    } else if numbers == 1 && consists_of(&SEAT_WORDS) {
         format!("{above} ({})", line.trim_matches(['(', ')']))
-    } else if (numbers > 1 || line.contains('%')) && only(&REPORTED) {
+    } else if (numbers > 1 || line.contains('%')) && consists_of(&REPORTING_WORDS) {
         above.to_owned()
     } else {
         line.to_owned()
     }
 }
 
-/// How many votes a title says that a voter has: `Council (Vote for 3)`.
+/// Parses the number of votes per voter from a title such as `Council (Vote for 3)`.
 pub fn votes_in(title: &str) -> Option<u64> {
     const WORDS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
     let title = title.to_lowercase();
-    let behind =
-        ["vote for ", "up to "].iter().find_map(|before| Some(&title[title.find(before)? + before.len()..]))?;
-    let mut words = behind.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).take(4);
+    let rest = ["vote for ", "up to "].iter().find_map(|prefix| Some(&title[title.find(prefix)? + prefix.len()..]))?;
+    let mut words = rest.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).take(4);
     words.find_map(|word| {
         word.parse().ok().or_else(|| (1..).zip(WORDS).find(|(_, other)| *other == word).map(|(number, _)| number))
     })
 }
 
-/// No contest has more seats, and a year is no number of them.
-const MOST: u64 = 1000;
+/// The exclusive upper bound on the number of seats, which prevents a year from being read as one.
+const SEAT_LIMIT: u64 = 1000;
 
-/// The seats that a title gives its contest: `Ward 3 (1 seat)`, `Council (vote for 2)`.
+/// Parses the number of seats from a title such as `Ward 3 (1 seat)` or `Council (vote for 2)`.
 pub fn seats_in(title: &str) -> Option<u64> {
-    before_seats(title).or_else(|| votes_in(title)).filter(|seats| (1..MOST).contains(seats))
+    parse_seat_count(title).or_else(|| votes_in(title)).filter(|seats| (1..SEAT_LIMIT).contains(seats))
 }
 
-/// The number before a word for seats, where both end a title or stand in brackets: in `District 4 Seat 2` and `Ward 3 Seat` it numbers something else.
-fn before_seats(title: &str) -> Option<u64> {
+/// Parses the number before a word for seats, at the end of the title or in parentheses. The numbers in
+/// `District 4 Seat 2` and `Ward 3 Seat` are not seat counts.
+fn parse_seat_count(title: &str) -> Option<u64> {
     const WORDS: [&str; 11] =
         ["seats", "sitz", "sitze", "sitzen", "siège", "sièges", "mandate", "мандат", "мандата", "мандатов", "орын"];
     let title = title.to_lowercase();
@@ -112,14 +114,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_title_may_say_how_many_votes_a_voter_has() {
+    fn parses_votes_per_voter() {
         assert_eq!(votes_in("Council (Vote for 3)"), Some(3));
         assert_eq!(votes_in("COUNCIL VOTE FOR UP TO TWO"), Some(2));
         assert_eq!(votes_in("Council"), None);
     }
 
     #[test]
-    fn a_line_below_a_title_may_only_say_something_of_it() {
+    fn combines_title_lines() {
         for (lines, title) in [
             (&["General Election", "MAYOR", "Vote For 1"][..], "MAYOR (Vote For 1)"),
             (&["Ward 2", "(Vote for not more than two)"], "Ward 2 (Vote for not more than two)"),

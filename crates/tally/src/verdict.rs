@@ -15,11 +15,11 @@ pub enum Verdict {
     Runoff(String, String),
     /// The seats that each list fills, in the order of the ballot paper. A list below the threshold has 0.
     Seats(Vec<(String, u64)>),
-    /// Equal votes leave the outcome open. A lot or a ruling must settle it.
+    /// A tie leaves the outcome open. A lot or a ruling must resolve it.
     Tie {
         /// The candidates or lists that are tied.
         among: Vec<String>,
-        /// How many of them are to be chosen: for a seat, for the runoff or, in a ranked count, for its next step.
+        /// The number of them to choose for a seat, for the runoff or, in a ranked count, for the next step.
         places: u64,
     },
     /// Too few voters took part, so the vote has no effect.
@@ -30,7 +30,8 @@ pub enum Verdict {
     Adopted,
     /// The question is not adopted.
     NotAdopted,
-    /// The figures do not decide: one is missing, the law can be read in two ways, or votes are only counted.
+    /// There is no outcome, because a figure is missing, the law has two interpretations, or the votes are only
+    /// counted.
     Undecided,
 }
 

@@ -1,4 +1,4 @@
-//! The four rules for votes that are already added up. Each goes through [`law::decide`], as an election does.
+//! The four main rules, applied to vote totals. Each calls [`law::decide`], as a full election does.
 
 use crate::count::{Account, ContestCount, Count, Overflow, StationCount};
 use crate::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
@@ -20,22 +20,22 @@ pub struct Votes {
     settings: ListSettings,
 }
 
-/// Why [`Votes`] cannot be decided.
+/// An error that prevents [`Votes`] from being decided.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum VotesError {
-    /// A name is empty, too long, or has surrounding spaces or invisible characters.
+    /// A name is empty or contains a control character.
     #[error("invalid name {name:?}")]
     InvalidName {
         /// The name.
         name: String,
-        /// What is wrong with it.
+        /// The underlying error.
         source: IdError,
     },
     /// A name occurs twice.
     #[error("the name {0:?} occurs twice")]
     DuplicateName(String),
-    /// The [`ListSettings`] have a name that the votes do not.
+    /// The [`ListSettings`] refer to a name that is not in the votes.
     #[error("the settings name {0:?}, which is not among the votes")]
     UnknownName(String),
     /// The votes add up to more than `u64::MAX`.
@@ -47,12 +47,12 @@ pub enum VotesError {
     /// There are more ballots than electors.
     #[error("there are {ballots} ballots but only {electors} electors")]
     MoreBallotsThanElectors {
-        /// The valid and invalid ballots.
+        /// The number of valid and invalid ballots.
         ballots: u64,
-        /// The electors.
+        /// The number of electors.
         electors: u64,
     },
-    /// The rule does not apply to these votes: a runoff has three candidates, for example.
+    /// The rule does not apply to these votes, for example because a runoff has three candidates.
     #[error(transparent)]
     Rule(#[from] Box<law::Error>),
 }
@@ -69,7 +69,7 @@ impl Votes {
         Self { invalid, ..self }
     }
 
-    /// Sets which votes are for lists that are not named, and the thresholds of single lists.
+    /// Sets the options that represent unnamed lists, and any per-list thresholds.
     ///
     /// ```
     /// use saylau_tally::{Base, ListSettings, Method, Threshold, Verdict, Votes};
@@ -84,18 +84,20 @@ impl Votes {
         Self { settings, ..self }
     }
 
-    /// Decides a first round: more than half of `base` elects, and otherwise the top two go to a runoff.
+    /// Decides a first round. A candidate with more than half of `base` wins, and otherwise the top two go to a runoff.
     ///
     /// # Errors
-    /// Fails if a name is invalid, repeated or unknown, there is no candidate, or the sum overflows.
+    ///
+    /// Returns an error if a name is invalid, repeated or unknown, there is no candidate, or the sum overflows.
     pub fn majority(&self, base: Base) -> Result<Verdict, VotesError> {
         self.decide(majority(base), Round::First, None)
     }
 
-    /// Decides a runoff: the one of two candidates with more votes is elected.
+    /// Decides a runoff between two candidates. The candidate with more votes wins.
     ///
     /// # Errors
-    /// As for [`majority`](Self::majority), and if there are not exactly two candidates.
+    ///
+    /// Returns an error in the same cases as [`majority`](Self::majority), or if there are not exactly two candidates.
     pub fn runoff(&self) -> Result<Verdict, VotesError> {
         self.decide(majority(Base::Valid), Round::Second { follows: Id::nation(), dropped_out: Vec::new() }, None)
     }
@@ -103,7 +105,8 @@ impl Votes {
     /// Allocates `seats` by `method` among the lists whose share of `base` reaches `threshold`.
     ///
     /// # Errors
-    /// As for [`majority`](Self::majority), and if `seats` is 0.
+    ///
+    /// Returns an error in the same cases as [`majority`](Self::majority), or if `seats` is 0.
     pub fn party_list(&self, seats: u64, threshold: Bar, base: Base, method: Method) -> Result<Verdict, VotesError> {
         if seats == 0 {
             return Err(VotesError::NoSeats);
@@ -112,11 +115,12 @@ impl Votes {
         self.decide(ContestKind::Custom(rule), Round::First, None)
     }
 
-    /// Decides the first round for a senator by Art. 51(5) of the Constitution as amended in 1998. More than half of
-    /// the `electors` must cast a ballot, and more than half of all ballots elect.
+    /// Decides the first round for a senator under Art. 51(5) of the Constitution as amended in 1998. More than half of
+    /// the `electors` must cast a ballot, and the winner needs more than half of all ballots.
     ///
     /// # Errors
-    /// As for [`majority`](Self::majority), and if there are more ballots than electors.
+    ///
+    /// Returns an error in the same cases as [`majority`](Self::majority), or if there are more ballots than electors.
     pub fn senate(&self, electors: u64) -> Result<Verdict, VotesError> {
         self.decide(ContestKind::Senate, Round::First, Some(electors))
     }
@@ -136,14 +140,14 @@ impl Votes {
         if let Some(unknown) = named.find(|name| !options.iter().any(|option| option.is_called(name))) {
             return Err(VotesError::UnknownName(unknown.to_owned()));
         }
-        let paper =
+        let constituency =
             Constituency { id: id.clone(), name: name.clone(), region: None, seats: None, entitled: electors, options };
         let station = StationCount { station: id.clone(), region: None, constituency: id.clone(), count };
         let sums = ContestCount { contest: id.clone(), stations: vec![station] }.sums()?;
         let contest =
-            Contest { id, title: name, kind, round, votes_each: 1, ranked: false, constituencies: vec![paper] };
+            Contest { id, title: name, kind, round, votes_each: 1, ranked: false, constituencies: vec![constituency] };
         let case = Case { contest: &contest, sums: &sums, first_round: None, regions: &[], decisions: &[] };
-        let edition = Edition::named(SENATE_EDITION).expect("the program has the edition of 1998");
+        let edition = Edition::named(SENATE_EDITION).expect("the 1998 edition is built in");
         let edition = edition.clone().with_list_settings(&contest.id, self.settings.clone());
         let decided = law::decide(case, &edition).map_err(Box::new)?;
         Ok(Verdict::new(&decided[0].outcome, |id| id.as_str().to_owned()))
@@ -176,14 +180,14 @@ mod tests {
     }
 
     #[test]
-    fn the_base_decides_whether_half_of_the_ballots_is_enough() {
+    fn majority_depends_on_base() {
         let votes = Votes::new([("Ash", 50), ("Elm", 30), ("Oak", 18)]).invalid(2);
         assert_eq!(votes.majority(Base::Ballots).unwrap(), Verdict::Runoff("Ash".into(), "Elm".into()));
         assert_eq!(votes.majority(Base::Valid).unwrap(), Verdict::Elected("Ash".into()));
     }
 
     #[test]
-    fn a_tie_is_an_outcome_of_each_rule() {
+    fn every_rule_reports_ties() {
         let second = Votes::new([("Ash", 40), ("Elm", 30), ("Oak", 30)]);
         assert_eq!(second.majority(Base::Valid).unwrap(), tie(["Elm", "Oak"]));
         assert_eq!(second.senate(150).unwrap(), tie(["Elm", "Oak"]));
@@ -194,14 +198,14 @@ mod tests {
     }
 
     #[test]
-    fn one_ballot_more_than_half_of_the_electors_is_a_quorum() {
+    fn senate_quorum_needs_more_than_half() {
         let votes = Votes::new([("Ash", 35), ("Elm", 14)]);
         assert_eq!(votes.clone().invalid(1).senate(100).unwrap(), Verdict::NoQuorum);
         assert_eq!(votes.invalid(2).senate(100).unwrap(), Verdict::Elected("Ash".into()));
     }
 
     #[test]
-    fn impossible_votes_are_errors() {
+    fn rejects_invalid_votes() {
         assert!(matches!(Votes::new([("Ash", 1), ("Ash", 2)]).runoff(), Err(VotesError::DuplicateName(_))));
         assert!(matches!(Votes::new([("", 1), ("Ash", 2)]).runoff(), Err(VotesError::InvalidName { .. })));
         assert!(matches!(Votes::new([("A", 1), ("B", 2), ("C", 3)]).runoff(), Err(VotesError::Rule(_))));

@@ -1,4 +1,4 @@
-//! What an audit confirms is enough: wherever all assertions of an outcome hold, the outcome is this one.
+//! Tests that audit assertions are sufficient: if all assertions of an outcome hold, the outcome is correct.
 
 use jiff::civil::date;
 use proptest::prelude::*;
@@ -12,10 +12,10 @@ use saylau_tally::text::{Id, Text};
 
 use crate::polls::{edition, id, poll};
 
-/// A question that amends the Constitution, put to so many citizens.
+/// Returns a referendum on a constitutional amendment with `entitled` eligible voters.
 fn election(entitled: u64) -> Election {
-    let mut asked = poll(ContestKind::MajilisList, &[("yes", 0), ("no", 0)]).entitled(entitled);
-    asked.kind = ContestKind::Referendum { amends_constitution: Some(true), announced_regions: None };
+    let mut referendum = poll(ContestKind::MajilisList, &[("yes", 0), ("no", 0)]).entitled(entitled);
+    referendum.kind = ContestKind::Referendum { amends_constitution: Some(true), announced_regions: None };
     Election {
         id: id("small"),
         title: Text::same("small"),
@@ -23,11 +23,11 @@ fn election(entitled: u64) -> Election {
         part: None,
         regions: Vec::new(),
         parties: Vec::new(),
-        contests: vec![asked.contest("contest", Round::First)],
+        contests: vec![referendum.contest("contest", Round::First)],
     }
 }
 
-/// One station a region, each with its votes for, against, and invalid ballots.
+/// Returns the sums of one station per region, each given as votes in favour, votes against and invalid ballots.
 fn sums(regions: &[[u64; 3]]) -> Vec<ContestSums> {
     let station = |(place, [yes, no, invalid]): (usize, &[u64; 3])| StationCount {
         station: id(&place.to_string()),
@@ -46,53 +46,56 @@ fn outcome(election: &Election, regions: &[[u64; 3]]) -> Outcome {
     decide_election(election, &sums(regions), &[], edition("2022")).unwrap()[0].determinations[0].outcome.clone()
 }
 
-fn asserted(election: &Election, regions: &[[u64; 3]]) -> Result<Vec<Assertion>, NoAssertions> {
+fn build_assertions(election: &Election, regions: &[[u64; 3]]) -> Result<Vec<Assertion>, NoAssertions> {
     let (sums, edition) = (sums(regions), edition("2022"));
     let results = decide_election(election, &sums, &[], edition).unwrap();
     assertions(election, &sums, &results, edition, (&id("contest"), None))
 }
 
 fn holds(assertion: &Assertion, regions: &[[u64; 3]]) -> bool {
-    let in_it = |place: usize| assertion.region.as_ref().is_none_or(|region| region.as_str() == place.to_string());
+    let in_scope = |place: usize| assertion.region.as_ref().is_none_or(|region| region.as_str() == place.to_string());
     let ballots = regions
         .iter()
         .enumerate()
-        .filter(|(place, _)| in_it(*place))
+        .filter(|(place, _)| in_scope(*place))
         .fold([0; 3], |sum, (_, ballots)| [sum[0] + ballots[0], sum[1] + ballots[1], sum[2] + ballots[2]]);
     assertion.comparison.slack(&ballots).unwrap() > 0
 }
 
 #[test]
-fn of_the_regions_those_with_the_largest_lead_are_audited_as_many_as_are_needed() {
-    let of = |regions: &[[u64; 3]]| {
-        let found = asserted(&election(600), regions).unwrap();
-        let regions: Vec<String> = found.iter().filter_map(|one| one.region.as_ref().map(Id::to_string)).collect();
+fn audits_regions_with_largest_leads() {
+    let audited = |regions: &[[u64; 3]]| {
+        let found = build_assertions(&election(600), regions).unwrap();
+        let regions: Vec<String> =
+            found.iter().filter_map(|assertion| assertion.region.as_ref().map(Id::to_string)).collect();
         (
             regions,
-            found.iter().any(|one| matches!(one.comparison.change, Change::BelowBar { .. } | Change::OverBar { .. })),
+            found.iter().any(|assertion| {
+                matches!(assertion.comparison.change, Change::BelowBar { .. } | Change::OverBar { .. })
+            }),
         )
     };
-    let with = |yes: [u64; 6]| yes.map(|yes| [yes, 100 - yes, 0]);
+    let yes_votes = |yes: [u64; 6]| yes.map(|yes| [yes, 100 - yes, 0]);
     let names = |names: &[&str]| names.iter().map(ToString::to_string).collect::<Vec<_>>();
-    // Four of six are needed, and all votes together.
-    assert_eq!(of(&with([60, 95, 51, 80, 30, 70])), (names(&["1", "3", "5", "0"]), true));
-    // Three without a majority are enough to fail.
-    assert_eq!(of(&with([99, 99, 45, 99, 20, 40])), (names(&["4", "5", "2"]), false));
-    // All votes together have failed, whatever the regions.
-    assert_eq!(of(&with([51, 51, 51, 51, 1, 1])), (names(&[]), true));
+    // Four of six regions are needed, as well as the overall majority.
+    assert_eq!(audited(&yes_votes([60, 95, 51, 80, 30, 70])), (names(&["1", "3", "5", "0"]), true));
+    // Three regions without a majority are enough to reject the question.
+    assert_eq!(audited(&yes_votes([99, 99, 45, 99, 20, 40])), (names(&["4", "5", "2"]), false));
+    // The question failed overall, so the regions do not matter.
+    assert_eq!(audited(&yes_votes([51, 51, 51, 51, 1, 1])), (names(&[]), true));
 }
 
 proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn where_all_assertions_hold_the_outcome_is_the_reported_one(
+    fn assertions_imply_reported_outcome(
         entitled in 1_u64..40,
         reported in prop::collection::vec([0_u64..5, 0_u64..5, 0_u64..2], 1..6),
         changes in prop::collection::vec((0_usize..6, [0_u64..6, 0_u64..6, 0_u64..2]), 30),
     ) {
         let election = election(entitled);
-        let Ok(found) = asserted(&election, &reported) else { return Ok(()) };
+        let Ok(found) = build_assertions(&election, &reported) else { return Ok(()) };
         let expected = outcome(&election, &reported);
         prop_assert!(found.iter().all(|assertion| holds(assertion, &reported)));
         let mut truth = reported.clone();

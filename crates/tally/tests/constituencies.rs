@@ -1,7 +1,7 @@
-//! Many constituencies at once: each is decided apart, in the order of the contest, with its own ballot, decisions and second
-//! round.
+//! Tests for contests with several constituencies. Each is decided independently, with its own ballot paper, decisions
+//! and second round.
 
-use crate::polls::{decision, edition, elected, election, id, keeps_to_messages, poll, runoff, unresolved};
+use crate::polls::{assert_steps_are_listed, decision, edition, elected, election, id, poll, runoff, unresolved};
 use saylau_tally::count::Account::Invalid;
 use saylau_tally::count::{ContestCount, ContestSums, Count, StationCount};
 use saylau_tally::election::ContestKind::MajilisConstituency;
@@ -11,19 +11,19 @@ use saylau_tally::outcome::{Outcome, QuestionKind, RecordedDecision};
 
 type Votes<'a> = &'a [(&'a str, u64)];
 
-/// A contest in constituencies with these ballots; one without votes has no station.
+/// Builds a contest with the given constituencies. A constituency without votes has no station.
 fn contest(name: &str, round: Round, constituencies: &[(&str, Votes)]) -> (Contest, ContestSums) {
     let mut contest = poll(MajilisConstituency, &[("a", 0)]).contest(name, round);
-    let pattern = contest.constituencies.remove(0);
+    let template = contest.constituencies.remove(0);
     let mut stations = Vec::new();
     for (place, (constituency, votes)) in constituencies.iter().enumerate() {
-        let ballot = poll(MajilisConstituency, votes);
-        let mut made = pattern.clone();
-        made.id = id(constituency);
-        made.options.clone_from(&ballot.options);
-        contest.constituencies.push(made);
-        if ballot.votes.iter().any(|votes| *votes > 0) {
-            let count = Count::of_station(ballot.votes, [(Invalid, 0)]);
+        let paper = poll(MajilisConstituency, votes);
+        let mut entry = template.clone();
+        entry.id = id(constituency);
+        entry.options.clone_from(&paper.options);
+        contest.constituencies.push(entry);
+        if paper.votes.iter().any(|votes| *votes > 0) {
+            let count = Count::of_station(paper.votes, [(Invalid, 0)]);
             let station = id(&format!("station-{place}"));
             stations.push(StationCount { station, region: None, constituency: id(constituency), count });
         }
@@ -50,15 +50,19 @@ fn outcomes(
 ) -> Result<Vec<Vec<(String, Outcome)>>, Error> {
     let (contests, sums): (Vec<Contest>, Vec<ContestSums>) = contests.into_iter().unzip();
     let results = law::decide_election(&election(contests), &sums, decisions, edition("1998"))?;
-    results.iter().flat_map(|result| &result.determinations).for_each(keeps_to_messages);
+    results.iter().flat_map(|result| &result.determinations).for_each(assert_steps_are_listed);
     let named = |result: law::ContestResult| {
-        result.determinations.into_iter().map(|made| (made.constituency.to_string(), made.outcome)).collect()
+        result
+            .determinations
+            .into_iter()
+            .map(|determination| (determination.constituency.to_string(), determination.outcome))
+            .collect()
     };
     Ok(results.into_iter().map(named).collect())
 }
 
 #[test]
-fn each_constituency_is_decided_apart_in_the_order_of_the_contest() {
+fn constituencies_are_decided_independently() {
     let results = outcomes(vec![first()], &[]).unwrap();
     let open = unresolved(QuestionKind::RunoffPair, &["f", "h"], 1);
     let expected = [("9", runoff("a", "b")), ("10", elected(&["d"])), ("1", open), ("2", Outcome::NotElected)];
@@ -66,7 +70,7 @@ fn each_constituency_is_decided_apart_in_the_order_of_the_contest() {
 }
 
 #[test]
-fn a_second_round_is_held_where_the_first_calls_it() {
+fn runoff_is_decided_per_constituency() {
     let mut lot = decision("first", QuestionKind::RunoffPair, &["f", "h"], &["h"]);
     lot.constituency = id("1");
     let round = Round::Second { follows: id("first"), dropped_out: vec![] };
@@ -77,7 +81,7 @@ fn a_second_round_is_held_where_the_first_calls_it() {
 }
 
 #[test]
-fn a_second_round_in_a_constituency_decided_before_is_refused() {
+fn rejects_runoff_in_decided_constituency() {
     for decided in ["10", "2", "77"] {
         let round = Round::Second { follows: id("first"), dropped_out: vec![] };
         let second = contest("second", round, &[(decided, &[("d", 5), ("e", 6)])]);
@@ -90,24 +94,24 @@ fn a_second_round_in_a_constituency_decided_before_is_refused() {
 }
 
 #[test]
-fn one_who_drops_out_elsewhere_changes_nothing_here_and_must_have_been_somewhere() {
-    let out = |constituency: &str, option: &str| {
+fn withdrawal_must_match_its_constituency() {
+    let round_without = |constituency: &str, option: &str| {
         let dropped_out = vec![DroppedOut { constituency: id(constituency), option: id(option) }];
         Round::Second { follows: id("first"), dropped_out }
     };
     let votes: [(&str, Votes); 1] = [("9", &[("a", 3), ("c", 4)])];
-    // Who takes the place stood in a wording of 1999 that is not at hand, and a ruling says it.
+    // The 1999 text on replacing a candidate is not available, so a ruling decides.
     let mut ruling =
         decision("second", QuestionKind::Reading, &["next-by-votes", "nobody-replaces"], &["next-by-votes"]);
     ruling.constituency = id("9");
-    let held = outcomes(vec![first(), contest("second", out("9", "b"), &votes)], &[ruling]).unwrap();
-    assert_eq!(held[1], [("9".to_owned(), elected(&["c"]))]);
-    let error = outcomes(vec![first(), contest("second", out("10", "b"), &votes)], &[]).unwrap_err();
+    let results = outcomes(vec![first(), contest("second", round_without("9", "b"), &votes)], &[ruling]).unwrap();
+    assert_eq!(results[1], [("9".to_owned(), elected(&["c"]))]);
+    let error = outcomes(vec![first(), contest("second", round_without("10", "b"), &votes)], &[]).unwrap_err();
     assert!(matches!(error, Error::DropOutUnknown { .. }), "{error}");
 }
 
 #[test]
-fn a_decision_for_one_constituency_does_not_answer_another() {
+fn decision_applies_only_to_its_constituency() {
     let lot = |constituency: &str| {
         let mut lot = decision("first", QuestionKind::RunoffPair, &["f", "h"], &["h"]);
         lot.constituency = id(constituency);

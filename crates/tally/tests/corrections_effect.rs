@@ -1,4 +1,4 @@
-//! What corrections change: the outcomes before them, and the act that moved each.
+//! Tests for the effect of corrections: the outcomes before them, and the batch that changed each outcome.
 
 use crate::polls::{elected, id, poll, runoff};
 use jiff::civil::date;
@@ -9,7 +9,7 @@ use saylau_tally::election::{Contest, Election, Round};
 use saylau_tally::law::{Effect, effect};
 use saylau_tally::outcome::Outcome;
 
-/// A President and two constituencies of the Majilis, each with the candidates `a`, `b` and `c`.
+/// Returns an election for the President and two Majilis constituencies, each with the candidates `a`, `b` and `c`.
 fn election() -> Election {
     let votes = [("a", 0), ("b", 0), ("c", 0)];
     let president = poll(President, &votes).contest("president", Round::First);
@@ -21,7 +21,7 @@ fn election() -> Election {
     crate::polls::election(vec![president, majilis])
 }
 
-/// The sums of one station in each constituency.
+/// Returns the sums for one station in each constituency.
 fn sums(president: [u64; 3], majilis: [[u64; 3]; 2]) -> Vec<ContestSums> {
     let station = |constituency: &str, votes: [u64; 3]| StationCount {
         station: id("station"),
@@ -37,7 +37,7 @@ fn sums(president: [u64; 3], majilis: [[u64; 3]; 2]) -> Vec<ContestSums> {
     contests.map(|(name, stations)| ContestCount { contest: id(name), stations }.sums().unwrap()).into()
 }
 
-/// A correction of one figure; those of one reason are one act.
+/// Returns a correction to one figure. Corrections with the same reason form one batch.
 fn correct(reason: &str, contest: &str, constituency: &str, option: &str, old: u64, new: u64) -> Correction {
     Correction {
         line: 2,
@@ -54,32 +54,35 @@ fn correct(reason: &str, contest: &str, constituency: &str, option: &str, old: u
     }
 }
 
-fn effect_of(corrections: &[Correction]) -> Result<Effect, Misfit> {
+fn compute_effect(corrections: &[Correction]) -> Result<Effect, Misfit> {
     let after = sums([60, 30, 10], [[40, 60, 0], [71, 20, 9]]);
     effect(&election(), &after, corrections, &[], crate::polls::edition("2004"))
 }
 
 #[test]
-fn each_act_names_the_outcomes_it_changed_and_no_others() {
+fn each_batch_lists_its_changed_outcomes() {
     let corrections = [
-        // Two lines of the first constituency were taken for each other; between the two corrections both have 40 votes.
+        // Two lines of the first constituency were swapped. Between the two corrections, both have 40 votes.
         correct("lines exchanged", "majilis", "1", "a", 60, 40),
         correct("lines exchanged", "majilis", "1", "b", 40, 60),
         correct("slip of the pen", "majilis", "2", "a", 70, 71),
         correct("recount", "president", "nation", "a", 40, 60),
     ];
-    let effect = effect_of(&corrections).unwrap();
+    let effect = compute_effect(&corrections).unwrap();
     assert_eq!(effect.sums, sums([40, 30, 10], [[60, 40, 0], [70, 20, 9]]));
     let before = effect.results.unwrap();
     let outcomes: Vec<&Outcome> =
         before.iter().flat_map(|result| &result.determinations).map(|determination| &determination.outcome).collect();
-    // Of 80 votes for a President 40 are exactly half.
+    // 40 of the 80 presidential votes are exactly half.
     assert_eq!(outcomes, [&runoff("a", "b"), &elected(&["a"]), &elected(&["a"])]);
     let changed: Vec<Vec<_>> = effect
         .changed
         .iter()
-        .map(|act| {
-            act.iter().map(|one| (one.contest.as_str(), one.constituency.as_str(), one.outcome.clone())).collect()
+        .map(|batch| {
+            batch
+                .iter()
+                .map(|change| (change.contest.as_str(), change.constituency.as_str(), change.outcome.clone()))
+                .collect()
         })
         .collect();
     assert_eq!(
@@ -94,6 +97,6 @@ fn each_act_names_the_outcomes_it_changed_and_no_others() {
 }
 
 #[test]
-fn a_correction_that_says_another_figure_than_was_there_has_no_effect_to_tell() {
-    assert_eq!(effect_of(&[correct("recount", "president", "nation", "a", 40, 61)]), Err(Misfit { line: 2 }));
+fn rejects_correction_with_wrong_value() {
+    assert_eq!(compute_effect(&[correct("recount", "president", "nation", "a", 40, 61)]), Err(Misfit { line: 2 }));
 }

@@ -1,4 +1,4 @@
-//! Compares other lists, thresholds of single lists and national thresholds with a plain independent count.
+//! Tests unnamed lists, per-list thresholds and national thresholds against a simple independent implementation.
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -11,7 +11,7 @@ use saylau_tally::{Base, ListSettings, Method, Threshold, ThresholdIn};
 
 use crate::polls::{edition, id, poll};
 
-/// The last name stands for other lists.
+/// The last name represents the unnamed lists.
 const NAMES: [&str; 5] = ["a", "b", "c", "d", "others"];
 const LISTS: usize = 4;
 
@@ -29,9 +29,9 @@ struct Parliament {
     method: Method,
     base: Base,
     is_national: bool,
-    /// In per cent.
+    /// The common threshold, in per cent.
     common: Option<u8>,
-    own: Vec<Option<u8>>,
+    overrides: Vec<Option<u8>>,
 }
 
 /// Each district has 100 valid votes and shares are multiples of five, so lists are often exactly on a threshold.
@@ -52,24 +52,24 @@ fn parliament() -> impl Strategy<Value = Parliament> {
         percent(),
         prop::collection::vec(percent(), LISTS),
     )
-        .prop_map(|(districts, method, base, is_national, common, own)| Parliament {
+        .prop_map(|(districts, method, base, is_national, common, overrides)| Parliament {
             districts,
             method,
             base,
             is_national,
             common,
-            own,
+            overrides,
         })
 }
 
-/// The seats of each list in a district; `None` if the last seat is tied.
-fn plain_count(parliament: &Parliament, district: &District) -> Option<Vec<u64>> {
+/// Returns the seats of each list in a district, or `None` if the last seat is tied.
+fn reference_count(parliament: &Parliament, district: &District) -> Option<Vec<u64>> {
     let measured = if parliament.is_national { &parliament.districts[..] } else { std::slice::from_ref(district) };
-    let invalid = |one: &District| if parliament.base == Base::Ballots { one.invalid } else { 0 };
-    let base: u64 = measured.iter().map(|one| one.votes.iter().sum::<u64>() + invalid(one)).sum();
+    let invalid = |area: &District| if parliament.base == Base::Ballots { area.invalid } else { 0 };
+    let base: u64 = measured.iter().map(|area| area.votes.iter().sum::<u64>() + invalid(area)).sum();
     let admitted_votes = |list: usize| {
-        let percent = u64::from(parliament.own[list].or(parliament.common).unwrap_or(0));
-        let is_admitted = 100 * measured.iter().map(|one| one.votes[list]).sum::<u64>() >= percent * base;
+        let percent = u64::from(parliament.overrides[list].or(parliament.common).unwrap_or(0));
+        let is_admitted = 100 * measured.iter().map(|area| area.votes[list]).sum::<u64>() >= percent * base;
         if is_admitted { district.votes[list] } else { 0 }
     };
     let votes: Vec<u64> = (0..LISTS).map(admitted_votes).collect();
@@ -77,7 +77,7 @@ fn plain_count(parliament: &Parliament, district: &District) -> Option<Vec<u64>>
     if total == 0 {
         return Some(seats);
     }
-    // Each claim to a seat is a fraction, with the list that makes it.
+    // Each claim to a seat is a numerator, a denominator and a list.
     let claim = |list: usize, won: u64| match parliament.method {
         Method::LargestRemainders => (i128::from(votes[list] * district.seats) - i128::from(won * total), 1, list),
         Method::DHondt => (i128::from(votes[list]), i128::from(won + 1), list),
@@ -85,7 +85,7 @@ fn plain_count(parliament: &Parliament, district: &District) -> Option<Vec<u64>>
     };
     let mut claims: Vec<_> =
         (0..LISTS).flat_map(|list| (0..=district.seats).map(move |won| claim(list, won))).collect();
-    claims.sort_by(|one, other| (other.0 * one.1).cmp(&(one.0 * other.1)));
+    claims.sort_by(|a, b| (b.0 * a.1).cmp(&(a.0 * b.1)));
     let (won, unmet) = claims.split_at(usize::try_from(district.seats).unwrap());
     for (.., list) in won {
         seats[*list] += 1;
@@ -94,53 +94,56 @@ fn plain_count(parliament: &Parliament, district: &District) -> Option<Vec<u64>>
     (last.0 * next.1 != next.0 * last.1).then_some(seats)
 }
 
-/// The same by the engine. Each district has another order of its ballot paper, with positions as identifiers.
+/// Returns the seats as computed by the crate. Each district has a different ballot order, with positions as
+/// identifiers.
 fn engine_count(parliament: &Parliament) -> Vec<Option<Vec<u64>>> {
     let Parliament { method, base, .. } = *parliament;
     let threshold = |percent| Threshold::percent(percent).unwrap();
     let kind = ContestKind::Custom(Rule::PartyList { seats: 1, bar: parliament.common.map(threshold), base, method });
     let mut contest = poll(kind, &NAMES.map(|name| (name, 0))).contest("contest", Round::First);
-    let model = contest.constituencies.remove(0);
+    let template = contest.constituencies.remove(0);
     let mut sums =
         ContestSums { contest: id("contest"), constituencies: [].into(), regions: [].into(), paths: [].into() };
-    for (at, district) in parliament.districts.iter().enumerate() {
-        let mut paper =
-            Constituency { id: id(&format!("district {at}")), seats: Some(district.seats), ..model.clone() };
+    for (offset, district) in parliament.districts.iter().enumerate() {
+        let mut constituency =
+            Constituency { id: id(&format!("district {offset}")), seats: Some(district.seats), ..template.clone() };
         let mut votes = district.votes.clone();
-        paper.options.rotate_left(at);
-        votes.rotate_left(at);
-        for (position, option) in paper.options.iter_mut().enumerate() {
+        constituency.options.rotate_left(offset);
+        votes.rotate_left(offset);
+        for (position, option) in constituency.options.iter_mut().enumerate() {
             option.id = id(&position.to_string());
         }
-        sums.constituencies.insert(paper.id.clone(), Count::of_station(votes, [(Account::Invalid, district.invalid)]));
-        contest.constituencies.push(paper);
+        sums.constituencies
+            .insert(constituency.id.clone(), Count::of_station(votes, [(Account::Invalid, district.invalid)]));
+        contest.constituencies.push(constituency);
     }
     let scope = if parliament.is_national { ThresholdIn::Nation } else { ThresholdIn::Constituency };
-    let own = NAMES.iter().zip(&parliament.own).filter_map(|(name, own)| Some((*name, threshold((*own)?))));
+    let overrides =
+        NAMES.iter().zip(&parliament.overrides).filter_map(|(name, overrides)| Some((*name, threshold((*overrides)?))));
     let settings = ListSettings::new().others("others").threshold_in(scope);
-    let settings = own.fold(settings, |all, (name, threshold)| all.list_threshold(name, threshold));
+    let settings = overrides.fold(settings, |all, (name, threshold)| all.list_threshold(name, threshold));
     let law = edition("2004").clone().with_list_settings(&contest.id, settings);
     let case = Case { contest: &contest, sums: &sums, first_round: None, regions: &[], decisions: &[] };
-    let seats = |(at, outcome): (usize, Outcome)| match outcome {
+    let seats = |(offset, outcome): (usize, Outcome)| match outcome {
         Outcome::Seats { seats, .. } => {
             let mut by_list = vec![0; LISTS];
             for list in seats {
-                by_list[(list.option.as_str().parse::<usize>().unwrap() + at) % NAMES.len()] = list.seats;
+                by_list[(list.option.as_str().parse::<usize>().unwrap() + offset) % NAMES.len()] = list.seats;
             }
             Some(by_list)
         }
         Outcome::NotDistributed => Some(vec![0; LISTS]),
         _ => None,
     };
-    decide(case, &law).unwrap().into_iter().map(|one| one.outcome).enumerate().map(seats).collect()
+    decide(case, &law).unwrap().into_iter().map(|determination| determination.outcome).enumerate().map(seats).collect()
 }
 
 proptest! {
     #![proptest_config(ProptestConfig { cases: 2000, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn seats_agree_with_a_plain_count(parliament in parliament()) {
-        let expected: Vec<_> = parliament.districts.iter().map(|district| plain_count(&parliament, district)).collect();
+    fn seats_match_reference_count(parliament in parliament()) {
+        let expected: Vec<_> = parliament.districts.iter().map(|district| reference_count(&parliament, district)).collect();
         prop_assert_eq!(engine_count(&parliament), expected);
     }
 }

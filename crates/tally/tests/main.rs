@@ -1,25 +1,26 @@
-//! Elections decided by the rules and the law: official results, an independent computation, properties, questions.
+//! Integration tests for the rules and the law: official results, a reference implementation, properties and edge
+//! cases.
 
-// In a test an unwrap that fails is a failed test.
+// A failed unwrap is an ordinary test failure.
 #![allow(clippy::unwrap_used)]
 
 mod assertions;
 mod bases;
-mod colleges;
+mod basic_types;
 mod constituencies;
 mod corrections_effect;
+mod differential;
+mod errors;
 mod list_settings;
 mod lists;
 mod margins;
 mod maslikhats;
 mod official_results;
 mod oracle;
-mod oracle_agrees;
 mod polls;
 mod properties;
 mod questions;
 mod ranked;
-mod refusals;
 mod rounds;
-mod small_parts;
+mod senate;
 mod steps_page;

@@ -1,4 +1,4 @@
-//! Holds how close an outcome is, and what is certain of it, to exhaustive search over small elections.
+//! Tests margins and certainty against an exhaustive search over small elections.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,7 @@ use saylau_tally::text::{Id, Text};
 
 use crate::polls::{edition, id, poll};
 
-/// An election of three contenders, or of a question, under a rule of its own.
+/// Returns an election with three contenders or a question, under a custom rule.
 fn election(rule: &Rule) -> Election {
     let question = matches!(rule, Rule::Question { .. });
     let options: &[(&str, u64)] = if question { &[("yes", 0), ("no", 0)] } else { &[("a", 0), ("b", 0), ("c", 0)] };
@@ -32,7 +32,7 @@ fn election(rule: &Rule) -> Election {
     }
 }
 
-/// The sums of ballots by class, the last one those without a valid vote.
+/// Returns the sums for `ballots`, whose last element is the ballots without a valid vote.
 fn sums(ballots: &[u64]) -> Vec<ContestSums> {
     let (invalid, votes) = ballots.split_last().unwrap();
     let accounts = [(Account::Invalid, *invalid), (Account::InBoxes, ballots.iter().sum())];
@@ -45,15 +45,15 @@ fn sums(ballots: &[u64]) -> Vec<ContestSums> {
     }]
 }
 
-fn decided(election: &Election, law: &Edition, ballots: &[u64]) -> Vec<ContestResult> {
+fn decide_ballots(election: &Election, law: &Edition, ballots: &[u64]) -> Vec<ContestResult> {
     decide_election(election, &sums(ballots), &[], law).unwrap()
 }
 
-/// What an outcome is, whatever the order of the votes in it, and which lists are admitted.
-fn meaning(determination: &Determination) -> (Outcome, BTreeSet<Id>) {
+/// Returns the outcome with its candidates sorted, and the admitted lists.
+fn normalised_outcome(determination: &Determination) -> (Outcome, BTreeSet<Id>) {
     let mut outcome = determination.outcome.clone();
     match &mut outcome {
-        Outcome::Elected { elected: those } | Outcome::Runoff { between: those } => those.sort(),
+        Outcome::Elected { elected: options } | Outcome::Runoff { between: options } => options.sort(),
         _ => {}
     }
     (outcome, admitted(determination))
@@ -69,7 +69,7 @@ fn admitted(determination: &Determination) -> BTreeSet<Id> {
     lists.collect()
 }
 
-/// All ways to mark so many ballots.
+/// Returns every way to divide `ballots` among `classes`.
 fn markings(classes: usize, ballots: u64) -> Vec<Vec<u64>> {
     if classes == 1 {
         return vec![vec![ballots]];
@@ -83,7 +83,7 @@ fn markings(classes: usize, ballots: u64) -> Vec<Vec<u64>> {
 }
 
 fn rule() -> impl Strategy<Value = Rule> {
-    let bar = prop::sample::select(vec![
+    let threshold = prop::sample::select(vec![
         Bar::MAJORITY,
         Bar::NotLessThan(Ratio::HALF),
         Bar::MoreThan(Ratio::ONE_THIRD),
@@ -91,29 +91,34 @@ fn rule() -> impl Strategy<Value = Rule> {
     ]);
     let base = prop::sample::select(vec![Base::Valid, Base::Ballots]);
     let method = prop::sample::select(vec![Method::LargestRemainders, Method::DHondt, Method::SainteLague]);
-    let list_bar = prop::option::of(prop::sample::select(vec![
+    let list_threshold = prop::option::of(prop::sample::select(vec![
         Bar::NotLessThan(Ratio::ONE_FIFTH),
         Bar::NotLessThan(Ratio::ONE_THIRD),
     ]));
     prop_oneof![
-        (bar.clone(), base.clone(), any::<bool>()).prop_map(|(bar, base, runoff)| Rule::Majority { bar, base, runoff }),
+        (threshold.clone(), base.clone(), any::<bool>()).prop_map(|(threshold, base, runoff)| Rule::Majority {
+            bar: threshold,
+            base,
+            runoff
+        }),
         (1_u64..4).prop_map(|seats| Rule::Plurality { seats }),
-        (1_u64..6, list_bar, base.clone(), method).prop_map(|(seats, bar, base, method)| Rule::PartyList {
+        (1_u64..6, list_threshold, base.clone(), method).prop_map(|(seats, threshold, base, method)| Rule::PartyList {
             seats,
-            bar,
+            bar: threshold,
             base,
             method
         }),
-        (bar, base).prop_map(|(bar, base)| Rule::Question { quorum: None, bar, base }),
+        (threshold, base).prop_map(|(threshold, base)| Rule::Question { quorum: None, bar: threshold, base }),
     ]
 }
 
-/// A rule with an edition that may make `c` stand for others, and give `a` a threshold of its own.
+/// Generates a rule and an edition in which `c` may represent unnamed lists and `a` may have an individual threshold.
 fn rule_and_law() -> impl Strategy<Value = (Rule, Edition)> {
-    let own = prop::option::of(prop::sample::select(vec![0, 40]));
-    (rule(), prop::bool::weighted(0.3), own).prop_map(|(rule, has_others, own)| {
+    let percent = prop::option::of(prop::sample::select(vec![0, 40]));
+    (rule(), prop::bool::weighted(0.3), percent).prop_map(|(rule, has_others, percent)| {
         let settings = if has_others { ListSettings::new().others("c") } else { ListSettings::new() };
-        let settings = own.into_iter().fold(settings, |all, own| all.list_threshold("a", Bar::percent(own).unwrap()));
+        let settings =
+            percent.into_iter().fold(settings, |all, percent| all.list_threshold("a", Bar::percent(percent).unwrap()));
         (rule, edition("2004").clone().with_list_settings(&id("contest"), settings))
     })
 }
@@ -122,46 +127,46 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 300, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn no_fewer_ballots_change_an_outcome_than_its_margin_says(
+    fn margin_matches_exhaustive_search(
         (rule, law) in rule_and_law(),
         ballots in prop::collection::vec(0_u64..5, 4),
     ) {
         let election = election(&rule);
         let ballots = &ballots[..=election.contests[0].constituencies[0].options.len()];
-        let results = decided(&election, &law, ballots);
-        let now = &results[0].determinations[0];
-        let close = closeness(&election, &sums(ballots), &results, &law);
-        if close.is_empty() {
-            let nobody = now.steps.iter().any(|step| step.key == "nobody-took-part");
+        let results = decide_ballots(&election, &law, ballots);
+        let current = &results[0].determinations[0];
+        let found = closeness(&election, &sums(ballots), &results, &law);
+        if found.is_empty() {
+            let no_turnout = current.steps.iter().any(|step| step.key == "nobody-took-part");
             let votes: u64 = ballots[..ballots.len() - 1].iter().sum();
-            prop_assert!(nobody || votes == 0 || matches!(now.outcome, Outcome::Unresolved { .. }), "{rule:?}");
+            prop_assert!(no_turnout || votes == 0 || matches!(current.outcome, Outcome::Unresolved { .. }), "{rule:?}");
             return Ok(());
         }
-        let away = |other: &Vec<u64>| ballots.iter().zip(other).map(|(here, there)| here.saturating_sub(*there)).sum::<u64>();
+        let distance = |other: &Vec<u64>| ballots.iter().zip(other).map(|(from, to)| from.saturating_sub(*to)).sum::<u64>();
         let others = markings(ballots.len(), ballots.iter().sum());
-        let others = others.iter().filter(|other| meaning(&decided(&election, &law, other)[0].determinations[0]) != meaning(now));
-        let nearest = others.map(away).min();
-        let margins = &close[0].margins;
+        let others = others.iter().filter(|other| normalised_outcome(&decide_ballots(&election, &law, other)[0].determinations[0]) != normalised_outcome(current));
+        let nearest = others.map(distance).min();
+        let margins = &found[0].margins;
         prop_assert_eq!(margins.first().map(|margin| margin.ballots), nearest, "{:?} {:?}", rule, margins);
         prop_assert!(margins.is_sorted_by_key(|margin| margin.ballots));
         for margin in margins {
-            // What stands beside a margin is what the law makes of its votes.
+            // The outcome stored in a margin must be the outcome for its votes.
             let invalid = ballots.iter().sum::<u64>() - margin.votes.iter().sum::<u64>();
-            let then = decided(&election, &law, &[margin.votes.clone(), vec![invalid]].concat());
-            prop_assert_eq!(&then[0].determinations[0].outcome, &margin.outcome);
-            prop_assert_ne!(meaning(&then[0].determinations[0]), meaning(now));
+            let changed = decide_ballots(&election, &law, &[margin.votes.clone(), vec![invalid]].concat());
+            prop_assert_eq!(&changed[0].determinations[0].outcome, &margin.outcome);
+            prop_assert_ne!(normalised_outcome(&changed[0].determinations[0]), normalised_outcome(current));
         }
     }
 
     #[test]
-    fn what_is_certain_holds_whatever_the_missing_stations_report(
+    fn certainty_holds_for_all_missing_results(
         (rule, law) in rule_and_law(),
         ballots in prop::collection::vec(0_u64..7, 4),
         lists in prop::collection::vec(0_u64..4, 1..3),
     ) {
         let election = election(&rule);
         let ballots = &ballots[..=election.contests[0].constituencies[0].options.len()];
-        let results = decided(&election, &law, ballots);
+        let results = decide_ballots(&election, &law, ballots);
         let missing = lists.iter().enumerate().map(|(place, voters)| MissingStation {
             constituency: Some(Id::nation()),
             station: id(&format!("missing {place}")),
@@ -179,69 +184,69 @@ proptest! {
         let found = certainty(&election, &sums(ballots), &results, &[expected], &law);
         let voters: u64 = lists.iter().sum();
         let reports = (0..=voters).flat_map(|cast| markings(ballots.len(), cast));
-        let then = reports.map(|report| {
-            let all: Vec<u64> = ballots.iter().zip(report).map(|(here, more)| here + more).collect();
-            decided(&election, &law, &all).remove(0).determinations.remove(0)
+        let possible = reports.map(|report| {
+            let all: Vec<u64> = ballots.iter().zip(report).map(|(counted, extra)| counted + extra).collect();
+            decide_ballots(&election, &law, &all).remove(0).determinations.remove(0)
         });
-        let then: Vec<Determination> = then.collect();
-        let now = meaning(&results[0].determinations[0]);
-        let nobody = results[0].determinations[0].steps.iter().any(|step| step.key == "nobody-took-part");
-        let is_open = matches!(now.0, Outcome::Unresolved { .. });
-        let same = then.iter().all(|one| meaning(one) == now);
+        let possible: Vec<Determination> = possible.collect();
+        let current = normalised_outcome(&results[0].determinations[0]);
+        let no_turnout = results[0].determinations[0].steps.iter().any(|step| step.key == "nobody-took-part");
+        let is_open = matches!(current.0, Outcome::Unresolved { .. });
+        let same = possible.iter().all(|result| normalised_outcome(result) == current);
         prop_assert_eq!(found[0].voters, voters);
-        prop_assert_eq!(found[0].certain, same && !is_open && !(nobody && voters > 0 && found[0].stations.is_some()), "{:?}", rule);
-        for of in &found[0].options {
-            for one in &then {
-                let asked = match &one.outcome {
-                    Outcome::Unresolved { question } => question.among.contains(&of.option),
+        prop_assert_eq!(found[0].certain, same && !is_open && !(no_turnout && voters > 0 && found[0].stations.is_some()), "{:?}", rule);
+        for entry in &found[0].options {
+            for result in &possible {
+                let is_tied = match &result.outcome {
+                    Outcome::Unresolved { question } => question.among.contains(&entry.option),
                     _ => false,
                 };
-                let elected = matches!(&one.outcome, Outcome::Elected { elected } if elected.contains(&of.option));
-                let goes_on = matches!(&one.outcome, Outcome::Runoff { between } if between.contains(&of.option));
-                let unresolved = matches!(one.outcome, Outcome::Unresolved { .. });
-                let is_list = of.seats.is_some();
-                let fits = match of.standing {
-                    Standing::Certain if is_list => admitted(one).contains(&of.option) || one.steps.iter().any(|step| step.key == "nobody-took-part"),
-                    Standing::OutOfReach if is_list => !admitted(one).contains(&of.option),
-                    Standing::Certain => elected || (unresolved && !asked),
-                    Standing::GoesOn => elected || goes_on || (unresolved && !asked),
-                    Standing::OutOfReach => !elected && !goes_on && !asked,
+                let elected = matches!(&result.outcome, Outcome::Elected { elected } if elected.contains(&entry.option));
+                let advances = matches!(&result.outcome, Outcome::Runoff { between } if between.contains(&entry.option));
+                let unresolved = matches!(result.outcome, Outcome::Unresolved { .. });
+                let is_list = entry.seats.is_some();
+                let is_consistent = match entry.standing {
+                    Standing::Certain if is_list => admitted(result).contains(&entry.option) || result.steps.iter().any(|step| step.key == "nobody-took-part"),
+                    Standing::OutOfReach if is_list => !admitted(result).contains(&entry.option),
+                    Standing::Certain => elected || (unresolved && !is_tied),
+                    Standing::GoesOn => elected || advances || (unresolved && !is_tied),
+                    Standing::OutOfReach => !elected && !advances && !is_tied,
                     Standing::Open => true,
                 };
-                prop_assert!(fits, "{rule:?} {of:?} {:?}", one.outcome);
-                if let (Some(range), Outcome::Seats { seats, .. }) = (&of.seats, &one.outcome) {
-                    let won = seats.iter().find(|list| list.option == of.option).unwrap().seats;
-                    prop_assert!((range.from..=range.to).contains(&won), "{rule:?} {of:?} {won}");
+                prop_assert!(is_consistent, "{rule:?} {entry:?} {:?}", result.outcome);
+                if let (Some(range), Outcome::Seats { seats, .. }) = (&entry.seats, &result.outcome) {
+                    let won = seats.iter().find(|list| list.option == entry.option).unwrap().seats;
+                    prop_assert!((range.from..=range.to).contains(&won), "{rule:?} {entry:?} {won}");
                 }
             }
         }
     }
 
     #[test]
-    fn a_question_that_needs_the_regions_turns_by_no_fewer_ballots_and_is_certain_when_it_is_said_to_be(
+    fn regional_margin_and_certainty_are_exact(
         regions in prop::collection::vec((0_u64..4, 0_u64..4, 0_u64..2), 3),
         missing in prop::collection::vec(0_u64..3, 3),
     ) {
         let election = amendment();
         let edition = edition("2008");
         let decide = |regions: &[(u64, u64, u64)]| {
-            decide_election(&election, &in_regions(regions), &[], edition).unwrap()
+            decide_election(&election, &regional_sums(regions), &[], edition).unwrap()
         };
         let results = decide(&regions);
-        let now = &results[0].determinations[0].outcome;
-        let away = |yes: &[u64; 3]| {
-            let changed: Vec<_> = regions.iter().zip(yes).map(|((here, no, invalid), yes)| (*yes, here + no + invalid - yes, 0)).collect();
-            let differs = decide(&changed)[0].determinations[0].outcome != *now;
-            differs.then(|| regions.iter().zip(yes).map(|((here, ..), yes)| here.abs_diff(*yes)).sum::<u64>())
+        let current = &results[0].determinations[0].outcome;
+        let distance = |yes: &[u64; 3]| {
+            let changed: Vec<_> = regions.iter().zip(yes).map(|((original, no, invalid), yes)| (*yes, original + no + invalid - yes, 0)).collect();
+            let differs = decide(&changed)[0].determinations[0].outcome != *current;
+            differs.then(|| regions.iter().zip(yes).map(|((original, ..), yes)| original.abs_diff(*yes)).sum::<u64>())
         };
         let sizes: Vec<u64> = regions.iter().map(|(yes, no, invalid)| yes + no + invalid).collect();
         let all = (0..=sizes[0]).flat_map(|a| (0..=sizes[1]).map(move |b| (a, b)));
         let all = all.flat_map(|(a, b)| (0..=sizes[2]).map(move |c| [a, b, c]));
-        let nearest = all.filter_map(|yes| away(&yes)).min();
-        let close = closeness(&election, &in_regions(&regions), &results, edition);
+        let nearest = all.filter_map(|yes| distance(&yes)).min();
+        let found = closeness(&election, &regional_sums(&regions), &results, edition);
         if sizes.iter().sum::<u64>() > 0 {
-            prop_assert_eq!(close[0].margins.first().map(|margin| margin.ballots), nearest);
-            prop_assert!(close[0].margins.iter().all(|margin| margin.outcome != *now));
+            prop_assert_eq!(found[0].margins.first().map(|margin| margin.ballots), nearest);
+            prop_assert!(found[0].margins.iter().all(|margin| margin.outcome != *current));
         }
         let stations = missing.iter().enumerate().map(|(place, voters)| MissingStation {
             constituency: Some(Id::nation()),
@@ -257,14 +262,14 @@ proptest! {
             missing: stations.collect(),
             regions: Vec::new(),
         };
-        let certain = certainty(&election, &in_regions(&regions), &results, &[expected], edition)[0].certain;
+        let certain = certainty(&election, &regional_sums(&regions), &results, &[expected], edition)[0].certain;
         let reports = |voters: u64| (0..=voters).flat_map(move |cast| (0..=cast).map(move |yes| (yes, cast - yes)));
         let mut same = true;
-        for one in reports(missing[0]) {
-            for two in reports(missing[1]) {
-                for three in reports(missing[2]) {
-                    let all: Vec<_> = regions.iter().zip([one, two, three]).map(|((yes, no, invalid), (more, against))| (yes + more, no + against, *invalid)).collect();
-                    same &= decide(&all)[0].determinations[0].outcome == *now;
+        for north in reports(missing[0]) {
+            for south in reports(missing[1]) {
+                for west in reports(missing[2]) {
+                    let all: Vec<_> = regions.iter().zip([north, south, west]).map(|((yes, no, invalid), (more, against))| (yes + more, no + against, *invalid)).collect();
+                    same &= decide(&all)[0].determinations[0].outcome == *current;
                 }
             }
         }
@@ -274,7 +279,7 @@ proptest! {
 
 const REGIONS: [&str; 3] = ["north", "south", "west"];
 
-/// A referendum on an amendment of the Constitution, in which one citizen is entitled: nothing hangs on the quorum but that anybody took part.
+/// Returns a referendum on a constitutional amendment. It has one eligible voter, so any turnout meets the quorum.
 fn amendment() -> Election {
     let kind = ContestKind::Referendum { amends_constitution: Some(true), announced_regions: None };
     let contest = poll(kind, &[("yes", 0), ("no", 0)]).entitled(1).contest("contest", Round::First);
@@ -290,8 +295,8 @@ fn amendment() -> Election {
     }
 }
 
-/// The sums of regions with so many votes for, against and invalid ballots.
-fn in_regions(regions: &[(u64, u64, u64)]) -> Vec<ContestSums> {
+/// Returns the sums of regions, each given as votes in favour, votes against and invalid ballots.
+fn regional_sums(regions: &[(u64, u64, u64)]) -> Vec<ContestSums> {
     let mut nation = Count::empty(2);
     let counts = regions.iter().zip(REGIONS).map(|((yes, no, invalid), name)| {
         let accounts = [(Account::Invalid, *invalid), (Account::InBoxes, yes + no + invalid)];

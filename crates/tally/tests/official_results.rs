@@ -1,4 +1,4 @@
-//! The official results of real elections, recomputed from their official figures.
+//! Recomputes the official results of real elections from their official figures.
 
 use crate::polls::{Poll, edition, elected, id, keys, poll, seats};
 use jiff::civil::date;
@@ -47,22 +47,22 @@ fn lists_2004() -> Poll {
     .account(InBoxes, 4_893_204)
 }
 
-fn on(year: i16, month: i8, day: i8) -> &'static str {
+fn edition_on(year: i16, month: i8, day: i8) -> &'static str {
     Edition::on(date(year, month, day)).unwrap().name()
 }
 
 #[test]
-fn the_lists_of_1999_have_4_2_2_and_2_seats() {
-    let determination = lists_1999().under(on(1999, 10, 10)).unwrap();
+fn majilis_lists_1999() {
+    let determination = lists_1999().decide(edition_on(1999, 10, 10)).unwrap();
     let expected = vec![("otan", 4), ("communist", 2), ("agrarian", 2), ("civic", 2)];
     assert_eq!(seats(&determination.outcome), (expected, 0));
-    // The components are nine short of the stated total; no seat hangs on that.
+    // The components sum to nine fewer than the stated total, which does not affect any seat.
     assert_eq!(keys(&determination.flags), [] as [&str; 0]);
 }
 
 #[test]
-fn the_lists_of_2004_have_7_1_1_and_1_seats_of_the_valid_ballots() {
-    let determination = lists_2004().under(on(2004, 9, 19)).unwrap();
+fn majilis_lists_2004() {
+    let determination = lists_2004().decide(edition_on(2004, 9, 19)).unwrap();
     let expected = vec![("otan", 7), ("ak-zhol", 1), ("asar", 1), ("aist", 1)];
     assert_eq!(seats(&determination.outcome), (expected, 0));
     let quota = determination.steps.iter().find(|step| step.key == "quota").unwrap();
@@ -73,21 +73,21 @@ fn the_lists_of_2004_have_7_1_1_and_1_seats_of_the_valid_ballots() {
 }
 
 #[test]
-fn the_base_of_all_ballots_would_have_cost_a_list_its_seat_in_2004() {
+fn majilis_lists_2004_under_1998_base() {
     let expected = vec![("otan", 7), ("ak-zhol", 2), ("asar", 1)];
     assert_eq!(seats(&lists_2004().outcome("1998")), (expected, 0));
 }
 
 #[test]
-fn the_lists_of_2021_have_76_12_and_10_seats() {
+fn majilis_lists_2021() {
     let votes =
         [("nur-otan", 5_148_074), ("ak-zhol", 792_828), ("people", 659_019), ("auyl", 383_023), ("adal", 258_618)];
-    let outcome = poll(MajilisList, &votes).outcome(on(2021, 1, 10));
+    let outcome = poll(MajilisList, &votes).outcome(edition_on(2021, 1, 10));
     assert_eq!(seats(&outcome), (vec![("nur-otan", 76), ("ak-zhol", 12), ("people", 10)], 0));
 }
 
 #[test]
-fn the_lists_of_2023_have_40_8_6_6_5_and_4_seats() {
+fn majilis_lists_2023() {
     let votes = [
         ("amanat", 3_431_510),
         ("auyl", 693_938),
@@ -98,13 +98,13 @@ fn the_lists_of_2023_have_40_8_6_6_5_and_4_seats() {
         ("baytaq", 146_431),
         ("against-all", 248_291),
     ];
-    let outcome = poll(MajilisList, &votes).outcome(on(2023, 3, 19));
+    let outcome = poll(MajilisList, &votes).outcome(edition_on(2023, 3, 19));
     let expected = vec![("amanat", 40), ("auyl", 8), ("respublica", 6), ("ak-zhol", 6), ("people", 5), ("osdp", 4)];
     assert_eq!(seats(&outcome), (expected, 0));
 }
 
 #[test]
-fn the_presidents_of_2005_2019_and_2022_are_elected_in_the_first_round() {
+fn presidential_elections_2005_2019_2022() {
     let votes = [
         ("nazarbayev", 6_147_517),
         ("tuyakbay", 445_934),
@@ -112,7 +112,7 @@ fn the_presidents_of_2005_2019_and_2022_are_elected_in_the_first_round() {
         ("abylkasymov", 23_252),
         ("yeleusizov", 18_834),
     ];
-    let determination = poll(President, &votes).account(InBoxes, 6_871_571).under(on(2005, 12, 4)).unwrap();
+    let determination = poll(President, &votes).account(InBoxes, 6_871_571).decide(edition_on(2005, 12, 4)).unwrap();
     assert_eq!(determination.outcome, elected(&["nazarbayev"]));
     assert_eq!(determination.steps.last().unwrap().comparison.unwrap().whole, 6_744_267);
 
@@ -125,7 +125,7 @@ fn the_presidents_of_2005_2019_and_2022_are_elected_in_the_first_round() {
         ("akhmetbekov", 167_649),
         ("tugel", 84_582),
     ];
-    let determination = poll(President, &votes).account(Invalid, 57_700).under(on(2019, 6, 9)).unwrap();
+    let determination = poll(President, &votes).account(Invalid, 57_700).decide(edition_on(2019, 6, 9)).unwrap();
     assert_eq!(determination.outcome, elected(&["tokayev"]));
     assert_eq!(determination.steps.last().unwrap().comparison.unwrap().whole, 9_216_410);
 
@@ -138,41 +138,41 @@ fn the_presidents_of_2005_2019_and_2022_are_elected_in_the_first_round() {
         ("auesbayev", 176_116),
         ("tursynbekova", 168_731),
     ];
-    let determination = poll(President, &votes).under(on(2022, 11, 20)).unwrap();
+    let determination = poll(President, &votes).decide(edition_on(2022, 11, 20)).unwrap();
     assert_eq!(determination.outcome, elected(&["tokayev"]));
     assert_eq!(determination.steps.last().unwrap().comparison.unwrap().whole, 7_940_477);
     assert_eq!(keys(&determination.flags), [] as [&str; 0]);
 }
 
 #[test]
-fn the_referendum_of_1995_is_valid_and_adopted() {
+fn referendum_1995_is_adopted() {
     let determination = poll(crate::polls::REFERENDUM, &[("yes", 7_212_773), ("no", 800_839)])
         .account(Invalid, 78_103)
         .account(OnList, 8_933_225)
-        .under("1998")
+        .decide("1998")
         .unwrap();
     assert_eq!(determination.outcome, Outcome::Adopted);
     assert_eq!(determination.steps[0].values["base"], Value::Number(8_091_715));
 }
 
 #[test]
-fn the_referendum_of_2022_is_adopted_by_the_nation_and_needs_its_regions_as_an_amendment() {
-    let on_a_question = |amends_constitution| {
+fn referendum_2022_needs_regional_figures() {
+    let decide = |amends_constitution| {
         poll(Referendum { amends_constitution, announced_regions: None }, &[("yes", 6_163_516), ("no", 1_490_470)])
             .account(Invalid, 205_924)
             .account(NotCounted, 125_859)
             .entitled(11_734_642)
-            .under(on(2022, 6, 5))
+            .decide(edition_on(2022, 6, 5))
             .unwrap()
     };
-    let amendment = on_a_question(Some(true));
+    let amendment = decide(Some(true));
     assert_eq!(amendment.steps[0].values["base"], Value::Number(7_985_769));
     assert!(keys(&amendment.steps).contains(&"quorum-reached") && keys(&amendment.steps).contains(&"question-adopted"));
     assert_eq!(amendment.outcome, crate::polls::unresolved(QuestionKind::MissingFigure, &["regions"], 1));
-    assert_eq!(on_a_question(Some(false)).outcome, Outcome::Adopted);
+    assert_eq!(decide(Some(false)).outcome, Outcome::Adopted);
 }
 
 #[test]
-fn the_edition_named_and_the_edition_of_the_day_are_the_same() {
+fn edition_by_name_matches_edition_by_date() {
     assert_eq!(edition("1998"), Edition::on(date(1999, 10, 10)).unwrap());
 }

@@ -1,10 +1,10 @@
-//! The rules a second time, slow and naive: written from the wording of the law, one seat after the other, with other data and
-//! other arithmetic than the program's. Where the two differ, one of them is wrong.
+//! A slow, naive reference implementation of the rules. It follows the text of the law, assigns one seat at a time, and
+//! shares no data structures or arithmetic with the crate.
 
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
-/// A fraction that is never reduced; compared by cross-multiplication.
+/// An unreduced fraction, compared by cross-multiplication.
 #[derive(Clone, Copy, Debug)]
 pub struct Fraction(pub i128, pub i128);
 
@@ -18,7 +18,7 @@ impl Fraction {
     }
 }
 
-/// Seats, and the lists among which fewer seats than lists are left.
+/// The seats of each list, and any lists that are tied for the remaining seats.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Distribution {
     pub seats: Vec<u64>,
@@ -26,15 +26,17 @@ pub struct Distribution {
     pub left: usize,
 }
 
-/// Art. 97-1: the sum of the votes by the seats is the quota. A list has a seat for every time the quota goes into its votes;
-/// the seats left go one by one to the largest remainder. `None` without votes.
+/// Allocates seats by Art. 97-1, or returns `None` if there are no votes.
+///
+/// The quota is the total votes divided by the seats. A list gets one seat for each full quota, and the remaining seats
+/// go to the largest remainders one at a time.
 pub fn largest_remainders(votes: &[u64], seats: u64) -> Option<Distribution> {
     let sum: i128 = votes.iter().map(|votes| i128::from(*votes)).sum();
     if sum == 0 || seats == 0 {
-        return (sum > 0).then(|| none(votes.len()));
+        return (sum > 0).then(|| empty_distribution(votes.len()));
     }
     let quota = Fraction(sum, i128::from(seats));
-    let mut distribution = none(votes.len());
+    let mut distribution = empty_distribution(votes.len());
     let mut remainders = Vec::new();
     for (list, votes) in votes.iter().enumerate() {
         let mut rest = Fraction(i128::from(*votes) * quota.1, quota.1);
@@ -63,7 +65,8 @@ pub fn largest_remainders(votes: &[u64], seats: u64) -> Option<Distribution> {
     Some(distribution)
 }
 
-/// Highest averages from the table of all averages: `divisor(1)` for the first seat, `divisor(2)` for the second, ...
+/// Allocates seats from a table of all averages, using `divisor(1)` for the first seat, `divisor(2)` for the second,
+/// and so on.
 pub fn highest_averages(votes: &[u64], seats: u64, divisor: impl Fn(u64) -> u64) -> Option<Distribution> {
     if votes.iter().all(|votes| *votes == 0) {
         return None;
@@ -75,7 +78,7 @@ pub fn highest_averages(votes: &[u64], seats: u64, divisor: impl Fn(u64) -> u64)
         }
     }
     table.sort_by(|(a, _), (b, _)| b.compare(*a));
-    let mut distribution = none(votes.len());
+    let mut distribution = empty_distribution(votes.len());
     let seats = usize::try_from(seats).unwrap();
     let Some((cut, _)) = seats.checked_sub(1).and_then(|last| table.get(last)) else { return Some(distribution) };
     let above = table.iter().filter(|(average, _)| average.compare(*cut).is_gt());
@@ -94,22 +97,23 @@ pub fn highest_averages(votes: &[u64], seats: u64, divisor: impl Fn(u64) -> u64)
     Some(distribution)
 }
 
-fn none(lists: usize) -> Distribution {
+fn empty_distribution(lists: usize) -> Distribution {
     Distribution { seats: vec![0; lists], tied: BTreeSet::new(), left: 0 }
 }
 
-/// What a first round gives.
+/// The outcome of a first round.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Round {
     NobodyTookPart,
     Elected(usize),
     Pair(BTreeSet<usize>),
-    /// Which of the pair is certain, and among whom the rest is open.
+    /// The candidates who are certain to be in the runoff, and those tied for the remaining places.
     PairOpen(BTreeSet<usize>, BTreeSet<usize>),
-    OneAlone,
+    SoleCandidate,
 }
 
-/// Art. 41(4): more than fifty per cent of those who took part elects; else the two with the largest number of votes.
+/// Decides a first round by Art. 41(4): more than fifty per cent of those who took part wins, and otherwise the top two
+/// advance.
 pub fn first_round(votes: &[u64], took_part: u64) -> Round {
     if took_part == 0 {
         return Round::NobodyTookPart;
@@ -121,9 +125,9 @@ pub fn first_round(votes: &[u64], took_part: u64) -> Round {
         }
     }
     if votes.len() < 2 {
-        return Round::OneAlone;
+        return Round::SoleCandidate;
     }
-    // A candidate is surely in the pair if at most one other has as many votes or more, and surely out if two have more.
+    // A candidate is in the runoff if at most one other has as many votes or more, and is out if two others have more.
     let ahead = |candidate: usize| votes.iter().filter(|other| **other > votes[candidate]).count();
     let level = |candidate: usize| votes.iter().filter(|other| **other >= votes[candidate]).count();
     let certain: BTreeSet<usize> = (0..votes.len()).filter(|candidate| level(*candidate) <= 2).collect();

@@ -1,4 +1,5 @@
-//! Small elections for tests, and the promise every decision keeps: each step and flag has a listed key and exactly its values.
+//! Helpers that build small elections, and check that every step and flag has a listed key and exactly its listed
+//! values.
 
 use jiff::civil::date;
 use saylau_tally::count::{Account, ContestCount, ContestSums, Count, StationCount};
@@ -14,10 +15,10 @@ pub fn id(text: &str) -> Id {
     Id::new(text).unwrap()
 }
 
-/// A referendum on whatever is not said.
+/// A referendum with no further details.
 pub const REFERENDUM: ContestKind = ContestKind::Referendum { amends_constitution: None, announced_regions: None };
 
-/// A maslikhat of which nothing else is said.
+/// A maslikhat contest with no further details.
 pub const MASLIKHAT: ContestKind = ContestKind::Maslikhat { level: None, by: None };
 
 pub fn ids(texts: &[&str]) -> Vec<Id> {
@@ -28,7 +29,7 @@ pub fn edition(name: &str) -> &'static Edition {
     Edition::named(name).unwrap()
 }
 
-/// A contest of one constituency, the nation, counted in one station.
+/// A nationwide contest that is counted at a single station.
 #[derive(Clone, Debug)]
 pub struct Poll {
     pub kind: ContestKind,
@@ -40,7 +41,7 @@ pub struct Poll {
     pub decisions: Vec<RecordedDecision>,
 }
 
-/// A poll of contenders and their votes; `against-all`, `yes` and `no` have the roles they name.
+/// Creates a poll from names and votes. The names `against-all`, `yes` and `no` get the corresponding roles.
 pub fn poll(kind: ContestKind, votes: &[(&str, u64)]) -> Poll {
     let options = votes.iter().map(|(name, _)| option(name)).collect();
     let votes = votes.iter().map(|(_, votes)| *votes).collect();
@@ -73,7 +74,7 @@ impl Poll {
         self
     }
 
-    /// The order of registration, in the order of the ballot paper.
+    /// Sets the registration rank of each option, in ballot order.
     pub fn registered(mut self, order: &[u64]) -> Self {
         for (option, place) in self.options.iter_mut().zip(order) {
             option.registered = Some(*place);
@@ -86,7 +87,7 @@ impl Poll {
         self
     }
 
-    pub fn decided(mut self, question: QuestionKind, among: &[&str], chosen: &[&str]) -> Self {
+    pub fn with_decision(mut self, question: QuestionKind, among: &[&str], chosen: &[&str]) -> Self {
         self.decisions.push(decision("contest", question, among, chosen));
         self
     }
@@ -118,20 +119,20 @@ impl Poll {
     }
 
     /// Decides the poll under the named edition.
-    pub fn under(&self, name: &str) -> Result<Determination, Error> {
+    pub fn decide(&self, name: &str) -> Result<Determination, Error> {
         let (contest, sums) = (self.contest("contest", Round::First), self.sums("contest"));
         let case = Case { contest: &contest, sums: &sums, first_round: None, regions: &[], decisions: &self.decisions };
         let mut determinations = law::decide(case, edition(name))?;
-        determinations.iter().for_each(keeps_to_messages);
+        determinations.iter().for_each(assert_steps_are_listed);
         Ok(determinations.remove(0))
     }
 
     pub fn outcome(&self, name: &str) -> Outcome {
-        self.under(name).unwrap().outcome
+        self.decide(name).unwrap().outcome
     }
 }
 
-/// Decides both rounds and gives the second.
+/// Decides both rounds and returns the determination of the second.
 pub fn second_round(first: &Poll, second: &Poll, dropped_out: &[&str], name: &str) -> Result<Determination, Error> {
     let dropped_out =
         dropped_out.iter().map(|out| DroppedOut { constituency: Id::nation(), option: id(out) }).collect();
@@ -147,7 +148,7 @@ pub fn second_round(first: &Poll, second: &Poll, dropped_out: &[&str], name: &st
         decision
     }));
     let mut results = law::decide_election(&election, &sums, &decisions, edition(name))?;
-    results.iter().flat_map(|result| &result.determinations).for_each(keeps_to_messages);
+    results.iter().flat_map(|result| &result.determinations).for_each(assert_steps_are_listed);
     assert_eq!(results[0].contest, id("contest"), "results come in the order of the election");
     Ok(results.remove(0).determinations.remove(0))
 }
@@ -171,16 +172,17 @@ pub fn decision(contest: &str, question: QuestionKind, among: &[&str], chosen: &
         question,
         among: ids(among),
         chosen: ids(chosen),
-        // A lot decides between equals, and never what the law says.
+        // A lot can break a tie, but cannot interpret the law.
         by: if question == QuestionKind::Reading { DecisionKind::Ruling } else { DecisionKind::Lot },
         author: Text::same("Central Election Commission"),
         date: date(2004, 9, 27),
     }
 }
 
-/// Every step has a key of `STEPS`, every flag one of `FLAGS`, with exactly the listed values; every word is a listed one.
-pub fn keeps_to_messages(determination: &Determination) {
-    assert!(!determination.steps.is_empty(), "an outcome without a reason: {:?}", determination.outcome);
+/// Asserts that every step is in `STEPS` and every flag in `FLAGS`, with exactly the listed values, and that every word
+/// is in `WORDS`.
+pub fn assert_steps_are_listed(determination: &Determination) {
+    assert!(!determination.steps.is_empty(), "outcome has no steps: {:?}", determination.outcome);
     let both = determination.steps.iter().map(|step| (step, STEPS));
     for (step, list) in both.chain(determination.flags.iter().map(|flag| (flag, FLAGS))) {
         let listed = list.iter().find(|(key, _)| *key == step.key);
@@ -193,12 +195,12 @@ pub fn keeps_to_messages(determination: &Determination) {
                 assert!(WORDS.contains(&word.as_str()), "word `{word}` is not listed");
             }
         }
-        holds(step);
+        assert_comparison_is_correct(step);
     }
 }
 
-/// A comparison anybody can redo.
-fn holds(step: &Step) {
+/// Asserts that the step's comparison, if any, can be reproduced.
+fn assert_comparison_is_correct(step: &Step) {
     if let Some(comparison) = step.comparison {
         assert_eq!(comparison.met, comparison.bar.is_met(comparison.part, comparison.whole));
     }
@@ -220,7 +222,7 @@ pub fn unresolved(kind: QuestionKind, among: &[&str], choose: u64) -> Outcome {
     Outcome::Unresolved { question: saylau_tally::outcome::Question { kind, among: ids(among), choose } }
 }
 
-/// The seats of lists with at least one, and the vacant seats.
+/// Returns the lists that have seats, with their seat counts, and the number of vacant seats.
 pub fn seats(outcome: &Outcome) -> (Vec<(&str, u64)>, u64) {
     let Outcome::Seats { seats, vacant } = outcome else { panic!("no seats: {outcome:?}") };
     let lists = seats.iter().filter(|list| list.seats > 0).map(|list| (list.option.as_str(), list.seats));

@@ -1,4 +1,4 @@
-//! What must hold for every count: theorems about the rules and the sums.
+//! Property tests for the rules and the sums.
 
 use crate::polls::{id, poll};
 use proptest::prelude::*;
@@ -43,20 +43,20 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 2_000, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn counts_add_up_in_any_order_and_any_groups(counts in prop::collection::vec(count(), 0..8), split in 0_usize..8) {
+    fn addition_is_commutative_and_associative(counts in prop::collection::vec(count(), 0..8), split in 0_usize..8) {
         let whole = sum(&counts);
         let mut reversed = counts.clone();
         reversed.reverse();
         prop_assert_eq!(&sum(&reversed), &whole);
         let (left, right) = counts.split_at(split.min(counts.len()));
         prop_assert_eq!(&sum(&[sum(left), sum(right)]), &whole);
-        let mut with_nothing = whole.clone();
-        with_nothing.add(&Count::empty(3)).unwrap();
-        prop_assert_eq!(with_nothing, whole);
+        let mut with_empty = whole.clone();
+        with_empty.add(&Count::empty(3)).unwrap();
+        prop_assert_eq!(with_empty, whole);
     }
 
     #[test]
-    fn it_does_not_matter_in_which_station_or_order_a_vote_was_cast(
+    fn sums_ignore_station_order(
         counts in prop::collection::vec(count(), 1..8),
         seed in 0_usize..8,
     ) {
@@ -67,10 +67,10 @@ proptest! {
             count: count.clone(),
         };
         let stations: Vec<StationCount> = counts.iter().enumerate().map(station).collect();
-        let mut turned = stations.clone();
-        turned.rotate_left(seed % stations.len());
+        let mut rotated = stations.clone();
+        rotated.rotate_left(seed % stations.len());
         let sums = |stations| ContestCount { contest: id("contest"), stations }.sums().unwrap();
-        let (ours, theirs) = (sums(stations), sums(turned));
+        let (ours, theirs) = (sums(stations), sums(rotated));
         prop_assert_eq!(&ours, &theirs);
         prop_assert_eq!(&ours.constituencies[&Id::nation()], &sum(&counts));
         let regions: Vec<Count> = ours.regions[&Id::nation()].values().cloned().collect();
@@ -78,13 +78,13 @@ proptest! {
     }
 
     #[test]
-    fn seats_add_up_and_no_list_misses_its_quota(votes in some_votes(), seats in 1_u64..200) {
+    fn largest_remainders_satisfies_quota_rule(votes in some_votes(), seats in 1_u64..200) {
         let result = largest_remainders(&votes, &lists(&votes), seats, &[]).unwrap();
         let open = result.tie.iter().flat_map(|tie| &tie.open).map(|tie| u64::try_from(tie.choose).unwrap());
         let given: u64 = result.lists.iter().map(Remainder::seats).sum();
         prop_assert_eq!(given + open.sum::<u64>(), seats);
         for list in &result.lists {
-            // The whole part of the exact share, or one more: never another number.
+            // Each list gets the integer part of its exact share, or one more.
             let exact = u128::from(list.votes) * u128::from(seats) / u128::from(result.votes);
             let number = u128::from(list.seats());
             prop_assert!(number == exact || number == exact + 1);
@@ -92,7 +92,7 @@ proptest! {
     }
 
     #[test]
-    fn averages_prove_themselves_and_seats_add_up(votes in some_votes(), seats in 0_u64..200) {
+    fn highest_averages_is_self_consistent(votes in some_votes(), seats in 0_u64..200) {
         for divisors in [Divisors::Natural, Divisors::Odd] {
             let result = averages(&votes, seats, divisors);
             let open = result.tie.as_ref().map_or(0, |tie| u64::try_from(tie.choose).unwrap());
@@ -107,7 +107,7 @@ proptest! {
     }
 
     #[test]
-    fn no_list_loses_by_averages_when_the_house_grows(votes in some_votes(), seats in 0_u64..100) {
+    fn highest_averages_is_house_monotone(votes in some_votes(), seats in 0_u64..100) {
         for divisors in [Divisors::Natural, Divisors::Odd] {
             let (smaller, larger) = (averages(&votes, seats, divisors), averages(&votes, seats + 1, divisors));
             for (before, after) in smaller.lists.iter().zip(&larger.lists) {
@@ -117,7 +117,7 @@ proptest! {
     }
 
     #[test]
-    fn more_votes_never_cost_a_list_a_seat_by_averages(votes in some_votes(), seats in 1_u64..100, more in 1_u64..50_000) {
+    fn highest_averages_is_vote_monotone(votes in some_votes(), seats in 1_u64..100, more in 1_u64..50_000) {
         for divisors in [Divisors::Natural, Divisors::Odd] {
             let mut raised = votes.clone();
             raised[0] += more;
@@ -127,7 +127,7 @@ proptest! {
     }
 
     #[test]
-    fn more_votes_never_unseat_the_elected(votes in prop::collection::vec(0_u64..100, 2..6), more in 1_u64..100) {
+    fn more_votes_never_unseat_winner(votes in prop::collection::vec(0_u64..100, 2..6), more in 1_u64..100) {
         let decide = |votes: &[u64]| {
             let options: Vec<(&str, u64)> = NAMES.iter().copied().zip(votes.iter().copied()).collect();
             poll(President, &options).outcome("2004")
@@ -142,10 +142,10 @@ proptest! {
     }
 
     #[test]
-    fn a_name_and_a_place_on_the_ballot_win_nothing(votes in prop::collection::vec(0_u64..300, 2..6), turn in 0_usize..6) {
+    fn outcome_ignores_ballot_order(votes in prop::collection::vec(0_u64..300, 2..6), turn in 0_usize..6) {
         let options: Vec<(&str, u64)> = NAMES.iter().copied().zip(votes.iter().copied()).collect();
-        let mut turned = options.clone();
-        turned.rotate_left(turn % options.len());
+        let mut rotated = options.clone();
+        rotated.rotate_left(turn % options.len());
         let seats = |options: &[(&str, u64)]| match poll(MajilisList, options).outcome("2004") {
             Outcome::Seats { mut seats, .. } => {
                 seats.sort_by(|a, b| a.option.cmp(&b.option));
@@ -158,11 +158,11 @@ proptest! {
             Outcome::NotDistributed => Err(None),
             other => panic!("{other:?}"),
         };
-        prop_assert_eq!(seats(&options), seats(&turned));
+        prop_assert_eq!(seats(&options), seats(&rotated));
         let pair = |options: &[(&str, u64)]| match poll(President, options).outcome("2004") {
-            Outcome::Runoff { between: mut who } | Outcome::Elected { elected: mut who } => {
-                who.sort();
-                Ok(who)
+            Outcome::Runoff { between: mut winners } | Outcome::Elected { elected: mut winners } => {
+                winners.sort();
+                Ok(winners)
             }
             Outcome::Unresolved { mut question } => {
                 question.among.sort();
@@ -171,6 +171,6 @@ proptest! {
             Outcome::NotElected => Err(None),
             other => panic!("{other:?}"),
         };
-        prop_assert_eq!(pair(&options), pair(&turned));
+        prop_assert_eq!(pair(&options), pair(&rotated));
     }
 }

@@ -1,4 +1,4 @@
-//! Ranked counts: what holds of every count, and cases that were worked out on paper.
+//! Tests for ranked counts: general properties and worked examples.
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -14,12 +14,12 @@ const RUNOFF: Method = Method::InstantRunoff { batch: false, until_two: false };
 struct Poll {
     method: Method,
     ties: Ties,
-    paper: Vec<Role>,
+    roles: Vec<Role>,
     ballots: Vec<Path>,
 }
 
 impl Poll {
-    fn of(method: Method, candidates: usize, ballots: &[(u64, &[usize])]) -> Self {
+    fn new(method: Method, candidates: usize, ballots: &[(u64, &[usize])]) -> Self {
         let path = |(ballots, through): &(u64, &[usize])| Path {
             through: through.to_vec(),
             end: End::Exhausted,
@@ -28,14 +28,14 @@ impl Poll {
         Self {
             method,
             ties: Ties::Lot,
-            paper: vec![Role::Contender; candidates],
+            roles: vec![Role::Contender; candidates],
             ballots: ballots.iter().map(path).collect(),
         }
     }
 
-    /// The count of some ballots, in which every lot falls on the last of the tied.
+    /// Counts `ballots`, resolving every tie in favour of the last tied candidate.
     fn count(&self, ballots: &[Path]) -> Counted {
-        count(self.method, self.ties, &self.paper, ballots, |tie| tie.among.last().copied()).unwrap()
+        count(self.method, self.ties, &self.roles, ballots, |tie| tie.among.last().copied()).unwrap()
     }
 }
 
@@ -56,7 +56,7 @@ fn poll() -> impl Strategy<Value = Poll> {
         |(method, ties, last, ballots)| Poll {
             method,
             ties,
-            paper: [vec![Role::Contender; 5], vec![last]].concat(),
+            roles: [vec![Role::Contender; 5], vec![last]].concat(),
             ballots,
         },
     )
@@ -66,7 +66,7 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(2007), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn no_vote_is_lost_or_made_in_any_round(poll in poll()) {
+    fn votes_are_conserved_in_every_round(poll in poll()) {
         let all = poll.ballots.iter().map(|path| path.ballots).sum::<u64>() * poll.method.one();
         let rounds = poll.count(&poll.ballots).rounds;
         for round in &rounds {
@@ -81,7 +81,7 @@ proptest! {
     }
 
     #[test]
-    fn the_order_of_ballots_and_how_they_are_added_up_change_nothing(
+    fn count_ignores_ballot_order_and_grouping(
         (poll, shuffled) in poll().prop_flat_map(|poll| (Just(poll.clone()), Just(poll.ballots).prop_shuffle()))
     ) {
         let halves = |path: &Path| [path.ballots / 2, path.ballots.div_ceil(2)].map(|ballots| Path { ballots, ..path.clone() });
@@ -90,37 +90,37 @@ proptest! {
     }
 
     #[test]
-    fn the_paths_give_the_count_of_the_ballots(poll in poll()) {
+    fn paths_reproduce_count(poll in poll()) {
         let counted = poll.count(&poll.ballots);
         prop_assert_eq!(&poll.count(&counted.paths), &counted);
-        let without_lots = |ballots| count(poll.method, poll.ties, &poll.paper, ballots, |_| None).unwrap();
+        let without_lots = |ballots| count(poll.method, poll.ties, &poll.roles, ballots, |_| None).unwrap();
         let open = without_lots(&poll.ballots);
         prop_assert_eq!(&without_lots(&open.paths), &open);
     }
 
     #[test]
-    fn every_seat_is_filled_and_never_by_the_write_ins(poll in poll()) {
+    fn named_candidates_fill_every_seat(poll in poll()) {
         let elected = poll.count(&poll.ballots).elected;
         let seats = if poll.ballots.iter().all(|path| path.through.is_empty()) { 0 } else { poll.method.seats() };
         prop_assert_eq!(elected.len() as u64, seats);
-        prop_assert!(elected.iter().all(|place| poll.paper[*place] == Role::Contender));
+        prop_assert!(elected.iter().all(|place| poll.roles[*place] == Role::Contender));
     }
 }
 
 #[test]
-fn a_slip_ends_a_ballot_or_is_passed_over_as_the_rule_says() {
-    let usual = Reading::default();
-    let lenient = Reading { overvote: Slip::Ignored, skipped_ranks: SkippedRanks::Any, ..usual };
+fn marking_errors_follow_rule() {
+    let standard = Reading::default();
+    let lenient = Reading { overvote: Slip::Ignored, skipped_ranks: SkippedRanks::Any, ..standard };
     let strict = Reading { repeated: Slip::Ends, skipped_ranks: SkippedRanks::AtMost(0), ..lenient };
-    // A word a rank: `-` is empty, `*` an overvote without names, and candidate 9 has withdrawn.
+    // Each word is one rank. `-` is an empty rank, `*` is an overvote without names, and candidate 9 has withdrawn.
     for (reading, marks, through, end) in [
-        (usual, "- - -", &[][..], End::Blank),
-        (usual, "- 1 - 2", &[1, 2], End::Exhausted),
-        (usual, "1 - - 2", &[1], End::Skipped),
-        (usual, "- - 1", &[], End::Skipped),
-        (usual, "1 23 4", &[1], End::Overvote),
-        (usual, "1 1 1 2", &[1, 2], End::Exhausted),
-        (usual, "9 9 11", &[1], End::Exhausted),
+        (standard, "- - -", &[][..], End::Blank),
+        (standard, "- 1 - 2", &[1, 2], End::Exhausted),
+        (standard, "1 - - 2", &[1], End::Skipped),
+        (standard, "- - 1", &[], End::Skipped),
+        (standard, "1 23 4", &[1], End::Overvote),
+        (standard, "1 1 1 2", &[1, 2], End::Exhausted),
+        (standard, "9 9 11", &[1], End::Exhausted),
         (lenient, "1 * - - 23 4", &[1, 4], End::Exhausted),
         (strict, "1 * * 2", &[1, 2], End::Exhausted),
         (strict, "12 3 2 4", &[3], End::Repeated),
@@ -137,11 +137,11 @@ fn a_slip_ends_a_ballot_or_is_passed_over_as_the_rule_says() {
 }
 
 #[test]
-fn a_surplus_moves_at_the_decimals_of_its_method() {
-    // The quota is 11. The 17 ballots of the first move on at 6 / 17, which is 0.352941…
+fn surplus_uses_method_precision() {
+    // The quota is 11. The first candidate's 17 ballots are transferred at 6 / 17, which is 0.352941…
     let ballots: [(u64, &[usize]); 3] = [(17, &[0, 1]), (6, &[1]), (7, &[2])];
     for (method, second) in [(StvMethod::Scotland, "11.99998"), (StvMethod::Portland, "11.9993")] {
-        let poll = Poll::of(Method::Stv { method, seats: 2 }, 3, &ballots);
+        let poll = Poll::new(Method::Stv { method, seats: 2 }, 3, &ballots);
         let counted = poll.count(&poll.ballots);
         assert_eq!(poll.method.votes(counted.rounds[1].votes[&1]).to_string(), second);
         assert_eq!(counted.elected, [0, 1]);
@@ -149,30 +149,30 @@ fn a_surplus_moves_at_the_decimals_of_its_method() {
 }
 
 #[test]
-fn a_batch_needs_fewer_votes_than_the_next_and_not_as_many() {
-    let first_out = |third: u64| {
+fn batch_elimination_needs_strictly_fewer_votes() {
+    let first_eliminated = |third: u64| {
         let batch = Method::InstantRunoff { batch: true, until_two: false };
-        let poll = Poll::of(batch, 5, &[(7, &[0]), (7, &[1]), (third, &[2]), (3, &[3]), (1, &[4])]);
+        let poll = Poll::new(batch, 5, &[(7, &[0]), (7, &[1]), (third, &[2]), (3, &[3]), (1, &[4])]);
         poll.count(&poll.ballots).rounds.remove(0).eliminated
     };
-    assert_eq!((first_out(5), first_out(4)), (vec![4, 3], vec![4]));
+    assert_eq!((first_eliminated(5), first_eliminated(4)), (vec![4, 3], vec![4]));
 }
 
 #[test]
-fn a_tie_stops_the_count_unless_an_earlier_round_or_a_lot_decides() {
-    let poll = Poll::of(RUNOFF, 3, &[(4, &[0]), (3, &[1]), (1, &[2, 1])]);
-    let counted = |ties, drawn| count(RUNOFF, ties, &poll.paper, &poll.ballots, |_| drawn).unwrap();
+fn unresolved_tie_stops_count() {
+    let poll = Poll::new(RUNOFF, 3, &[(4, &[0]), (3, &[1]), (1, &[2, 1])]);
+    let counted = |ties, drawn| count(RUNOFF, ties, &poll.roles, &poll.ballots, |_| drawn).unwrap();
     let open = counted(Ties::Lot, None);
     let tie = &open.ties[0];
     assert_eq!((tie.round, tie.kind, &tie.among[..], tie.chosen), (2, QuestionKind::Winner, &[0, 1][..], None));
     assert!(open.elected.is_empty());
-    assert_eq!(counted(Ties::Lot, Some(2)), open, "a lot for somebody else answers nothing");
+    assert_eq!(counted(Ties::Lot, Some(2)), open, "a lot for a candidate outside the tie is ignored");
     assert_eq!(counted(Ties::Lot, Some(1)).elected, [1]);
     assert_eq!(counted(Ties::EarlierRounds, Some(1)).elected, [0]);
 }
 
 #[test]
-fn more_ballots_than_the_decimals_leave_room_for_are_an_error() {
-    let poll = Poll::of(Method::Stv { method: StvMethod::Scotland, seats: 1 }, 2, &[(u64::MAX / 1000, &[0])]);
-    assert!(count(poll.method, poll.ties, &poll.paper, &poll.ballots, |_| None).is_err());
+fn too_many_ballots_overflow() {
+    let poll = Poll::new(Method::Stv { method: StvMethod::Scotland, seats: 1 }, 2, &[(u64::MAX / 1000, &[0])]);
+    assert!(count(poll.method, poll.ties, &poll.roles, &poll.ballots, |_| None).is_err());
 }

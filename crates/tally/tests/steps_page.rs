@@ -1,16 +1,16 @@
-//! `docs/development/steps.md` explains every step and flag of the code with its values, and no others.
+//! Checks that `docs/development/steps.md` documents exactly the steps and flags in the code, with their values.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::law::messages::{FLAGS, STEPS};
 
-/// The texts between backticks.
+/// Returns the substrings between backticks.
 fn quoted(cell: &str) -> BTreeSet<&str> {
     cell.split('`').skip(1).step_by(2).collect()
 }
 
 #[test]
-fn the_page_explains_every_step_and_flag_with_its_values() {
+fn page_documents_every_step_and_flag() {
     let page = include_str!("../../../docs/development/steps.md");
     let mut explained: BTreeMap<&str, Vec<BTreeSet<&str>>> = BTreeMap::new();
     for table in page.split("\n\n").filter_map(|part| part.strip_prefix("| Key |")) {
@@ -28,5 +28,5 @@ fn the_page_explains_every_step_and_flag_with_its_values() {
     }
     let known: BTreeSet<&str> = STEPS.iter().chain(FLAGS).map(|(key, _)| *key).collect();
     let others: Vec<_> = explained.keys().filter(|key| !known.contains(*key)).collect();
-    assert!(others.is_empty(), "docs/development/steps.md explains what the code does not have: {others:?}");
+    assert!(others.is_empty(), "docs/development/steps.md documents unknown keys: {others:?}");
 }

@@ -1,12 +1,13 @@
-//! What an audit of the paper ballots has to confirm so that an outcome stands: the comparisons that hold it up, each over the ballots that it is about.
+//! The assertions that an audit of the paper ballots must confirm: the comparisons that determine an outcome, each with
+//! the set of ballots it applies to.
 
 use std::cmp::Reverse;
 
-use super::ballot::Ballot;
+use super::constituency_count::ConstituencyCount;
 use super::decide::{Case, ContestResult};
-use super::decisive::{Steps, held_up_on_paper};
+use super::decisive::{ComparisonBuilder, paper_comparisons};
 use super::edition::Edition;
-use super::margins::{cases, least_seats};
+use super::margins::{collect_cases, runner_up_min_seats};
 use super::referendum::{self, RegionVote};
 use crate::comparisons::{Change, Decisive};
 use crate::count::ContestSums;
@@ -16,44 +17,52 @@ use crate::outcome::{Determination, Outcome};
 use crate::share::Bar;
 use crate::text::Id;
 
-/// A comparison that must hold on paper too. Where all of them do, the outcome is the right one.
+/// A comparison that must also hold for the paper ballots. If all assertions hold, the reported outcome is correct.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assertion {
     /// The contest.
     pub contest: Id,
-    /// The constituency that it decides.
+    /// The constituency whose outcome depends on the assertion.
     pub constituency: Id,
-    /// The region whose ballots it is about; absent where it is about all of the constituency.
+    /// The region whose ballots are compared, or `None` for the whole constituency.
     pub region: Option<Id>,
-    /// The comparison, without ballots that are stated in the boxes and accounted for nowhere: no paper is found for them.
+    /// The comparison. It excludes ballots that are reported in the boxes but otherwise unaccounted for, because an
+    /// audit cannot find them on paper.
     pub comparison: Decisive,
 }
 
-/// Why no comparison confirms an outcome.
+/// The reason why an outcome cannot be expressed as assertions.
 #[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
 pub enum NoAssertions {
-    /// A ballot with several marks, or with marks in an order, is no vote for one option.
+    /// The ballots have multiple or ranked marks, so a ballot is not a vote for a single option.
     #[error("its ballots have several marks, and a sample is not defined for them; count every station again")]
     SeveralMarks,
-    /// The law or a fact leaves a question, or no rule says who is elected.
+    /// A question of law or fact is unresolved, or there is no rule that elects anyone.
     #[error("constituency `{0}` is not decided; answer its open question in election.toml and certify it first")]
     Open(Id),
-    /// A lot, a ruling, a reading of the law, equal votes or a national threshold decided, or nobody took part.
+    /// The outcome was decided by a lot, a ruling, an interpretation of the law, a tie or a national threshold, or
+    /// nobody took part.
     #[error(
-        "the outcome of constituency `{0}` hangs on a lot, a ruling or equal votes, so that a single ballot can change it; count every station of it again"
+        "the outcome of constituency `{0}` depends on a lot, a ruling or a tie, so a single ballot could change it; recount every station in the constituency"
     )]
     Otherwise(Id),
-    /// A question needs a majority in regions whose figures are not known.
+    /// The question needs a majority in the regions, but the regional figures are unknown.
     #[error(
-        "the question needs a majority in the regions, and the result does not have the figures of each; add the region of every station to the files and certify again"
+        "the question needs a majority in the regions, but the result does not have figures for every region; add the region of every station to the files and certify again"
     )]
     Regions,
 }
 
-/// The comparisons that confirm the outcome of a contest, in the order of its constituencies; of one constituency alone where it is named.
+/// Returns the assertions that confirm the outcome of a contest, in constituency order. If a constituency is given,
+/// returns only its assertions.
 ///
-/// Where enough regions must have a majority, the regions are chosen here, by the record alone and so before anything is drawn: the ones with the
-/// largest lead, as far as they are needed.
+/// If a question needs a majority in a number of regions, this function selects that many regions, those with the
+/// largest lead. The selection depends only on the record, so it is fixed before any sample is drawn.
+///
+/// # Errors
+///
+/// Returns an error if ballots have multiple or ranked marks, if an outcome is unresolved or does not follow from
+/// comparisons alone, or if required regional figures are missing. See [`NoAssertions`].
 pub fn assertions(
     election: &Election,
     sums: &[ContestSums],
@@ -67,19 +76,19 @@ pub fn assertions(
     {
         return Err(NoAssertions::SeveralMarks);
     }
-    let wanted = |case: &Case, determination: &Determination| {
-        case.contest.id == *contest && constituency.is_none_or(|wanted| *wanted == determination.constituency)
+    let selected = |case: &Case, determination: &Determination| {
+        case.contest.id == *contest && constituency.is_none_or(|selected| *selected == determination.constituency)
     };
     let mut found = Vec::new();
-    for (case, determination) in cases(election, sums, results) {
-        if wanted(&case, determination) {
-            found.extend(of_constituency(&case, determination, edition)?);
+    for (case, determination) in collect_cases(election, sums, results) {
+        if selected(&case, determination) {
+            found.extend(constituency_assertions(&case, determination, edition)?);
         }
     }
     Ok(found)
 }
 
-fn of_constituency(
+fn constituency_assertions(
     case: &Case,
     determination: &Determination,
     edition: &Edition,
@@ -88,64 +97,71 @@ fn of_constituency(
     if matches!(determination.outcome, Outcome::Unresolved { .. } | Outcome::Leads { .. } | Outcome::Figures) {
         return Err(NoAssertions::Open(id.clone()));
     }
-    let otherwise = || NoAssertions::Otherwise(id.clone());
+    let unsupported = || NoAssertions::Otherwise(id.clone());
     if edition.has_national_threshold(case.contest) {
-        return Err(otherwise());
+        return Err(unsupported());
     }
-    let constituency = case.contest.constituency(id).ok_or_else(otherwise)?;
-    let ballot = Ballot::new(case.contest, constituency, case.sums, edition.list_settings(case.contest))
-        .map_err(|_| otherwise())?;
-    let least = least_seats(case.contest, edition);
-    let mut comparisons = held_up_on_paper(&ballot, determination, least).ok_or_else(otherwise)?;
-    let regions = in_regions(case, &ballot, determination, edition)?;
+    let constituency = case.contest.constituency(id).ok_or_else(unsupported)?;
+    let tally = ConstituencyCount::new(case.contest, constituency, case.sums, edition.list_settings(case.contest))
+        .map_err(|_| unsupported())?;
+    let min_seats = runner_up_min_seats(case.contest, edition);
+    let mut comparisons = paper_comparisons(&tally, determination, min_seats).ok_or_else(unsupported)?;
+    let regions = regional_comparisons(case, &tally, determination, edition)?;
     if !regions.is_empty() && determination.outcome == Outcome::NotAdopted {
-        // One condition that fails is enough: whether all votes together sufficed does not matter then.
+        // One failed condition is enough to reject the question, so the overall majority does not matter.
         comparisons.retain(|comparison| matches!(comparison.change, Change::Nobody | Change::Quorum));
     }
-    let whole = comparisons.into_iter().map(|comparison| (None, comparison));
-    let found = whole.chain(regions.into_iter().map(|(region, comparison)| (Some(region), comparison)));
+    let overall = comparisons.into_iter().map(|comparison| (None, comparison));
+    let found = overall.chain(regions.into_iter().map(|(region, comparison)| (Some(region), comparison)));
     let contest = &case.contest.id;
     let assertion =
         |(region, comparison)| Assertion { contest: contest.clone(), constituency: id.clone(), region, comparison };
     Ok(found.map(assertion).collect())
 }
 
-/// The regions that confirm a question, or that it failed in too many of them; none where they do not count, or all votes together did not suffice.
-fn in_regions(
+/// Returns the regional comparisons that confirm the adoption or rejection of a question. The result is empty if the
+/// regions do not matter or the question failed overall.
+fn regional_comparisons(
     case: &Case,
-    ballot: &Ballot,
+    tally: &ConstituencyCount,
     determination: &Determination,
     edition: &Edition,
 ) -> Result<Vec<(Id, Decisive)>, NoAssertions> {
     let ContestKind::Referendum { amends_constitution, .. } = case.contest.kind else { return Ok(Vec::new()) };
-    let Some(bar) = edition.referendum_regions().filter(|_| amends_constitution != Some(false)) else {
+    let Some(threshold) = edition.referendum_regions().filter(|_| amends_constitution != Some(false)) else {
         return Ok(Vec::new());
     };
     let adopted = determination.outcome == Outcome::Adopted;
-    let turned_down_by_all = determination.steps.iter().any(|step| step.key == "question-not-adopted");
-    if turned_down_by_all || !(adopted || determination.outcome == Outcome::NotAdopted) {
+    let rejected_overall = determination.steps.iter().any(|step| step.key == "question-not-adopted");
+    if rejected_overall || !(adopted || determination.outcome == Outcome::NotAdopted) {
         return Ok(Vec::new());
     }
-    let of_regions = || {
-        let votes = referendum::region_counts(ballot, case.sums, case.regions).ok()??;
-        let number = u64::try_from(votes.len()).ok()?;
-        let needed = bar.value.least(number)?;
-        let needed = if adopted { needed } else { number.checked_sub(needed)?.checked_add(1)? };
+    let build = || {
+        let votes = referendum::region_counts(tally, case.sums, case.regions).ok()??;
+        let region_count = u64::try_from(votes.len()).ok()?;
+        let needed = threshold.value.least(region_count)?;
+        let needed = if adopted { needed } else { region_count.checked_sub(needed)?.checked_add(1)? };
         let mut leads: Vec<(i128, &RegionVote)> =
             votes.iter().filter(|vote| Bar::MAJORITY.is_met(vote.yes, vote.base) == adopted).map(lead).collect();
         leads.sort_by_key(|(lead, _)| Reverse(*lead));
         leads.truncate(usize::try_from(needed).ok()?);
-        let (steps, yes) = (Steps::on_paper(ballot, determination)?, ballot.with_role(Role::Yes).next()?);
+        let (builder, yes) = (ComparisonBuilder::on_paper(tally, determination)?, tally.with_role(Role::Yes).next()?);
         let comparison = |(_, vote): (i128, &RegionVote)| {
-            let comparison = steps.lines.in_full(&steps.at_bar(&referendum::RESULT, yes, Bar::MAJORITY, adopted)?)?;
+            let comparison = builder.lines.expand(&builder.threshold_comparison(
+                &referendum::RESULT,
+                yes,
+                Bar::MAJORITY,
+                adopted,
+            )?)?;
             Some((vote.region.clone(), Decisive { change: Change::Regions, ..comparison }))
         };
         leads.into_iter().map(comparison).collect::<Option<Vec<_>>>()
     };
-    of_regions().ok_or(NoAssertions::Regions)
+    build().ok_or(NoAssertions::Regions)
 }
 
-/// By how much a region is for or against, in millionths of those who took part: a larger lead needs fewer stations, and a region without ballots none.
+/// Returns the absolute lead in a region, in millionths of its turnout, paired with `vote`. A larger lead needs a
+/// smaller sample, and a region without ballots needs none.
 fn lead<'a, 'b>(vote: &'b RegionVote<'a>) -> (i128, &'b RegionVote<'a>) {
     let (yes, base) = (i128::from(vote.yes), i128::from(vote.base));
     ((2 * yes - base).abs().checked_mul(1_000_000).and_then(|lead| lead.checked_div(base)).unwrap_or(i128::MAX), vote)

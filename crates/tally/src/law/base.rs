@@ -1,10 +1,10 @@
-//! What a share is taken of: all ballots in the boxes, or the valid ones.
+//! The base of the percentages: either all ballots in the boxes or the valid ballots.
 //!
-//! Accounts of the ballots do not always add up. The stated figure decides, as the commissions' own results do; but where
-//! another reading of the same accounts would give another outcome, a flag says so.
+//! The accounts in a protocol do not always add up. The stated figure is used, as in the commissions' own results, and
+//! a flag is raised if deriving the base from the other accounts would change the outcome.
 
-use super::ballot::{Ballot, Course};
-use super::entitled::figure_missing;
+use super::constituency_count::{ConstituencyCount, Trace};
+use super::electorate::missing_figure_outcome;
 use super::replay::Replay;
 use super::{Citation, Edition, Error};
 use crate::count::Account;
@@ -12,92 +12,104 @@ use crate::outcome::{Determination, Outcome, Step, Value};
 use crate::rules::Base;
 use crate::text::Id;
 
-/// Where it stands what the base of an edition is: where all ballots are, in the provision that speaks of those who took part; from 2004
-/// Art. 43(5), which takes the invalid ballots off them.
-pub(super) fn took_part(edition: &Edition, those_who_took_part: Citation) -> Citation {
+/// Returns the provision that defines the edition's base.
+///
+/// If the base is all ballots, this is `turnout_citation`, the provision that refers to those who took part. From 2004
+/// it is Art. 43(5), which subtracts the invalid ballots.
+pub(super) fn base_citation(edition: &Edition, turnout_citation: Citation) -> Citation {
     match edition.base().value {
-        Base::Ballots => those_who_took_part,
+        Base::Ballots => turnout_citation,
         Base::Valid => edition.base().at.clone(),
     }
 }
 
-/// A base and the step that states it.
-pub(super) struct Taken {
+/// A base and the step that records it.
+pub(super) struct ResolvedBase {
     pub(super) base: u64,
     pub(super) step: Step,
-    /// What the same accounts give in another way, where that is another number.
-    others: Vec<u64>,
+    /// Other values of the base that can be derived from the same accounts.
+    alternatives: Vec<u64>,
 }
 
-/// The base of a ballot's shares, or the account that is missing.
-pub(super) fn take(ballot: &Ballot, base: Base, citation: &Citation) -> Result<Result<Taken, Account>, Error> {
-    if ballot.contest.votes_each > 1 {
-        return Ok(of_several_votes(ballot, base, citation));
+/// Computes the base of the percentages. The inner error is the account that is missing.
+pub(super) fn resolve_base(
+    tally: &ConstituencyCount,
+    base: Base,
+    citation: &Citation,
+) -> Result<Result<ResolvedBase, Account>, Error> {
+    if tally.contest.votes_each > 1 {
+        return Ok(resolve_multi_vote_base(tally, base, citation));
     }
-    let votes = ballot.votes_cast()?;
-    let boxes = Boxes::of(ballot, votes)?;
+    let votes = tally.votes_cast()?;
+    let boxes = BoxAccounts::new(tally, votes)?;
     if base == Base::Valid {
-        let less_invalid = boxes.as_ref().and_then(Boxes::less_invalid);
-        let others = [ballot.count.account(Account::Valid), less_invalid];
+        let less_invalid = boxes.as_ref().and_then(BoxAccounts::valid_ballots);
+        let alternatives = [tally.count.account(Account::Valid), less_invalid];
         let step = Step::new(citation.clone(), "base-valid").with("base", votes);
-        return Ok(Ok(Taken { base: votes, step, others: others.into_iter().flatten().collect() }));
+        return Ok(Ok(ResolvedBase { base: votes, step, alternatives: alternatives.into_iter().flatten().collect() }));
     }
-    Ok(boxes.and_then(|boxes| boxes.taken(votes, citation)).ok_or(Account::InBoxes))
+    Ok(boxes.and_then(|boxes| boxes.resolve(votes, citation)).ok_or(Account::InBoxes))
 }
 
-/// Shares are taken of ballots. Where a voter has several votes, these do not say how many ballots there are: it has to be reported.
-fn of_several_votes(ballot: &Ballot, base: Base, citation: &Citation) -> Result<Taken, Account> {
+/// Computes the base if each voter has several votes. The number of ballots cannot be derived from the votes, so it
+/// must be reported.
+fn resolve_multi_vote_base(
+    tally: &ConstituencyCount,
+    base: Base,
+    citation: &Citation,
+) -> Result<ResolvedBase, Account> {
     let (account, key) = match base {
         Base::Ballots => (Account::InBoxes, "base-ballots"),
         Base::Valid => (Account::Valid, "base-valid"),
     };
-    let reported = if ballot.count.stations == 0 { Some(0) } else { ballot.count.account(account) };
+    let reported = if tally.count.stations == 0 { Some(0) } else { tally.count.account(account) };
     let base = reported.ok_or(account)?;
-    Ok(Taken { base, step: Step::new(citation.clone(), key).with("base", base), others: Vec::new() })
+    Ok(ResolvedBase { base, step: Step::new(citation.clone(), key).with("base", base), alternatives: Vec::new() })
 }
 
-/// All ballots in the boxes, from whichever accounts give them.
-pub(super) fn in_boxes(ballot: &Ballot, citation: &Citation) -> Result<Option<u64>, Error> {
-    Ok(take(ballot, Base::Ballots, citation)?.ok().map(|taken| taken.base))
+/// Returns the number of ballots in the boxes, whether stated or derived from other accounts.
+pub(super) fn ballots_in_boxes(tally: &ConstituencyCount, citation: &Citation) -> Result<Option<u64>, Error> {
+    Ok(resolve_base(tally, Base::Ballots, citation)?.ok().map(|resolved| resolved.base))
 }
 
-/// The accounts of the ballots in the boxes.
-struct Boxes {
+/// The accounts that describe the ballots in the boxes.
+struct BoxAccounts {
     stated: Option<u64>,
     invalid: Option<u64>,
     not_counted: Option<u64>,
     summed: Option<u64>,
 }
 
-impl Boxes {
-    /// `None` where neither the boxes nor the invalid ballots are reported by all stations.
-    fn of(ballot: &Ballot, votes: u64) -> Result<Option<Self>, Error> {
-        if ballot.count.stations == 0 {
+impl BoxAccounts {
+    /// Returns `None` if neither the ballots in the boxes nor the invalid ballots are reported by all stations.
+    fn new(tally: &ConstituencyCount, votes: u64) -> Result<Option<Self>, Error> {
+        if tally.count.stations == 0 {
             return Ok(Some(Self { stated: None, invalid: Some(0), not_counted: Some(0), summed: Some(0) }));
         }
-        let stated = ballot.count.account(Account::InBoxes);
-        let invalid = ballot.count.account(Account::Invalid);
+        let stated = tally.count.account(Account::InBoxes);
+        let invalid = tally.count.account(Account::Invalid);
         if stated.is_none() && invalid.is_none() {
             return Ok(None);
         }
-        // Only a referendum has ballots that are valid and not counted: where no station has the line there are none. Where
-        // some have it, those of the others are not known.
-        let has_line = ballot.count.accounts.contains_key(&Account::NotCounted);
-        let not_counted = if has_line { ballot.count.account(Account::NotCounted) } else { Some(0) };
+        // Only a referendum has valid ballots that are not counted. If no station reports them, there are none. If only
+        // some stations do, the total is unknown.
+        let has_line = tally.count.accounts.contains_key(&Account::NotCounted);
+        let not_counted = if has_line { tally.count.account(Account::NotCounted) } else { Some(0) };
         let sum = |(invalid, not_counted)| votes.checked_add(invalid)?.checked_add(not_counted);
-        let summed = invalid.zip(not_counted).map(|both| sum(both).ok_or_else(|| ballot.overflow())).transpose()?;
+        let summed =
+            invalid.zip(not_counted).map(|both| sum(both).ok_or_else(|| tally.overflow_error())).transpose()?;
         Ok(Some(Self { stated, invalid, not_counted, summed }))
     }
 
-    /// The ballots in the boxes less those without a valid vote.
-    fn less_invalid(&self) -> Option<u64> {
+    /// Returns the ballots in the boxes minus those without a valid vote.
+    fn valid_ballots(&self) -> Option<u64> {
         self.stated?.checked_sub(self.invalid?)?.checked_sub(self.not_counted?)
     }
 
-    fn taken(&self, votes: u64, citation: &Citation) -> Option<Taken> {
+    fn resolve(&self, votes: u64, citation: &Citation) -> Option<ResolvedBase> {
         if let Some(base) = self.stated {
             let step = Step::new(citation.clone(), "base-ballots").with("base", base);
-            return Some(Taken { base, step, others: self.summed.into_iter().collect() });
+            return Some(ResolvedBase { base, step, alternatives: self.summed.into_iter().collect() });
         }
         let base = self.summed?;
         let step = Step::new(citation.clone(), "base-ballots-summed")
@@ -105,72 +117,73 @@ impl Boxes {
             .with("votes", votes)
             .with("invalid", self.invalid?)
             .with("not_counted", self.not_counted?);
-        Some(Taken { base, step, others: Vec::new() })
+        Some(ResolvedBase { base, step, alternatives: Vec::new() })
     }
 }
 
-/// Decides on the base the accounts give, and flags an outcome that another reading of the accounts would change.
-pub(super) fn decide_on<'a>(
-    ballot: &Ballot,
+/// Calls `decide` with the base, and flags the outcome if an alternative base from the same accounts would change it.
+pub(super) fn decide_with_base<'a>(
+    tally: &ConstituencyCount,
     base: Base,
     citation: &Citation,
     replay: &mut Replay<'a>,
-    decide: impl Fn(u64, &mut Course, &mut Replay<'a>) -> Result<Outcome, Error>,
+    decide: impl Fn(u64, &mut Trace, &mut Replay<'a>) -> Result<Outcome, Error>,
 ) -> Result<Determination, Error> {
-    let mut course = Course::default();
-    let taken = match take(ballot, base, citation)? {
-        Ok(taken) => taken,
+    let mut trace = Trace::default();
+    let resolved = match resolve_base(tally, base, citation)? {
+        Ok(resolved) => resolved,
         Err(account) => {
-            let outcome = figure_missing(account.name(), citation, &mut course);
-            return Ok(determined(ballot, outcome, course));
+            let outcome = missing_figure_outcome(account.name(), citation, &mut trace);
+            return Ok(build_determination(tally, outcome, trace));
         }
     };
-    course.step(taken.step);
-    let outcome = decide(taken.base, &mut course, replay)?;
-    // Readings are compared before any recorded decision: a decision fits only the question of its own reading.
-    let undecided = |base| decide(base, &mut Course::default(), &mut Replay::default());
-    let mut others: Vec<u64> = taken.others.into_iter().filter(|other| *other != taken.base).collect();
-    others.dedup();
-    for other in others {
-        let (ours, theirs) = (undecided(taken.base)?, undecided(other)?);
+    trace.add_step(resolved.step);
+    let outcome = decide(resolved.base, &mut trace, replay)?;
+    // Compare the bases without recorded decisions, because a decision answers only the question raised under one base.
+    let without_decisions = |base| decide(base, &mut Trace::default(), &mut Replay::default());
+    let mut alternatives: Vec<u64> =
+        resolved.alternatives.into_iter().filter(|other| *other != resolved.base).collect();
+    alternatives.dedup();
+    for other in alternatives {
+        let (ours, theirs) = (without_decisions(resolved.base)?, without_decisions(other)?);
         if ours != theirs {
-            course.flag(
+            trace.add_flag(
                 Step::new(citation.clone(), "base-depends")
-                    .with("base", taken.base)
+                    .with("base", resolved.base)
                     .with("other_base", other)
-                    .with("outcome", word(&ours))
-                    .with("other_outcome", word(&theirs))
-                    .with("options", subjects(&ours))
-                    .with("other_options", subjects(&theirs)),
+                    .with("outcome", outcome_word(&ours))
+                    .with("other_outcome", outcome_word(&theirs))
+                    .with("options", outcome_options(&ours))
+                    .with("other_options", outcome_options(&theirs)),
             );
         }
     }
-    Ok(determined(ballot, outcome, course))
+    Ok(build_determination(tally, outcome, trace))
 }
 
-pub(super) fn determined(ballot: &Ballot, outcome: Outcome, course: Course) -> Determination {
+pub(super) fn build_determination(tally: &ConstituencyCount, outcome: Outcome, trace: Trace) -> Determination {
     Determination {
-        constituency: ballot.constituency.id.clone(),
+        constituency: tally.constituency.id.clone(),
         outcome,
-        steps: course.steps,
-        flags: course.flags,
+        steps: trace.steps,
+        flags: trace.flags,
         rounds: Vec::new(),
     }
 }
 
-fn word(outcome: &Outcome) -> Value {
+fn outcome_word(outcome: &Outcome) -> Value {
     Value::Word(format!("outcome-{}", outcome.name()))
 }
 
-/// The options that an outcome is about.
-pub(super) fn subjects(outcome: &Outcome) -> Vec<Id> {
+/// Returns the options that an outcome refers to.
+pub(super) fn outcome_options(outcome: &Outcome) -> Vec<Id> {
     match outcome {
         Outcome::Elected { elected } => elected.clone(),
         Outcome::Runoff { between } => between.clone(),
         Outcome::Seats { seats, .. } => {
             seats.iter().filter(|list| list.seats > 0).map(|list| list.option.clone()).collect()
         }
-        // The other questions are not about options, but about readings and figures.
+        // Other kinds of question refer to interpretations and figures, not to options.
         Outcome::Unresolved { question } if question.kind.is_about_options() => question.among.clone(),
         _ => Vec::new(),
     }

@@ -1,17 +1,17 @@
-//! Which provision a step obeys.
+//! Citations of the legal provisions that steps apply.
 
 use std::borrow::Cow;
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-/// An act of law.
+/// A legal act.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Act {
-    /// The Constitution of the Republic of Kazakhstan of 1995, in the wording of the day.
+    /// The 1995 Constitution of the Republic of Kazakhstan, as amended at the time of the election.
     Constitution,
-    /// The Constitution in force from 1 July 2026, whose articles have other numbers.
+    /// The Constitution in force from 1 July 2026, whose articles are numbered differently.
     #[serde(rename = "constitution-2026")]
     Constitution2026,
     /// The Constitutional Law on Elections.
@@ -22,12 +22,12 @@ pub enum Act {
     Parliament,
     /// The Constitutional Law on the Constitutional Council.
     ConstitutionalCouncil,
-    /// Not the law of Kazakhstan: the rule written out in the election's own file.
+    /// A custom rule in the election file, which is not part of the law of Kazakhstan.
     Custom,
 }
 
 impl Act {
-    /// The name used in files.
+    /// Returns the name used in files.
     pub fn name(self) -> &'static str {
         match self {
             Self::Constitution => "constitution",
@@ -41,42 +41,42 @@ impl Act {
     }
 }
 
-/// A provision: an act and, inside it, an article in the law's own numbering, such as `51(5)`.
+/// A reference to a provision: an act and an article in that act's numbering, such as `51(5)`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Citation {
     /// The act.
     pub act: Act,
-    /// The article with its paragraph in brackets; empty for [`Act::Custom`].
+    /// The article, with its paragraph in parentheses. Empty for [`Act::Custom`].
     pub article: Cow<'static, str>,
 }
 
 impl Citation {
-    /// A provision of the Constitution.
+    /// Creates a citation of the Constitution.
     pub const fn constitution(article: &'static str) -> Self {
         Self { act: Act::Constitution, article: Cow::Borrowed(article) }
     }
 
-    /// A provision of the Constitutional Law on Elections.
+    /// Creates a citation of the Constitutional Law on Elections.
     pub const fn elections(article: &'static str) -> Self {
         Self { act: Act::Elections, article: Cow::Borrowed(article) }
     }
 
-    /// A provision of the Constitutional Law on the Republican Referendum.
+    /// Creates a citation of the Constitutional Law on the Republican Referendum.
     pub const fn referendum(article: &'static str) -> Self {
         Self { act: Act::Referendum, article: Cow::Borrowed(article) }
     }
 
-    /// A provision of the Constitutional Law on the Parliament.
+    /// Creates a citation of the Constitutional Law on the Parliament.
     pub const fn parliament(article: &'static str) -> Self {
         Self { act: Act::Parliament, article: Cow::Borrowed(article) }
     }
 
-    /// A provision of the Constitutional Law on the Constitutional Council.
+    /// Creates a citation of the Constitutional Law on the Constitutional Council.
     pub const fn council(article: &'static str) -> Self {
         Self { act: Act::ConstitutionalCouncil, article: Cow::Borrowed(article) }
     }
 
-    /// The rule written out in the election's own file.
+    /// Creates a citation of the custom rule in the election file.
     pub const fn custom() -> Self {
         Self { act: Act::Custom, article: Cow::Borrowed("") }
     }

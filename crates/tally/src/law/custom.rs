@@ -1,16 +1,16 @@
-//! Contests under a rule written out in the election's file: of any country, and of local self-administration, whose elections are held
-//! by a procedure set locally (Art. 89(2)).
+//! Contests under a custom rule from the election file. These cover other countries, and local self-administration,
+//! whose election procedure is set locally (Art. 89(2)).
 
-use super::ballot::{Ballot, Course};
-use super::base::{decide_on, determined, in_boxes, subjects, take};
+use super::base::{ballots_in_boxes, build_determination, decide_with_base, outcome_options, resolve_base};
+use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{Provision, SingleList};
-use super::entitled::{entitled, entitled_since, figure_missing};
-use super::lists::Lists;
-use super::most_votes::{leading, most_votes};
-use super::national::Nation;
-use super::referendum::{adopted, enough};
+use super::electorate::{eligible_voters, eligible_voters_with_fallback, missing_figure_outcome};
+use super::lists::ListRule;
+use super::national::NationalTotals;
+use super::plurality::{elect_by_plurality, report_leaders};
+use super::referendum::{check_adoption, check_quorum};
 use super::replay::Replay;
-use super::rounds::{Before, DropOut, FirstRound, SecondRound, Then, first_round, second_round};
+use super::rounds::{Fallback, FirstRoundRule, PreviousRound, Replacement, SecondRoundRule, first_round, second_round};
 use super::{Citation, Error, ranked};
 use crate::count::Account;
 use crate::election::Role;
@@ -19,156 +19,168 @@ use crate::rules::{Base, Rule};
 use crate::share::Bar;
 use crate::text::Id;
 
-/// Decides a first round, or a contest of one round.
+/// Decides a first round or a single-round contest.
 ///
-/// Names written in are counted as one option. Where that option would win something, one of those names may, and the count does not say
-/// which: then who they are is asked for.
-pub(super) fn first(
-    ballot: &Ballot,
+/// Write-in names are counted as one option. If that option would win, one of the names might win, but the count does
+/// not show which. The outcome is then unresolved until the names are provided.
+pub(super) fn decide_first_round(
+    tally: &ConstituencyCount,
     rule: &Rule,
-    nation: Option<&Nation>,
+    nation: Option<&NationalTotals>,
     quorum: Option<Bar>,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    let determination = if_quorate(ballot, None, quorum, || by_rule(ballot, rule, nation, replay))?;
-    let written_in: Vec<Id> = ballot.with_role(Role::WriteIn).map(|place| ballot.id(place)).collect();
-    if !subjects(&determination.outcome).iter().any(|option| written_in.contains(option)) {
+    let determination = decide_with_quorum(tally, None, quorum, || apply_rule(tally, rule, nation, replay))?;
+    let write_ins: Vec<Id> = tally.with_role(Role::WriteIn).map(|index| tally.id(index)).collect();
+    if !outcome_options(&determination.outcome).iter().any(|option| write_ins.contains(option)) {
         return Ok(determination);
     }
-    let mut course = Course::default();
-    let outcome = figure_missing("written_in", &Citation::custom(), &mut course);
-    Ok(determined(ballot, outcome, course))
+    let mut trace = Trace::default();
+    let outcome = missing_figure_outcome("written_in", &Citation::custom(), &mut trace);
+    Ok(build_determination(tally, outcome, trace))
 }
 
-/// Decides the vote if enough voters cast a ballot, valid or not. A runoff has the voters of its `first` round unless
-/// it states others.
-fn if_quorate(
-    ballot: &Ballot,
-    first: Option<&Ballot>,
+/// Calls `decide` if enough voters cast a ballot, valid or not. A runoff uses the electorate of its `first` round
+/// unless it specifies another.
+fn decide_with_quorum(
+    tally: &ConstituencyCount,
+    first: Option<&ConstituencyCount>,
     quorum: Option<Bar>,
     decide: impl FnOnce() -> Result<Determination, Error>,
 ) -> Result<Determination, Error> {
     let Some(quorum) = quorum else { return decide() };
-    let (citation, mut course) = (Citation::custom(), Course::default());
-    let outcome = match (entitled_since(ballot, first, &citation, &mut course), in_boxes(ballot, &citation)?) {
-        (Err(open), _) => open,
-        (_, None) => figure_missing(Account::InBoxes.name(), &citation, &mut course),
-        (Ok(entitled), Some(cast)) if enough(cast, entitled, quorum, &citation, &mut course) => {
-            let mut determination = decide()?;
-            determination.steps.splice(..0, course.steps);
-            determination.flags.splice(..0, course.flags);
-            return Ok(determination);
-        }
-        _ => Outcome::NotValid,
-    };
-    Ok(determined(ballot, outcome, course))
+    let (citation, mut trace) = (Citation::custom(), Trace::default());
+    let outcome =
+        match (eligible_voters_with_fallback(tally, first, &citation, &mut trace), ballots_in_boxes(tally, &citation)?)
+        {
+            (Err(unresolved), _) => unresolved,
+            (_, None) => missing_figure_outcome(Account::InBoxes.name(), &citation, &mut trace),
+            (Ok(entitled), Some(cast)) if check_quorum(cast, entitled, quorum, &citation, &mut trace) => {
+                let mut determination = decide()?;
+                determination.steps.splice(..0, trace.steps);
+                determination.flags.splice(..0, trace.flags);
+                return Ok(determination);
+            }
+            _ => Outcome::NotValid,
+        };
+    Ok(build_determination(tally, outcome, trace))
 }
 
-fn by_rule(ballot: &Ballot, rule: &Rule, nation: Option<&Nation>, replay: &mut Replay) -> Result<Determination, Error> {
+fn apply_rule(
+    tally: &ConstituencyCount,
+    rule: &Rule,
+    nation: Option<&NationalTotals>,
+    replay: &mut Replay,
+) -> Result<Determination, Error> {
     match rule {
         Rule::Count => {
-            ballot.must_have_contenders()?;
-            let mut course = Course::default();
-            let outcome = leading(ballot, &Citation::custom(), &mut course);
-            Ok(determined(ballot, outcome, course))
+            tally.validate_contenders()?;
+            let mut trace = Trace::default();
+            let outcome = report_leaders(tally, &Citation::custom(), &mut trace);
+            Ok(build_determination(tally, outcome, trace))
         }
-        Rule::Majority { bar, base, runoff } => {
-            ballot.must_have_contenders()?;
-            ballot.must_have_seats(1)?;
-            let then = if *runoff { Then::Runoff } else { Then::Nothing };
-            let rule = FirstRound { bar: *bar, elects: Citation::custom(), then, put_off: None };
-            decide_on(ballot, *base, &Citation::custom(), replay, |base, course, replay| {
-                first_round(ballot, base, &rule, course, replay)
+        Rule::Majority { bar: threshold, base, runoff } => {
+            tally.validate_contenders()?;
+            tally.validate_seats(1)?;
+            let fallback = if *runoff { Fallback::Runoff } else { Fallback::NoRunoff };
+            let rule =
+                FirstRoundRule { threshold: *threshold, citation: Citation::custom(), fallback, postponement: None };
+            decide_with_base(tally, *base, &Citation::custom(), replay, |base, trace, replay| {
+                first_round(tally, base, &rule, trace, replay)
             })
         }
         Rule::Plurality { seats } => {
-            ballot.must_have_contenders()?;
-            let seats = ballot.constituency.seats.unwrap_or(*seats);
-            let mut course = Course::default();
-            let outcome = most_votes(ballot, seats, &Citation::custom(), &mut course, replay)?;
-            Ok(determined(ballot, outcome, course))
+            tally.validate_contenders()?;
+            let seats = tally.constituency.seats.unwrap_or(*seats);
+            let mut trace = Trace::default();
+            let outcome = elect_by_plurality(tally, seats, &Citation::custom(), &mut trace, replay)?;
+            Ok(build_determination(tally, outcome, trace))
         }
-        Rule::PartyList { seats, bar, base, method } => {
-            ballot.must_have_contenders()?;
-            let rule = Lists {
-                seats: Provision::custom(ballot.constituency.seats.unwrap_or(*seats)),
-                bar: bar.map(Provision::custom),
+        Rule::PartyList { seats, bar: threshold, base, method } => {
+            tally.validate_contenders()?;
+            let rule = ListRule {
+                seats: Provision::custom(tally.constituency.seats.unwrap_or(*seats)),
+                threshold: threshold.map(Provision::custom),
                 method: *method,
                 single: Provision::custom(SingleList::AllSeats),
                 by_registration: false,
-                distributes: Citation::custom(),
+                citation: Citation::custom(),
             };
             match nation {
-                Some(nation) => by_national_threshold(ballot, &rule, *base, nation, replay),
-                None => decide_on(ballot, *base, &Citation::custom(), replay, |base, course, replay| {
-                    rule.distribute(ballot, base, course, replay)
+                Some(nation) => decide_with_national_threshold(tally, &rule, *base, nation, replay),
+                None => decide_with_base(tally, *base, &Citation::custom(), replay, |base, trace, replay| {
+                    rule.distribute(tally, base, trace, replay)
                 }),
             }
         }
-        Rule::Question { quorum, bar, base } => {
-            ballot.must_be_a_question()?;
-            question(ballot, (*quorum, *bar, *base), replay)
+        Rule::Question { quorum, bar: threshold, base } => {
+            tally.validate_question()?;
+            decide_question(tally, (*quorum, *threshold, *base), replay)
         }
         Rule::InstantRunoff { .. } | Rule::Stv { .. } => {
-            let unknown = || Error::RoundUnknown { contest: ballot.contest.id.clone() };
-            ranked::decide(ballot, ballot.contest.ranked_method(ballot.constituency).ok_or_else(unknown)?, replay)
+            let unknown = || Error::RoundUnknown { contest: tally.contest.id.clone() };
+            ranked::decide(tally, tally.contest.ranked_method(tally.constituency).ok_or_else(unknown)?, replay)
         }
     }
 }
 
-/// Distributes the seats of a constituency among the lists that clear their threshold in the nation.
-fn by_national_threshold(
-    ballot: &Ballot,
-    rule: &Lists,
+/// Distributes the seats of a constituency among the lists that meet their threshold nationally.
+fn decide_with_national_threshold(
+    tally: &ConstituencyCount,
+    rule: &ListRule,
     base: Base,
-    nation: &Nation,
+    nation: &NationalTotals,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
     let citation = Citation::custom();
-    let mut determination = decide_on(&nation.accounts(ballot), base, &citation, replay, |base, course, replay| {
-        course.step(Step::new(citation.clone(), "nation-base").with("base", base));
-        rule.distribute_among(ballot, base, Some(nation), course, replay)
-    })?;
-    // The first step states the base of a constituency's own shares.
-    if let (Some(first), Ok(own)) = (determination.steps.first_mut(), take(ballot, base, &citation)?)
+    let mut determination =
+        decide_with_base(&nation.base_count(tally), base, &citation, replay, |base, trace, replay| {
+            trace.add_step(Step::new(citation.clone(), "nation-base").with("base", base));
+            rule.distribute_among(tally, base, Some(nation), trace, replay)
+        })?;
+    // The first step must record the constituency's base, not the national one.
+    if let (Some(first), Ok(local)) = (determination.steps.first_mut(), resolve_base(tally, base, &citation)?)
         && first.key.starts_with("base-")
     {
-        *first = own.step;
+        *first = local.step;
     }
     Ok(determination)
 }
 
-fn question(
-    ballot: &Ballot,
-    (quorum, bar, base): (Option<Bar>, Bar, Base),
+fn decide_question(
+    tally: &ConstituencyCount,
+    (quorum, threshold, base): (Option<Bar>, Bar, Base),
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
     let citation = Citation::custom();
-    decide_on(ballot, base, &citation, replay, |base, course, _| {
+    decide_with_base(tally, base, &citation, replay, |base, trace, _| {
         if let Some(quorum) = quorum {
-            let entitled = match entitled(ballot, &citation, course) {
+            let entitled = match eligible_voters(tally, &citation, trace) {
                 Ok(entitled) => entitled,
-                Err(open) => return Ok(open),
+                Err(unresolved) => return Ok(unresolved),
             };
-            if !enough(base, entitled, quorum, &citation, course) {
+            if !check_quorum(base, entitled, quorum, &citation, trace) {
                 return Ok(Outcome::NotValid);
             }
         }
-        let adopted = adopted(ballot, base, bar, &citation, course);
+        let adopted = check_adoption(tally, base, threshold, &citation, trace);
         Ok(if adopted { Outcome::Adopted } else { Outcome::NotAdopted })
     })
 }
 
-/// Decides a second round; equal votes are a question, as no law says what follows.
-pub(super) fn second(
-    ballot: &Ballot,
-    before: Option<&Before>,
+/// Decides a second round. A tie is left unresolved, because no law specifies what follows.
+pub(super) fn decide_second_round(
+    tally: &ConstituencyCount,
+    previous: Option<&PreviousRound>,
     quorum: Option<Bar>,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    let rule =
-        SecondRound { elects: Citation::custom(), drop_out: DropOut::NextByVotes(Citation::custom()), repeats: None };
-    let is_called = before.is_none_or(|before| matches!(before.determination.outcome, Outcome::Runoff { .. }));
-    let first = before.map(|before| &before.ballot);
-    if_quorate(ballot, first, quorum.filter(|_| is_called), || second_round(ballot, before, &rule, replay))
+    let rule = SecondRoundRule {
+        citation: Citation::custom(),
+        replacement: Replacement::NextByVotes(Citation::custom()),
+        repeat_election: None,
+    };
+    let is_called = previous.is_none_or(|previous| matches!(previous.determination.outcome, Outcome::Runoff { .. }));
+    let first = previous.map(|previous| &previous.tally);
+    decide_with_quorum(tally, first, quorum.filter(|_| is_called), || second_round(tally, previous, &rule, replay))
 }

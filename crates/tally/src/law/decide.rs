@@ -1,19 +1,19 @@
-//! The one way from the count of an election to its outcomes.
+//! The entry points that decide an election from its count.
 //!
-//! A first round is decided before the second that follows it, whatever their order in the election; each constituency is decided
-//! apart from all others, except for a national threshold. What the commission recorded is replayed where it answers a
-//! question asked, and refused where not.
+//! A first round is decided before its second round, whatever their order in the election. Constituencies are decided
+//! independently, unless there is a national threshold. A recorded decision is applied if it answers an open question,
+//! and rejected otherwise.
 
 use serde::{Deserialize, Serialize};
 
-use super::ballot::{Ballot, Course};
-use super::base::determined;
+use super::base::build_determination;
+use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{ConstituencyRule, Known, MaslikhatSeats, Provision};
-use super::entitled::figure_missing;
-use super::national::Nation;
+use super::electorate::missing_figure_outcome;
+use super::national::NationalTotals;
 use super::referendum::Regions;
-use super::replay::{Replay, not_asked};
-use super::rounds::{Before, pair_on};
+use super::replay::{Replay, unused_decision_error};
+use super::rounds::{PreviousRound, pair_from_ballot};
 use super::{Citation, Edition, Error, custom, majilis, maslikhat, others, president, referendum, senate};
 use crate::count::ContestSums;
 use crate::election::{Constituency, Contest, ContestKind, Election, Region, Role, Round};
@@ -21,34 +21,42 @@ use crate::outcome::{Determination, Outcome, RecordedDecision, Step};
 use crate::rules::{ListSettings, Rule};
 use crate::text::Id;
 
-/// One contest with all that its decision needs.
+/// A contest with all the inputs needed to decide it.
 #[derive(Clone, Copy, Debug)]
 pub struct Case<'a> {
     /// The contest.
     pub contest: &'a Contest,
-    /// Its sums.
+    /// The sums of the contest.
     pub sums: &'a ContestSums,
-    /// For a second round: the first, its sums and what came of it.
+    /// For a second round, the first round with its sums and determinations.
     pub first_round: Option<(&'a Contest, &'a ContestSums, &'a [Determination])>,
-    /// The regions of the election; empty where the election does not name them.
+    /// The regions of the election. Empty if the election does not list them.
     pub regions: &'a [Region],
-    /// The recorded decisions; those of other contests are passed over.
+    /// The recorded decisions. Decisions for other contests are ignored.
     pub decisions: &'a [RecordedDecision],
 }
 
-/// What the law makes of one contest.
+/// The result of one contest.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ContestResult {
     /// The contest.
     pub contest: Id,
-    /// One determination a constituency, in the contest's order.
+    /// One determination for each constituency, in the contest's order.
     pub determinations: Vec<Determination>,
 }
 
 /// Decides every contest of an election, in the election's order.
 ///
-/// `sums` hold one entry a contest, in any order. Every recorded decision must answer a question that one of the contests asks.
+/// `sums` must contain one entry for each contest, in any order. Every recorded decision must answer a question raised
+/// by one of the contests.
+///
+/// # Errors
+///
+/// Returns an error if a contest has no sums, a second round's first round is missing, a decision refers to an unknown
+/// contest, or [`decide()`] fails for any contest.
+///
+/// # Examples
 ///
 /// ```
 /// use saylau_tally::count::{Account, ContestCount, Count, StationCount};
@@ -58,7 +66,14 @@ pub struct ContestResult {
 /// use saylau_tally::text::{Id, Text};
 ///
 /// let option = |id: &str, role| {
-///     Ok::<_, saylau_tally::text::IdError>(BallotOption { id: Id::new(id)?, name: Text::same(id), role, registered: None, candidates: None, party: None })
+///     Ok::<_, saylau_tally::text::IdError>(BallotOption {
+///         id: Id::new(id)?,
+///         name: Text::same(id),
+///         role,
+///         registered: None,
+///         candidates: None,
+///         party: None,
+///     })
 /// };
 /// let nation = Constituency {
 ///     id: Id::nation(),
@@ -93,7 +108,7 @@ pub struct ContestResult {
 ///     parties: vec![],
 ///     contests: vec![contest],
 /// };
-/// // No edition was in force on that day yet, so one is named.
+/// // No edition was in force on that day yet, so select one by name.
 /// let edition = Edition::named("1998").ok_or("no such edition")?;
 /// let results = decide_election(&election, &[count.sums()?], &[], edition)?;
 /// assert_eq!(results[0].determinations[0].outcome, Outcome::Adopted);
@@ -105,23 +120,23 @@ pub fn decide_election(
     decisions: &[RecordedDecision],
     edition: &Edition,
 ) -> Result<Vec<ContestResult>, Error> {
-    let sums_of = |contest: &Id| {
+    let find_sums = |contest: &Id| {
         let found = sums.iter().find(|sums| &sums.contest == contest);
         found.ok_or_else(|| Error::SumsMissing { contest: contest.clone() })
     };
     if election.part.is_some() {
-        let figures = |contest: &Contest| figures(contest, sums_of(&contest.id)?);
+        let figures = |contest: &Contest| partial_result(contest, find_sums(&contest.id)?);
         return match decisions.first() {
-            Some(stray) => Err(not_asked(stray)),
+            Some(unused) => Err(unused_decision_error(unused)),
             None => election.contests.iter().map(figures).collect(),
         };
     }
     let mut decided: Vec<Option<Vec<Determination>>> = vec![None; election.contests.len()];
     let is_first = |contest: &Contest| contest.round == Round::First;
-    let order = (0..election.contests.len()).filter(|&place| is_first(&election.contests[place]));
-    let order = order.chain((0..election.contests.len()).filter(|&place| !is_first(&election.contests[place])));
-    for place in order {
-        let contest = &election.contests[place];
+    let order = (0..election.contests.len()).filter(|&index| is_first(&election.contests[index]));
+    let order = order.chain((0..election.contests.len()).filter(|&index| !is_first(&election.contests[index])));
+    for index in order {
+        let contest = &election.contests[index];
         let first_round = match contest.first_round() {
             None => None,
             Some(follows) => {
@@ -129,18 +144,18 @@ pub fn decide_election(
                 let earlier = first.and_then(|first| Some((&election.contests[first], decided[first].as_deref()?)));
                 let missing = || Error::FirstRoundMissing { contest: contest.id.clone(), follows: follows.clone() };
                 let (first, determinations) = earlier.ok_or_else(missing)?;
-                Some((first, sums_of(&first.id)?, determinations))
+                Some((first, find_sums(&first.id)?, determinations))
             }
         };
-        let case = Case { contest, sums: sums_of(&contest.id)?, first_round, regions: &election.regions, decisions };
+        let case = Case { contest, sums: find_sums(&contest.id)?, first_round, regions: &election.regions, decisions };
         let mut determinations = decide(case, edition)?;
         if let Some(first) = determinations.first_mut() {
-            maslikhat::flag_without_lists(&election.contests, edition, place, &mut first.flags);
+            maslikhat::flag_without_lists(&election.contests, edition, index, &mut first.flags);
         }
-        decided[place] = Some(determinations);
+        decided[index] = Some(determinations);
     }
-    if let Some(stray) = decisions.iter().find(|decision| election.contest(&decision.contest).is_none()) {
-        return Err(not_asked(stray));
+    if let Some(unused) = decisions.iter().find(|decision| election.contest(&decision.contest).is_none()) {
+        return Err(unused_decision_error(unused));
     }
     let results = election.contests.iter().zip(decided);
     Ok(results
@@ -151,139 +166,170 @@ pub fn decide_election(
         .collect())
 }
 
-/// What the stations of a part of the election give: figures that fit the ballot papers, and no outcome.
-fn figures(contest: &Contest, sums: &ContestSums) -> Result<ContestResult, Error> {
-    let of = |constituency| {
-        let mut course = Course::default();
-        course.step(Step::new(Citation::custom(), "part-of-an-election"));
-        Ok(determined(&Ballot::new(contest, constituency, sums, &ListSettings::new())?, Outcome::Figures, course))
+/// Returns the result of a contest in a partial election. The sums are validated against the ballot papers, but nothing
+/// is decided.
+fn partial_result(contest: &Contest, sums: &ContestSums) -> Result<ContestResult, Error> {
+    let determine = |constituency| {
+        let mut trace = Trace::default();
+        trace.add_step(Step::new(Citation::custom(), "part-of-an-election"));
+        Ok(build_determination(
+            &ConstituencyCount::new(contest, constituency, sums, &ListSettings::new())?,
+            Outcome::Figures,
+            trace,
+        ))
     };
-    let determinations = contest.constituencies.iter().map(of).collect::<Result<_, Error>>()?;
+    let determinations = contest.constituencies.iter().map(determine).collect::<Result<_, Error>>()?;
     Ok(ContestResult { contest: contest.id.clone(), determinations })
 }
 
-/// Decides one contest: one determination a constituency, in the contest's order.
+/// Decides one contest and returns one determination for each constituency, in the contest's order.
 ///
-/// Every recorded decision for the contest must answer a question asked.
+/// # Errors
+///
+/// Returns an error if:
+///
+/// - the edition has no rule for the contest's kind or round;
+/// - the constituencies, options, seats or sums do not match the rule;
+/// - a second round is inconsistent with its first round;
+/// - a recorded decision for the contest does not answer an open question; or
+/// - the arithmetic overflows.
 pub fn decide(case: Case, edition: &Edition) -> Result<Vec<Determination>, Error> {
     let contest = case.contest;
-    must_be_known(contest, edition)?;
-    must_fit_constituencies(contest)?;
-    let known = |id: &Id| contest.constituency(id).is_some();
-    let stray = case.decisions.iter().find(|decision| decision.contest == contest.id && !known(&decision.constituency));
-    if let Some(stray) = stray {
-        return Err(not_asked(stray));
+    validate_kind(contest, edition)?;
+    validate_constituencies(contest)?;
+    let is_known = |id: &Id| contest.constituency(id).is_some();
+    let unused =
+        case.decisions.iter().find(|decision| decision.contest == contest.id && !is_known(&decision.constituency));
+    if let Some(unused) = unused {
+        return Err(unused_decision_error(unused));
     }
-    must_know_dropped_out(contest)?;
+    validate_dropped_out(contest)?;
     let settings = edition.list_settings(contest);
-    let nation =
-        edition.has_national_threshold(contest).then(|| Nation::new(contest, case.sums, settings)).transpose()?;
+    let nation = edition
+        .has_national_threshold(contest)
+        .then(|| NationalTotals::new(contest, case.sums, settings))
+        .transpose()?;
     let mut determinations = Vec::with_capacity(contest.constituencies.len());
     for constituency in &contest.constituencies {
-        let ballot = Ballot::new(contest, constituency, case.sums, settings)?;
+        let tally = ConstituencyCount::new(contest, constituency, case.sums, settings)?;
         let mut replay = Replay::new(case.decisions, &contest.id, &constituency.id);
         let mut determination = match &contest.round {
-            _ if contest.ranked => not_by_first_preferences(&ballot),
-            Round::First => first_round(&ballot, &case, nation.as_ref(), edition, &mut replay)?,
-            Round::Second { .. } => second_round(&ballot, &case, edition, &mut replay)?,
+            _ if contest.ranked => unresolved_ranked_contest(&tally),
+            Round::First => first_round(&tally, &case, nation.as_ref(), edition, &mut replay)?,
+            Round::Second { .. } => second_round(&tally, &case, edition, &mut replay)?,
         };
-        replay.must_be_used_up()?;
-        flag_unforeseen(&ballot, edition, &mut determination);
-        others::explain(&ballot, &mut determination);
+        replay.ensure_all_used()?;
+        flag_unexpected_options(&tally, edition, &mut determination);
+        others::record_steps(&tally, &mut determination);
         determinations.push(determination);
     }
     Ok(determinations)
 }
 
-/// Ranked ballots are counted by their first preferences; whom the others elect is not known.
-fn not_by_first_preferences(ballot: &Ballot) -> Determination {
-    let mut course = Course::default();
-    let outcome = figure_missing("preferences", &Citation::custom(), &mut course);
-    determined(ballot, outcome, course)
+/// Leaves a ranked contest unresolved, because only its first preferences were counted.
+fn unresolved_ranked_contest(tally: &ConstituencyCount) -> Determination {
+    let mut trace = Trace::default();
+    let outcome = missing_figure_outcome("preferences", &Citation::custom(), &mut trace);
+    build_determination(tally, outcome, trace)
 }
 
 fn first_round(
-    ballot: &Ballot,
+    tally: &ConstituencyCount,
     case: &Case,
-    nation: Option<&Nation>,
+    nation: Option<&NationalTotals>,
     edition: &Edition,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    match &ballot.contest.kind {
-        ContestKind::Custom(rule) => return custom::first(ballot, rule, nation, edition.own_quorum(), replay),
-        ContestKind::Referendum { .. } => ballot.must_be_a_question()?,
-        _ => ballot.must_have_contenders()?,
+    match &tally.contest.kind {
+        ContestKind::Custom(rule) => {
+            return custom::decide_first_round(tally, rule, nation, edition.custom_quorum(), replay);
+        }
+        ContestKind::Referendum { .. } => tally.validate_question()?,
+        _ => tally.validate_contenders()?,
     }
-    match &ballot.contest.kind {
+    match &tally.contest.kind {
         ContestKind::President => {
-            ballot.must_have_seats(1)?;
-            president::first(ballot, edition, replay)
+            tally.validate_seats(1)?;
+            president::decide_first_round(tally, edition, replay)
         }
         ContestKind::MajilisList => {
-            ballot.must_have_seats(edition.list_seats().value)?;
-            majilis::lists(ballot, edition, replay)
+            tally.validate_seats(edition.list_seats().value)?;
+            majilis::decide_lists(tally, edition, replay)
         }
         ContestKind::MajilisConstituency => {
-            ballot.must_have_seats(1)?;
+            tally.validate_seats(1)?;
             match edition.constituency_rule().value {
-                ConstituencyRule::Majority => majilis::first(ballot, edition, replay),
-                ConstituencyRule::Plurality | ConstituencyRule::None => majilis::plurality(ballot, edition, replay),
+                ConstituencyRule::Majority => majilis::decide_first_round(tally, edition, replay),
+                ConstituencyRule::Plurality | ConstituencyRule::None => {
+                    majilis::decide_plurality(tally, edition, replay)
+                }
             }
         }
         ContestKind::Senate => {
-            ballot.must_have_seats(1)?;
-            senate::first(ballot, edition, replay)
+            tally.validate_seats(1)?;
+            senate::decide_first_round(tally, edition, replay)
         }
-        ContestKind::Maslikhat { level, by } => maslikhat::first(ballot, (*level, *by), edition, replay),
+        ContestKind::Maslikhat { level, by } => maslikhat::decide_first_round(tally, (*level, *by), edition, replay),
         ContestKind::Referendum { amends_constitution, announced_regions } => {
             let regions = Regions {
                 sums: case.sums,
-                named: case.regions,
+                listed: case.regions,
                 amends_constitution: *amends_constitution,
                 announced: announced_regions.as_ref(),
             };
-            referendum::decide(ballot, &regions, edition, replay)
+            referendum::decide(tally, &regions, edition, replay)
         }
-        ContestKind::Custom(rule) => custom::first(ballot, rule, nation, edition.own_quorum(), replay),
+        ContestKind::Custom(rule) => custom::decide_first_round(tally, rule, nation, edition.custom_quorum(), replay),
     }
 }
 
-fn second_round(ballot: &Ballot, case: &Case, edition: &Edition, replay: &mut Replay) -> Result<Determination, Error> {
-    ballot.must_have_contenders()?;
-    ballot.must_have_seats(1)?;
-    let before = before(ballot, case, edition)?;
-    let before = before.as_ref();
-    let mut determination = match &ballot.contest.kind {
-        ContestKind::President => president::second(ballot, before, edition, replay),
-        ContestKind::MajilisConstituency => majilis::second(ballot, before, edition, replay),
-        ContestKind::Senate => senate::second(ballot, before, edition, replay),
-        ContestKind::Maslikhat { .. } => maslikhat::second(ballot, before, edition, replay),
-        _ => custom::second(ballot, before, edition.own_quorum(), replay),
+fn second_round(
+    tally: &ConstituencyCount,
+    case: &Case,
+    edition: &Edition,
+    replay: &mut Replay,
+) -> Result<Determination, Error> {
+    tally.validate_contenders()?;
+    tally.validate_seats(1)?;
+    let previous = previous_round(tally, case, edition)?;
+    let previous = previous.as_ref();
+    let mut determination = match &tally.contest.kind {
+        ContestKind::President => president::decide_second_round(tally, previous, edition, replay),
+        ContestKind::MajilisConstituency => majilis::decide_second_round(tally, previous, edition, replay),
+        ContestKind::Senate => senate::decide_second_round(tally, previous, edition, replay),
+        ContestKind::Maslikhat { .. } => maslikhat::decide_second_round(tally, previous, edition, replay),
+        _ => custom::decide_second_round(tally, previous, edition.custom_quorum(), replay),
     }?;
     let pair = determination.steps.iter().find(|step| step.key == "second-round-pair");
-    if let (None, Some(step)) = (before, pair.or(determination.steps.last())) {
+    if let (None, Some(step)) = (previous, pair.or(determination.steps.last())) {
         determination.flags.push(Step::new(step.citation.clone(), "first-round-not-given"));
     }
     Ok(determination)
 }
 
-/// Whether a second round is of the same kind as the first. It need not say again of which level a maslikhat is, nor how its seats are filled.
-fn same_kind(first: &ContestKind, second: &ContestKind) -> bool {
+/// Returns `true` if a second round is of the same kind as the first. A maslikhat's second round need not repeat the
+/// level or how the seats are filled.
+fn is_same_kind(first: &ContestKind, second: &ContestKind) -> bool {
     matches!((first, second), (ContestKind::Maslikhat { .. }, ContestKind::Maslikhat { .. })) || first == second
 }
 
-/// The first round of the ballot's constituency; nothing where it is not at hand, and the ballot paper alone says who the two are.
-fn before<'a>(ballot: &Ballot<'a>, case: &Case<'a>, edition: &'a Edition) -> Result<Option<Before<'a>>, Error> {
-    let (contest, constituency) = (ballot.contest, ballot.constituency);
+/// Returns the first round of the same constituency. Returns `None` if it is not available, in which case the ballot
+/// paper alone identifies the two candidates.
+fn previous_round<'a>(
+    tally: &ConstituencyCount<'a>,
+    case: &Case<'a>,
+    edition: &'a Edition,
+) -> Result<Option<PreviousRound<'a>>, Error> {
+    let (contest, constituency) = (tally.contest, tally.constituency);
     let Round::Second { follows, dropped_out } = &contest.round else {
         return Err(Error::RoundUnknown { contest: contest.id.clone() });
     };
     if contest.first_round().is_none() && dropped_out.is_empty() {
-        return pair_on(ballot).map(|_| None);
+        return pair_from_ballot(tally).map(|_| None);
     }
     let missing = || Error::FirstRoundMissing { contest: contest.id.clone(), follows: follows.clone() };
     let (first, sums, determinations) = case.first_round.ok_or_else(missing)?;
-    if &first.id != follows || !same_kind(&first.kind, &contest.kind) || first.round != Round::First {
+    if &first.id != follows || !is_same_kind(&first.kind, &contest.kind) || first.round != Round::First {
         return Err(missing());
     }
     let not_called = || {
@@ -292,24 +338,24 @@ fn before<'a>(ballot: &Ballot<'a>, case: &Case<'a>, edition: &'a Edition) -> Res
     };
     let first_constituency = first.constituency(&constituency.id).ok_or_else(not_called)?;
     let determination = determinations.iter().find(|earlier| earlier.constituency == constituency.id);
-    Ok(Some(Before {
-        ballot: Ballot::new(first, first_constituency, sums, edition.list_settings(first))?,
+    Ok(Some(PreviousRound {
+        tally: ConstituencyCount::new(first, first_constituency, sums, edition.list_settings(first))?,
         determination: determination.ok_or_else(not_called)?,
         dropped_out: dropped_out
             .iter()
-            .filter(|out| out.constituency == constituency.id)
-            .map(|out| &out.option)
+            .filter(|withdrawal| withdrawal.constituency == constituency.id)
+            .map(|withdrawal| &withdrawal.option)
             .collect(),
     }))
 }
 
-/// Whether the edition has a rule for the contest's kind and round.
-fn must_be_known(contest: &Contest, edition: &Edition) -> Result<(), Error> {
+/// Returns an error if the edition has no rule for the contest's kind and round.
+fn validate_kind(contest: &Contest, edition: &Edition) -> Result<(), Error> {
     let unknown = |kind, at: &Citation, missing: &str| {
         let (contest, edition) = (contest.id.clone(), edition.name().to_owned());
         Err(Error::KindUnknown { contest, kind, edition, at: at.clone(), missing: missing.to_owned() })
     };
-    let rounds = match &contest.kind {
+    let allows_runoff = match &contest.kind {
         ContestKind::President => true,
         ContestKind::MajilisList => false,
         ContestKind::MajilisConstituency => {
@@ -326,7 +372,7 @@ fn must_be_known(contest: &Contest, edition: &Edition) -> Result<(), Error> {
             }
             true
         }
-        // Before 2004 a commission may have ruled that more than half of the votes elect, and else a second round.
+        // Before 2004, a commission may have ruled that a majority is required, with a second round otherwise.
         ContestKind::Maslikhat { .. } => {
             edition.maslikhat_repeat_voting().value || edition.maslikhat_seats().value == MaslikhatSeats::NotAtHand
         }
@@ -339,27 +385,27 @@ fn must_be_known(contest: &Contest, edition: &Edition) -> Result<(), Error> {
         }
         ContestKind::Custom(rule) => matches!(rule, Rule::Majority { runoff: true, .. }),
     };
-    if contest.round != Round::First && !rounds {
+    if contest.round != Round::First && !allows_runoff {
         return Err(Error::RoundUnknown { contest: contest.id.clone() });
     }
     Ok(())
 }
 
-/// Nobody drops out of a constituency that is not in the second round.
-fn must_know_dropped_out(contest: &Contest) -> Result<(), Error> {
+/// Returns an error if a candidate drops out of a constituency that has no second round.
+fn validate_dropped_out(contest: &Contest) -> Result<(), Error> {
     let Round::Second { dropped_out, .. } = &contest.round else { return Ok(()) };
-    match dropped_out.iter().find(|out| contest.constituency(&out.constituency).is_none()) {
-        Some(out) => Err(Error::DropOutUnknown {
+    match dropped_out.iter().find(|withdrawal| contest.constituency(&withdrawal.constituency).is_none()) {
+        Some(withdrawal) => Err(Error::DropOutUnknown {
             contest: contest.id.clone(),
-            constituency: out.constituency.clone(),
-            option: out.option.clone(),
+            constituency: withdrawal.constituency.clone(),
+            option: withdrawal.option.clone(),
         }),
         None => Ok(()),
     }
 }
 
-/// The President, party lists and referendums are voted on by the whole nation (Law on Elections, Art. 21).
-fn must_fit_constituencies(contest: &Contest) -> Result<(), Error> {
+/// Checks that presidential, party-list and referendum contests are nationwide (Law on Elections, Art. 21).
+fn validate_constituencies(contest: &Contest) -> Result<(), Error> {
     let national =
         matches!(contest.kind, ContestKind::President | ContestKind::MajilisList | ContestKind::Referendum { .. });
     let is_nation = |constituency: &Constituency| constituency.id == Id::nation();
@@ -369,22 +415,22 @@ fn must_fit_constituencies(contest: &Contest) -> Result<(), Error> {
     Ok(())
 }
 
-/// What stands on a ballot paper and the law does not foresee is counted as it stands, and said: a line against all where the edition has
-/// none, and a candidate who dropped out.
-fn flag_unforeseen(ballot: &Ballot, edition: &Edition, determination: &mut Determination) {
+/// Flags options that the law does not provide for: "against all" in an edition without it, and withdrawn candidates.
+/// Their votes are still counted.
+fn flag_unexpected_options(tally: &ConstituencyCount, edition: &Edition, determination: &mut Determination) {
     let Some(citation) = determination.steps.first().map(|step| step.citation.clone()) else { return };
-    let custom = matches!(ballot.contest.kind, ContestKind::Custom(_));
-    if !custom && !edition.against_all() && ballot.with_role(Role::AgainstAll).next().is_some() {
+    let custom = matches!(tally.contest.kind, ContestKind::Custom(_));
+    if !custom && !edition.against_all() && tally.with_role(Role::AgainstAll).next().is_some() {
         determination.flags.push(Step::new(citation.clone(), "against-all-unforeseen"));
     }
-    for option in ballot.with_role(Role::Withdrawn) {
-        if ballot.contest.ranked_reading().is_some() {
+    for option in tally.with_role(Role::Withdrawn) {
+        if tally.contest.ranked_reading().is_some() {
             determination
                 .flags
-                .push(Step::new(citation.clone(), "withdrawn-passed-over").with("option", ballot.id(option)));
+                .push(Step::new(citation.clone(), "withdrawn-passed-over").with("option", tally.id(option)));
             continue;
         }
-        let step = Step::new(citation.clone(), "withdrawn-on-ballot").with("option", ballot.id(option));
-        determination.flags.push(step.with("votes", ballot.votes_of(option)));
+        let step = Step::new(citation.clone(), "withdrawn-on-ballot").with("option", tally.id(option));
+        determination.flags.push(step.with("votes", tally.votes_for(option)));
     }
 }

@@ -1,8 +1,8 @@
-//! The editions of the law: which value every parameter had on which day, and where that stands.
+//! Editions of the law: the value of every parameter on any day, with its citation.
 //!
-//! The values are data (`parameters/*.toml`), each with its date and source, so that a lawyer can check them without reading
-//! code. An edition is the time between two days on which any of them changed. An election is decided by the edition in force
-//! on its day, unless another is named.
+//! The values are stored as data (`parameters/*.toml`), each with its date and source, so that a lawyer can check them
+//! without reading code. A new edition begins whenever any value changes. An election is decided under the edition in
+//! force on election day, unless another edition is selected.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -19,7 +19,7 @@ use crate::rules::{Base, ListSettings, Rule};
 use crate::share::{Bar, Ratio};
 use crate::text::Id;
 
-/// The law as it stood from one day until the next edition.
+/// The law in force from a given day until the next edition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Edition {
     name: String,
@@ -30,37 +30,37 @@ pub struct Edition {
     lists: BTreeMap<Id, ListSettings>,
 }
 
-/// One parameter in force.
+/// A parameter of an edition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Parameter {
-    /// Its key, such as `list-seats`.
+    /// The key, such as `list-seats`.
     pub key: String,
-    /// Its value as the data file has it: a number, a word, a percentage or a fraction.
+    /// The value as written in the data file: a number, word, percentage or fraction.
     pub value: String,
-    /// Since when it has this value.
+    /// The day on which the value came into force.
     pub from: Date,
-    /// Where the value stands.
+    /// The provision that sets the value.
     pub citation: Citation,
-    /// How sure that is.
+    /// The strength of the evidence for the value.
     pub sure: Evidence,
-    /// The wording it was read in, and what confirms it.
+    /// The version of the law that was consulted, and any corroborating evidence.
     pub source: String,
 }
 
-/// How sure the source of a value is.
+/// The strength of the evidence for a parameter's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Evidence {
-    /// The text of the law was read.
+    /// The value was read in the text of the law.
     Text,
-    /// It follows from texts or official results, and stands nowhere as such.
+    /// The value is inferred from legal texts or official results, but is not stated explicitly.
     Inferred,
-    /// Nobody held it against a text. No election is decided by such a value.
+    /// The value has not been checked against a text. No outcome depends on such a value.
     Recalled,
 }
 
 impl Evidence {
-    /// The name used in files and message keys.
+    /// Returns the name used in files and message keys.
     pub fn name(self) -> &'static str {
         match self {
             Self::Text => "text",
@@ -70,19 +70,19 @@ impl Evidence {
     }
 }
 
-/// A value of the law together with where it stands, so that a step that uses the one cites the other.
+/// A value from the law with its citation, so that a step that uses the value can cite it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Provision<T> {
     /// The value.
     pub value: T,
-    /// Where it stands.
+    /// The provision that sets the value.
     pub at: Citation,
-    /// The wording it was read in.
+    /// The version of the law that was consulted.
     pub source: String,
 }
 
 impl<T> Provision<T> {
-    /// A value that a rule of one's own states.
+    /// Creates a provision for a value set by a custom rule.
     pub fn custom(value: T) -> Self {
         Self { value, at: Citation::custom(), source: String::new() }
     }
@@ -91,9 +91,9 @@ impl<T> Provision<T> {
 /// How the deputies of single-mandate constituencies of the Majilis are elected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConstituencyRule {
-    /// More than one half elects, otherwise a second round follows.
+    /// A majority is required. Otherwise a second round follows.
     Majority,
-    /// The most votes elect.
+    /// The candidate with the most votes wins.
     Plurality,
     /// There are no constituencies.
     None,
@@ -102,49 +102,51 @@ pub enum ConstituencyRule {
 /// How the deputies of maslikhats are elected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MaslikhatSeats {
-    /// The text is not at hand.
+    /// The text of the law is not available.
     NotAtHand,
-    /// In constituencies, by the most votes.
+    /// In constituencies, by plurality.
     Constituencies,
     /// All by party lists.
     Lists,
-    /// In a region, a city of republican significance and the capital half by party lists, all others in constituencies by the most votes.
+    /// Half by party lists in a region, a city of republican significance or the capital. All other seats are filled in
+    /// constituencies, by plurality.
     ListsInRegions,
 }
 
-/// What follows where only one party list clears the bar.
+/// The rule that applies if only one party list meets the threshold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SingleList {
-    /// It takes all seats.
+    /// The list takes all seats.
     AllSeats,
-    /// The next list by votes is admitted too, with its votes over the quota times `factor`, and not less than `least` seats.
+    /// The runner-up list is also admitted. Its seats are its votes divided by the quota and multiplied by `factor`,
+    /// with a minimum of `least`.
     NextList {
-        /// The factor.
+        /// The factor that reduces the runner-up's share.
         factor: Ratio,
-        /// The least number of seats.
+        /// The minimum number of seats for the runner-up.
         least: u64,
     },
 }
 
-/// What follows equal votes in a second round.
+/// The rule that applies if a second round is tied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SecondRoundTie {
-    /// The text does not say, or is not at hand.
+    /// The law is silent, or its text is not available.
     Silent,
     /// The election is repeated with new nominations.
     RepeatElection,
 }
 
-/// Of whom more than half must take part in the election of a senator.
+/// The group of which more than half must take part in the election of a senator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SenateQuorum {
-    /// Of all electors.
+    /// All electors.
     OfElectors,
-    /// Of the electors present at a sitting at which more than half of all are present.
+    /// The electors present at the sitting, which more than half of all electors must attend.
     OfPresent,
 }
 
-/// Which law says what elects a deputy of Parliament.
+/// The act that defines the majority needed to elect a deputy of Parliament.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LaidDownIn {
     /// The Constitution.
@@ -153,25 +155,25 @@ pub enum LaidDownIn {
     Elections,
 }
 
-/// Whether the text of a rule is at hand.
+/// Whether the text of a rule is available.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Known {
-    /// It is, and written here.
+    /// The text is available and the rule is implemented.
     Yes,
-    /// It is not.
+    /// The text is not available.
     No,
 }
 
-/// The party lists of a maslikhat.
+/// The rules for party lists in a maslikhat election.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MaslikhatLists {
-    /// What a list must clear to be admitted.
+    /// The threshold that a list must meet to be admitted.
     pub bar: Provision<Bar>,
-    /// What follows where only one list clears it.
+    /// The rule that applies if only one list meets the threshold.
     pub single: Provision<SingleList>,
 }
 
-/// The parameters as the rules use them.
+/// The parsed parameters of an edition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Values {
     president_term_years: Provision<u64>,
@@ -197,27 +199,27 @@ struct Values {
     referendum_regions: Option<Provision<Bar>>,
 }
 
-/// What is wrong with a data file of parameters.
+/// An error in a parameter data file.
 #[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
 #[non_exhaustive]
 pub enum DataError {
-    /// A file is not what it should be.
+    /// A file could not be parsed.
     #[error("parameters: {0}")]
     Malformed(String),
     /// An edition has no value for a parameter.
     #[error("parameter `{key}` has no value on {on}")]
     Missing {
-        /// The parameter.
+        /// The key of the parameter.
         key: &'static str,
-        /// The day.
+        /// The first day of the edition.
         on: Date,
     },
-    /// A value is not one the rules know.
-    #[error("parameter `{key}` has the value `{value}`, which the rules do not know")]
+    /// A parameter has an unsupported value.
+    #[error("parameter `{key}` has the unsupported value `{value}`")]
     Value {
-        /// The parameter.
+        /// The key of the parameter.
         key: &'static str,
-        /// The value.
+        /// The unsupported value.
         value: String,
     },
 }
@@ -231,8 +233,9 @@ const FILES: [&str; 6] = [
     include_str!("parameters/referendum.toml"),
 ];
 
-/// The editions, made once. The files are part of the program, so an error here is one of its own, and a test keeps it out.
-static EDITIONS: LazyLock<Result<Vec<Edition>, DataError>> = LazyLock::new(|| read(&FILES));
+/// All editions, parsed on first use. The files are compiled into the program, so an error here is a bug, and a test
+/// checks for it.
+static EDITIONS: LazyLock<Result<Vec<Edition>, DataError>> = LazyLock::new(|| parse_editions(&FILES));
 
 impl Edition {
     /// The key of the parameter that [`Edition::with_quorum`] adds.
@@ -243,60 +246,68 @@ impl Edition {
     #[doc(hidden)]
     pub const OWN_LISTS: &str = "own-lists";
 
-    /// The edition in force on `date`; none before the first.
+    /// Returns the edition in force on `date`, or `None` if `date` precedes the first edition.
     pub fn on(date: Date) -> Option<&'static Self> {
         Self::all().iter().rev().find(|edition| edition.in_force_from <= date)
     }
 
-    /// The edition with this name (`1998`), or the one in force on this day (`2023-03-19`).
+    /// Returns the edition with the given name (`1998`), or the edition in force on the given day (`2023-03-19`).
     pub fn named(name: &str) -> Option<&'static Self> {
         let named = Self::all().iter().find(|edition| edition.name == name);
         named.or_else(|| Self::on(name.parse().ok()?))
     }
 
-    /// All editions, the oldest first.
+    /// Returns all editions, oldest first.
     pub fn all() -> &'static [Self] {
         Self::checked().unwrap_or_default()
     }
 
-    /// All editions, or what is wrong with the data they are made of.
+    /// Returns all editions, oldest first, if the built-in data is valid.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a built-in data file is malformed, lacks a parameter or has an unsupported value.
     pub fn checked() -> Result<&'static [Self], &'static DataError> {
         EDITIONS.as_deref()
     }
 
-    /// Its name: the year from which it is in force, or the day where an earlier edition has that year.
+    /// Returns the edition's name: the year in which it came into force, or the full date if an earlier edition has the
+    /// same year.
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// Whether the chamber elected on a day is the Kurultai, beside which there is no Senate; before July 2026 it is the Majilis.
+    /// Returns `true` if the chamber elected on `day` is the unicameral Kurultai. Before July 2026 it is the Majilis.
     pub fn has_kurultai(day: Date) -> bool {
         Self::on(day).is_some_and(|edition| !edition.has_senate())
     }
 
-    /// The same edition with the quorum that an election sets for its own rules, written as [`Bar::written`] does. It
-    /// is a parameter, so that a record holds it and whoever decides the election again applies it.
+    /// Returns this edition with a quorum for the election's custom rules, in the format of [`Bar::written`].
+    ///
+    /// The quorum becomes a parameter, so it is stored in the record and applied whenever the election is decided
+    /// again.
     #[doc(hidden)]
     pub fn with_quorum(&self, quorum: Option<&str>) -> Cow<'_, Self> {
         let mut edition = Cow::Borrowed(self);
-        if let Some(quorum) = quorum.and_then(Bar::from_written) {
-            edition.to_mut().set_own(Self::OWN_QUORUM, quorum.written());
+        if let Some(quorum) = quorum.and_then(Bar::parse_parameter) {
+            edition.to_mut().set_custom_parameter(Self::OWN_QUORUM, quorum.written());
         }
         edition
     }
 
-    /// Returns the same edition with the `settings` of a contest. They become a parameter, so that a record holds them.
+    /// Returns this edition with the list `settings` of a contest. The settings become a parameter, so they are stored
+    /// in the record.
     #[must_use]
     pub fn with_list_settings(mut self, contest: &Id, settings: ListSettings) -> Self {
         if settings != ListSettings::new() {
             self.lists.insert(contest.clone(), settings);
-            self.set_own(Self::OWN_LISTS, Self::lists_value(&self.lists));
+            self.set_custom_parameter(Self::OWN_LISTS, Self::lists_value(&self.lists));
         }
         self
     }
 
-    /// The same edition with the values of the parameters [`Self::OWN_QUORUM`] and [`Self::OWN_LISTS`]. A value that
-    /// cannot be parsed is left out.
+    /// Returns this edition with the given values for the parameters [`Self::OWN_QUORUM`] and [`Self::OWN_LISTS`]. A
+    /// value that cannot be parsed is ignored.
     #[doc(hidden)]
     pub fn with_own(&self, quorum: Option<&str>, lists: Option<&str>) -> Cow<'_, Self> {
         let lists: BTreeMap<Id, ListSettings> =
@@ -306,13 +317,13 @@ impl Edition {
         })
     }
 
-    /// The value of the parameter [`Self::OWN_LISTS`] for these settings.
+    /// Serialises `lists` as the value of the parameter [`Self::OWN_LISTS`].
     #[doc(hidden)]
     pub fn lists_value(lists: &BTreeMap<Id, ListSettings>) -> String {
         serde_json::to_string(lists).expect("all keys are strings")
     }
 
-    fn set_own(&mut self, key: &str, value: String) {
+    fn set_custom_parameter(&mut self, key: &str, value: String) {
         self.parameters.retain(|parameter| parameter.key != key);
         self.parameters.push(Parameter {
             key: key.to_owned(),
@@ -324,7 +335,7 @@ impl Edition {
         });
     }
 
-    /// Returns the settings of a contest. A ranked count has none.
+    /// Returns the list settings of a contest. A ranked contest always has the defaults.
     pub fn list_settings(&self, contest: &Contest) -> &ListSettings {
         static NONE: ListSettings = ListSettings::new();
         self.lists.get(&contest.id).filter(|_| contest.ranked_reading().is_none()).unwrap_or(&NONE)
@@ -338,127 +349,128 @@ impl Edition {
             && self.list_settings(contest).is_national()
     }
 
-    /// The share of the voters who must cast a ballot under a rule of the election's own.
-    pub(super) fn own_quorum(&self) -> Option<Bar> {
-        Bar::from_written(&self.parameters.iter().rfind(|one| one.key == Self::OWN_QUORUM)?.value)
+    /// Returns the share of voters who must cast a ballot under a custom rule, if any.
+    pub(super) fn custom_quorum(&self) -> Option<Bar> {
+        Bar::parse_parameter(&self.parameters.iter().rfind(|parameter| parameter.key == Self::OWN_QUORUM)?.value)
     }
 
-    /// The first day it is in force.
+    /// Returns the first day on which the edition is in force.
     pub fn in_force_from(&self) -> Date {
         self.in_force_from
     }
 
-    /// Every parameter in force, with its source, in the order of the data files.
+    /// Returns every parameter in force, with its source, in the order of the data files.
     pub fn parameters(&self) -> &[Parameter] {
         &self.parameters
     }
 
-    /// The term of the President, in years.
+    /// Returns the President's term of office, in years.
     pub fn president_term_years(&self) -> &Provision<u64> {
         &self.values.president_term_years
     }
 
-    /// That more than one half elects the President, and else a second round.
+    /// Returns the provision that requires a majority to elect the President, and a second round otherwise.
     pub fn president_majority(&self) -> &Provision<()> {
         &self.values.president_majority
     }
 
-    /// The seats distributed among party lists.
+    /// Returns the number of seats distributed among party lists.
     pub fn list_seats(&self) -> &Provision<u64> {
         &self.values.list_seats
     }
 
-    /// What a party list must clear to be admitted.
+    /// Returns the threshold that a party list must meet to be admitted.
     pub fn list_bar(&self) -> &Provision<Bar> {
         &self.values.list_bar
     }
 
-    /// What follows where only one list clears the bar.
+    /// Returns the rule that applies if only one list meets the threshold.
     pub fn single_list(&self) -> &Provision<SingleList> {
         &self.values.single_list
     }
 
-    /// The seats of single-mandate constituencies of the Majilis.
+    /// Returns the number of Majilis seats filled in single-mandate constituencies.
     pub fn constituency_seats(&self) -> &Provision<u64> {
         &self.values.constituency_seats
     }
 
-    /// How those seats are filled.
+    /// Returns the rule for filling the seats of single-mandate constituencies.
     pub fn constituency_rule(&self) -> &Provision<ConstituencyRule> {
         &self.values.constituency_rule
     }
 
-    /// The deputies of the Majilis elected by the Assembly of the People.
+    /// Returns the number of Majilis deputies elected by the Assembly of the People.
     pub fn assembly_seats(&self) -> &Provision<u64> {
         &self.values.assembly_seats
     }
 
-    /// The senators elected in each region; zero where there is no Senate.
+    /// Returns the number of senators elected in each region, which is zero if there is no Senate.
     pub fn senators_per_region(&self) -> &Provision<u64> {
         &self.values.senators_per_region
     }
 
-    /// The senators appointed by the President.
+    /// Returns the number of senators appointed by the President.
     pub fn appointed_senators(&self) -> &Provision<u64> {
         &self.values.appointed_senators
     }
 
-    /// Whether there is a Senate.
+    /// Returns `true` if the edition has a Senate.
     pub fn has_senate(&self) -> bool {
         self.values.senators_per_region.value > 0
     }
 
-    /// Of whom more than half must take part in the election of a senator.
+    /// Returns the quorum rule for the election of a senator.
     pub fn senate_quorum(&self) -> &Provision<SenateQuorum> {
         &self.values.senate_quorum
     }
 
-    /// What the shares of an election are taken of.
+    /// Returns the base of the percentages in an election.
     pub fn base(&self) -> &Provision<Base> {
         &self.values.base
     }
 
-    /// Whether *against all* is on the ballot.
+    /// Returns `true` if ballot papers have the option *against all*.
     pub fn against_all(&self) -> bool {
         self.values.against_all.value
     }
 
-    /// Whether the text of the Law on Elections on second rounds, sittings and sole candidates is at hand.
+    /// Returns `true` if the text of the Law on Elections on second rounds, sittings and sole candidates is available.
     pub fn knows_law_on_elections(&self) -> bool {
         self.values.law_on_elections.value == Known::Yes
     }
 
-    /// Which law says what elects a deputy of Parliament.
+    /// Returns the act that defines the majority needed to elect a deputy of Parliament.
     pub fn parliament_majority(&self) -> &Provision<LaidDownIn> {
         &self.values.parliament_majority
     }
 
-    /// What follows equal votes in a second round.
+    /// Returns the rule that applies if a second round is tied.
     pub fn second_round_tie(&self) -> &Provision<SecondRoundTie> {
         &self.values.second_round_tie
     }
 
-    /// How the deputies of maslikhats are elected.
+    /// Returns the rule for electing the deputies of maslikhats.
     pub fn maslikhat_seats(&self) -> &Provision<MaslikhatSeats> {
         &self.values.maslikhat_seats
     }
 
-    /// The party lists of maslikhats, where the edition has any.
+    /// Returns the rules for party lists in maslikhats, or `None` if the edition has no such lists.
     pub fn maslikhat_lists(&self) -> Option<&MaslikhatLists> {
         self.values.maslikhat_lists.as_ref()
     }
 
-    /// Whether equal votes in a constituency of a maslikhat with more than two candidates lead to a repeat voting.
+    /// Returns whether a tie in a maslikhat constituency with more than two candidates leads to repeat voting.
     pub fn maslikhat_repeat_voting(&self) -> &Provision<bool> {
         &self.values.maslikhat_repeat_voting
     }
 
-    /// Whether the text on the referendum is at hand.
+    /// Returns whether the text of the law on referendums is available.
     pub fn referendum_rule(&self) -> &Provision<Known> {
         &self.values.referendum_rule
     }
 
-    /// The share of the regions that must have a majority for an amendment of the Constitution, where one is asked for.
+    /// Returns the share of the regions in which a constitutional amendment needs a majority, or `None` if there is no
+    /// such requirement.
     pub fn referendum_regions(&self) -> Option<&Provision<Bar>> {
         self.values.referendum_regions.as_ref()
     }
@@ -474,12 +486,12 @@ struct File {
 #[serde(deny_unknown_fields)]
 struct History {
     key: String,
-    value: Vec<Dated>,
+    value: Vec<DatedValue>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Dated {
+struct DatedValue {
     from: Date,
     value: String,
     at: String,
@@ -487,8 +499,8 @@ struct Dated {
     source: String,
 }
 
-/// A provision as the data files write it: the act, a space, the article.
-fn provision(text: &str) -> Option<Citation> {
+/// Parses a citation in the format of the data files: the act, a space and the article.
+fn parse_citation(text: &str) -> Option<Citation> {
     let (act, article) = text.split_once(' ')?;
     let act = match act {
         "constitution" => Act::Constitution,
@@ -500,7 +512,7 @@ fn provision(text: &str) -> Option<Citation> {
     Some(Citation { act, article: article.to_owned().into() })
 }
 
-fn read(files: &[&str]) -> Result<Vec<Edition>, DataError> {
+fn parse_editions(files: &[&str]) -> Result<Vec<Edition>, DataError> {
     let mut histories = Vec::new();
     for file in files {
         let file: File = toml::from_str(file).map_err(|error| DataError::Malformed(error.to_string()))?;
@@ -514,14 +526,14 @@ fn read(files: &[&str]) -> Result<Vec<Edition>, DataError> {
     for day in days {
         let year = day.year().to_string();
         let name = if editions.iter().any(|edition| edition.name == year) { day.to_string() } else { year };
-        let parameters = in_force(&histories, day);
-        let values = Values::read(&parameters, day)?;
+        let parameters = parameters_in_force(&histories, day);
+        let values = Values::from_parameters(&parameters, day)?;
         editions.push(Edition { name, in_force_from: day, parameters, values, lists: BTreeMap::new() });
     }
     Ok(editions)
 }
 
-fn in_force(histories: &[History], day: Date) -> Vec<Parameter> {
+fn parameters_in_force(histories: &[History], day: Date) -> Vec<Parameter> {
     histories
         .iter()
         .filter_map(|history| {
@@ -530,7 +542,7 @@ fn in_force(histories: &[History], day: Date) -> Vec<Parameter> {
                 key: history.key.clone(),
                 value: value.value.clone(),
                 from: value.from,
-                citation: provision(&value.at)?,
+                citation: parse_citation(&value.at)?,
                 sure: value.sure,
                 source: value.source.clone(),
             })
@@ -539,17 +551,17 @@ fn in_force(histories: &[History], day: Date) -> Vec<Parameter> {
 }
 
 impl Values {
-    fn read(parameters: &[Parameter], on: Date) -> Result<Self, DataError> {
-        let read = Reader { parameters, on };
+    fn from_parameters(parameters: &[Parameter], on: Date) -> Result<Self, DataError> {
+        let reader = Reader { parameters, on };
         let known = &[("majority", Known::Yes), ("at-hand", Known::Yes), ("not-at-hand", Known::No)];
         Ok(Self {
-            president_term_years: read.number("president-term-years")?,
-            president_majority: read.word("president-rule", &[("majority", ())])?,
-            list_seats: read.number("list-seats")?,
-            list_bar: read.percent("list-bar-percent")?,
-            single_list: read.single_list()?,
-            constituency_seats: read.number("constituency-seats")?,
-            constituency_rule: read.word(
+            president_term_years: reader.number("president-term-years")?,
+            president_majority: reader.word("president-rule", &[("majority", ())])?,
+            list_seats: reader.number("list-seats")?,
+            list_bar: reader.percent("list-bar-percent")?,
+            single_list: reader.single_list()?,
+            constituency_seats: reader.number("constituency-seats")?,
+            constituency_rule: reader.word(
                 "constituency-rule",
                 &[
                     ("majority", ConstituencyRule::Majority),
@@ -557,25 +569,25 @@ impl Values {
                     ("none", ConstituencyRule::None),
                 ],
             )?,
-            assembly_seats: read.number("assembly-seats")?,
-            senators_per_region: read.number("senators-per-region")?,
-            appointed_senators: read.number("appointed-senators")?,
-            senate_quorum: read.word(
+            assembly_seats: reader.number("assembly-seats")?,
+            senators_per_region: reader.number("senators-per-region")?,
+            appointed_senators: reader.number("appointed-senators")?,
+            senate_quorum: reader.word(
                 "senate-quorum",
                 &[("of-electors", SenateQuorum::OfElectors), ("of-present", SenateQuorum::OfPresent)],
             )?,
-            base: read.word("base", &[("ballots", Base::Ballots), ("valid", Base::Valid)])?,
-            against_all: read.word("against-all", &[("yes", true), ("no", false)])?,
-            law_on_elections: read.word("law-on-elections", known)?,
-            parliament_majority: read.word(
+            base: reader.word("base", &[("ballots", Base::Ballots), ("valid", Base::Valid)])?,
+            against_all: reader.word("against-all", &[("yes", true), ("no", false)])?,
+            law_on_elections: reader.word("law-on-elections", known)?,
+            parliament_majority: reader.word(
                 "parliament-majority",
                 &[("constitution", LaidDownIn::Constitution), ("elections", LaidDownIn::Elections)],
             )?,
-            second_round_tie: read.word(
+            second_round_tie: reader.word(
                 "second-round-tie",
                 &[("silent", SecondRoundTie::Silent), ("repeat-election", SecondRoundTie::RepeatElection)],
             )?,
-            maslikhat_seats: read.word(
+            maslikhat_seats: reader.word(
                 "maslikhat-seats",
                 &[
                     ("not-at-hand", MaslikhatSeats::NotAtHand),
@@ -584,27 +596,27 @@ impl Values {
                     ("lists-in-regions", MaslikhatSeats::ListsInRegions),
                 ],
             )?,
-            maslikhat_lists: read.maslikhat_lists()?,
-            maslikhat_repeat_voting: read
+            maslikhat_lists: reader.maslikhat_lists()?,
+            maslikhat_repeat_voting: reader
                 .word("maslikhat-equal-votes", &[("silent", false), ("repeat-voting", true)])?,
-            referendum_rule: read.word("referendum-rule", known)?,
-            referendum_regions: read.regions()?,
+            referendum_rule: reader.word("referendum-rule", known)?,
+            referendum_regions: reader.regions()?,
         })
     }
 }
 
-/// Reads the parameters in force on a day.
+/// Looks up and parses the parameters in force on a given day.
 struct Reader<'a> {
     parameters: &'a [Parameter],
     on: Date,
 }
 
 impl Reader<'_> {
-    fn has(&self, key: &str) -> bool {
+    fn contains(&self, key: &str) -> bool {
         self.parameters.iter().any(|parameter| parameter.key == key)
     }
 
-    fn parsed<T>(&self, key: &'static str, parse: impl Fn(&str) -> Option<T>) -> Result<Provision<T>, DataError> {
+    fn parse_with<T>(&self, key: &'static str, parse: impl Fn(&str) -> Option<T>) -> Result<Provision<T>, DataError> {
         let parameter = self.parameters.iter().find(|parameter| parameter.key == key);
         let Parameter { value, citation, source, .. } = parameter.ok_or(DataError::Missing { key, on: self.on })?;
         let parsed = parse(value).ok_or_else(|| DataError::Value { key, value: value.clone() })?;
@@ -612,15 +624,15 @@ impl Reader<'_> {
     }
 
     fn number(&self, key: &'static str) -> Result<Provision<u64>, DataError> {
-        self.parsed(key, |value| value.parse().ok())
+        self.parse_with(key, |value| value.parse().ok())
     }
 
     fn percent(&self, key: &'static str) -> Result<Provision<Bar>, DataError> {
-        self.parsed(key, |value| Some(Bar::NotLessThan(Ratio::from_percent(value.parse::<Decimal>().ok()?).ok()?)))
+        self.parse_with(key, |value| Some(Bar::NotLessThan(Ratio::from_percent(value.parse::<Decimal>().ok()?).ok()?)))
     }
 
     fn word<T: Copy>(&self, key: &'static str, words: &[(&str, T)]) -> Result<Provision<T>, DataError> {
-        self.parsed(key, |value| words.iter().find(|(word, _)| *word == value).map(|&(_, meaning)| meaning))
+        self.parse_with(key, |value| words.iter().find(|(word, _)| *word == value).map(|&(_, meaning)| meaning))
     }
 
     fn single_list(&self) -> Result<Provision<SingleList>, DataError> {
@@ -633,12 +645,12 @@ impl Reader<'_> {
     }
 
     fn next_list(&self, factor: &'static str, least: &'static str) -> Result<Provision<SingleList>, DataError> {
-        let Provision { value: factor, at, source } = self.parsed(factor, |value| value.parse().ok())?;
+        let Provision { value: factor, at, source } = self.parse_with(factor, |value| value.parse().ok())?;
         Ok(Provision { value: SingleList::NextList { factor, least: self.number(least)?.value }, at, source })
     }
 
     fn maslikhat_lists(&self) -> Result<Option<MaslikhatLists>, DataError> {
-        if !self.has("maslikhat-list-bar-percent") {
+        if !self.contains("maslikhat-list-bar-percent") {
             return Ok(None);
         }
         Ok(Some(MaslikhatLists {
@@ -648,7 +660,7 @@ impl Reader<'_> {
     }
 
     fn regions(&self) -> Result<Option<Provision<Bar>>, DataError> {
-        let Provision { value, at, source } = self.parsed("referendum-regions", |value| match value {
+        let Provision { value, at, source } = self.parse_with("referendum-regions", |value| match value {
             "none" => Some(None),
             ratio => Some(Some(Bar::NotLessThan(ratio.parse().ok()?))),
         })?;
@@ -665,14 +677,14 @@ mod tests {
     }
 
     #[test]
-    fn the_data_files_are_sound() {
+    fn data_files_are_valid() {
         let editions = Edition::checked().unwrap();
         assert_eq!(editions[0].name, "1998");
         assert!(editions.iter().all(|edition| edition.parameters.iter().all(|parameter| !parameter.source.is_empty())));
     }
 
     #[test]
-    fn the_edition_of_an_election_is_the_one_in_force_on_its_day() {
+    fn selects_edition_by_date() {
         assert_eq!(on("1999-10-10").name(), "1998");
         assert_eq!(on("2004-04-13").base().value, Base::Ballots);
         assert_eq!(on("2004-04-14").base().value, Base::Valid);
@@ -684,13 +696,13 @@ mod tests {
     }
 
     #[test]
-    fn every_value_has_its_provision_and_what_is_only_recalled_decides_no_election() {
+    fn values_are_cited_and_verified() {
         let values: usize = FILES
             .iter()
             .map(|file| toml::from_str::<File>(file).unwrap())
             .map(|file| {
                 let values = file.parameter.iter().flat_map(|history| &history.value);
-                values.inspect(|value| assert!(provision(&value.at).is_some(), "{}", value.at)).count()
+                values.inspect(|value| assert!(parse_citation(&value.at).is_some(), "{}", value.at)).count()
             })
             .sum();
         assert!(values > 50);
@@ -705,12 +717,12 @@ mod tests {
     }
 
     #[test]
-    fn every_edition_has_seats_by_lists() {
+    fn every_edition_has_list_seats() {
         assert!(Edition::all().iter().all(|edition| edition.list_seats().value > 0));
     }
 
     #[test]
-    fn the_seats_of_the_majilis_add_up_to_its_number() {
+    fn majilis_seats_add_up() {
         let majilis = |date: &str| {
             let edition = on(date);
             edition.list_seats().value + edition.constituency_seats().value + edition.assembly_seats().value
@@ -722,7 +734,7 @@ mod tests {
     }
 
     #[test]
-    fn an_edition_is_named_by_its_year_or_by_a_day_on_which_it_is_in_force() {
+    fn finds_edition_by_year_or_date() {
         assert_eq!(Edition::named("1998").unwrap().in_force_from().to_string(), "1998-10-07");
         assert_eq!(Edition::named("2023-03-19"), Edition::on("2023-03-19".parse().unwrap()));
         assert_eq!(Edition::named("1997"), None);
@@ -732,16 +744,16 @@ mod tests {
     }
 
     #[test]
-    fn a_broken_data_file_is_an_error_that_names_the_parameter() {
-        assert!(matches!(read(&["parameter = 3"]), Err(DataError::Malformed(_))));
-        let lacking = "[[parameter]]\nkey = \"base\"\n[[parameter.value]]\nfrom = \"1998-10-07\"\nvalue = \"x\"\n\
+    fn rejects_invalid_data_file() {
+        assert!(matches!(parse_editions(&["parameter = 3"]), Err(DataError::Malformed(_))));
+        let incomplete = "[[parameter]]\nkey = \"base\"\n[[parameter.value]]\nfrom = \"1998-10-07\"\nvalue = \"x\"\n\
                        at = \"elections 1\"\nsure = \"text\"\nsource = \"\"";
-        assert!(matches!(read(&[lacking]), Err(DataError::Missing { .. })));
-        let wrong = FILES.map(|file| file.replace("\"ballots\"", "\"baskets\""));
-        let wrong: Vec<&str> = wrong.iter().map(String::as_str).collect();
+        assert!(matches!(parse_editions(&[incomplete]), Err(DataError::Missing { .. })));
+        let invalid = FILES.map(|file| file.replace("\"ballots\"", "\"baskets\""));
+        let invalid: Vec<&str> = invalid.iter().map(String::as_str).collect();
         assert_eq!(
-            read(&wrong).unwrap_err().to_string(),
-            "parameter `base` has the value `baskets`, which the rules do not know"
+            parse_editions(&invalid).unwrap_err().to_string(),
+            "parameter `base` has the unsupported value `baskets`"
         );
     }
 }

@@ -1,4 +1,4 @@
-//! What corrections change: the outcomes before them, and those that each of them moved.
+//! The effect of corrections: the outcomes before them, and the outcomes that each one changed.
 
 use serde::{Deserialize, Serialize};
 
@@ -11,14 +11,15 @@ use crate::election::Election;
 use crate::outcome::{Outcome, RecordedDecision};
 use crate::text::Id;
 
-/// What the corrections of an election change.
+/// The effect of an election's corrections.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Effect {
     /// The sums before the first correction.
     pub sums: Vec<ContestSums>,
-    /// What the law makes of them; absent where it cannot be applied to them.
+    /// The results before the first correction, or `None` if those sums cannot be decided.
     pub results: Option<Vec<ContestResult>>,
-    /// For each correction the constituencies whose outcome it changed; those of one act stand with the last correction of it.
+    /// The outcomes changed by each correction. The changes of a [batch](Correction::is_of_one_act_with) are attributed
+    /// to its last correction.
     pub changed: Vec<Vec<ChangedOutcome>>,
 }
 
@@ -30,15 +31,20 @@ pub struct ChangedOutcome {
     pub contest: Id,
     /// The constituency.
     pub constituency: Id,
-    /// The outcome after the correction; absent where the law cannot be applied to the figures as they were then.
+    /// The outcome after the correction, or `None` if the figures at that point cannot be decided.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub outcome: Option<Outcome>,
 }
 
-/// Takes the corrections back from the sums after them, and makes them again act by act.
+/// Computes the effect of `corrections` by undoing them in the corrected sums `after` and reapplying them batch by
+/// batch.
 ///
-/// The recorded decisions are replayed at every stage. One that answers a question which the figures of a stage do not
-/// ask is left out there.
+/// The recorded decisions are replayed at every stage. A decision is skipped at any stage whose figures do not raise
+/// its question.
+///
+/// # Errors
+///
+/// Returns an error if a correction is inconsistent with the sums.
 pub fn effect(
     election: &Election,
     after: &[ContestSums],
@@ -46,12 +52,17 @@ pub fn effect(
     decisions: &[RecordedDecision],
     edition: &Edition,
 ) -> Result<Effect, Misfit> {
-    staged(election, after, corrections, |sums| {
-        decided(election, sums, &standing_decisions(election, sums, decisions, edition), edition)
+    replay_corrections(election, after, corrections, |sums| {
+        try_decide(election, sums, &standing_decisions(election, sums, decisions, edition), edition)
     })
 }
 
-/// The [`effect`] as records up to release 0.4 have it: a stage that refuses one decision is decided without any.
+/// Computes the [`effect`] as stored in records up to release 0.4: if a stage rejects any decision, it is decided
+/// without all of them.
+///
+/// # Errors
+///
+/// Returns an error if a correction is inconsistent with the sums.
 #[doc(hidden)]
 pub fn former_effect(
     election: &Election,
@@ -60,10 +71,10 @@ pub fn former_effect(
     decisions: &[RecordedDecision],
     edition: &Edition,
 ) -> Result<Effect, Misfit> {
-    staged(election, after, corrections, |sums| decided(election, sums, decisions, edition))
+    replay_corrections(election, after, corrections, |sums| try_decide(election, sums, decisions, edition))
 }
 
-/// The `decisions` whose questions these sums still ask, in their order.
+/// Returns the `decisions` that still answer an open question under `sums`, in their original order.
 #[doc(hidden)]
 pub fn standing_decisions(
     election: &Election,
@@ -71,26 +82,26 @@ pub fn standing_decisions(
     decisions: &[RecordedDecision],
     edition: &Edition,
 ) -> Vec<RecordedDecision> {
-    let fit = |decisions: &[RecordedDecision]| {
+    let all_apply = |decisions: &[RecordedDecision]| {
         !matches!(
             decide_election(election, sums, decisions, edition),
             Err(Error::DecisionNotAsked { .. } | Error::DecisionAmong { .. } | Error::DecisionChoice { .. })
         )
     };
-    if decisions.is_empty() || fit(decisions) {
+    if decisions.is_empty() || all_apply(decisions) {
         return decisions.to_vec();
     }
-    let mut standing = Vec::new();
+    let mut applicable = Vec::new();
     for decision in decisions {
-        standing.push(decision.clone());
-        if !fit(&standing) {
-            standing.pop();
+        applicable.push(decision.clone());
+        if !all_apply(&applicable) {
+            applicable.pop();
         }
     }
-    standing
+    applicable
 }
 
-fn staged(
+fn replay_corrections(
     election: &Election,
     after: &[ContestSums],
     corrections: &[Correction],
@@ -102,23 +113,23 @@ fn staged(
     }
     let before = sums.clone();
     let results = decide(&before);
-    let mut last = results.clone();
+    let mut previous = results.clone();
     let mut changed = Vec::with_capacity(corrections.len());
     for (index, correction) in corrections.iter().enumerate() {
         correction.apply(election, &mut sums)?;
-        // Between two lines of one act the figures are nobody's.
+        // The figures between two corrections of the same batch were never official.
         if corrections.get(index + 1).is_some_and(|next| next.is_of_one_act_with(correction)) {
             changed.push(Vec::new());
             continue;
         }
-        let now = decide(&sums);
-        changed.push(differences(election, last.as_deref(), now.as_deref()));
-        last = now;
+        let current = decide(&sums);
+        changed.push(changed_outcomes(election, previous.as_deref(), current.as_deref()));
+        previous = current;
     }
     Ok(Effect { sums: before, results, changed })
 }
 
-fn decided(
+fn try_decide(
     election: &Election,
     sums: &[ContestSums],
     decisions: &[RecordedDecision],
@@ -127,21 +138,24 @@ fn decided(
     decide_election(election, sums, decisions, edition).or_else(|_| decide_election(election, sums, &[], edition)).ok()
 }
 
-/// The constituencies whose outcomes differ.
-fn differences(
+/// Returns the constituencies whose outcomes differ between `before` and `after`.
+fn changed_outcomes(
     election: &Election,
     before: Option<&[ContestResult]>,
     after: Option<&[ContestResult]>,
 ) -> Vec<ChangedOutcome> {
-    let of = |results: Option<&[ContestResult]>, contest: &Id, constituency: &Id| {
+    let find_outcome = |results: Option<&[ContestResult]>, contest: &Id, constituency: &Id| {
         let result = results?.iter().find(|result| result.contest == *contest)?;
-        let of = result.determinations.iter().find(|determination| determination.constituency == *constituency)?;
-        Some(of.outcome.clone())
+        let found = result.determinations.iter().find(|determination| determination.constituency == *constituency)?;
+        Some(found.outcome.clone())
     };
-    let all = election.contests.iter().flat_map(|contest| contest.constituencies.iter().map(move |one| (contest, one)));
+    let all = election
+        .contests
+        .iter()
+        .flat_map(|contest| contest.constituencies.iter().map(move |constituency| (contest, constituency)));
     all.filter_map(|(contest, constituency)| {
-        let outcome = of(after, &contest.id, &constituency.id);
-        (outcome != of(before, &contest.id, &constituency.id)).then(|| ChangedOutcome {
+        let outcome = find_outcome(after, &contest.id, &constituency.id);
+        (outcome != find_outcome(before, &contest.id, &constituency.id)).then(|| ChangedOutcome {
             contest: contest.id.clone(),
             constituency: constituency.id.clone(),
             outcome,

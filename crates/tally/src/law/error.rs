@@ -1,31 +1,32 @@
-//! Why an election cannot be decided at all: its definition, its sums or its recorded decisions do not fit the law.
+//! Errors that prevent an election from being decided, because its definition, sums or recorded decisions are
+//! inconsistent with the law.
 
 use super::Citation;
 use crate::outcome::QuestionKind;
 use crate::text::Id;
 
-/// Why an election cannot be decided.
+/// An error that prevents an election from being decided.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum Error {
-    /// The edition has no rule for this kind of contest, or its text is not at hand.
+    /// The edition has no rule for this kind of contest, or the text of the rule is not available.
     #[error(
-        "contest `{contest}`: by edition {edition} of the law nothing is known here for {kind} ({at}: {missing}); name another edition or \
+        "contest `{contest}`: no rule is available for {kind} in edition {edition} of the law ({at}: {missing}); choose another edition or \
          another kind"
     )]
     KindUnknown {
         /// The contest.
         contest: Id,
-        /// Its kind, as files name it.
+        /// The kind of contest, as named in files.
         kind: &'static str,
-        /// The edition.
+        /// The name of the edition.
         edition: String,
-        /// Where it would stand.
+        /// The provision that would contain the rule.
         at: Citation,
-        /// What is missing.
+        /// A description of what is missing.
         missing: String,
     },
-    /// A lot was drawn on what the law says.
+    /// A question of legal interpretation was decided by lot.
     #[error(
         "contest `{contest}`, constituency `{constituency}`: what the law says cannot be drawn by lot; record a ruling with `by = \"ruling\"`"
     )]
@@ -35,89 +36,89 @@ pub enum Error {
         /// The constituency.
         constituency: Id,
     },
-    /// A second round of a contest whose rule has none.
+    /// The contest is a second round, but its rule has no second round.
     #[error("contest `{contest}`: its rule has no second round")]
     RoundUnknown {
         /// The contest.
         contest: Id,
     },
-    /// A second round follows a contest that is not there or is not a first round of the same kind.
-    #[error("contest `{contest}` follows `{follows}`, which is no first round of the same kind")]
+    /// A second round follows a contest that does not exist or is not a first round of the same kind.
+    #[error("contest `{contest}` follows `{follows}`, which is not a first round of the same kind")]
     FirstRoundMissing {
         /// The second round.
         contest: Id,
-        /// What it says it follows.
+        /// The contest that it claims to follow.
         follows: Id,
     },
-    /// A second round in a constituency for which the first round calls none.
-    #[error("contest `{contest}`, constituency `{constituency}`: the first round leads to no runoff here")]
+    /// A constituency has a second round, but its first round does not lead to one.
+    #[error("contest `{contest}`, constituency `{constituency}`: the first round does not lead to a runoff")]
     SecondRoundNotCalled {
         /// The second round.
         contest: Id,
         /// The constituency.
         constituency: Id,
     },
-    /// The ballot of the second round holds others than the pair.
+    /// The candidates in the second round differ from those who qualified.
     #[error(
-        "contest `{contest}`, constituency `{constituency}`: the ballot of the second round holds {}, expected {}; whoever dropped out \
-         before it belongs in `dropped_out`",
-        list(found),
-        list(expected)
+        "contest `{contest}`, constituency `{constituency}`: the second-round ballot has {}, expected {}; list candidates who dropped out \
+         in `dropped_out`",
+        format_ids(found),
+        format_ids(expected)
     )]
     PairDiffers {
         /// The second round.
         contest: Id,
         /// The constituency.
         constituency: Id,
-        /// The pair the first round gives.
+        /// The candidates who qualified in the first round.
         expected: Vec<Id>,
-        /// Those on the ballot.
+        /// The candidates on the ballot paper.
         found: Vec<Id>,
     },
-    /// A second round whose first is not at hand has not exactly two candidates.
+    /// A second round without a first round does not have exactly two candidates.
     #[error(
-        "contest `{contest}`, constituency `{constituency}`: a runoff is between two candidates, and its ballot holds {}",
-        list(found)
+        "contest `{contest}`, constituency `{constituency}`: a runoff needs exactly two candidates, but the ballot has {}",
+        format_ids(found)
     )]
     NoPair {
         /// The second round.
         contest: Id,
         /// The constituency.
         constituency: Id,
-        /// Those on the ballot.
+        /// The candidates on the ballot paper.
         found: Vec<Id>,
     },
-    /// Somebody dropped out who was no candidate of the first round.
+    /// A candidate who dropped out was not in the first round.
     #[error(
-        "contest `{contest}`, constituency `{constituency}`: `{option}` dropped out but was no candidate of the first round"
+        "contest `{contest}`, constituency `{constituency}`: `{option}` dropped out but was not a candidate in the first round"
     )]
     DropOutUnknown {
         /// The second round.
         contest: Id,
         /// The constituency.
         constituency: Id,
-        /// Who is said to have dropped out.
+        /// The candidate who is listed as having dropped out.
         option: Id,
     },
-    /// A contest of the whole nation has other constituencies than the nation.
-    #[error("contest `{contest}` is one of the whole nation and needs the one constituency `nation`")]
+    /// A nationwide contest does not have the nation as its only constituency.
+    #[error("contest `{contest}` is nationwide and must have `nation` as its only constituency")]
     NotTheNation {
         /// The contest.
         contest: Id,
     },
-    /// A constituency fills another number of seats than its rule can.
+    /// A constituency's number of seats differs from the number that its rule fills.
     #[error("contest `{contest}`, constituency `{constituency}`: the rule fills {expected} seats, not {found}")]
     Seats {
         /// The contest.
         contest: Id,
         /// The constituency.
         constituency: Id,
-        /// The seats the rule fills.
+        /// The number of seats that the rule fills.
         expected: u64,
-        /// The seats the constituency is given.
+        /// The number of seats specified for the constituency.
         found: u64,
     },
-    /// Party lists for a maslikhat that has none.
+    /// The contest has party lists, but this maslikhat is not elected by lists.
     #[error(
         "contest `{contest}`: the maslikhats of districts and towns have no party lists; each of their constituencies elects one deputy"
     )]
@@ -125,14 +126,14 @@ pub enum Error {
         /// The contest.
         contest: Id,
     },
-    /// The options' roles do not fit the contest.
+    /// The roles of the options are not valid for the contest.
     #[error("contest `{contest}`, constituency `{constituency}`: {expected}")]
     Roles {
         /// The contest.
         contest: Id,
         /// The constituency.
         constituency: Id,
-        /// What the ballot must hold.
+        /// A description of the expected options.
         expected: &'static str,
     },
     /// There are no sums for a contest.
@@ -141,81 +142,85 @@ pub enum Error {
         /// The contest.
         contest: Id,
     },
-    /// The sums hold another number of options than the ballot.
-    #[error("contest `{contest}`, constituency `{constituency}`: sums of {found} options for a ballot of {expected}")]
+    /// The sums and the ballot paper have different numbers of options.
+    #[error(
+        "contest `{contest}`, constituency `{constituency}`: the sums have {found} options, but the ballot has {expected}"
+    )]
     BallotLength {
         /// The contest.
         contest: Id,
         /// The constituency.
         constituency: Id,
-        /// The options on the ballot.
+        /// The number of options on the ballot paper.
         expected: usize,
-        /// The options in the sums.
+        /// The number of options in the sums.
         found: usize,
     },
-    /// The paths of ranked ballots do not add up to the figures of the stations, or no count leaves them.
-    #[error("contest `{contest}`, constituency `{constituency}`: the paths are not those of a count of these ballots")]
+    /// The paths of ranked ballots do not add up to the station figures, or could not have been produced by a count.
+    #[error(
+        "contest `{contest}`, constituency `{constituency}`: the ranked paths do not match a count of these ballots"
+    )]
     Paths {
         /// The contest.
         contest: Id,
         /// The constituency.
         constituency: Id,
     },
-    /// A sum or a product is larger than the arithmetic holds.
-    #[error("contest `{contest}`, constituency `{constituency}`: a number is larger than can be counted exactly")]
+    /// A sum or product overflowed.
+    #[error("contest `{contest}`, constituency `{constituency}`: a number is too large to count exactly")]
     Overflow {
         /// The contest.
         contest: Id,
         /// The constituency.
         constituency: Id,
     },
-    /// A recorded decision answers a question that nobody asked, or one already answered.
-    #[error("a decision on `{}` is recorded for contest `{contest}`, constituency `{constituency}`, where nothing of the kind is open", question.name())]
+    /// A recorded decision answers a question that was not raised or is already answered.
+    #[error("a decision on `{}` is recorded for contest `{contest}`, constituency `{constituency}`, but no such question is open", question.name())]
     DecisionNotAsked {
         /// The contest.
         contest: Id,
         /// The constituency.
         constituency: Id,
-        /// What it answers.
+        /// The kind of question that the decision answers.
         question: QuestionKind,
     },
-    /// A recorded decision is about others than the question.
+    /// A recorded decision and its question refer to different options.
     #[error(
-        "contest `{contest}`, constituency `{constituency}`: the recorded decision is about {}, the question about {}",
-        list(found),
-        list(expected)
+        "contest `{contest}`, constituency `{constituency}`: the recorded decision is about {}, but the question is about {}",
+        format_ids(found),
+        format_ids(expected)
     )]
     DecisionAmong {
         /// The contest.
         contest: Id,
         /// The constituency.
         constituency: Id,
-        /// Those the question is about.
+        /// The options in the question.
         expected: Vec<Id>,
-        /// Those the decision is about.
+        /// The options in the decision.
         found: Vec<Id>,
     },
-    /// A recorded decision chooses somebody twice, somebody it is not about, or another number than is to be chosen.
+    /// A recorded decision chooses an option twice, an option outside the question, or the wrong number of options.
     #[error(
         "contest `{contest}`, constituency `{constituency}`: the recorded decision chooses {}, expected {choose} of {}",
-        list(found),
-        list(among)
+        format_ids(found),
+        format_ids(among)
     )]
     DecisionChoice {
         /// The contest.
         contest: Id,
         /// The constituency.
         constituency: Id,
-        /// How many are to be chosen.
+        /// The number of options to choose.
         choose: u64,
-        /// Of whom.
+        /// The options to choose from.
         among: Vec<Id>,
-        /// Whom the decision chooses.
+        /// The options that the decision chooses.
         found: Vec<Id>,
     },
 }
 
-fn list(ids: &[Id]) -> String {
+fn format_ids(ids: &[Id]) -> String {
     if ids.is_empty() {
         return "nobody".to_owned();
     }
@@ -223,7 +228,7 @@ fn list(ids: &[Id]) -> String {
 }
 
 impl Error {
-    /// Whether the election is wrongly described, as opposed to its kind or the candidates of its runoff.
+    /// Returns `true` if the error is in the election's definition, rather than in its kind or its runoff candidates.
     #[doc(hidden)]
     pub fn is_in_definition(&self) -> bool {
         !matches!(self, Self::KindUnknown { .. } | Self::PairDiffers { .. } | Self::NoPair { .. })

@@ -1,40 +1,40 @@
-//! The message keys of the steps and flags that decide elections, with the values each message speaks of.
+//! The message keys of all steps and flags, with the names of their values.
 //!
-//! A step carries a key and figures, never a sentence: documents hold the sentence in each language under `step-<key>`. This
-//! list is the agreement between the two sides. A step made by `law::decide` has a key of this list and exactly
-//! the values named beside it; where the key is marked *compares*, the step also holds its comparison.
+//! A step contains a key and figures, never a sentence. Documents look up the sentence in each language as
+//! `step-<key>`, and these lists are the contract between the two. Every step from `law::decide` has a listed key and
+//! exactly the listed values. Steps marked *with comparison* also contain a comparison.
 
-/// Every key with the names of its values, in the order a decision meets them.
+/// Every step key with the names of its values, in the order in which they can occur.
 pub const STEPS: &[(&str, &[&str])] = &[
-    // What the share is taken of. `base` is a number of ballots.
+    // The base of the percentages. `base` is a number of ballots.
     ("base-valid", &["base"]),
     ("base-ballots", &["base"]),
     ("base-ballots-summed", &["base", "votes", "invalid", "not_counted"]),
-    // Votes for lists or candidates that are not named.
+    // Votes for unnamed lists or candidates.
     ("others-counted", &["option", "votes"]),
-    // The base is zero: there is nothing to take a share of.
+    // The base is zero, so there are no shares.
     ("nobody-took-part", &[]),
-    // `figure` is a word of `WORDS`: the account that the protocols do not report.
+    // `figure` is one of `WORDS`, and names the account that the protocols do not report.
     ("figure-missing", &["figure"]),
-    // Quorums, compares: all entitled, and for a sitting of electors those present. `took_part`, `entitled` and `present` are
-    // numbers of people.
+    // Quorums, with comparison: of all eligible voters, or of the electors present at a sitting. `took_part`,
+    // `entitled` and `present` are numbers of people.
     ("quorum-reached", &["took_part", "entitled"]),
     ("quorum-missed", &["took_part", "entitled"]),
     ("attendance-reached", &["present", "entitled"]),
     ("attendance-missed", &["present", "entitled"]),
     ("sitting-quorum-reached", &["took_part", "present"]),
     ("sitting-quorum-missed", &["took_part", "present"]),
-    // The quorum is reached only if invalid ballots took part.
+    // The quorum is reached only if invalid ballots count towards turnout.
     ("quorum-depends-on-invalid", &["with_invalid", "without_invalid", "entitled"]),
     ("sitting-depends-on-invalid", &["with_invalid", "without_invalid", "present"]),
-    // First round, compares: the contender with the most votes against the bar.
+    // First round, with comparison: the leading contender against the threshold.
     ("majority-reached", &["option", "votes"]),
     ("majority-missed", &["option", "votes"]),
-    // Who goes to the second round, the one with more votes first.
+    // The candidates in the second round, the one with more votes first.
     ("runoff-pair", &["first", "first_votes", "second", "second_votes"]),
-    // `options` have equal `votes`; `choose` of them would go to the second round.
+    // `options` are tied at `votes`, and `choose` of them go to the second round.
     ("runoff-pair-tied", &["options", "votes", "choose"]),
-    // Only one contender, so there is no pair; or the rule has no second round.
+    // There is only one contender, or the rule has no second round.
     ("no-pair", &[]),
     ("no-second-round", &[]),
     // Second round.
@@ -45,137 +45,143 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("second-round-elected", &["option", "votes", "other", "other_votes"]),
     ("second-round-tied", &["options", "votes"]),
     ("repeat-election", &[]),
-    // The Senate: the election was not valid.
+    // The Senate election was not valid.
     ("repeated-within-two-months", &[]),
-    // Nobody takes the place of one who dropped out: who is left is elected.
+    // A candidate who dropped out is not replaced, so the remaining candidate is elected.
     ("elected-without-vote", &["option"]),
-    // Whether one of `options` takes that place stands in a text that is not at hand.
+    // The text that specifies whether one of `options` replaces that candidate is not available.
     ("replacement-not-at-hand", &["options"]),
-    // No text at hand says what follows.
+    // No available text specifies what follows.
     ("law-silent", &[]),
-    // No rule is stated: one step for each who has the most votes, then that nobody is elected by them.
+    // There is no rule: one step for each leading option, then one stating that nobody is elected.
     ("most-votes", &["option", "votes"]),
     ("no-rule", &[]),
-    // The stations are those of a part of the election.
+    // The stations cover only part of the election.
     ("part-of-an-election", &[]),
-    // Plurality: one step for each elected; `place` counts from 1.
+    // Plurality: one step for each elected candidate. `place` is 1-based.
     ("most-votes-elected", &["option", "votes", "place"]),
     ("equal-votes-for-seats", &["options", "votes", "choose"]),
-    // Ranked ballots; `ballots` are the valid ones, and the figures of each round stand beside the steps.
+    // Ranked ballots. `ballots` is the number of valid ballots. The figures of each round are stored separately.
     ("ranked-majority", &["ballots"]),
     ("ranked-quota", &["ballots", "seats", "quota"]),
-    // `options` have equal votes in a `round`: earlier rounds leave only `left` of them, or a lot has to decide.
+    // `options` are tied in `round`. Earlier rounds narrow them down to `left`, or a lot must decide.
     ("ranked-earlier-rounds", &["round", "options", "left"]),
     ("ranked-tie", &["round", "options"]),
     ("ranked-elected", &["option", "round"]),
-    // Party lists, compares: one step for each list and phase.
+    // Party lists, with comparison: one step for each list and phase.
     ("list-admitted", &["list", "votes"]),
     ("list-below-bar", &["list", "votes"]),
-    // The same for a list with a threshold of its own.
+    // The same for a list with an individual threshold.
     ("own-bar-met", &["list", "votes"]),
     ("own-bar-missed", &["list", "votes"]),
-    // A national threshold: `base` and `votes` are those of all constituencies. The last two compare.
+    // A national threshold: `base` and `votes` are summed over all constituencies. The last two have a comparison.
     ("nation-base", &["base"]),
     ("nation-bar-met", &["list", "votes"]),
     ("nation-bar-missed", &["list", "votes"]),
     // No threshold applies to the list (no comparison).
     ("list-admitted-without-bar", &["list", "votes"]),
     ("no-list-admitted", &[]),
-    // Only one list cleared the bar and takes all seats.
+    // Only one list met the threshold, and it takes all seats.
     ("one-list-takes-all", &["list", "seats"]),
-    // Only one list cleared the bar, and the next by votes is admitted beside it.
+    // Only one list met the threshold, and the runner-up is also admitted.
     ("next-list-admitted", &["list", "votes"]),
     ("next-list-tied", &["options", "votes"]),
     ("no-next-list", &[]),
-    // `quota` = `votes` / `seats`, `votes` being those of the lists over the bar.
+    // `quota` = `votes` / `seats`, where `votes` is the total of the lists that met the threshold.
     ("quota", &["votes", "seats", "quota"]),
-    // `seats` is the integer part of votes / quota, `remainder` the fraction left.
+    // `seats` is the integer part of votes / quota, and `remainder` is the fractional part.
     ("integer-seats", &["list", "votes", "seats", "remainder"]),
     ("remainder-seat", &["list", "remainder"]),
-    // Equal remainders: `chosen` of `options` were registered earlier.
+    // Equal remainders: the `chosen` among `options` were registered earlier.
     ("remainders-equal-registration", &["options", "chosen", "remainder"]),
-    // Equal remainders, and the order of registration does not tell: `choose` of `options`.
+    // Equal remainders that the order of registration does not resolve: `choose` of `options` get a seat.
     ("remainders-equal", &["options", "choose", "remainder"]),
-    // The next list's votes / quota x `factor`; `product` is that number, `seats` its integer part or the least number.
+    // `product` is the runner-up's votes / quota x `factor`. `seats` is its integer part, or the minimum.
     ("reduced-seats", &["list", "votes", "factor", "product", "seats"]),
     ("reduced-seats-least", &["list", "votes", "factor", "product", "seats"]),
-    // The only list over the bar takes what the next list leaves.
+    // The only list that met the threshold takes the remaining seats.
     ("rest-of-seats", &["list", "seats"]),
-    // Highest averages: `last` is the average of the list's last seat (0/1 without a seat), `next` the one that would bring
-    // another; `seats` before any tie.
+    // Highest averages: `last` is the average for the list's last seat (0/1 without a seat), and `next` is the average
+    // for one more. `seats` excludes tied seats.
     ("average-seats", &["list", "votes", "seats", "last", "next"]),
     ("averages-equal", &["options", "choose", "average"]),
     ("list-too-short", &["list", "seats", "candidates", "vacant"]),
     ("seats-distributed", &["seats", "vacant"]),
-    // Questions, compares.
+    // Questions, with comparison.
     ("question-adopted", &["yes", "base"]),
     ("question-not-adopted", &["yes", "base"]),
-    // Regions, compares: `region` is a text, `regions` of `of` had a majority.
+    // Regions, with comparison: `region` is a text, and `regions` out of `of` had a majority.
     ("region-majority", &["region", "yes", "base"]),
     ("region-no-majority", &["region", "yes", "base"]),
     ("regions-reached", &["regions", "of"]),
     ("regions-missed", &["regions", "of"]),
-    // As announced, compares; `source` is a text.
+    // Announced regional results, with comparison. `source` is a text.
     ("regions-announced", &["regions", "of", "source"]),
     ("regions-announced-missed", &["regions", "of", "source"]),
-    // A missed majority of regions stops an amendment of the Constitution and nothing else; the inputs do not say which it is.
+    // A missed regional majority blocks only a constitutional amendment, and the inputs do not specify whether the
+    // question is one.
     ("regions-decide-amendment", &[]),
-    // Maslikhats before 2004: the most votes, or more than half of them and else a second round.
+    // Maslikhats before 2004: the rule was either plurality, or majority with a second round.
     ("rule-not-at-hand", &[]),
-    // A recorded decision is replayed: `chosen` are options, `reading` is a word of `WORDS`.
+    // A recorded decision is applied. `chosen` are options, and `reading` is one of `WORDS`.
     ("decided-by-lot", &["chosen", "date"]),
     ("decided-by-ruling", &["chosen", "date"]),
     ("reading-chosen", &["reading", "date"]),
 ];
 
-/// Every flag's key with the names of its values; documents look them up as `step-<key>` too.
+/// Every flag key with the names of its values. Documents also look these up as `step-<key>`.
 pub const FLAGS: &[(&str, &[&str])] = &[
-    // Two contenders, nobody elected: the Constitution calls a second round, the Law on Elections a repeat election.
+    // Neither of two contenders is elected. The Constitution requires a second round, and the Law on Elections a repeat
+    // election.
     ("two-candidates-conflict", &[]),
     ("one-candidate", &["option"]),
-    // The same where the law has such an election put off.
+    // There is one candidate, and the law requires such an election to be postponed.
     ("one-candidate-against-law-on-elections", &["option"]),
-    // Nobody took the other place: that more than half elects then is inferred.
+    // Only one candidate is left in the second round. The rule that a majority then elects is inferred.
     ("alone-in-second-round", &[]),
-    // A second round without its first: nothing shows that these two were the ones to meet.
+    // A second round has no first round, so its candidates cannot be verified.
     ("first-round-not-given", &[]),
-    // The quorum of electors is read to hold for the second round too.
+    // The quorum of electors is interpreted as applying to the second round too.
     ("second-quorum-reading", &[]),
-    // Maslikhats: seats by lists are taken for those of a region; constituencies are filled as when they were won; no lists beside them.
+    // Maslikhats: list seats are assumed to belong to a region; a constituency seat is filled as it was originally won;
+    // the election has constituencies but no lists.
     ("region-supposed", &[]),
     ("filled-as-before", &[]),
     ("lists-not-in-election", &[]),
-    // The majority in the regions is as announced, and not from the count.
+    // The regional majority was announced, not counted.
     ("regions-not-counted", &["source"]),
     // Votes for a candidate who dropped out.
     ("withdrawn-on-ballot", &["option", "votes"]),
-    // In a ranked count: such a candidate is passed over; the names written in had as many first preferences as a leader.
+    // In a ranked count: a withdrawn candidate is skipped; write-ins had as many first preferences as a leader.
     ("withdrawn-passed-over", &["option"]),
     ("write-ins-led", &["votes"]),
-    // Candidates who are not named have as many votes together as one who is elected or goes on.
+    // Unnamed candidates together have as many votes as a candidate who is elected or advances.
     ("others-lead", &["option", "votes"]),
-    // With the votes of both lists in the quota the next one would have `otherwise` seats.
+    // If the quota included the votes of both lists, the runner-up would have `otherwise` seats.
     ("reduced-quota-reading", &["list", "seats", "otherwise"]),
-    // More votes against all than for the contender who leads.
+    // There are more votes against all than for the leading contender.
     ("against-all-leads", &["votes", "option", "option_votes"]),
-    // The accounts do not add up, and with `other_base` instead of `base` the outcome would be another. `outcome` and
-    // `other_outcome` are words of `WORDS`; `options` and `other_options` are those elected, paired, asked about or with seats.
+    // The accounts do not add up, and using `other_base` instead of `base` would change the outcome. `outcome` and
+    // `other_outcome` are from `WORDS`. `options` and `other_options` are the options that are elected, in the runoff,
+    // tied or seated.
     ("base-depends", &["base", "other_base", "outcome", "other_outcome", "options", "other_options"]),
     // The number of electors present is not reported.
     ("sitting-not-checked", &[]),
-    // The election is valid by the one law's quorum and not by the other's.
+    // The election meets the quorum of one law but not of the other.
     ("quorums-conflict", &["took_part", "present", "entitled"]),
-    // The number of those entitled stands twice, and differs; `entitled` is used.
+    // Two different numbers of eligible voters are given, and `entitled` is used.
     ("entitled-differs", &["entitled", "on_list"]),
-    // Against all is on the ballot, where the edition has none.
+    // The ballot paper has "against all", but the edition does not provide for it.
     ("against-all-unforeseen", &[]),
-    // The next list's `product` is not a whole number; its integer part is taken, and the law's text on rounding is not at hand.
+    // The runner-up's `product` is not an integer. It is rounded down, although the law's text on rounding is not
+    // available.
     ("reduced-seats-rounded", &["list", "product", "seats"]),
-    // Fewer contenders than seats.
+    // There are fewer contenders than seats.
     ("seats-left-empty", &["seats", "elected"]),
 ];
 
-/// The words a step's [`Value::Word`](crate::outcome::Value::Word) may hold; documents look them up as `word-<word>`.
+/// The possible values of a step's [`Value::Word`](crate::outcome::Value::Word). Documents look them up as
+/// `word-<word>`.
 pub const WORDS: &[&str] = &[
     "account-in_boxes",
     "account-invalid",
@@ -213,7 +219,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_key_and_word_is_listed_once() {
+    fn keys_and_words_are_unique() {
         let mut keys: Vec<&str> = STEPS.iter().chain(FLAGS).map(|(key, _)| *key).chain(WORDS.iter().copied()).collect();
         let length = keys.len();
         keys.sort_unstable();

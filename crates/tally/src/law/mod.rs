@@ -1,13 +1,14 @@
-//! The voting rules of Kazakhstan, by what is decided.
+//! The voting rules of Kazakhstan, by kind of contest.
 //!
-//! [`decide_election`] takes an election, its sums and the recorded decisions, and gives for every constituency the outcome and
-//! the steps that led there, each with the provision it obeys. Which law holds is the [`Edition`]'s to say.
+//! [`decide_election`] takes an election, its sums and the recorded decisions. For every constituency, it returns the
+//! outcome and the steps that led to it, each citing the provision it applies. The [`Edition`] selects the version of
+//! the law.
 
 mod assertions;
-mod ballot;
 mod base;
 mod certainty;
 pub mod citation;
+mod constituency_count;
 mod custom;
 mod decide;
 mod decisive;
@@ -15,16 +16,16 @@ mod decisive;
 pub mod deputies;
 mod edition;
 mod effect;
-mod entitled;
+mod electorate;
 mod error;
 mod lists;
 mod majilis;
 mod margins;
 mod maslikhat;
 pub mod messages;
-mod most_votes;
 mod national;
 mod others;
+mod plurality;
 mod president;
 mod ranked;
 mod referendum;

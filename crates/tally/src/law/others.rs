@@ -1,23 +1,23 @@
-//! Explains the votes for lists or candidates that are not named.
+//! Steps and flags for the votes of unnamed lists or candidates.
 
-use super::ballot::Ballot;
+use super::constituency_count::ConstituencyCount;
 use crate::outcome::{Determination, Outcome, Step};
 
-/// Adds a step for each such option after the quorum and the base. Adds a flag if it has as many votes as a candidate
-/// who is elected or goes on, because one unnamed candidate might then have them all.
-pub(super) fn explain(ballot: &Ballot, determination: &mut Determination) {
+/// Adds a step for each "others" option, after the quorum and base steps. Also adds a flag if the option has as many
+/// votes as a candidate who is elected or advances, because a single unnamed candidate might have received them all.
+pub(super) fn record_steps(tally: &ConstituencyCount, determination: &mut Determination) {
     let is_preamble = |step: &Step| step.key.starts_with("base-") || step.key.starts_with("quorum-");
-    let Some(at) = determination.steps.iter().position(|step| !is_preamble(step)) else { return };
-    let citation = determination.steps[at].citation.clone();
+    let Some(position) = determination.steps.iter().position(|step| !is_preamble(step)) else { return };
+    let citation = determination.steps[position].citation.clone();
     let step = |key, option| {
-        Step::new(citation.clone(), key).with("option", ballot.id(option)).with("votes", ballot.votes_of(option))
+        Step::new(citation.clone(), key).with("option", tally.id(option)).with("votes", tally.votes_for(option))
     };
-    determination.steps.splice(at..at, ballot.others().map(|option| step("others-counted", option)));
+    determination.steps.splice(position..position, tally.others().map(|option| step("others-counted", option)));
 
     let (Outcome::Elected { elected: ahead } | Outcome::Runoff { between: ahead }) = &determination.outcome else {
         return;
     };
-    let fewest = ahead.iter().filter_map(|id| ballot.place(id)).map(|place| ballot.votes_of(place)).min();
-    let rivals = ballot.others().filter(|option| fewest.is_some_and(|fewest| ballot.votes_of(*option) >= fewest));
+    let fewest = ahead.iter().filter_map(|id| tally.index_of(id)).map(|index| tally.votes_for(index)).min();
+    let rivals = tally.others().filter(|option| fewest.is_some_and(|fewest| tally.votes_for(*option) >= fewest));
     determination.flags.extend(rivals.map(|option| step("others-lead", option)));
 }

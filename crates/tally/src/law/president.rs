@@ -1,41 +1,51 @@
 //! The election of the President of the Republic.
 
-use super::ballot::Ballot;
+use super::constituency_count::ConstituencyCount;
 use super::replay::Replay;
-use super::rounds::{Before, FirstRound, SecondRound, Then, first_round_by_majority, second_round};
+use super::rounds::{Fallback, FirstRoundRule, PreviousRound, SecondRoundRule, decide_majority_round, second_round};
 use super::{Citation, Edition, Error};
 use crate::outcome::Determination;
 use crate::share::Bar;
 
-/// Art. 63: repeat voting needs more than two candidates on the ballot; the next by votes takes the place of one who drops out.
+/// Art. 63: repeat voting requires more than two candidates on the ballot. The candidate with the next most votes
+/// replaces one who drops out.
 const REPEAT_VOTING: Citation = Citation::elections("63");
-/// Art. 64(1): where repeat voting does not determine the President, the election is repeated.
+/// Art. 64(1): if repeat voting does not determine the President, the election is repeated.
 const REPEAT_ELECTION: Citation = Citation::elections("64(1)");
-/// Art. 61: where fewer than two candidates are left, the election is put off by up to two months, with new nominations.
-const PUT_OFF: Citation = Citation::elections("61");
+/// Art. 61: if fewer than two candidates remain, the election is postponed by up to two months, with new nominations.
+const POSTPONEMENT: Citation = Citation::elections("61");
 
-/// The first round, Art. 41(4): elected by more than half of the votes of those who took part; otherwise the two with the most votes meet
-/// in a second round.
-pub(super) fn first(ballot: &Ballot, edition: &Edition, replay: &mut Replay) -> Result<Determination, Error> {
-    let known = edition.knows_law_on_elections();
-    // Art. 63 leaves two candidates with equal votes without a second round, and Art. 64 does not name them; the Constitution
-    // calls one and prevails.
-    let rule = FirstRound {
-        bar: Bar::MAJORITY,
-        elects: edition.president_majority().at.clone(),
-        then: if known { Then::RunoffDisputed(REPEAT_VOTING) } else { Then::Runoff },
-        put_off: known.then_some(PUT_OFF),
-    };
-    first_round_by_majority(ballot, edition, &rule, replay)
-}
-
-/// The second round, in which the larger number elects.
-pub(super) fn second(
-    ballot: &Ballot,
-    before: Option<&Before>,
+/// Decides the first round (Art. 41(4)). A candidate needs more than half of the votes of those who took part.
+/// Otherwise the top two go to a second round.
+pub(super) fn decide_first_round(
+    tally: &ConstituencyCount,
     edition: &Edition,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    let elects = edition.president_majority().at.clone();
-    second_round(ballot, before, &SecondRound::of(edition, elects, REPEAT_VOTING, REPEAT_ELECTION), replay)
+    let has_law_text = edition.knows_law_on_elections();
+    // Art. 63 provides no second round for two tied candidates, and Art. 64 does not mention them. The Constitution
+    // requires one and prevails.
+    let rule = FirstRoundRule {
+        threshold: Bar::MAJORITY,
+        citation: edition.president_majority().at.clone(),
+        fallback: if has_law_text { Fallback::RunoffWithConflict(REPEAT_VOTING) } else { Fallback::Runoff },
+        postponement: has_law_text.then_some(POSTPONEMENT),
+    };
+    decide_majority_round(tally, edition, &rule, replay)
+}
+
+/// Decides the second round, in which the candidate with more votes wins.
+pub(super) fn decide_second_round(
+    tally: &ConstituencyCount,
+    previous: Option<&PreviousRound>,
+    edition: &Edition,
+    replay: &mut Replay,
+) -> Result<Determination, Error> {
+    let citation = edition.president_majority().at.clone();
+    second_round(
+        tally,
+        previous,
+        &SecondRoundRule::from_edition(edition, citation, REPEAT_VOTING, REPEAT_ELECTION),
+        replay,
+    )
 }

@@ -1,8 +1,8 @@
-//! Contests of ranked ballots: their rounds, the recorded lots, and the paths that a record keeps in place of the rankings.
+//! Ranked contests: their rounds, recorded lots, and the paths that a record stores instead of full rankings.
 
-use super::ballot::{Ballot, Course};
-use super::base::determined;
-use super::entitled::figure_missing;
+use super::base::build_determination;
+use super::constituency_count::{ConstituencyCount, Trace};
+use super::electorate::missing_figure_outcome;
 use super::replay::Replay;
 use super::{Citation, Error};
 use crate::count::{Account, ContestSums, Rankings};
@@ -12,7 +12,13 @@ use crate::rules::ListSettings;
 use crate::rules::ranked::{self, Counted, Method, Path, Round, Tie, Ties};
 use crate::text::Id;
 
-/// Counts the `rankings` of an election, and puts the paths that they took into its `sums`, on which it can be decided then.
+/// Counts the `rankings` of an election and stores the resulting paths in `sums`, from which the election can then be
+/// decided.
+///
+/// # Errors
+///
+/// Returns an error if the sums do not match a ballot paper, a recorded decision does not match its tie, or the
+/// arithmetic overflows.
 pub fn keep_paths(
     election: &Election,
     sums: &mut [ContestSums],
@@ -28,127 +34,136 @@ pub fn keep_paths(
                 continue;
             };
             let mut replay = Replay::new(decisions, &contest.id, &constituency.id);
-            let (counted, _) =
-                count(&Ballot::new(contest, constituency, sums, &ListSettings::new())?, rule, rankings, &mut replay)?;
+            let (counted, _) = count(
+                &ConstituencyCount::new(contest, constituency, sums, &ListSettings::new())?,
+                rule,
+                rankings,
+                &mut replay,
+            )?;
             sums.paths.insert(constituency.id.clone(), counted.paths);
         }
     }
     Ok(())
 }
 
-/// Decides a constituency by its paths, which must be those of its first preferences and of this very count.
+/// Decides a constituency from its paths. The paths must match the first preferences, and counting them must reproduce
+/// them.
 pub(super) fn decide(
-    ballot: &Ballot,
+    tally: &ConstituencyCount,
     (method, ties): (Method, Ties),
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    ballot.must_have_contenders()?;
-    ballot.must_have_seats(method.seats().max(1))?;
-    let fits = ballot.with_role(Role::AgainstAll).count() == 0 && ballot.with_role(Role::WriteIn).count() <= 1;
-    ballot.must(fits && method.seats() > 0, "expected a seat, candidates, and at most one option `write-in`")?;
-    let mut course = Course::default();
-    let Some(paths) = ballot.paths.or((ballot.count.stations == 0).then_some(&[])) else {
-        let outcome = figure_missing("preferences", &Citation::custom(), &mut course);
-        return Ok(determined(ballot, outcome, course));
+    tally.validate_contenders()?;
+    tally.validate_seats(method.seats().max(1))?;
+    let has_valid_roles = tally.with_role(Role::AgainstAll).count() == 0 && tally.with_role(Role::WriteIn).count() <= 1;
+    tally.ensure_roles(
+        has_valid_roles && method.seats() > 0,
+        "expected a seat, candidates, and at most one option `write-in`",
+    )?;
+    let mut trace = Trace::default();
+    let Some(paths) = tally.paths.or((tally.count.stations == 0).then_some(&[])) else {
+        let outcome = missing_figure_outcome("preferences", &Citation::custom(), &mut trace);
+        return Ok(build_determination(tally, outcome, trace));
     };
-    let (counted, lots) = count(ballot, (method, ties), paths, replay)?;
-    if counted.paths != paths || !are_of_the_stations(ballot, paths) {
-        return Err(Error::Paths { contest: ballot.contest.id.clone(), constituency: ballot.constituency.id.clone() });
+    let (counted, lots) = count(tally, (method, ties), paths, replay)?;
+    if counted.paths != paths || !paths_match_stations(tally, paths) {
+        return Err(Error::Paths { contest: tally.contest.id.clone(), constituency: tally.constituency.id.clone() });
     }
-    let outcome = explain(ballot, method, &counted, lots, &mut course)?;
-    let rounds = counted.rounds.iter().map(|round| named(ballot, round)).collect();
-    Ok(Determination { rounds, ..determined(ballot, outcome, course) })
+    let outcome = record_steps(tally, method, &counted, lots, &mut trace)?;
+    let rounds = counted.rounds.iter().map(|round| to_ranked_round(tally, round)).collect();
+    Ok(Determination { rounds, ..build_determination(tally, outcome, trace) })
 }
 
-/// The count, and a step for each recorded decision that it used.
+/// Runs the count, and returns it with one step for each recorded decision that was used.
 fn count(
-    ballot: &Ballot,
+    tally: &ConstituencyCount,
     (method, ties): (Method, Ties),
     ballots: &[Path],
     replay: &mut Replay,
 ) -> Result<(Counted, Vec<Step>), Error> {
-    let paper: Vec<Role> = ballot.constituency.options.iter().map(|option| option.role).collect();
-    let (mut lots, mut misfit) = (Course::default(), None);
+    let roles: Vec<Role> = tally.constituency.options.iter().map(|option| option.role).collect();
+    let (mut lots, mut lot_error) = (Trace::default(), None);
     let lot = |tie: &Tie| {
-        let asked = replay.choose(ballot, &mut lots, &Citation::custom(), tie.kind, (&tie.among, 1));
-        asked.map_err(|error| misfit = Some(error)).ok()?.ok()?.pop()
+        let answer = replay.choose(tally, &mut lots, &Citation::custom(), tie.kind, (&tie.among, 1));
+        answer.map_err(|error| lot_error = Some(error)).ok()?.ok()?.pop()
     };
-    let counted = ranked::count(method, ties, &paper, ballots, lot).map_err(|_| ballot.overflow())?;
-    misfit.map_or(Ok((counted, lots.steps)), Err)
+    let counted = ranked::count(method, ties, &roles, ballots, lot).map_err(|_| tally.overflow_error())?;
+    lot_error.map_or(Ok((counted, lots.steps)), Err)
 }
 
-/// Whether the first names of the paths add up to the votes of the stations, and those without a name to their invalid ballots.
-fn are_of_the_stations(ballot: &Ballot, paths: &[Path]) -> bool {
-    let beginning_with = |first: Option<usize>| -> u64 {
+/// Returns `true` if the first preferences of the paths add up to the stations' votes, and the empty paths add up to
+/// their invalid ballots.
+fn paths_match_stations(tally: &ConstituencyCount, paths: &[Path]) -> bool {
+    let first_preferences = |first: Option<usize>| -> u64 {
         paths.iter().filter(|path| path.through.first().copied() == first).map(|path| path.ballots).sum()
     };
-    let invalid = if ballot.count.stations == 0 { Some(0) } else { ballot.count.account(Account::Invalid) };
-    invalid == Some(beginning_with(None))
-        && ballot.votes().iter().enumerate().all(|(place, votes)| beginning_with(Some(place)) == *votes)
+    let invalid = if tally.count.stations == 0 { Some(0) } else { tally.count.account(Account::Invalid) };
+    invalid == Some(first_preferences(None))
+        && tally.votes().iter().enumerate().all(|(index, votes)| first_preferences(Some(index)) == *votes)
 }
 
-fn explain(
-    ballot: &Ballot,
+fn record_steps(
+    tally: &ConstituencyCount,
     method: Method,
     counted: &Counted,
     lots: Vec<Step>,
-    course: &mut Course,
+    trace: &mut Trace,
 ) -> Result<Outcome, Error> {
     let step = |key| Step::new(Citation::custom(), key);
-    let (valid, seats) = (ballot.votes_cast()?, method.seats());
+    let (valid, seats) = (tally.votes_cast()?, method.seats());
     let Some(first) = counted.rounds.first().filter(|_| valid > 0) else {
-        course.step(step("nobody-took-part"));
+        trace.add_step(step("nobody-took-part"));
         return Ok(Outcome::NotElected);
     };
-    course.step(match method {
+    trace.add_step(match method {
         Method::InstantRunoff { .. } => step("ranked-majority").with("ballots", valid),
         Method::Stv { .. } => {
             step("ranked-quota").with("ballots", valid).with("seats", seats).with("quota", first.quota / method.one())
         }
     });
-    for votes in ballot.with_role(Role::WriteIn).map(|place| ballot.votes_of(place)) {
-        if votes > 0 && (ballot.votes().iter().filter(|other| **other > votes).count() as u64) < seats {
-            course.flag(step("write-ins-led").with("votes", votes));
+    for votes in tally.with_role(Role::WriteIn).map(|index| tally.votes_for(index)) {
+        if votes > 0 && (tally.votes().iter().filter(|other| **other > votes).count() as u64) < seats {
+            trace.add_flag(step("write-ins-led").with("votes", votes));
         }
     }
     let mut lots = lots.into_iter();
     for Tie { round, kind, equal, among, chosen } in &counted.ties {
         if among.len() < equal.len() {
-            let narrowed = step("ranked-earlier-rounds").with("round", *round).with("options", ballot.ids(equal));
-            course.step(narrowed.with("left", ballot.ids(among)));
+            let narrowed = step("ranked-earlier-rounds").with("round", *round).with("options", tally.ids(equal));
+            trace.add_step(narrowed.with("left", tally.ids(among)));
         }
         if among.len() > 1 {
-            course.step(step("ranked-tie").with("round", *round).with("options", ballot.ids(among)));
-            course.steps.extend(lots.next());
+            trace.add_step(step("ranked-tie").with("round", *round).with("options", tally.ids(among)));
+            trace.steps.extend(lots.next());
         }
         if chosen.is_none() {
-            return Ok(Outcome::Unresolved { question: Question { kind: *kind, among: ballot.ids(among), choose: 1 } });
+            return Ok(Outcome::Unresolved { question: Question { kind: *kind, among: tally.ids(among), choose: 1 } });
         }
     }
     for (number, round) in (1_u64..).zip(&counted.rounds) {
-        for &place in &round.elected {
-            course.step(step("ranked-elected").with("option", ballot.id(place)).with("round", number));
+        for &index in &round.elected {
+            trace.add_step(step("ranked-elected").with("option", tally.id(index)).with("round", number));
         }
     }
     let elected = counted.elected.len() as u64;
     if elected < seats {
-        course.flag(step("seats-left-empty").with("seats", seats).with("elected", elected));
+        trace.add_flag(step("seats-left-empty").with("seats", seats).with("elected", elected));
     }
-    Ok(if elected == 0 { Outcome::NotElected } else { Outcome::Elected { elected: ballot.ids(&counted.elected) } })
+    Ok(if elected == 0 { Outcome::NotElected } else { Outcome::Elected { elected: tally.ids(&counted.elected) } })
 }
 
-fn named(ballot: &Ballot, round: &Round) -> RankedRound {
-    let name = |to: Option<usize>| to.map(|place| ballot.id(place)).as_ref().map(Id::to_string).unwrap_or_default();
+fn to_ranked_round(tally: &ConstituencyCount, round: &Round) -> RankedRound {
+    let name = |to: Option<usize>| to.map(|index| tally.id(index)).as_ref().map(Id::to_string).unwrap_or_default();
     let transfers = round
         .transfers
         .iter()
-        .map(|(from, moved)| (ballot.id(*from), moved.iter().map(|(to, votes)| (name(*to), *votes)).collect()));
+        .map(|(from, moved)| (tally.id(*from), moved.iter().map(|(to, votes)| (name(*to), *votes)).collect()));
     RankedRound {
-        votes: round.votes.iter().map(|(place, votes)| (ballot.id(*place), *votes)).collect(),
+        votes: round.votes.iter().map(|(index, votes)| (tally.id(*index), *votes)).collect(),
         quota: round.quota,
         inactive: round.inactive.clone(),
-        elected: ballot.ids(&round.elected),
-        eliminated: ballot.ids(&round.eliminated),
+        elected: tally.ids(&round.elected),
+        eliminated: tally.ids(&round.eliminated),
         transfers: transfers.collect(),
     }
 }

@@ -1,8 +1,8 @@
-//! The republican referendum: one contest a question.
+//! Republican referendums. Each question is a separate contest.
 
-use super::ballot::{Ballot, Course};
-use super::base::{decide_on, in_boxes};
-use super::entitled::{entitled, figure_missing};
+use super::base::{ballots_in_boxes, decide_with_base};
+use super::constituency_count::{ConstituencyCount, Trace};
+use super::electorate::{eligible_voters, missing_figure_outcome};
 use super::replay::Replay;
 use super::{Citation, Edition, Error};
 use crate::count::{ContestSums, Count};
@@ -13,168 +13,183 @@ use crate::rules::quorum::quorum;
 use crate::share::Bar;
 use crate::text::{Id, Language};
 
-/// Art. 91(1): valid if more than half of the citizens entitled took part; adopted if more than half of those who took part
-/// voted for.
+/// Art. 91(1): a referendum is valid if more than half of the eligible citizens took part. A question is adopted if
+/// more than half of those who took part voted in favour.
 const QUORUM_AND_MAJORITY: Citation = Citation::constitution("91(1)");
-/// Art. 31: the same for every question; those took part whose ballots were found in the boxes, invalid ones included. From 2008
-/// an amendment of the Constitution also needs a majority in not less than two thirds of the regions.
+/// Art. 31: the same applies to every question. A citizen took part if their ballot was found in the boxes, even if it
+/// is invalid. From 2008, a constitutional amendment also needs a majority in at least two thirds of the regions.
 pub(super) const RESULT: Citation = Citation::referendum("31");
 
-/// What the majority in the regions is taken of, and whether the question needs it.
+/// The inputs for the regional majority requirement.
 pub(super) struct Regions<'a> {
-    /// The sums of the regions.
+    /// The sums of the contest, including those of the regions.
     pub sums: &'a ContestSums,
-    /// The regions of the election, where it names them.
-    pub named: &'a [Region],
-    /// Whether the question amends the Constitution; open where absent.
+    /// The regions of the election, if it lists them.
+    pub listed: &'a [Region],
+    /// Whether the question amends the Constitution, or `None` if unspecified.
     pub amends_constitution: Option<bool>,
-    /// What was announced of them, where it is recorded.
+    /// The announced regional results, if recorded.
     pub announced: Option<&'a AnnouncedRegions>,
 }
 
 /// Decides one question.
 pub(super) fn decide(
-    ballot: &Ballot,
+    tally: &ConstituencyCount,
     regions: &Regions,
     edition: &Edition,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    decide_on(ballot, Base::Ballots, &RESULT, replay, |took_part, course, replay| {
-        let entitled = match entitled(ballot, &QUORUM_AND_MAJORITY, course) {
+    decide_with_base(tally, Base::Ballots, &RESULT, replay, |took_part, trace, replay| {
+        let entitled = match eligible_voters(tally, &QUORUM_AND_MAJORITY, trace) {
             Ok(entitled) => entitled,
-            Err(open) => return Ok(open),
+            Err(unresolved) => return Ok(unresolved),
         };
-        if !enough(took_part, entitled, Bar::MAJORITY, &QUORUM_AND_MAJORITY, course) {
+        if !check_quorum(took_part, entitled, Bar::MAJORITY, &QUORUM_AND_MAJORITY, trace) {
             return Ok(Outcome::NotValid);
         }
-        if !adopted(ballot, took_part, Bar::MAJORITY, &QUORUM_AND_MAJORITY, course) {
+        if !check_adoption(tally, took_part, Bar::MAJORITY, &QUORUM_AND_MAJORITY, trace) {
             return Ok(Outcome::NotAdopted);
         }
         match edition.referendum_regions() {
-            Some(bar) if regions.amends_constitution != Some(false) => {
-                in_regions(ballot, regions, bar.value, course, replay)
+            Some(threshold) if regions.amends_constitution != Some(false) => {
+                decide_by_regions(tally, regions, threshold.value, trace, replay)
             }
             _ => Ok(Outcome::Adopted),
         }
     })
 }
 
-/// The quorum of those entitled, and its step.
-pub(super) fn enough(took_part: u64, entitled: u64, bar: Bar, citation: &Citation, course: &mut Course) -> bool {
-    let comparison = quorum(took_part, entitled, bar);
+/// Returns `true` if the quorum of eligible voters is reached, and records the step.
+pub(super) fn check_quorum(
+    took_part: u64,
+    entitled: u64,
+    threshold: Bar,
+    citation: &Citation,
+    trace: &mut Trace,
+) -> bool {
+    let comparison = quorum(took_part, entitled, threshold);
     let key = if comparison.met { "quorum-reached" } else { "quorum-missed" };
     let step = Step::new(citation.clone(), key).with("took_part", took_part).with("entitled", entitled);
-    course.step(step.comparing(took_part, entitled, bar));
+    trace.add_step(step.comparing(took_part, entitled, threshold));
     comparison.met
 }
 
-/// The share of the votes for, and its step.
-pub(super) fn adopted(ballot: &Ballot, base: u64, bar: Bar, citation: &Citation, course: &mut Course) -> bool {
-    let yes = ballot.with_role(Role::Yes).map(|option| ballot.votes_of(option)).sum();
-    let met = bar.is_met(yes, base);
+/// Returns `true` if the votes in favour meet the threshold, and records the step.
+pub(super) fn check_adoption(
+    tally: &ConstituencyCount,
+    base: u64,
+    threshold: Bar,
+    citation: &Citation,
+    trace: &mut Trace,
+) -> bool {
+    let yes = tally.with_role(Role::Yes).map(|option| tally.votes_for(option)).sum();
+    let met = threshold.is_met(yes, base);
     let key = if met { "question-adopted" } else { "question-not-adopted" };
-    course.step(Step::new(citation.clone(), key).with("yes", yes).with("base", base).comparing(yes, base, bar));
+    trace
+        .add_step(Step::new(citation.clone(), key).with("yes", yes).with("base", base).comparing(yes, base, threshold));
     met
 }
 
-/// The majority in the regions, which an amendment of the Constitution needs and no other question.
-fn in_regions(
-    ballot: &Ballot,
+/// Applies the regional majority requirement, which only affects constitutional amendments.
+fn decide_by_regions(
+    tally: &ConstituencyCount,
     regions: &Regions,
-    bar: Bar,
-    course: &mut Course,
+    threshold: Bar,
+    trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Outcome, Error> {
-    let counts = region_counts(ballot, regions.sums, regions.named)?;
-    let counted = counts.as_deref().map(|counts| enough_regions(counts, bar, course));
-    let met = counted.or_else(|| regions.announced.map(|announced| announced_regions(announced, bar, course)));
+    let counts = region_counts(tally, regions.sums, regions.listed)?;
+    let counted = counts.as_deref().map(|counts| check_counted_regions(counts, threshold, trace));
+    let met =
+        counted.or_else(|| regions.announced.map(|announced| check_announced_regions(announced, threshold, trace)));
     if met == Some(true) {
         return Ok(Outcome::Adopted);
     }
     let amends = if let Some(amends) = regions.amends_constitution {
         amends
     } else {
-        // The files do not say whether the question amends the Constitution, and here everything hangs on it.
-        course.step(Step::new(RESULT, "regions-decide-amendment"));
-        match replay.read(ballot, course, &RESULT, &["constitutional-amendment", "other-question"])? {
-            Err(open) => return Ok(open),
+        // The outcome depends on whether the question amends the Constitution, which the files do not specify.
+        trace.add_step(Step::new(RESULT, "regions-decide-amendment"));
+        match replay.choose_reading(tally, trace, &RESULT, &["constitutional-amendment", "other-question"])? {
+            Err(unresolved) => return Ok(unresolved),
             Ok(reading) => reading == "constitutional-amendment",
         }
     };
     match met {
         _ if !amends => Ok(Outcome::Adopted),
         Some(_) => Ok(Outcome::NotAdopted),
-        None => Ok(figure_missing("regions", &RESULT, course)),
+        None => Ok(missing_figure_outcome("regions", &RESULT, trace)),
     }
 }
 
-/// Whether it was announced that the question has a majority in enough regions: the count does not show it, and the reader must know.
-fn announced_regions(announced: &AnnouncedRegions, bar: Bar, course: &mut Course) -> bool {
+/// Returns `true` if a majority was announced in enough regions. Raises a flag, because the count does not confirm the
+/// announcement.
+fn check_announced_regions(announced: &AnnouncedRegions, threshold: Bar, trace: &mut Trace) -> bool {
     let AnnouncedRegions { with_majority, of, source } = announced;
-    let key = if bar.is_met(*with_majority, *of) { "regions-announced" } else { "regions-announced-missed" };
+    let key = if threshold.is_met(*with_majority, *of) { "regions-announced" } else { "regions-announced-missed" };
     let source = Value::Text(source.get(Language::English).to_owned());
     let step = Step::new(RESULT, key).with("regions", *with_majority).with("of", *of).with("source", source.clone());
-    course.step(step.comparing(*with_majority, *of, bar));
-    course.flag(Step::new(RESULT, "regions-not-counted").with("source", source));
-    bar.is_met(*with_majority, *of)
+    trace.add_step(step.comparing(*with_majority, *of, threshold));
+    trace.add_flag(Step::new(RESULT, "regions-not-counted").with("source", source));
+    threshold.is_met(*with_majority, *of)
 }
 
-/// Whether the question has a majority in enough regions, and the steps that show it.
-fn enough_regions(counts: &[RegionVote], bar: Bar, course: &mut Course) -> bool {
-    let (mut with_majority, mut of) = (0_u64, 0_u64);
+/// Returns `true` if the question has a majority in enough regions, and records the steps.
+fn check_counted_regions(counts: &[RegionVote], threshold: Bar, trace: &mut Trace) -> bool {
+    let (mut with_majority, mut total) = (0_u64, 0_u64);
     for &RegionVote { region, yes, base } in counts {
         let met = Bar::MAJORITY.is_met(yes, base);
         let key = if met { "region-majority" } else { "region-no-majority" };
         let step = Step::new(RESULT, key).with("region", Value::Text(region.to_string()));
-        course.step(step.with("yes", yes).with("base", base).comparing(yes, base, Bar::MAJORITY));
+        trace.add_step(step.with("yes", yes).with("base", base).comparing(yes, base, Bar::MAJORITY));
         with_majority += u64::from(met);
-        of += 1;
+        total += 1;
     }
-    let met = bar.is_met(with_majority, of);
+    let met = threshold.is_met(with_majority, total);
     let key = if met { "regions-reached" } else { "regions-missed" };
-    let step = Step::new(RESULT, key).with("regions", with_majority).with("of", of);
-    course.step(step.comparing(with_majority, of, bar));
+    let step = Step::new(RESULT, key).with("regions", with_majority).with("of", total);
+    trace.add_step(step.comparing(with_majority, total, threshold));
     met
 }
 
-/// The votes for in one region, of those who took part there.
+/// The votes in favour and the turnout in one region.
 pub(super) struct RegionVote<'a> {
     pub(super) region: &'a Id,
     pub(super) yes: u64,
     pub(super) base: u64,
 }
 
-/// The votes for and those who took part, region by region; `None` where the files do not give every region in full.
+/// Returns the votes in favour and the turnout of each region, or `None` if the regional figures are incomplete.
 pub(super) fn region_counts<'a>(
-    ballot: &Ballot,
+    tally: &ConstituencyCount,
     sums: &'a ContestSums,
     regions: &'a [Region],
 ) -> Result<Option<Vec<RegionVote<'a>>>, Error> {
-    let Some(found) = sums.regions.get(&ballot.constituency.id) else { return Ok(None) };
+    let Some(found) = sums.regions.get(&tally.constituency.id) else { return Ok(None) };
     let stations: u64 = found.values().map(|count| count.stations).sum();
-    if stations != ballot.count.stations || found.is_empty() {
+    if stations != tally.count.stations || found.is_empty() {
         return Ok(None);
     }
     let names: Vec<&Id> = match regions {
         [] => found.keys().collect(),
-        named => named.iter().map(|region| &region.id).collect(),
+        listed => listed.iter().map(|region| &region.id).collect(),
     };
     if !found.keys().all(|region| names.contains(&region)) {
         return Ok(None);
     }
     let mut counts = Vec::new();
     for region in names {
-        let empty = Count::empty(ballot.votes().len());
+        let empty = Count::empty(tally.votes().len());
         let count = found.get(region).unwrap_or(&empty);
-        let part = Ballot {
-            settings: ballot.settings,
+        let part = ConstituencyCount {
+            settings: tally.settings,
             paths: None,
-            contest: ballot.contest,
-            constituency: ballot.constituency,
+            contest: tally.contest,
+            constituency: tally.constituency,
             count: std::borrow::Cow::Borrowed(count),
         };
-        let Some(base) = in_boxes(&part, &RESULT)? else { return Ok(None) };
-        let yes = part.with_role(Role::Yes).map(|option| part.votes_of(option)).sum();
+        let Some(base) = ballots_in_boxes(&part, &RESULT)? else { return Ok(None) };
+        let yes = part.with_role(Role::Yes).map(|option| part.votes_for(option)).sum();
         counts.push(RegionVote { region, yes, base });
     }
     Ok(Some(counts))

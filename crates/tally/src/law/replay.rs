@@ -1,15 +1,16 @@
-//! Recorded decisions, replayed: a question that the law leaves open is answered by what the commission recorded, if it
-//! fits the question exactly.
+//! Applies recorded decisions. A commission's decision answers a question that the law leaves open, provided that it
+//! matches the question exactly.
 
-use super::ballot::{Ballot, Course};
+use super::constituency_count::{ConstituencyCount, Trace};
 use super::{Citation, Error};
 use crate::outcome::{DecisionKind, Outcome, Question, QuestionKind, RecordedDecision, Step, Value};
 use crate::text::Id;
 
-/// The answer to a question, or the open question as the outcome; an error where a decision does not fit the question.
-pub(super) type Asked<T> = Result<Result<T, Outcome>, Error>;
+/// The answer to a question, or an unresolved outcome if no decision answers it. The outer error is a decision that
+/// does not match the question.
+pub(super) type Answer<T> = Result<Result<T, Outcome>, Error>;
 
-/// The decisions recorded for one constituency, and which of them have answered a question.
+/// The decisions recorded for one constituency, and which of them have been used.
 #[derive(Default)]
 pub(super) struct Replay<'a> {
     decisions: Vec<&'a RecordedDecision>,
@@ -17,7 +18,7 @@ pub(super) struct Replay<'a> {
 }
 
 impl<'a> Replay<'a> {
-    /// The decisions among `decisions` that are recorded for this constituency.
+    /// Selects the `decisions` that are recorded for the given constituency.
     pub(super) fn new(decisions: &'a [RecordedDecision], contest: &Id, constituency: &Id) -> Self {
         let decisions: Vec<_> = decisions
             .iter()
@@ -27,30 +28,32 @@ impl<'a> Replay<'a> {
         Self { decisions, used }
     }
 
-    /// Asks a question: those chosen by the recorded decision, as places on `ballot`, or the open question as the outcome.
+    /// Returns the indices of the options chosen by the recorded decision, or an unresolved outcome if there is no
+    /// decision.
     pub(super) fn choose(
         &mut self,
-        ballot: &Ballot,
-        course: &mut Course,
+        tally: &ConstituencyCount,
+        trace: &mut Trace,
         citation: &Citation,
         kind: QuestionKind,
         (among, choose): (&[usize], usize),
-    ) -> Asked<Vec<usize>> {
-        let choose = u64::try_from(choose).map_err(|_| ballot.overflow())?;
-        let question = Question { kind, among: ballot.ids(among), choose };
-        let chosen = self.choose_named(ballot, course, citation, question)?;
-        Ok(chosen.map(|chosen| chosen.iter().filter_map(|id| ballot.place(id)).collect()))
+    ) -> Answer<Vec<usize>> {
+        let choose = u64::try_from(choose).map_err(|_| tally.overflow_error())?;
+        let question = Question { kind, among: tally.ids(among), choose };
+        let chosen = self.choose_by_id(tally, trace, citation, question)?;
+        Ok(chosen.map(|chosen| chosen.iter().filter_map(|id| tally.index_of(id)).collect()))
     }
 
-    /// Asks a question about options that need not be on `ballot`; the chosen come in the order of the question.
-    pub(super) fn choose_named(
+    /// Like [`Self::choose`], but for options that need not be on the ballot paper. The chosen options are in the order
+    /// of the question.
+    pub(super) fn choose_by_id(
         &mut self,
-        ballot: &Ballot,
-        course: &mut Course,
+        tally: &ConstituencyCount,
+        trace: &mut Trace,
         citation: &Citation,
         question: Question,
-    ) -> Asked<Vec<Id>> {
-        let Some(decision) = self.answer(ballot, &question)? else {
+    ) -> Answer<Vec<Id>> {
+        let Some(decision) = self.take_decision(tally, &question)? else {
             return Ok(Err(Outcome::Unresolved { question }));
         };
         let chosen: Vec<Id> = question.among.into_iter().filter(|id| decision.chosen.contains(id)).collect();
@@ -58,68 +61,72 @@ impl<'a> Replay<'a> {
             DecisionKind::Lot => "decided-by-lot",
             DecisionKind::Ruling => "decided-by-ruling",
         };
-        course.step(Step::new(citation.clone(), key).with("chosen", chosen.clone()).with("date", decision.date));
+        trace.add_step(Step::new(citation.clone(), key).with("chosen", chosen.clone()).with("date", decision.date));
         Ok(Ok(chosen))
     }
 
-    /// Asks which of the named readings of the law holds.
-    pub(super) fn read(
+    /// Returns the interpretation of the law that a recorded ruling chose from `readings`.
+    pub(super) fn choose_reading(
         &mut self,
-        ballot: &Ballot,
-        course: &mut Course,
+        tally: &ConstituencyCount,
+        trace: &mut Trace,
         citation: &Citation,
         readings: &[&str],
-    ) -> Asked<String> {
+    ) -> Answer<String> {
         let among = readings.iter().filter_map(|reading| Id::new(*reading).ok()).collect();
         let question = Question { kind: QuestionKind::Reading, among, choose: 1 };
-        let Some(decision) = self.answer(ballot, &question)? else {
+        let Some(decision) = self.take_decision(tally, &question)? else {
             return Ok(Err(Outcome::Unresolved { question }));
         };
         let reading = decision.chosen.iter().map(Id::as_str).collect::<String>();
         let word = Value::Word(format!("reading-{reading}"));
-        course.step(Step::new(citation.clone(), "reading-chosen").with("reading", word).with("date", decision.date));
+        trace.add_step(Step::new(citation.clone(), "reading-chosen").with("reading", word).with("date", decision.date));
         Ok(Ok(reading))
     }
 
-    fn answer(&mut self, ballot: &Ballot, question: &Question) -> Result<Option<&'a RecordedDecision>, Error> {
-        let open = |&place: &usize| !self.used[place] && self.decisions[place].question == question.kind;
-        let Some(place) = (0..self.decisions.len()).find(open) else { return Ok(None) };
-        let decision = self.decisions[place];
+    fn take_decision(
+        &mut self,
+        tally: &ConstituencyCount,
+        question: &Question,
+    ) -> Result<Option<&'a RecordedDecision>, Error> {
+        let is_applicable = |&index: &usize| !self.used[index] && self.decisions[index].question == question.kind;
+        let Some(index) = (0..self.decisions.len()).find(is_applicable) else { return Ok(None) };
+        let decision = self.decisions[index];
         if question.kind == QuestionKind::Reading && decision.by == DecisionKind::Lot {
             return Err(Error::ReadingByLot {
-                contest: ballot.contest.id.clone(),
-                constituency: ballot.constituency.id.clone(),
+                contest: tally.contest.id.clone(),
+                constituency: tally.constituency.id.clone(),
             });
         }
-        let (contest, constituency) = (ballot.contest.id.clone(), ballot.constituency.id.clone());
+        let (contest, constituency) = (tally.contest.id.clone(), tally.constituency.id.clone());
         if sorted(&decision.among) != sorted(&question.among) {
             let (expected, found) = (question.among.clone(), decision.among.clone());
             return Err(Error::DecisionAmong { contest, constituency, expected, found });
         }
         let mut chosen = sorted(&decision.chosen);
         chosen.dedup();
-        let fits = chosen.len() == decision.chosen.len()
-            && u64::try_from(chosen.len()).is_ok_and(|number| number == question.choose)
+        let is_valid = chosen.len() == decision.chosen.len()
+            && u64::try_from(chosen.len()).is_ok_and(|len| len == question.choose)
             && chosen.iter().all(|id| question.among.contains(id));
-        if !fits {
+        if !is_valid {
             let (among, found) = (question.among.clone(), decision.chosen.clone());
             return Err(Error::DecisionChoice { contest, constituency, choose: question.choose, among, found });
         }
-        self.used[place] = true;
+        self.used[index] = true;
         Ok(Some(decision))
     }
 
-    /// Refuses what is left: a decision that answered no question must not look as if it had.
-    pub(super) fn must_be_used_up(&self) -> Result<(), Error> {
+    /// Returns an error if any decision is unused, so that it cannot appear to have affected the outcome.
+    pub(super) fn ensure_all_used(&self) -> Result<(), Error> {
         match self.decisions.iter().zip(&self.used).find(|(_, used)| !**used) {
-            Some((decision, _)) => Err(not_asked(decision)),
+            Some((decision, _)) => Err(unused_decision_error(decision)),
             None => Ok(()),
         }
     }
 }
 
-/// The refusal of a decision that answers no question.
-pub(super) fn not_asked(decision: &RecordedDecision) -> Error {
+/// Returns the error for a decision that answers no question.
+pub(super) fn unused_decision_error(decision: &RecordedDecision) -> Error {
     Error::DecisionNotAsked {
         contest: decision.contest.clone(),
         constituency: decision.constituency.clone(),

@@ -1,11 +1,11 @@
-//! Elections in two rounds: a share of the votes elects; otherwise the two with the most votes meet, and the larger number
-//! elects.
+//! Two-round elections. A candidate who meets the threshold wins the first round. Otherwise the top two go to a second
+//! round, which is decided by plurality.
 
-use super::ballot::{Ballot, Course};
-use super::base::{decide_on, determined, take, took_part};
+use super::base::{base_citation, build_determination, decide_with_base, resolve_base};
+use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{Provision, SecondRoundTie};
-use super::entitled::figure_missing;
-use super::replay::{Asked, Replay};
+use super::electorate::missing_figure_outcome;
+use super::replay::{Answer, Replay};
 use super::{Citation, Edition, Error};
 use crate::election::Role;
 use crate::outcome::{Determination, Outcome, Question, QuestionKind, Step};
@@ -15,455 +15,475 @@ use crate::rules::plurality::{Tie, plurality};
 use crate::share::Bar;
 use crate::text::Id;
 
-/// Art. 81(2), until April 2004: a candidate alone in a repeat voting is elected by more than half. It was read for the Senate.
-const ALONE: Citation = Citation::elections("81(2)");
+/// Art. 81(2), until April 2004: a sole candidate in repeat voting needs more than half of the votes. The text that was
+/// consulted concerns the Senate.
+const SOLE_CANDIDATE: Citation = Citation::elections("81(2)");
 
-/// How a first round is decided.
-pub(super) struct FirstRound {
-    /// What elects.
-    pub(super) bar: Bar,
-    /// Where that stands.
-    pub(super) elects: Citation,
-    /// What follows where nobody is elected.
-    pub(super) then: Then,
-    /// Where it stands that an election with one candidate is put off; absent where no text at hand says so.
-    pub(super) put_off: Option<Citation>,
+/// The rule for a first round.
+pub(super) struct FirstRoundRule {
+    /// The share of the votes needed to win.
+    pub(super) threshold: Bar,
+    /// The provision that sets the threshold.
+    pub(super) citation: Citation,
+    /// The procedure if nobody is elected.
+    pub(super) fallback: Fallback,
+    /// The provision that postpones an election with one candidate, or `None` if no available text has one.
+    pub(super) postponement: Option<Citation>,
 }
 
-/// What follows a first round that elects nobody.
-pub(super) enum Then {
-    /// A second round between the two with the most votes.
+/// The procedure after a first round in which nobody is elected.
+pub(super) enum Fallback {
+    /// A second round between the top two.
     Runoff,
-    /// The same; but the Law on Elections would repeat the election where only two contend, here.
-    RunoffDisputed(Citation),
-    /// A second round, unless only two contend: then the election is repeated.
-    RunoffBeyondTwo(Citation),
-    /// Nothing.
-    Nothing,
+    /// A second round, although the cited provision of the Law on Elections would repeat the election if there are only
+    /// two contenders.
+    RunoffWithConflict(Citation),
+    /// A second round, unless there are only two contenders, in which case the election is repeated.
+    RunoffUnlessTwo(Citation),
+    /// No further round.
+    NoRunoff,
 }
 
-/// Decides a first round in which a majority of those who took part elects.
-pub(super) fn first_round_by_majority(
-    ballot: &Ballot,
+/// Decides a first round that requires a majority of those who took part.
+pub(super) fn decide_majority_round(
+    tally: &ConstituencyCount,
     edition: &Edition,
-    rule: &FirstRound,
+    rule: &FirstRoundRule,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    let base_at = took_part(edition, rule.elects.clone());
-    decide_on(ballot, edition.base().value, &base_at, replay, |base, course, replay| {
-        first_round(ballot, base, rule, course, replay)
+    let base_provision = base_citation(edition, rule.citation.clone());
+    decide_with_base(tally, edition.base().value, &base_provision, replay, |base, trace, replay| {
+        first_round(tally, base, rule, trace, replay)
     })
 }
 
-/// Decides a first round on `base`.
+/// Decides a first round, measuring shares against `base`.
 pub(super) fn first_round(
-    ballot: &Ballot,
+    tally: &ConstituencyCount,
     base: u64,
-    rule: &FirstRound,
-    course: &mut Course,
+    rule: &FirstRoundRule,
+    trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Outcome, Error> {
-    let contenders = ballot.contenders();
+    let contenders = tally.contenders();
     if base == 0 {
-        course.step(Step::new(rule.elects.clone(), "nobody-took-part"));
+        trace.add_step(Step::new(rule.citation.clone(), "nobody-took-part"));
         return Ok(Outcome::NotElected);
     }
     if let [only] = contenders[..] {
-        let flag = match &rule.put_off {
+        let flag = match &rule.postponement {
             Some(citation) => Step::new(citation.clone(), "one-candidate-against-law-on-elections"),
-            None => Step::new(rule.elects.clone(), "one-candidate"),
+            None => Step::new(rule.citation.clone(), "one-candidate"),
         };
-        course.flag(flag.with("option", ballot.id(only)));
+        trace.add_flag(flag.with("option", tally.id(only)));
     }
     let share_step = |key, option: usize| {
-        let votes = ballot.votes_of(option);
-        Step::new(rule.elects.clone(), key)
-            .with("option", ballot.id(option))
-            .with("votes", votes)
-            .comparing(votes, base, rule.bar)
+        let votes = tally.votes_for(option);
+        Step::new(rule.citation.clone(), key).with("option", tally.id(option)).with("votes", votes).comparing(
+            votes,
+            base,
+            rule.threshold,
+        )
     };
-    match majority(ballot.votes(), &contenders, base, rule.bar) {
+    match majority(tally.votes(), &contenders, base, rule.threshold) {
         Majority::NoContender => Ok(Outcome::NotElected),
         Majority::Elected { winner, .. } => {
-            course.step(share_step("majority-reached", winner));
-            flag_against_all(ballot, winner, &rule.elects, course);
-            Ok(Outcome::Elected { elected: vec![ballot.id(winner)] })
+            trace.add_step(share_step("majority-reached", winner));
+            flag_against_all(tally, winner, &rule.citation, trace);
+            Ok(Outcome::Elected { elected: vec![tally.id(winner)] })
         }
         Majority::Tied { tie, .. } => {
             for &option in &tie.among {
-                course.step(share_step("majority-reached", option));
+                trace.add_step(share_step("majority-reached", option));
             }
-            tied_winner(ballot, &tie.among, &rule.elects, course, replay)
+            resolve_tied_winner(tally, &tie.among, &rule.citation, trace, replay)
         }
         Majority::Missed { leader, .. } => {
-            course.step(share_step("majority-missed", leader));
-            flag_against_all(ballot, leader, &rule.elects, course);
-            after_missed(ballot, &contenders, rule, course, replay)
+            trace.add_step(share_step("majority-missed", leader));
+            flag_against_all(tally, leader, &rule.citation, trace);
+            decide_without_majority(tally, &contenders, rule, trace, replay)
         }
     }
 }
 
-/// Nobody is elected in the first round: who meets in the second, if anybody does.
-fn after_missed(
-    ballot: &Ballot,
+/// Decides whether a second round follows a missed majority, and between which candidates.
+fn decide_without_majority(
+    tally: &ConstituencyCount,
     contenders: &[usize],
-    rule: &FirstRound,
-    course: &mut Course,
+    rule: &FirstRoundRule,
+    trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Outcome, Error> {
-    match &rule.then {
-        Then::Nothing => {
-            course.step(Step::new(rule.elects.clone(), "no-second-round"));
+    match &rule.fallback {
+        Fallback::NoRunoff => {
+            trace.add_step(Step::new(rule.citation.clone(), "no-second-round"));
             return Ok(Outcome::NotElected);
         }
-        Then::RunoffBeyondTwo(citation) if contenders.len() == 2 => {
-            course.step(Step::new(citation.clone(), "repeat-election"));
+        Fallback::RunoffUnlessTwo(citation) if contenders.len() == 2 => {
+            trace.add_step(Step::new(citation.clone(), "repeat-election"));
             return Ok(Outcome::RepeatElection);
         }
-        Then::RunoffDisputed(citation) if contenders.len() == 2 => {
-            course.flag(Step::new(citation.clone(), "two-candidates-conflict"));
+        Fallback::RunoffWithConflict(citation) if contenders.len() == 2 => {
+            trace.add_flag(Step::new(citation.clone(), "two-candidates-conflict"));
         }
-        Then::Runoff | Then::RunoffDisputed(_) | Then::RunoffBeyondTwo(_) => {}
+        Fallback::Runoff | Fallback::RunoffWithConflict(_) | Fallback::RunoffUnlessTwo(_) => {}
     }
-    call_runoff(ballot, contenders, &rule.elects, course, replay)
+    call_runoff(tally, contenders, &rule.citation, trace, replay)
 }
 
-/// Calls a second round between the two with the most votes.
+/// Calls a second round between the top two.
 pub(super) fn call_runoff(
-    ballot: &Ballot,
+    tally: &ConstituencyCount,
     contenders: &[usize],
-    calls: &Citation,
-    course: &mut Course,
+    citation: &Citation,
+    trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Outcome, Error> {
-    let pair = match runoff_pair(ballot.votes(), contenders) {
+    let pair = match runoff_pair(tally.votes(), contenders) {
         Pair::Found(pair) => pair.to_vec(),
         Pair::TooFew(_) => {
-            course.step(Step::new(calls.clone(), "no-pair"));
+            trace.add_step(Step::new(citation.clone(), "no-pair"));
             return Ok(Outcome::NotElected);
         }
-        Pair::Tied { certain, tie } => match complete_pair(ballot, certain, &tie, calls, course, replay)? {
+        Pair::Tied { certain, tie } => match complete_pair(tally, certain, &tie, citation, trace, replay)? {
             Ok(pair) => pair,
-            Err(open) => return Ok(open),
+            Err(unresolved) => return Ok(unresolved),
         },
     };
     let [first, second] = pair[..] else { return Ok(Outcome::NotElected) };
-    course.step(
-        Step::new(calls.clone(), "runoff-pair")
-            .with("first", ballot.id(first))
-            .with("first_votes", ballot.votes_of(first))
-            .with("second", ballot.id(second))
-            .with("second_votes", ballot.votes_of(second)),
+    trace.add_step(
+        Step::new(citation.clone(), "runoff-pair")
+            .with("first", tally.id(first))
+            .with("first_votes", tally.votes_for(first))
+            .with("second", tally.id(second))
+            .with("second_votes", tally.votes_for(second)),
     );
-    Ok(Outcome::Runoff { between: ballot.ids(&pair) })
+    Ok(Outcome::Runoff { between: tally.ids(&pair) })
 }
 
-/// Completes a pair that equal votes leave open, by the recorded decision.
+/// Resolves a tie for a place in the runoff with a recorded decision.
 fn complete_pair(
-    ballot: &Ballot,
+    tally: &ConstituencyCount,
     certain: Option<usize>,
     tie: &Tie,
     citation: &Citation,
-    course: &mut Course,
+    trace: &mut Trace,
     replay: &mut Replay,
-) -> Asked<Vec<usize>> {
-    let choose = u64::try_from(tie.choose).map_err(|_| ballot.overflow())?;
-    course.step(
+) -> Answer<Vec<usize>> {
+    let choose = u64::try_from(tie.choose).map_err(|_| tally.overflow_error())?;
+    trace.add_step(
         Step::new(citation.clone(), "runoff-pair-tied")
-            .with("options", ballot.ids(&tie.among))
+            .with("options", tally.ids(&tie.among))
             .with("votes", tie.votes)
             .with("choose", choose),
     );
     let question = (tie.among.as_slice(), tie.choose);
-    let chosen = replay.choose(ballot, course, citation, QuestionKind::RunoffPair, question)?;
+    let chosen = replay.choose(tally, trace, citation, QuestionKind::RunoffPair, question)?;
     Ok(chosen.map(|chosen| certain.into_iter().chain(chosen).collect()))
 }
 
-/// How a second round is decided.
-pub(super) struct SecondRound {
-    /// Where it stands that the larger number elects.
-    pub(super) elects: Citation,
-    /// Who takes the place of one who drops out.
-    pub(super) drop_out: DropOut,
-    /// Where it stands that equal votes repeat the election; absent where no text at hand says what follows.
-    pub(super) repeats: Option<Citation>,
+/// The rule for a second round.
+pub(super) struct SecondRoundRule {
+    /// The provision that elects the candidate with more votes.
+    pub(super) citation: Citation,
+    /// The rule for replacing a candidate who drops out.
+    pub(super) replacement: Replacement,
+    /// The provision that repeats the election after a tie, or `None` if no available text covers a tie.
+    pub(super) repeat_election: Option<Citation>,
 }
 
-/// Who takes the place of a candidate who drops out of a second round, and where that stands.
-pub(super) enum DropOut {
-    /// The next by votes.
+/// The rule for replacing a candidate who drops out of a second round, with its citation.
+pub(super) enum Replacement {
+    /// The candidate with the next most votes takes the place.
     NextByVotes(Citation),
-    /// Nobody: who is left is elected without a vote.
-    Nobody(Citation),
-    /// The text is not at hand; cited is what calls the second round, and what shares are taken of.
-    NotAtHand(Citation, Provision<Base>),
+    /// There is no replacement, and the remaining candidate is elected without a vote.
+    NotReplaced(Citation),
+    /// The text is not available. Contains the provision that calls the second round, and the base of the percentages.
+    Unknown(Citation, Provision<Base>),
 }
 
-impl DropOut {
-    fn at(&self) -> &Citation {
-        let (Self::NextByVotes(at) | Self::Nobody(at) | Self::NotAtHand(at, _)) = self;
+impl Replacement {
+    fn citation(&self) -> &Citation {
+        let (Self::NextByVotes(at) | Self::NotReplaced(at) | Self::Unknown(at, _)) = self;
         at
     }
 }
 
-impl SecondRound {
-    /// The rule of an edition; `repeat_voting` is where it stands who takes a place, `repeat_election` that the election is repeated, if
-    /// the edition has these texts.
-    pub(super) fn of(edition: &Edition, elects: Citation, repeat_voting: Citation, repeat_election: Citation) -> Self {
-        let repeats = (edition.second_round_tie().value == SecondRoundTie::RepeatElection).then_some(repeat_election);
-        let drop_out = if edition.knows_law_on_elections() {
-            DropOut::NextByVotes(repeat_voting)
+impl SecondRoundRule {
+    /// Creates the rule for an edition. `repeat_voting` cites the replacement of candidates and `repeat_election` cites
+    /// the repetition after a tie. Each is used only if the edition has that text.
+    pub(super) fn from_edition(
+        edition: &Edition,
+        citation: Citation,
+        repeat_voting: Citation,
+        repeat_election: Citation,
+    ) -> Self {
+        let repeat_election =
+            (edition.second_round_tie().value == SecondRoundTie::RepeatElection).then_some(repeat_election);
+        let replacement = if edition.knows_law_on_elections() {
+            Replacement::NextByVotes(repeat_voting)
         } else {
-            let at = took_part(edition, elects.clone());
-            DropOut::NotAtHand(elects.clone(), Provision { value: edition.base().value, at, source: String::new() })
+            let at = base_citation(edition, citation.clone());
+            Replacement::Unknown(citation.clone(), Provision { value: edition.base().value, at, source: String::new() })
         };
-        Self { elects, drop_out, repeats }
+        Self { citation, replacement, repeat_election }
     }
 }
 
 /// The first round of the same constituency.
-pub struct Before<'a> {
-    /// Its ballot and sums.
-    pub(super) ballot: Ballot<'a>,
-    /// What came of it.
+pub struct PreviousRound<'a> {
+    /// The ballot paper and sums of the first round.
+    pub(super) tally: ConstituencyCount<'a>,
+    /// The determination of the first round.
     pub(super) determination: &'a Determination,
-    /// Who has dropped out since.
+    /// The candidates who have since dropped out.
     pub(super) dropped_out: Vec<&'a Id>,
 }
 
 /// Decides a second round.
 pub(super) fn second_round(
-    ballot: &Ballot,
-    before: Option<&Before>,
-    rule: &SecondRound,
+    tally: &ConstituencyCount,
+    previous: Option<&PreviousRound>,
+    rule: &SecondRoundRule,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    let mut course = Course::default();
-    let outcome = between_two(ballot, before, rule, None, &mut course, replay)?;
-    Ok(determined(ballot, outcome, course))
+    let mut trace = Trace::default();
+    let outcome = decide_runoff(tally, previous, rule, None, &mut trace, replay)?;
+    Ok(build_determination(tally, outcome, trace))
 }
 
-/// The course of a second round, once it is known to have been held validly; `took_part` is how many did, where that is settled.
-pub(super) fn between_two(
-    ballot: &Ballot,
-    before: Option<&Before>,
-    rule: &SecondRound,
+/// Decides a second round that is known to be valid. `took_part` is the turnout, if already determined.
+pub(super) fn decide_runoff(
+    tally: &ConstituencyCount,
+    previous: Option<&PreviousRound>,
+    rule: &SecondRoundRule,
     took_part: Option<u64>,
-    course: &mut Course,
+    trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Outcome, Error> {
-    let Some(before) = before else { return larger_number(ballot, pair_on(ballot)?, rule, course, replay) };
-    let between = match &before.determination.outcome {
+    let Some(previous) = previous else { return decide_pair(tally, pair_from_ballot(tally)?, rule, trace, replay) };
+    let between = match &previous.determination.outcome {
         Outcome::Runoff { between } => between,
         Outcome::Unresolved { question } => {
-            course.step(Step::new(rule.elects.clone(), "second-round-waits"));
+            trace.add_step(Step::new(rule.citation.clone(), "second-round-waits"));
             return Ok(Outcome::Unresolved { question: question.clone() });
         }
         _ => {
-            let (contest, constituency) = (ballot.contest.id.clone(), ballot.constituency.id.clone());
+            let (contest, constituency) = (tally.contest.id.clone(), tally.constituency.id.clone());
             return Err(Error::SecondRoundNotCalled { contest, constituency });
         }
     };
-    let pair = match pair_after_drop_outs(ballot, before, between, rule, course, replay)? {
+    let pair = match pair_after_drop_outs(tally, previous, between, rule, trace, replay)? {
         Ok(pair) => pair,
-        Err(open) => return Ok(open),
+        Err(unresolved) => return Ok(unresolved),
     };
-    if let (DropOut::Nobody(at), [only]) = (&rule.drop_out, &pair[..]) {
-        course.step(Step::new(at.clone(), "elected-without-vote").with("option", only.clone()));
+    if let (Replacement::NotReplaced(at), [only]) = (&rule.replacement, &pair[..]) {
+        trace.add_step(Step::new(at.clone(), "elected-without-vote").with("option", only.clone()));
         return Ok(Outcome::Elected { elected: vec![only.clone()] });
     }
-    must_hold_pair(ballot, &pair)?;
-    let places: Vec<usize> = pair.iter().filter_map(|id| ballot.place(id)).collect();
-    let &[first, second] = places.as_slice() else {
-        if let DropOut::NotAtHand(at, base) = &rule.drop_out {
-            return alone(ballot, (at, base), took_part, course, replay);
+    validate_pair(tally, &pair)?;
+    let indices: Vec<usize> = pair.iter().filter_map(|id| tally.index_of(id)).collect();
+    let &[first, second] = indices.as_slice() else {
+        if let Replacement::Unknown(at, base) = &rule.replacement {
+            return decide_sole_candidate(tally, (at, base), took_part, trace, replay);
         }
-        // Nobody is left to complete the pair, and the law does not say what follows.
-        course.step(Step::new(rule.drop_out.at().clone(), "pair-incomplete").with("options", pair));
-        let asked = replay.choose(ballot, course, rule.drop_out.at(), QuestionKind::Winner, (&places, 1))?;
-        return Ok(asked.map_or_else(|open| open, |chosen| Outcome::Elected { elected: ballot.ids(&chosen) }));
+        // No candidate is left to complete the pair, and the law does not specify what follows.
+        trace.add_step(Step::new(rule.replacement.citation().clone(), "pair-incomplete").with("options", pair));
+        let answer = replay.choose(tally, trace, rule.replacement.citation(), QuestionKind::Winner, (&indices, 1))?;
+        return Ok(
+            answer.map_or_else(|unresolved| unresolved, |chosen| Outcome::Elected { elected: tally.ids(&chosen) })
+        );
     };
-    larger_number(ballot, [first, second], rule, course, replay)
+    decide_pair(tally, [first, second], rule, trace, replay)
 }
 
-/// The two candidates of a second round whose first is not at hand.
-pub(super) fn pair_on(ballot: &Ballot) -> Result<[usize; 2], Error> {
-    match ballot.contenders()[..] {
-        [first, second] if ballot.with_role(Role::WriteIn).next().is_none() => Ok([first, second]),
+/// Returns the two candidates of a second round whose first round is not available.
+pub(super) fn pair_from_ballot(tally: &ConstituencyCount) -> Result<[usize; 2], Error> {
+    match tally.contenders()[..] {
+        [first, second] if tally.with_role(Role::WriteIn).next().is_none() => Ok([first, second]),
         ref others => Err(Error::NoPair {
-            contest: ballot.contest.id.clone(),
-            constituency: ballot.constituency.id.clone(),
-            found: ballot.ids(others),
+            contest: tally.contest.id.clone(),
+            constituency: tally.constituency.id.clone(),
+            found: tally.ids(others),
         }),
     }
 }
 
-/// Nobody has taken the other place: more than half of those who took part elect who is left, and the reader must know how sure that is.
-fn alone(
-    ballot: &Ballot,
-    (elects, base): (&Citation, &Provision<Base>),
+/// Decides a second round with a sole candidate, who needs more than half of those who took part. Raises a flag,
+/// because this rule is inferred.
+fn decide_sole_candidate(
+    tally: &ConstituencyCount,
+    (citation, base): (&Citation, &Provision<Base>),
     took_part: Option<u64>,
-    course: &mut Course,
+    trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Outcome, Error> {
     let took_part = match took_part {
         Some(took_part) => took_part,
-        None => match take(ballot, base.value, &base.at)? {
-            Ok(taken) => {
-                course.step(taken.step);
-                taken.base
+        None => match resolve_base(tally, base.value, &base.at)? {
+            Ok(resolved) => {
+                trace.add_step(resolved.step);
+                resolved.base
             }
-            Err(account) => return Ok(figure_missing(account.name(), &base.at, course)),
+            Err(account) => return Ok(missing_figure_outcome(account.name(), &base.at, trace)),
         },
     };
-    course.flag(Step::new(ALONE, "alone-in-second-round"));
-    let rule = FirstRound { bar: Bar::MAJORITY, elects: elects.clone(), then: Then::Runoff, put_off: None };
-    first_round(ballot, took_part, &rule, course, replay)
+    trace.add_flag(Step::new(SOLE_CANDIDATE, "alone-in-second-round"));
+    let rule = FirstRoundRule {
+        threshold: Bar::MAJORITY,
+        citation: citation.clone(),
+        fallback: Fallback::Runoff,
+        postponement: None,
+    };
+    first_round(tally, took_part, &rule, trace, replay)
 }
 
-/// The larger number of votes elects.
-fn larger_number(
-    ballot: &Ballot,
+/// Elects the candidate of the pair who has more votes.
+fn decide_pair(
+    tally: &ConstituencyCount,
     pair: [usize; 2],
-    rule: &SecondRound,
-    course: &mut Course,
+    rule: &SecondRoundRule,
+    trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Outcome, Error> {
     let [first, second] = pair;
-    course.step(
-        Step::new(rule.elects.clone(), "second-round-pair")
-            .with("first", ballot.id(first))
-            .with("second", ballot.id(second)),
+    trace.add_step(
+        Step::new(rule.citation.clone(), "second-round-pair")
+            .with("first", tally.id(first))
+            .with("second", tally.id(second)),
     );
-    let (winner, other) = match ballot.votes_of(first).cmp(&ballot.votes_of(second)) {
+    let (winner, other) = match tally.votes_for(first).cmp(&tally.votes_for(second)) {
         std::cmp::Ordering::Greater => (first, second),
         std::cmp::Ordering::Less => (second, first),
         std::cmp::Ordering::Equal => {
-            course.step(
-                Step::new(rule.elects.clone(), "second-round-tied")
-                    .with("options", ballot.ids(&pair))
-                    .with("votes", ballot.votes_of(first)),
+            trace.add_step(
+                Step::new(rule.citation.clone(), "second-round-tied")
+                    .with("options", tally.ids(&pair))
+                    .with("votes", tally.votes_for(first)),
             );
-            if let Some(repeats) = &rule.repeats {
-                course.step(Step::new(repeats.clone(), "repeat-election"));
+            if let Some(repeat_election) = &rule.repeat_election {
+                trace.add_step(Step::new(repeat_election.clone(), "repeat-election"));
                 return Ok(Outcome::RepeatElection);
             }
-            course.step(Step::new(rule.elects.clone(), "law-silent"));
-            let asked = replay.choose(ballot, course, &rule.elects, QuestionKind::Winner, (&pair, 1))?;
-            return Ok(asked.map_or_else(|open| open, |chosen| Outcome::Elected { elected: ballot.ids(&chosen) }));
+            trace.add_step(Step::new(rule.citation.clone(), "law-silent"));
+            let answer = replay.choose(tally, trace, &rule.citation, QuestionKind::Winner, (&pair, 1))?;
+            return Ok(
+                answer.map_or_else(|unresolved| unresolved, |chosen| Outcome::Elected { elected: tally.ids(&chosen) })
+            );
         }
     };
-    course.step(
-        Step::new(rule.elects.clone(), "second-round-elected")
-            .with("option", ballot.id(winner))
-            .with("votes", ballot.votes_of(winner))
-            .with("other", ballot.id(other))
-            .with("other_votes", ballot.votes_of(other)),
+    trace.add_step(
+        Step::new(rule.citation.clone(), "second-round-elected")
+            .with("option", tally.id(winner))
+            .with("votes", tally.votes_for(winner))
+            .with("other", tally.id(other))
+            .with("other_votes", tally.votes_for(other)),
     );
-    flag_against_all(ballot, winner, &rule.elects, course);
-    Ok(Outcome::Elected { elected: vec![ballot.id(winner)] })
+    flag_against_all(tally, winner, &rule.citation, trace);
+    Ok(Outcome::Elected { elected: vec![tally.id(winner)] })
 }
 
-/// The pair of the first round; for each who dropped out, the next by the votes of the first round.
+/// Returns the runoff pair, replacing each candidate who dropped out with the next by first-round votes.
 fn pair_after_drop_outs(
-    ballot: &Ballot,
-    before: &Before,
+    tally: &ConstituencyCount,
+    previous: &PreviousRound,
     between: &[Id],
-    rule: &SecondRound,
-    course: &mut Course,
+    rule: &SecondRoundRule,
+    trace: &mut Trace,
     replay: &mut Replay,
-) -> Asked<Vec<Id>> {
-    let earlier = &before.ballot;
-    let contenders = earlier.contenders();
-    for option in &before.dropped_out {
-        if !earlier.place(option).is_some_and(|place| contenders.contains(&place)) {
+) -> Answer<Vec<Id>> {
+    let first_count = &previous.tally;
+    let contenders = first_count.contenders();
+    for option in &previous.dropped_out {
+        if !first_count.index_of(option).is_some_and(|place| contenders.contains(&place)) {
             return Err(Error::DropOutUnknown {
-                contest: ballot.contest.id.clone(),
-                constituency: ballot.constituency.id.clone(),
+                contest: tally.contest.id.clone(),
+                constituency: tally.constituency.id.clone(),
                 option: (*option).clone(),
             });
         }
-        course.step(Step::new(rule.drop_out.at().clone(), "dropped-out").with("option", (*option).clone()));
+        trace.add_step(Step::new(rule.replacement.citation().clone(), "dropped-out").with("option", (*option).clone()));
     }
-    let is_out = |id: &Id| before.dropped_out.contains(&id);
+    let is_out = |id: &Id| previous.dropped_out.contains(&id);
     let mut pair: Vec<Id> = between.iter().filter(|id| !is_out(id)).cloned().collect();
-    let rest: Vec<usize> = contenders
+    let reserves: Vec<usize> = contenders
         .into_iter()
-        .filter(|&option| !between.contains(&earlier.id(option)) && !is_out(&earlier.id(option)))
+        .filter(|&option| !between.contains(&first_count.id(option)) && !is_out(&first_count.id(option)))
         .collect();
-    let open_places = match pair.len() {
+    let vacancies = match pair.len() {
         0 => 2,
         1 => 1,
         _ => 0,
     };
-    let at = rule.drop_out.at();
-    match &rule.drop_out {
-        DropOut::Nobody(_) => return Ok(Ok(pair)),
-        DropOut::NotAtHand(..) if open_places > 0 && !rest.is_empty() => {
-            course.step(Step::new(at.clone(), "replacement-not-at-hand").with("options", earlier.ids(&rest)));
-            match replay.read(ballot, course, at, &["next-by-votes", "nobody-replaces"])? {
-                Err(open) => return Ok(Err(open)),
+    let at = rule.replacement.citation();
+    match &rule.replacement {
+        Replacement::NotReplaced(_) => return Ok(Ok(pair)),
+        Replacement::Unknown(..) if vacancies > 0 && !reserves.is_empty() => {
+            trace
+                .add_step(Step::new(at.clone(), "replacement-not-at-hand").with("options", first_count.ids(&reserves)));
+            match replay.choose_reading(tally, trace, at, &["next-by-votes", "nobody-replaces"])? {
+                Err(unresolved) => return Ok(Err(unresolved)),
                 Ok(reading) if reading == "nobody-replaces" => return Ok(Ok(pair)),
                 Ok(_) => {}
             }
         }
-        DropOut::NotAtHand(..) | DropOut::NextByVotes(_) => {}
+        Replacement::Unknown(..) | Replacement::NextByVotes(_) => {}
     }
-    let next = plurality(earlier.votes(), &rest, open_places);
-    pair.extend(earlier.ids(&next.elected));
+    let next = plurality(first_count.votes(), &reserves, vacancies);
+    pair.extend(first_count.ids(&next.elected));
     let Some(tie) = next.tie else { return Ok(Ok(pair)) };
-    let choose = u64::try_from(tie.choose).map_err(|_| ballot.overflow())?;
-    course.step(
+    let choose = u64::try_from(tie.choose).map_err(|_| tally.overflow_error())?;
+    trace.add_step(
         Step::new(at.clone(), "runoff-pair-tied")
-            .with("options", earlier.ids(&tie.among))
+            .with("options", first_count.ids(&tie.among))
             .with("votes", tie.votes)
             .with("choose", choose),
     );
-    let question = Question { kind: QuestionKind::RunoffPair, among: earlier.ids(&tie.among), choose };
-    let chosen = replay.choose_named(ballot, course, at, question)?;
+    let question = Question { kind: QuestionKind::RunoffPair, among: first_count.ids(&tie.among), choose };
+    let chosen = replay.choose_by_id(tally, trace, at, question)?;
     Ok(chosen.map(|chosen| pair.into_iter().chain(chosen).collect()))
 }
 
-/// The ballot of the second round holds exactly the pair, in any order.
-fn must_hold_pair(ballot: &Ballot, pair: &[Id]) -> Result<(), Error> {
-    let mut found = ballot.ids(&ballot.contenders());
+/// Checks that the second round's ballot paper has exactly the candidates in `pair`, in any order.
+fn validate_pair(tally: &ConstituencyCount, pair: &[Id]) -> Result<(), Error> {
+    let mut found = tally.ids(&tally.contenders());
     let mut expected = pair.to_vec();
     found.sort_unstable();
     expected.sort_unstable();
     if found == expected {
         return Ok(());
     }
-    let (contest, constituency) = (ballot.contest.id.clone(), ballot.constituency.id.clone());
-    Err(Error::PairDiffers { contest, constituency, expected: pair.to_vec(), found: ballot.ids(&ballot.contenders()) })
+    let (contest, constituency) = (tally.contest.id.clone(), tally.constituency.id.clone());
+    Err(Error::PairDiffers { contest, constituency, expected: pair.to_vec(), found: tally.ids(&tally.contenders()) })
 }
 
-/// Equal votes for one place, decided by what the commission recorded.
-fn tied_winner(
-    ballot: &Ballot,
+/// Resolves a tie for one seat with a recorded decision.
+fn resolve_tied_winner(
+    tally: &ConstituencyCount,
     among: &[usize],
     citation: &Citation,
-    course: &mut Course,
+    trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Outcome, Error> {
-    course.step(
+    trace.add_step(
         Step::new(citation.clone(), "equal-votes-for-seats")
-            .with("options", ballot.ids(among))
-            .with("votes", among.first().map_or(0, |&option| ballot.votes_of(option)))
+            .with("options", tally.ids(among))
+            .with("votes", among.first().map_or(0, |&option| tally.votes_for(option)))
             .with("choose", 1),
     );
-    let asked = replay.choose(ballot, course, citation, QuestionKind::Winner, (among, 1))?;
-    Ok(asked.map_or_else(|open| open, |chosen| Outcome::Elected { elected: ballot.ids(&chosen) }))
+    let answer = replay.choose(tally, trace, citation, QuestionKind::Winner, (among, 1))?;
+    Ok(answer.map_or_else(|unresolved| unresolved, |chosen| Outcome::Elected { elected: tally.ids(&chosen) }))
 }
 
-/// Against all is never elected; its readers must know where it has more votes than the one who leads.
-pub(super) fn flag_against_all(ballot: &Ballot, leader: usize, citation: &Citation, course: &mut Course) {
-    let against_all: u64 = ballot.with_role(Role::AgainstAll).map(|option| ballot.votes_of(option)).sum();
-    if against_all > ballot.votes_of(leader) {
-        course.flag(
+/// Raises a flag if "against all", which is never elected, has more votes than the leader.
+pub(super) fn flag_against_all(tally: &ConstituencyCount, leader: usize, citation: &Citation, trace: &mut Trace) {
+    let against_all: u64 = tally.with_role(Role::AgainstAll).map(|option| tally.votes_for(option)).sum();
+    if against_all > tally.votes_for(leader) {
+        trace.add_flag(
             Step::new(citation.clone(), "against-all-leads")
                 .with("votes", against_all)
-                .with("option", ballot.id(leader))
-                .with("option_votes", ballot.votes_of(leader)),
+                .with("option", tally.id(leader))
+                .with("option_votes", tally.votes_for(leader)),
         );
     }
 }

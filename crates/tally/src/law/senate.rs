@@ -1,16 +1,20 @@
-//! The election of senators by the colleges of electors, each region's apart.
+//! The election of senators by each region's college of electors.
 //!
-//! The election is valid only if enough electors took part. Under the Constitution of 1998 that is more than half of all electors;
-//! where only the Law on Elections speaks, more than half of those present at a sitting at which more than half of all are
-//! present. Whether an elector whose ballot is invalid took part is read in two ways (Art. 43(5)); where the quorum hangs on
-//! it, the question is asked.
+//! The election is valid only if enough electors took part. The Constitution of 1998 requires more than half of all
+//! electors. If only the Law on Elections applies, it requires more than half of those present, at a sitting that more
+//! than half of all electors attend.
+//!
+//! Art. 43(5) can be interpreted as either including or excluding electors whose ballots are invalid. If the quorum
+//! depends on this, a recorded ruling is needed.
 
-use super::ballot::{Ballot, Course};
-use super::base::{decide_on, in_boxes, took_part};
+use super::base::{ballots_in_boxes, base_citation, decide_with_base};
+use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{LaidDownIn, SenateQuorum};
-use super::entitled::{entitled_since, figure_missing};
-use super::replay::{Asked, Replay};
-use super::rounds::{Before, FirstRound, SecondRound, Then, between_two, first_round, second_round};
+use super::electorate::{eligible_voters_with_fallback, missing_figure_outcome};
+use super::replay::{Answer, Replay};
+use super::rounds::{
+    Fallback, FirstRoundRule, PreviousRound, SecondRoundRule, decide_runoff, first_round, second_round,
+};
 use super::{Citation, Edition, Error};
 use crate::count::Account;
 use crate::outcome::{Determination, Outcome, Step};
@@ -18,112 +22,125 @@ use crate::rules::Base;
 use crate::rules::quorum::quorum;
 use crate::share::Bar;
 
-/// Art. 77: a sitting is competent with more than half of the electors present, and the vote valid if more than half of those
-/// present took part.
+/// Art. 77: a sitting is quorate if more than half of the electors are present, and the vote is valid if more than half
+/// of those present took part.
 const SITTING: Citation = Citation::elections("77");
-/// Art. 79: repeat voting needs more than two candidates; the next by votes takes the place of one who drops out.
+/// Art. 79: repeat voting requires more than two candidates. The candidate with the next most votes replaces one who
+/// drops out.
 const REPEAT_VOTING: Citation = Citation::elections("79");
-/// Art. 80: where the sitting has no quorum or the election is not valid, and where two candidates were on the ballot and neither is elected,
-/// the election is repeated within two months.
+/// Art. 80: the election is repeated within two months if the sitting has no quorum, if the election is not valid, or
+/// if two candidates were on the ballot and neither is elected.
 const REPEAT_ELECTION: Citation = Citation::elections("80");
-/// Art. 76: where fewer than two candidates are left, the election is put off by up to two months.
-const PUT_OFF: Citation = Citation::elections("76");
+/// Art. 76: if fewer than two candidates remain, the election is postponed by up to two months.
+const POSTPONEMENT: Citation = Citation::elections("76");
 
-/// The first voting of a college. Art. 51(5): valid if more than half of the electors took part; elected by more than half of those who took
-/// part, otherwise in a second round between the two with the most votes. Art. 50(2): two from each region.
-pub(super) fn first(ballot: &Ballot, edition: &Edition, replay: &mut Replay) -> Result<Determination, Error> {
-    let majority = edition.parliament_majority();
-    let then = match (majority.value, edition.knows_law_on_elections()) {
-        (LaidDownIn::Constitution, false) => Then::Runoff,
-        // Art. 51(5) of the Constitution calls a second round of the same two, and prevails over Art. 80.
-        (LaidDownIn::Constitution, true) => Then::RunoffDisputed(REPEAT_ELECTION),
-        (LaidDownIn::Elections, _) => Then::RunoffBeyondTwo(REPEAT_ELECTION),
-    };
-    let put_off = edition.knows_law_on_elections().then_some(PUT_OFF);
-    let rule = FirstRound { bar: Bar::MAJORITY, elects: majority.at.clone(), then, put_off };
-    let base_at = took_part(edition, majority.at.clone());
-    decide_on(ballot, edition.base().value, &base_at, replay, |base, course, replay| {
-        match enough(ballot, None, base, edition, course, replay)? {
-            Some(outcome) => Ok(outcome),
-            None => first_round(ballot, base, &rule, course, replay),
-        }
-    })
-}
-
-/// The second voting of a college, which follows the first on the same day. Art. 51(5) asks for more than half of the electors without telling
-/// rounds apart, and Art. 79(2) of the law for the observance of its requirements; so the quorum is read to hold for both.
-pub(super) fn second(
-    ballot: &Ballot,
-    before: Option<&Before>,
+/// Decides the first round in a college of electors.
+///
+/// Under Art. 51(5), the vote is valid if more than half of the electors took part, and a candidate needs more than
+/// half of those who took part. Otherwise the top two go to a second round. Under Art. 50(2), each region has two
+/// senators.
+pub(super) fn decide_first_round(
+    tally: &ConstituencyCount,
     edition: &Edition,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
     let majority = edition.parliament_majority();
-    let rule = SecondRound::of(edition, majority.at.clone(), REPEAT_VOTING, REPEAT_ELECTION);
-    if before.is_some_and(|before| !matches!(before.determination.outcome, Outcome::Runoff { .. })) {
-        return second_round(ballot, before, &rule, replay);
-    }
-    let base_at = took_part(edition, majority.at.clone());
-    decide_on(ballot, edition.base().value, &base_at, replay, |base, course, replay| {
-        course.flag(Step::new(edition.senate_quorum().at.clone(), "second-quorum-reading"));
-        match enough(ballot, before.map(|before| &before.ballot), base, edition, course, replay)? {
+    let fallback = match (majority.value, edition.knows_law_on_elections()) {
+        (LaidDownIn::Constitution, false) => Fallback::Runoff,
+        // Art. 51(5) of the Constitution requires a second round between the same two, and prevails over Art. 80.
+        (LaidDownIn::Constitution, true) => Fallback::RunoffWithConflict(REPEAT_ELECTION),
+        (LaidDownIn::Elections, _) => Fallback::RunoffUnlessTwo(REPEAT_ELECTION),
+    };
+    let postponement = edition.knows_law_on_elections().then_some(POSTPONEMENT);
+    let rule = FirstRoundRule { threshold: Bar::MAJORITY, citation: majority.at.clone(), fallback, postponement };
+    let base_provision = base_citation(edition, majority.at.clone());
+    decide_with_base(tally, edition.base().value, &base_provision, replay, |base, trace, replay| {
+        match check_quorum(tally, None, base, edition, trace, replay)? {
             Some(outcome) => Ok(outcome),
-            None => between_two(ballot, before, &rule, Some(base), course, replay),
+            None => first_round(tally, base, &rule, trace, replay),
         }
     })
 }
 
-/// How many electors took part, on the two readings.
+/// Decides the second round in a college of electors, which is held on the same day as the first.
+///
+/// Art. 51(5) requires more than half of the electors without distinguishing between rounds, and Art. 79(2) of the law
+/// demands that the law's requirements be observed. The quorum is therefore interpreted as applying to both rounds.
+pub(super) fn decide_second_round(
+    tally: &ConstituencyCount,
+    previous: Option<&PreviousRound>,
+    edition: &Edition,
+    replay: &mut Replay,
+) -> Result<Determination, Error> {
+    let majority = edition.parliament_majority();
+    let rule = SecondRoundRule::from_edition(edition, majority.at.clone(), REPEAT_VOTING, REPEAT_ELECTION);
+    if previous.is_some_and(|previous| !matches!(previous.determination.outcome, Outcome::Runoff { .. })) {
+        return second_round(tally, previous, &rule, replay);
+    }
+    let base_provision = base_citation(edition, majority.at.clone());
+    decide_with_base(tally, edition.base().value, &base_provision, replay, |base, trace, replay| {
+        trace.add_flag(Step::new(edition.senate_quorum().at.clone(), "second-quorum-reading"));
+        match check_quorum(tally, previous.map(|previous| &previous.tally), base, edition, trace, replay)? {
+            Some(outcome) => Ok(outcome),
+            None => decide_runoff(tally, previous, &rule, Some(base), trace, replay),
+        }
+    })
+}
+
+/// The number of electors who took part, under each interpretation.
 #[derive(Clone, Copy)]
-struct TookPart {
-    /// Those whose ballot is invalid took part; unknown where the protocols report no invalid ballots.
+struct Turnout {
+    /// The turnout including invalid ballots, or `None` if the protocols do not report them.
     with_invalid: Option<u64>,
-    /// They did not.
+    /// The turnout excluding invalid ballots.
     without_invalid: u64,
 }
 
-/// Whether enough electors took part: `None` where they did, else the outcome.
-fn enough(
-    ballot: &Ballot,
-    first: Option<&Ballot>,
+/// Checks the quorum. Returns `None` if it is reached, and the final outcome otherwise.
+fn check_quorum(
+    tally: &ConstituencyCount,
+    first: Option<&ConstituencyCount>,
     base: u64,
     edition: &Edition,
-    course: &mut Course,
+    trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Option<Outcome>, Error> {
-    let took_part = match edition.base().value {
-        Base::Ballots => TookPart { with_invalid: Some(base), without_invalid: base },
-        Base::Valid => TookPart { with_invalid: in_boxes(ballot, &SITTING)?, without_invalid: base },
+    let turnout = match edition.base().value {
+        Base::Ballots => Turnout { with_invalid: Some(base), without_invalid: base },
+        Base::Valid => Turnout { with_invalid: ballots_in_boxes(tally, &SITTING)?, without_invalid: base },
     };
-    let present = ballot.count.account(Account::Present);
-    let electors = match entitled_since(ballot, first, &edition.senate_quorum().at, course) {
+    let present = tally.count.account(Account::Present);
+    let electors = match eligible_voters_with_fallback(tally, first, &edition.senate_quorum().at, trace) {
         Ok(electors) => electors,
-        Err(open) => return Ok(Some(open)),
+        Err(unresolved) => return Ok(Some(unresolved)),
     };
     let outcome = match edition.senate_quorum().value {
-        SenateQuorum::OfElectors => of_electors(ballot, &took_part, (present, electors), edition, course, replay)?,
-        SenateQuorum::OfPresent => of_present(ballot, &took_part, (present, electors), course, replay)?,
+        SenateQuorum::OfElectors => {
+            check_electors_quorum(tally, &turnout, (present, electors), edition, trace, replay)?
+        }
+        SenateQuorum::OfPresent => check_present_quorum(tally, &turnout, (present, electors), trace, replay)?,
     };
     if outcome == Some(Outcome::NotValid) && edition.knows_law_on_elections() {
-        course.step(Step::new(REPEAT_ELECTION, "repeated-within-two-months"));
+        trace.add_step(Step::new(REPEAT_ELECTION, "repeated-within-two-months"));
     }
     Ok(outcome)
 }
 
-/// Art. 51(5) of the Constitution; then Art. 77 of the law, where its text is at hand.
-fn of_electors(
-    ballot: &Ballot,
-    took_part: &TookPart,
+/// Checks the quorum of Art. 51(5) of the Constitution, then that of Art. 77 of the law if its text is available.
+fn check_electors_quorum(
+    tally: &ConstituencyCount,
+    turnout: &Turnout,
     (present, electors): (Option<u64>, u64),
     edition: &Edition,
-    course: &mut Course,
+    trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Option<Outcome>, Error> {
-    let whole = Whole { number: electors, citation: edition.senate_quorum().at.clone(), keys: OF_ELECTORS };
-    let took_part = match whole.reached_by(ballot, took_part, course, replay)? {
-        Ok(as_read) => as_read,
+    let requirement =
+        QuorumRequirement { total: electors, citation: edition.senate_quorum().at.clone(), keys: ELECTORS_KEYS };
+    let turnout = match requirement.check(tally, turnout, trace, replay)? {
+        Ok(resolved) => resolved,
         Err(outcome) => {
-            flag_conflict(took_part, present, electors, &outcome, course);
+            flag_conflict(turnout, present, electors, &outcome, trace);
             return Ok(Some(outcome));
         }
     };
@@ -131,139 +148,141 @@ fn of_electors(
         return Ok(None);
     }
     let Some(present) = present else {
-        course.flag(Step::new(SITTING, "sitting-not-checked"));
+        trace.add_flag(Step::new(SITTING, "sitting-not-checked"));
         return Ok(None);
     };
-    sitting(ballot, &took_part, present, electors, course, replay)
+    check_sitting(tally, &turnout, present, electors, trace, replay)
 }
 
-/// Art. 77 of the law alone.
-fn of_present(
-    ballot: &Ballot,
-    took_part: &TookPart,
+/// Checks only the quorum of Art. 77 of the law.
+fn check_present_quorum(
+    tally: &ConstituencyCount,
+    turnout: &Turnout,
     (present, electors): (Option<u64>, u64),
-    course: &mut Course,
+    trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Option<Outcome>, Error> {
     if let Some(present) = present {
-        return sitting(ballot, took_part, present, electors, course, replay);
+        return check_sitting(tally, turnout, present, electors, trace, replay);
     }
-    // More than half of all took part, so more than half were present and more than half of those took part.
-    let least = took_part.without_invalid;
-    let of_all = quorum(least, electors, Bar::MAJORITY);
-    if of_all.met {
-        let step = Step::new(SITTING, "quorum-reached").with("took_part", least).with("entitled", electors);
-        course.step(step.comparing(least, electors, Bar::MAJORITY));
-        course.flag(Step::new(SITTING, "sitting-not-checked"));
+    // If more than half of all electors took part, then more than half were present and more than half of those took
+    // part.
+    let min_turnout = turnout.without_invalid;
+    let overall = quorum(min_turnout, electors, Bar::MAJORITY);
+    if overall.met {
+        let step = Step::new(SITTING, "quorum-reached").with("took_part", min_turnout).with("entitled", electors);
+        trace.add_step(step.comparing(min_turnout, electors, Bar::MAJORITY));
+        trace.add_flag(Step::new(SITTING, "sitting-not-checked"));
         return Ok(None);
     }
-    Ok(Some(figure_missing(Account::Present.name(), &SITTING, course)))
+    Ok(Some(missing_figure_outcome(Account::Present.name(), &SITTING, trace)))
 }
 
-/// The sitting: more than half of the electors present, and more than half of those present took part.
-fn sitting(
-    ballot: &Ballot,
-    took_part: &TookPart,
+/// Checks that more than half of the electors were present, and that more than half of those present took part.
+fn check_sitting(
+    tally: &ConstituencyCount,
+    turnout: &Turnout,
     present: u64,
     electors: u64,
-    course: &mut Course,
+    trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Option<Outcome>, Error> {
     let attendance = quorum(present, electors, Bar::MAJORITY);
     let key = if attendance.met { "attendance-reached" } else { "attendance-missed" };
     let step = Step::new(SITTING, key).with("present", present).with("entitled", electors);
-    course.step(step.comparing(present, electors, Bar::MAJORITY));
+    trace.add_step(step.comparing(present, electors, Bar::MAJORITY));
     if !attendance.met {
         return Ok(Some(Outcome::NotValid));
     }
-    let whole = Whole { number: present, citation: SITTING, keys: OF_PRESENT };
-    Ok(whole.reached_by(ballot, took_part, course, replay)?.err())
+    let requirement = QuorumRequirement { total: present, citation: SITTING, keys: SITTING_KEYS };
+    Ok(requirement.check(tally, turnout, trace, replay)?.err())
 }
 
-/// The keys of a quorum's steps, and the name of the value that holds its whole.
-struct Keys {
+/// The step keys of a quorum, and the name of the value that contains its total.
+struct QuorumKeys {
     reached: &'static str,
     missed: &'static str,
     depends: &'static str,
-    whole: &'static str,
+    total_name: &'static str,
 }
 
-const OF_ELECTORS: Keys = Keys {
+const ELECTORS_KEYS: QuorumKeys = QuorumKeys {
     reached: "quorum-reached",
     missed: "quorum-missed",
     depends: "quorum-depends-on-invalid",
-    whole: "entitled",
+    total_name: "entitled",
 };
-const OF_PRESENT: Keys = Keys {
+const SITTING_KEYS: QuorumKeys = QuorumKeys {
     reached: "sitting-quorum-reached",
     missed: "sitting-quorum-missed",
     depends: "sitting-depends-on-invalid",
-    whole: "present",
+    total_name: "present",
 };
 
-/// What a quorum is taken of.
-struct Whole {
-    number: u64,
+/// A total of which more than half must take part.
+struct QuorumRequirement {
+    total: u64,
     citation: Citation,
-    keys: Keys,
+    keys: QuorumKeys,
 }
 
-impl Whole {
-    /// Who took part, as far as it is settled now, where that is more than half; else the outcome.
-    fn reached_by(
+impl QuorumRequirement {
+    /// Returns the turnout, narrowed by any recorded ruling, if it is more than half of the total. Otherwise returns
+    /// the final outcome.
+    fn check(
         &self,
-        ballot: &Ballot,
-        took_part: &TookPart,
-        course: &mut Course,
+        tally: &ConstituencyCount,
+        turnout: &Turnout,
+        trace: &mut Trace,
         replay: &mut Replay,
-    ) -> Asked<TookPart> {
-        let met = |part| quorum(part, self.number, Bar::MAJORITY).met;
+    ) -> Answer<Turnout> {
+        let met = |part| quorum(part, self.total, Bar::MAJORITY).met;
         let step = |key, part: u64| {
-            Step::new(self.citation.clone(), key).with("took_part", part).with(self.keys.whole, self.number).comparing(
-                part,
-                self.number,
-                Bar::MAJORITY,
-            )
+            Step::new(self.citation.clone(), key)
+                .with("took_part", part)
+                .with(self.keys.total_name, self.total)
+                .comparing(part, self.total, Bar::MAJORITY)
         };
-        let without = took_part.without_invalid;
-        if met(without) && took_part.with_invalid.is_none_or(met) {
-            course.step(step(self.keys.reached, took_part.with_invalid.unwrap_or(without)));
-            return Ok(Ok(*took_part));
+        let without = turnout.without_invalid;
+        if met(without) && turnout.with_invalid.is_none_or(met) {
+            trace.add_step(step(self.keys.reached, turnout.with_invalid.unwrap_or(without)));
+            return Ok(Ok(*turnout));
         }
-        let Some(with) = took_part.with_invalid else {
-            return Ok(Err(figure_missing(Account::InBoxes.name(), &self.citation, course)));
+        let Some(with) = turnout.with_invalid else {
+            return Ok(Err(missing_figure_outcome(Account::InBoxes.name(), &self.citation, trace)));
         };
         if !met(with) && !met(without) {
-            course.step(step(self.keys.missed, with));
+            trace.add_step(step(self.keys.missed, with));
             return Ok(Err(Outcome::NotValid));
         }
-        course.step(
+        trace.add_step(
             Step::new(self.citation.clone(), self.keys.depends)
                 .with("with_invalid", with)
                 .with("without_invalid", without)
-                .with(self.keys.whole, self.number),
+                .with(self.keys.total_name, self.total),
         );
-        let reading = match replay.read(ballot, course, &self.citation, &["with-invalid", "without-invalid"])? {
+        let reading = match replay.choose_reading(tally, trace, &self.citation, &["with-invalid", "without-invalid"])? {
             Ok(reading) => reading,
-            Err(open) => return Ok(Err(open)),
+            Err(unresolved) => return Ok(Err(unresolved)),
         };
-        // Where the boxes are said to hold fewer ballots than there are votes, it is the reading without that is met.
+        // If the boxes are reported to contain fewer ballots than there are votes, only the turnout without invalid
+        // ballots may reach the quorum.
         let part = if reading == "with-invalid" { with } else { without };
         if met(part) {
-            course.step(step(self.keys.reached, part));
-            return Ok(Ok(TookPart { with_invalid: Some(part), without_invalid: part }));
+            trace.add_step(step(self.keys.reached, part));
+            return Ok(Ok(Turnout { with_invalid: Some(part), without_invalid: part }));
         }
-        course.step(step(self.keys.missed, part));
+        trace.add_step(step(self.keys.missed, part));
         Ok(Err(Outcome::NotValid))
     }
 }
 
-/// Not valid by the Constitution and valid by the law's own sentence: the Constitution prevails, and the reader must know.
-fn flag_conflict(took_part: &TookPart, present: Option<u64>, electors: u64, outcome: &Outcome, course: &mut Course) {
+/// Flags an election that is valid under the Law on Elections but not under the Constitution, which prevails.
+fn flag_conflict(turnout: &Turnout, present: Option<u64>, electors: u64, outcome: &Outcome, trace: &mut Trace) {
     let (Outcome::NotValid, Some(present)) = (outcome, present) else { return };
-    let voted = took_part.with_invalid.unwrap_or(took_part.without_invalid);
+    let voted = turnout.with_invalid.unwrap_or(turnout.without_invalid);
     if quorum(present, electors, Bar::MAJORITY).met && quorum(voted, present, Bar::MAJORITY).met {
         let step = Step::new(SITTING, "quorums-conflict").with("took_part", voted);
-        course.flag(step.with("present", present).with("entitled", electors));
+        trace.add_flag(step.with("present", present).with("entitled", electors));
     }
 }

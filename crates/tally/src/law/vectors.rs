@@ -1,14 +1,14 @@
-//! Holds the comparisons of every rule to `fixtures/margins/vectors.json`: elections whose margins were found by exhaustive search, apart
-//! from this program.
+//! Tests the comparisons of every rule against `fixtures/margins/vectors.json`, whose margins were found by an
+//! independent exhaustive search.
 
 use serde_json::Value;
 
-use super::ballot::Ballot;
-use super::decisive::{HeldUp, held_up};
+use super::constituency_count::ConstituencyCount;
+use super::decisive::{OutcomeComparisons, outcome_comparisons};
 use super::edition::{Edition, Provision, SingleList};
-use super::lists::Lists;
+use super::lists::ListRule;
 use super::replay::Replay;
-use super::rounds::{FirstRound, Then, first_round};
+use super::rounds::{Fallback, FirstRoundRule, first_round};
 use super::{Citation, base, custom, senate};
 use crate::comparisons::{Group, fewest_in_groups};
 use crate::count::{Account, ContestSums, Count};
@@ -30,15 +30,15 @@ fn id(place: usize) -> Id {
     Id::new(place.to_string()).unwrap()
 }
 
-/// What a rule of the vectors leaves to the places of the classes.
+/// A contest and its sums, built from a test vector.
 struct Case {
     contest: Contest,
     sums: ContestSums,
 }
 
 impl Case {
-    /// A contest whose last class is the invalid ballots.
-    fn of(rule: &Value, votes: &[u64]) -> Self {
+    /// Builds the contest for `rule`. The last element of `votes` is the number of invalid ballots.
+    fn new(rule: &Value, votes: &[u64]) -> Self {
         let classes = rule["classes"].as_str().unwrap();
         let question = rule["kind"] == "question";
         let options =
@@ -92,42 +92,51 @@ impl Case {
         }
     }
 
-    fn ballot(&self) -> Ballot<'_> {
+    fn tally(&self) -> ConstituencyCount<'_> {
         static NONE: crate::ListSettings = crate::ListSettings::new();
-        Ballot::new(&self.contest, &self.contest.constituencies[0], &self.sums, &NONE).unwrap()
+        ConstituencyCount::new(&self.contest, &self.contest.constituencies[0], &self.sums, &NONE).unwrap()
     }
 }
 
-fn bar_of(rule: &Value) -> Option<Bar> {
-    let [above, below] = numbers(rule.get("bar")?)[..] else { panic!("a bar of two numbers") };
-    let ratio = Ratio::new(above, below).unwrap();
+fn parse_threshold(rule: &Value) -> Option<Bar> {
+    let [numerator, denominator] = numbers(rule.get("bar")?)[..] else { panic!("expected a threshold of two numbers") };
+    let ratio = Ratio::new(numerator, denominator).unwrap();
     Some(if rule["more"] == true { Bar::MoreThan(ratio) } else { Bar::NotLessThan(ratio) })
 }
 
-/// What the rules of this program make of an election of the vectors.
-fn decided(rule: &Value, ballot: &Ballot) -> Determination {
-    let of = if rule["base"] == "ballots" { Base::Ballots } else { Base::Valid };
+/// Decides a test vector with this crate's rules.
+fn decide_vector(rule: &Value, tally: &ConstituencyCount) -> Determination {
+    let base_kind = if rule["base"] == "ballots" { Base::Ballots } else { Base::Valid };
     let mut replay = Replay::default();
     let citation = Citation::custom();
     match rule["kind"].as_str().unwrap() {
         "majority" if !rule["electors"].is_null() => {
-            senate::first(ballot, Edition::named("2004").unwrap(), &mut replay).unwrap()
+            senate::decide_first_round(tally, Edition::named("2004").unwrap(), &mut replay).unwrap()
         }
         "majority" => {
-            let then = if rule["runoff"] == true { Then::Runoff } else { Then::Nothing };
-            let first = FirstRound { bar: bar_of(rule).unwrap(), elects: citation.clone(), then, put_off: None };
-            let decide = |base, course: &mut _, replay: &mut _| first_round(ballot, base, &first, course, replay);
-            base::decide_on(ballot, of, &citation, &mut replay, decide).unwrap()
+            let fallback = if rule["runoff"] == true { Fallback::Runoff } else { Fallback::NoRunoff };
+            let first = FirstRoundRule {
+                threshold: parse_threshold(rule).unwrap(),
+                citation: citation.clone(),
+                fallback,
+                postponement: None,
+            };
+            let decide = |base, trace: &mut _, replay: &mut _| first_round(tally, base, &first, trace, replay);
+            base::decide_with_base(tally, base_kind, &citation, &mut replay, decide).unwrap()
         }
-        "most" => {
-            custom::first(ballot, &Rule::Plurality { seats: rule["seats"].as_u64().unwrap() }, None, None, &mut replay)
-                .unwrap()
-        }
+        "most" => custom::decide_first_round(
+            tally,
+            &Rule::Plurality { seats: rule["seats"].as_u64().unwrap() },
+            None,
+            None,
+            &mut replay,
+        )
+        .unwrap(),
         "question" => {
             let quorum = rule["entitled"].as_u64().map(|_| Bar::MAJORITY);
-            custom::first(
-                ballot,
-                &Rule::Question { quorum, bar: bar_of(rule).unwrap(), base: of },
+            custom::decide_first_round(
+                tally,
+                &Rule::Question { quorum, bar: parse_threshold(rule).unwrap(), base: base_kind },
                 None,
                 None,
                 &mut replay,
@@ -135,11 +144,12 @@ fn decided(rule: &Value, ballot: &Ballot) -> Determination {
             .unwrap()
         }
         _ => {
-            let next =
-                rule["next"].as_array().map(|next| next.iter().map(|one| one.as_u64().unwrap()).collect::<Vec<_>>());
-            let lists = Lists {
+            let next = rule["next"]
+                .as_array()
+                .map(|next| next.iter().map(|number| number.as_u64().unwrap()).collect::<Vec<_>>());
+            let lists = ListRule {
                 seats: Provision::custom(rule["seats"].as_u64().unwrap()),
-                bar: bar_of(rule).map(Provision::custom),
+                threshold: parse_threshold(rule).map(Provision::custom),
                 method: match rule["method"].as_str().unwrap() {
                     "quota" => Method::LargestRemainders,
                     "dhondt" => Method::DHondt,
@@ -150,16 +160,16 @@ fn decided(rule: &Value, ballot: &Ballot) -> Determination {
                     least: next[2],
                 })),
                 by_registration: !rule["order"].is_null(),
-                distributes: if rule["order"].is_null() { citation.clone() } else { Citation::elections("97-1") },
+                citation: if rule["order"].is_null() { citation.clone() } else { Citation::elections("97-1") },
             };
-            let decide = |base, course: &mut _, replay: &mut _| lists.distribute(ballot, base, course, replay);
-            base::decide_on(ballot, of, &citation, &mut replay, decide).unwrap()
+            let decide = |base, trace: &mut _, replay: &mut _| lists.distribute(tally, base, trace, replay);
+            base::decide_with_base(tally, base_kind, &citation, &mut replay, decide).unwrap()
         }
     }
 }
 
-/// An outcome as the vectors write it, without those it is about.
-fn name(outcome: &Outcome) -> &'static [&'static str] {
+/// Returns the names that the test vectors may use for this kind of outcome.
+fn outcome_names(outcome: &Outcome) -> &'static [&'static str] {
     match outcome {
         Outcome::Elected { .. } => &["elected"],
         Outcome::Runoff { .. } => &["runoff"],
@@ -173,51 +183,52 @@ fn name(outcome: &Outcome) -> &'static [&'static str] {
     }
 }
 
-/// The fewest ballots and the most further ones; `None` where the outcome is open.
-fn numbers_of(rule: &Value, votes: &[u64], expected: &Value) -> Option<(Option<u64>, Option<u64>)> {
-    let case = Case::of(rule, votes);
-    let ballot = case.ballot();
-    let determination = decided(rule, &ballot);
+/// Returns the fewest changed ballots that alter the outcome and the most additional ballots that cannot, or `None` if
+/// the outcome is unresolved.
+fn compute_margins(rule: &Value, votes: &[u64], expected: &Value) -> Option<(Option<u64>, Option<u64>)> {
+    let case = Case::new(rule, votes);
+    let tally = case.tally();
+    let determination = decide_vector(rule, &tally);
     let outcome = &determination.outcome;
-    assert!(name(outcome).contains(&expected[0].as_str().unwrap()), "{rule} {votes:?} {expected} {outcome:?}");
+    assert!(outcome_names(outcome).contains(&expected[0].as_str().unwrap()), "{rule} {votes:?} {expected} {outcome:?}");
     let least = rule["next"].as_array().map_or(0, |next| next[2].as_u64().unwrap());
-    let HeldUp { lines, comparisons } = held_up(&ballot, &determination, least)?;
+    let OutcomeComparisons { lines, comparisons } = outcome_comparisons(&tally, &determination, least)?;
     assert_eq!(lines.counts, votes);
-    let (mut fewest, mut borne) = (Vec::new(), Vec::new());
+    let (mut fewest, mut tolerated) = (Vec::new(), Vec::new());
     for comparison in &comparisons {
-        let both = [lines.in_short(comparison).unwrap(), (lines.in_full(comparison).unwrap(), votes.to_vec())];
-        let [short, full] = both.map(|(comparison, counts)| {
+        let both = [lines.collapse(comparison).unwrap(), (lines.expand(comparison).unwrap(), votes.to_vec())];
+        let [collapsed, expanded] = both.map(|(comparison, counts)| {
             assert!(comparison.slack(&counts).unwrap() > 0, "{rule} {votes:?} {comparison:?}");
             let fewest = comparison.fewest(&counts).unwrap().map(|fewest| fewest.ballots);
             (fewest, comparison.bears(&counts).unwrap(), comparison.reach(&counts).unwrap())
         });
-        assert_eq!(short, full, "{rule} {votes:?} {comparison:?}");
-        fewest.extend(short.0);
-        borne.extend(short.1);
+        assert_eq!(collapsed, expanded, "{rule} {votes:?} {comparison:?}");
+        fewest.extend(collapsed.0);
+        tolerated.extend(collapsed.1);
     }
-    Some((fewest.into_iter().min(), borne.into_iter().min()))
+    Some((fewest.into_iter().min(), tolerated.into_iter().min()))
 }
 
 #[test]
-fn the_fewest_ballots_and_the_most_further_ones_are_those_of_exhaustive_search() {
+fn margins_match_exhaustive_search() {
     let vectors = vectors();
     let mut seen = 0;
     for election in vectors["elections"].as_array().unwrap() {
         let rule = &vectors["rules"][usize::try_from(election[0].as_u64().unwrap()).unwrap()];
         let votes = numbers(&election[1]);
-        let ours = numbers_of(rule, &votes, &election[2]);
-        let told = format!("{rule} {votes:?} {}", election[2]);
-        let Some((fewest, bears)) = ours else {
-            assert_eq!((election[3].as_u64(), election[4].as_i64()), (Some(0), Some(-1)), "{told}");
+        let actual = compute_margins(rule, &votes, &election[2]);
+        let context = format!("{rule} {votes:?} {}", election[2]);
+        let Some((fewest, tolerated)) = actual else {
+            assert_eq!((election[3].as_u64(), election[4].as_i64()), (Some(0), Some(-1)), "{context}");
             continue;
         };
-        assert_eq!(fewest, election[3].as_u64(), "{told}");
+        assert_eq!(fewest, election[3].as_u64(), "{context}");
         match election[4].as_str() {
             Some(at_least) => {
                 let at_least: u64 = at_least.trim_start_matches(">=").parse().unwrap();
-                assert!(bears.is_none_or(|bears| bears >= at_least), "{told} {bears:?}");
+                assert!(tolerated.is_none_or(|tolerated| tolerated >= at_least), "{context} {tolerated:?}");
             }
-            None => assert_eq!(bears, election[4].as_u64(), "{told}"),
+            None => assert_eq!(tolerated, election[4].as_u64(), "{context}"),
         }
         seen += 1;
     }
@@ -225,26 +236,26 @@ fn the_fewest_ballots_and_the_most_further_ones_are_those_of_exhaustive_search()
 }
 
 #[test]
-fn the_margins_of_real_elections_are_those_computed_apart() {
+fn real_election_margins_match_reference() {
     for election in vectors()["real"].as_array().unwrap() {
         let (rule, votes) = (&election[1], numbers(&election[2]));
-        // Those without a class of invalid ballots have none stated.
+        // Vectors without a class for invalid ballots have none.
         let (mut rule, mut votes) = (rule.clone(), votes);
         if !rule["classes"].as_str().unwrap().ends_with('i') {
             rule["classes"] = format!("{}i", rule["classes"].as_str().unwrap()).into();
             votes.push(0);
         }
-        let ours = numbers_of(&rule, &votes, &election[3]);
-        assert_eq!(ours, Some((election[4].as_u64(), election[5].as_u64())), "{}", election[0]);
+        let actual = compute_margins(&rule, &votes, &election[3]);
+        assert_eq!(actual, Some((election[4].as_u64(), election[5].as_u64())), "{}", election[0]);
     }
 }
 
 #[test]
-fn regions_and_chambers_turn_by_the_fewest_ballots_of_exhaustive_search() {
+fn group_margins_match_exhaustive_search() {
     for case in vectors()["groups"].as_array().unwrap() {
         let (rule, outcome) = (&case[0], case[2].as_str().unwrap());
-        let bar = bar_of(rule).unwrap();
-        let group = |yes, whole| Group { yes, whole, least: bar.least(whole).filter(|_| whole > 0) };
+        let threshold = parse_threshold(rule).unwrap();
+        let group = |yes, whole| Group { yes, whole, least: threshold.least(whole).filter(|_| whole > 0) };
         let votes: Vec<Vec<u64>> = case[1].as_array().unwrap().iter().map(numbers).collect();
         let groups: Vec<Group> = votes.iter().map(|votes| group(votes[0], votes.iter().sum())).collect();
         let all = group(groups.iter().map(|group| group.yes).sum(), groups.iter().map(|group| group.whole).sum());
@@ -252,16 +263,16 @@ fn regions_and_chambers_turn_by_the_fewest_ballots_of_exhaustive_search() {
             continue;
         }
         let needed = usize::try_from(rule["needed"].as_u64().unwrap()).unwrap();
-        let together = (rule["together"] == true).then_some(all);
-        let turned = fewest_in_groups(&groups, needed, together);
-        assert_eq!(turned.as_ref().map(|(ballots, _)| *ballots), case[3].as_u64(), "{case}");
-        let Some((ballots, yes)) = turned else { continue };
+        let overall = (rule["together"] == true).then_some(all);
+        let margin = fewest_in_groups(&groups, needed, overall);
+        assert_eq!(margin.as_ref().map(|(ballots, _)| *ballots), case[3].as_u64(), "{case}");
+        let Some((ballots, yes)) = margin else { continue };
         let changed: u64 = groups.iter().zip(&yes).map(|(group, yes)| group.yes.abs_diff(*yes)).sum();
         let after: Vec<Group> = groups.iter().zip(&yes).map(|(before, yes)| group(*yes, before.whole)).collect();
-        let clears = |group: &Group| group.least.is_some_and(|least| group.yes >= least);
+        let passes = |group: &Group| group.least.is_some_and(|least| group.yes >= least);
         let all = group(yes.iter().sum(), all.whole);
         let adopted =
-            after.iter().filter(|group| clears(group)).count() >= needed && (together.is_none() || clears(&all));
+            after.iter().filter(|group| passes(group)).count() >= needed && (overall.is_none() || passes(&all));
         assert_eq!((changed, adopted), (ballots, outcome != "adopted"), "{case}");
     }
 }

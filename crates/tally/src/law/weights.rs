@@ -1,10 +1,10 @@
-//! Comparisons whose size does not grow with the ballot paper. Each singles out at most two options, and gives all other lines of a class
-//! one weight.
+//! Sparse comparisons, whose size does not depend on the length of the ballot paper. Each weights at most two options
+//! individually, and all other lines by class.
 
 use super::citation::Citation;
 use crate::comparisons::{Change, Decisive};
 
-/// What a line counts as in a comparison that does not single it out.
+/// The class that determines the default weight of a line.
 #[derive(Clone, Copy)]
 enum Class {
     Admitted,
@@ -12,41 +12,41 @@ enum Class {
     Invalid,
 }
 
-/// A [`Decisive`] without a weight for every line.
+/// A sparse form of [`Decisive`].
 #[derive(Debug)]
-pub(super) struct Weighed<'a> {
+pub(super) struct SparseComparison<'a> {
     pub(super) change: Change,
     pub(super) citation: &'a Citation,
     /// The weights of admitted lists, of other options, and of ballots without a valid vote.
     pub(super) classes: [i128; 3],
-    /// Different options, each with what it weighs beyond its class.
+    /// Distinct options, each with a weight that is added to the weight of its class.
     pub(super) options: Vec<(usize, i128)>,
     pub(super) constant: i128,
 }
 
-impl Weighed<'_> {
-    /// The same with a further weight on every admitted list.
-    pub(super) fn with_admitted(mut self, weight: i128) -> Option<Self> {
+impl SparseComparison<'_> {
+    /// Adds `weight` to every admitted list. Returns `None` on overflow.
+    pub(super) fn add_admitted_weight(mut self, weight: i128) -> Option<Self> {
         let admitted = &mut self.classes[Class::Admitted as usize];
         *admitted = admitted.checked_add(weight)?;
         Some(self)
     }
 
-    fn with(&self, weights: Vec<i128>) -> Decisive {
+    fn to_decisive(&self, weights: Vec<i128>) -> Decisive {
         Decisive { change: self.change.clone(), citation: self.citation.clone(), weights, constant: self.constant }
     }
 }
 
-/// The ballots that comparisons weigh.
-pub(super) struct Lines {
-    /// One number for each line of the ballot paper, and the ballots without a valid vote.
+/// The ballot counts that comparisons are evaluated on.
+pub(super) struct LineCounts {
+    /// The votes for each line of the ballot paper, followed by the ballots without a valid vote.
     pub(super) counts: Vec<u64>,
     classes: Vec<Class>,
-    /// How many lines and ballots each class has.
+    /// The number of lines and ballots in each class.
     sums: [(usize, u64); 3],
 }
 
-impl Lines {
+impl LineCounts {
     pub(super) fn new(votes: &[u64], invalid: u64, admitted: &[usize]) -> Option<Self> {
         let (counts, mut classes) = ([votes, &[invalid]].concat(), vec![Class::Other; votes.len()]);
         for list in admitted {
@@ -61,18 +61,18 @@ impl Lines {
         Some(Self { counts, classes, sums })
     }
 
-    /// A comparison with a weight for each of the `counts`.
-    pub(super) fn in_full(&self, comparison: &Weighed) -> Option<Decisive> {
+    /// Expands a comparison so that it has a weight for each element of `counts`.
+    pub(super) fn expand(&self, comparison: &SparseComparison) -> Option<Decisive> {
         let mut weights: Vec<i128> = self.classes.iter().map(|class| comparison.classes[*class as usize]).collect();
         for (option, weight) in &comparison.options {
             weights[*option] = weights[*option].checked_add(*weight)?;
         }
-        Some(comparison.with(weights))
+        Some(comparison.to_decisive(weights))
     }
 
-    /// A comparison and its counts, with the lines of each class taken as one. It holds by as much as the full one, and as many ballots
-    /// break it.
-    pub(super) fn in_short(&self, comparison: &Weighed) -> Option<(Decisive, Vec<u64>)> {
+    /// Returns a comparison and its counts with the lines of each class merged. It has the same slack and margin as the
+    /// expanded form.
+    pub(super) fn collapse(&self, comparison: &SparseComparison) -> Option<(Decisive, Vec<u64>)> {
         let (mut rest, length) = (self.sums, comparison.options.len() + self.sums.len());
         let (mut weights, mut counts) = (Vec::with_capacity(length), Vec::with_capacity(length));
         for (option, weight) in &comparison.options {
@@ -81,11 +81,11 @@ impl Lines {
             weights.push(comparison.classes[class].checked_add(*weight)?);
             counts.push(votes);
         }
-        // No ballot can be marked for a class without a line.
+        // A ballot cannot be moved to a class that has no lines.
         for ((_, ballots), weight) in rest.into_iter().zip(comparison.classes).filter(|((lines, _), _)| *lines > 0) {
             weights.push(weight);
             counts.push(ballots);
         }
-        Some((comparison.with(weights), counts))
+        Some((comparison.to_decisive(weights), counts))
     }
 }

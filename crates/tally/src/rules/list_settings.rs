@@ -1,4 +1,4 @@
-//! The settings of a contest that [`Rule`](super::Rule) does not have.
+//! Contest settings that are not part of [`Rule`](super::Rule).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,7 +30,7 @@ impl ThresholdIn {
     }
 }
 
-/// Votes for lists that are not named, thresholds of single lists, and where thresholds are measured.
+/// Settings for unnamed lists, per-list thresholds, and the area in which thresholds are measured.
 ///
 /// A name matches the identifier of an option, or its name in any language. The thresholds apply to
 /// [`Rule::PartyList`](super::Rule::PartyList) only.
@@ -55,13 +55,13 @@ pub struct ListSettings {
 }
 
 impl ListSettings {
-    /// Creates settings that change nothing.
+    /// Creates the default settings, which have no effect.
     pub const fn new() -> Self {
         Self { others: BTreeSet::new(), threshold_in: ThresholdIn::Constituency, thresholds: BTreeMap::new() }
     }
 
-    /// Treats the votes under `name` as valid votes for lists or candidates that are not named. They count in the base
-    /// and win nothing.
+    /// Treats the votes under `name` as valid votes for unnamed lists or candidates. They count towards the base but
+    /// win no seats.
     pub fn others(mut self, name: impl Into<String>) -> Self {
         self.others.insert(name.into());
         self
@@ -72,7 +72,7 @@ impl ListSettings {
         Self { threshold_in, ..self }
     }
 
-    /// Sets the threshold of one list. At least 0 % exempts it.
+    /// Sets the threshold of one list. A threshold of "at least 0 %" exempts the list.
     pub fn list_threshold(mut self, name: impl Into<String>, threshold: Bar) -> Self {
         self.thresholds.insert(name.into(), threshold);
         self
@@ -88,7 +88,7 @@ impl ListSettings {
         self.threshold_in == ThresholdIn::Nation
     }
 
-    /// Returns each list that has a threshold of its own, with that threshold.
+    /// Returns each list that has an individual threshold, with that threshold.
     pub fn list_thresholds(&self) -> impl Iterator<Item = (&str, Bar)> {
         self.thresholds.iter().map(|(name, threshold)| (name.as_str(), *threshold))
     }
@@ -97,7 +97,7 @@ impl ListSettings {
         matches!(option.role, Role::Contender | Role::WriteIn) && self.other_names().any(|name| option.is_called(name))
     }
 
-    pub(crate) fn own_threshold(&self, option: &BallotOption) -> Option<Bar> {
+    pub(crate) fn threshold_override(&self, option: &BallotOption) -> Option<Bar> {
         self.list_thresholds().find(|(name, _)| option.is_called(name)).map(|(_, threshold)| threshold)
     }
 }
@@ -111,14 +111,14 @@ impl Bar {
 }
 
 impl BallotOption {
-    /// Returns `true` if `name` is its identifier, or its name in any language.
+    /// Returns `true` if `name` is the option's identifier, or its name in any language.
     #[doc(hidden)]
     pub fn is_called(&self, name: &str) -> bool {
         self.id.as_str() == name || Language::ALL.iter().any(|language| self.name.get(*language) == name)
     }
 
-    /// What identifies a list in all constituencies: its party, or else its name. Identifiers may be positions on a
-    /// ballot paper.
+    /// Returns the key that identifies a list across constituencies: its party, or else its name. Option identifiers
+    /// are unsuitable, because they may be positions on a ballot paper.
     #[doc(hidden)]
     pub fn list_key(&self) -> &str {
         self.party.as_ref().map_or_else(|| self.name.get(Language::English), |party| party.as_str())

@@ -1,8 +1,8 @@
-//! Voting rules the whole world uses, free of any country.
+//! Voting rules that are not specific to any country.
 //!
-//! Every rule takes votes as a slice in the order of the ballot paper and names options by their index in it. It returns a
-//! value that holds all the arithmetic, so that anybody can redo it by hand. A tie is part of that value and never broken
-//! here, by lot or otherwise.
+//! Every rule takes votes as a slice in ballot order and identifies options by index. It returns all intermediate
+//! figures, so that the result can be checked by hand. Ties are returned to the caller and never broken here, by lot or
+//! otherwise.
 
 mod list_settings;
 pub mod majority;
@@ -17,87 +17,89 @@ use serde::{Deserialize, Serialize};
 pub use self::list_settings::{ListSettings, ThresholdIn};
 use crate::share::Bar;
 
-/// A voting rule written out in full, for contests of any country.
+/// A fully specified voting rule, for contests in any country.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "rule", rename_all = "kebab-case")]
 pub enum Rule {
-    /// None is stated: the votes are counted, and nobody is elected by them.
+    /// No rule: the votes are counted, but nobody is elected.
     Count,
-    /// Elected by clearing `bar`; otherwise, where `runoff` says so, a second round between the two with the most votes.
-    /// In the second round the larger number of votes elects.
+    /// A candidate who meets the threshold is elected. Otherwise, if `runoff` is set, the top two go to a second round,
+    /// which the candidate with more votes wins.
     Majority {
-        /// What elects in the first round.
+        /// The threshold for winning the first round.
         bar: Bar,
-        /// What the share is taken of.
+        /// The base of the percentages.
         base: Base,
-        /// Whether a second round follows where nobody clears the bar.
+        /// Whether a second round follows if no candidate meets the threshold.
         runoff: bool,
     },
-    /// The most votes elect, as many as there are seats.
+    /// The candidates with the most votes fill the seats.
     Plurality {
         /// The seats to fill.
         seats: u64,
     },
-    /// Seats for the lists that clear a bar.
+    /// Seats are distributed among the lists that meet a threshold.
     PartyList {
         /// The seats to distribute.
         seats: u64,
-        /// What a list must clear; every list is admitted where absent.
+        /// The threshold for admission, or `None` to admit every list.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         bar: Option<Bar>,
-        /// What the bar's share is taken of.
+        /// The base that the threshold is measured against.
         base: Base,
-        /// How seats follow from votes.
+        /// The allocation method.
         method: Method,
     },
-    /// A question: valid when `quorum` of those entitled took part, adopted when `bar` is cleared.
+    /// A yes-or-no question. The vote is valid if turnout meets `quorum`, and the question is adopted if the votes in
+    /// favour meet the threshold.
     Question {
-        /// What makes the vote valid, of those entitled; no quorum where absent.
+        /// The required turnout as a share of eligible voters, or `None` for no quorum.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         quorum: Option<Bar>,
-        /// What adopts, of `base`.
+        /// The threshold for adoption, as a share of `base`.
         bar: Bar,
-        /// What the share is taken of.
+        /// The base of the percentages.
         base: Base,
     },
-    /// Ranked ballots fill one seat: the last is eliminated until somebody has more than half of the votes of a round.
+    /// Ranked ballots fill one seat. The last candidate is eliminated until one has more than half of the votes in a
+    /// round.
     InstantRunoff {
-        /// Whether those who cannot catch up are eliminated together.
+        /// Whether candidates who cannot catch up are eliminated together.
         batch: bool,
-        /// Whether the count goes on after a majority, until two are left.
+        /// Whether the count continues after a majority, until two candidates remain.
         until_two: bool,
-        /// What decides between equal votes.
+        /// The tie-breaking rule.
         ties: ranked::Ties,
-        /// What becomes of a ballot on which the voter slipped.
+        /// The handling of marking errors.
         #[serde(flatten)]
         reading: ranked::Reading,
     },
     /// Ranked ballots fill seats by the single transferable vote.
     Stv {
-        /// How surpluses move.
+        /// The method for transferring surpluses.
         method: ranked::StvMethod,
         /// The seats to fill.
         seats: u64,
-        /// What decides between equal votes.
+        /// The tie-breaking rule.
         ties: ranked::Ties,
-        /// What becomes of a ballot on which the voter slipped.
+        /// The handling of marking errors.
         #[serde(flatten)]
         reading: ranked::Reading,
     },
 }
 
-/// What counts as having taken part when a share of the votes is taken.
+/// The total that shares of the vote are measured against.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Base {
-    /// All ballots found in the boxes, invalid ones included.
+    /// All ballots found in the boxes, including invalid ones.
     Ballots,
-    /// The valid ballots, those against all included.
+    /// The valid ballots, including those against all.
     Valid,
 }
 
 impl Base {
-    /// Returns its name in `election.toml` and on the command line.
+    /// Returns the name used in `election.toml` and on the command line.
     pub fn name(self) -> &'static str {
         match self {
             Self::Ballots => "ballots",
@@ -106,7 +108,7 @@ impl Base {
     }
 }
 
-/// How a party-list rule turns votes into seats.
+/// A method for allocating seats to party lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Method {
@@ -119,7 +121,7 @@ pub enum Method {
 }
 
 impl Method {
-    /// Returns its name in `election.toml` and on the command line.
+    /// Returns the name used in `election.toml` and on the command line.
     pub fn name(self) -> &'static str {
         match self {
             Self::LargestRemainders => "largest-remainders",

@@ -1,28 +1,28 @@
-//! The most votes elect.
+//! The plurality rule: the options with the most votes win.
 
-/// Options with equal votes, fewer places than options.
+/// A tie between more options than there are places left.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tie {
-    /// Those with equal votes, in the order of the ballot paper.
+    /// The tied options, in ballot order.
     pub among: Vec<usize>,
-    /// The votes each of them has.
+    /// The votes for each tied option.
     pub votes: u64,
-    /// How many of them are to be chosen: at least one, and fewer than all.
+    /// The number of places left: at least one, and fewer than the tied options.
     pub choose: usize,
 }
 
-/// Who has the most votes, as many as there are places.
+/// The result of applying the plurality rule.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Plurality {
-    /// Those whose place is certain: more votes first, equal votes in the order of the ballot paper.
+    /// The outright winners, ordered by votes and then by ballot order.
     pub elected: Vec<usize>,
-    /// The tie for the last places, where there is one.
+    /// The tie for the last places, if any.
     pub tie: Option<Tie>,
 }
 
-/// Gives `seats` places to those of `contenders` (indices into `votes`) with the most votes.
+/// Elects the `seats` options of `contenders` (indices into `votes`) with the most votes.
 ///
-/// With fewer contenders than places everybody is elected, and the rest of the places stays empty.
+/// If there are fewer contenders than seats, all are elected and the remaining seats stay empty.
 ///
 /// ```
 /// use saylau_tally::rules::plurality::{Tie, plurality};
@@ -37,13 +37,13 @@ pub fn plurality(votes: &[u64], contenders: &[usize], seats: u64) -> Plurality {
         contenders.iter().filter_map(|&option| Some((*votes.get(option)?, option))).collect();
     ranked.sort_by_key(|&(votes, option)| (std::cmp::Reverse(votes), option));
     let seats = usize::try_from(seats).unwrap_or(usize::MAX);
-    let Some(&(at_cut, _)) = ranked.get(seats) else {
+    let Some(&(cutoff, _)) = ranked.get(seats) else {
         return Plurality { elected: ranked.into_iter().map(|(_, option)| option).collect(), tie: None };
     };
-    let above = ranked.iter().filter(|(votes, _)| *votes > at_cut).count();
+    let above = ranked.iter().filter(|(votes, _)| *votes > cutoff).count();
     let tie = (above < seats).then(|| Tie {
-        among: ranked.iter().filter(|(votes, _)| *votes == at_cut).map(|&(_, option)| option).collect(),
-        votes: at_cut,
+        among: ranked.iter().filter(|(votes, _)| *votes == cutoff).map(|&(_, option)| option).collect(),
+        votes: cutoff,
         choose: seats - above,
     });
     let certain = above.min(seats);
@@ -55,29 +55,29 @@ mod tests {
     use super::*;
 
     #[test]
-    fn equal_votes_within_the_seats_need_no_choice() {
+    fn tie_among_winners_is_ignored() {
         let result = plurality(&[7, 7, 3], &[0, 1, 2], 2);
         assert_eq!(result, Plurality { elected: vec![0, 1], tie: None });
     }
 
     #[test]
-    fn those_who_do_not_contend_win_nothing_however_many_votes_they_have() {
+    fn non_contenders_never_win() {
         assert_eq!(plurality(&[7, 100, 3], &[0, 2], 1).elected, [0]);
     }
 
     #[test]
-    fn more_seats_than_contenders_elect_them_all() {
+    fn surplus_seats_elect_all_contenders() {
         let result = plurality(&[1, 2], &[0, 1], u64::MAX);
         assert_eq!(result, Plurality { elected: vec![1, 0], tie: None });
     }
 
     #[test]
-    fn no_seat_elects_nobody() {
+    fn zero_seats_elect_nobody() {
         assert_eq!(plurality(&[3, 3], &[0, 1], 0), Plurality::default());
     }
 
     #[test]
-    fn a_tie_of_all_leaves_nobody_certain() {
+    fn full_tie_has_no_outright_winner() {
         let result = plurality(&[4, 4, 4], &[0, 1, 2], 2);
         assert_eq!(result.elected, [] as [usize; 0]);
         assert_eq!(result.tie, Some(Tie { among: vec![0, 1, 2], votes: 4, choose: 2 }));

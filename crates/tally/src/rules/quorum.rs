@@ -1,9 +1,9 @@
-//! Enough must take part for a vote to have an effect.
+//! The minimum turnout for a vote to be valid.
 
 use crate::outcome::Comparison;
 use crate::share::Bar;
 
-/// Holds those who took part against `bar`, as a share of those entitled.
+/// Compares the turnout, as a share of the `entitled` voters, with `threshold`.
 ///
 /// ```
 /// use saylau_tally::rules::quorum::quorum;
@@ -12,6 +12,6 @@ use crate::share::Bar;
 /// assert!(quorum(108, 214, Bar::MAJORITY).met);
 /// assert!(!quorum(107, 214, Bar::MAJORITY).met, "exactly half is not more than half");
 /// ```
-pub fn quorum(took_part: u64, entitled: u64, bar: Bar) -> Comparison {
-    Comparison::make(took_part, entitled, bar)
+pub fn quorum(took_part: u64, entitled: u64, threshold: Bar) -> Comparison {
+    Comparison::make(took_part, entitled, threshold)
 }

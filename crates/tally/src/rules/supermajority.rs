@@ -1,25 +1,25 @@
-//! A body decides by a share of its total number, not of those present.
+//! Decisions that need a share of a body's total membership, rather than of the members present.
 
 use crate::outcome::Comparison;
 use crate::share::Bar;
 
-/// The votes for a motion against its bar.
+/// The comparison of the votes for a motion with its threshold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Supermajority {
-    /// The votes for, the total number and the bar.
+    /// The votes in favour, the total membership and the threshold.
     pub comparison: Comparison,
-    /// The least number of votes that clears the bar; absent where no number does.
+    /// The fewest votes that meet the threshold, or `None` if no number does.
     pub needed: Option<u64>,
 }
 
 impl Supermajority {
-    /// How many votes are missing; zero where the bar is cleared, absent where no number of votes clears it.
+    /// Returns the number of additional votes needed: zero if the threshold is met, and `None` if it cannot be met.
     pub fn missing(&self) -> Option<u64> {
         Some(self.needed?.saturating_sub(self.comparison.part))
     }
 }
 
-/// Holds `votes_for` against `bar`, as a share of `total`.
+/// Compares `votes_for`, as a share of `total`, with `threshold`.
 ///
 /// ```
 /// use saylau_tally::rules::supermajority::supermajority;
@@ -31,6 +31,6 @@ impl Supermajority {
 /// assert_eq!((vote.needed, vote.missing()), (Some(58), Some(2)));
 /// # Ok::<(), saylau_tally::share::RatioError>(())
 /// ```
-pub fn supermajority(votes_for: u64, total: u64, bar: Bar) -> Supermajority {
-    Supermajority { comparison: Comparison::make(votes_for, total, bar), needed: bar.least(total) }
+pub fn supermajority(votes_for: u64, total: u64, threshold: Bar) -> Supermajority {
+    Supermajority { comparison: Comparison::make(votes_for, total, threshold), needed: threshold.least(total) }
 }

@@ -1,15 +1,15 @@
-//! Highest averages: each seat goes to the list with the largest votes over the divisor of its next seat.
+//! Highest averages: each seat goes to the list with the largest quotient of its votes and its next divisor.
 //!
-//! Seats are not handed out one by one from the first. Each list surely has its exact share less the number of lists (the
-//! divisors grow evenly, so no list falls further behind), and only the rest is handed out through a heap: a distribution takes
-//! as long for a million seats as for a thousand.
+//! Seats are not all assigned one at a time. Because the divisors grow evenly, each list is guaranteed its exact share
+//! minus the number of lists. Only the remaining seats are assigned through a heap, so the running time does not depend
+//! on the number of seats.
 
 use std::cmp::{Ordering, Reverse};
 use std::collections::BinaryHeap;
 
 use super::{Error, SeatTie, total};
 
-/// The row of divisors.
+/// A sequence of divisors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Divisors {
     /// 1, 2, 3, ... (D'Hondt, Jefferson).
@@ -19,8 +19,9 @@ pub enum Divisors {
 }
 
 impl Divisors {
-    /// The divisor of a list's next seat after `seats`; fits wherever `seats` is less than half the largest number.
-    fn after(self, seats: u64) -> u64 {
+    /// Returns the divisor for a list that already has `seats` seats. Does not overflow if `seats` is at most
+    /// `u64::MAX / 2`.
+    fn next_divisor(self, seats: u64) -> u64 {
         match self {
             Self::Natural => seats + 1,
             Self::Odd => 2 * seats + 1,
@@ -28,31 +29,32 @@ impl Divisors {
     }
 }
 
-/// Seats by highest averages, with the averages that prove them.
+/// A highest-averages allocation, with the averages needed to verify it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HighestAverages {
-    /// One entry a list, in the order they were given. No `last` is smaller than any `next`: that is the proof.
+    /// One entry for each list, in input order. No list's `last` average is smaller than any list's `next` average,
+    /// which proves the allocation.
     pub lists: Vec<Averages>,
-    /// The lists whose next averages are equal and meet the last seats, where there are such.
+    /// The tie between equal averages for the last seats, if any.
     pub tie: Option<SeatTie>,
 }
 
 /// The seats of one list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Averages {
-    /// The list.
+    /// The index of the list.
     pub list: usize,
-    /// Its votes.
+    /// The votes for the list.
     pub votes: u64,
-    /// The seats that are certain.
+    /// The number of seats won, excluding tied seats.
     pub seats: u64,
-    /// The divisor of its last certain seat; absent without a seat.
+    /// The divisor of the last seat won, or `None` if the list has no seats.
     pub last: Option<u64>,
-    /// The divisor of the seat it did not get for certain.
+    /// The divisor of the first seat that the list did not win outright.
     pub next: u64,
 }
 
-/// A list's claim to its next seat: votes over divisor. The larger fraction is the greater claim.
+/// A list's claim to its next seat, ordered by the quotient of votes and divisor.
 #[derive(PartialEq, Eq)]
 struct Claim {
     votes: u64,
@@ -61,7 +63,7 @@ struct Claim {
 }
 
 impl Claim {
-    fn equals(&self, other: &Self) -> bool {
+    fn ties_with(&self, other: &Self) -> bool {
         u128::from(self.votes) * u128::from(other.divisor) == u128::from(other.votes) * u128::from(self.divisor)
     }
 }
@@ -82,6 +84,13 @@ impl PartialOrd for Claim {
 
 /// Distributes `seats` among `lists` (indices into `votes`). A list without votes gets no seat.
 ///
+/// # Errors
+///
+/// Returns [`Error::NoVotes`] if the lists have no votes, and [`Error::Overflow`] if their total overflows or `seats`
+/// exceeds `u64::MAX / 2`.
+///
+/// # Examples
+///
 /// ```
 /// use saylau_tally::rules::party_list::{Divisors, highest_averages};
 ///
@@ -101,9 +110,9 @@ pub fn highest_averages(
         return Err(Error::Overflow);
     }
     let lists: Vec<(usize, u64)> = lists.iter().filter_map(|&list| Some((list, *votes.get(list)?))).collect();
-    let mut won = sure_seats(&lists, sum, seats)?;
-    let left = seats - won.iter().sum::<u64>();
-    let tie = give_by_average(&lists, &mut won, left, divisors);
+    let mut won = guaranteed_seats(&lists, sum, seats)?;
+    let remaining = seats - won.iter().sum::<u64>();
+    let tie = assign_remaining_seats(&lists, &mut won, remaining, divisors);
     let lists = lists
         .iter()
         .zip(won)
@@ -111,15 +120,15 @@ pub fn highest_averages(
             list,
             votes,
             seats,
-            last: seats.checked_sub(1).map(|before| divisors.after(before)),
-            next: divisors.after(seats),
+            last: seats.checked_sub(1).map(|before| divisors.next_divisor(before)),
+            next: divisors.next_divisor(seats),
         })
         .collect();
     Ok(HighestAverages { lists, tie })
 }
 
-/// Seats each list has whatever the rounding: the integer part of its exact share, less the number of lists.
-fn sure_seats(lists: &[(usize, u64)], sum: u64, seats: u64) -> Result<Vec<u64>, Error> {
+/// Returns a lower bound on each list's seats: the integer part of its exact share, minus the number of lists.
+fn guaranteed_seats(lists: &[(usize, u64)], sum: u64, seats: u64) -> Result<Vec<u64>, Error> {
     let slack = u64::try_from(lists.len()).map_err(|_| Error::Overflow)?;
     lists
         .iter()
@@ -130,23 +139,30 @@ fn sure_seats(lists: &[(usize, u64)], sum: u64, seats: u64) -> Result<Vec<u64>, 
         .collect()
 }
 
-/// Hands out `left` seats, each to the highest average; equal averages for fewer seats stay open.
-fn give_by_average(lists: &[(usize, u64)], won: &mut [u64], left: u64, divisors: Divisors) -> Option<SeatTie> {
-    let mut left = usize::try_from(left).unwrap_or(usize::MAX);
-    let claim = |won: &[u64], entry: usize| Claim { votes: lists[entry].1, divisor: divisors.after(won[entry]), entry };
-    // A list without votes never comes first: those with votes always claim another seat.
+/// Assigns `remaining` seats, each to the highest average. Returns the tie if more lists have equal averages than there
+/// are seats left.
+fn assign_remaining_seats(
+    lists: &[(usize, u64)],
+    won: &mut [u64],
+    remaining: u64,
+    divisors: Divisors,
+) -> Option<SeatTie> {
+    let mut remaining = usize::try_from(remaining).unwrap_or(usize::MAX);
+    let claim =
+        |won: &[u64], entry: usize| Claim { votes: lists[entry].1, divisor: divisors.next_divisor(won[entry]), entry };
+    // A list without votes never comes first, because lists with votes always have a larger claim.
     let mut claims: BinaryHeap<Claim> = (0..lists.len()).map(|entry| claim(won, entry)).collect();
-    while left > 0 {
+    while remaining > 0 {
         let first = claims.pop()?;
         let mut equal = vec![first.entry];
-        while claims.peek().is_some_and(|next| next.equals(&first)) {
+        while claims.peek().is_some_and(|next| next.ties_with(&first)) {
             equal.extend(claims.pop().map(|next| next.entry));
         }
-        if equal.len() > left {
+        if equal.len() > remaining {
             equal.sort_unstable();
-            return Some(SeatTie { among: equal.into_iter().map(|entry| lists[entry].0).collect(), choose: left });
+            return Some(SeatTie { among: equal.into_iter().map(|entry| lists[entry].0).collect(), choose: remaining });
         }
-        left -= equal.len();
+        remaining -= equal.len();
         for entry in equal {
             won[entry] += 1;
             claims.push(claim(won, entry));
@@ -171,21 +187,21 @@ mod tests {
     }
 
     #[test]
-    fn a_list_without_votes_gets_no_seat_however_many_there_are() {
+    fn list_without_votes_gets_no_seat() {
         for divisors in [Divisors::Natural, Divisors::Odd] {
             assert_eq!(seats(&[0, 2, 0, 1], 99, divisors), [0, 66, 0, 33]);
         }
     }
 
     #[test]
-    fn equal_averages_for_the_last_seat_stay_open() {
+    fn reports_tie_for_last_seat() {
         let result = highest_averages(&[10, 10, 4], &[0, 1, 2], 3, Divisors::Natural).unwrap();
         assert_eq!(result.tie, Some(SeatTie { among: vec![0, 1], choose: 1 }));
         assert_eq!(result.lists.iter().map(|list| list.seats).collect::<Vec<_>>(), [1, 1, 0]);
     }
 
     #[test]
-    fn a_thousand_lists_and_a_hundred_thousand_seats_are_distributed() {
+    fn handles_many_lists_and_seats() {
         let votes: Vec<u64> = (1..=1_000).map(|list| list * 7_919 % 104_729 + 1).collect();
         for divisors in [Divisors::Natural, Divisors::Odd] {
             assert_eq!(seats(&votes, 100_000, divisors).iter().sum::<u64>(), 100_000);
@@ -193,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_beyond_the_arithmetic_are_an_error() {
+    fn rejects_overflow_and_zero_votes() {
         assert_eq!(highest_averages(&[1], &[0], u64::MAX, Divisors::Odd), Err(Error::Overflow));
         assert_eq!(highest_averages(&[0], &[0], 1, Divisors::Odd), Err(Error::NoVotes));
         assert_eq!(seats(&[u64::MAX - 1, 1], u64::MAX / 2, Divisors::Odd).iter().sum::<u64>(), u64::MAX / 2);

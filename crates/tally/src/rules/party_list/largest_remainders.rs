@@ -1,59 +1,66 @@
-//! The quota of Hare: votes over seats; integer parts first, then the largest remainders.
+//! Largest remainders with the Hare quota (votes divided by seats): integer parts are assigned first, then the largest
+//! remainders.
 
 use std::cmp::Reverse;
 
 use super::{Error, SeatTie, total};
 
-/// Seats by quota and largest remainders, with all the arithmetic.
+/// A largest-remainders allocation, with all intermediate figures.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LargestRemainders {
-    /// The votes of all lists that take part: the quota is `votes / seats`.
+    /// The total votes of the participating lists. The quota is `votes / seats`.
     pub votes: u64,
     /// The seats to distribute.
     pub seats: u64,
-    /// One entry a list, in the order they were given.
+    /// One entry for each list, in input order.
     pub lists: Vec<Remainder>,
-    /// Where equal remainders met the last seats: who they are and what the order of registration made of them.
+    /// The tie between equal remainders for the last seats, if any, and how the order of registration resolved it.
     pub tie: Option<RemainderTie>,
 }
 
 /// The seats of one list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Remainder {
-    /// The list.
+    /// The index of the list.
     pub list: usize,
-    /// Its votes.
+    /// The votes for the list.
     pub votes: u64,
-    /// The integer part of its votes over the quota.
+    /// The integer part of the list's votes divided by the quota.
     pub integer: u64,
-    /// The fraction left is `remainder` over the votes of all lists.
+    /// The numerator of the fractional part. The denominator is the total votes of all lists.
     pub remainder: u64,
-    /// Whether its remainder took one more seat for certain.
+    /// Whether the remainder won an additional seat, excluding unresolved ties.
     pub extra: bool,
 }
 
 impl Remainder {
-    /// The seats that are certain.
+    /// Returns the number of seats won, excluding unresolved ties.
     pub fn seats(&self) -> u64 {
         self.integer + u64::from(self.extra)
     }
 }
 
-/// Equal remainders for the last seats.
+/// A tie between equal remainders for the last seats.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RemainderTie {
-    /// The lists with equal remainders, in the order they were given.
+    /// The lists with equal remainders, in input order.
     pub among: Vec<usize>,
-    /// Those of them that take a seat because they were registered earlier; they have it already.
+    /// The tied lists that won a seat because they were registered earlier. Their seat counts already include it.
     pub earlier: Vec<usize>,
-    /// What the order of registration leaves open, where it does.
+    /// The part of the tie that the order of registration does not resolve, if any.
     pub open: Option<SeatTie>,
 }
 
 /// Distributes `seats` among `lists` (indices into `votes`).
 ///
-/// Equal remainders are told apart by `registered`, smaller first, where it is given for each of them; pass an empty slice for
-/// a rule without an order. What it does not tell apart stays open in [`RemainderTie::open`].
+/// Ties between equal remainders go to the list with the smaller value in `registered`, if every tied list has one.
+/// Pass an empty slice if the rule has no such order. An unresolved tie is returned in [`RemainderTie::open`].
+///
+/// # Errors
+///
+/// Returns [`Error::NoVotes`] if the lists have no votes, and [`Error::Overflow`] if their total overflows.
+///
+/// # Examples
 ///
 /// ```
 /// use saylau_tally::rules::party_list::largest_remainders;
@@ -71,59 +78,61 @@ pub fn largest_remainders(
 ) -> Result<LargestRemainders, Error> {
     let sum = total(votes, lists)?;
     let mut entries = Vec::with_capacity(lists.len());
-    let mut given = 0_u64;
+    let mut assigned = 0_u64;
     for (list, votes) in lists.iter().filter_map(|&list| Some((list, *votes.get(list)?))) {
         let product = u128::from(votes) * u128::from(seats);
         let integer = u64::try_from(product / u128::from(sum)).map_err(|_| Error::Overflow)?;
         let remainder = u64::try_from(product % u128::from(sum)).map_err(|_| Error::Overflow)?;
-        given += integer;
+        assigned += integer;
         entries.push(Remainder { list, votes, integer, remainder, extra: false });
     }
-    let tie = give_remainders(&mut entries, seats - given, registered);
+    let tie = assign_remainders(&mut entries, seats - assigned, registered);
     Ok(LargestRemainders { votes: sum, seats, lists: entries, tie })
 }
 
-/// Gives the `left` seats to the largest remainders. Fewer seats are left than there are lists with a remainder, since each
-/// remainder is less than one seat and together they make exactly the seats left.
-fn give_remainders(entries: &mut [Remainder], left: u64, registered: &[Option<u64>]) -> Option<RemainderTie> {
-    let left = usize::try_from(left).unwrap_or(usize::MAX);
+/// Assigns the `remaining` seats to the largest remainders. There are fewer such seats than lists with a remainder,
+/// because each remainder is less than one seat and the remainders sum to `remaining`.
+fn assign_remainders(entries: &mut [Remainder], remaining: u64, registered: &[Option<u64>]) -> Option<RemainderTie> {
+    let remaining = usize::try_from(remaining).unwrap_or(usize::MAX);
     let mut ranked: Vec<usize> = (0..entries.len()).collect();
     ranked.sort_by_key(|&entry| Reverse(entries[entry].remainder));
-    let at_cut = entries[*ranked.get(left)?].remainder;
-    let above = ranked.iter().filter(|&&entry| entries[entry].remainder > at_cut).count();
-    for &entry in ranked.iter().take(above.min(left)) {
+    let cutoff = entries[*ranked.get(remaining)?].remainder;
+    let above = ranked.iter().filter(|&&entry| entries[entry].remainder > cutoff).count();
+    for &entry in ranked.iter().take(above.min(remaining)) {
         entries[entry].extra = true;
     }
-    (above < left).then(|| {
-        let equal: Vec<usize> = (0..entries.len()).filter(|&entry| entries[entry].remainder == at_cut).collect();
-        give_in_order(entries, &equal, left - above, registered)
+    (above < remaining).then(|| {
+        let equal: Vec<usize> = (0..entries.len()).filter(|&entry| entries[entry].remainder == cutoff).collect();
+        assign_by_registration(entries, &equal, remaining - above, registered)
     })
 }
 
-/// Gives `choose` seats to those of the entries `equal` that were registered earlier, as far as the order tells.
-fn give_in_order(
+/// Assigns `choose` seats to the earliest registered of the tied entries in `equal`, as far as the order distinguishes
+/// them.
+fn assign_by_registration(
     entries: &mut [Remainder],
     equal: &[usize],
     choose: usize,
     registered: &[Option<u64>],
 ) -> RemainderTie {
     let among: Vec<usize> = equal.iter().map(|&entry| entries[entry].list).collect();
-    let place = |entry: usize| registered.get(entries[entry].list).copied().flatten();
-    let Some(places) = equal.iter().map(|&entry| place(entry)).collect::<Option<Vec<u64>>>() else {
+    let rank = |entry: usize| registered.get(entries[entry].list).copied().flatten();
+    let Some(ranks) = equal.iter().map(|&entry| rank(entry)).collect::<Option<Vec<u64>>>() else {
         return RemainderTie { open: Some(SeatTie { among: among.clone(), choose }), among, earlier: Vec::new() };
     };
-    let mut order = places.clone();
+    let mut order = ranks.clone();
     order.sort_unstable();
-    // The first place that gets no seat; those before it are certain, unless the last seats fall within equal places.
-    let cut = order[choose];
-    let before = order.iter().filter(|place| **place < cut).count();
+    // The first registration rank that gets no seat. Earlier ranks get one, and lists that share this rank may remain
+    // tied.
+    let cutoff_rank = order[choose];
+    let before = order.iter().filter(|rank| **rank < cutoff_rank).count();
     let mut earlier = Vec::new();
     let mut open = Vec::new();
-    for (&entry, place) in equal.iter().zip(places) {
-        if place < cut {
+    for (&entry, rank) in equal.iter().zip(ranks) {
+        if rank < cutoff_rank {
             entries[entry].extra = true;
             earlier.push(entries[entry].list);
-        } else if place == cut {
+        } else if rank == cutoff_rank {
             open.push(entries[entry].list);
         }
     }
@@ -140,14 +149,14 @@ mod tests {
     }
 
     #[test]
-    fn equal_remainders_go_to_the_list_registered_earlier() {
+    fn earlier_registration_breaks_tie() {
         let result = largest_remainders(&[50, 50], &[0, 1], 3, &[Some(2), Some(1)]).unwrap();
         assert_eq!(seats(&result), [1, 2]);
         assert_eq!(result.tie, Some(RemainderTie { among: vec![0, 1], earlier: vec![1], open: None }));
     }
 
     #[test]
-    fn equal_remainders_without_an_order_for_each_stay_open() {
+    fn incomplete_order_leaves_tie_open() {
         for registered in [&[][..], &[Some(1), None][..], &[Some(1), Some(1)][..]] {
             let result = largest_remainders(&[50, 50], &[0, 1], 3, registered).unwrap();
             assert_eq!(seats(&result), [1, 1]);
@@ -156,8 +165,9 @@ mod tests {
     }
 
     #[test]
-    fn an_equal_place_in_the_order_leaves_open_only_what_it_cannot_tell() {
-        // Three lists of one third each share two seats: the first registered has one, the other two are registered alike.
+    fn equal_ranks_leave_partial_tie() {
+        // Three lists with one third each share two seats. The first registered gets one, and the other two have the
+        // same rank.
         let result = largest_remainders(&[1, 1, 1], &[0, 1, 2], 2, &[Some(5), Some(1), Some(5)]).unwrap();
         assert_eq!(seats(&result), [0, 1, 0]);
         let tie = result.tie.unwrap();
@@ -165,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn the_largest_numbers_are_exact_and_beyond_them_is_an_error() {
+    fn handles_extreme_values() {
         let half = u64::MAX / 2;
         let result = largest_remainders(&[half, half, 1], &[0, 1, 2], u64::MAX, &[]).unwrap();
         assert_eq!(seats(&result), [half, half, 1]);
@@ -174,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn no_seats_are_no_tie() {
+    fn zero_seats_have_no_tie() {
         let result = largest_remainders(&[3, 3], &[0, 1], 0, &[]).unwrap();
         assert_eq!((seats(&result), result.tie), (vec![0, 0], None));
     }

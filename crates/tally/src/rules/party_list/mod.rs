@@ -1,4 +1,4 @@
-//! Seats for party lists: a bar, then a quota with largest remainders, or highest averages.
+//! Seat allocation for party lists: a threshold, followed by largest remainders or highest averages.
 
 mod highest_averages;
 mod largest_remainders;
@@ -10,28 +10,29 @@ use crate::message::ToMessage;
 use crate::outcome::Comparison;
 use crate::share::Bar;
 
-/// Why seats cannot be distributed.
+/// An error that prevents seats from being distributed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
 #[non_exhaustive]
 pub enum Error {
-    /// The lists have no votes between them, so there is nothing to be proportional to.
+    /// The lists have no votes, so proportions are undefined.
     #[error("the lists that take part in the distribution have no votes")]
     NoVotes,
-    /// The votes or seats are larger than the arithmetic holds.
+    /// The number of votes or seats is too large.
     #[error("the numbers are too large to be distributed exactly")]
     Overflow,
 }
 
-/// Lists with equal claims, fewer seats than lists.
+/// A tie between more lists than there are seats left.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SeatTie {
-    /// The lists with equal claims, in the order of the ballot paper.
+    /// The tied lists, in ballot order.
     pub among: Vec<usize>,
-    /// How many of them take a seat: at least one, and fewer than all.
+    /// The number of seats left: at least one, and fewer than the tied lists.
     pub choose: usize,
 }
 
-/// Holds each of `lists` (indices into `votes`) against `bar`, as a share of `base`; those that clear it are admitted.
+/// Compares the share of `base` of each of `lists` (indices into `votes`) with `threshold`. Lists that meet it are
+/// admitted.
 ///
 /// ```
 /// use saylau_tally::rules::party_list::against_bar;
@@ -39,14 +40,14 @@ pub struct SeatTie {
 ///
 /// let seven_percent = Bar::NotLessThan(Ratio::new(7, 100)?);
 /// let admitted: Vec<bool> = against_bar(&[93, 7], &[0, 1], 100, seven_percent).iter().map(|(_, c)| c.met).collect();
-/// assert_eq!(admitted, [true, true], "a list with exactly the bar is admitted");
+/// assert_eq!(admitted, [true, true], "a list exactly at the threshold is admitted");
 /// # Ok::<(), saylau_tally::share::RatioError>(())
 /// ```
-pub fn against_bar(votes: &[u64], lists: &[usize], base: u64, bar: Bar) -> Vec<(usize, Comparison)> {
-    lists.iter().filter_map(|&list| Some((list, Comparison::make(*votes.get(list)?, base, bar)))).collect()
+pub fn against_bar(votes: &[u64], lists: &[usize], base: u64, threshold: Bar) -> Vec<(usize, Comparison)> {
+    lists.iter().filter_map(|&list| Some((list, Comparison::make(*votes.get(list)?, base, threshold)))).collect()
 }
 
-/// The votes of `lists` together.
+/// Returns the total votes of `lists`, or an error if the total is zero or overflows.
 fn total(votes: &[u64], lists: &[usize]) -> Result<u64, Error> {
     let mut sum = 0_u64;
     for votes in lists.iter().filter_map(|&list| votes.get(list)) {

@@ -1,7 +1,7 @@
 //! Ranked ballots: instant runoff and the single transferable vote.
 //!
-//! [`Reading::ranking`] makes a ranking of the marks on a ballot, and [`count()`] takes rankings through the rounds. Votes are whole
-//! numbers of the last decimal that the method keeps; [`Method::votes`] writes them as people read them.
+//! [`Reading::ranking`] converts the marks on a ballot to a ranking, and [`count()`] runs the rounds. Votes are
+//! integers in the smallest decimal unit that the method keeps. [`Method::votes`] converts them for display.
 //!
 //! ```
 //! use saylau_tally::election::Role;
@@ -24,19 +24,19 @@ use serde::{Deserialize, Serialize};
 pub use self::count::{Counted, Round, Tie, count};
 pub use self::reading::{AtRank, Ranking, Reading, SkippedRanks, Slip};
 
-/// How the rounds of a ranked count go.
+/// A method for counting ranked ballots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Method {
-    /// One seat, won by more than half of the votes of a round.
+    /// One seat, won with more than half of the votes in a round.
     InstantRunoff {
-        /// Whether those who cannot catch up are eliminated together.
+        /// Whether candidates who cannot catch up are eliminated together.
         batch: bool,
-        /// Whether the count goes on after a majority, until two are left.
+        /// Whether the count continues after a majority, until two candidates remain.
         until_two: bool,
     },
     /// The single transferable vote, with the Droop quota.
     Stv {
-        /// How surpluses move.
+        /// The method for transferring surpluses.
         method: StvMethod,
         /// The seats to fill.
         seats: u64,
@@ -44,7 +44,7 @@ pub enum Method {
 }
 
 impl Method {
-    /// The seats to fill.
+    /// Returns the number of seats to fill.
     pub fn seats(self) -> u64 {
         match self {
             Self::InstantRunoff { .. } => 1,
@@ -52,12 +52,12 @@ impl Method {
         }
     }
 
-    /// Votes as people read them, of a number of the smallest units.
+    /// Converts a number of the method's smallest units to votes.
     pub fn votes(self, units: u64) -> Decimal {
         Decimal::from_i128_with_scale(i128::from(units), self.decimals())
     }
 
-    /// How many of the smallest units one whole vote has.
+    /// Returns the number of smallest units in one vote.
     pub fn one(self) -> u64 {
         10_u64.pow(self.decimals())
     }
@@ -71,77 +71,78 @@ impl Method {
     }
 }
 
-/// How the single transferable vote moves a surplus.
+/// A method for transferring surpluses under the single transferable vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum StvMethod {
-    /// One surplus a round, the largest first, at five decimals (Scottish Local Government Elections Order 2007, rules 45 to 52).
+    /// One surplus in each round, largest first, to five decimal places (Scottish Local Government Elections Order
+    /// 2007, rules 45 to 52).
     Scotland,
-    /// All surpluses of a round together, at four decimals, as in Portland, Oregon.
+    /// All surpluses of a round together, to four decimal places, as in Portland, Oregon.
     Portland,
 }
 
-/// What decides between candidates with equal votes.
+/// A rule for breaking ties between candidates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Ties {
-    /// A lot.
+    /// A lot decides.
     Lot,
-    /// The latest round in which their votes differed, and else a lot.
+    /// The most recent round in which their votes differed decides. If there is none, a lot decides.
     EarlierRounds,
 }
 
-/// So many ballots that go through the same candidates and end alike.
+/// A number of ballots with the same sequence of candidates and the same ending.
 ///
-/// Going into a count it may be a whole ranking. Coming out it names only those for whom the ballots counted: a rare ranking would show a
-/// buyer of votes that he got what he paid for.
+/// As the input of a count, a path may be a full ranking. As the output, it lists only the candidates that the ballots
+/// counted for, because a rare ranking could prove to a vote buyer how someone voted.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Path {
-    /// The candidates in order, by their places on the ballot paper.
+    /// The candidates in order of preference, as indices on the ballot paper.
     pub through: Vec<usize>,
-    /// What comes after the last of them.
+    /// The reason why the path ends.
     pub end: End,
-    /// How many ballots.
+    /// The number of ballots.
     pub ballots: u64,
 }
 
-/// What comes after the last candidate of a path. Records list paths in this order, which is that of the names.
+/// The reason why a path ends. The variants are in alphabetical order, which is the order of paths in a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum End {
-    /// The ballot has no mark at all.
+    /// The ballot has no marks.
     Blank,
-    /// It names nobody else who could get it.
+    /// The ballot ranks no other continuing candidate.
     Exhausted,
-    /// The last candidate still has it.
+    /// The ballot still counts for the last candidate.
     Held,
-    /// A rank with several marks.
+    /// The next rank has several marks.
     Overvote,
-    /// A name that was marked before.
+    /// The next rank repeats an earlier candidate.
     Repeated,
-    /// Too many empty ranks in a row.
+    /// Too many consecutive ranks are empty.
     Skipped,
 }
 
-/// Why votes count for nobody in a round.
+/// The reason why votes count for no candidate in a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Inactive {
-    /// Their ballots name nobody else who could get them.
+    /// The ballots rank no other continuing candidate.
     Exhausted,
-    /// Their ballots came to a rank with several marks.
+    /// The ballots reached a rank with several marks.
     Overvote,
-    /// Their ballots came to a name that was marked before.
+    /// The ballots reached a rank that repeats an earlier candidate.
     Repeated,
-    /// Their ballots came to too many empty ranks in a row.
+    /// The ballots reached too many consecutive empty ranks.
     Skipped,
-    /// They were cut off when a surplus moved.
+    /// The votes were lost to rounding in a surplus transfer.
     Rounding,
 }
 
 impl Inactive {
-    /// The name used in files.
+    /// Returns the name used in files.
     pub fn name(self) -> &'static str {
         match self {
             Self::Exhausted => "exhausted",

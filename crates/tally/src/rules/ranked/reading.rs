@@ -1,4 +1,4 @@
-//! From the marks on a ballot to its ranking. That is settled once, and does not depend on how the count goes.
+//! Converts the marks on a ballot to a ranking. This happens once, independently of the count.
 
 use std::fmt;
 
@@ -7,14 +7,14 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::End;
 
-/// What becomes of a ballot on which the voter slipped.
+/// The rules for handling marking errors on a ranked ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reading {
-    /// A rank with several marks.
+    /// The handling of a rank with several marks.
     pub overvote: Slip,
-    /// How many empty ranks in a row are passed over.
+    /// The number of consecutive empty ranks that are skipped.
     pub skipped_ranks: SkippedRanks,
-    /// A name that is marked again.
+    /// The handling of a candidate who is ranked more than once.
     pub repeated: Slip,
 }
 
@@ -24,66 +24,67 @@ impl Default for Reading {
     }
 }
 
-/// What a slip does to the ballot.
+/// The effect of a marking error on a ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Slip {
-    /// Nothing after it counts.
+    /// The ranking ends at the error.
     Ends,
-    /// It is passed over.
+    /// The error is skipped.
     Ignored,
 }
 
-/// How many empty ranks in a row are passed over. Files have the number, or `any`.
+/// The number of consecutive empty ranks that are skipped. Serialised as a number or `any`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SkippedRanks {
-    /// So many; more end the ballot.
+    /// At most this many. A longer gap ends the ranking.
     AtMost(u64),
-    /// All of them.
+    /// Any number.
     Any,
 }
 
 /// A mark on a ranked ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct AtRank {
-    /// The rank, 1 for the first.
+    /// The 1-based rank.
     pub rank: u64,
-    /// The place on the ballot paper; absent where a file says only that the rank has several marks.
+    /// The index on the ballot paper, or `None` if the file only records that the rank has several marks.
     pub option: Option<usize>,
 }
 
-/// The candidates for whom a ballot may count, in order, and what ends it.
+/// The candidates that a ballot can count for, in order, and the reason why the ranking ends.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ranking {
-    /// Their places on the ballot paper.
+    /// The candidates, as indices on the ballot paper.
     pub through: Vec<usize>,
-    /// What comes after the last of them.
+    /// The reason why the ranking ends.
     pub end: End,
 }
 
 impl Reading {
-    /// The ranking of a ballot with these marks, which it puts in order. Those who have `withdrawn` are passed over.
+    /// Returns the ranking for a ballot's `marks`, which are sorted in place. Candidates for whom `withdrawn` returns
+    /// `true` are skipped.
     pub fn ranking(&self, marks: &mut [AtRank], withdrawn: impl Fn(usize) -> bool) -> Ranking {
         marks.sort_unstable();
         let mut through = Vec::with_capacity(marks.len());
         let (mut last_rank, mut seen) = (0, 0);
-        for here in marks.chunk_by(|a, b| a.rank == b.rank) {
-            let AtRank { rank, option } = here[0];
+        for rank_marks in marks.chunk_by(|a, b| a.rank == b.rank) {
+            let AtRank { rank, option } = rank_marks[0];
             let empty = rank.saturating_sub(last_rank).saturating_sub(1);
-            if matches!(self.skipped_ranks, SkippedRanks::AtMost(most) if empty > most) {
+            if matches!(self.skipped_ranks, SkippedRanks::AtMost(limit) if empty > limit) {
                 return Ranking { through, end: End::Skipped };
             }
             let is_repeated =
                 |mark: &AtRank| mark.option.is_some() && marks[..seen].iter().any(|other| other.option == mark.option);
-            if self.repeated == Slip::Ends && here.iter().any(is_repeated) {
+            if self.repeated == Slip::Ends && rank_marks.iter().any(is_repeated) {
                 return Ranking { through, end: End::Repeated };
             }
-            match option.filter(|_| here.iter().all(|mark| mark.option == option)) {
+            match option.filter(|_| rank_marks.iter().all(|mark| mark.option == option)) {
                 None if self.overvote == Slip::Ends => return Ranking { through, end: End::Overvote },
                 Some(option) if !withdrawn(option) && !through.contains(&option) => through.push(option),
                 _ => {}
             }
-            (last_rank, seen) = (rank, seen + here.len());
+            (last_rank, seen) = (rank, seen + rank_marks.len());
         }
         Ranking { through, end: if marks.is_empty() { End::Blank } else { End::Exhausted } }
     }
@@ -92,7 +93,7 @@ impl Reading {
 impl Serialize for SkippedRanks {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self {
-            Self::AtMost(most) => serializer.serialize_u64(*most),
+            Self::AtMost(limit) => serializer.serialize_u64(*limit),
             Self::Any => serializer.serialize_str("any"),
         }
     }
@@ -113,12 +114,12 @@ impl Visitor<'_> for NumberOrAny {
         formatter.write_str("0, 1, 2, … or \"any\"")
     }
 
-    fn visit_u64<E: Error>(self, most: u64) -> Result<SkippedRanks, E> {
-        Ok(SkippedRanks::AtMost(most))
+    fn visit_u64<E: Error>(self, limit: u64) -> Result<SkippedRanks, E> {
+        Ok(SkippedRanks::AtMost(limit))
     }
 
-    fn visit_i64<E: Error>(self, most: i64) -> Result<SkippedRanks, E> {
-        u64::try_from(most).map(SkippedRanks::AtMost).map_err(|_| E::invalid_value(Unexpected::Signed(most), &self))
+    fn visit_i64<E: Error>(self, limit: i64) -> Result<SkippedRanks, E> {
+        u64::try_from(limit).map(SkippedRanks::AtMost).map_err(|_| E::invalid_value(Unexpected::Signed(limit), &self))
     }
 
     fn visit_str<E: Error>(self, text: &str) -> Result<SkippedRanks, E> {

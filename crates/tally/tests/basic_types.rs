@@ -1,4 +1,4 @@
-//! The small parts that everything else stands on, each by itself: what a mutant of one of them changed no election showed.
+//! Direct tests of the basic types, for behaviour that tests of whole elections do not cover.
 
 use std::cmp::Ordering;
 
@@ -20,7 +20,7 @@ fn id(text: &str) -> Id {
 }
 
 #[test]
-fn three_quarters_of_seventy_seven_are_fifty_eight_votes_and_fifty_six_miss_two() {
+fn supermajority_reports_missing_votes() {
     let three_quarters = Bar::NotLessThan(Ratio::new(3, 4).unwrap());
     assert_eq!(supermajority(56, 77, three_quarters).missing(), Some(2));
     assert_eq!(supermajority(58, 77, three_quarters).missing(), Some(0));
@@ -29,8 +29,9 @@ fn three_quarters_of_seventy_seven_are_fifty_eight_votes_and_fifty_six_miss_two(
 }
 
 #[test]
-fn shares_are_equal_as_fractions_and_a_share_of_nothing_is_zero() {
-    let order = |part, whole, other, of| Share::new(part, whole).cmp(&Share::new(other, of));
+fn shares_compare_as_fractions() {
+    let order =
+        |part, whole, other_part, other_whole| Share::new(part, whole).cmp(&Share::new(other_part, other_whole));
     assert_eq!(order(1, 2, 2, 4), Ordering::Equal);
     assert_eq!(order(1, 2, 3, 5), Ordering::Less);
     assert_eq!(order(3, 5, 1, 2), Ordering::Greater);
@@ -44,7 +45,7 @@ fn shares_are_equal_as_fractions_and_a_share_of_nothing_is_zero() {
 }
 
 #[test]
-fn an_account_of_no_station_is_not_reported() {
+fn account_without_stations_is_unreported() {
     let accounts = Accounts::from_iter([(Account::InBoxes, Figure { sum: 0, stations: 0 })]);
     let count = Count { stations: 0, votes: vec![0], accounts };
     assert_eq!(count.account(Account::InBoxes), None);
@@ -68,26 +69,26 @@ fn correction() -> Correction {
 }
 
 #[test]
-fn corrections_of_one_act_have_the_day_the_person_the_reason_and_the_station_in_common() {
-    let one = correction();
+fn batch_shares_date_author_reason_and_station() {
+    let original = correction();
     let figure = Corrected::Option(id("b"));
-    assert!(one.is_of_one_act_with(&Correction { line: 3, figure, old: None, new: Some(7), ..one.clone() }));
+    assert!(original.is_of_one_act_with(&Correction { line: 3, figure, old: None, new: Some(7), ..original.clone() }));
     let others = [
-        Correction { date: date(2004, 9, 22), ..one.clone() },
-        Correction { author: "court".to_owned(), ..one.clone() },
-        Correction { reason: "slip of the pen".to_owned(), ..one.clone() },
-        Correction { contest: id("single"), ..one.clone() },
-        Correction { constituency: id("17"), ..one.clone() },
-        Correction { station: id("2"), ..one.clone() },
-        Correction { date: date(2004, 9, 22), station: id("2"), ..one.clone() },
+        Correction { date: date(2004, 9, 22), ..original.clone() },
+        Correction { author: "court".to_owned(), ..original.clone() },
+        Correction { reason: "slip of the pen".to_owned(), ..original.clone() },
+        Correction { contest: id("single"), ..original.clone() },
+        Correction { constituency: id("17"), ..original.clone() },
+        Correction { station: id("2"), ..original.clone() },
+        Correction { date: date(2004, 9, 22), station: id("2"), ..original.clone() },
     ];
     for other in others {
-        assert!(!one.is_of_one_act_with(&other), "{other:?}");
+        assert!(!original.is_of_one_act_with(&other), "{other:?}");
     }
 }
 
 #[test]
-fn an_acceptance_covers_findings_of_its_code_in_its_contest_and_at_its_station() {
+fn acceptance_matches_code_contest_and_station() {
     let finding = |code: Code, contest: Option<&str>, station: Option<&str>| {
         let mut finding = Finding::new(code, Severity::Blocking);
         (finding.contest, finding.station) = (contest.map(id), station.map(id));
@@ -101,20 +102,20 @@ fn an_acceptance_covers_findings_of_its_code_in_its_contest_and_at_its_station()
         date: date(2004, 9, 21),
         reason: Text::same("explained"),
     };
-    let of_station = finding(Code::StationMissing, Some("lists"), Some("1"));
+    let station_finding = finding(Code::StationMissing, Some("lists"), Some("1"));
     for (contest, station) in [(None, None), (Some("lists"), None), (None, Some("1")), (Some("lists"), Some("1"))] {
-        assert!(acceptance(contest, station).covers(&of_station), "{contest:?}, {station:?}");
+        assert!(acceptance(contest, station).covers(&station_finding), "{contest:?}, {station:?}");
         assert!(!acceptance(contest, station).covers(&finding(Code::VotesTooLarge, Some("lists"), Some("1"))));
     }
     for (contest, station) in [(Some("single"), None), (None, Some("2")), (Some("lists"), Some("2"))] {
-        assert!(!acceptance(contest, station).covers(&of_station), "{contest:?}, {station:?}");
+        assert!(!acceptance(contest, station).covers(&station_finding), "{contest:?}, {station:?}");
     }
-    assert!(!acceptance(Some("single"), Some("1")).covers(&of_station));
+    assert!(!acceptance(Some("single"), Some("1")).covers(&station_finding));
     assert!(!acceptance(Some("lists"), None).covers(&finding(Code::StationMissing, None, None)));
 }
 
 #[test]
-fn a_text_is_empty_only_without_any_of_the_three_languages() {
+fn text_is_empty_without_any_language() {
     assert!(Text::default().is_empty());
     for language in Language::ALL {
         let mut text = Text::default();
@@ -132,14 +133,14 @@ fn a_text_is_empty_only_without_any_of_the_three_languages() {
 }
 
 #[test]
-fn a_reading_and_a_missing_figure_are_not_about_options() {
+fn classifies_questions_about_options() {
     use QuestionKind::{Admission, MissingFigure, Reading, RunoffPair, Seat, Winner};
     assert!([RunoffPair, Winner, Seat, Admission].into_iter().all(QuestionKind::is_about_options));
     assert!(![Reading, MissingFigure].into_iter().any(QuestionKind::is_about_options));
 }
 
 #[test]
-fn a_member_of_a_commission_is_found_by_its_identifier() {
+fn finds_member_by_id() {
     let member = |name: &str| Member { id: id(name), name: Text::same(name), role: Role::Member, key: None };
     let commission =
         Commission { name: Text::same("commission"), members: vec![member("aigul"), member("bolat")], must_sign: 2 };
@@ -149,7 +150,7 @@ fn a_member_of_a_commission_is_found_by_its_identifier() {
 }
 
 #[test]
-fn an_option_is_found_by_its_identifier() {
+fn finds_option_by_id() {
     let option = |name: &str| BallotOption {
         id: id(name),
         name: Text::same(name),
@@ -171,15 +172,15 @@ fn an_option_is_found_by_its_identifier() {
 }
 
 #[test]
-fn a_figure_that_no_station_reports_any_more_leaves_nothing_of_its_sum() {
+fn retracting_last_figure_must_clear_sum() {
     let poll = poll(ContestKind::President, &[("a", 3), ("b", 2)]).account(Account::InBoxes, 5);
     let election = election(vec![poll.contest("contest", Round::First)]);
-    let taken_back = |old: u64| {
+    let retract = |old: u64| {
         let figure = Corrected::Account(Account::InBoxes);
         let correction = Correction { contest: id("contest"), figure, old: Some(old), new: None, ..correction() };
         let mut sums = [poll.sums("contest")];
         correction.apply(&election, &mut sums).map(|()| sums[0].constituencies[&Id::nation()].account(Account::InBoxes))
     };
-    assert_eq!(taken_back(5), Ok(None));
-    assert_eq!(taken_back(3).map_err(|misfit| misfit.line), Err(2));
+    assert_eq!(retract(5), Ok(None));
+    assert_eq!(retract(3).map_err(|misfit| misfit.line), Err(2));
 }

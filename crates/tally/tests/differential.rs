@@ -1,4 +1,4 @@
-//! The program's rules against the second, naive ones: on every small count there is, and on thousands of random ones.
+//! Compares the crate's rules with the reference implementation, on every small count and on thousands of random ones.
 
 use std::collections::BTreeSet;
 
@@ -11,14 +11,14 @@ use saylau_tally::election::ContestKind::{MajilisList, President};
 use saylau_tally::outcome::{Outcome, QuestionKind};
 use saylau_tally::rules::party_list::{Divisors, Error, Remainder, highest_averages, largest_remainders};
 
-/// All rows of `length` numbers that add up to at most `most`.
-fn rows(length: usize, most: u64) -> Vec<Vec<u64>> {
+/// Returns all sequences of `length` numbers whose sum is at most `max_sum`.
+fn rows(length: usize, max_sum: u64) -> Vec<Vec<u64>> {
     if length == 0 {
         return vec![vec![]];
     }
     let mut all = Vec::new();
-    for first in 0..=most {
-        for mut rest in rows(length - 1, most - first) {
+    for first in 0..=max_sum {
+        for mut rest in rows(length - 1, max_sum - first) {
             rest.insert(0, first);
             all.push(rest);
         }
@@ -55,7 +55,7 @@ fn program_by_averages(votes: &[u64], seats: u64, divisors: Divisors) -> Option<
     }
 }
 
-fn all_agree(votes: &[u64], seats: u64) {
+fn assert_methods_agree(votes: &[u64], seats: u64) {
     let odd = |seat| 2 * seat - 1;
     assert_eq!(program_by_quota(votes, seats), crate::oracle::largest_remainders(votes, seats), "{votes:?}, {seats}");
     let natural = program_by_averages(votes, seats, Divisors::Natural);
@@ -65,12 +65,12 @@ fn all_agree(votes: &[u64], seats: u64) {
 }
 
 #[test]
-fn every_count_of_up_to_12_voters_and_4_lists_is_distributed_alike() {
+fn small_allocations_match_oracle() {
     let all = rows(4, 12);
     assert_eq!(all.len(), 1_820);
     for votes in all {
         for seats in 0..=10 {
-            all_agree(&votes, seats);
+            assert_methods_agree(&votes, seats);
         }
     }
 }
@@ -78,29 +78,30 @@ fn every_count_of_up_to_12_voters_and_4_lists_is_distributed_alike() {
 /// Names for up to eight contenders.
 const NAMES: [&str; 8] = ["a", "b", "c", "d", "e", "f", "g", "h"];
 
-fn named(kind: saylau_tally::election::ContestKind, votes: &[u64], against_all: Option<u64>) -> Poll {
+fn named_poll(kind: saylau_tally::election::ContestKind, votes: &[u64], against_all: Option<u64>) -> Poll {
     let mut options: Vec<(&str, u64)> = NAMES.iter().copied().zip(votes.iter().copied()).collect();
     options.extend(against_all.map(|votes| ("against-all", votes)));
     poll(kind, &options)
 }
 
-fn places(options: &[saylau_tally::text::Id]) -> BTreeSet<usize> {
+fn indices(options: &[saylau_tally::text::Id]) -> BTreeSet<usize> {
     options.iter().map(|option| NAMES.iter().position(|name| id(name) == *option).unwrap()).collect()
 }
 
-/// The outcome of the program in the oracle's words.
+/// Returns the crate's outcome, converted to the reference implementation's type.
 fn program_round(votes: &[u64], against_all: u64, in_boxes: u64, edition: &str) -> Round {
-    let determination = named(President, votes, Some(against_all)).account(InBoxes, in_boxes).under(edition).unwrap();
+    let determination =
+        named_poll(President, votes, Some(against_all)).account(InBoxes, in_boxes).decide(edition).unwrap();
     match &determination.outcome {
-        Outcome::Elected { elected } => Round::Elected(*places(elected).first().unwrap()),
-        Outcome::Runoff { between } => Round::Pair(places(between)),
-        Outcome::NotElected if keys(&determination.steps).contains(&"no-pair") => Round::OneAlone,
+        Outcome::Elected { elected } => Round::Elected(*indices(elected).first().unwrap()),
+        Outcome::Runoff { between } => Round::Pair(indices(between)),
+        Outcome::NotElected if keys(&determination.steps).contains(&"no-pair") => Round::SoleCandidate,
         Outcome::NotElected => Round::NobodyTookPart,
         Outcome::Unresolved { question } => {
             assert_eq!(question.kind, QuestionKind::RunoffPair);
-            let open = places(&question.among);
-            let most = open.iter().map(|candidate| votes[*candidate]).max().unwrap();
-            let certain = (0..votes.len()).filter(|candidate| votes[*candidate] > most).collect();
+            let open = indices(&question.among);
+            let max_votes = open.iter().map(|candidate| votes[*candidate]).max().unwrap();
+            let certain = (0..votes.len()).filter(|candidate| votes[*candidate] > max_votes).collect();
             Round::PairOpen(certain, open)
         }
         other => panic!("{other:?}"),
@@ -108,7 +109,7 @@ fn program_round(votes: &[u64], against_all: u64, in_boxes: u64, edition: &str) 
 }
 
 #[test]
-fn every_first_round_of_up_to_12_voters_is_decided_alike_under_both_bases() {
+fn small_first_rounds_match_oracle() {
     for row in rows(5, 12) {
         let (votes, against_all, invalid) = (&row[..3], row[3], row[4]);
         let valid = votes.iter().sum::<u64>() + against_all;
@@ -119,11 +120,12 @@ fn every_first_round_of_up_to_12_voters_is_decided_alike_under_both_bases() {
     }
 }
 
-/// The seats by Art. 97-1 and its bar, from the oracle: `None` where the law distributes none or leaves a seat open.
+/// Returns the reference allocation under Art. 97-1 and its threshold, or `None` if no seats are distributed or a seat
+/// is tied.
 fn oracle_majilis(votes: &[u64], base: u64) -> Option<Vec<u64>> {
     let admitted: Vec<usize> = (0..votes.len()).filter(|list| base > 0 && 100 * votes[*list] >= 7 * base).collect();
-    let of_admitted: Vec<u64> = admitted.iter().map(|list| votes[*list]).collect();
-    let distribution = crate::oracle::largest_remainders(&of_admitted, 10)?;
+    let admitted_votes: Vec<u64> = admitted.iter().map(|list| votes[*list]).collect();
+    let distribution = crate::oracle::largest_remainders(&admitted_votes, 10)?;
     if distribution.left > 0 {
         return None;
     }
@@ -136,7 +138,8 @@ fn oracle_majilis(votes: &[u64], base: u64) -> Option<Vec<u64>> {
 
 fn program_majilis(votes: &[u64], against_all: u64, invalid: u64, edition: &str) -> Option<Vec<u64>> {
     let in_boxes = votes.iter().sum::<u64>() + against_all + invalid;
-    let determination = named(MajilisList, votes, Some(against_all)).account(InBoxes, in_boxes).under(edition).unwrap();
+    let determination =
+        named_poll(MajilisList, votes, Some(against_all)).account(InBoxes, in_boxes).decide(edition).unwrap();
     match determination.outcome {
         Outcome::Seats { seats, vacant: 0 } => Some(seats.iter().map(|list| list.seats).collect()),
         Outcome::NotDistributed | Outcome::Unresolved { .. } => None,
@@ -148,30 +151,30 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 2_000, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn random_lists_are_distributed_alike(votes in prop::collection::vec(0_u64..2_000, 1..9), seats in 0_u64..40) {
-        all_agree(&votes, seats);
+    fn random_allocations_match_oracle(votes in prop::collection::vec(0_u64..2_000, 1..9), seats in 0_u64..40) {
+        assert_methods_agree(&votes, seats);
     }
 
     #[test]
-    fn lists_of_a_whole_country_are_distributed_alike(
+    fn large_allocations_match_oracle(
         votes in prop::collection::vec(0_u64..700_000_000, 1..9),
         seats in 0_u64..150,
     ) {
-        all_agree(&votes, seats);
+        assert_methods_agree(&votes, seats);
     }
 
     #[test]
-    fn lists_close_to_a_tie_are_distributed_alike(
+    fn near_ties_match_oracle(
         votes in prop::collection::vec((1_u64..4, 0_u64..3), 2..9),
         scale in prop::sample::select(vec![1_u64, 10, 1_000]),
         seats in 1_u64..25,
     ) {
         let votes: Vec<u64> = votes.iter().map(|(large, small)| large * scale + small).collect();
-        all_agree(&votes, seats);
+        assert_methods_agree(&votes, seats);
     }
 
     #[test]
-    fn random_first_rounds_are_decided_alike(
+    fn random_first_rounds_match_oracle(
         votes in prop::collection::vec(0_u64..40, 1..7),
         against_all in 0_u64..40,
         invalid in 0_u64..10,
@@ -183,7 +186,7 @@ proptest! {
     }
 
     #[test]
-    fn random_party_lists_have_the_seats_of_the_law(
+    fn random_majilis_lists_match_oracle(
         votes in prop::collection::vec(0_u64..300, 1..8),
         against_all in 0_u64..50,
         invalid in 0_u64..50,

@@ -1,4 +1,4 @@
-//! The election of senators: the quorum of electors, the majority, and where the two laws differ.
+//! Tests for Senate elections: the quorum of electors, the majority, and conflicts between the two laws.
 
 use crate::polls::{Poll, elected, keys, poll, runoff, second_round, unresolved};
 use saylau_tally::count::Account::{InBoxes, Invalid, OnList, Present};
@@ -9,17 +9,17 @@ fn college(votes: &[(&str, u64)], invalid: u64, electors: u64) -> Poll {
     poll(Senate, votes).account(Invalid, invalid).account(OnList, electors)
 }
 
-/// The step before the last, which says that the election is repeated.
-fn why(steps: &[Step]) -> &str {
-    let [.., why, last] = steps else { panic!("two steps") };
+/// Asserts that the last step repeats the election, and returns the key of the step before it.
+fn repeat_reason(steps: &[Step]) -> &str {
+    let [.., repeat_reason, last] = steps else { panic!("expected at least two steps") };
     assert_eq!((last.key.as_str(), &*last.citation.article), ("repeated-within-two-months", "80"));
-    &why.key
+    &repeat_reason.key
 }
 
 #[test]
-fn the_quorum_of_electors_holds_for_the_second_round_too() {
+fn quorum_applies_to_second_round() {
     let first = college(&[("a", 40), ("b", 30), ("c", 20)], 0, 100);
-    // The second round is held on the same day, and its protocol need not say again how many electors there are.
+    // The second round is held on the same day, so its protocol need not repeat the number of electors.
     let second =
         |a, b| second_round(&first, &poll(Senate, &[("a", a), ("b", b)]).account(Invalid, 0), &[], "2004").unwrap();
     assert_eq!(second(0, 1).outcome, Outcome::NotValid);
@@ -30,9 +30,9 @@ fn the_quorum_of_electors_holds_for_the_second_round_too() {
 }
 
 #[test]
-fn exactly_half_of_the_electors_is_no_quorum() {
+fn half_of_electors_misses_quorum() {
     for name in ["1998", "2004"] {
-        let determination = college(&[("a", 60), ("b", 40)], 0, 200).under(name).unwrap();
+        let determination = college(&[("a", 60), ("b", 40)], 0, 200).decide(name).unwrap();
         assert_eq!(determination.outcome, Outcome::NotValid);
         let missed: &[&str] =
             if name == "1998" { &["quorum-missed"] } else { &["quorum-missed", "repeated-within-two-months"] };
@@ -42,123 +42,123 @@ fn exactly_half_of_the_electors_is_no_quorum() {
 }
 
 #[test]
-fn the_number_of_electors_may_stand_in_the_election_file() {
+fn electors_may_come_from_election_file() {
     let votes = poll(Senate, &[("a", 60), ("b", 41)]).account(Invalid, 0);
     assert_eq!(votes.clone().entitled(202).outcome("2004"), Outcome::NotValid);
     assert_eq!(votes.clone().entitled(201).outcome("2004"), elected(&["a"]));
     assert_eq!(votes.outcome("2004"), unresolved(QuestionKind::MissingFigure, &["on_list"], 1));
-    let twice = college(&[("a", 61), ("b", 40)], 0, 200).entitled(199).under("1998").unwrap();
+    let twice = college(&[("a", 61), ("b", 40)], 0, 200).entitled(199).decide("1998").unwrap();
     assert_eq!(keys(&twice.flags), ["entitled-differs"]);
-    let once = college(&[("a", 61), ("b", 40)], 0, 200).entitled(200).under("1998").unwrap();
-    assert_eq!(once.flags, [], "the same number stands in both");
+    let once = college(&[("a", 61), ("b", 40)], 0, 200).entitled(200).decide("1998").unwrap();
+    assert_eq!(once.flags, [], "both sources agree");
 }
 
 #[test]
-fn nobody_with_more_than_half_means_a_second_round() {
+fn missed_majority_leads_to_runoff() {
     assert_eq!(college(&[("a", 50), ("b", 30), ("c", 20)], 0, 150).outcome("2004"), runoff("a", "b"));
-    // Invalid ballots are in the base of 1998.
+    // The 1998 base includes invalid ballots.
     assert_eq!(college(&[("a", 51), ("b", 30), ("c", 19)], 2, 150).outcome("1998"), runoff("a", "b"));
     assert_eq!(college(&[("a", 51), ("b", 30), ("c", 19)], 2, 150).outcome("2004"), elected(&["a"]));
 }
 
 #[test]
-fn a_quorum_that_hangs_on_invalid_ballots_is_a_question_from_2004() {
+fn ambiguous_quorum_needs_ruling_from_2004() {
     let votes = college(&[("a", 60), ("b", 40)], 1, 200);
-    assert_eq!(votes.outcome("1998"), elected(&["a"]), "all ballots in the boxes took part");
+    assert_eq!(votes.outcome("1998"), elected(&["a"]), "all ballots in the boxes count towards turnout");
     let among = ["with-invalid", "without-invalid"];
     assert_eq!(votes.outcome("2004"), unresolved(QuestionKind::Reading, &among, 1));
-    let read = |reading| votes.clone().decided(QuestionKind::Reading, &among, &[reading]).outcome("2004");
-    assert_eq!(read("with-invalid"), elected(&["a"]));
-    assert_eq!(read("without-invalid"), Outcome::NotValid);
+    let with_ruling = |reading| votes.clone().with_decision(QuestionKind::Reading, &among, &[reading]).outcome("2004");
+    assert_eq!(with_ruling("with-invalid"), elected(&["a"]));
+    assert_eq!(with_ruling("without-invalid"), Outcome::NotValid);
 }
 
 #[test]
-fn a_reading_once_chosen_holds_for_the_sitting_too() {
+fn ruling_also_applies_to_sitting() {
     let among = ["with-invalid", "without-invalid"];
     let votes = college(&[("a", 60), ("b", 40)], 1, 200).account(Present, 200);
-    let determination = votes.decided(QuestionKind::Reading, &among, &["with-invalid"]).under("2004").unwrap();
+    let determination = votes.with_decision(QuestionKind::Reading, &among, &["with-invalid"]).decide("2004").unwrap();
     assert_eq!(determination.outcome, elected(&["a"]));
 }
 
 #[test]
-fn fewer_ballots_in_the_boxes_than_votes_leave_a_quorum_between_them_to_a_reading() {
-    // 20 of 26 electors have a valid ballot, and the boxes are said to have held 11.
+fn fewer_ballots_than_votes_needs_ruling() {
+    // 20 of 26 electors cast a valid ballot, but the boxes are reported to contain 11.
     let votes = college(&[("a", 14), ("b", 6)], 1, 26).account(InBoxes, 11);
     let among = ["with-invalid", "without-invalid"];
     assert_eq!(votes.outcome("2004"), unresolved(QuestionKind::Reading, &among, 1));
-    let read = |reading| votes.clone().decided(QuestionKind::Reading, &among, &[reading]).outcome("2004");
-    assert_eq!(read("with-invalid"), Outcome::NotValid);
-    assert_eq!(read("without-invalid"), elected(&["a"]));
+    let with_ruling = |reading| votes.clone().with_decision(QuestionKind::Reading, &among, &[reading]).outcome("2004");
+    assert_eq!(with_ruling("with-invalid"), Outcome::NotValid);
+    assert_eq!(with_ruling("without-invalid"), elected(&["a"]));
 }
 
 #[test]
-fn a_quorum_cannot_be_said_without_the_invalid_ballots_it_hangs_on() {
+fn close_quorum_requires_invalid_count() {
     let votes = poll(Senate, &[("a", 60), ("b", 40)]).account(OnList, 200);
     assert_eq!(votes.outcome("2004"), unresolved(QuestionKind::MissingFigure, &["in_boxes"], 1));
-    // With enough valid ballots it does not hang on them.
+    // With enough valid ballots, the invalid ones do not matter.
     let votes = poll(Senate, &[("a", 61), ("b", 40)]).account(OnList, 200);
     assert_eq!(votes.outcome("2004"), elected(&["a"]));
 }
 
 #[test]
-fn valid_by_the_law_and_not_by_the_constitution_is_not_valid_and_flagged() {
-    // Of 200 electors 101 are present and 52 of them vote: a quarter of all.
+fn constitutional_quorum_prevails_and_is_flagged() {
+    // Of 200 electors, 101 are present and 52 vote, which is about a quarter of all.
     let votes = college(&[("a", 40), ("b", 12)], 0, 200).account(Present, 101);
-    let determination = votes.under("2004").unwrap();
+    let determination = votes.decide("2004").unwrap();
     assert_eq!(determination.outcome, Outcome::NotValid);
     assert_eq!(keys(&determination.flags), ["quorums-conflict"]);
-    // Where the Law on Elections alone speaks, the same vote is valid.
+    // The same vote is valid if only the Law on Elections applies.
     assert_eq!(votes.outcome("2014-10-01"), elected(&["a"]));
 }
 
 #[test]
-fn a_sitting_with_exactly_half_present_is_not_competent() {
+fn half_attendance_misses_quorum() {
     let sitting =
-        |present, a| college(&[("a", a), ("b", 10)], 0, 200).account(Present, present).under("2014-10-01").unwrap();
+        |present, a| college(&[("a", a), ("b", 10)], 0, 200).account(Present, present).decide("2014-10-01").unwrap();
     let half = sitting(100, 60);
-    assert_eq!((half.outcome, why(&half.steps)), (Outcome::NotValid, "attendance-missed"));
+    assert_eq!((half.outcome, repeat_reason(&half.steps)), (Outcome::NotValid, "attendance-missed"));
     assert_eq!(sitting(101, 60).outcome, elected(&["a"]));
     let half_voted = sitting(102, 41);
-    assert_eq!((half_voted.outcome, why(&half_voted.steps)), (Outcome::NotValid, "sitting-quorum-missed"));
+    assert_eq!((half_voted.outcome, repeat_reason(&half_voted.steps)), (Outcome::NotValid, "sitting-quorum-missed"));
     assert_eq!(sitting(102, 42).outcome, elected(&["a"]));
 }
 
 #[test]
-fn a_sitting_with_one_less_than_half_present_is_not_competent() {
-    let below = college(&[("a", 60), ("b", 10)], 0, 200).account(Present, 99).under("2014-10-01").unwrap();
-    assert_eq!((below.outcome, why(&below.steps)), (Outcome::NotValid, "attendance-missed"));
+fn attendance_below_half_misses_quorum() {
+    let below = college(&[("a", 60), ("b", 10)], 0, 200).account(Present, 99).decide("2014-10-01").unwrap();
+    assert_eq!((below.outcome, repeat_reason(&below.steps)), (Outcome::NotValid, "attendance-missed"));
 }
 
 #[test]
-fn without_the_number_present_the_sitting_is_not_checked_or_not_decided() {
-    let determination = college(&[("a", 61), ("b", 40)], 0, 200).under("2014-10-01").unwrap();
+fn missing_attendance_is_flagged_or_unresolved() {
+    let determination = college(&[("a", 61), ("b", 40)], 0, 200).decide("2014-10-01").unwrap();
     assert_eq!((determination.outcome, keys(&determination.flags)), (elected(&["a"]), vec!["sitting-not-checked"]));
     let few = college(&[("a", 60), ("b", 40)], 0, 200).outcome("2014-10-01");
     assert_eq!(few, unresolved(QuestionKind::MissingFigure, &["present"], 1));
 }
 
 #[test]
-fn two_candidates_and_none_elected_meet_again_by_the_constitution_and_repeat_by_the_law() {
+fn two_way_tie_depends_on_edition() {
     let votes = college(&[("a", 60), ("b", 60)], 0, 200);
-    let determination = votes.under("2004").unwrap();
+    let determination = votes.decide("2004").unwrap();
     assert_eq!(
         (determination.outcome, determination.flags.last().unwrap().key.as_str()),
         (runoff("a", "b"), "two-candidates-conflict")
     );
-    let later = votes.under("2014-10-01").unwrap();
+    let later = votes.decide("2014-10-01").unwrap();
     assert_eq!((later.outcome, later.steps.last().unwrap().key.as_str()), (Outcome::RepeatElection, "repeat-election"));
 }
 
 #[test]
-fn stated_boxes_decide_the_quorum_and_a_sum_that_would_not_is_flagged() {
+fn quorum_uses_stated_box_total() {
     let votes = college(&[("a", 60), ("b", 40)], 0, 200).account(InBoxes, 101);
-    let determination = votes.under("1998").unwrap();
+    let determination = votes.decide("1998").unwrap();
     assert_eq!(determination.outcome, elected(&["a"]));
     assert_eq!(keys(&determination.flags), ["base-depends"]);
 }
 
 #[test]
-fn three_candidates_and_none_elected_meet_again_two_of_them_under_every_wording() {
+fn three_candidates_get_runoff_in_both_editions() {
     let votes = college(&[("a", 50), ("b", 40), ("c", 30)], 0, 200).account(Present, 150);
     for edition in ["2004", "2014-10-01"] {
         assert_eq!(votes.outcome(edition), runoff("a", "b"), "{edition}");
@@ -166,10 +166,10 @@ fn three_candidates_and_none_elected_meet_again_two_of_them_under_every_wording(
 }
 
 #[test]
-fn only_a_sitting_competent_by_the_law_conflicts_with_the_quorum_of_the_constitution() {
+fn quorum_conflict_requires_quorate_sitting() {
     let flagged = |present: u64, votes: u64| {
         let poll = college(&[("a", votes), ("b", 0)], 0, 200).account(Present, present);
-        let determination = poll.under("2004").unwrap();
+        let determination = poll.decide("2004").unwrap();
         assert_eq!(determination.outcome, Outcome::NotValid);
         keys(&determination.flags).contains(&"quorums-conflict")
     };
