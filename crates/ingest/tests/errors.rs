@@ -220,7 +220,7 @@ fn reports_location_of_inconsistent_setting() {
     let kind = "kind = \"majilis-list\"";
     for (from, to, line, column, message) in [
         ("id = \"test\"", "id = \"\"", 1, 6, "an identifier cannot be empty"),
-        ("id = \"test\"", "id = \"a\\nb\"", 1, 6, "an identifier cannot hold a control character"),
+        ("id = \"test\"", "id = \"a\\nb\"", 1, 6, "an identifier cannot contain a control character"),
         ("date = 2004-09-19", "date = 2004-09-19T10:00:00", 2, 8, "a day is enough here, without a time"),
         ("{ id = \"b\" }", "{ id = \"a\" }", 7, 32, "the option `a` is on the ballot paper twice"),
         ("{ id = \"b\" }", "{ id = \"invalid\" }", 7, 32, "`invalid` is the name of a line of the protocol"),

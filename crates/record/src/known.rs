@@ -306,7 +306,7 @@ mod tests {
             (format!("a namespaces=\"!saylau,*\" {ED}"), "none of its keys can sign"),
             (format!("a namespaces=\"*,!s?y*\" {ED}"), "none of its keys can sign"),
             (format!("a namespaces=\"!file\" {ED}"), "none of its keys can sign"),
-            ("a ssh-ed25519 AAAA".to_owned(), "line 1: this is no public key"),
+            ("a ssh-ed25519 AAAA".to_owned(), "line 1: not an OpenSSH public key"),
             (String::new(), "none of its keys can sign"),
         ];
         for (text, reason) in cases {

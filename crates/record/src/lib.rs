@@ -47,7 +47,6 @@ pub mod parts;
 #[doc(hidden)]
 pub mod places;
 pub mod previous;
-#[expect(clippy::missing_errors_doc, reason = "not documented yet")]
 pub mod private_key;
 pub mod proof;
 mod proof_form;
@@ -62,7 +61,6 @@ pub mod results_csv;
 pub mod secrecy;
 pub mod signatures;
 pub mod signers;
-#[expect(clippy::missing_errors_doc, reason = "not documented yet")]
 pub mod sshsig;
 pub mod staging;
 pub mod state;
