@@ -10,7 +10,7 @@ use saylau_tally::outcome::Outcome;
 use saylau_tally::rules::majority::{Majority, majority};
 use saylau_tally::rules::party_list::{Divisors, Error, Remainder, highest_averages, largest_remainders};
 use saylau_tally::rules::plurality::plurality;
-use saylau_tally::share::{Bar, Ratio, Share};
+use saylau_tally::share::{Ratio, Share, Threshold};
 use saylau_tally::text::Id;
 
 use super::Target;
@@ -159,9 +159,9 @@ fn shares(bytes: &[u8]) {
     let (part, whole) = (numbers.eight(), numbers.eight());
     let (above, below) = (numbers.eight(), numbers.eight());
     if let Ok(ratio) = Ratio::new(above, below) {
-        for bar in [Bar::MoreThan(ratio), Bar::NotLessThan(ratio)] {
+        for bar in [Threshold::MoreThan(ratio), Threshold::NotLessThan(ratio)] {
             let products = (u128::from(part) * u128::from(below)).cmp(&(u128::from(whole) * u128::from(above)));
-            let strictly = matches!(bar, Bar::MoreThan(_));
+            let strictly = matches!(bar, Threshold::MoreThan(_));
             let expected = whole > 0 && if strictly { products.is_gt() } else { products.is_ge() };
             assert_eq!(bar.is_met(part, whole), expected, "{part} of {whole}, {bar:?}");
             match bar.least(whole) {
@@ -192,7 +192,7 @@ fn shares(bytes: &[u8]) {
         let others = (0..votes.len()).filter(|option| !chosen.contains(option)).map(|option| votes[option]).max();
         assert!(least.is_none() || others.is_none() || least > others || seats == 0, "{votes:?}, {seats}");
     }
-    match majority(&votes, &all(&votes), base, Bar::MAJORITY) {
+    match majority(&votes, &all(&votes), base, Threshold::MAJORITY) {
         Majority::Elected { winner, .. } => assert!(u128::from(votes[winner]) * 2 > u128::from(base)),
         Majority::Missed { .. } => assert!(most.is_some_and(|most| u128::from(most) * 2 <= u128::from(base))),
         other => panic!("two cannot both have more than one half: {other:?}"),

@@ -12,7 +12,9 @@ use saylau_audit::sampler::Seed;
 use saylau_audit::sheet;
 use saylau_job::paths::nameless;
 use saylau_record::{put_files::put_files, reading, result_file::result_file, signatures};
-use saylau_report::{SLIPS, audit_slips, audited, render_audit, render_audit_plan, render_audit_stations, shell_word};
+use saylau_report::{
+    SLIPS, audit_slips, load_for_audit, render_audit, render_audit_plan, render_audit_stations, shell_word,
+};
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
 use saylau_tally::share::Ratio;
@@ -155,7 +157,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
 }
 
 fn plan(args: &AuditArgs) -> Result<Exit, Failure> {
-    let audited = audited(&args.result)?;
+    let audited = load_for_audit(&args.result)?;
     let frame = Frame::new(&audited.record, &audited.counts, &args.scope())?;
     let plan = Plan::new(&frame, args.limit())?;
     let lang = args.lang.into();
@@ -180,7 +182,7 @@ fn plan(args: &AuditArgs) -> Result<Exit, Failure> {
 }
 
 fn draw(args: &AuditArgs, draw_args: &DrawArgs) -> Result<Exit, Failure> {
-    let audited = audited(&args.result)?;
+    let audited = load_for_audit(&args.result)?;
     let audit = Audit::new(&audited, &args.terms(draw_args), None)?;
     let (record, lang) = (&audited.record, args.lang.into());
     let mut text = render_audit_plan(record, &audit.frame, &audit.record.plan, args.limit(), lang)?;
@@ -220,7 +222,7 @@ fn to_json(audit: &Audit) -> io::Result<Value> {
 }
 
 fn assess(args: &AuditArgs, counts: &Path, draw_args: &DrawArgs) -> Result<Exit, Failure> {
-    let audited = audited(&args.result)?;
+    let audited = load_for_audit(&args.result)?;
     let with_sheet_path = |refusal| match refusal {
         Refusal::Sheet(error) => Failure::from(say!("{}: {error}", counts.display())),
         other => other.into(),

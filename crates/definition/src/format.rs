@@ -392,7 +392,7 @@ pub enum DelimiterFormat {
     Tab,
     /// `|`
     #[serde(rename = "|")]
-    Bar,
+    Threshold,
 }
 
 impl DelimiterFormat {
@@ -402,7 +402,7 @@ impl DelimiterFormat {
             Self::Comma => b',',
             Self::Semicolon => b';',
             Self::Tab => b'\t',
-            Self::Bar => b'|',
+            Self::Threshold => b'|',
         }
     }
 }

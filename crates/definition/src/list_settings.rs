@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use saylau_sheets::error::Error;
 use saylau_tally::ThresholdIn;
-use saylau_tally::share::Bar;
+use saylau_tally::share::Threshold;
 use toml::Spanned;
 
 use crate::format::ContestFormat;
@@ -20,7 +20,7 @@ pub struct StatedLists {
     /// Where the thresholds are measured.
     pub threshold_in: ThresholdIn,
     /// The lists with a threshold of their own.
-    pub thresholds: Vec<(Spanned<String>, Bar)>,
+    pub thresholds: Vec<(Spanned<String>, Threshold)>,
 }
 
 pub(super) fn read(file: &ElectionFile, contest: &ContestFormat) -> Result<StatedLists, Error> {

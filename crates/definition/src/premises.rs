@@ -5,7 +5,7 @@ use saylau_sheets::error::Error;
 use saylau_tally::election::Election;
 use saylau_tally::law::Edition;
 use saylau_tally::message::say;
-use saylau_tally::share::Bar;
+use saylau_tally::share::Threshold;
 use serde::Deserialize;
 use toml::Spanned;
 
@@ -24,7 +24,7 @@ pub struct Premises {
     /// The edition that decides instead of the one in force on the day of voting.
     pub edition: Option<&'static Edition>,
     /// The share of the voters who must cast a ballot in a custom contest.
-    pub quorum: Option<Bar>,
+    pub quorum: Option<Threshold>,
     /// Whether the role of any column was guessed; `None` if the file does not say.
     pub has_guessed_columns: Option<bool>,
     /// Whether any ballot paper was taken from the votes; `None` if the file does not say.

@@ -4,7 +4,7 @@ use rust_decimal::Decimal;
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::rules::ranked::{Reading, StvMethod, Ties};
 use saylau_tally::rules::{Method, Rule};
-use saylau_tally::share::{Bar, Ratio};
+use saylau_tally::share::{Ratio, Threshold};
 use toml::Spanned;
 
 use super::ElectionFile;
@@ -116,11 +116,11 @@ fn refuse_strange_keys(file: &ElectionFile, rule: &RuleFormat, name: RuleName) -
     Ok(())
 }
 
-pub(super) fn read_bar(file: &ElectionFile, format: &Spanned<BarFormat>) -> Result<Bar, Error> {
+pub(super) fn read_bar(file: &ElectionFile, format: &Spanned<BarFormat>) -> Result<Threshold, Error> {
     let bar = format.get_ref();
     match (&bar.more_than, &bar.not_less_than) {
-        (Some(share), None) => Ok(Bar::MoreThan(read_share(file, share)?)),
-        (None, Some(share)) => Ok(Bar::NotLessThan(read_share(file, share)?)),
+        (Some(share), None) => Ok(Threshold::MoreThan(read_share(file, share)?)),
+        (None, Some(share)) => Ok(Threshold::NotLessThan(read_share(file, share)?)),
         _ => Err(file.complain(format.span(), say!("a threshold (`bar`) is either `more_than` or `not_less_than`"))),
     }
 }

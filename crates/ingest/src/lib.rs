@@ -59,9 +59,11 @@ mod withdrawals;
 
 #[doc(hidden)]
 pub use decided::Decided;
+#[allow(deprecated)]
 pub use described::fitting;
 #[doc(hidden)]
 pub use described::fitting_input;
+pub use described::matching_profiles;
 pub use doubts::lines::lines_at;
 pub use import::{Column, Count, CsvFile, Import, Outcome, Undecided};
 pub use jiff::civil::Date;

@@ -11,7 +11,7 @@ use saylau_tally::election::{Contest, Election};
 use saylau_tally::finding::{Code, Finding, LaterCode, Severity};
 use saylau_tally::law::Edition;
 use saylau_tally::outcome::Value;
-use saylau_tally::share::Bar;
+use saylau_tally::share::Threshold;
 
 use crate::Loaded;
 use crate::doubts::controls::{self, Reconciled};
@@ -53,7 +53,7 @@ fn premises_note(scope: &Scope, reconciled: Reconciled, lists: Option<&str>) -> 
         Reconciled::Some => "partly-reconciled",
         Reconciled::All => "reconciled",
     };
-    let quorum = quorum.map(Bar::written);
+    let quorum = quorum.map(Threshold::written);
     let values = [
         ("columns", Some(columns)),
         ("ballot_paper", Some(if is_assumed || is_found { "as-found" } else { "given" })),

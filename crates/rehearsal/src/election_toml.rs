@@ -10,7 +10,7 @@ use saylau_tally::election::{
 use saylau_tally::law::Edition;
 use saylau_tally::outcome::RecordedDecision;
 use saylau_tally::rules::Rule;
-use saylau_tally::share::Bar;
+use saylau_tally::share::Threshold;
 use saylau_tally::text::{Id, Text};
 use serde::Serialize;
 
@@ -189,10 +189,10 @@ fn custom(out: &mut String, rule: &Rule) {
     }
 }
 
-fn bar_of(bar: Bar) -> String {
+fn bar_of(bar: Threshold) -> String {
     match bar {
-        Bar::MoreThan(ratio) => format!("{{ more_than = \"{ratio}\" }}"),
-        Bar::NotLessThan(ratio) => format!("{{ not_less_than = \"{ratio}\" }}"),
+        Threshold::MoreThan(ratio) => format!("{{ more_than = \"{ratio}\" }}"),
+        Threshold::NotLessThan(ratio) => format!("{{ not_less_than = \"{ratio}\" }}"),
     }
 }
 

@@ -89,7 +89,7 @@ pub struct ComparedFigures {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub station: Option<Id>,
     /// The results that contain the station or constituency.
-    pub held: Held,
+    pub held: Presence,
     /// The figures that differ.
     pub figures: Vec<ComparedFigure>,
 }
@@ -97,7 +97,7 @@ pub struct ComparedFigures {
 /// Which of the two compared results contain an item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Held {
+pub enum Presence {
     /// Both results.
     Both,
     /// Only the first result.
@@ -264,9 +264,9 @@ fn compare_figures(
     b: Option<BTreeMap<Corrected, u64>>,
 ) -> Option<ComparedFigures> {
     let held = match (&a, &b) {
-        (Some(_), Some(_)) => Held::Both,
-        (Some(_), None) => Held::First,
-        (None, _) => Held::Second,
+        (Some(_), Some(_)) => Presence::Both,
+        (Some(_), None) => Presence::First,
+        (None, _) => Presence::Second,
     };
     let (a, b) = (a.unwrap_or_default(), b.unwrap_or_default());
     let all: BTreeSet<&Corrected> = a.keys().chain(b.keys()).collect();
@@ -279,7 +279,7 @@ fn compare_figures(
         })
         .filter(|figure| figure.first != figure.second)
         .collect();
-    let differs = held != Held::Both || !figures.is_empty();
+    let differs = held != Presence::Both || !figures.is_empty();
     differs.then(|| ComparedFigures { constituency: constituency.clone(), station: station.cloned(), held, figures })
 }
 

@@ -50,7 +50,7 @@ pub fn is_audit(out: &Path) -> bool {
 /// # Errors
 ///
 /// Returns an error if `result` is not a readable election result that verifies.
-pub fn audited(result: &Path) -> Result<Audited, Error> {
+pub fn load_for_audit(result: &Path) -> Result<Audited, Error> {
     let reject = |reason: Message| Error::NotToAudit { path: result.to_owned(), reason };
     if is_vote(result) {
         return Err(reject(say!("it is the result of a parliamentary vote; only election results can be audited")));
@@ -65,6 +65,12 @@ pub fn audited(result: &Path) -> Result<Audited, Error> {
     let counts = results_csv::read(results, record).map_err(|reason| reject(Message::same(reason)))?;
     let record_sha256 = digest::sha256(stored.file(ELECTION.key_file).unwrap_or_default());
     Ok(Audited { record: record.clone(), record_sha256, counts })
+}
+
+#[doc(hidden)]
+#[deprecated(since = "0.6.0", note = "renamed to `load_for_audit`")]
+pub fn audited(result: &Path) -> Result<Audited, Error> {
+    load_for_audit(result)
 }
 
 /// Verifies the audit in the folder `out` against the folder `result`. If `result` is `None`, the sibling folders of
@@ -126,7 +132,7 @@ fn load_audited(stored: &StoredResult<AuditRecord>, result: &Path) -> Result<Res
     if found != record.record_sha256 {
         return Ok(Err(difference(FILE, "record_sha256", found, &record.record_sha256)));
     }
-    match audited(result) {
+    match load_for_audit(result) {
         Ok(audited) => Ok(Ok(audited)),
         Err(Error::NotToAudit { path, reason }) => {
             Ok(Err(file_difference(&path.display().to_string(), say!("a result that verifies"), reason.to_string())))

@@ -11,7 +11,7 @@ use std::io::{self, BufRead as _, BufWriter, Write as _};
 
 use saylau_tally::rules::party_list::{self, Divisors, SeatTie, against_bar, highest_averages, largest_remainders};
 use saylau_tally::rules::plurality::plurality;
-use saylau_tally::share::{Bar, Ratio};
+use saylau_tally::share::{Ratio, Threshold};
 
 fn main() -> Result<(), Box<dyn Error>> {
     let mut out = BufWriter::new(io::stdout().lock());
@@ -32,7 +32,7 @@ fn process_line(line: &str) -> Result<String, Box<dyn Error>> {
     let lists = match threshold.split_once('/') {
         None => all,
         Some((numerator, denominator)) => {
-            let threshold = Bar::NotLessThan(Ratio::new(numerator.parse()?, denominator.parse()?)?);
+            let threshold = Threshold::NotLessThan(Ratio::new(numerator.parse()?, denominator.parse()?)?);
             let comparisons = against_bar(&votes, &all, votes.iter().sum(), threshold);
             comparisons.into_iter().filter(|(_, comparison)| comparison.met).map(|(list, _)| list).collect()
         }

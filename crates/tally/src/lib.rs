@@ -74,6 +74,6 @@ mod votes;
 #[doc(inline)]
 pub use rules::{Base, ListSettings, Method, ThresholdIn};
 #[doc(inline)]
-pub use share::Bar as Threshold;
+pub use share::Threshold;
 pub use verdict::Verdict;
 pub use votes::{Votes, VotesError};

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::law::Citation;
 use crate::rules::ranked::Inactive;
-use crate::share::Bar;
+use crate::share::Threshold;
 use crate::text::{Id, Text};
 
 /// The outcome in one constituency, with its justification.
@@ -253,7 +253,7 @@ impl Step {
 
     /// Compares `part` of `whole` with `threshold` and attaches the comparison.
     #[must_use]
-    pub fn comparing(mut self, part: u64, whole: u64, threshold: Bar) -> Self {
+    pub fn comparing(mut self, part: u64, whole: u64, threshold: Threshold) -> Self {
         self.comparison = Some(Comparison::make(part, whole, threshold));
         self
     }
@@ -311,14 +311,14 @@ pub struct Comparison {
     /// The denominator of the share.
     pub whole: u64,
     /// The threshold.
-    pub bar: Bar,
+    pub bar: Threshold,
     /// Whether the share meets the threshold.
     pub met: bool,
 }
 
 impl Comparison {
     /// Compares `part` of `whole` with `threshold`.
-    pub fn make(part: u64, whole: u64, threshold: Bar) -> Self {
+    pub fn make(part: u64, whole: u64, threshold: Threshold) -> Self {
         Self { part, whole, bar: threshold, met: threshold.is_met(part, whole) }
     }
 }

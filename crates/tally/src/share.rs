@@ -137,15 +137,18 @@ impl<'de> Deserialize<'de> for Ratio {
 /// cent meets *not less than* seven per cent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[doc(alias = "threshold")]
-pub enum Bar {
+#[doc(alias = "Bar")]
+pub enum Threshold {
     /// The share must be greater than the fraction.
     MoreThan(Ratio),
     /// The share must be greater than or equal to the fraction.
     NotLessThan(Ratio),
 }
 
-impl Bar {
+/// The former name of [`Threshold`].
+pub use Threshold as Bar;
+
+impl Threshold {
     /// Formats the threshold as a parameter value, such as `> 1/2` or `>= 2/3`.
     #[doc(hidden)]
     pub fn written(self) -> String {
@@ -278,16 +281,16 @@ fn greatest_common_divisor(mut a: u64, mut b: u64) -> u64 {
 mod tests {
     use super::*;
 
-    fn seven_percent() -> Bar {
-        Bar::NotLessThan(Ratio::from_percent(Decimal::from(7)).unwrap())
+    fn seven_percent() -> Threshold {
+        Threshold::NotLessThan(Ratio::from_percent(Decimal::from(7)).unwrap())
     }
 
     #[test]
     fn exact_share_meets_only_inclusive_threshold() {
         assert!(seven_percent().is_met(7, 100));
         assert!(!seven_percent().is_met(6_999, 100_000));
-        assert!(!Bar::MAJORITY.is_met(50, 100));
-        assert!(Bar::MAJORITY.is_met(51, 100));
+        assert!(!Threshold::MAJORITY.is_met(50, 100));
+        assert!(Threshold::MAJORITY.is_met(51, 100));
     }
 
     #[test]
@@ -299,7 +302,7 @@ mod tests {
 
     #[test]
     fn least_is_smallest_passing_value() {
-        let thresholds = [seven_percent(), Bar::MAJORITY, Bar::NotLessThan(Ratio::new(3, 4).unwrap())];
+        let thresholds = [seven_percent(), Threshold::MAJORITY, Threshold::NotLessThan(Ratio::new(3, 4).unwrap())];
         for whole in 1..300 {
             for threshold in thresholds {
                 let least = threshold.least(whole).unwrap();
@@ -313,9 +316,9 @@ mod tests {
 
     #[test]
     fn extreme_values_do_not_overflow() {
-        let threshold = Bar::MoreThan(Ratio::new(u64::MAX - 1, u64::MAX).unwrap());
+        let threshold = Threshold::MoreThan(Ratio::new(u64::MAX - 1, u64::MAX).unwrap());
         assert!(threshold.is_met(u64::MAX, u64::MAX));
-        assert_eq!(Bar::MoreThan(Ratio::new(u64::MAX, 1).unwrap()).least(u64::MAX), None);
+        assert_eq!(Threshold::MoreThan(Ratio::new(u64::MAX, 1).unwrap()).least(u64::MAX), None);
         assert!(Share::new(u64::MAX, 1) > Share::new(u64::MAX - 1, 1));
     }
 

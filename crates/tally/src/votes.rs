@@ -4,7 +4,7 @@ use crate::count::{Account, ContestCount, Count, Overflow, StationCount};
 use crate::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
 use crate::law::{self, Case, Edition};
 use crate::rules::{Base, ListSettings, Method, Rule};
-use crate::share::Bar;
+use crate::share::Threshold;
 use crate::text::{Id, IdError, Text};
 use crate::verdict::Verdict;
 
@@ -107,7 +107,13 @@ impl Votes {
     /// # Errors
     ///
     /// Returns an error in the same cases as [`majority`](Self::majority), or if `seats` is 0.
-    pub fn party_list(&self, seats: u64, threshold: Bar, base: Base, method: Method) -> Result<Verdict, VotesError> {
+    pub fn party_list(
+        &self,
+        seats: u64,
+        threshold: Threshold,
+        base: Base,
+        method: Method,
+    ) -> Result<Verdict, VotesError> {
         if seats == 0 {
             return Err(VotesError::NoSeats);
         }
@@ -168,7 +174,7 @@ impl Votes {
 }
 
 fn majority(base: Base) -> ContestKind {
-    ContestKind::Custom(Rule::Majority { bar: Bar::MAJORITY, base, runoff: true })
+    ContestKind::Custom(Rule::Majority { bar: Threshold::MAJORITY, base, runoff: true })
 }
 
 #[cfg(test)]
@@ -193,7 +199,7 @@ mod tests {
         assert_eq!(second.senate(150).unwrap(), tie(["Elm", "Oak"]));
         let equal = Votes::new([("Ash", 50), ("Elm", 50)]);
         assert_eq!(equal.runoff().unwrap(), tie(["Ash", "Elm"]));
-        let seven = Bar::percent(7).unwrap();
+        let seven = Threshold::percent(7).unwrap();
         assert_eq!(equal.party_list(3, seven, Base::Valid, Method::DHondt).unwrap(), tie(["Ash", "Elm"]));
     }
 
@@ -213,7 +219,7 @@ mod tests {
         assert!(matches!(Votes::new([("A", 6), ("B", 5)]).senate(10), Err(VotesError::MoreBallotsThanElectors { .. })));
         let unknown = Votes::new([("A", 6), ("B", 5)]).list_settings(ListSettings::new().others("C"));
         assert!(matches!(unknown.runoff(), Err(VotesError::UnknownName(_))));
-        let no_seats = Votes::new([("A", 6)]).party_list(0, Bar::MAJORITY, Base::Valid, Method::DHondt);
+        let no_seats = Votes::new([("A", 6)]).party_list(0, Threshold::MAJORITY, Base::Valid, Method::DHondt);
         assert!(matches!(no_seats, Err(VotesError::NoSeats)), "{no_seats:?}");
     }
 }

@@ -12,7 +12,7 @@ use saylau_tally::election::{BallotOption, Constituency, ContestKind, Round};
 use saylau_tally::finding::{Acceptance, Code, Finding, Severity};
 use saylau_tally::outcome::QuestionKind;
 use saylau_tally::rules::supermajority::supermajority;
-use saylau_tally::share::{Bar, Ratio, Share};
+use saylau_tally::share::{Ratio, Share, Threshold};
 use saylau_tally::text::{Id, Language, Text};
 
 fn id(text: &str) -> Id {
@@ -21,7 +21,7 @@ fn id(text: &str) -> Id {
 
 #[test]
 fn supermajority_reports_missing_votes() {
-    let three_quarters = Bar::NotLessThan(Ratio::new(3, 4).unwrap());
+    let three_quarters = Threshold::NotLessThan(Ratio::new(3, 4).unwrap());
     assert_eq!(supermajority(56, 77, three_quarters).missing(), Some(2));
     assert_eq!(supermajority(58, 77, three_quarters).missing(), Some(0));
     assert_eq!(supermajority(77, 77, three_quarters).missing(), Some(0));

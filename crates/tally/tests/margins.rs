@@ -11,7 +11,7 @@ use saylau_tally::expected::{Expected, MissingStation, StatedBy};
 use saylau_tally::law::{ContestResult, Edition, Standing, certainty, closeness, decide_election};
 use saylau_tally::outcome::{Determination, Outcome, Value};
 use saylau_tally::rules::{Base, ListSettings, Method, Rule};
-use saylau_tally::share::{Bar, Ratio};
+use saylau_tally::share::{Ratio, Threshold};
 use saylau_tally::text::{Id, Text};
 
 use crate::polls::{edition, id, poll};
@@ -84,16 +84,16 @@ fn markings(classes: usize, ballots: u64) -> Vec<Vec<u64>> {
 
 fn rule() -> impl Strategy<Value = Rule> {
     let threshold = prop::sample::select(vec![
-        Bar::MAJORITY,
-        Bar::NotLessThan(Ratio::HALF),
-        Bar::MoreThan(Ratio::ONE_THIRD),
-        Bar::NotLessThan(Ratio::TWO_THIRDS),
+        Threshold::MAJORITY,
+        Threshold::NotLessThan(Ratio::HALF),
+        Threshold::MoreThan(Ratio::ONE_THIRD),
+        Threshold::NotLessThan(Ratio::TWO_THIRDS),
     ]);
     let base = prop::sample::select(vec![Base::Valid, Base::Ballots]);
     let method = prop::sample::select(vec![Method::LargestRemainders, Method::DHondt, Method::SainteLague]);
     let list_threshold = prop::option::of(prop::sample::select(vec![
-        Bar::NotLessThan(Ratio::ONE_FIFTH),
-        Bar::NotLessThan(Ratio::ONE_THIRD),
+        Threshold::NotLessThan(Ratio::ONE_FIFTH),
+        Threshold::NotLessThan(Ratio::ONE_THIRD),
     ]));
     prop_oneof![
         (threshold.clone(), base.clone(), any::<bool>()).prop_map(|(threshold, base, runoff)| Rule::Majority {
@@ -117,8 +117,9 @@ fn rule_and_law() -> impl Strategy<Value = (Rule, Edition)> {
     let percent = prop::option::of(prop::sample::select(vec![0, 40]));
     (rule(), prop::bool::weighted(0.3), percent).prop_map(|(rule, has_others, percent)| {
         let settings = if has_others { ListSettings::new().others("c") } else { ListSettings::new() };
-        let settings =
-            percent.into_iter().fold(settings, |all, percent| all.list_threshold("a", Bar::percent(percent).unwrap()));
+        let settings = percent
+            .into_iter()
+            .fold(settings, |all, percent| all.list_threshold("a", Threshold::percent(percent).unwrap()));
         (rule, edition("2004").clone().with_list_settings(&id("contest"), settings))
     })
 }

@@ -8,7 +8,7 @@ use saylau_tally::election::{AnnouncedRegions, Region, Round};
 use saylau_tally::law::{self, Case};
 use saylau_tally::outcome::{Determination, Outcome, QuestionKind};
 use saylau_tally::rules::{Base, Rule};
-use saylau_tally::share::Bar;
+use saylau_tally::share::Threshold;
 use saylau_tally::text::{Id, Text};
 
 fn question(yes: u64, no: u64, invalid: u64, entitled: u64) -> Poll {
@@ -167,8 +167,8 @@ fn announced_regions_replace_missing_figures() {
 
 #[test]
 fn custom_question_uses_its_own_quorum() {
-    let rule = |quorum| Custom(Rule::Question { quorum, bar: Bar::MAJORITY, base: Base::Valid });
+    let rule = |quorum| Custom(Rule::Question { quorum, bar: Threshold::MAJORITY, base: Base::Valid });
     let referendum = |quorum| poll(rule(quorum), &[("yes", 30), ("no", 20)]).entitled(100);
     assert_eq!(referendum(None).outcome("1998"), Outcome::Adopted);
-    assert_eq!(referendum(Some(Bar::MAJORITY)).outcome("1998"), Outcome::NotValid);
+    assert_eq!(referendum(Some(Threshold::MAJORITY)).outcome("1998"), Outcome::NotValid);
 }

@@ -2,7 +2,7 @@
 
 use jiff::civil::Date;
 
-use saylau_tally::share::{Bar, Share};
+use saylau_tally::share::{Share, Threshold};
 use saylau_tally::text::Language;
 
 /// The space that groups digits in Kazakh and Russian: narrow, and no line breaks at it.
@@ -39,7 +39,7 @@ fn rounded_percent(part: u64, whole: u64, places: u32, language: Language) -> St
 }
 
 /// A share in per cent that does not look like the bar it is held against: 36,467 of 72,932 is 50.001%, and not 50.00%.
-pub fn percent_beside(part: u64, whole: u64, bar: Bar, language: Language) -> String {
+pub fn percent_beside(part: u64, whole: u64, bar: Threshold, language: Language) -> String {
     let ratio = bar.ratio();
     let exactly =
         u128::from(part) * u128::from(ratio.denominator()) == u128::from(whole) * u128::from(ratio.numerator());
@@ -86,7 +86,7 @@ fn is_said_as_fraction(denominator: u64) -> bool {
 }
 
 /// What a bar asks, as a share: `7%`, `50%`, or `2/3`, `3/4` as the law says it.
-pub fn bar(bar: Bar, language: Language) -> String {
+pub fn bar(bar: Threshold, language: Language) -> String {
     let ratio = bar.ratio();
     let (n, d) = (u128::from(ratio.numerator()), u128::from(ratio.denominator()));
     if (n * 10_000).is_multiple_of(d) && !is_said_as_fraction(ratio.denominator()) {
@@ -105,7 +105,7 @@ pub fn bar(bar: Bar, language: Language) -> String {
 }
 
 /// The multiplication anybody can redo: `336,177 × 100 = 33,617,700 ≥ 7 × 4,757,773 = 33,304,411`.
-pub fn comparison(part: u64, of: u64, bar: Bar, language: Language) -> String {
+pub fn comparison(part: u64, of: u64, bar: Threshold, language: Language) -> String {
     let ratio = bar.ratio();
     // Seven per cent is said as 7 and 100 and five per cent as 5 and 100, not as 1 and 20; a half stays 1 and 2.
     let (above, below) = (ratio.numerator(), ratio.denominator());
@@ -218,29 +218,29 @@ mod tests {
 
     #[test]
     fn a_comparison_can_be_redone_by_hand() {
-        let bar = Bar::NotLessThan(Ratio::new(7, 100).unwrap());
+        let bar = Threshold::NotLessThan(Ratio::new(7, 100).unwrap());
         assert_eq!(comparison(336_177, 4_757_773, bar, EN), "336,177 × 100 = 33,617,700 > 7 × 4,757,773 = 33,304,411");
-        assert_eq!(comparison(50, 100, Bar::MAJORITY, EN), "50 × 2 = 100 = 100");
-        let five = Bar::NotLessThan(Ratio::new(5, 100).unwrap());
+        assert_eq!(comparison(50, 100, Threshold::MAJORITY, EN), "50 × 2 = 100 = 100");
+        let five = Threshold::NotLessThan(Ratio::new(5, 100).unwrap());
         assert_eq!(comparison(6, 100, five, EN), "6 × 100 = 600 > 5 × 100 = 500");
-        let two_thirds = Bar::NotLessThan(Ratio::new(2, 3).unwrap());
+        let two_thirds = Threshold::NotLessThan(Ratio::new(2, 3).unwrap());
         assert_eq!(comparison(14, 20, two_thirds, EN), "14 × 3 = 42 > 2 × 20 = 40");
     }
 
     #[test]
     fn a_few_votes_are_not_shown_as_none() {
         assert_eq!([0, 6, 50].map(|votes| percent(votes, 1_000_000, EN)), ["0.00%", "<0.01%", "0.01%"]);
-        assert_eq!(percent_beside(6, 1_000_000, Bar::MAJORITY, EN), "<0.01%");
+        assert_eq!(percent_beside(6, 1_000_000, Threshold::MAJORITY, EN), "<0.01%");
         assert!(percent(6, 1_000_000, Language::Russian).starts_with("<0,01"));
     }
 
     #[test]
     fn a_rounded_share_never_lands_on_its_bar() {
-        let half = |part, whole| percent_beside(part, whole, Bar::MAJORITY, EN);
+        let half = |part, whole| percent_beside(part, whole, Threshold::MAJORITY, EN);
         assert_eq!(half(36_467, 72_932), "50.001%");
         assert_eq!(half(50, 100), "50.00%");
         assert_eq!(half(499_999_999, 1_000_000_000), "49.9999999%");
-        let seven = Bar::NotLessThan(Ratio::new(7, 100).unwrap());
+        let seven = Threshold::NotLessThan(Ratio::new(7, 100).unwrap());
         assert_eq!(percent_beside(336_177, 4_757_773, seven, EN), "7.07%");
         assert_eq!(percent_beside(0, 0, seven, EN), "–");
     }
@@ -257,7 +257,7 @@ mod tests {
 
     #[test]
     fn a_bar_is_said_in_per_cent_where_that_is_exact() {
-        let text = |n, d| bar(Bar::NotLessThan(Ratio::new(n, d).unwrap()), EN);
+        let text = |n, d| bar(Threshold::NotLessThan(Ratio::new(n, d).unwrap()), EN);
         assert_eq!([text(7, 100), text(1, 2), text(3, 40), text(2, 3)], ["7%", "50%", "7.5%", "2/3"]);
     }
 

@@ -5,7 +5,7 @@ use saylau_tally::law::{Act, Parameter};
 use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Question, QuestionKind, Step, Value};
 use saylau_tally::rules::ranked::{Reading, SkippedRanks, Slip, StvMethod, Ties};
 use saylau_tally::rules::{Base, Method, Rule};
-use saylau_tally::share::Bar;
+use saylau_tally::share::Threshold;
 use saylau_tally::text::Id;
 
 use crate::answers::chambers::moment;
@@ -303,7 +303,7 @@ pub fn capital(text: &str) -> String {
 
 /// A rule written out, as a sentence without its full stop.
 pub fn rule(rule: &Rule, words: &Words) -> String {
-    let bar_of = |bar: Bar, base: Base| {
+    let bar_of = |bar: Threshold, base: Base| {
         let base = words.plain(if base == Base::Valid { "rule-base-valid" } else { "rule-base-ballots" });
         Values::default().text("bar", self::bar(bar, words)).text("base", base)
     };
@@ -377,10 +377,10 @@ pub fn verdict(comparison: &Comparison, words: &Words) -> String {
 }
 
 /// A bar in words: `not less than 7%`.
-pub fn bar(bar: Bar, words: &Words) -> String {
+pub fn bar(bar: Threshold, words: &Words) -> String {
     let key = match bar {
-        Bar::MoreThan(_) => "bar-more-than",
-        Bar::NotLessThan(_) => "bar-not-less-than",
+        Threshold::MoreThan(_) => "bar-more-than",
+        Threshold::NotLessThan(_) => "bar-not-less-than",
     };
     words.say(key, &Values::default().text("bar", numbers::bar(bar, words.language())))
 }

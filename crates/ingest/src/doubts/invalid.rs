@@ -12,7 +12,7 @@ use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::law::{Case, Edition, decide};
 use saylau_tally::message::{Message, say};
 use saylau_tally::outcome::{Determination, Outcome, RecordedDecision};
-use saylau_tally::share::Bar;
+use saylau_tally::share::Threshold;
 use saylau_tally::text::Id;
 
 use crate::doubts::assumptions::{in_each_language, message_finding};
@@ -79,7 +79,7 @@ fn warnings(
     scope: &Scope,
     lists: Option<&str>,
 ) -> Option<Vec<Message>> {
-    let (decisions, quorum) = (&scope.settings.decisions, scope.file.premises().quorum.map(Bar::written));
+    let (decisions, quorum) = (&scope.settings.decisions, scope.file.premises().quorum.map(Threshold::written));
     let sums = count.sums().ok()?;
     let first = match contest.first_round() {
         None => None,

@@ -9,7 +9,7 @@ use saylau_tally::count::Account;
 use saylau_tally::election::ContestKind;
 use saylau_tally::message::{Message, say};
 use saylau_tally::rules::{Base, Rule};
-use saylau_tally::share::Bar;
+use saylau_tally::share::Threshold;
 use saylau_tally::text::{Id, Language};
 use toml::{Table as Toml, Value};
 
@@ -215,8 +215,8 @@ fn kind(kind: &ContestKind) -> Result<Toml, Error> {
     Ok(table([("kind", some(name))].into_iter().chain(extra)))
 }
 
-fn threshold(bar: &Bar) -> Option<Value> {
-    let key = if matches!(bar, Bar::MoreThan(_)) { "more_than" } else { "not_less_than" };
+fn threshold(bar: &Threshold) -> Option<Value> {
+    let key = if matches!(bar, Threshold::MoreThan(_)) { "more_than" } else { "not_less_than" };
     some(table([(key, some(format!("{}/{}", bar.ratio().numerator(), bar.ratio().denominator())))]))
 }
 

@@ -26,7 +26,7 @@ use crate::procedures::procedure::{Account, Course, Deadline, Edge, Evidence, Na
 use crate::procedures::urgency::Urgency;
 use crate::votes::motion::Voters;
 use saylau_tally::message::ToMessage;
-use saylau_tally::share::Bar;
+use saylau_tally::share::Threshold;
 
 /// Every procedure, in the order of the documentation.
 pub const PROCEDURES: &[Table] = &[
@@ -213,8 +213,8 @@ fn bar_in_words(vote: Vote) -> String {
     };
     let rule = motion.rule();
     let bar = match rule.bar {
-        Some(Bar::MoreThan(ratio)) => format!(" by more than {ratio}"),
-        Some(Bar::NotLessThan(ratio)) => format!(" by {ratio} or more"),
+        Some(Threshold::MoreThan(ratio)) => format!(" by more than {ratio}"),
+        Some(Threshold::NotLessThan(ratio)) => format!(" by {ratio} or more"),
         None => String::new(),
     };
     let each = if rule.voters == Voters::EachChamber { " of each Chamber" } else { "" };

@@ -8,7 +8,7 @@ use crate::votes::condition::Answer;
 use crate::votes::motion::Motion;
 use saylau_tally::law::citation::Citation;
 use saylau_tally::outcome::{Step, Value};
-use saylau_tally::share::Bar;
+use saylau_tally::share::Threshold;
 
 /// What an event leads to: the state, and the vote it was.
 pub(super) struct Passage<S> {
@@ -120,14 +120,14 @@ fn hold_referendum<S: Named, E: Named>(
     let valid = Step::new(citation(), "referendum-valid")
         .with("part", figures.took_part)
         .with("total", figures.entitled)
-        .comparing(figures.took_part, figures.entitled, Bar::MAJORITY);
+        .comparing(figures.took_part, figures.entitled, Threshold::MAJORITY);
     let adopted = Step::new(citation(), "referendum-adopted")
         .with("part", figures.votes_for)
         .with("total", figures.took_part)
-        .comparing(figures.votes_for, figures.took_part, Bar::MAJORITY);
-    let to = if !Bar::MAJORITY.is_met(figures.took_part, figures.entitled) {
+        .comparing(figures.votes_for, figures.took_part, Threshold::MAJORITY);
+    let to = if !Threshold::MAJORITY.is_met(figures.took_part, figures.entitled) {
         edge.invalid.unwrap_or(edge.from)
-    } else if Bar::MAJORITY.is_met(figures.votes_for, figures.took_part) {
+    } else if Threshold::MAJORITY.is_met(figures.votes_for, figures.took_part) {
         edge.to
     } else {
         edge.otherwise.unwrap_or(edge.from)

@@ -19,7 +19,7 @@ use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::law::citation::Citation;
 use saylau_tally::message::ToMessage;
 use saylau_tally::outcome::{Comparison, Step, Value};
-use saylau_tally::share::Bar;
+use saylau_tally::share::Threshold;
 
 /// What a vote came to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -107,7 +107,7 @@ pub struct Margin {
 
 impl Margin {
     /// The margin of `part` of `whole` to `bar`; `None` for a whole of zero, where no number meets the bar.
-    pub fn of(part: u64, whole: u64, bar: Bar) -> Option<Self> {
+    pub fn of(part: u64, whole: u64, bar: Threshold) -> Option<Self> {
         let needed = bar.least(whole)?;
         Some(Self { needed, short: needed.saturating_sub(part), spare: part.saturating_sub(needed) })
     }
@@ -554,7 +554,7 @@ fn casting_vote(motion: Motion, count: &BodyCount, whole: u64) -> Option<Casting
     let citation = match motion.rule().voters {
         _ if motion == Motion::CouncilDecision => Citation::constitution("71(2)"),
         Voters::Together => return None,
-        _ if motion.rule().bar == Some(Bar::MAJORITY) && count.votes_for.checked_mul(2) == Some(whole) => {
+        _ if motion.rule().bar == Some(Threshold::MAJORITY) && count.votes_for.checked_mul(2) == Some(whole) => {
             Citation::parliament("9(6)")
         }
         _ => return None,
@@ -579,7 +579,7 @@ fn casting_vote(motion: Motion, count: &BodyCount, whole: u64) -> Option<Casting
 
 /// A comparison of a part of the total number as a step, with the least number that would do. Its key says on which side of
 /// it the part is: missed, exact, or exceeded.
-fn compare(citation: Citation, key: &str, body: Body, part: u64, total: u64, bar: Bar) -> Step {
+fn compare(citation: Citation, key: &str, body: Body, part: u64, total: u64, bar: Threshold) -> Step {
     let number = |number: Option<u64>| number.map_or_else(|| Value::Word("not-stated".to_owned()), Value::Number);
     let margin = Margin::of(part, total, bar);
     let side = match margin {
@@ -598,7 +598,7 @@ fn compare(citation: Citation, key: &str, body: Body, part: u64, total: u64, bar
 }
 
 /// Whether what cannot be known could turn the comparison: `more` votes cast, or so many seats not there.
-fn hangs(part: u64, total: u64, bar: Bar, more: u64, seats: u64) -> bool {
+fn hangs(part: u64, total: u64, bar: Threshold, more: u64, seats: u64) -> bool {
     let met = bar.is_met(part, total);
     let with_votes = bar.is_met(part.saturating_add(more), total);
     let without_seats = bar.is_met(part, total.saturating_sub(seats));

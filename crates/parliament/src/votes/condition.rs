@@ -14,7 +14,7 @@ use crate::named::named;
 use crate::term::{Term, When};
 use saylau_tally::law::citation::Citation;
 use saylau_tally::outcome::{Step, Value};
-use saylau_tally::share::{Bar, Ratio};
+use saylau_tally::share::{Ratio, Threshold};
 
 named! {
     /// Who proposes, initiates, appeals or raises a question.
@@ -532,7 +532,7 @@ fn total_of(counts: &[BodyCount], bodies: &[Body]) -> Option<u64> {
 }
 
 fn initiative(step: Step, facts: &Facts, total: Option<u64>, share: Ratio) -> (Step, Option<bool>) {
-    let bar = Bar::NotLessThan(share);
+    let bar = Threshold::NotLessThan(share);
     match (facts.initiators, total) {
         (Some(initiators), Some(total)) if initiators <= total => {
             let met = bar.is_met(initiators, total);
@@ -613,7 +613,8 @@ fn delegated(step: Step, facts: &Facts) -> (Step, Option<bool>) {
 
 /// Whether two thirds of the total number of each Chamber did not vote against; `None` where they may have.
 fn not_rejected(counts: &[BodyCount]) -> Option<bool> {
-    let two_thirds = |against, count: &BodyCount| Bar::NotLessThan(Ratio::TWO_THIRDS).is_met(against, count.total);
+    let two_thirds =
+        |against, count: &BodyCount| Threshold::NotLessThan(Ratio::TWO_THIRDS).is_met(against, count.total);
     let at_most = |count: &BodyCount| count.present.unwrap_or(count.total).saturating_sub(count.votes_for);
     if counts.iter().any(|count| !two_thirds(count.against.unwrap_or_else(|| at_most(count)), count)) {
         return Some(true);

@@ -10,7 +10,7 @@ use super::condition::{Condition, Expert, Fact, Proposer};
 use super::roll::Body;
 use crate::named::named;
 use saylau_tally::law::{Act, Citation};
-use saylau_tally::share::{Bar, Ratio};
+use saylau_tally::share::{Ratio, Threshold};
 
 /// The name of the wording this table holds.
 pub const EDITION: &str = "1998";
@@ -153,7 +153,7 @@ pub struct MotionRule {
     /// Who votes.
     pub voters: Voters,
     /// What adopts, of the total number; absent for a sitting, which needs its quorum only.
-    pub bar: Option<Bar>,
+    pub bar: Option<Threshold>,
     /// The act that sets the bar.
     bar_act: Act,
     /// Its article.
@@ -163,16 +163,16 @@ pub struct MotionRule {
 }
 
 /// More than one half of the total number.
-const MAJORITY: Bar = Bar::MAJORITY;
+const MAJORITY: Threshold = Threshold::MAJORITY;
 /// Two thirds of the total number. Whether the text says "two thirds" or "not less than two thirds", two thirds suffice.
-const TWO_THIRDS: Bar = Bar::NotLessThan(Ratio::TWO_THIRDS);
-const THREE_QUARTERS: Bar = Bar::NotLessThan(Ratio::THREE_QUARTERS);
-const FOUR_FIFTHS: Bar = Bar::NotLessThan(Ratio::FOUR_FIFTHS);
-const ONE_THIRD: Bar = Bar::NotLessThan(Ratio::ONE_THIRD);
-const ONE_FIFTH: Bar = Bar::NotLessThan(Ratio::ONE_FIFTH);
+const TWO_THIRDS: Threshold = Threshold::NotLessThan(Ratio::TWO_THIRDS);
+const THREE_QUARTERS: Threshold = Threshold::NotLessThan(Ratio::THREE_QUARTERS);
+const FOUR_FIFTHS: Threshold = Threshold::NotLessThan(Ratio::FOUR_FIFTHS);
+const ONE_THIRD: Threshold = Threshold::NotLessThan(Ratio::ONE_THIRD);
+const ONE_FIFTH: Threshold = Threshold::NotLessThan(Ratio::ONE_FIFTH);
 
 /// Not less than two thirds of the total number are present at a sitting of a Chamber (Art. 59(5)) and of the Constitutional Council.
-pub const QUORUM: Bar = TWO_THIRDS;
+pub const QUORUM: Threshold = TWO_THIRDS;
 
 /// Where the quorum of a body stands; absent where no law that is held sets one.
 pub fn quorum_at(body: Body) -> Option<Citation> {
@@ -194,12 +194,12 @@ const MASLIKHAT: Voters = Voters::One(&[Body::Maslikhat]);
 const PRESIDENT: &[Proposer] = &[Proposer::President];
 
 /// A motion of both Chambers, each counted apart.
-const fn each(article: &'static str, bar: Bar) -> MotionRule {
+const fn each(article: &'static str, bar: Threshold) -> MotionRule {
     MotionRule::new(article, Voters::EachChamber, bar)
 }
 
 impl MotionRule {
-    const fn new(article: &'static str, voters: Voters, bar: Bar) -> Self {
+    const fn new(article: &'static str, voters: Voters, bar: Threshold) -> Self {
         Self { article, voters, bar: Some(bar), bar_act: Act::Constitution, bar_article: article, conditions: &[] }
     }
 

@@ -6,7 +6,7 @@ use saylau_tally::correction::Corrected;
 use saylau_tally::text::{Id, Language, visible};
 
 use crate::comparison::{
-    ComparedContest, ComparedFigure, ComparedFigures, ComparedFinding, ComparedResult, Comparison, Held,
+    ComparedContest, ComparedFigure, ComparedFigures, ComparedFinding, ComparedResult, Comparison, Presence,
 };
 use crate::view::corrections::place_name;
 use crate::view::{standing, status, titles};
@@ -87,9 +87,9 @@ fn write_contest(text: &mut String, comparison: &Comparison, contest: &ComparedC
     let _ = writeln!(text, "\n{}", words.say("comparison-stations", &values));
     for station in contest.stations.iter().take(MAX_LISTED) {
         let key = match station.held {
-            Held::Both => "comparison-station",
-            Held::First => "comparison-station-first",
-            Held::Second => "comparison-station-second",
+            Presence::Both => "comparison-station",
+            Presence::First => "comparison-station-first",
+            Presence::Second => "comparison-station-second",
         };
         let name = station.station.as_ref().map_or("", Id::as_str);
         let values = Values::default().text("station", name).text("place", place(&station.constituency));

@@ -6,7 +6,7 @@ use saylau_record::record::Record;
 use saylau_tally::election::{ContestKind, Role};
 use saylau_tally::outcome::ListSeats;
 use saylau_tally::rules::Rule;
-use saylau_tally::share::Bar;
+use saylau_tally::share::Threshold;
 use saylau_words::{Values, Words, numbers};
 
 use crate::terminal::summary;
@@ -22,7 +22,7 @@ struct Total<'r> {
     is_list: bool,
     votes: u64,
     seats: u64,
-    threshold: Option<Bar>,
+    threshold: Option<Threshold>,
 }
 
 /// Renders the table, or returns `None` unless the election is a single list contest under a custom rule with all seats

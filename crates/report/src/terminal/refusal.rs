@@ -42,19 +42,23 @@ pub fn render_refusal(certification: &Certification, language: Language) -> Stri
 
 /// A callback that renders a finding with its source line, or returns `None` if there is no such line. The second
 /// argument is `true` if the help text should be included, which happens once per code.
-pub type Picture<'p> = &'p dyn Fn(&FindingMessage, bool) -> Option<String>;
+pub type SnippetRenderer<'p> = &'p dyn Fn(&FindingMessage, bool) -> Option<String>;
 
-/// Like [`render_refusal`], but uses `picture` to show the source line of each finding.
-pub fn render_refusal_with(certification: &Certification, language: Language, picture: Picture) -> String {
-    Refusal { certification, picture, is_drafted: false, reading: &[], next: None }.text(language)
+/// Like [`render_refusal`], but uses `render_snippet` to show the source line of each finding.
+pub fn render_refusal_with(
+    certification: &Certification,
+    language: Language,
+    render_snippet: SnippetRenderer,
+) -> String {
+    Refusal { certification, picture: render_snippet, is_drafted: false, reading: &[], next: None }.text(language)
 }
 
 /// Renders only the blocking findings, which may explain why an election could not be decided at all. Returns an empty
 /// string if there are none.
-pub fn render_doubts(certification: &Certification, language: Language, picture: Picture) -> String {
+pub fn render_doubts(certification: &Certification, language: Language, render_snippet: SnippetRenderer) -> String {
     let (mut text, words) = (String::from("\n"), Words::of(language));
-    write_findings(&mut text, certification, &words, picture);
-    let refusal = Refusal { certification, picture, is_drafted: false, reading: &[], next: None };
+    write_findings(&mut text, certification, &words, render_snippet);
+    let refusal = Refusal { certification, picture: render_snippet, is_drafted: false, reading: &[], next: None };
     text += &refusal.findings_advice(&words).unwrap_or_default();
     if text.trim().is_empty() { String::new() } else { text }
 }
@@ -65,7 +69,7 @@ pub struct Refusal<'a> {
     /// The certification that is refused.
     pub certification: &'a Certification<'a>,
     /// Renders a finding with its source line.
-    pub picture: Picture<'a>,
+    pub picture: SnippetRenderer<'a>,
     /// Whether the election was drafted from input files. If so, advice refers to command-line options instead of
     /// `election.toml`.
     pub is_drafted: bool,
@@ -173,9 +177,9 @@ fn has_cli_option(question: &Question) -> bool {
 }
 
 /// Writes the unresolved findings with their locations.
-fn write_findings(text: &mut String, certification: &Certification, words: &Words, picture: Picture) {
+fn write_findings(text: &mut String, certification: &Certification, words: &Words, render_snippet: SnippetRenderer) {
     let open: Vec<&Finding> = certification.open_causes().collect();
-    let by_code = write_by_code(text, open, certification, words, picture, "refusal-all");
+    let by_code = write_by_code(text, open, certification, words, render_snippet, "refusal-all");
     for group in &by_code {
         if affects_most_stations(certification, group) {
             let _ = writeln!(text, "{}", words.say("refusal-most", &Values::default().text("code", &group[0].code)));
@@ -187,7 +191,7 @@ fn write_findings(text: &mut String, certification: &Certification, words: &Word
 }
 
 /// Renders the warnings of a certification with their locations and advice. Returns an empty string if there are none.
-pub fn render_warnings(certification: &Certification, language: Language, picture: Picture) -> String {
+pub fn render_warnings(certification: &Certification, language: Language, render_snippet: SnippetRenderer) -> String {
     let words = Words::of(language);
     let warnings: Vec<&Finding> =
         certification.findings.iter().filter(|finding| finding.severity == Severity::Warning).collect();
@@ -195,7 +199,7 @@ pub fn render_warnings(certification: &Certification, language: Language, pictur
         return String::new();
     }
     let mut text = String::new();
-    write_by_code(&mut text, warnings, certification, &words, picture, "warnings-all");
+    write_by_code(&mut text, warnings, certification, &words, render_snippet, "warnings-all");
     format!("{}\n\n", text.trim_end())
 }
 
@@ -214,7 +218,7 @@ fn write_by_code<'f>(
     mut open: Vec<&'f Finding>,
     certification: &Certification,
     words: &Words,
-    picture: Picture,
+    render_snippet: SnippetRenderer,
     all: &str,
 ) -> Vec<Vec<&'f Finding>> {
     open.sort_by(|a, b| cmp_findings(a, b));
@@ -225,8 +229,8 @@ fn write_by_code<'f>(
         // The advice is the same for all findings with one code.
         let first_of_code = index_in_code == 0;
         let message = message(finding, false, Some(certification.election), words);
-        if let Some(picture) = picture(&message, first_of_code) {
-            let _ = writeln!(text, "{picture}\n");
+        if let Some(snippet) = render_snippet(&message, first_of_code) {
+            let _ = writeln!(text, "{snippet}\n");
             continue;
         }
         let place =

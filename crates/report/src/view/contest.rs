@@ -5,7 +5,7 @@ use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, E
 use saylau_tally::law::ContestResult;
 use saylau_tally::natural::natural;
 use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Step, Value};
-use saylau_tally::share::Bar;
+use saylau_tally::share::Threshold;
 use saylau_tally::text::Id;
 
 use crate::terminal::summary;
@@ -363,7 +363,7 @@ pub(crate) fn required_share(
 ) -> Option<String> {
     let Comparison { bar, whole, .. } = threshold(determination)?;
     let share = match bar {
-        Bar::NotLessThan(_) if contest.is_of_lists() => numbers::bar(bar, words.language()),
+        Threshold::NotLessThan(_) if contest.is_of_lists() => numbers::bar(bar, words.language()),
         _ => wording::bar(bar, words),
     };
     let values = Values::default().text("bar", share);

@@ -14,7 +14,7 @@ use crate::count::ContestSums;
 use crate::election::{ContestKind, Election, Role};
 use crate::message::ToMessage;
 use crate::outcome::{Determination, Outcome};
-use crate::share::Bar;
+use crate::share::Threshold;
 use crate::text::Id;
 
 /// A comparison that must also hold for the paper ballots. If all assertions hold, the reported outcome is correct.
@@ -142,7 +142,7 @@ fn regional_comparisons(
         let needed = threshold.value.least(region_count)?;
         let needed = if adopted { needed } else { region_count.checked_sub(needed)?.checked_add(1)? };
         let mut leads: Vec<(i128, &RegionVote)> =
-            votes.iter().filter(|vote| Bar::MAJORITY.is_met(vote.yes, vote.base) == adopted).map(lead).collect();
+            votes.iter().filter(|vote| Threshold::MAJORITY.is_met(vote.yes, vote.base) == adopted).map(lead).collect();
         leads.sort_by_key(|(lead, _)| Reverse(*lead));
         leads.truncate(usize::try_from(needed).ok()?);
         let (builder, yes) = (ComparisonBuilder::on_paper(tally, determination)?, tally.with_role(Role::Yes).next()?);
@@ -150,7 +150,7 @@ fn regional_comparisons(
             let comparison = builder.lines.expand(&builder.threshold_comparison(
                 &referendum::RESULT,
                 yes,
-                Bar::MAJORITY,
+                Threshold::MAJORITY,
                 adopted,
             )?)?;
             Some((vote.region.clone(), Decisive { change: Change::Regions, ..comparison }))

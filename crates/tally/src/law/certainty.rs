@@ -16,7 +16,7 @@ use crate::election::{ContestKind, Election, Role};
 use crate::expected::{Expected, MissingStation};
 use crate::outcome::{Determination, Outcome};
 use crate::rules::Rule;
-use crate::share::Bar;
+use crate::share::Threshold;
 use crate::text::Id;
 
 /// The conclusions that are certain in a constituency whose missing stations and their voter numbers are known.
@@ -201,7 +201,13 @@ fn list_standings(
 }
 
 /// Returns `true` if, after any `voters` more ballots, the option still meets (`met`) or still misses the threshold.
-fn is_guaranteed(builder: &ComparisonBuilder, option: usize, threshold: Bar, met: bool, voters: u64) -> Option<bool> {
+fn is_guaranteed(
+    builder: &ComparisonBuilder,
+    option: usize,
+    threshold: Threshold,
+    met: bool,
+    voters: u64,
+) -> Option<bool> {
     let citation = super::Citation::custom();
     let (collapsed, counts) =
         builder.lines.collapse(&builder.threshold_comparison(&citation, option, threshold, met)?)?;
@@ -256,7 +262,7 @@ impl Race<'_> {
         }
     }
 
-    fn majority_standing(&self, candidate: usize, threshold: Bar) -> Option<Standing> {
+    fn majority_standing(&self, candidate: usize, threshold: Threshold) -> Option<Standing> {
         let is_guaranteed = |option, met| is_guaranteed(self.builder, option, threshold, met, self.outstanding);
         if self.has_clinched(candidate, 1) && is_guaranteed(candidate, true)? {
             return Some(Standing::Certain);

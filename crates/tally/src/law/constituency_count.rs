@@ -8,7 +8,7 @@ use crate::election::{BallotOption, Constituency, Contest, ContestKind, Role};
 use crate::outcome::Step;
 use crate::rules::ListSettings;
 use crate::rules::ranked::Path;
-use crate::share::Bar;
+use crate::share::Threshold;
 use crate::text::Id;
 
 /// One constituency of a contest, with its sums. Options are identified by their index on the ballot paper.
@@ -78,14 +78,14 @@ impl<'a> ConstituencyCount<'a> {
     }
 
     /// Returns the threshold that is set for this list alone, if any. Only custom rules have such thresholds.
-    pub(super) fn threshold_override(&self, list: usize) -> Option<Bar> {
+    pub(super) fn threshold_override(&self, list: usize) -> Option<Threshold> {
         let ContestKind::Custom(_) = self.contest.kind else { return None };
         self.settings.threshold_override(&self.constituency.options[list])
     }
 
     /// Returns the threshold that applies to a list: its override if it has one, and `common` otherwise. Returns `None`
     /// if the list is exempt.
-    pub(super) fn effective_threshold(&self, list: usize, common: Option<Bar>) -> Option<Bar> {
+    pub(super) fn effective_threshold(&self, list: usize, common: Option<Threshold>) -> Option<Threshold> {
         self.threshold_override(list).map_or(common, |own| Some(own).filter(|own| !own.exempts()))
     }
 

@@ -16,7 +16,7 @@ use crate::count::Account;
 use crate::election::Role;
 use crate::outcome::{Determination, Outcome, Step};
 use crate::rules::{Base, Rule};
-use crate::share::Bar;
+use crate::share::Threshold;
 use crate::text::Id;
 
 /// Decides a first round or a single-round contest.
@@ -27,7 +27,7 @@ pub(super) fn decide_first_round(
     tally: &ConstituencyCount,
     rule: &Rule,
     nation: Option<&NationalTotals>,
-    quorum: Option<Bar>,
+    quorum: Option<Threshold>,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
     let determination = decide_with_quorum(tally, None, quorum, || apply_rule(tally, rule, nation, replay))?;
@@ -45,7 +45,7 @@ pub(super) fn decide_first_round(
 fn decide_with_quorum(
     tally: &ConstituencyCount,
     first: Option<&ConstituencyCount>,
-    quorum: Option<Bar>,
+    quorum: Option<Threshold>,
     decide: impl FnOnce() -> Result<Determination, Error>,
 ) -> Result<Determination, Error> {
     let Some(quorum) = quorum else { return decide() };
@@ -149,7 +149,7 @@ fn decide_with_national_threshold(
 
 fn decide_question(
     tally: &ConstituencyCount,
-    (quorum, threshold, base): (Option<Bar>, Bar, Base),
+    (quorum, threshold, base): (Option<Threshold>, Threshold, Base),
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
     let citation = Citation::custom();
@@ -172,7 +172,7 @@ fn decide_question(
 pub(super) fn decide_second_round(
     tally: &ConstituencyCount,
     previous: Option<&PreviousRound>,
-    quorum: Option<Bar>,
+    quorum: Option<Threshold>,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
     let rule = SecondRoundRule {

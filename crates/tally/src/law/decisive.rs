@@ -10,7 +10,7 @@ use crate::comparisons::{Change, Decisive};
 use crate::count::Account;
 use crate::election::ContestKind;
 use crate::outcome::{Comparison, Determination, Outcome, Step, Value};
-use crate::share::Bar;
+use crate::share::Threshold;
 use crate::text::Id;
 
 /// The comparisons that determine an outcome, with the ballot counts they apply to.
@@ -151,13 +151,13 @@ impl<'a> ComparisonBuilder<'a> {
         &self,
         citation: &'a Citation,
         option: usize,
-        threshold: Bar,
+        threshold: Threshold,
         met: bool,
     ) -> Option<SparseComparison<'a>> {
         let (numerator, denominator) =
             (i128::from(threshold.ratio().numerator()), i128::from(threshold.ratio().denominator()));
         let id = self.tally.id(option);
-        let strict = matches!(threshold, Bar::MoreThan(_));
+        let strict = matches!(threshold, Threshold::MoreThan(_));
         if met {
             self.weighted(Change::BelowBar { option: id }, citation, &[(option, denominator)], -numerator, !strict)
         } else {
@@ -193,9 +193,9 @@ impl<'a> ComparisonBuilder<'a> {
             let (numerator, denominator) =
                 (i128::from(threshold.ratio().numerator()), i128::from(threshold.ratio().denominator()));
             let (sign, strict) = if met {
-                (1, matches!(threshold, Bar::MoreThan(_)))
+                (1, matches!(threshold, Threshold::MoreThan(_)))
             } else {
-                (-1, matches!(threshold, Bar::NotLessThan(_)))
+                (-1, matches!(threshold, Threshold::NotLessThan(_)))
             };
             let mut comparison = self.weighted(Change::Quorum, &step.citation, &[], sign * denominator, !strict)?;
             if is_senate && !met {

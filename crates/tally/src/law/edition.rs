@@ -16,7 +16,7 @@ use super::citation::{Act, Citation};
 use crate::election::{Contest, ContestKind};
 use crate::message::ToMessage;
 use crate::rules::{Base, ListSettings, Rule};
-use crate::share::{Bar, Ratio};
+use crate::share::{Ratio, Threshold};
 use crate::text::Id;
 
 /// The law in force from a given day until the next edition.
@@ -168,7 +168,7 @@ pub enum Known {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MaslikhatLists {
     /// The threshold that a list must meet to be admitted.
-    pub bar: Provision<Bar>,
+    pub bar: Provision<Threshold>,
     /// The rule that applies if only one list meets the threshold.
     pub single: Provision<SingleList>,
 }
@@ -179,7 +179,7 @@ struct Values {
     president_term_years: Provision<u64>,
     president_majority: Provision<()>,
     list_seats: Provision<u64>,
-    list_bar: Provision<Bar>,
+    list_bar: Provision<Threshold>,
     single_list: Provision<SingleList>,
     constituency_seats: Provision<u64>,
     constituency_rule: Provision<ConstituencyRule>,
@@ -196,7 +196,7 @@ struct Values {
     maslikhat_lists: Option<MaslikhatLists>,
     maslikhat_repeat_voting: Provision<bool>,
     referendum_rule: Provision<Known>,
-    referendum_regions: Option<Provision<Bar>>,
+    referendum_regions: Option<Provision<Threshold>>,
 }
 
 /// An error in a parameter data file.
@@ -282,14 +282,14 @@ impl Edition {
         Self::on(day).is_some_and(|edition| !edition.has_senate())
     }
 
-    /// Returns this edition with a quorum for the election's custom rules, in the format of [`Bar::written`].
+    /// Returns this edition with a quorum for the election's custom rules, in the format of [`Threshold::written`].
     ///
     /// The quorum becomes a parameter, so it is stored in the record and applied whenever the election is decided
     /// again.
     #[doc(hidden)]
     pub fn with_quorum(&self, quorum: Option<&str>) -> Cow<'_, Self> {
         let mut edition = Cow::Borrowed(self);
-        if let Some(quorum) = quorum.and_then(Bar::parse_parameter) {
+        if let Some(quorum) = quorum.and_then(Threshold::parse_parameter) {
             edition.to_mut().set_custom_parameter(Self::OWN_QUORUM, quorum.written());
         }
         edition
@@ -350,8 +350,8 @@ impl Edition {
     }
 
     /// Returns the share of voters who must cast a ballot under a custom rule, if any.
-    pub(super) fn custom_quorum(&self) -> Option<Bar> {
-        Bar::parse_parameter(&self.parameters.iter().rfind(|parameter| parameter.key == Self::OWN_QUORUM)?.value)
+    pub(super) fn custom_quorum(&self) -> Option<Threshold> {
+        Threshold::parse_parameter(&self.parameters.iter().rfind(|parameter| parameter.key == Self::OWN_QUORUM)?.value)
     }
 
     /// Returns the first day on which the edition is in force.
@@ -380,7 +380,7 @@ impl Edition {
     }
 
     /// Returns the threshold that a party list must meet to be admitted.
-    pub fn list_bar(&self) -> &Provision<Bar> {
+    pub fn list_bar(&self) -> &Provision<Threshold> {
         &self.values.list_bar
     }
 
@@ -471,7 +471,7 @@ impl Edition {
 
     /// Returns the share of the regions in which a constitutional amendment needs a majority, or `None` if there is no
     /// such requirement.
-    pub fn referendum_regions(&self) -> Option<&Provision<Bar>> {
+    pub fn referendum_regions(&self) -> Option<&Provision<Threshold>> {
         self.values.referendum_regions.as_ref()
     }
 }
@@ -627,8 +627,10 @@ impl Reader<'_> {
         self.parse_with(key, |value| value.parse().ok())
     }
 
-    fn percent(&self, key: &'static str) -> Result<Provision<Bar>, DataError> {
-        self.parse_with(key, |value| Some(Bar::NotLessThan(Ratio::from_percent(value.parse::<Decimal>().ok()?).ok()?)))
+    fn percent(&self, key: &'static str) -> Result<Provision<Threshold>, DataError> {
+        self.parse_with(key, |value| {
+            Some(Threshold::NotLessThan(Ratio::from_percent(value.parse::<Decimal>().ok()?).ok()?))
+        })
     }
 
     fn word<T: Copy>(&self, key: &'static str, words: &[(&str, T)]) -> Result<Provision<T>, DataError> {
@@ -659,10 +661,10 @@ impl Reader<'_> {
         }))
     }
 
-    fn regions(&self) -> Result<Option<Provision<Bar>>, DataError> {
+    fn regions(&self) -> Result<Option<Provision<Threshold>>, DataError> {
         let Provision { value, at, source } = self.parse_with("referendum-regions", |value| match value {
             "none" => Some(None),
-            ratio => Some(Some(Bar::NotLessThan(ratio.parse().ok()?))),
+            ratio => Some(Some(Threshold::NotLessThan(ratio.parse().ok()?))),
         })?;
         Ok(value.map(|value| Provision { value, at, source }))
     }
@@ -690,8 +692,8 @@ mod tests {
         assert_eq!(on("2004-04-14").base().value, Base::Valid);
         assert_eq!(on("2004-09-19").list_seats().value, 10);
         assert_eq!(on("2021-01-10").list_seats().value, 98);
-        assert_eq!(on("2021-01-10").list_bar().value, Bar::NotLessThan(Ratio::new(7, 100).unwrap()));
-        assert_eq!(on("2023-03-19").list_bar().value, Bar::NotLessThan(Ratio::new(1, 20).unwrap()));
+        assert_eq!(on("2021-01-10").list_bar().value, Threshold::NotLessThan(Ratio::new(7, 100).unwrap()));
+        assert_eq!(on("2023-03-19").list_bar().value, Threshold::NotLessThan(Ratio::new(1, 20).unwrap()));
         assert_eq!(Edition::on("1995-08-30".parse().unwrap()), None);
     }
 

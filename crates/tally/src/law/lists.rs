@@ -12,14 +12,14 @@ use crate::rules::party_list::{
     Divisors, LargestRemainders, RemainderTie, SeatTie, against_bar, highest_averages, largest_remainders,
 };
 use crate::rules::plurality::plurality;
-use crate::share::{Bar, Ratio};
+use crate::share::{Ratio, Threshold};
 
 /// The rule for distributing seats among party lists.
 pub(super) struct ListRule {
     /// The seats to distribute.
     pub(super) seats: Provision<u64>,
     /// The threshold for admission, or `None` to admit every list.
-    pub(super) threshold: Option<Provision<Bar>>,
+    pub(super) threshold: Option<Provision<Threshold>>,
     /// The allocation method.
     pub(super) method: Method,
     /// The rule that applies if only one list meets the threshold.

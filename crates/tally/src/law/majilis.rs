@@ -9,7 +9,7 @@ use super::rounds::{Fallback, FirstRoundRule, PreviousRound, SecondRoundRule, de
 use super::{Citation, Edition, Error};
 use crate::outcome::Determination;
 use crate::rules::Method;
-use crate::share::Bar;
+use crate::share::Threshold;
 
 /// Art. 97-1: seats are allocated by quota, integer parts and largest remainders. Ties go to the list registered
 /// earlier.
@@ -52,7 +52,7 @@ pub(super) fn decide_first_round(
     // Art. 96 repeats the election if two candidates were on the ballot, but Art. 51(5) of the Constitution requires a
     // second round and prevails.
     let rule = FirstRoundRule {
-        threshold: Bar::MAJORITY,
+        threshold: Threshold::MAJORITY,
         citation: edition.constituency_rule().at.clone(),
         fallback: if has_law_text { Fallback::RunoffWithConflict(REPEAT_ELECTION) } else { Fallback::Runoff },
         postponement: has_law_text.then_some(POSTPONEMENT),

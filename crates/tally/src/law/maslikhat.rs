@@ -21,7 +21,7 @@ use crate::outcome::{Determination, Step};
 use crate::rules::majority::{Majority, majority};
 use crate::rules::plurality::plurality;
 use crate::rules::{Base, Method};
-use crate::share::Bar;
+use crate::share::Threshold;
 
 /// Art. 111-1: seats are allocated by quota, integer parts and largest remainders. Ties go to the list registered
 /// earlier.
@@ -165,13 +165,13 @@ fn decide_with_unknown_rule(
     let mut trace = Trace::default();
     let contenders = tally.contenders();
     let majority_rule = FirstRoundRule {
-        threshold: Bar::MAJORITY,
+        threshold: Threshold::MAJORITY,
         citation: rule.clone(),
         fallback: Fallback::Runoff,
         postponement: None,
     };
     if let Ok(resolved) = resolve_base(tally, Base::Ballots, rule)?
-        && let Majority::Elected { .. } = majority(tally.votes(), &contenders, resolved.base, Bar::MAJORITY)
+        && let Majority::Elected { .. } = majority(tally.votes(), &contenders, resolved.base, Threshold::MAJORITY)
     {
         trace.add_step(resolved.step);
         let outcome = first_round(tally, resolved.base, &majority_rule, &mut trace, replay)?;

@@ -5,7 +5,7 @@ use super::replay::Replay;
 use super::rounds::{Fallback, FirstRoundRule, PreviousRound, SecondRoundRule, decide_majority_round, second_round};
 use super::{Citation, Edition, Error};
 use crate::outcome::Determination;
-use crate::share::Bar;
+use crate::share::Threshold;
 
 /// Art. 63: repeat voting requires more than two candidates on the ballot. The candidate with the next most votes
 /// replaces one who drops out.
@@ -26,7 +26,7 @@ pub(super) fn decide_first_round(
     // Art. 63 provides no second round for two tied candidates, and Art. 64 does not mention them. The Constitution
     // requires one and prevails.
     let rule = FirstRoundRule {
-        threshold: Bar::MAJORITY,
+        threshold: Threshold::MAJORITY,
         citation: edition.president_majority().at.clone(),
         fallback: if has_law_text { Fallback::RunoffWithConflict(REPEAT_VOTING) } else { Fallback::Runoff },
         postponement: has_law_text.then_some(POSTPONEMENT),

@@ -10,7 +10,7 @@ use crate::election::{AnnouncedRegions, Region, Role};
 use crate::outcome::{Determination, Outcome, Step, Value};
 use crate::rules::Base;
 use crate::rules::quorum::quorum;
-use crate::share::Bar;
+use crate::share::Threshold;
 use crate::text::{Id, Language};
 
 /// Art. 91(1): a referendum is valid if more than half of the eligible citizens took part. A question is adopted if
@@ -44,10 +44,10 @@ pub(super) fn decide(
             Ok(entitled) => entitled,
             Err(unresolved) => return Ok(unresolved),
         };
-        if !check_quorum(took_part, entitled, Bar::MAJORITY, &QUORUM_AND_MAJORITY, trace) {
+        if !check_quorum(took_part, entitled, Threshold::MAJORITY, &QUORUM_AND_MAJORITY, trace) {
             return Ok(Outcome::NotValid);
         }
-        if !check_adoption(tally, took_part, Bar::MAJORITY, &QUORUM_AND_MAJORITY, trace) {
+        if !check_adoption(tally, took_part, Threshold::MAJORITY, &QUORUM_AND_MAJORITY, trace) {
             return Ok(Outcome::NotAdopted);
         }
         match edition.referendum_regions() {
@@ -63,7 +63,7 @@ pub(super) fn decide(
 pub(super) fn check_quorum(
     took_part: u64,
     entitled: u64,
-    threshold: Bar,
+    threshold: Threshold,
     citation: &Citation,
     trace: &mut Trace,
 ) -> bool {
@@ -78,7 +78,7 @@ pub(super) fn check_quorum(
 pub(super) fn check_adoption(
     tally: &ConstituencyCount,
     base: u64,
-    threshold: Bar,
+    threshold: Threshold,
     citation: &Citation,
     trace: &mut Trace,
 ) -> bool {
@@ -94,7 +94,7 @@ pub(super) fn check_adoption(
 fn decide_by_regions(
     tally: &ConstituencyCount,
     regions: &Regions,
-    threshold: Bar,
+    threshold: Threshold,
     trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Outcome, Error> {
@@ -124,7 +124,7 @@ fn decide_by_regions(
 
 /// Returns `true` if a majority was announced in enough regions. Raises a flag, because the count does not confirm the
 /// announcement.
-fn check_announced_regions(announced: &AnnouncedRegions, threshold: Bar, trace: &mut Trace) -> bool {
+fn check_announced_regions(announced: &AnnouncedRegions, threshold: Threshold, trace: &mut Trace) -> bool {
     let AnnouncedRegions { with_majority, of, source } = announced;
     let key = if threshold.is_met(*with_majority, *of) { "regions-announced" } else { "regions-announced-missed" };
     let source = Value::Text(source.get(Language::English).to_owned());
@@ -135,13 +135,13 @@ fn check_announced_regions(announced: &AnnouncedRegions, threshold: Bar, trace: 
 }
 
 /// Returns `true` if the question has a majority in enough regions, and records the steps.
-fn check_counted_regions(counts: &[RegionVote], threshold: Bar, trace: &mut Trace) -> bool {
+fn check_counted_regions(counts: &[RegionVote], threshold: Threshold, trace: &mut Trace) -> bool {
     let (mut with_majority, mut total) = (0_u64, 0_u64);
     for &RegionVote { region, yes, base } in counts {
-        let met = Bar::MAJORITY.is_met(yes, base);
+        let met = Threshold::MAJORITY.is_met(yes, base);
         let key = if met { "region-majority" } else { "region-no-majority" };
         let step = Step::new(RESULT, key).with("region", Value::Text(region.to_string()));
-        trace.add_step(step.with("yes", yes).with("base", base).comparing(yes, base, Bar::MAJORITY));
+        trace.add_step(step.with("yes", yes).with("base", base).comparing(yes, base, Threshold::MAJORITY));
         with_majority += u64::from(met);
         total += 1;
     }

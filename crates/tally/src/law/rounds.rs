@@ -12,7 +12,7 @@ use crate::outcome::{Determination, Outcome, Question, QuestionKind, Step};
 use crate::rules::Base;
 use crate::rules::majority::{Majority, Pair, majority, runoff_pair};
 use crate::rules::plurality::{Tie, plurality};
-use crate::share::Bar;
+use crate::share::Threshold;
 use crate::text::Id;
 
 /// Art. 81(2), until April 2004: a sole candidate in repeat voting needs more than half of the votes. The text that was
@@ -22,7 +22,7 @@ const SOLE_CANDIDATE: Citation = Citation::elections("81(2)");
 /// The rule for a first round.
 pub(super) struct FirstRoundRule {
     /// The share of the votes needed to win.
-    pub(super) threshold: Bar,
+    pub(super) threshold: Threshold,
     /// The provision that sets the threshold.
     pub(super) citation: Citation,
     /// The procedure if nobody is elected.
@@ -330,7 +330,7 @@ fn decide_sole_candidate(
     };
     trace.add_flag(Step::new(SOLE_CANDIDATE, "alone-in-second-round"));
     let rule = FirstRoundRule {
-        threshold: Bar::MAJORITY,
+        threshold: Threshold::MAJORITY,
         citation: citation.clone(),
         fallback: Fallback::Runoff,
         postponement: None,

@@ -12,7 +12,7 @@ use super::certainty::Standing;
 use super::constituency_count::ConstituencyCount;
 use crate::rules::Method;
 use crate::rules::party_list::{Divisors, largest_remainders};
-use crate::share::Bar;
+use crate::share::Threshold;
 
 /// An inclusive range of seats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -55,7 +55,7 @@ impl AdmittedSet {
 /// The rule for allocating seats to lists.
 pub(super) struct SeatRule {
     pub(super) seats: u64,
-    pub(super) threshold: Option<Bar>,
+    pub(super) threshold: Option<Threshold>,
     pub(super) method: Method,
     /// Whether the order of registration breaks ties between equal remainders.
     pub(super) by_registration: bool,

@@ -20,7 +20,7 @@ use crate::count::Account;
 use crate::outcome::{Determination, Outcome, Step};
 use crate::rules::Base;
 use crate::rules::quorum::quorum;
-use crate::share::Bar;
+use crate::share::Threshold;
 
 /// Art. 77: a sitting is quorate if more than half of the electors are present, and the vote is valid if more than half
 /// of those present took part.
@@ -52,7 +52,7 @@ pub(super) fn decide_first_round(
         (LaidDownIn::Elections, _) => Fallback::RunoffUnlessTwo(REPEAT_ELECTION),
     };
     let postponement = edition.knows_law_on_elections().then_some(POSTPONEMENT);
-    let rule = FirstRoundRule { threshold: Bar::MAJORITY, citation: majority.at.clone(), fallback, postponement };
+    let rule = FirstRoundRule { threshold: Threshold::MAJORITY, citation: majority.at.clone(), fallback, postponement };
     let base_provision = base_citation(edition, majority.at.clone());
     decide_with_base(tally, edition.base().value, &base_provision, replay, |base, trace, replay| {
         match check_quorum(tally, None, base, edition, trace, replay)? {
@@ -168,10 +168,10 @@ fn check_present_quorum(
     // If more than half of all electors took part, then more than half were present and more than half of those took
     // part.
     let min_turnout = turnout.without_invalid;
-    let overall = quorum(min_turnout, electors, Bar::MAJORITY);
+    let overall = quorum(min_turnout, electors, Threshold::MAJORITY);
     if overall.met {
         let step = Step::new(SITTING, "quorum-reached").with("took_part", min_turnout).with("entitled", electors);
-        trace.add_step(step.comparing(min_turnout, electors, Bar::MAJORITY));
+        trace.add_step(step.comparing(min_turnout, electors, Threshold::MAJORITY));
         trace.add_flag(Step::new(SITTING, "sitting-not-checked"));
         return Ok(None);
     }
@@ -187,10 +187,10 @@ fn check_sitting(
     trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Option<Outcome>, Error> {
-    let attendance = quorum(present, electors, Bar::MAJORITY);
+    let attendance = quorum(present, electors, Threshold::MAJORITY);
     let key = if attendance.met { "attendance-reached" } else { "attendance-missed" };
     let step = Step::new(SITTING, key).with("present", present).with("entitled", electors);
-    trace.add_step(step.comparing(present, electors, Bar::MAJORITY));
+    trace.add_step(step.comparing(present, electors, Threshold::MAJORITY));
     if !attendance.met {
         return Ok(Some(Outcome::NotValid));
     }
@@ -236,12 +236,12 @@ impl QuorumRequirement {
         trace: &mut Trace,
         replay: &mut Replay,
     ) -> Answer<Turnout> {
-        let met = |part| quorum(part, self.total, Bar::MAJORITY).met;
+        let met = |part| quorum(part, self.total, Threshold::MAJORITY).met;
         let step = |key, part: u64| {
             Step::new(self.citation.clone(), key)
                 .with("took_part", part)
                 .with(self.keys.total_name, self.total)
-                .comparing(part, self.total, Bar::MAJORITY)
+                .comparing(part, self.total, Threshold::MAJORITY)
         };
         let without = turnout.without_invalid;
         if met(without) && turnout.with_invalid.is_none_or(met) {
@@ -281,7 +281,7 @@ impl QuorumRequirement {
 fn flag_conflict(turnout: &Turnout, present: Option<u64>, electors: u64, outcome: &Outcome, trace: &mut Trace) {
     let (Outcome::NotValid, Some(present)) = (outcome, present) else { return };
     let voted = turnout.with_invalid.unwrap_or(turnout.without_invalid);
-    if quorum(present, electors, Bar::MAJORITY).met && quorum(voted, present, Bar::MAJORITY).met {
+    if quorum(present, electors, Threshold::MAJORITY).met && quorum(voted, present, Threshold::MAJORITY).met {
         let step = Step::new(SITTING, "quorums-conflict").with("took_part", voted);
         trace.add_flag(step.with("present", present).with("entitled", electors));
     }

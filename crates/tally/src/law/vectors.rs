@@ -15,7 +15,7 @@ use crate::count::{Account, ContestSums, Count};
 use crate::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
 use crate::outcome::{Determination, Outcome};
 use crate::rules::{Base, Method, Rule};
-use crate::share::{Bar, Ratio};
+use crate::share::{Ratio, Threshold};
 use crate::text::{Id, Text};
 
 fn vectors() -> Value {
@@ -98,10 +98,10 @@ impl Case {
     }
 }
 
-fn parse_threshold(rule: &Value) -> Option<Bar> {
+fn parse_threshold(rule: &Value) -> Option<Threshold> {
     let [numerator, denominator] = numbers(rule.get("bar")?)[..] else { panic!("expected a threshold of two numbers") };
     let ratio = Ratio::new(numerator, denominator).unwrap();
-    Some(if rule["more"] == true { Bar::MoreThan(ratio) } else { Bar::NotLessThan(ratio) })
+    Some(if rule["more"] == true { Threshold::MoreThan(ratio) } else { Threshold::NotLessThan(ratio) })
 }
 
 /// Decides a test vector with this crate's rules.
@@ -133,7 +133,7 @@ fn decide_vector(rule: &Value, tally: &ConstituencyCount) -> Determination {
         )
         .unwrap(),
         "question" => {
-            let quorum = rule["entitled"].as_u64().map(|_| Bar::MAJORITY);
+            let quorum = rule["entitled"].as_u64().map(|_| Threshold::MAJORITY);
             custom::decide_first_round(
                 tally,
                 &Rule::Question { quorum, bar: parse_threshold(rule).unwrap(), base: base_kind },

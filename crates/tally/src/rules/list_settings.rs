@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::election::{BallotOption, Role};
-use crate::share::Bar;
+use crate::share::Threshold;
 use crate::text::Language;
 
 /// Where the threshold of party lists is measured.
@@ -51,7 +51,7 @@ impl ThresholdIn {
 pub struct ListSettings {
     others: BTreeSet<String>,
     threshold_in: ThresholdIn,
-    thresholds: BTreeMap<String, Bar>,
+    thresholds: BTreeMap<String, Threshold>,
 }
 
 impl ListSettings {
@@ -73,7 +73,7 @@ impl ListSettings {
     }
 
     /// Sets the threshold of one list. A threshold of "at least 0 %" exempts the list.
-    pub fn list_threshold(mut self, name: impl Into<String>, threshold: Bar) -> Self {
+    pub fn list_threshold(mut self, name: impl Into<String>, threshold: Threshold) -> Self {
         self.thresholds.insert(name.into(), threshold);
         self
     }
@@ -89,7 +89,7 @@ impl ListSettings {
     }
 
     /// Returns each list that has an individual threshold, with that threshold.
-    pub fn list_thresholds(&self) -> impl Iterator<Item = (&str, Bar)> {
+    pub fn list_thresholds(&self) -> impl Iterator<Item = (&str, Threshold)> {
         self.thresholds.iter().map(|(name, threshold)| (name.as_str(), *threshold))
     }
 
@@ -97,12 +97,12 @@ impl ListSettings {
         matches!(option.role, Role::Contender | Role::WriteIn) && self.other_names().any(|name| option.is_called(name))
     }
 
-    pub(crate) fn threshold_override(&self, option: &BallotOption) -> Option<Bar> {
+    pub(crate) fn threshold_override(&self, option: &BallotOption) -> Option<Threshold> {
         self.list_thresholds().find(|(name, _)| option.is_called(name)).map(|(_, threshold)| threshold)
     }
 }
 
-impl Bar {
+impl Threshold {
     /// Returns `true` for "at least 0 %".
     #[doc(hidden)]
     pub fn exempts(self) -> bool {

@@ -2,7 +2,7 @@
 
 use crate::outcome::Comparison;
 use crate::rules::plurality::{Tie, plurality};
-use crate::share::Bar;
+use crate::share::Threshold;
 
 /// The result of applying the majority rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,13 +53,13 @@ pub enum Pair {
 ///
 /// ```
 /// use saylau_tally::rules::majority::{Majority, Pair, majority, runoff_pair};
-/// use saylau_tally::share::Bar;
+/// use saylau_tally::share::Threshold;
 ///
 /// // Exactly one half is not more than one half.
-/// assert!(matches!(majority(&[50, 30, 20], &[0, 1, 2], 100, Bar::MAJORITY), Majority::Missed { leader: 0, .. }));
+/// assert!(matches!(majority(&[50, 30, 20], &[0, 1, 2], 100, Threshold::MAJORITY), Majority::Missed { leader: 0, .. }));
 /// assert_eq!(runoff_pair(&[50, 30, 20], &[0, 1, 2]), Pair::Found([0, 1]));
 /// ```
-pub fn majority(votes: &[u64], contenders: &[usize], base: u64, threshold: Bar) -> Majority {
+pub fn majority(votes: &[u64], contenders: &[usize], base: u64, threshold: Threshold) -> Majority {
     let first = plurality(votes, contenders, 1);
     let leader = first.elected.first().or_else(|| first.tie.as_ref()?.among.first()).copied();
     let Some((leader, part)) = leader.and_then(|leader| Some((leader, *votes.get(leader)?))) else {
@@ -90,12 +90,12 @@ mod tests {
 
     #[test]
     fn one_vote_more_than_half_elects() {
-        assert!(matches!(majority(&[51, 49], &[0, 1], 100, Bar::MAJORITY), Majority::Elected { winner: 0, .. }));
+        assert!(matches!(majority(&[51, 49], &[0, 1], 100, Threshold::MAJORITY), Majority::Elected { winner: 0, .. }));
     }
 
     #[test]
     fn inclusive_half_threshold_allows_tie() {
-        let threshold = Bar::NotLessThan(Ratio::HALF);
+        let threshold = Threshold::NotLessThan(Ratio::HALF);
         let Majority::Tied { tie, comparison } = majority(&[50, 50], &[0, 1], 100, threshold) else { panic!("tied") };
         assert_eq!(tie, Tie { among: vec![0, 1], votes: 50, choose: 1 });
         assert!(comparison.met);
@@ -115,8 +115,8 @@ mod tests {
 
     #[test]
     fn no_winner_without_contenders_or_votes() {
-        assert_eq!(majority(&[10], &[], 10, Bar::MAJORITY), Majority::NoContender);
-        assert!(matches!(majority(&[0, 0], &[0, 1], 0, Bar::MAJORITY), Majority::Missed { .. }));
+        assert_eq!(majority(&[10], &[], 10, Threshold::MAJORITY), Majority::NoContender);
+        assert!(matches!(majority(&[0, 0], &[0, 1], 0, Threshold::MAJORITY), Majority::Missed { .. }));
         assert_eq!(runoff_pair(&[10, 90], &[0]), Pair::TooFew(vec![0]));
     }
 }

@@ -15,7 +15,7 @@ pub mod supermajority;
 use serde::{Deserialize, Serialize};
 
 pub use self::list_settings::{ListSettings, ThresholdIn};
-use crate::share::Bar;
+use crate::share::Threshold;
 
 /// A fully specified voting rule, for contests in any country.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,7 +27,7 @@ pub enum Rule {
     /// which the candidate with more votes wins.
     Majority {
         /// The threshold for winning the first round.
-        bar: Bar,
+        bar: Threshold,
         /// The base of the percentages.
         base: Base,
         /// Whether a second round follows if no candidate meets the threshold.
@@ -44,7 +44,7 @@ pub enum Rule {
         seats: u64,
         /// The threshold for admission, or `None` to admit every list.
         #[serde(default, skip_serializing_if = "Option::is_none")]
-        bar: Option<Bar>,
+        bar: Option<Threshold>,
         /// The base that the threshold is measured against.
         base: Base,
         /// The allocation method.
@@ -55,9 +55,9 @@ pub enum Rule {
     Question {
         /// The required turnout as a share of eligible voters, or `None` for no quorum.
         #[serde(default, skip_serializing_if = "Option::is_none")]
-        quorum: Option<Bar>,
+        quorum: Option<Threshold>,
         /// The threshold for adoption, as a share of `base`.
-        bar: Bar,
+        bar: Threshold,
         /// The base of the percentages.
         base: Base,
     },

@@ -1,7 +1,7 @@
 //! Decisions that need a share of a body's total membership, rather than of the members present.
 
 use crate::outcome::Comparison;
-use crate::share::Bar;
+use crate::share::Threshold;
 
 /// The comparison of the votes for a motion with its threshold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,14 +23,14 @@ impl Supermajority {
 ///
 /// ```
 /// use saylau_tally::rules::supermajority::supermajority;
-/// use saylau_tally::share::{Bar, Ratio};
+/// use saylau_tally::share::{Threshold, Ratio};
 ///
-/// let three_quarters = Bar::NotLessThan(Ratio::new(3, 4)?);
+/// let three_quarters = Threshold::NotLessThan(Ratio::new(3, 4)?);
 /// let vote = supermajority(56, 77, three_quarters);
 /// assert!(!vote.comparison.met);
 /// assert_eq!((vote.needed, vote.missing()), (Some(58), Some(2)));
 /// # Ok::<(), saylau_tally::share::RatioError>(())
 /// ```
-pub fn supermajority(votes_for: u64, total: u64, threshold: Bar) -> Supermajority {
+pub fn supermajority(votes_for: u64, total: u64, threshold: Threshold) -> Supermajority {
     Supermajority { comparison: Comparison::make(votes_for, total, threshold), needed: threshold.least(total) }
 }

@@ -8,7 +8,7 @@ pub use largest_remainders::{LargestRemainders, Remainder, RemainderTie, largest
 
 use crate::message::ToMessage;
 use crate::outcome::Comparison;
-use crate::share::Bar;
+use crate::share::Threshold;
 
 /// An error that prevents seats from being distributed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
@@ -36,14 +36,14 @@ pub struct SeatTie {
 ///
 /// ```
 /// use saylau_tally::rules::party_list::against_bar;
-/// use saylau_tally::share::{Bar, Ratio};
+/// use saylau_tally::share::{Threshold, Ratio};
 ///
-/// let seven_percent = Bar::NotLessThan(Ratio::new(7, 100)?);
+/// let seven_percent = Threshold::NotLessThan(Ratio::new(7, 100)?);
 /// let admitted: Vec<bool> = against_bar(&[93, 7], &[0, 1], 100, seven_percent).iter().map(|(_, c)| c.met).collect();
 /// assert_eq!(admitted, [true, true], "a list exactly at the threshold is admitted");
 /// # Ok::<(), saylau_tally::share::RatioError>(())
 /// ```
-pub fn against_bar(votes: &[u64], lists: &[usize], base: u64, threshold: Bar) -> Vec<(usize, Comparison)> {
+pub fn against_bar(votes: &[u64], lists: &[usize], base: u64, threshold: Threshold) -> Vec<(usize, Comparison)> {
     lists.iter().filter_map(|&list| Some((list, Comparison::make(*votes.get(list)?, base, threshold)))).collect()
 }
 
