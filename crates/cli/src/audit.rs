@@ -51,24 +51,24 @@ enum Command {
     /// Show how many stations and ballots are needed to confirm the outcome
     Plan {
         #[command(flatten)]
-        what: AuditArgs,
+        args: AuditArgs,
     },
     /// Draw the stations to recount, and write a table for their figures
     Draw {
         #[command(flatten)]
-        what: AuditArgs,
+        args: AuditArgs,
         #[command(flatten)]
-        drawn: DrawArgs,
+        draw_args: DrawArgs,
     },
     /// Assess the recount. Exits with 0 if it confirms the outcome, and 1 if more stations must be recounted
     Assess {
         #[command(flatten)]
-        what: AuditArgs,
+        args: AuditArgs,
         /// The table of recounted figures
         #[arg(value_name = "COUNTS.csv")]
         counts: PathBuf,
         #[command(flatten)]
-        drawn: DrawArgs,
+        draw_args: DrawArgs,
     },
 }
 
@@ -150,9 +150,9 @@ impl AuditArgs {
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     match &arguments.command {
-        Command::Plan { what: args } => plan(args),
-        Command::Draw { what: args, drawn: draw_args } => draw(args, draw_args),
-        Command::Assess { what: args, counts, drawn: draw_args } => assess(args, counts, draw_args),
+        Command::Plan { args } => plan(args),
+        Command::Draw { args, draw_args } => draw(args, draw_args),
+        Command::Assess { args, counts, draw_args } => assess(args, counts, draw_args),
     }
 }
 

@@ -51,9 +51,9 @@ pub(crate) struct Arguments {
     #[arg(long)]
     json: bool,
     #[command(flatten)]
-    drafting: ElectionArgs,
+    election_args: ElectionArgs,
     #[command(flatten)]
-    made_up: SampleArgs,
+    sample_args: SampleArgs,
 }
 
 #[derive(Debug, clap::Args)]
@@ -112,18 +112,18 @@ impl SampleArgs {
     }
 
     /// Fills in defaults for the generated file: a Majilis election in 2004, unless a kind, rule or date is given.
-    fn with_defaults(&self, mut drafting: ElectionArgs) -> ElectionArgs {
-        if !drafting.by.has_kind_or_rule() {
-            drafting.by.kind =
+    fn with_defaults(&self, mut election_args: ElectionArgs) -> ElectionArgs {
+        if !election_args.rule_args.has_kind_or_rule() {
+            election_args.rule_args.kind =
                 if self.constituencies.is_some() { DraftKind::MajilisConstituency } else { DraftKind::MajilisList };
         }
-        drafting.date = drafting.date.or(Some(date(2004, 9, 19)));
-        drafting
+        election_args.date = election_args.date.or(Some(date(2004, 9, 19)));
+        election_args
     }
 }
 
 pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, Failure> {
-    let Arguments { files, made_up: sample_args, drafting, rounds, .. } = arguments;
+    let Arguments { files, sample_args, election_args, rounds, .. } = arguments;
     if let Some(path) = &sample_args.write {
         OutputKind::GeneratedBallots.check_overwrite(path)?;
         sample_args.write(path).map_err(|error| cannot(&say!("write"), path, &error))?;
@@ -138,9 +138,9 @@ pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, F
         sample_args.write(&file)?;
         let stages =
             sample_args.constituencies.is_none().then(|| Stages::new(sample, &file, threads, sample_args.reference));
-        (Job::new(vec![file], sample_args.with_defaults(drafting.clone()), threads), stages)
+        (Job::new(vec![file], sample_args.with_defaults(election_args.clone()), threads), stages)
     } else {
-        (Job::new(files.clone(), drafting.clone(), threads), None)
+        (Job::new(files.clone(), election_args.clone(), threads), None)
     };
     // Round 0 only warms the page cache. The scanner is timed first, because the process retains the memory that the
     // full job allocates.
@@ -152,7 +152,7 @@ pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, F
         print_status(&if round == 0 { "Warming up".to_owned() } else { format!("Round {round} of {rounds}") })?;
         match job.run(round > 0) {
             // Too few generated ballots cannot be decided, but the scanner's timings are still valid.
-            Err(_) if stages.is_some() && !drafting.election(&[]).is_said() => break,
+            Err(_) if stages.is_some() && !election_args.election(&[]).is_said() => break,
             result => result?,
         }
     }

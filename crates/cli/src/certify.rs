@@ -76,7 +76,7 @@ pub(crate) struct Arguments {
     #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
     #[command(flatten)]
-    drafting: ElectionArgs,
+    election_args: ElectionArgs,
     #[command(flatten)]
     commission: CommissionArgs,
 }
@@ -115,7 +115,7 @@ fn print_paragraph(lines: &[String], format: MessageFormat) -> io::Result<()> {
 
 pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
     let lang = arguments.lang.into();
-    let counted = arguments.drafting.with_progress(&arguments.files, |election| {
+    let counted = arguments.election_args.with_progress(&arguments.files, |election| {
         let election = election.scanner(arguments.scanner.into());
         let election =
             election.option("provisional", arguments.provisional).option("merge-small", arguments.merge_small);
@@ -133,7 +133,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     let (folder, is_drafted) = (counted.folder(&out)?, counted.drafted().is_some());
     let result = counted.into_result()?;
     if is_drafted && !quiet() {
-        let files = arguments.drafting.ballots.with_second_round(&arguments.files);
+        let files = arguments.election_args.ballots.with_second_round(&arguments.files);
         reading.insert(0, reading::input_summary(&files, result.reading(), result.documents().record(), lang));
     }
     print_paragraph(&reading, format)?;
@@ -201,7 +201,7 @@ fn render_summary(
     let mut out = out.components().as_path().as_os_str().to_owned();
     out.push(if has_keys { "-runoff" } else { "" });
     let law = arguments
-        .drafting
+        .election_args
         .law
         .iter()
         .flat_map(|law| ["--law", law])

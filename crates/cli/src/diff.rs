@@ -50,9 +50,9 @@ pub(crate) struct Arguments {
     #[arg(long, value_name = "CONTEST")]
     against: Option<Id>,
     #[command(flatten)]
-    told: ColumnArgs,
+    column_args: ColumnArgs,
     #[command(flatten)]
-    opening: InputArgs,
+    input_args: InputArgs,
     /// Choose one of the readings listed in a question, by number
     #[arg(long, value_name = "N")]
     reading: Option<usize>,
@@ -74,10 +74,11 @@ pub(crate) struct Arguments {
 }
 
 pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, Failure> {
-    let files = election_from_files(&arguments.second, &arguments.told, &arguments.opening, None, arguments.reading)
-        .with("only", &arguments.only)
-        .with("skip", &arguments.skip)
-        .with("same", &arguments.same);
+    let files =
+        election_from_files(&arguments.second, &arguments.column_args, &arguments.input_args, None, arguments.reading)
+            .with("only", &arguments.only)
+            .with("skip", &arguments.skip)
+            .with("same", &arguments.same);
     match &arguments.second[..] {
         [second] if second.is_dir() || (!second.exists() && second.extension().is_none()) => {
             if second.is_dir() && (files.is_said() || arguments.against.is_some()) {

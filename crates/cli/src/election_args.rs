@@ -20,7 +20,7 @@ use crate::ranked::RankedArgs;
 #[derive(Clone, Debug, clap::Args)]
 pub(crate) struct ElectionArgs {
     #[command(flatten)]
-    pub(crate) by: RuleArgs,
+    pub(crate) rule_args: RuleArgs,
     /// The voting date, such as 2004-09-19
     // A question may suggest appending another date or kind to the same command, so the last value wins.
     #[arg(long, value_parser = parse_date, overrides_with = "date")]
@@ -35,7 +35,7 @@ pub(crate) struct ElectionArgs {
     #[arg(long)]
     pub(crate) title: Option<String>,
     #[command(flatten)]
-    pub(crate) told: ColumnArgs,
+    pub(crate) column_args: ColumnArgs,
     /// Count only the rows with this value in a column, such as status=cast; may be repeated
     #[arg(long, value_name = "COLUMN=VALUE", value_parser = parse_filter, allow_hyphen_values = true)]
     only: Vec<String>,
@@ -47,7 +47,7 @@ pub(crate) struct ElectionArgs {
     #[arg(long)]
     strict: bool,
     #[command(flatten)]
-    pub(crate) opening: InputArgs,
+    pub(crate) input_args: InputArgs,
     /// A description of the files: a publisher's name, a file of `[[source]]` tables as in election.toml, or `none`
     #[arg(long, value_name = "NAME", conflicts_with_all = ["contest", "columns", "encoding", "member", "sheet", "reading", "only", "skip", "strict", "BallotArgs"])]
     pub(crate) profile: Option<String>,
@@ -189,25 +189,27 @@ pub(crate) fn election_from_files(
 impl ElectionArgs {
     /// Builds the library's [`Election`] from `files` and these options.
     pub(crate) fn election(&self, files: &[PathBuf]) -> Election {
-        let RuleArgs { kind, rule, seats, bar, threshold_in, list_threshold, others, quorum, base, method } = &self.by;
-        let election = election_from_files(files, &self.told, &self.opening, self.profile.as_deref(), self.reading)
-            .option("kind", kind.name())
-            .with("rule", rule.map(DraftRule::name))
-            .with("seats", seats)
-            .with("threshold", bar)
-            .with("base", base)
-            .with("method", method)
-            .with("threshold-in", threshold_in)
-            .with("list-threshold", list_threshold)
-            .with("others", others)
-            .with("quorum", quorum)
-            .with("law", &self.law)
-            .with("date", self.date)
-            .with("id", &self.id)
-            .with("title", &self.title)
-            .with("only", &self.only)
-            .with("skip", &self.skip)
-            .option("strict", self.strict);
+        let RuleArgs { kind, rule, seats, bar, threshold_in, list_threshold, others, quorum, base, method } =
+            &self.rule_args;
+        let election =
+            election_from_files(files, &self.column_args, &self.input_args, self.profile.as_deref(), self.reading)
+                .option("kind", kind.name())
+                .with("rule", rule.map(DraftRule::name))
+                .with("seats", seats)
+                .with("threshold", bar)
+                .with("base", base)
+                .with("method", method)
+                .with("threshold-in", threshold_in)
+                .with("list-threshold", list_threshold)
+                .with("others", others)
+                .with("quorum", quorum)
+                .with("law", &self.law)
+                .with("date", self.date)
+                .with("id", &self.id)
+                .with("title", &self.title)
+                .with("only", &self.only)
+                .with("skip", &self.skip)
+                .option("strict", self.strict);
         self.decisions.add_to(self.ranked.add_to(self.ballots.add_to(election)))
     }
 

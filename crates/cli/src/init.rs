@@ -52,7 +52,7 @@ pub(crate) struct Arguments {
     #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
     #[command(flatten)]
-    drafting: ElectionArgs,
+    election_args: ElectionArgs,
     #[command(flatten)]
     commission: CommissionArgs,
 }
@@ -69,15 +69,15 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if toml.symlink_metadata().is_ok() {
         return Err(exists(&toml));
     }
-    if let Some(date) = arguments.drafting.date.filter(|_| arguments.files.is_empty()) {
+    if let Some(date) = arguments.election_args.date.filter(|_| arguments.files.is_empty()) {
         return init_without_files(
             arguments,
             out,
             date,
-            &arguments.commission.add_to(arguments.drafting.election(&[])),
+            &arguments.commission.add_to(arguments.election_args.election(&[])),
         );
     }
-    let mut planned = arguments.drafting.with_progress(&arguments.files, |election| {
+    let mut planned = arguments.election_args.with_progress(&arguments.files, |election| {
         arguments.commission.add_to(election).plan(Purpose::Draft, Digests::Unseen)
     })?;
     guards::has_every_day(&planned.plan)?;
@@ -134,19 +134,19 @@ impl NewElection {
 
 /// Creates the folder for an election that has no figures yet.
 fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &Election) -> Result<Exit, Failure> {
-    if !arguments.drafting.ballots.expect.is_empty() {
+    if !arguments.election_args.ballots.expect.is_empty() {
         return Err(say!("--expect checks a count; give it to `saylau certify` once the protocols are in").into());
     }
-    let by = &arguments.drafting.by;
-    if by.threshold_in.is_some() || !by.list_threshold.is_empty() || !by.others.is_empty() {
+    let rule_args = &arguments.election_args.rule_args;
+    if rule_args.threshold_in.is_some() || !rule_args.list_threshold.is_empty() || !rule_args.others.is_empty() {
         return Err(say!("--others, --threshold-in and --list-threshold need the votes; give them to `saylau certify` once the protocols are in").into());
     }
     let commission = &(election.law_toml()? + &election.commission_toml()?);
     guards::ranked_options_fit(election.choices())?;
-    if arguments.drafting.by.rule.is_some_and(DraftRule::is_ranked) {
+    if arguments.election_args.rule_args.rule.is_some_and(DraftRule::is_ranked) {
         return Err(say!("a ranked count requires individual ballots; specify the ballot files").into());
     }
-    if arguments.drafting.by.kind == DraftKind::Majilis {
+    if arguments.election_args.rule_args.kind == DraftKind::Majilis {
         return Err(say!(
             "--kind majilis requires ballot files; without files, use --kind majilis-list or majilis-constituency"
         )
@@ -157,12 +157,13 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &
         NewOption { constituency: constituency.trim().to_owned(), name: name.trim().to_owned() }
     };
     let title = arguments
-        .drafting
+        .election_args
         .title
         .clone()
         .unwrap_or_else(|| election.choices().called().get(arguments.lang.into()).to_owned());
     let options = arguments.ballot.iter().map(option).collect();
-    let contests = vec![NewContest { kind: arguments.drafting.by.kind, title: title.clone(), options, seats: None }];
+    let contests =
+        vec![NewContest { kind: arguments.election_args.rule_args.kind, title: title.clone(), options, seats: None }];
     let beginning = Beginning { title, date, contests, stations: Vec::new(), commission: Vec::new() };
     let part = arguments.commission.part.as_deref().unwrap_or_default().trim().to_owned();
     let mut files = beginning.files_signed_by(&Signatories { part, ..Signatories::default() });
@@ -173,7 +174,12 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &
     let tables = tables.collect::<Vec<_>>().join(", ");
     let fill_in = Phrases::of(arguments.lang.into()).say("init-fill-in", &[("files", &tables)]);
     if let Some((_, toml)) = files.iter_mut().find(|(name, _)| name == "election.toml") {
-        if let Some(rule) = arguments.drafting.by.rule.filter(|_| arguments.drafting.by.kind == DraftKind::Custom) {
+        if let Some(rule) = arguments
+            .election_args
+            .rule_args
+            .rule
+            .filter(|_| arguments.election_args.rule_args.kind == DraftKind::Custom)
+        {
             *toml = toml.replacen("rule = { rule = \"count\" }", &rule_toml(arguments, rule), 1);
         }
         toml.push_str(commission);
@@ -190,27 +196,30 @@ fn rule_toml(arguments: &Arguments, rule: DraftRule) -> String {
     let mut fields = vec![format!("rule = {}", json!(rule.name()))];
     let has_seats = matches!(rule, DraftRule::Plurality | DraftRule::PartyList);
     if has_seats {
-        fields.push(format!("seats = {}", arguments.drafting.by.seats.unwrap_or(1)));
+        fields.push(format!("seats = {}", arguments.election_args.rule_args.seats.unwrap_or(1)));
     }
     if rule != DraftRule::Plurality {
         let half = Some(">50").filter(|_| rule != DraftRule::PartyList);
-        fields.extend(arguments.drafting.by.bar.as_deref().or(half).map(|bar| match bar.trim().strip_prefix('>') {
-            Some(bar) => format!("bar = {{ more_than = {} }}", json!(bar.trim())),
-            None => format!("bar = {{ not_less_than = {} }}", json!(bar.trim())),
+        fields.extend(arguments.election_args.rule_args.bar.as_deref().or(half).map(|bar| {
+            match bar.trim().strip_prefix('>') {
+                Some(bar) => format!("bar = {{ more_than = {} }}", json!(bar.trim())),
+                None => format!("bar = {{ not_less_than = {} }}", json!(bar.trim())),
+            }
         }));
-        fields.push(format!("base = {}", json!(arguments.drafting.by.base.as_deref().unwrap_or("valid"))));
+        fields.push(format!("base = {}", json!(arguments.election_args.rule_args.base.as_deref().unwrap_or("valid"))));
     }
     match rule {
         DraftRule::PartyList => {
             fields.push(format!(
                 "method = {}",
-                json!(arguments.drafting.by.method.as_deref().unwrap_or("largest-remainders"))
+                json!(arguments.election_args.rule_args.method.as_deref().unwrap_or("largest-remainders"))
             ));
         }
         DraftRule::Majority => fields.push("runoff = true".to_owned()),
         _ => {}
     }
-    let check = if has_seats && arguments.drafting.by.seats.is_none() { "  # CHECK: how many seats" } else { "" };
+    let check =
+        if has_seats && arguments.election_args.rule_args.seats.is_none() { "  # CHECK: how many seats" } else { "" };
     format!("rule = {{ {} }}{check}", fields.join(", "))
 }
 

@@ -41,9 +41,9 @@ pub(crate) struct Arguments {
     #[arg(long, value_name = "BYTES", default_value_t = BYTES, value_parser = clap::value_parser!(u64).range(1..))]
     bytes: u64,
     #[command(flatten)]
-    told: ColumnArgs,
+    column_args: ColumnArgs,
     #[command(flatten)]
-    opening: InputArgs,
+    input_args: InputArgs,
     /// A description of the files: a publisher's name, a file of `[[source]]` tables as in election.toml, or `none`
     #[arg(long, value_name = "NAME", conflicts_with_all = ["contest", "columns", "encoding", "member", "sheet", "reading"])]
     profile: Option<String>,
@@ -122,7 +122,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
 
 /// Inspects the input files, showing a progress bar.
 fn inspect_files(
-    Arguments { files, bytes, told: columns, opening: input, profile, reading, .. }: &Arguments,
+    Arguments { files, bytes, column_args: columns, input_args: input, profile, reading, .. }: &Arguments,
 ) -> Result<View, Failure> {
     let total_bytes = files.iter().filter_map(|file| file.metadata().ok()).map(|metadata| metadata.len()).sum();
     let progress = Progress::new(total_bytes);

@@ -29,15 +29,16 @@ pub(crate) struct OutcomeArgs {
     #[arg(long)]
     pub steps: bool,
     #[command(flatten)]
-    pub drafting: ElectionArgs,
+    pub election_args: ElectionArgs,
 }
 
 impl OutcomeArgs {
     /// Returns `true` if any option requires deciding who is elected.
     pub(crate) fn wants_outcome(&self) -> bool {
-        let ElectionArgs { by: RuleArgs { kind, rule, seats, bar, base, method, .. }, date, law, title, .. } =
-            &self.drafting;
-        let has_rule_options = bar.is_some() || base.is_some() || method.is_some() || self.drafting.decisions.has_any();
+        let ElectionArgs { rule_args: RuleArgs { kind, rule, seats, bar, base, method, .. }, date, law, title, .. } =
+            &self.election_args;
+        let has_rule_options =
+            bar.is_some() || base.is_some() || method.is_some() || self.election_args.decisions.has_any();
         let has_page_options = date.is_some() || law.is_some() || title.is_some() || self.page.is_some() || self.steps;
         *kind != DraftKind::Custom || rule.is_some() || seats.is_some() || has_rule_options || has_page_options
     }
@@ -48,19 +49,19 @@ impl OutcomeArgs {
         {
             return Err(say!("--page writes a web page, such as result.html; a browser can print it as PDF").into());
         }
-        let ElectionArgs { by, law, date, .. } = &self.drafting;
-        if law.is_some() && !by.has_kind_or_rule() {
+        let ElectionArgs { rule_args, law, date, .. } = &self.election_args;
+        if law.is_some() && !rule_args.has_kind_or_rule() {
             return Err(say!("--law requires the kind of election, such as --kind president, majilis or senate").into());
         }
-        if by.kind != DraftKind::Custom && law.is_none() && date.is_none() {
+        if rule_args.kind != DraftKind::Custom && law.is_none() && date.is_none() {
             return Err(
                 say!("add the day of voting, such as --date 2024-06-09, or name the law, such as --law 1998").into()
             );
         }
         // The date is only needed to select the law, unless it appears in the output.
-        let needs_date = !by.has_kind_or_rule() || prints_date || self.page.is_some();
+        let needs_date = !rule_args.has_kind_or_rule() || prints_date || self.page.is_some();
         if self.wants_outcome() && needs_date {
-            guards::has_rule_and_day(self.drafting.election(&[]).choices())
+            guards::has_rule_and_day(self.election_args.election(&[]).choices())
         } else {
             Ok(())
         }

@@ -41,7 +41,7 @@ pub(crate) struct Arguments {
     /// The result folder, or the audit folder next to it
     result: PathBuf,
     #[command(flatten)]
-    with: SignatureArgs,
+    signature: SignatureArgs,
     /// Sign only if record.json or audit.json has this SHA-256 digest
     #[arg(long, value_name = "HEX")]
     digest: Option<String>,
@@ -68,7 +68,7 @@ struct SignatureArgs {
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
-    let with = match (&arguments.with.key, &arguments.with.add) {
+    let with = match (&arguments.signature.key, &arguments.signature.add) {
         (Some(key), None) => SignWith::Key(key),
         (None, Some(file)) => SignWith::File(file),
         _ => return Err(say!("give either --key or --add").into()),

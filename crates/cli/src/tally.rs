@@ -61,7 +61,7 @@ pub(crate) struct Arguments {
     #[arg(long, conflicts_with = "format")]
     json: bool,
     #[command(flatten)]
-    wanted: OutcomeArgs,
+    outcome: OutcomeArgs,
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
@@ -73,11 +73,12 @@ enum Format {
 }
 
 pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
-    let Arguments { files, wanted: outcome, lang, .. } = arguments;
+    let Arguments { files, outcome, lang, .. } = arguments;
     outcome.validate(matches!(arguments.format, Format::Rctab))?;
     let (words, output_format) =
         (Words::of((*lang).into()), if arguments.json { Format::Json } else { arguments.format });
-    if matches!(output_format, Format::Rctab) && !outcome.drafting.by.rule.is_some_and(DraftRule::is_ranked) {
+    if matches!(output_format, Format::Rctab) && !outcome.election_args.rule_args.rule.is_some_and(DraftRule::is_ranked)
+    {
         return Err(say!("--format rctab needs --rule instant-runoff or --rule stv").into());
     }
     let purpose = if outcome.wants_outcome() { Purpose::Outcome } else { Purpose::Sums };
@@ -86,7 +87,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     } else {
         Digests::Unseen
     };
-    let mut plan = outcome.drafting.with_progress(files, |election| election.plan(purpose, digests))?.plan;
+    let mut plan = outcome.election_args.with_progress(files, |election| election.plan(purpose, digests))?.plan;
     if outcome.page.is_some() {
         has_every_day(&plan)?;
     }
@@ -98,7 +99,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     };
     let loaded = plan.sums()?;
     ask_about_numbers(&loaded)?;
-    let all_files = outcome.drafting.ballots.with_second_round(files);
+    let all_files = outcome.election_args.ballots.with_second_round(files);
     let decide = |loaded| {
         is_complete(&plan.draft)?;
         outcome.decide(&all_files, loaded)

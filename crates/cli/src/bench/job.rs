@@ -39,7 +39,7 @@ struct InputSize {
 
 pub(super) struct Job {
     files: Vec<PathBuf>,
-    drafting: ElectionArgs,
+    election_args: ElectionArgs,
     threads: usize,
     /// The input size and output kind, or `None` until a round has completed.
     completed: Option<(InputSize, JobOutput)>,
@@ -53,9 +53,9 @@ pub(super) struct Job {
 }
 
 impl Job {
-    pub(super) fn new(files: Vec<PathBuf>, drafting: ElectionArgs, threads: usize) -> Self {
+    pub(super) fn new(files: Vec<PathBuf>, election_args: ElectionArgs, threads: usize) -> Self {
         let [import, report, write, read] = Default::default();
-        Self { files, drafting, threads, completed: None, import, stages: None, report, write, read }
+        Self { files, election_args, threads, completed: None, import, stages: None, report, write, read }
     }
 
     pub(super) fn run(&mut self, record: bool) -> Result<(), Failure> {
@@ -66,13 +66,13 @@ impl Job {
         // The scratch folder holds the copies that are read below. It is created next to the input, on the disk that
         // `certify` would write to.
         let scratch = Staging::of(&self.files[0]).or_else(|_| super::temp_folder())?;
-        let (files, size, kind) = if is_election || self.drafting.by.has_kind_or_rule() {
+        let (files, size, kind) = if is_election || self.election_args.rule_args.has_kind_or_rule() {
             let mut stages = self.stages.take().unwrap_or_default();
             let output = self.certify(&scratch.join("result"), record)?;
             // A fresh copy is not in the page cache, so read it once before timing the baselines.
             output.0.iter().try_for_each(|file| read_and_add(file, self.threads).map(drop))?;
             if !is_election {
-                let election = self.drafting.election(&self.files).option("provisional", true);
+                let election = self.election_args.election(&self.files).option("provisional", true);
                 stages.without_digest.time(record, || election.plan(Purpose::Result, Digests::Unseen))?;
                 stages.with_digest.time(record, || election.count())?;
                 stages.run_baselines(&output.0, &scratch.join("copies"), record)?;
@@ -93,7 +93,7 @@ impl Job {
     fn tally(&mut self, record: bool) -> Result<(Vec<PathBuf>, InputSize, JobOutput), Failure> {
         let plan = self
             .import
-            .measure(record, || self.drafting.election(&self.files).plan(Purpose::Sums, Digests::Unseen))?
+            .measure(record, || self.election_args.election(&self.files).plan(Purpose::Sums, Digests::Unseen))?
             .plan;
         let size = InputSize::new(&plan.count?, plan.is_closed.is_some());
         Ok((plan.draft.files.into_iter().map(|(path, _)| path).collect(), size, JobOutput::Sums))
@@ -101,7 +101,7 @@ impl Job {
 
     fn certify(&mut self, out: &Path, record: bool) -> Result<(Vec<PathBuf>, InputSize, JobOutput), Failure> {
         let (counted, folder) = self.import.measure(record, || {
-            let election = self.drafting.election(&self.files).option("provisional", true);
+            let election = self.election_args.election(&self.files).option("provisional", true);
             let counted = election.count_to_write(Some(out))?;
             let folder = counted.keep_undecided(out)?;
             Ok::<_, Failure>((counted, folder))
