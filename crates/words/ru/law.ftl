@@ -42,10 +42,10 @@ law-more = `--edition` показывает числа на другой ден�
 law-error-nobody = никого
 law-error-place = `{ $contest }`, округ `{ $constituency }`
 law-error-kind-unknown = у программы нет правила для `{ $kind }` в редакции закона { $edition } ({ $at }: { $missing }); проверьте дату и вид голосования или примените последнюю редакцию, где оно есть: --law { $other }, либо редакцию 1998 года: --law 1998
-law-error-reading-by-lot = голосование `{ $contest }`, округ `{ $constituency }`: что говорит закон, жребием не решают; запишите решение с `by = "ruling"`
+law-error-reading-by-lot = голосование `{ $contest }`, округ `{ $constituency }`: толкование закона нельзя определить жребием; запишите решение с `by = "ruling"`
 law-error-round-unknown = голосование `{ $contest }`: в его правиле нет второго тура
 law-error-first-round-missing = голосование `{ $contest }` следует за `{ $follows }`, а это не первый тур того же вида
-law-error-second-round-not-called = голосование `{ $contest }`, округ `{ $constituency }`: первый тур не назначает здесь второго
+law-error-second-round-not-called = голосование `{ $contest }`, округ `{ $constituency }`: по итогам первого тура второй не проводится
 law-error-pair-differs = в бюллетене второго тура { $found }, а по итогам первого в него выходят { $expected }{ $place }; проверьте, что это бюллетени второго тура и что имена в обоих турах написаны одинаково
 law-error-pair-lacks = в бюллетене второго тура { $found }, а по итогам первого в него выходят { $expected }{ $place }; выбывших до второго тура укажите через { $option } или в election.toml, в разделе второго тура, строкой `{ $line }`
 law-error-no-pair = во втором туре участвуют два кандидата, а в его бюллетене { $found }{ $place }; проверьте, что это бюллетени второго тура и что каждое имя везде написано одинаково

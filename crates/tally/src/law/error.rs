@@ -28,7 +28,7 @@ pub enum Error {
     },
     /// A question of legal interpretation was decided by lot.
     #[error(
-        "contest `{contest}`, constituency `{constituency}`: what the law says cannot be drawn by lot; record a ruling with `by = \"ruling\"`"
+        "contest `{contest}`, constituency `{constituency}`: the interpretation of the law cannot be decided by lot; record a ruling with `by = \"ruling\"`"
     )]
     ReadingByLot {
         /// The contest.
