@@ -11,14 +11,18 @@ use serde_json::Value;
 use crate::error::Error;
 
 /// The largest permitted integer. Parsers that use 64-bit floats represent all integers up to this one exactly.
-pub const LARGEST: u64 = (1 << 53) - 1;
+pub const MAX_SAFE_INTEGER: u64 = (1 << 53) - 1;
+
+#[doc(hidden)]
+#[deprecated(since = "0.6.0", note = "renamed to `MAX_SAFE_INTEGER`")]
+pub const LARGEST: u64 = MAX_SAFE_INTEGER;
 
 /// Serialises `value` as canonical JSON, without a trailing newline.
 ///
 /// # Errors
 ///
-/// Returns [`Error::NumberTooLarge`] if a number is not an integer from 0 to [`LARGEST`], and [`Error::Document`],
-/// naming `file`, if serialisation fails.
+/// Returns [`Error::NumberTooLarge`] if a number is not an integer from 0 to [`MAX_SAFE_INTEGER`], and
+/// [`Error::Document`], naming `file`, if serialisation fails.
 pub fn to_bytes(value: &impl Serialize, file: &'static str) -> Result<Vec<u8>, Error> {
     let value = serde_json::to_value(value).map_err(|error| Error::Document { file, reason: error.to_string() })?;
     let mut bytes = Vec::new();
@@ -50,7 +54,7 @@ fn write_value(value: &Value, path: &Path, bytes: &mut Vec<u8>) -> Result<(), Er
         Value::Bool(true) => bytes.extend_from_slice(b"true"),
         Value::Bool(false) => bytes.extend_from_slice(b"false"),
         Value::Number(number) => match number.as_u64() {
-            Some(integer) if integer <= LARGEST => put_number(integer, bytes),
+            Some(integer) if integer <= MAX_SAFE_INTEGER => put_number(integer, bytes),
             _ => {
                 return Err(Error::NumberTooLarge {
                     at: Message::same(path.render()),

@@ -16,7 +16,7 @@ use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::text::Id;
 
-use crate::canonical::{LARGEST, put_number, put_string};
+use crate::canonical::{MAX_SAFE_INTEGER, put_number, put_string};
 use crate::error::Error;
 use crate::secrecy::MergedRow;
 
@@ -64,7 +64,7 @@ pub(crate) struct Node {
 pub(crate) enum SumError {
     /// The counts have different numbers of options.
     OptionCountMismatch,
-    /// The sum exceeds [`LARGEST`].
+    /// The sum exceeds [`MAX_SAFE_INTEGER`].
     TooLarge,
 }
 
@@ -84,7 +84,7 @@ impl Node {
     }
 }
 
-/// Adds `other` to `sum`, failing if any number would exceed [`LARGEST`].
+/// Adds `other` to `sum`, failing if any number would exceed [`MAX_SAFE_INTEGER`].
 fn checked_add(sum: &mut Count, other: &Count) -> Result<(), SumError> {
     if sum.votes.len() != other.votes.len() {
         return Err(SumError::OptionCountMismatch);
@@ -93,10 +93,10 @@ fn checked_add(sum: &mut Count, other: &Count) -> Result<(), SumError> {
     if is_in_range(sum) { Ok(()) } else { Err(SumError::TooLarge) }
 }
 
-/// Returns `true` if no number in `count` exceeds [`LARGEST`].
+/// Returns `true` if no number in `count` exceeds [`MAX_SAFE_INTEGER`].
 pub(crate) fn is_in_range(count: &Count) -> bool {
     let figures = count.accounts.values().flat_map(|figure| [figure.sum, figure.stations]);
-    count.votes.iter().copied().chain(figures).chain([count.stations]).all(|number| number <= LARGEST)
+    count.votes.iter().copied().chain(figures).chain([count.stations]).all(|number| number <= MAX_SAFE_INTEGER)
 }
 
 /// The row of one station, or of several merged stations.
@@ -440,7 +440,7 @@ impl<'a> ContestTree<'a> {
             }
             SumError::TooLarge => Error::NumberTooLarge {
                 at: say!("a sum of contest `{}`", self.contest.id),
-                number: say!("more than {LARGEST}"),
+                number: say!("more than {MAX_SAFE_INTEGER}"),
             },
         }
     }
@@ -574,7 +574,7 @@ mod tests {
 
     #[test]
     fn rejects_oversized_or_mismatched_sums() {
-        let largest = node_with_votes(LARGEST);
+        let largest = node_with_votes(MAX_SAFE_INTEGER);
         assert_eq!(Node::parent(&largest, &node_with_votes(1)), Err(SumError::TooLarge));
         assert!(Node::parent(&largest, &node_with_votes(0)).is_ok());
         assert_eq!(Node::parent(&node_with_votes(u64::MAX), &node_with_votes(1)), Err(SumError::TooLarge));

@@ -15,7 +15,7 @@ use saylau_tally::text::Id;
 
 use crate::{findings_csv, html};
 use saylau_record::bundle::{Bundle, Form, OUTPUTS};
-use saylau_record::canonical::LARGEST;
+use saylau_record::canonical::MAX_SAFE_INTEGER;
 use saylau_record::certification::Certification;
 use saylau_record::corrections::Corrections;
 use saylau_record::disclosure::{self, Disclosed};
@@ -379,7 +379,7 @@ fn validate_sums(contest: &Contest, sums: &ContestSums) -> Result<(), Error> {
         let options = contest.constituency(id).map_or(&[][..], |constituency| &constituency.options);
         let votes = options.iter().zip(&sum.votes).map(|(option, votes)| (say!("votes for `{}`", option.id), *votes));
         let accounts = sum.accounts.iter().map(|(account, figure)| (say!("`{}`", account.name()), figure.sum));
-        if let Some((figure, number)) = votes.chain(accounts).find(|(_, number)| *number > LARGEST) {
+        if let Some((figure, number)) = votes.chain(accounts).find(|(_, number)| *number > MAX_SAFE_INTEGER) {
             let at = say!("the sum of {figure} in contest `{}`, constituency `{id}`,", contest.id);
             return Err(Error::NumberTooLarge { at, number: number.to_message() });
         }

@@ -69,10 +69,15 @@ mod tests {
     use crate::rules::Rule;
 
     fn codes(votes: &[u64], accounts: &[(Account, u64)], min_ballots: u64) -> Vec<String> {
-        multi_vote_codes(votes, accounts, 1, min_ballots)
+        finding_codes_with_votes_each(votes, accounts, 1, min_ballots)
     }
 
-    fn multi_vote_codes(votes: &[u64], accounts: &[(Account, u64)], votes_each: u64, min_ballots: u64) -> Vec<String> {
+    fn finding_codes_with_votes_each(
+        votes: &[u64],
+        accounts: &[(Account, u64)],
+        votes_each: u64,
+        min_ballots: u64,
+    ) -> Vec<String> {
         let ids: Vec<Id> = (0..votes.len()).map(|number| Id::new(number.to_string()).unwrap()).collect();
         let count = Count::of_station(votes.to_vec(), accounts.iter().copied());
         let findings = told(&count, &ids.iter().collect::<Vec<_>>(), votes_each, min_ballots).unwrap();
@@ -99,11 +104,11 @@ mod tests {
 
     #[test]
     fn counts_ballots_rather_than_votes() {
-        assert_eq!(multi_vote_codes(&[1, 1, 1], &[(Account::Valid, 1)], 3, 3), ["few-ballots"]);
-        assert_eq!(multi_vote_codes(&[1, 1, 1], &[(Account::Valid, 3)], 3, 3), [""; 0]);
+        assert_eq!(finding_codes_with_votes_each(&[1, 1, 1], &[(Account::Valid, 1)], 3, 3), ["few-ballots"]);
+        assert_eq!(finding_codes_with_votes_each(&[1, 1, 1], &[(Account::Valid, 3)], 3, 3), [""; 0]);
         // Four votes need at least two ballots, and seven votes need at least three.
-        assert_eq!(multi_vote_codes(&[2, 1, 1], &[], 3, 3), ["few-ballots"]);
-        assert_eq!(multi_vote_codes(&[3, 3, 1], &[], 3, 3), [""; 0]);
+        assert_eq!(finding_codes_with_votes_each(&[2, 1, 1], &[], 3, 3), ["few-ballots"]);
+        assert_eq!(finding_codes_with_votes_each(&[3, 3, 1], &[], 3, 3), [""; 0]);
     }
 
     #[test]

@@ -84,7 +84,7 @@ pub(crate) fn ballots_cast(contest: &Contest, count: &Count) -> Option<u64> {
         .or_else(|| valid_ballots(contest, count)?.checked_add(count.account(Account::Invalid)?))
 }
 
-/// Returns the number of valid ballots. It cannot be derived from the votes if voters have several each.
+/// Returns the number of valid ballots. If it is not reported, it can be derived only if each voter has one vote.
 pub(crate) fn valid_ballots(contest: &Contest, count: &Count) -> Option<u64> {
     count.account(Account::Valid).or_else(|| {
         let votes = count.votes_cast().ok().filter(|_| contest.votes_each == 1)?;

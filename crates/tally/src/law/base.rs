@@ -14,8 +14,8 @@ use crate::text::Id;
 
 /// Returns the provision that defines the edition's base.
 ///
-/// If the base is all ballots, this is `turnout_citation`, the provision that refers to those who took part. From 2004
-/// it is Art. 43(5), which subtracts the invalid ballots.
+/// This is `turnout_citation` if the base includes all ballots, or Art. 43(5) if it excludes invalid ballots, as it
+/// does in editions since 2004.
 pub(super) fn base_citation(edition: &Edition, turnout_citation: Citation) -> Citation {
     match edition.base().value {
         Base::Ballots => turnout_citation,

@@ -15,8 +15,8 @@ use crate::rules::plurality::{Tie, plurality};
 use crate::share::Threshold;
 use crate::text::Id;
 
-/// Art. 81(2), until April 2004: a sole candidate in repeat voting needs more than half of the votes. The text that was
-/// consulted concerns the Senate.
+/// Art. 81(2), until April 2004: a sole candidate in repeat voting needs more than half of the votes. This was verified
+/// only against the wording for Senate elections.
 const SOLE_CANDIDATE: Citation = Citation::elections("81(2)");
 
 /// The rule for a first round.
