@@ -482,7 +482,7 @@ fn whoever_names_the_wrong_thing_is_told_the_right_one() {
     told("verify out/report.html", "`saylau verify out` checks the whole");
     fs::create_dir(scratch.path().join("town")).unwrap();
     fs::write(scratch.path().join("town/election.toml"), "").unwrap();
-    told("verify town", "`saylau certify town --out town-result` writes one");
+    told("verify town", "run `saylau certify town --out town-result` to write one");
     told("tally council.csv --rule plurality --seats 1 --date 9/6/2024", "expected a date as year-month-day");
     told("init council.csv --out council.csv", "council.csv is a file, but --out requires a folder");
     told("init council.csv --out village --rule plurality --seats three", "expected a whole number, such as 3");

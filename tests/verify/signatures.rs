@@ -469,7 +469,7 @@ fn only_a_result_that_verifies_and_names_a_commission_is_signed() {
     assert_eq!(saylau([Path::new("certify"), &election, Path::new("--out"), &plain]).code, Some(0));
     let run = sign(&plain, "--key", &key("aigul"));
     assert_eq!(run.code, Some(2));
-    assert!(run.stderr.contains("does not define a commission"), "{}", run.stderr);
+    assert!(run.stderr.contains("names no commission"), "{}", run.stderr);
     let run = required(&plain);
     assert_eq!(run.code, Some(1), "nobody can have signed it");
     assert!(run.stdout.contains("commission: expected the commission that you named, found nothing"), "{}", run.stdout);

@@ -56,7 +56,8 @@ pub enum Pair {
 /// use saylau_tally::share::Threshold;
 ///
 /// // Exactly one half is not more than one half.
-/// assert!(matches!(majority(&[50, 30, 20], &[0, 1, 2], 100, Threshold::MAJORITY), Majority::Missed { leader: 0, .. }));
+/// let first_round = majority(&[50, 30, 20], &[0, 1, 2], 100, Threshold::MAJORITY);
+/// assert!(matches!(first_round, Majority::Missed { leader: 0, .. }));
 /// assert_eq!(runoff_pair(&[50, 30, 20], &[0, 1, 2]), Pair::Found([0, 1]));
 /// ```
 pub fn majority(votes: &[u64], contenders: &[usize], base: u64, threshold: Threshold) -> Majority {
