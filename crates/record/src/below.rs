@@ -155,6 +155,9 @@ fn rejection(code: Code, path: &str) -> Finding {
 }
 
 /// Creates a blocking finding that reports `difference` in the result at `path`.
+///
+/// The finding stores the English text of `difference`. Rewording such a text makes `verify --inputs` fail for
+/// provisional results that already contain it.
 #[doc(hidden)]
 pub fn differs(code: Code, path: &str, difference: &Difference) -> Box<Finding> {
     Box::new(rejection(code, path).with("difference", Value::Text(difference.to_string())))
