@@ -392,7 +392,7 @@ pub enum DelimiterFormat {
     Tab,
     /// `|`
     #[serde(rename = "|")]
-    Threshold,
+    Bar,
 }
 
 impl DelimiterFormat {
@@ -402,7 +402,7 @@ impl DelimiterFormat {
             Self::Comma => b',',
             Self::Semicolon => b';',
             Self::Tab => b'\t',
-            Self::Threshold => b'|',
+            Self::Bar => b'|',
         }
     }
 }

@@ -20,7 +20,7 @@ const ROUNDS_PER_TABLE: usize = 5;
 pub(crate) struct Ranked {
     /// A sentence on who was elected in which round and who led on first preferences.
     pub(crate) summary: String,
-    pub(crate) bars: Vec<Threshold>,
+    pub(crate) bars: Vec<Bar>,
     /// The position of the quota, in thousandths of the chart width.
     pub(crate) line: u64,
     /// The chart legend.
@@ -32,7 +32,7 @@ pub(crate) struct Ranked {
 }
 
 /// A candidate with their first preferences.
-pub(crate) struct Threshold {
+pub(crate) struct Bar {
     pub(crate) id: Id,
     pub(crate) name: String,
     /// The round in which the candidate was elected or eliminated, and their votes in that round.
@@ -102,7 +102,7 @@ impl Ranked {
             let values = Values::default().number("round", at as u64 + 1, words).number("votes", whole, words);
             let values = values.text("votes", formatter.votes(votes));
             let option = constituency.option(id).filter(|_| won);
-            Threshold {
+            Bar {
                 name: names.option(id),
                 id: (*id).clone(),
                 mark: mark.map(|key| words.say(key, &values)).unwrap_or_default(),
