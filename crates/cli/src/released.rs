@@ -1,12 +1,12 @@
 //! Tests that the library examples and command lines of earlier releases still work.
 
-#[allow(clippy::pedantic, reason = "released examples must not be edited")]
+#[allow(deprecated, clippy::pedantic, reason = "released examples must not be edited")]
 #[path = "../../../fixtures/released/754e451/examples.rs"]
 mod first;
-#[allow(clippy::pedantic, reason = "released examples must not be edited")]
+#[allow(deprecated, clippy::pedantic, reason = "released examples must not be edited")]
 #[path = "../../../fixtures/released/f5c453a/examples.rs"]
 mod second;
-#[allow(clippy::pedantic, reason = "released examples must not be edited")]
+#[allow(deprecated, clippy::pedantic, reason = "released examples must not be edited")]
 #[path = "../../../fixtures/released/a50d1edf/examples.rs"]
 mod third;
 

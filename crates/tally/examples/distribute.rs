@@ -9,7 +9,7 @@
 use std::error::Error;
 use std::io::{self, BufRead as _, BufWriter, Write as _};
 
-use saylau_tally::rules::party_list::{self, Divisors, SeatTie, against_bar, highest_averages, largest_remainders};
+use saylau_tally::rules::party_list::{self, Divisors, SeatTie, apply_threshold, highest_averages, largest_remainders};
 use saylau_tally::rules::plurality::plurality;
 use saylau_tally::share::{Ratio, Threshold};
 
@@ -33,7 +33,7 @@ fn process_line(line: &str) -> Result<String, Box<dyn Error>> {
         None => all,
         Some((numerator, denominator)) => {
             let threshold = Threshold::NotLessThan(Ratio::new(numerator.parse()?, denominator.parse()?)?);
-            let comparisons = against_bar(&votes, &all, votes.iter().sum(), threshold);
+            let comparisons = apply_threshold(&votes, &all, votes.iter().sum(), threshold);
             comparisons.into_iter().filter(|(_, comparison)| comparison.met).map(|(list, _)| list).collect()
         }
     };

@@ -9,7 +9,7 @@ use super::{Citation, Error};
 use crate::outcome::{ListSeats, Outcome, QuestionKind, Step, Value};
 use crate::rules::Method;
 use crate::rules::party_list::{
-    Divisors, LargestRemainders, RemainderTie, SeatTie, against_bar, highest_averages, largest_remainders,
+    Divisors, LargestRemainders, RemainderTie, SeatTie, apply_threshold, highest_averages, largest_remainders,
 };
 use crate::rules::plurality::plurality;
 use crate::share::{Ratio, Threshold};
@@ -114,7 +114,7 @@ impl ListRule {
                 (None, Some(_)) => ["own-bar-met", "own-bar-missed"],
                 (None, None) => ["list-admitted", "list-below-bar"],
             };
-            for (list, comparison) in against_bar(votes, group, base, threshold) {
+            for (list, comparison) in apply_threshold(votes, group, base, threshold) {
                 let key = if comparison.met { met } else { missed };
                 trace.add_step(step(key, list, comparison.part).comparing(comparison.part, base, threshold));
                 admitted.extend(comparison.met.then_some(list));

@@ -35,16 +35,23 @@ pub struct SeatTie {
 /// admitted.
 ///
 /// ```
-/// use saylau_tally::rules::party_list::against_bar;
+/// use saylau_tally::rules::party_list::apply_threshold;
 /// use saylau_tally::share::{Threshold, Ratio};
 ///
 /// let seven_percent = Threshold::NotLessThan(Ratio::new(7, 100)?);
-/// let admitted: Vec<bool> = against_bar(&[93, 7], &[0, 1], 100, seven_percent).iter().map(|(_, c)| c.met).collect();
+/// let comparisons = apply_threshold(&[93, 7], &[0, 1], 100, seven_percent);
+/// let admitted: Vec<bool> = comparisons.iter().map(|(_, comparison)| comparison.met).collect();
 /// assert_eq!(admitted, [true, true], "a list exactly at the threshold is admitted");
 /// # Ok::<(), saylau_tally::share::RatioError>(())
 /// ```
-pub fn against_bar(votes: &[u64], lists: &[usize], base: u64, threshold: Threshold) -> Vec<(usize, Comparison)> {
+pub fn apply_threshold(votes: &[u64], lists: &[usize], base: u64, threshold: Threshold) -> Vec<(usize, Comparison)> {
     lists.iter().filter_map(|&list| Some((list, Comparison::make(*votes.get(list)?, base, threshold)))).collect()
+}
+
+#[doc(hidden)]
+#[deprecated(since = "0.6.0", note = "renamed to `apply_threshold`")]
+pub fn against_bar(votes: &[u64], lists: &[usize], base: u64, threshold: Threshold) -> Vec<(usize, Comparison)> {
+    apply_threshold(votes, lists, base, threshold)
 }
 
 /// Returns the total votes of `lists`, or an error if the total is zero or overflows.
