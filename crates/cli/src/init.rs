@@ -14,7 +14,7 @@ use serde_json::json;
 
 use crate::arguments::{Lang, certify_command, unused_sibling_path};
 use crate::commission::CommissionArgs;
-use crate::election_args::ElectionArgs;
+use crate::election_args::{ElectionArgs, RuleArgs};
 use crate::exit::{Exit, Failure, report_written_files};
 use crate::reading::{assumptions_to_check, detailed_lines, notes, reading_json, warnings};
 
@@ -143,10 +143,10 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &
     }
     let commission = &(election.law_toml()? + &election.commission_toml()?);
     guards::ranked_options_fit(election.choices())?;
-    if arguments.election_args.rule_args.rule.is_some_and(DraftRule::is_ranked) {
+    if rule_args.rule.is_some_and(DraftRule::is_ranked) {
         return Err(say!("a ranked count requires individual ballots; specify the ballot files").into());
     }
-    if arguments.election_args.rule_args.kind == DraftKind::Majilis {
+    if rule_args.kind == DraftKind::Majilis {
         return Err(say!(
             "--kind majilis requires ballot files; without files, use --kind majilis-list or majilis-constituency"
         )
@@ -162,8 +162,7 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &
         .clone()
         .unwrap_or_else(|| election.choices().called().get(arguments.lang.into()).to_owned());
     let options = arguments.ballot.iter().map(option).collect();
-    let contests =
-        vec![NewContest { kind: arguments.election_args.rule_args.kind, title: title.clone(), options, seats: None }];
+    let contests = vec![NewContest { kind: rule_args.kind, title: title.clone(), options, seats: None }];
     let beginning = Beginning { title, date, contests, stations: Vec::new(), commission: Vec::new() };
     let part = arguments.commission.part.as_deref().unwrap_or_default().trim().to_owned();
     let mut files = beginning.files_signed_by(&Signatories { part, ..Signatories::default() });
@@ -174,13 +173,8 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &
     let tables = tables.collect::<Vec<_>>().join(", ");
     let fill_in = Phrases::of(arguments.lang.into()).say("init-fill-in", &[("files", &tables)]);
     if let Some((_, toml)) = files.iter_mut().find(|(name, _)| name == "election.toml") {
-        if let Some(rule) = arguments
-            .election_args
-            .rule_args
-            .rule
-            .filter(|_| arguments.election_args.rule_args.kind == DraftKind::Custom)
-        {
-            *toml = toml.replacen("rule = { rule = \"count\" }", &rule_toml(arguments, rule), 1);
+        if let Some(rule) = rule_args.rule.filter(|_| rule_args.kind == DraftKind::Custom) {
+            *toml = toml.replacen("rule = { rule = \"count\" }", &rule_toml(rule_args, rule), 1);
         }
         toml.push_str(commission);
     }
@@ -191,35 +185,29 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &
 }
 
 /// Formats `rule` as one line of `election.toml`. Omitted options get the same defaults as in a draft from files.
-fn rule_toml(arguments: &Arguments, rule: DraftRule) -> String {
+fn rule_toml(rule_args: &RuleArgs, rule: DraftRule) -> String {
     // A JSON string is also a valid TOML string.
     let mut fields = vec![format!("rule = {}", json!(rule.name()))];
     let has_seats = matches!(rule, DraftRule::Plurality | DraftRule::PartyList);
     if has_seats {
-        fields.push(format!("seats = {}", arguments.election_args.rule_args.seats.unwrap_or(1)));
+        fields.push(format!("seats = {}", rule_args.seats.unwrap_or(1)));
     }
     if rule != DraftRule::Plurality {
         let half = Some(">50").filter(|_| rule != DraftRule::PartyList);
-        fields.extend(arguments.election_args.rule_args.bar.as_deref().or(half).map(|bar| {
-            match bar.trim().strip_prefix('>') {
-                Some(bar) => format!("bar = {{ more_than = {} }}", json!(bar.trim())),
-                None => format!("bar = {{ not_less_than = {} }}", json!(bar.trim())),
-            }
+        fields.extend(rule_args.bar.as_deref().or(half).map(|bar| match bar.trim().strip_prefix('>') {
+            Some(bar) => format!("bar = {{ more_than = {} }}", json!(bar.trim())),
+            None => format!("bar = {{ not_less_than = {} }}", json!(bar.trim())),
         }));
-        fields.push(format!("base = {}", json!(arguments.election_args.rule_args.base.as_deref().unwrap_or("valid"))));
+        fields.push(format!("base = {}", json!(rule_args.base.as_deref().unwrap_or("valid"))));
     }
     match rule {
         DraftRule::PartyList => {
-            fields.push(format!(
-                "method = {}",
-                json!(arguments.election_args.rule_args.method.as_deref().unwrap_or("largest-remainders"))
-            ));
+            fields.push(format!("method = {}", json!(rule_args.method.as_deref().unwrap_or("largest-remainders"))));
         }
         DraftRule::Majority => fields.push("runoff = true".to_owned()),
         _ => {}
     }
-    let check =
-        if has_seats && arguments.election_args.rule_args.seats.is_none() { "  # CHECK: how many seats" } else { "" };
+    let check = if has_seats && rule_args.seats.is_none() { "  # CHECK: how many seats" } else { "" };
     format!("rule = {{ {} }}{check}", fields.join(", "))
 }
 
