@@ -33,8 +33,6 @@
 //! - [`law::decide_election`] decides a whole [`election`] from its [`count`] under the [`law`] in force on election
 //!   day. Each [`outcome`] includes its steps, figures and legal citations.
 
-#![warn(clippy::missing_errors_doc)]
-
 // The message macros refer to this crate by name.
 extern crate self as saylau_tally;
 
