@@ -314,6 +314,8 @@ fn the_guards_of_the_command_hold_for_the_library() {
         (of().voters(90), "100 ballots but only 90 voters"),
         (of().option("seats", 3), "does not use --seats"),
         (of().option("seats", "many"), "--seats does not accept “many”"),
+        (of().control_figure(ControlFigure::Ballots(90)).control_figure(ControlFigure::Ballots(100)), "contradicts"),
+        (of().list_threshold("Elm", Threshold::MAJORITY).option("list-threshold", "Elm=0"), "contradicts"),
         (of().option("colour", "red"), "unknown option “colour”"),
         (of().option("batch", true), "--batch needs --rule instant-runoff"),
         (of().option("accept", "ballot-repeated"), "can only be used with --reason"),

@@ -348,11 +348,12 @@ pub(crate) fn certification<'a>(
         decisions: &loaded.decisions,
         commission: loaded.commission.as_ref(),
         corrections: loaded.corrections.as_deref(),
-        min_ballots: &loaded.min_ballots,
+        secrecy: saylau_tally::secrecy::Policy {
+            merging: loaded.election.contests.iter().map(saylau_tally::secrecy::Merging::widest_for).collect(),
+            ..loaded.secrecy.clone()
+        },
         replaces: loaded.replaces.as_deref(),
         previous: None,
-        together: &loaded.together,
-        merge_small: loaded.min_ballots.iter().any(|bound| *bound > 0),
         provisional: false,
         program: saylau_record::reading::PROGRAM.to_owned(),
     }

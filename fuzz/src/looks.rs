@@ -3,7 +3,8 @@
 use std::path::PathBuf;
 
 use saylau_ingest::Options;
-use saylau_inspect::{DraftChoices, InspectOptions, draft, inspect, tally};
+use saylau_inspect::{DraftChoices, InspectOptions, Purpose, Request, TallyError, plan, view};
+use saylau_sheets::input::Store;
 
 use super::scratch::Scratch;
 use super::{Target, seed, split};
@@ -68,24 +69,29 @@ fn looks(bytes: &[u8]) {
 }
 
 fn look(path: &PathBuf) {
-    let files = std::slice::from_ref(path);
-    match inspect(files, &InspectOptions { bytes: 1 << 20, ..InspectOptions::default() }) {
-        Ok(inspected) => {
-            for group in &inspected {
+    let files = || Store::default().all(std::slice::from_ref(path));
+    let (whole, choices) = (InspectOptions::default(), DraftChoices::default());
+    let beginning = InspectOptions { bytes: 1 << 20, ..InspectOptions::default() };
+    match view(&Request::new(&files(), &beginning, &choices, &Options::default())) {
+        Ok(view) => {
+            for group in &view.groups {
                 assert!(group.columns.len() <= group.width, "more columns than there are");
             }
-            let _ = draft(&inspected, &DraftChoices::default());
+            let files = files();
+            let request = Request::new(&files, &whole, &choices, &Options::default());
+            let _ = plan(&Request { purpose: Purpose::Draft, ..request });
         }
         Err(error) => assert!(!error.render(false).is_empty() && !error.message().is_empty()),
     }
     let ways = [1, 2].map(|threads| {
         let options = Options { threads: Some(threads), max_bytes: Some(1 << 20), ..Options::default() };
-        tally(files, &InspectOptions::default(), &DraftChoices::default(), &options)
+        let mut plan = plan(&Request::new(&files(), &whole, &choices, &options))?;
+        Ok::<_, TallyError>((plan.sums()?, plan.draft))
     });
     match &ways {
-        [Ok(one), Ok(two)] => {
-            assert_eq!((&one.draft, &one.loaded.counts), (&two.draft, &two.loaded.counts));
-            for source in &one.loaded.sources {
+        [Ok((one, one_draft)), Ok((two, two_draft))] => {
+            assert_eq!((one_draft, &one.counts), (two_draft, &two.counts));
+            for source in &one.sources {
                 assert_eq!(source.rows_read, source.rows_counted + source.rows_set_aside);
             }
         }

@@ -89,6 +89,35 @@ export async function verified({ page, work, saylau, expect, same, until, quiet,
     same(saylau("verify", proof, "--root", root).status, verdict === words.verdict.proof ? 0 : 1, "saylau says the same of the proof");
   }
 
+  // A checksum, entered before the drop or after it.
+  const digest = Saylau.sha256(record), other = "0".repeat(64);
+  const tone = async () => { await said(); return page.value("document.querySelector('#summary .box').classList[1]"); };
+  /** @param {string} text */
+  const enter = async text => {
+    await page.value("document.getElementById('root').focus(); document.getElementById('root').select()");
+    await page.ask("Input.insertText", { text });
+  };
+  for (const [checksum, expected] of [[digest, "good"], [other, "bad"], [roots[0].sha256, "open"]]) {
+    await open("en");
+    await enter(checksum);
+    await page.drop(out);
+    same(await tone(), expected, `${checksum} before the drop`);
+  }
+  await picture(page, "verify-checksum-of-a-count");
+  await drop(out);
+  await enter(other);
+  expect(await page.value("document.getElementById('report').hidden || !document.querySelector('#summary .good')"), "typing withdraws a green verdict at once");
+  same([await tone(), (await said()).failed], ["bad", [words.reasons["checksum-other"]]], "another checksum after the drop");
+  same(await page.value("document.activeElement.id"), "root", "the field keeps the focus");
+  await picture(page, "verify-another-checksum");
+  await enter(digest);
+  same(await tone(), "good", "the right checksum after the drop");
+  await page.drop(out, proof);
+  same(await tone(), "good", "the checksum of the record, with a proof beside it");
+  await enter(roots[0].sha256);
+  await page.drop(proof, signature);
+  same([await tone(), (await said()).verdict], ["open", words.verdict.incomplete], "a file beside a proof is not checked");
+
   // One thing wrong.
   const changes = CHANGES.filter(change => MOVED.includes(change.name));
   same(changes.length, MOVED.length, "the changes are there");

@@ -626,6 +626,8 @@ test("a dropped result is verified, alone and with its election, and a forged on
   assert.ok(await page.has("#verdict.consistent"));
   await page.add(election.folder);
   assert.ok(await page.has("#verdict.verified"));
+  await page.add(file("members.csv", "name,role\nA. Alder,chairperson\n"));
+  assert.ok(await page.has("#verdict.incomplete"));
   appendFileSync(join(election.folder, "ballots.csv"), "501,Akmola,101,Valiev\n");
   await page.add(election.folder);
   assert.ok(await page.has("#verdict.failed"));

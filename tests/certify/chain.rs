@@ -30,7 +30,7 @@ impl Desk {
     }
 
     /// Has the commission of a part sign a table. The result is called like the part, or like it and a number.
-    fn sign_part(&self, out: &str, table: &str, options: &str) -> &Self {
+    pub(super) fn sign_part(&self, out: &str, table: &str, options: &str) -> &Self {
         let part = out.trim_end_matches(char::is_numeric);
         let signing = self.save(&format!("{out}.csv"), table).commission("lower", part);
         let said = self.said(&format!("certify {out}.csv {options} --part {part} {signing} --out {out}"));
@@ -38,18 +38,18 @@ impl Desk {
         self
     }
 
-    fn record(&self, result: &str) -> Record {
+    pub(super) fn record(&self, result: &str) -> Record {
         record_at(&self.path().join(result)).unwrap()
     }
 
     #[track_caller]
-    fn stops(&self, line: &str, code: i32, words: &str) {
+    pub(super) fn stops(&self, line: &str, code: i32, words: &str) {
         let said = self.refused(line, code);
         assert!(said.contains(words), "{said}");
     }
 
     /// The text of the English protocol of a result.
-    fn protocol_text(&self, result: &str) -> String {
+    pub(super) fn protocol_text(&self, result: &str) -> String {
         self.said(&format!("protocol {result} --lang en --out {result}.html"));
         let page = self.read(&format!("{result}.html"));
         let texts = page.split('<').filter_map(|piece| Some(piece.split_once('>')?.1));

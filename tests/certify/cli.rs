@@ -594,7 +594,6 @@ fn threshold_and_bar_are_one_option() {
     };
     assert!(seats("--threshold=10").contains("Reds wins 6 of the 10 seats"), "{}", seats("--threshold=10"));
     assert!(seats("--threshold=11").contains("Reds wins 7 of the 10 seats"), "{}", seats("--threshold=11"));
-    assert_eq!(seats("--bar=11"), seats("--threshold=11"));
 }
 
 #[test]

@@ -8,7 +8,7 @@ use crate::program::fixtures;
 const PRESIDENT: &str = "president/ballots.csv --kind president --date 1999-01-10 --commission members.csv";
 
 /// Ballots, and the private keys `aigul`, `bolat` and `dana` with their public halves.
-fn desk() -> Desk {
+pub(super) fn desk() -> Desk {
     let (desk, folder) = (Desk::new(), fixtures().join("oddities/a-commission-of-seven"));
     desk.said("example president");
     let toml: toml::Table = fs::read_to_string(folder.join("election.toml")).unwrap().parse().unwrap();

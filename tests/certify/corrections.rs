@@ -180,9 +180,8 @@ fn a_correction_does_not_tell_what_a_merged_row_hides() {
     let secrecy = "\n[secrecy]\ntogether = [[\"1\", \"2\"]]\n";
     fs::write(&toml, fs::read_to_string(&toml).unwrap() + secrecy).unwrap();
     let certify = [Path::new("certify"), &election, Path::new("--out"), &out, Path::new("--merge-small")];
-    let run = saylau(certify);
-    assert_eq!(run.code, Some(2), "{}", run.stderr);
-    assert!(run.stderr.contains("line 2 of the corrections reveals them, so nothing was written"), "{}", run.stderr);
-    assert!(!out.exists());
-    assert_eq!(saylau(&certify[..4]).code, Some(0));
+    assert_eq!(saylau(certify).code, Some(0));
+    let corrections = saylau_record::record::record_at(&out).unwrap().corrections.unwrap();
+    assert_eq!((corrections.withheld[0].line, corrections.withheld[0].row.as_str()), (2, "1+2"));
+    assert!(corrections.made.iter().all(|made| !["1", "2"].contains(&made.correction.station.as_str())));
 }

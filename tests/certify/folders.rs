@@ -42,7 +42,9 @@ fn another_draft_replaces_a_folder_in_which_nobody_has_worked() {
     desk.said(&format!("{line} --title Board"));
     desk.said("verify b-result --inputs b-election");
     desk.said("certify b-election");
-    assert_eq!(desk.names(), "b-election b-result b.csv");
+    let names = desk.names();
+    let names: Vec<_> = names.split(' ').filter(|name| !name.starts_with("b-result-replaced-")).collect();
+    assert_eq!(names, ["b-election", "b-result", "b.csv"]);
 }
 
 #[test]
@@ -60,7 +62,10 @@ fn a_folder_in_which_somebody_has_worked_stays_and_the_advice_works() {
 fn a_folder_with_an_input_or_with_the_proof_of_another_result_stays() {
     let desk = Desk::new();
     desk.save("b.csv", ballots(5, 3)).said(&format!("certify b.csv {CLUB} --out o"));
-    assert!(desk.ends(2, &format!("certify o-election/b.csv {PRESIDENT} --out o")).contains("is inside o-election"));
+    assert!(
+        desk.ends(2, &format!("certify o-election/b.csv {CLUB} --title Board --out o"))
+            .contains("is inside o-election")
+    );
     assert!(
         desk.ends(2, &format!("certify b.csv {PRESIDENT} --out o-result"))
             .contains("is needed to verify the result in o ")
@@ -93,19 +98,15 @@ fn a_refusal_leaves_nothing_and_points_into_no_folder() {
         assert!(!said.contains("-election") && !said.contains("election.toml:"), "{said}");
         assert_eq!(said.contains("election.toml"), said.contains("saylau init"), "{said}");
     }
-    desk.save("public/totals.csv", "Ward,Ann,Bob\nNorth,412,391\nSouth,305,340\n");
-    assert!(desk.ends(2, &format!("certify public/totals.csv {CLUB} --out a/b --merge-small")).contains("saylau init"));
-    assert_eq!(desk.names(), "b.csv public");
     desk.ends(2, "init --ballot Ash --ballot Beech --date 2026-12-20 --out public");
-    assert_eq!(fs::read_dir(desk.path().join("public")).unwrap().count(), 4);
+    assert_eq!(fs::read_dir(desk.path().join("public")).unwrap().count(), 3);
 }
 
 #[test]
 fn a_result_that_nobody_named_replaces_none_of_another_election() {
     let desk = Desk::new();
-    for name in ["v.09.06.csv", "v.09.12.csv", "v.09.06.txt"] {
-        desk.save(name, ballots(5, 3));
-    }
+    desk.save("v.09.06.csv", ballots(5, 3)).save("v.09.12.csv", ballots(5, 3));
+    desk.save("v.09.06.txt", "candidate,votes\nFir,6\nOak,2\n");
     desk.said(&format!("certify v.09.06.csv {PRESIDENT}"));
     desk.said(&format!("certify v.09.12.csv {PRESIDENT}"));
     assert!(desk.said(&format!("init v.09.12.csv {PRESIDENT}")).contains("v.09.12/election.toml"));

@@ -179,6 +179,7 @@ fn a_runoff_after_its_term_and_a_decision_before_the_vote_warn() {
         desk.said(&format!("{MAJILIS} --second-round b.csv --second-date {day}"));
         assert_eq!(desk.said("certify -q o-election --out o").contains("its term ended on 2004-11-19"), warns);
     }
+    let desk = Desk::new();
     for (day, warns) in [("2024-06-09", false), ("2024-06-08", true)] {
         desk.save("a.csv", "candidate,votes\nAsh,5\nElm,5\n").said(&format!("{CLUB} --lot Ash --decided-on {day}"));
         assert_eq!(desk.said("certify -q o-election --out o").contains("before the vote of"), warns);

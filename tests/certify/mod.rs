@@ -4,26 +4,35 @@ mod as_saved;
 mod chain;
 mod chambers;
 mod cli;
+mod closed_pipe;
 mod commission;
+mod contradictions;
 mod corrections;
 mod deciding;
 mod deputies;
+mod export;
 mod folders;
 mod going_on;
 mod law_cases;
 mod levels;
 mod made_up;
+mod majilis_ties;
 mod many_lists;
+mod named_commission;
 mod observers;
+mod overwrite;
 mod parliaments;
 mod plain_words;
 mod protocol;
 mod questions;
 mod ranked;
 mod reports;
+mod secrecy;
 mod societies;
 mod summed;
 mod to_the_end;
+mod undated;
+mod unread;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -92,6 +101,13 @@ impl Desk {
             }
         }
         found
+    }
+
+    /// Removes `out` and its election folder, to make room for another election.
+    fn remove_result(&self) {
+        for name in ["out", "out-election"] {
+            fs::remove_dir_all(self.path().join(name)).unwrap();
+        }
     }
 
     /// What a command prints that must succeed, with plain spaces.

@@ -64,6 +64,44 @@ fn another_winner_is_told_and_so_is_all_that_was_not_compared() {
 }
 
 #[test]
+fn figures_that_were_not_compared_do_not_agree() {
+    let desk = certified(THREE, PRESIDENT);
+    for (table, agreeing, reason) in [
+        ("station,Ash,Elmm\n1,300,980\n2,250,260\n", "0 of 2", "the votes of Elmm"),
+        ("station,Ash,Elm\n1,300,280\n9,100,720\n", "1 of 2", "Not compared (1): 9."),
+        ("station,on_list,Ash,Elm\n1,900,300,280\n2,800,250,260\n", "0 of 2", "does not state these figures"),
+    ] {
+        let found = diff(&desk, table, &[], 1);
+        assert_eq!((&found["equal"], &found["changes_outcome"]), (&json!(false), &Value::Null), "{table}");
+        let text = desk.run("diff out seen.csv", &[]).stdout;
+        assert!(text.contains(&format!("Stations that agree: {agreeing}.")) && text.contains(reason), "{text}");
+    }
+    diff(&desk, "station,Ash,Elmm\n1,300,280\n2,250,260\n", &["--same", "Elmm=Elm"], 0);
+    assert_eq!(diff(&desk, &THREE.replace("250", "2x0"), &[], 2)["equal"], false);
+}
+
+#[test]
+fn ballot_totals_are_compared_with_the_sum_of_the_published_figures() {
+    let desk = certified(THREE, PRESIDENT);
+    assert_eq!(
+        diff(&desk, "station,in_boxes,valid,invalid,Ash,Elm\n2,517,510,7,250,260\n", &[], 0)["figures_compared"],
+        5
+    );
+    let found = diff(&desk, "station,in_boxes,invalid,Ash,Elm\n2,617,7,250,260\n", &[], 1);
+    assert_eq!([&found["differences"][0]["result"], &found["differences"][0]["observed"]], [517, 617]);
+}
+
+#[test]
+fn results_with_one_record_but_different_stations_are_not_equal() {
+    let desk = certified(THREE, PRESIDENT);
+    desk.said(&format!("certify a.csv {PRESIDENT} --out altered"));
+    desk.said("diff out altered");
+    desk.save("altered/results.csv", desk.read("out/results.csv").replace(",300", ",301"));
+    let run = desk.run("diff out altered", &[]);
+    assert!(run.code == Some(1) && run.stdout.contains("300 → 301"), "{}{}", run.stdout, run.stderr);
+}
+
+#[test]
 fn one_protocol_is_enough_and_one_that_does_not_add_up_is_compared_too() {
     let desk = certified(THREE, PRESIDENT);
     assert_eq!(diff(&desk, "station,candidate,votes\n2,Elm,260\n2,Ash,250\n", &[], 0)["figures_compared"], 2);

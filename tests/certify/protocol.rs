@@ -49,14 +49,14 @@ fn what_was_accepted_is_signed_with_its_station_and_reason_however_many_there_ar
         &signed,
         &["Reason: Flood", "4701|Ballots in the boxes are not accounted for. The box held 769", "120 accepted in all"],
     );
-    has(&annexes, &["decided on the day of voting."]);
+    assert!(signed.contains("|Reason: Flood") && !annexes.contains("decided on"), "{signed}\n{annexes}");
 }
 
 #[test]
 fn a_lot_is_signed_with_its_day() {
     let line = "a.csv --rule plurality --seats 1 --date 2024-06-09 --lot Elm --decided-on 2024-06-11";
     let (signed, _) = protocol(&Desk::new(), "candidate,votes\nAsh,40\nElm,40\n", line);
-    has(&signed, &["Ash, Elm|Elm (lot)|Election commission|11 June 2024"]);
+    has(&signed, &["Ash, Elm|Elm (lot)|11 June 2024"]);
 }
 
 #[test]

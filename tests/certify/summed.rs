@@ -183,6 +183,7 @@ fn a_runoff_may_be_totals_after_ballots_and_may_number_its_candidates_anew() {
         "elected",
         &["Elm"]
     )));
+    desk.remove_result();
     let found = desk.certify(&format!("w.csv {line} b.csv"), &["--same=1. Elm=2. Elm", "--same=2. Fir=3. Fir"]);
     assert!(found.contains(&outcome(&[("2. Elm", 52), ("3. Fir", 48)], "elected", &["2. Elm"])), "{found:?}");
 }

@@ -103,6 +103,7 @@ fn a_vote_may_be_unanimous() {
             desk.certify(&format!("a.csv {PRESIDENT} --second-round b.csv --second-date 2005-12-18"), &[])
                 .contains(&elected)
         );
+        desk.remove_result();
         assert_eq!(desk.certify(&format!("b.csv {PRESIDENT} --round 2 --candidates list.csv"), &[]), [elected].into());
     }
     let desk = Desk::new();

@@ -59,7 +59,9 @@ fn of_several_certifications_into_one_folder_one_whole_result_stays() {
         }
         assert!(runs.iter().any(|run| run.status.success()));
         assert!(results.contains(&files(&out)), "round {round}");
-        assert_eq!(fs::read_dir(place.path()).unwrap().count(), 1, "round {round}");
+        // The result under the law of the day is kept when the other one replaces it.
+        let others = fs::read_dir(place.path()).unwrap().map(|entry| entry.unwrap().path()).filter(|path| *path != out);
+        others.for_each(|kept| assert!(files(&kept) == results[0], "round {round}: {}", kept.display()));
     }
 }
 

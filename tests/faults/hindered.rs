@@ -72,7 +72,8 @@ fn files_are_written_although_nobody_can_be_told() {
         let status = run.wait().unwrap();
         let mut stderr = Vec::new();
         run.stderr.unwrap().read_to_end(&mut stderr).unwrap();
-        assert_eq!((status.code(), stderr.as_slice()), (Some(0), &b""[..]));
+        let said = String::from_utf8_lossy(&stderr);
+        assert!(status.success() && (said.is_empty() || said.starts_with("This result replaces")), "{status}: {said}");
         place.look_after(status, &stderr, "nobody reads standard output");
     }
 }

@@ -67,12 +67,12 @@ pub fn there_is_strace() -> bool {
     works
 }
 
-/// The commands to do this to: all of them take minutes, so the first stands for them unless `SAYLAU_FAULTS=all` asks for more.
+/// The commands to do this to: all of them take minutes, so the two certifications stand for them unless `SAYLAU_FAULTS=all` asks for more.
 fn works() -> &'static [Work] {
     let all = std::env::var("SAYLAU_FAULTS").is_ok_and(|which| which == "all");
     match (there_is_strace(), all) {
         (false, _) => &[],
-        (true, false) => &WORKS[..1],
+        (true, false) => &WORKS[..2],
         (true, true) => &WORKS,
     }
 }

@@ -24,7 +24,7 @@ pub struct Work {
 }
 
 /// Every command that writes files, `protocol` aside, which writes its one file as `calendar` does.
-pub const WORKS: [Work; 8] = [
+pub const WORKS: [Work; 9] = [
     Work {
         command: "certify @history/majilis-2004-lists --out out",
         needs: &[],
@@ -32,9 +32,15 @@ pub const WORKS: [Work; 8] = [
         between: "",
     },
     Work {
+        command: "certify @history/majilis-2004-lists --law 1998 --out out",
+        needs: &[],
+        former: "certify @history/majilis-2004-lists --out out",
+        between: "",
+    },
+    Work {
         command: "vote @votes/override-by-name --out out",
         needs: &[],
-        former: "vote @votes/override-with-a-guest-and-a-repetition --out out --provisional",
+        former: "vote @votes/override-by-name --out out --provisional",
         between: "",
     },
     Work {
@@ -136,6 +142,7 @@ impl Place {
     }
 
     fn here(&self, mut command: Command) -> Command {
+        command.env(EXPORT_TIME.0, EXPORT_TIME.1);
         command.current_dir(self.folder.path()).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::piped());
         command
     }
@@ -148,7 +155,10 @@ impl Place {
             found == *files || !self.work.between.is_empty() && found.iter().eq(others())
         };
         let is_new = is(&self.new);
-        if !is_new && !is(&self.old) {
+        // A run that is killed may already have copied the result that it was about to replace.
+        let without_copy = found.iter().filter(|(path, _)| !path.to_string_lossy().contains("-replaced-"));
+        let is_copied = how.to_lowercase().contains("kill") && without_copy.eq(&self.old);
+        if !is_new && !is_copied && !is(&self.old) {
             let names =
                 |files: &Files| files.iter().map(|(path, bytes)| (path.clone(), bytes.len())).collect::<Vec<_>>();
             panic!("{}, {how}: neither old nor new: {:?}", self.work.command, names(&found));
@@ -218,9 +228,13 @@ fn words(command: &str) -> impl Iterator<Item = OsString> {
     })
 }
 
+/// The environment variable that gives every export the same time, so that exports can be compared.
+const EXPORT_TIME: (&str, &str) = ("SOURCE_DATE_EPOCH", "1700000000");
+
 /// Runs a command that nothing hinders.
 fn done(folder: &Path, command: &str) {
-    let run = Command::new(env!("CARGO_BIN_EXE_saylau")).args(words(command)).current_dir(folder).output().unwrap();
+    let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
+    let run = program.env(EXPORT_TIME.0, EXPORT_TIME.1).args(words(command)).current_dir(folder).output().unwrap();
     assert!(run.status.success(), "{command}: {}", String::from_utf8_lossy(&run.stderr));
 }
 

@@ -165,7 +165,7 @@ fn an_election_is_drafted_as_the_figures_of_its_table_prove_it() {
     };
     let rows = [section(1, 300, 195), section(2, 205, 300)].concat();
     let table = format!("NR_SECAO;CD_CARGO_PERGUNTA;DS_CARGO_PERGUNTA;NM_VOTAVEL;QT_VOTOS\n{rows}");
-    assert_eq!(elected("town", &table, &["--rule=majority", "--bar=>50", "--base=valid"]), ["ANA"]);
+    assert_eq!(elected("town", &table, &["--rule=majority", "--threshold=>50", "--base=valid"]), ["ANA"]);
 }
 
 #[test]

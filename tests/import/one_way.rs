@@ -76,7 +76,11 @@ fn tally_inspect_and_certify_show_the_same_roles_votes_and_accounts() {
         let out = scratch.path().join("result");
         let (tally, inspect) = (saylau(["tally", file, "--json"]), saylau(["inspect", file, "--json"]));
         let certify = saylau(
-            [&["certify", file, "--provisional", "--steps", "--out", out.to_str().unwrap()], &RULE[..]].concat(),
+            [
+                &["certify", file, "--provisional", "--steps", "--no-merge-small", "--out", out.to_str().unwrap()],
+                &RULE[..],
+            ]
+            .concat(),
         );
         if tally.code != Some(0) {
             assert_eq!((certify.code, &certify.stderr), (tally.code, &tally.stderr), "{file}");

@@ -145,11 +145,18 @@ impl Election {
         run.said()
     }
 
+    /// Certifies it with `more` options. A kind or a date among them replaces the election's own.
     fn certify(&self, more: &[&str]) -> Certified {
+        let is_replaced = |argument: &str| {
+            ["--kind", "--date"]
+                .iter()
+                .any(|name| argument.starts_with(name) && more.iter().any(|new| new.starts_with(name)))
+        };
+        let arguments = self.arguments.iter().filter(|argument| !is_replaced(argument));
         let scratch = tempfile::tempdir().unwrap();
         let out = scratch.path().join("result");
         let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
-        program.current_dir(&self.folder).env("LC_ALL", "C").arg("certify").args(&self.arguments).args(more);
+        program.current_dir(&self.folder).env("LC_ALL", "C").arg("certify").args(arguments).args(more);
         let run = Run::from(program.arg("--out").arg(&out).output().unwrap());
         let mut sums: BTreeMap<String, u64> = BTreeMap::new();
         if let Ok(mut results) = csv::Reader::from_path(out.join("results.csv")) {

@@ -71,6 +71,8 @@ const OTHERS: &[(&str, &str)] = &[
     ("result-overtaken", "another run wrote the same folder at the same time"),
     ("result-no-name", "a folder is to be written in a place without a name, such as `.`"),
     ("result-not-a-result", "the folder to be replaced holds something other than a result"),
+    ("result-occupied", "the folder to be replaced belongs to another election or vote"),
+    ("result-kept", "a warning: the replaced result had another outcome, and is kept in `file`"),
     ("result-signed", "the result to be replaced is signed"),
     ("result-not-to-sign", "what is to be signed is no result as it was written"),
     ("result-private-key", "a private key is not what it must be"),
@@ -111,13 +113,15 @@ fn words() -> BTreeMap<String, BTreeMap<String, String>> {
 /// How grave the findings are that the program has of the fixtures, by code.
 fn severities() -> BTreeMap<String, String> {
     let scratch = tempfile::tempdir().unwrap();
-    // No fixture leads to these; `tests/certify` and `tests/import` do.
+    // No fixture leads to these; `tests/certify`, `tests/import` and the tests of the desk do.
     let mild = [
         ("last-line-unfinished", "warning"),
         ("list-candidates", "note"),
         ("list-deputies", "note"),
+        ("new-protocol", "note"),
         ("part-figures", "note"),
         ("part-has-findings", "warning"),
+        ("replaced-totals", "note"),
         ("station-over-voters", "warning"),
     ];
     let mut found = BTreeMap::from(mild.map(|(code, severity)| (code.to_owned(), severity.to_owned())));

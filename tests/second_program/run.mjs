@@ -1,7 +1,7 @@
 // Holds the second program against the first: every election and vote of fixtures/ is certified by saylau and checked by the program of
 // verify.html; then one thing after another is made wrong in its result, and either program must refuse it for that reason.
 //
-//   SAYLAU=target/debug/saylau node tests/second_program/run.mjs [page|fixtures|changes|proofs|signatures|terminal|secrecy|votes|audits]...
+//   SAYLAU=target/debug/saylau node tests/second_program/run.mjs [page|fixtures|changes|proofs|signatures|checksums|terminal|secrecy|votes|audits]...
 //
 // With SECOND_PROGRAM_ALL=1 saylau is asked about every change of every fixture, and not about a share of them.
 import { spawnSync } from "node:child_process";
@@ -125,7 +125,7 @@ const GROUPS = {
       const inputs = filesOf(join(ROOT, "fixtures", name));
       const { checks, failed } = mine(files, { inputs });
       expect(failed.length === 0, `${name}: ${JSON.stringify(failed)}`);
-      for (const id of ["form", "folder", "digests", "sums", "edition", "law", "findings", "relations", "rejected", "certified", "inputs"]) expect(checks.find(c => c.id === id)?.state === "held", `${name}: ${id} was not made`);
+      for (const id of ["form", "folder", "digests", "sums", "edition", "law", "findings", "relations", "rejected", "certified", "inputs"]) expect(checks.some(c => c.id === id && (c.state === "held" || c.why === "withheld")), `${name}: ${id} was not made`);
       for (const language of Saylau.LANGUAGES) for (const check of checks) expect(!/undefined|\{|NaN/.test(Saylau.tell(check, language).lines.join()), `${name}: ${check.id} in ${language}`);
       checked += 1;
     }
@@ -186,6 +186,42 @@ function commissioned() {
   result.seal();
   return { keys, result, record: result.files.get("record.json") };
 }
+
+GROUPS.checksums = () => {
+  const { keys, result } = commissioned();
+  result.record.commission.must_sign = 5;
+  result.seal();
+  const record = result.files.get("record.json"), digest = Saylau.sha256(record);
+  const commission = Saylau.sha256(Saylau.utf8(Saylau.canonical(result.record.commission)));
+  const signedBy = number => new Map([...result.files, ...keys.slice(0, number).map((key, i) => [`signatures/${i}.sig`, new Uint8Array(makeSignature(key, record))])]);
+  const vote = join(work, "checksum-vote"), merged = join(work, "checksum-merged"), votes = join(work, "checksum-votes.csv");
+  writeFileSync(votes, "station,Ash,Elm\n1,1,0\n2,250,260\n3,410,390\n");
+  for (const words of [["example", "vote", "--out", `${vote}-inputs`], ["vote", `${vote}-inputs`, "--out", vote],
+    ["certify", votes, "--kind", "president", "--date", "2005-12-04", "--merge-small", "--out", merged]]) expect(saylau(...words).status === 0, words.join(" "));
+  const other = "0".repeat(64);
+  for (const [what, files, more, tone, isCertified = false] of [
+    ["no checksum", signedBy(5), { root: " " }, "good"],
+    ["that of the record", signedBy(0), { root: digest }, "good"],
+    ["that of the record as it is read aloud", signedBy(0), { root: digest.toUpperCase().replace(/.{4}/g, "$& ") }, "good"],
+    ["another checksum", signedBy(5), { root: other }, "bad"],
+    ["half a checksum", signedBy(5), { root: digest.slice(0, 32) }, "bad"],
+    ["that of a count", signedBy(0), { root: result.record.roots[0].sha256 }, "open"],
+    ["that of a commission that did not sign", signedBy(0), { root: commission }, "bad"],
+    ["that of a commission of which a majority signed, but fewer than must", signedBy(4), { root: commission }, "bad"],
+    ["that of a commission that signed", signedBy(5), { root: commission }, "good", true],
+    ["that of a commission, and a result without one", resultOf("history/majilis-2004-lists"), { root: commission }, "bad"],
+    ["that of a vote", filesOf(vote), { root: Saylau.sha256(filesOf(vote).get("record.json")) }, "good"],
+    ["another than that of a vote", filesOf(vote), { root: other }, "bad"],
+    ["inputs whose checksums are withheld", filesOf(merged), { inputs: filesOf(`${merged}-election`) }, "open"],
+  ]) {
+    const { checks } = mine(files, more), read = JSON.parse(new TextDecoder().decode(files.get("record.json")));
+    for (const language of Saylau.LANGUAGES) {
+      const verdict = Saylau.verdictOf(checks, read, language);
+      expect(verdict.tone === tone && [verdict.title, ...verdict.lines].every(Boolean), `checksums, ${what}: ${JSON.stringify(verdict)}`);
+    }
+    expect(Saylau.verdictOf(checks, read, "en").lines.some(line => line.startsWith("Certified")) === isCertified, `checksums, ${what}: certified`);
+  }
+};
 
 GROUPS.signatures = () => {
   const { keys, result, record } = commissioned();
@@ -376,7 +412,7 @@ GROUPS.secrecy = () => {
   for (const [bound, each] of [[3, 1], [12, 1], [100, 1], [3, 2]]) {
     const folder = join(work, "small"), name = `small stations, bound ${bound}, votes ${each}`;
     smallStations(folder, bound, numbers(bound), each);
-    for (const more of [[], ["--merge-small"]]) {
+    for (const more of [["--no-merge-small"], ["--merge-small"]]) {
       // Another bound merges otherwise, which no result may do that takes the place of this one.
       rmSync(join(work, "small-result"), { recursive: true, force: true });
       const files = certify(folder, join(work, "small-result"), ...more);
@@ -384,7 +420,7 @@ GROUPS.secrecy = () => {
       const { checks, failed } = mine(files);
       expect(!failed.length && checks.find(c => c.id === "secrecy").state === "held", `${name} ${more}: ${JSON.stringify(failed)}`);
       const result = new Result(files), rows = result.record.secrecy.merged;
-      if (!more.length) {
+      if (more.includes("--no-merge-small")) {
         // A warning left out, and all digests made anew.
         const lines = new TextDecoder().decode(files.get("findings.csv")).split("\n").filter(l => /^(few-ballots|one-choice),/.test(l)).length;
         warned += lines;
@@ -414,6 +450,23 @@ GROUPS.secrecy = () => {
         expect(first.status === 1 && first.failed.some(id => id !== "page"), `${name}, ${what}: saylau says ${JSON.stringify(first.failed)}`);
       }
     }
+  }
+  // A pooled region, a correction of a merged station, and an input that names voters.
+  const club = ["--rule", "plurality", "--seats", "1", "--date", "2024-06-09"], at = name => join(work, name);
+  writeFileSync(at("pooled.csv"), "region,station,Ash,Elm\nAbroad,1,0,1\nEast,2,9,5\nEast,3,4,6\nWest,4,30,20\n");
+  writeFileSync(at("recount.csv"), "date,author,reason,station,figure,old,new\n2024-06-11,Chair,Recount,2,Ash,9,8\n2024-06-11,Chair,Recount,3,Ash,4,5\n");
+  writeFileSync(at("named.csv"), "email,choice\nann@club.example,Ash\nbob@club.example,Elm\ncid@club.example,Ash\n");
+  for (const [name, more, change, check] of [
+    ["pooled", ["--corrections", at("recount.csv")], record => { record.corrections.withheld[0].row = "3"; }, "corrections"],
+    ["named", [], record => { delete record.secrecy.names_voters; }, "form"],
+  ]) {
+    const files = certify(at(`${name}.csv`), at(name), ...club, ...more);
+    expect(files && !mine(files).failed.length, `${name}: ${JSON.stringify(files && mine(files).failed)}`);
+    const altered = new Result(files);
+    change(altered.record);
+    altered.seal();
+    expect(mine(altered.files).failed.some(f => f.id === check), `${name}: ${JSON.stringify(mine(altered.files).failed)}`);
+    expect(theirs(altered.files).failed.some(id => id !== "page"), `${name}: saylau accepts the altered record`);
   }
   expect(merged > 5 && warned > 5, `${merged} merged rows, ${warned} warnings`);
   console.log(`${merged} merged rows and ${warned} warnings agree`);
@@ -590,6 +643,7 @@ GROUPS.votes = () => {
     for (const [motion, [, who]] of Saylau.MOTIONS) {
       const toml = madeVote(motion, who, below);
       writeFileSync(join(folder, "vote.toml"), toml);
+      rmSync(out, { recursive: true, force: true });
       const { status, stderr } = saylau("vote", folder, "--out", out, "--provisional");
       expect(status === 0, `a made vote cannot be decided: ${stderr}`);
       if (status !== 0) continue;

@@ -2,7 +2,7 @@
 //
 //   node tests/second_program/verify.mjs RESULT [AUDIT] [PROOF.json...] [--inputs FOLDER] [--root HEX] [--lang kk|ru|en] [--json]
 //
-// Exits with 0 where nothing differs, 1 where something does, 2 where there is nothing to check.
+// Exits with 0 where nothing differs, 1 where something does or could not be checked, 2 where there is nothing to check.
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { filesOf, load, visible } from "./program.mjs";
@@ -52,4 +52,4 @@ if (values.json) {
   if (files) console.log(`SHA-256 record.json  ${Saylau.sha256(files.get("record.json"))}`);
   console.log(`\n${words.page.never}:\n${Saylau.never(record).map(id => `- ${words.never[id]}`).join("\n")}`);
 }
-process.exit(checks.some(c => c.state === "failed") ? 1 : 0);
+process.exit(Saylau.verdictOf(checks, record, values.lang).isComplete ? 0 : 1);

@@ -304,6 +304,7 @@ fn constituencies_are_audited_together_or_alone() {
 fn what_a_sample_cannot_confirm_is_said_with_what_to_do() {
     let folder = Certified(tempfile::tempdir().unwrap());
     let planned = |fixture: &str, more: &[&str]| {
+        let _ = fs::remove_dir_all(folder.0.path().join("result"));
         let fixture = format!("fixtures/{fixture}");
         folder.done(&[&["certify", &fixture, "--out", "result"], more].concat());
         let run = folder.run(&["audit", "plan", "result"]);

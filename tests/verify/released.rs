@@ -12,7 +12,7 @@ use tempfile::TempDir;
 use crate::program::{Run, fixtures, saylau};
 
 /// A copy of what the releases wrote, each result with the `verify.html` that all results of its release have.
-fn released() -> TempDir {
+pub(super) fn released() -> TempDir {
     let folder = tempfile::tempdir().unwrap();
     copy(&fixtures().join("released"), folder.path());
     for record in records(folder.path()) {
@@ -254,12 +254,14 @@ fn votes(printed: &Value) -> BTreeSet<BTreeSet<String>> {
 
 #[test]
 fn every_key_that_tally_and_inspect_printed_is_still_there() {
-    for (release, lines) in [("a50d1edf", 10), ("54a2a695", 11), ("b5242833", 9), ("4bcaa01f", 7)] {
+    for (release, lines) in [("a50d1edf", 10), ("54a2a695", 11), ("b5242833", 9), ("4bcaa01f", 7), ("32fabe17", 4)] {
         let folder = fixtures().join("released").join(release).join("json");
         let calls = fs::read_to_string(folder.join("calls.txt")).unwrap();
         assert_eq!(calls.lines().count(), lines);
         for (call, printed) in calls.lines().map(|line| line.split_once(" > ").unwrap()) {
             let in_folder = |word: &str| if folder.join(word).is_file() { folder.join(word) } else { word.into() };
+            // A lot has a date only if one is stated.
+            let call = call.replace("--lot ", "--decided-on 1999-01-10 --lot ");
             let now: Value = serde_json::from_str(&done(call.split(' ').skip(1).map(in_folder)).stdout).unwrap();
             let then: Value = serde_json::from_slice(&fs::read(folder.join(printed)).unwrap()).unwrap();
             let mut lost: Vec<String> = keys(&then, "").difference(&keys(&now, "")).cloned().collect();

@@ -14,6 +14,8 @@ use saylau_record::error::Error;
 use saylau_report::{Check, CheckKind, Status, verify};
 use serde::Deserialize;
 
+use crate::program::saylau;
+
 /// The oldest version of Node.js that has what the second program uses.
 const OLDEST: u32 = 20;
 
@@ -75,6 +77,11 @@ fn true_signatures_are_told_from_others_by_both_programs() {
 }
 
 #[test]
+fn verdict_is_green_only_if_the_entered_checksum_belongs_to_the_result() {
+    run("checksums");
+}
+
+#[test]
 fn proofs_hold_for_both_programs_and_changed_ones_for_neither() {
     run("proofs");
 }
@@ -98,6 +105,17 @@ fn the_second_program_follows_no_link_and_steers_no_terminal() {
 #[test]
 fn audits_are_made_again_by_both_programs() {
     run("audits");
+}
+
+#[test]
+fn stored_majilis_tie_settled_by_lot_verifies_in_both_programs() {
+    let folder = super::released::released();
+    let [result, election] = ["result", "election"].map(|name| folder.path().join("32fabe17/majilis-tie").join(name));
+    let run = saylau(["verify".as_ref(), result.as_os_str(), "--inputs".as_ref(), election.as_os_str()]);
+    assert!(run.code == Some(0) && run.stdout.contains("A lot settled the tie"), "{}{}", run.stdout, run.stderr);
+    let Some((mut command, _)) = script("verify.mjs") else { return };
+    let output = command.arg(&result).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
 }
 
 /// What the second program says of a result that was altered.

@@ -25,7 +25,7 @@ use serde_json::{Value, json};
 use crate::arguments::{Lang, sibling_path};
 use crate::exit::{Exit, Failure, report_written_files};
 use crate::messages::to_pretty_json;
-use crate::output::print;
+use crate::output::{print, stderr, stdout};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -161,7 +161,7 @@ fn plan(args: &AuditArgs) -> Result<Exit, Failure> {
     let frame = Frame::new(&audited.record, &audited.counts, &args.scope())?;
     let plan = Plan::new(&frame, args.limit())?;
     let lang = args.lang.into();
-    let mut out = io::stdout().lock();
+    let mut out = stdout();
     if args.json {
         let plan = json!({
             "contests": frame.contests,
@@ -232,7 +232,7 @@ fn assess(args: &AuditArgs, counts: &Path, draw_args: &DrawArgs) -> Result<Exit,
         resolve_terms(args, draw_args, &record)?
     } else {
         if args.risk.is_none() {
-            writeln!(io::stderr(), "{}", Phrases::of(args.lang.into()).plain("audit-no-draw"))?;
+            writeln!(stderr(), "{}", Phrases::of(args.lang.into()).plain("audit-no-draw"))?;
         }
         args.terms(draw_args)
     };

@@ -19,7 +19,7 @@ use serde_json::json;
 
 use crate::election_args::ElectionArgs;
 use crate::exit::{Exit, Failure};
-use crate::output::quiet;
+use crate::output::{quiet, stderr, stdout};
 use crate::overwrite::OutputKind;
 use job::Job;
 use saylau_job::paths::cannot;
@@ -156,7 +156,7 @@ pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, F
             result => result?,
         }
     }
-    let mut out = io::stdout().lock();
+    let mut out = stdout();
     if arguments.json {
         let generated = files.is_empty().then_some(sample);
         let report = json!({
@@ -190,7 +190,7 @@ fn temp_folder() -> Result<Staging, saylau_record::error::Error> {
 
 /// Prints a status message if stderr is a terminal and `--quiet` is not set.
 fn print_status(status: &str) -> io::Result<()> {
-    if io::stderr().is_terminal() && !quiet() { writeln!(io::stderr(), "{status}…") } else { Ok(()) }
+    if io::stderr().is_terminal() && !quiet() { writeln!(stderr(), "{status}…") } else { Ok(()) }
 }
 
 #[cfg(test)]

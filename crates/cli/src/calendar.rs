@@ -4,6 +4,7 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
+use saylau_job::contradiction;
 use saylau_parliament::calendar::{Answer, Fact, Facts, Given, Matter, Office, Verdict, answer, table};
 use saylau_record::put_files::put_files;
 use saylau_tally::message::say;
@@ -13,7 +14,7 @@ use serde_json::json;
 use crate::arguments::{Lang, parse_office};
 use crate::exit::{Exit, Failure};
 use crate::messages::to_pretty_json;
-use crate::output::print_as;
+use crate::output::{print_as, stdout};
 use crate::overwrite::OutputKind;
 
 const EXAMPLE: &str = "\
@@ -51,13 +52,13 @@ pub(crate) struct Arguments {
     #[arg(long, value_name = "DATE")]
     working_day: Vec<Date>,
     /// Write the dates as an iCalendar file; - for standard output
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["check", "json"])]
     ics: Option<PathBuf>,
     /// Print JSON instead of text: every date with its provision
     #[arg(long)]
     json: bool,
     /// List the available deadlines and the dates that can be given
-    #[arg(long)]
+    #[arg(long, conflicts_with_all = ["check", "ics"])]
     list: bool,
     /// The output language; defaults to the locale
     #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
@@ -66,23 +67,32 @@ pub(crate) struct Arguments {
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if arguments.list {
-        io::stdout().write_all(render_list().as_bytes())?;
+        stdout().write_all(render_list().as_bytes())?;
         return Ok(Exit::Success);
     }
     if arguments.matters.is_empty() && arguments.given.is_empty() {
         return Err(say!("give a matter or a known date; see `saylau calendar --list`").into());
     }
     let facts = collect_facts(arguments)?;
+    let is_selected =
+        |office: Option<Office>| arguments.office.is_none() || office.is_none() || office == arguments.office;
+    let other_office = arguments.matters.iter().find(|matter| !is_selected(matter.office()));
+    if let Some((matter, office)) = other_office.zip(arguments.office) {
+        return Err(contradiction(&matter.to_string(), &format!("--office {}", office.name())).into());
+    }
     let answers = if arguments.matters.is_empty() {
         let all = table(&facts)?;
-        let is_selected =
-            |office: Option<Office>| arguments.office.is_none() || office.is_none() || office == arguments.office;
         all.into_iter().filter(|answer| is_selected(answer.matter.office())).collect()
     } else {
         arguments.matters.iter().map(|matter| answer(*matter, &facts)).collect::<Result<Vec<_>, _>>()?
     };
     if let Some(path) = &arguments.ics {
         return write_ics(path, &calendar_ics(&answers, arguments.lang.into()));
+    }
+    if answers.is_empty() && arguments.check.is_some() {
+        return Err(
+            say!("no deadline follows from these dates, so nothing was checked; see `saylau calendar --list`").into()
+        );
     }
     let answers: Vec<_> = answers
         .into_iter()
@@ -142,7 +152,7 @@ fn to_json(answers: &[(Answer, Option<Verdict>)]) -> io::Result<String> {
 
 fn write_ics(path: &Path, text: &str) -> Result<Exit, Failure> {
     if path.as_os_str() == "-" {
-        io::stdout().write_all(text.as_bytes())?;
+        stdout().write_all(text.as_bytes())?;
     } else {
         OutputKind::Calendar.check_overwrite(path)?;
         put_files(&[(path, text.as_bytes())])?;

@@ -17,9 +17,10 @@ use crate::arguments::Lang;
 use crate::commission::CommissionArgs;
 use crate::election_args::ElectionArgs;
 use crate::exit::{Exit, Failure, check_printed};
-use crate::messages::{FileLines, MessageFormat, print_findings, print_refusal};
-use crate::output::{eprint, print, quiet, result_text};
+use crate::messages::{FileLines, MessageFormat, print_findings, print_kept, print_refusal};
+use crate::output::{eprint, print, quiet, result_text, stdout};
 use crate::reading::{self, assumptions_to_check, detailed_lines, notes, short_lines};
+use crate::secrecy::SecrecyArgs;
 
 const EXAMPLE: &str = "\
 Examples:
@@ -42,14 +43,13 @@ Given files, the command also writes an election folder next to the result: elec
 folder to add a runoff, a lot, corrections or the commission. Until you change it, another run from the files replaces it.";
 
 #[derive(Debug, clap::Args)]
-#[expect(clippy::struct_excessive_bools, reason = "each field is a command line flag")]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// Files of ballots or results, or folders of them; an election folder; or signed results of lower commissions
     #[arg(required = true)]
     pub(crate) files: Vec<PathBuf>,
-    /// The output folder; defaults to NAME-result, next to the input. Replaces an earlier result (without --out, only
-    /// one of the same election). Other files are never overwritten
+    /// The output folder; defaults to NAME-result, next to the input. Replaces only an unsigned result of the same
+    /// election, and keeps it next to the folder if its outcome differs
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Write the result even if stations are missing or a question is open, and mark it as provisional
@@ -58,10 +58,8 @@ pub(crate) struct Arguments {
     /// Print how each column is read, every step with its article and its arithmetic, and the margins
     #[arg(long)]
     steps: bool,
-    /// Merge stations so small that their figures would reveal how someone voted; [secrecy] in election.toml sets the
-    /// limit
-    #[arg(long)]
-    merge_small: bool,
+    #[command(flatten)]
+    secrecy: SecrecyArgs,
     /// Sign the result with this OpenSSH private key. Repeat for each signer
     #[arg(long, value_name = "FILE", conflicts_with = "provisional")]
     key: Vec<PathBuf>,
@@ -117,8 +115,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     let lang = arguments.lang.into();
     let counted = arguments.election_args.with_progress(&arguments.files, |election| {
         let election = election.scanner(arguments.scanner.into());
-        let election =
-            election.option("provisional", arguments.provisional).option("merge-small", arguments.merge_small);
+        let election = arguments.secrecy.add_to(election.option("provisional", arguments.provisional));
         arguments.commission.add_to(election).count_to_write(arguments.out.as_deref())
     });
     if let Some(reading) = counted.as_ref().err().and_then(Failure::reading) {
@@ -146,12 +143,13 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         print_findings(files, &with_all_findings, lang, format)?;
     }
     let written = result.write_signed(&out, &arguments.key)?;
+    check_printed(&out, print_kept(written.kept.as_deref(), lang, format))?;
     if is_drafted {
         check_printed(&out, print_findings(files, &with_all_findings, lang, format))?;
     }
     let status = if arguments.json {
         let record = result.documents().file("record.json").unwrap_or_default();
-        check_printed(&out, io::stdout().write_all(record).and_then(|()| writeln!(io::stdout())))
+        check_printed(&out, stdout().write_all(record).and_then(|()| writeln!(stdout())))
     } else {
         check_printed(&out, print(&render_summary(&result, &written, arguments, (&folder, &out))))
     };
@@ -200,12 +198,7 @@ fn render_summary(
         record.commission.iter().flat_map(|commission| &commission.members).any(|member| member.key.is_some());
     let mut out = out.components().as_path().as_os_str().to_owned();
     out.push(if has_keys { "-runoff" } else { "" });
-    let law = arguments
-        .election_args
-        .law
-        .iter()
-        .flat_map(|law| ["--law", law])
-        .chain(arguments.merge_small.then_some("--merge-small"));
+    let law = arguments.election_args.law.iter().flat_map(|law| ["--law", law]).chain(arguments.secrecy.flag());
     let rerun_args = [OsStr::new("certify"), folder.as_os_str(), OsStr::new("--out"), &out];
     let rerun_args: Vec<OsString> = rerun_args.into_iter().chain(law.map(OsStr::new)).map(OsStr::to_owned).collect();
     let runoff = advice::runoff_command(record, &advice::shell_join(&rerun_args));
@@ -214,6 +207,9 @@ fn render_summary(
 
     let path = |path: PathBuf| visible(&path.to_string_lossy()).into_owned();
     let signing = summary.signing.as_ref().map(|signing| format!(" ({signing})")).unwrap_or_default();
+    let merged: usize = record.secrecy.merged.iter().map(|row| row.stations.len()).sum();
+    let merged = (merged > 0).then(|| say!("{merged} stations share rows so that no vote is revealed."));
+    summary.rows.push(say!("Secrecy").get(lang), merged.map(|merged| merged.get(lang).to_owned()));
     summary.rows.push(say!("Report").get(lang), [path(written.folder.join("report.html")) + &signing]);
     // Omit the folder if the runoff command already names it.
     summary.rows.push(say!("Inputs").get(lang), (from_files && runoff.is_none()).then(|| path(folder.join(""))));

@@ -14,7 +14,7 @@ const HEADER: &str = "\
 # Commands
 
 `saylau help COMMAND` shows a command with examples. This page is generated from that help. An option shared by several commands is described under the first
-of them.
+of them. Options that contradict each other, such as two dates or two thresholds for one list, are an error.
 ";
 
 const FOOTER: &str = "
@@ -29,6 +29,8 @@ The language follows the locale (`LC_ALL`, `LC_MESSAGES`, `LANG`, then the Windo
 | 2 | the input or the command line is wrong; nothing was written |
 | 3 | the election, vote or question cannot be decided as it stands; nothing was written |
 | 4 | everything was written, but the output could not be printed |
+
+A closed pipe, as in `saylau verify result | head -1`, ends the output but does not change the exit code.
 ";
 
 const JSON: &str = "
@@ -37,7 +39,7 @@ const JSON: &str = "
 One object, or a list of them, on standard output. `written` names the files that a command wrote. Errors and findings go to standard error, as JSON with `--message-format json`.
 
 `tally` and `init` have the reading under `read`: `columns` with their roles and samples, `ballot_papers`, `loose_ends` and `names_voters`. If a command stops with a question, \
-its last line on standard error has `questions`, as does the output of `inspect`. Each has a `message` and `answers`. Add the `arguments` of `choose` answers to the command; \
+its last line on standard error has `questions`, as does the output of `inspect`. Each has a `message` and `answers`. Add the `arguments` of `choose` answers to the command, in place of any that they contradict; \
 those of an answer that is not `complete` have a placeholder, such as `N` or `FILE`.
 
 | Command | |

@@ -1,11 +1,12 @@
 //! `saylau completions`: generates shell completion scripts.
 
-use std::io::{self, Write as _};
+use std::io::Write as _;
 
 use clap_complete::{Shell, generate};
 
 use crate::command_line;
 use crate::exit::{Exit, Failure};
+use crate::output::stdout;
 
 const EXAMPLE: &str = "\
 Examples:
@@ -26,6 +27,6 @@ pub(crate) struct Arguments {
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let mut completions = Vec::new();
     generate(arguments.shell, &mut command_line(), "saylau", &mut completions);
-    io::stdout().lock().write_all(&completions)?;
+    stdout().write_all(&completions)?;
     Ok(Exit::Success)
 }

@@ -23,10 +23,10 @@ pub(crate) struct DecisionArgs {
     /// The reason for --accept, recorded in the result
     #[arg(long, value_name = "TEXT", requires = "accept", value_parser = clap::builder::NonEmptyStringValueParser::new())]
     reason: Option<String>,
-    /// The date of these decisions; defaults to the voting date
+    /// The date of these decisions; without it, they have no date
     #[arg(long, value_name = "DAY", value_parser = parse_date, requires = "decided")]
     decided_on: Option<Date>,
-    /// Who made these decisions; defaults to the election's commission
+    /// Who made these decisions; without it, they name nobody
     #[arg(long, value_name = "NAME", requires = "decided", value_parser = clap::builder::NonEmptyStringValueParser::new())]
     decided_by: Option<String>,
     /// A table of corrected figures, with the columns date, author, reason, station, figure, old and new, and contest

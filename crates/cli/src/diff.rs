@@ -1,6 +1,5 @@
 //! `saylau diff`: compares two results of the same election, or a result with an observer's table.
 
-use std::io;
 use std::path::{Path, PathBuf};
 
 use saylau_ingest::Loaded;
@@ -35,7 +34,7 @@ Examples:
 
 Shows the outcomes, sums, stations and findings that differ. Exits with 0 if the results match, and 1 if not. To check either result, use `saylau verify`.
 
-An observer's files are compared on the stations and figures that are also in the result. The output counts the matches, lists each difference, and shows \
+An observer's files may cover only some stations, but they match only if all their figures could be compared. The output counts the matches, lists each difference, and shows \
 whether the observer's figures would change the outcome.";
 
 #[derive(Debug, clap::Args)]
@@ -139,14 +138,9 @@ fn diff_observer(arguments: &Arguments, files: Election, format: MessageFormat) 
     } else {
         print_input_report(&plan, &loaded, false, &Words::of(language))?;
     }
-    let observation = Observation::of(result, against, (&loaded.election, &loaded.counts, &loaded.findings), fold)?;
-    let text = if arguments.json {
-        let mut object = serde_json::to_value(&observation).map_err(io::Error::from)?;
-        object["rows_set_aside"] = loaded.set_aside.len().into();
-        to_pretty_json(&object)?
-    } else {
-        render_observation(&observation, language)
-    };
+    let observed = (&loaded.election, &loaded.counts[..], &loaded.findings[..]);
+    let observation = Observation::of(result, against, observed, loaded.set_aside.len(), fold)?;
+    let text = if arguments.json { to_pretty_json(&observation)? } else { render_observation(&observation, language) };
     print_as(arguments.json, &text)?;
     if observation.is_empty() {
         return Err(say!(
@@ -155,7 +149,7 @@ fn diff_observer(arguments: &Arguments, files: Election, format: MessageFormat) 
         )
         .into());
     }
-    if observation.agrees() && !loaded.set_aside.is_empty() {
+    if !observation.has_differences() && !loaded.set_aside.is_empty() {
         return Err(say!("some rows could not be read and were not compared; correct them and run this again").into());
     }
     Ok(if observation.agrees() { Exit::Success } else { Exit::CheckFailed })

@@ -22,7 +22,6 @@ pub(crate) struct ElectionArgs {
     #[command(flatten)]
     pub(crate) rule_args: RuleArgs,
     /// The voting date, such as 2004-09-19
-    // A question may suggest appending another date or kind to the same command, so the last value wins.
     #[arg(long, value_parser = parse_date, overrides_with = "date")]
     pub(crate) date: Option<Date>,
     /// Use this edition of the law instead of the one then in force: 1998 has the 7% threshold and the Senate
@@ -80,8 +79,8 @@ pub(crate) struct RuleArgs {
     /// `constituency`
     #[arg(long, value_name = "N", value_parser = parse_positive)]
     pub(crate) seats: Option<u64>,
-    /// The required share: `7` for at least 7 per cent, `>50` for more than half, `>2/3`. `--bar` is an alias
-    #[arg(long = "threshold", alias = "bar", value_name = "SHARE")]
+    /// The required share: `7` for at least 7 per cent, `>50` for more than half, `>2/3`
+    #[arg(long = "threshold", value_name = "SHARE")]
     pub(crate) bar: Option<String>,
     /// Where the list threshold is applied; defaults to each constituency
     #[arg(long, value_parser = ["constituency", "nation"])]

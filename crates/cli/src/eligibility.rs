@@ -14,7 +14,7 @@ use serde_json::json;
 
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
-use crate::output::print;
+use crate::output::{print, stdout};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -86,7 +86,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     };
     match arguments.format {
         Format::Text if !arguments.json => print(&String::from_utf8_lossy(&bytes))?,
-        _ => io::stdout().write_all(&bytes)?,
+        _ => stdout().write_all(&bytes)?,
     }
     Ok(exit_status(&examined))
 }

@@ -13,7 +13,7 @@ use saylau_tally::text::Language;
 use serde_json::{Value, json};
 
 use crate::messages::{error_json, failure_findings, to_pretty_json};
-use crate::output::{print, quiet, use_colour};
+use crate::output::{print, quiet, stdout, use_colour};
 use crate::reading::questions_json;
 
 /// The exit status of a command.
@@ -61,7 +61,7 @@ pub(crate) fn report_written_files(files: &[PathBuf], object: Option<Value>, tex
     let first = files.first().map_or(Path::new(""), PathBuf::as_path);
     let Some(mut object) = object else { return report_written(first, text) };
     object["written"] = files.iter().map(|file| file.display().to_string()).collect();
-    check_printed(first, to_pretty_json(&object).and_then(|object| io::stdout().write_all(object.as_bytes())))
+    check_printed(first, to_pretty_json(&object).and_then(|object| stdout().write_all(object.as_bytes())))
 }
 
 /// Converts the result of printing into an exit status. The error notes that `written` was written nevertheless.
@@ -75,14 +75,6 @@ impl Exit {
     pub(crate) fn from_failure(failure: &Failure) -> Self {
         if failure.cause().is::<PrintError>() { Self::PrintFailed } else { Self::BadInput }
     }
-}
-
-/// Returns `true` if the failure was caused by a closed pipe, as in `saylau tally big.csv | head`.
-pub(crate) fn is_broken_pipe(failure: &Failure) -> bool {
-    // CSV and JSON writers wrap the underlying I/O error.
-    let cause: &(dyn std::error::Error + 'static) = failure.cause();
-    std::iter::successors(Some(cause), |error| error.source())
-        .any(|error| error.downcast_ref::<io::Error>().is_some_and(|io| io.kind() == io::ErrorKind::BrokenPipe))
 }
 
 /// Formats a failure as text: first the findings that may have caused it, then the error with its source line.

@@ -1,11 +1,17 @@
 //! `saylau export`: converts a result to standard formats.
 
+use std::io::{self, Write as _};
 use std::path::PathBuf;
 
+use jiff::Timestamp;
+use saylau_tally::message::say;
 use serde_json::json;
 
 use crate::arguments::unused_sibling_path;
 use crate::exit::{Exit, Failure, report_written_files};
+use crate::language_of_locale;
+use crate::messages::MessageFormat;
+use crate::output::eprint;
 
 const EXAMPLE: &str = "\
 Examples:
@@ -31,13 +37,35 @@ pub(crate) struct Arguments {
     json: bool,
 }
 
-pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
+pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, Failure> {
     let out = match &arguments.out {
         Some(out) => out.clone(),
         None => unused_sibling_path(&arguments.result, "-export")?,
     };
-    let written = saylau_report::export(&arguments.result, &out)?;
+    let written = saylau_report::export_at(&arguments.result, &out, export_time()?)?;
+    if written.files.iter().all(|(name, ..)| *name != "election-results.json") {
+        let warning = say!(
+            "election-results.json is not written, because it requires the date of the runoff; add `date` to that contest in election.toml and certify again"
+        );
+        let warning = warning.get(language_of_locale());
+        match format {
+            MessageFormat::Text => eprint(&format!("{warning}\n"))?,
+            MessageFormat::Json => {
+                let line = json!({ "code": "runoff-date-missing", "severity": "warning", "message": warning });
+                writeln!(io::stderr(), "{line}")?;
+            }
+        }
+    }
     let files: Vec<PathBuf> = written.files.iter().map(|(name, ..)| written.folder.join(name)).collect();
     let names = files.iter().map(|file| format!("{}\n", file.display()));
     report_written_files(&files, arguments.json.then(|| json!({})), &names.collect::<String>())
+}
+
+/// Returns the current time, or the one that `SOURCE_DATE_EPOCH` sets for reproducible output.
+fn export_time() -> Result<Timestamp, Failure> {
+    let Some(seconds) = std::env::var_os("SOURCE_DATE_EPOCH").filter(|seconds| !seconds.is_empty()) else {
+        return Ok(Timestamp::now());
+    };
+    let time = seconds.to_str().and_then(|seconds| Timestamp::from_second(seconds.parse().ok()?).ok());
+    time.ok_or_else(|| say!("SOURCE_DATE_EPOCH is not a number of seconds since 1970; correct or unset it").into())
 }

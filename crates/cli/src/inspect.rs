@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 use crate::arguments::{Lang, parse_positive};
 use crate::election_args::election_from_files;
 use crate::exit::{Exit, Failure};
+use crate::output::stdout;
 use crate::progress::Progress;
 use crate::reading::{self, questions_json};
 
@@ -88,7 +89,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let lines = |language| plan.as_ref().map(|plan| reading::plan_lines(plan, language)).unwrap_or_default();
     let question = |language| plan.as_ref().err().map(|error| error.to_message().get(language).to_owned());
     let route = plan.as_ref().ok().and_then(|plan| plan.route);
-    let mut out = io::stdout().lock();
+    let mut out = stdout();
     if arguments.json {
         let failure = if let Err(TallyError::Draft(error)) = &plan { Some(Failure::from(error.clone())) } else { None };
         let questions = questions_json(failure.as_ref().map_or(&[], Failure::questions), Language::English);

@@ -45,9 +45,9 @@ mod protocol;
 mod prove;
 mod ranked;
 mod reading;
-#[cfg(test)]
-mod released;
+mod repeated;
 mod rules;
+mod secrecy;
 mod sign;
 mod succession;
 mod tally;
@@ -74,6 +74,7 @@ use crate::arguments::{Arguments, Command, Lang};
 use crate::exit::{Exit, Failure};
 use crate::messages::{MessageFormat, print_failure};
 use crate::output::Colour;
+use crate::repeated::option_values;
 
 /// Returns the language of the locale. `saylau-desk` also uses it for terminal output.
 #[doc(hidden)]
@@ -84,8 +85,8 @@ pub fn language_of_locale() -> Language {
 /// Runs the program and returns its exit code. The first argument is the program name.
 pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     let arguments: Vec<OsString> = arguments.into_iter().collect();
-    let wants_json = option_value(&arguments, "--message-format").is_some_and(|format| format == "json");
-    let colour = option_value(&arguments, "--color").and_then(|colour| Colour::from_str(&colour, false).ok());
+    let wants_json = option_values(&arguments, "--message-format").any(|format| format == "json");
+    let colour = option_values(&arguments, "--color").find_map(|colour| Colour::from_str(colour, false).ok());
     let matches = command_line().color(colour.unwrap_or_default().into()).try_get_matches_from(&arguments);
     let raw_args = arguments.get(1..).unwrap_or_default();
     let parsed = matches.and_then(|matches| Ok((message_language(&matches), Arguments::from_arg_matches(&matches)?)));
@@ -110,8 +111,6 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     let format = arguments.message_format;
     match dispatch(arguments, raw_args) {
         Ok(exit) => exit.into(),
-        // A closed pipe is not an error, as in `saylau tally big.csv | head`.
-        Err(failure) if exit::is_broken_pipe(&failure) => Exit::Success.into(),
         Err(failure) => {
             print_failure(&failure, language, format);
             if let Some(next) = advice::for_questions(failure.questions(), &advice::shell_join(raw_args))
@@ -167,14 +166,12 @@ fn message_language(matches: &ArgMatches) -> Language {
     }
 }
 
-/// Returns the value of `option` without parsing the whole command line, which may be invalid.
-fn option_value(arguments: &[OsString], option: &str) -> Option<String> {
-    let separate = arguments.iter().position(|argument| argument == option).and_then(|index| arguments.get(index + 1));
-    let joined = || arguments.iter().find_map(|arg| arg.to_str()?.strip_prefix(option)?.strip_prefix('='));
-    separate.and_then(|value| value.to_str()).or_else(joined).map(str::to_owned)
-}
-
 fn dispatch(mut arguments: Arguments, raw_args: &[OsString]) -> Result<Exit, Failure> {
+    repeated::check(raw_args)?;
+    // `--quiet` is global, so clap sees no conflict if it precedes the subcommand.
+    if arguments.quiet && raw_args.iter().any(|argument| argument == "--steps") {
+        return Err(saylau_job::contradiction("--quiet", "--steps").into());
+    }
     if let Some(threads) = arguments.threads {
         rayon::ThreadPoolBuilder::new()
             .num_threads(usize::from(threads))
@@ -200,7 +197,7 @@ fn dispatch(mut arguments: Arguments, raw_args: &[OsString]) -> Result<Exit, Fai
         Command::Verify(verify) => verify::run(&verify, arguments.message_format),
         Command::Diff(diff) => diff::run(&diff, arguments.message_format),
         Command::Prove(arguments) => prove::run(&arguments),
-        Command::Export(arguments) => export::run(&arguments),
+        Command::Export(export) => export::run(&export, arguments.message_format),
         Command::Protocol(arguments) => protocol::run(&arguments),
         Command::Page(arguments) => page::run(&arguments),
         Command::Audit(arguments) => audit::run(&arguments),

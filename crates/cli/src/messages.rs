@@ -17,13 +17,14 @@ use saylau_record::certification::Certification;
 use saylau_report::{FindingMessage, Refusal, finding_messages, open_questions, render_doubts, render_warnings};
 use saylau_sheets::excerpt::render_finding;
 use saylau_tally::finding::{Finding, Place, SetAside, Severity};
+use saylau_tally::message::say;
 use saylau_tally::outcome::Value as SheetCell;
 use saylau_tally::text::{Language, visible};
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::exit::{self, Failure};
-use crate::output::{eprint, use_colour};
+use crate::output::{eprint, stderr, use_colour};
 
 /// The format of errors and findings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
@@ -71,7 +72,7 @@ impl<'a> FileLines<'a> {
 
 /// Prints a fatal error.
 pub(crate) fn print_failure(failure: &Failure, language: Language, format: MessageFormat) {
-    let mut err = io::stderr().lock();
+    let mut err = stderr();
     // If stderr is closed, there is nowhere to report the error.
     let _ = match format {
         MessageFormat::Text => eprint(&(exit::failure_text(failure, language) + "\n")),
@@ -79,6 +80,20 @@ pub(crate) fn print_failure(failure: &Failure, language: Language, format: Messa
             exit::failure_json(failure, language).iter().try_for_each(|line| writeln!(err, "{line}"))
         }
     };
+}
+
+/// Prints the folder in which a replaced result with another outcome was kept, if there is one.
+pub(crate) fn print_kept(kept: Option<&Path>, language: Language, format: MessageFormat) -> io::Result<()> {
+    let Some(kept) = kept else { return Ok(()) };
+    let message = say!("This result replaces one with another outcome, which is kept in {}.", kept.display());
+    match format {
+        MessageFormat::Text => eprint(&format!("{}\n\n", visible(message.get(language)))),
+        MessageFormat::Json => {
+            let mut line = error_json("result-kept", message.get(language));
+            (line["severity"], line["file"]) = ("warning".into(), kept.to_string_lossy().into());
+            writeln!(stderr(), "{line}")
+        }
+    }
 }
 
 /// Prints why an election cannot be certified. `reading` describes how its files were read, and `next` suggests the
@@ -95,7 +110,7 @@ pub(crate) fn print_refusal(
         if let Some(last) = lines.last_mut() {
             last["questions"] = questions_json(&Question::of_refusal(certification), language);
         }
-        return lines.iter().try_for_each(|line| writeln!(io::stderr(), "{line}"));
+        return lines.iter().try_for_each(|line| writeln!(stderr(), "{line}"));
     }
     let excerpts = Excerpts::new(files, certification.findings, certification.set_aside);
     let picture = &|message: &FindingMessage, help| excerpts.render(message, help, language);
@@ -111,7 +126,7 @@ pub(crate) fn print_findings(
     language: Language,
     format: MessageFormat,
 ) -> io::Result<()> {
-    let mut err = io::stderr().lock();
+    let mut err = stderr();
     match format {
         MessageFormat::Json => {
             let lines = certification_json(files, certification, language);
@@ -137,7 +152,7 @@ pub(crate) fn print_row_findings(
     if format == MessageFormat::Text {
         return Ok(());
     }
-    let (mut err, rows) = (io::stderr().lock(), index_rows(set_aside));
+    let (mut err, rows) = (stderr(), index_rows(set_aside));
     let messages = finding_messages(findings, &[], None, language);
     messages.iter().try_for_each(|message| {
         let row = message.finding.place.as_ref().and_then(|place| row_at(&rows, place));

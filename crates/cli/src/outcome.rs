@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use saylau_ingest::Loaded;
 use saylau_inspect::DraftKind;
 use saylau_job::paths::cannot;
-use saylau_job::{Decided, guards};
+use saylau_job::{Decided, edition_named, guards};
 use saylau_record::staging::sync_folder;
 use saylau_report::{Documents, Origin, Summary};
 use saylau_tally::message::say;
@@ -18,6 +18,7 @@ use crate::election_args::{ElectionArgs, RuleArgs};
 use crate::exit::Failure;
 use crate::output::result_text;
 use crate::overwrite::OutputKind;
+use crate::secrecy::SecrecyArgs;
 
 /// Options that select the rule and control how the outcome is reported.
 #[derive(Debug, clap::Args)]
@@ -28,6 +29,8 @@ pub(crate) struct OutcomeArgs {
     /// Print every step to the outcome with its arithmetic, and the margins
     #[arg(long)]
     pub steps: bool,
+    #[command(flatten)]
+    pub secrecy: SecrecyArgs,
     #[command(flatten)]
     pub election_args: ElectionArgs,
 }
@@ -43,12 +46,20 @@ impl OutcomeArgs {
         *kind != DraftKind::Custom || rule.is_some() || seats.is_some() || has_rule_options || has_page_options
     }
 
-    /// Returns an error if a required option is missing or `--page` names a PDF file.
-    pub(crate) fn validate(&self, prints_date: bool) -> Result<(), Failure> {
+    /// Returns an error if `--page` names a PDF file, or is missing although another option needs it.
+    pub(crate) fn validate_page(&self) -> Result<(), Failure> {
         if self.page.as_deref().and_then(Path::extension).is_some_and(|extension| extension.eq_ignore_ascii_case("pdf"))
         {
             return Err(say!("--page writes a web page, such as result.html; a browser can print it as PDF").into());
         }
+        if let Some(flag) = self.secrecy.flag().filter(|_| self.page.is_none()) {
+            return Err(say!("{flag} can only be used with --page").into());
+        }
+        Ok(())
+    }
+
+    /// Returns an error if an option that the rule requires is missing.
+    pub(crate) fn validate_rule(&self, prints_date: bool) -> Result<(), Failure> {
         let ElectionArgs { rule_args, law, date, .. } = &self.election_args;
         if law.is_some() && !rule_args.has_kind_or_rule() {
             return Err(say!("--law requires the kind of election, such as --kind president, majilis or senate").into());
@@ -69,9 +80,10 @@ impl OutcomeArgs {
 
     /// Decides the election as `certify` does, and writes the page if `--page` was given.
     pub(crate) fn decide(&self, files: &[PathBuf], loaded: Loaded) -> Result<Documents, Failure> {
-        let decided = Decided::of_loaded(Path::new(""), loaded, None)?;
+        let edition = self.election_args.law.as_deref().map(edition_named).transpose()?;
+        let decided = Decided::of_loaded(Path::new(""), loaded, edition)?;
         let provisional = !decided.certification(false)?.can_be_certified();
-        let documents = Documents::of(&decided.certification(provisional)?)?;
+        let documents = Documents::of(&decided.certification(provisional)?.with_merging(self.secrecy.merges_small()))?;
         if let Some(page) = &self.page {
             write_page(&documents.page_alone()?, page, files)?;
         }

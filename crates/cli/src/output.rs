@@ -52,19 +52,51 @@ pub(crate) fn use_colour(stream: &impl IsTerminal) -> bool {
     }
 }
 
+/// A standard stream that discards its output once the reader has closed the pipe.
+///
+/// The command then runs to its end, so `saylau verify result | head -1` has the exit code of `saylau verify result`.
+pub(crate) struct Stream<W>(W);
+
+impl<W: Write> Write for Stream<W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        ignore_broken_pipe(self.0.write(bytes), bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        ignore_broken_pipe(self.0.flush(), ())
+    }
+}
+
+fn ignore_broken_pipe<T>(result: io::Result<T>, fallback: T) -> io::Result<T> {
+    match result {
+        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(fallback),
+        result => result,
+    }
+}
+
+/// Returns standard output. Commands write to this rather than to [`io::stdout`].
+pub(crate) fn stdout() -> Stream<io::Stdout> {
+    Stream(io::stdout())
+}
+
+/// Returns standard error. Commands write to this rather than to [`io::stderr`].
+pub(crate) fn stderr() -> Stream<io::Stderr> {
+    Stream(io::stderr())
+}
+
 /// Prints text to stdout, wrapping prose to the width of the terminal, if there is one.
 pub(crate) fn print(text: &str) -> io::Result<()> {
-    write_wrapped(io::stdout(), terminal_size_of(io::stdout()), text)
+    write_wrapped(stdout(), terminal_size_of(io::stdout()), text)
 }
 
 /// Like [`print`], but writes to stderr.
 pub(crate) fn eprint(text: &str) -> io::Result<()> {
-    write_wrapped(io::stderr(), terminal_size_of(io::stderr()), text)
+    write_wrapped(stderr(), terminal_size_of(io::stderr()), text)
 }
 
 /// Prints JSON unchanged, and other text like [`print`].
 pub(crate) fn print_as(is_json: bool, text: &str) -> io::Result<()> {
-    if is_json { io::stdout().write_all(text.as_bytes()) } else { print(text) }
+    if is_json { stdout().write_all(text.as_bytes()) } else { print(text) }
 }
 
 fn write_wrapped(mut stream: impl Write, size: Option<(Width, Height)>, text: &str) -> io::Result<()> {

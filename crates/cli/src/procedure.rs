@@ -1,7 +1,7 @@
 //! `saylau procedure`: traces a case through a constitutional procedure, state by state.
 
 use std::cell::RefCell;
-use std::io::{self, Write};
+use std::io::Write;
 use std::path::PathBuf;
 
 use jiff::civil::Date;
@@ -15,7 +15,7 @@ use saylau_words::render_case;
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
 use crate::messages::to_pretty_json;
-use crate::output::print;
+use crate::output::{print, stdout};
 use crate::vote::Format;
 
 const EXAMPLE: &str = "\
@@ -48,7 +48,7 @@ pub(crate) struct Arguments {
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
-    let mut out = io::stdout();
+    let mut out = stdout();
     if let Some(name) = &arguments.diagram {
         let names: Vec<&str> = PROCEDURES.iter().map(|table| table.name).collect();
         let table = procedures::find(name)

@@ -12,6 +12,7 @@ use serde_json::json;
 
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure, report_written_files};
+use crate::output::{stderr, stdout};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -27,7 +28,7 @@ Examples:
   saylau sign result --key president/deputy
   echo \"I disagree.\" > opinion.txt
   saylau sign result --key president/deputy --dissent opinion.txt
-  saylau verify result --require-signatures --commission president/members.csv
+  saylau verify result --commission president/members.csv
 
 Verify the result with --inputs before you sign it. The signature is written to `signatures` in the result, and the report shows who has signed. The result's parent \
 folder must be writable. On a terminal, you are asked to confirm.
@@ -78,9 +79,9 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let mut summary = render_to_sign(&to_sign, lang);
     // With `--json`, prompt on stderr so that stdout contains only JSON.
     let (mut out, can_prompt): (Box<dyn Write>, bool) = if arguments.json {
-        (Box::new(io::stderr()), io::stderr().is_terminal())
+        (Box::new(stderr()), io::stderr().is_terminal())
     } else {
-        (Box::new(io::stdout()), io::stdout().is_terminal())
+        (Box::new(stdout()), io::stdout().is_terminal())
     };
     match &arguments.digest {
         Some(digest) => to_sign.is_what_was_looked_at(digest)?,

@@ -1,4 +1,4 @@
-//! `saylau tally`: counts files of ballots or protocols without an `election.toml`.
+//! `saylau tally`: counts files of ballots or protocols, or an election folder, without writing a result.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
@@ -25,7 +25,7 @@ use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
 use crate::messages::{MessageFormat, print_row_findings};
 use crate::outcome::OutcomeArgs;
-use crate::output::{eprint, print, quiet};
+use crate::output::{eprint, print, quiet, stderr, stdout};
 use crate::reading::{assumptions, input_summary, plan_lines, reading_json};
 use crate::{advice, ranked};
 use saylau_job::guards::{ask_about_numbers, has_every_day, is_complete};
@@ -47,7 +47,7 @@ Without --kind or --rule, this only adds up the votes. For a result that can be 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// Files, or folders of files; `-` is standard input
+    /// Files, folders of files, or an election folder; `-` is standard input
     #[arg(required = true)]
     pub(crate) files: Vec<PathBuf>,
     /// The output language; defaults to the locale
@@ -74,29 +74,29 @@ enum Format {
 
 pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
     let Arguments { files, outcome, lang, .. } = arguments;
-    outcome.validate(matches!(arguments.format, Format::Rctab))?;
+    // An election folder states its own rule and date.
+    let is_stored = files.iter().any(|file| file.join("election.toml").is_file());
+    let wants_outcome = is_stored || outcome.wants_outcome();
+    outcome.validate_page()?;
+    if !is_stored {
+        outcome.validate_rule(matches!(arguments.format, Format::Rctab))?;
+    }
     let (words, output_format) =
         (Words::of((*lang).into()), if arguments.json { Format::Json } else { arguments.format });
-    if matches!(output_format, Format::Rctab) && !outcome.election_args.rule_args.rule.is_some_and(DraftRule::is_ranked)
-    {
+    let may_be_ranked = is_stored || outcome.election_args.rule_args.rule.is_some_and(DraftRule::is_ranked);
+    if matches!(output_format, Format::Rctab) && !may_be_ranked {
         return Err(say!("--format rctab needs --rule instant-runoff or --rule stv").into());
     }
-    let purpose = if outcome.wants_outcome() { Purpose::Outcome } else { Purpose::Sums };
-    let digests = if outcome.wants_outcome() || matches!(output_format, Format::Json) {
-        Digests::Wanted
-    } else {
-        Digests::Unseen
-    };
+    let purpose = if wants_outcome { Purpose::Outcome } else { Purpose::Sums };
+    let digests =
+        if wants_outcome || matches!(output_format, Format::Json) { Digests::Wanted } else { Digests::Unseen };
     let mut plan = outcome.election_args.with_progress(files, |election| election.plan(purpose, digests))?.plan;
     if outcome.page.is_some() {
         has_every_day(&plan)?;
     }
-    let to_decide = plan.count.as_ref().ok().filter(|_| outcome.wants_outcome()).cloned();
-    let reading = if outcome.wants_outcome() || matches!(output_format, Format::Json) {
-        Reading::of(&plan)
-    } else {
-        Reading::default()
-    };
+    let to_decide = plan.count.as_ref().ok().filter(|_| wants_outcome).cloned();
+    let reading =
+        if wants_outcome || matches!(output_format, Format::Json) { Reading::of(&plan) } else { Reading::default() };
     let loaded = plan.sums()?;
     ask_about_numbers(&loaded)?;
     let all_files = outcome.election_args.ballots.with_second_round(files);
@@ -110,12 +110,12 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
             if let (Ok(Some(decided)), false) = (&decided, quiet()) {
                 eprint(&(input_summary(&all_files, &reading, decided.record(), words.language()) + "\n"))?;
             }
-            print_input_report(&plan, &loaded, outcome.wants_outcome(), &words)?;
+            print_input_report(&plan, &loaded, wants_outcome, &words)?;
         }
         MessageFormat::Json => print_row_findings(&loaded.findings, &loaded.set_aside, words.language(), format)?,
     }
     let decided = decided?;
-    let (mut out, mut exit) = (io::stdout().lock(), Exit::Success);
+    let (mut out, mut exit) = (stdout(), Exit::Success);
     match (output_format, &decided) {
         // The outcome summary already includes the totals.
         (Format::Table, Some(decided)) => {
@@ -149,7 +149,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         }
     }
     if let (Some(profile), MessageFormat::Text, false) = (&plan.profile, format, quiet()) {
-        writeln!(io::stderr(), "{}", words.say("init-profile", &Values::default().text("profile", profile.as_str())))?;
+        writeln!(stderr(), "{}", words.say("init-profile", &Values::default().text("profile", profile.as_str())))?;
     }
     // The process is about to exit, and freeing the counts station by station is slow.
     std::mem::forget(loaded);

@@ -24,7 +24,7 @@ use crate::arguments::{Lang, certify_command};
 use crate::exit::{Exit, Failure};
 use crate::limits::max_bytes;
 use crate::messages::{MessageFormat, print_failure};
-use crate::output::{print, print_as, quiet};
+use crate::output::{print, print_as, quiet, stderr, stdout};
 use crate::progress::Progress;
 use crate::vote::DecidedVote;
 use saylau_ingest::Options;
@@ -60,21 +60,21 @@ pub(crate) struct Arguments {
     /// The result's input folder
     #[arg(long, value_name = "FOLDER", requires = "result")]
     inputs: Option<PathBuf>,
-    /// The commission as published before the vote: a table of its members, an election.toml, its digest, or an
-    /// allowed_signers file
+    /// Fail unless this commission signed. Give it as published before the vote: a table of its members, an
+    /// election.toml, its digest, or an allowed_signers file
     #[arg(long, value_name = "FILE|HEX", conflicts_with_all = ["root", "record"])]
     commission: Option<PathBuf>,
     /// The number of commission members; required with an allowed_signers file
-    #[arg(long, value_name = "N", requires = "commission")]
+    #[arg(long, value_name = "N", requires_all = ["commission", "result"], conflicts_with_all = ["root", "record"])]
     members: Option<u64>,
     /// The result folder that this one replaces; repeat for earlier ones, newest first
     #[arg(long, value_name = "RESULT", requires = "result", conflicts_with_all = ["root", "record"])]
     former: Vec<PathBuf>,
-    /// Fail unless enough members of that commission signed
+    /// Fail if --commission is missing
     #[arg(long, requires = "result")]
     require_signatures: bool,
-    /// Fail unless the result is certified: reproduced from --inputs, decided by the law in force, final, and signed by
-    /// enough members
+    /// Fail unless the result is certified by --commission, reproduced from --inputs, and decided by the law rather
+    /// than by a --rule
     #[arg(long, requires = "result", conflicts_with_all = ["root", "record"])]
     require_certified: bool,
     /// Print JSON instead of text: whether verification passed, and every check
@@ -91,7 +91,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
         let Some(Known::Announced(Announced { commission, .. })) = known else {
             return Err(say!("specify the result whose signatures should be checked against these keys").into());
         };
-        write!(io::stdout(), "{}", render_commission(&commission, arguments.lang.into()))?;
+        write!(stdout(), "{}", render_commission(&commission, arguments.lang.into()))?;
         return Ok(Exit::Success);
     };
     if result.is_file() || arguments.root.is_some() || arguments.record.is_some() {
@@ -106,29 +106,35 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     }
     let checked = if is_vote(result) { check_vote(result, arguments)? } else { check_election(result, arguments)? };
     let (mut verification, failure, changed) = checked;
-    if let Some(known) = &known {
-        verification.hold_against(known);
-    }
     if !arguments.former.is_empty() {
         verification.follow(result, &arguments.former)?;
     }
-    if arguments.require_signatures {
-        verification.require_signatures();
-    }
+    check_commission(&mut verification, known.as_ref(), arguments);
     if arguments.require_certified {
         verification.require_certified();
     }
     print_verification(&verification, arguments, &changed.text(arguments.lang.into()), &changed.0)?;
     if let Some(failure) = failure {
-        // Unreadable inputs cannot have produced this result, so verification fails.
         if format == MessageFormat::Text {
             let message = say!("the inputs cannot be read, so this result cannot be reproduced from them:");
-            writeln!(io::stderr(), "{}", message.get(arguments.lang.into()))?;
+            writeln!(stderr(), "{}", message.get(arguments.lang.into()))?;
         }
         print_failure(&failure, arguments.lang.into(), format);
-        return Ok(Exit::CheckFailed);
     }
     Ok(if verification.passed() { Exit::Success } else { Exit::CheckFailed })
+}
+
+/// Applies `--commission`, `--members` and `--require-signatures`.
+fn check_commission(verification: &mut Verification, known: Option<&Known>, arguments: &Arguments) {
+    if let Some(known) = known {
+        verification.hold_against(known);
+    }
+    if let Some(members) = arguments.members {
+        verification.require_members(members);
+    }
+    if arguments.require_signatures {
+        verification.require_signatures();
+    }
 }
 
 fn run_audit(folder: &Path, arguments: &Arguments, known: Option<&Known>) -> Result<Exit, Failure> {
@@ -140,12 +146,7 @@ fn run_audit(folder: &Path, arguments: &Arguments, known: Option<&Known>) -> Res
         .into());
     }
     let AuditVerification { mut verification, audit } = verify_audit(folder, arguments.inputs.as_deref())?;
-    if let Some(known) = known {
-        verification.hold_against(known);
-    }
-    if arguments.require_signatures {
-        verification.require_signatures();
-    }
+    check_commission(&mut verification, known, arguments);
     let audit = audit.filter(|_| verification.passed());
     let summary = audit.map(|(record, audit)| format!("\n{}", render_audit(&record, &audit, arguments.lang.into())));
     print_verification(&verification, arguments, &summary.unwrap_or_default(), &[])?;
@@ -159,7 +160,7 @@ fn print_verification(
     suffix: &str,
     changed_since: &[String],
 ) -> io::Result<()> {
-    let mut out = io::stdout().lock();
+    let mut out = stdout();
     let ignored = arguments.result.as_deref().map(left_behind).unwrap_or_default();
     if arguments.json {
         return writeln!(out, "{}", to_json(verification, &ignored, changed_since));
@@ -219,8 +220,8 @@ fn load_commission(source: &Path, arguments: &Arguments) -> Result<Known, Failur
         return announced.map(Known::Announced).ok_or_else(|| say!("{path} does not define a commission").into());
     }
     let (text, members) = match arguments.members {
+        _ if is_table(source) => Members::read(&InputPath::on_disk(source))?.allowed_signers(),
         Some(members) => (text.into_owned(), members),
-        None if is_table(source) => Members::read(&InputPath::on_disk(source))?.allowed_signers(),
         None => return Err(say!(
             "{path} has no [commission], and a key list does not give the number of members: add it, as in --members 7, including members without a key"
         )
@@ -309,7 +310,11 @@ fn check_vote(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> 
     let (decided, failure) = split_result(arguments.inputs.as_deref().map(DecidedVote::from_folder));
     // The record itself states whether it is provisional, and a separate check validates that.
     let vote = decided.as_ref().map(|decided| decided.vote(false));
-    Ok((verify_vote(result, vote.as_ref())?, failure, GoneOn::default()))
+    let mut verification = verify_vote(result, vote.as_ref())?;
+    if failure.is_some() {
+        verification.reject_inputs();
+    }
+    Ok((verification, failure, GoneOn::default()))
 }
 
 fn check_election(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> {

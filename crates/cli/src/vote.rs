@@ -18,7 +18,8 @@ use saylau_words::{FactsIn, Words, render_open_vote, render_vote};
 
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
-use crate::messages::{MessageFormat, print_row_findings};
+use crate::messages::{MessageFormat, print_kept, print_row_findings};
+use crate::output::{stderr, stdout};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -41,7 +42,7 @@ pub(crate) struct Arguments {
     folder: PathBuf,
     #[command(flatten)]
     list: ListArgs,
-    /// The output folder for the record and report; replaces an earlier vote result
+    /// The output folder for the record and report; replaces only an earlier result of the same vote
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Write the result even if the vote is undecided, and mark it as provisional
@@ -157,11 +158,15 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     let printed = print_vote(arguments, &decided, written.as_ref())
         .and_then(|()| print_row_findings(&findings, &decided.loaded.set_aside, arguments.lang.into(), format));
     if let Some(written) = written {
+        crate::exit::check_printed(
+            &written.folder,
+            print_kept(written.kept.as_deref(), arguments.lang.into(), format),
+        )?;
         return crate::exit::check_printed(&written.folder, printed);
     }
     printed?;
     if is_blocked && arguments.out.is_some() {
-        write!(io::stderr(), "{}", render_open_vote(arguments.lang.into()))?;
+        write!(stderr(), "{}", render_open_vote(arguments.lang.into()))?;
     }
     Ok(if is_blocked { Exit::Undecided } else { Exit::Success })
 }
@@ -198,7 +203,7 @@ fn vote_list(arguments: &Arguments) -> Result<Option<VoteList>, Failure> {
 
 fn print_vote(arguments: &Arguments, decided: &DecidedVote, written: Option<&Written>) -> io::Result<()> {
     let DecidedVote { loaded, decision } = decided;
-    let mut out = io::stdout();
+    let mut out = stdout();
     match if arguments.json { Format::Json } else { arguments.format } {
         Format::Json => writeln!(out, "{}", to_json(loaded, decision)?)?,
         Format::Text => {

@@ -266,11 +266,7 @@ pub fn among_figures(columns: &mut [Column]) {
     }
 }
 
-/// The comparison key of a non-blank cell: its number, or else a hash of its text.
-pub fn comparable(text: &str) -> u64 {
-    comparison_key(cell::read(text).1, digest(text))
-}
-
+/// The comparison key of a non-blank cell: its number, or else the hash of its text.
 fn comparison_key(number: Option<u64>, digest: u64) -> u64 {
     // `u64::MAX` is reserved for blank cells.
     number.unwrap_or(digest).min(u64::MAX - 1)

@@ -395,13 +395,6 @@ pub fn finality(version: &str) -> Option<u64> {
     if Word::Late.has(&said) { Some(2) } else { Word::Early.has(&said).then_some(1) }
 }
 
-/// Like [`finality`], but matches the beginning of any word; for a column that is known to hold version labels.
-pub fn hints_at_finality(version: &str) -> Option<u64> {
-    let said = format!(" {}", norm(version));
-    let hints = |stage: Word| stage.all().any(|word| said.contains(&format!(" {word:.6}")));
-    if hints(Word::Early) { Some(1) } else { hints(Word::Late).then_some(2) }
-}
-
 /// Whether a cell labels a subtotal by its first word: `Total for the district`.
 pub fn begins_total(text: &str) -> bool {
     let said = norm(text);

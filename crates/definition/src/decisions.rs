@@ -84,8 +84,8 @@ fn read(
         among,
         chosen,
         by: format.by,
-        author: file.statement(&say!("author"), &format.author)?,
-        date: file.date(&format.date)?,
+        author: format.author.as_ref().map(|author| file.statement(&say!("author"), author)).transpose()?,
+        date: format.date.as_ref().map(|date| file.date(date)).transpose()?,
     })
 }
 
@@ -160,8 +160,8 @@ pub(super) fn acceptances(
             code: format.code.get_ref().clone(),
             contest,
             station: format.station.as_ref().map(|station| file.id(station)).transpose()?,
-            author: file.statement(&say!("author"), &format.author)?,
-            date: file.date(&format.date)?,
+            author: format.author.as_ref().map(|author| file.statement(&say!("author"), author)).transpose()?,
+            date: format.date.as_ref().map(|date| file.date(date)).transpose()?,
             reason: file.statement(&say!("reason"), &format.reason)?,
         };
         let about = |one: &Acceptance| (one.code.clone(), one.contest.clone(), one.station.clone());

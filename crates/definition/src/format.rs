@@ -72,6 +72,10 @@ pub(crate) struct ElectionFormat {
     pub commission: Option<Spanned<CommissionFormat>>,
     pub corrections: Option<CorrectionsFormat>,
     pub secrecy: Option<SecrecyFormat>,
+    #[serde(default)]
+    pub names_voters: bool,
+    #[serde(default)]
+    pub ignore: Vec<String>,
     pub replaces: Option<Spanned<String>>,
     pub earlier: Option<crate::Earlier>,
     pub previous: Option<Spanned<String>>,
@@ -461,8 +465,8 @@ pub(crate) struct DecisionFormat {
     pub among: Vec<Spanned<String>>,
     pub chosen: Vec<Spanned<String>>,
     pub by: DecisionKind,
-    pub author: Spanned<Name>,
-    pub date: Spanned<Datetime>,
+    pub author: Option<Spanned<Name>>,
+    pub date: Option<Spanned<Datetime>>,
 }
 
 #[derive(Deserialize)]
@@ -471,8 +475,8 @@ pub(crate) struct AcceptanceFormat {
     pub code: Spanned<String>,
     pub contest: Option<Spanned<String>>,
     pub station: Option<Spanned<String>>,
-    pub author: Spanned<Name>,
-    pub date: Spanned<Datetime>,
+    pub author: Option<Spanned<Name>>,
+    pub date: Option<Spanned<Datetime>>,
     pub reason: Spanned<Name>,
 }
 

@@ -41,6 +41,10 @@ pub struct Premises {
     pub lists: Vec<Spanned<PartyList>>,
     /// The list settings of each contest.
     pub list_settings: Vec<StatedLists>,
+    /// Whether the file states that an input shows who cast each ballot.
+    pub names_voters: bool,
+    /// The patterns of files in the folder that are deliberately not counted.
+    pub ignore: Vec<String>,
 }
 
 /// One `[[expect]]`: what the stations of a place add up to.
@@ -128,6 +132,8 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
     Ok(Premises {
         revision: revision(file, format.revision.as_ref())?,
         earlier: format.earlier.clone(),
+        names_voters: format.names_voters,
+        ignore: format.ignore.clone(),
         lower_commissions: levels::commissions(file, format)?,
         parts: levels::parts(file, format)?,
         lists: lists::read(file, format)?,

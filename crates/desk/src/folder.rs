@@ -1,24 +1,25 @@
 //! The election's folder: what the desk begins with, and what it collects for `saylau certify`.
 
+mod earlier;
+
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use jiff::civil::Date;
 use saylau_definition::Earlier;
 use saylau_ingest::{Options, load, load_files};
 use saylau_inspect::{Beginning, lapse_warning};
 use saylau_job::keep_before;
 use saylau_record::put_files::put_files;
-use saylau_record::record::record_at;
-use saylau_record::replaced;
 use saylau_sheets::folder::Folder;
 use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::law::{Edition, standing_decisions};
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
-use saylau_tally::text::{Id, Language};
+use saylau_tally::text::{Id, Language, Text};
 
 use crate::evening::{Definition, Evening, Figures, SheetId, Station};
 
@@ -166,18 +167,9 @@ pub fn write(folder: &Path, evening: &Evening) -> Result<(), FolderError> {
     let path = folder.join(ELECTION);
     let toml = fs::read_to_string(&path).map_err(|source| FolderError::Read { path, source })?;
     let standing = standing(folder, &toml, evening);
-    // The file of a result that an earlier release certified stays as it is.
-    let earlier = earlier(folder, evening).filter(|_| !evening.is_certified() || toml.contains("\n[earlier]"));
+    let earlier = earlier::table(folder, &toml, evening);
     let toml = with_acceptances(&toml, evening, standing.as_deref().unwrap_or(evening.decisions()), earlier.as_ref());
     put_changed(folder, &[(ELECTION.to_owned(), toml)], evening)
-}
-
-/// Returns the results up to the one that the next replaces, with its outcomes if its folder is still there.
-fn earlier(folder: &Path, evening: &Evening) -> Option<Earlier> {
-    let count = evening.records().iter().rposition(|record| Some(record.as_str()) == evening.replaces())? + 1;
-    let record = record_at(&folder.join(format!("result-{count}"))).ok();
-    let record = record.filter(|record| record.sha256().ok().as_deref() == evening.replaces());
-    Some(Earlier { results: evening.records()[..count].to_vec(), outcomes: record.as_ref().map(replaced::outcomes) })
 }
 
 /// Replaces the files that differ. Once there is a result, the folder's history keeps what they were.
@@ -298,6 +290,10 @@ fn with_acceptances(toml: &str, evening: &Evening, standing: &[RecordedDecision]
     }
     let _ = writeln!(text, "{}\n\n{FROM}", above.join("\n"));
     let quoted = |text: &str| toml::Value::String(text.to_owned()).to_string();
+    let author_and_date = |author: Option<&Text>, date: Option<Date>| -> String {
+        let author = author.map(|author| format!("author = {}\n", quoted(author.get(Language::Kazakh))));
+        author.into_iter().chain(date.map(|date| format!("date = {date}\n"))).collect()
+    };
     for accepted in evening.acceptances() {
         let _ = write!(text, "\n[[acceptance]]\ncode = {}\n", quoted(&accepted.code));
         for (key, id) in [("contest", &accepted.contest), ("station", &accepted.station)] {
@@ -305,8 +301,8 @@ fn with_acceptances(toml: &str, evening: &Evening, standing: &[RecordedDecision]
                 let _ = writeln!(text, "{key} = {}", quoted(id.as_str()));
             }
         }
-        let (author, reason) = (accepted.author.get(Language::Kazakh), accepted.reason.get(Language::Kazakh));
-        let _ = writeln!(text, "author = {}\ndate = {}\nreason = {}", quoted(author), accepted.date, quoted(reason));
+        text += &author_and_date(accepted.author.as_ref(), accepted.date);
+        let _ = writeln!(text, "reason = {}", quoted(accepted.reason.get(Language::Kazakh)));
     }
     for decision in evening.decisions() {
         if !standing.contains(decision) {
@@ -320,15 +316,14 @@ fn with_acceptances(toml: &str, evening: &Evening, standing: &[RecordedDecision]
         };
         let _ = writeln!(
             text,
-            "\n[[decision]]\ncontest = {}\nconstituency = {}\nquestion = \"{}\"\namong = [{}]\nchosen = [{}]\nby = \"{by}\"\nauthor = {}\ndate = {}",
+            "\n[[decision]]\ncontest = {}\nconstituency = {}\nquestion = \"{}\"\namong = [{}]\nchosen = [{}]\nby = \"{by}\"",
             quoted(decision.contest.as_str()),
             quoted(decision.constituency.as_str()),
             decision.question.name(),
             list(&decision.among),
             list(&decision.chosen),
-            quoted(decision.author.get(Language::Kazakh)),
-            decision.date,
         );
+        text += &author_and_date(decision.author.as_ref(), decision.date);
     }
     text.extend(earlier.map(Earlier::to_toml));
     let _ = writeln!(text, "\n{TO}");

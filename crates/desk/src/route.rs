@@ -80,6 +80,7 @@ pub enum Form {
     Sign,
     Correct,
     Confirm,
+    Reject,
 }
 
 /// Who may send a form.
@@ -171,6 +172,7 @@ impl Form {
             "/sign" => Self::Sign,
             "/correct" => Self::Correct,
             "/confirm" => Self::Confirm,
+            "/reject" => Self::Reject,
             _ => return None,
         })
     }
@@ -188,9 +190,13 @@ impl Form {
             | Self::Decide
             | Self::Certify
             | Self::Sign => Sender::From(Role::Chair),
-            Self::Accept | Self::AcceptFound | Self::Without | Self::Close | Self::Reopen | Self::Confirm => {
-                Sender::ChairWithCode
-            }
+            Self::Accept
+            | Self::AcceptFound
+            | Self::Without
+            | Self::Close
+            | Self::Reopen
+            | Self::Confirm
+            | Self::Reject => Sender::ChairWithCode,
         }
     }
 
@@ -203,7 +209,7 @@ impl Form {
             Self::Type | Self::Say => Page::Type,
             Self::SendBack => Page::Sheet,
             Self::Enlist | Self::Strike => Page::Stations,
-            Self::Correct | Self::Confirm => Page::Correct,
+            Self::Correct | Self::Confirm | Self::Reject => Page::Correct,
             Self::Accept
             | Self::AcceptFound
             | Self::Without

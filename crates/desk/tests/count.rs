@@ -77,8 +77,7 @@ fn a_typist_sees_no_sum_and_sends_no_form_of_another_role() {
         assert!(page.contains(refused) && !page.contains("Stations counted") && !page.contains("/count"), "{path}");
     }
     assert_eq!(typist.get("/hall/now").body, "nobody");
-    let of_the_chair =
-        "begin people slips stations strike decide certify sign accept accept-found without close reopen confirm";
+    let of_the_chair = "begin people slips stations strike decide certify sign accept accept-found without close reopen confirm reject";
     for (browser, forms) in [(&mut secretary, of_the_chair), (&mut typist, "send-back correct")] {
         for form in forms.split(' ') {
             let code = browser.code.clone();

@@ -58,6 +58,6 @@ fn pages_stay_small_with_800_stations_and_40_candidates() {
     assert_eq!(figures(&page, 1).len(), 46);
     let begun = Instant::now();
     let page = chair.get("/close");
-    assert_eq!(chair.send(&page, "/without", &[("all", "800"), ("reason", "a rehearsal")]).status, 303);
-    println!("800 accepted in {} ms", begun.elapsed().as_millis());
+    assert_eq!(chair.send(&page, "/without", &[("all", "799"), ("reason", "a rehearsal")]).status, 303);
+    println!("799 accepted in {} ms", begun.elapsed().as_millis());
 }

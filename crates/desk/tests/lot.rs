@@ -73,12 +73,26 @@ fn certify(chair: &mut Browser) {
 }
 
 #[track_caller]
-fn proves(folder: &Path, results: usize) {
+pub fn proves(folder: &Path, results: usize) {
     for number in 1..=results {
         let result = Unverified::at(&folder.join(format!("result-{number}"))).unwrap();
         let (checks, error, _) =
             saylau_job::recount(&result, Some(&InputPath::on_disk(folder)), &Options::default()).unwrap();
         assert!(checks.passed() && error.is_none(), "{number}: {:?} {error:?}", checks.first_failure());
+    }
+}
+
+#[test]
+fn lot_has_a_date_only_if_one_is_typed() {
+    for day in ["", "2026-12-22"] {
+        let scratch = tempfile::tempdir().unwrap();
+        let desk = Desk::start(scratch.path(), "0");
+        let [mut chair, _] = tied(&desk);
+        let asked = chair.post("/certify", &[]);
+        assert_eq!(chair.send(&asked, "/decide", &[("day", day), ("by", "lot"), ("chosen", "A")]).status, 303);
+        certify(&mut chair);
+        let record = record_at(&scratch.path().join("result-1")).unwrap();
+        assert_eq!(record.decisions[0].date, day.parse().ok());
     }
 }
 

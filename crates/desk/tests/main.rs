@@ -13,6 +13,9 @@ mod laptop;
 mod large;
 mod lot;
 mod released;
+mod replacement;
+mod sessions;
+mod signing;
 mod strangers;
 
 use std::io::{BufRead, BufReader};

@@ -100,11 +100,9 @@ impl Decided {
             decisions: &self.loaded.decisions,
             commission: self.loaded.commission.as_ref(),
             corrections: self.loaded.corrections.as_deref(),
-            min_ballots: &self.loaded.min_ballots,
+            secrecy: self.loaded.secrecy.clone(),
             replaces: self.loaded.replaces.as_deref(),
             previous: self.previous.as_ref(),
-            together: &self.loaded.together,
-            merge_small: false,
             provisional,
             program: PROGRAM.to_owned(),
         })

@@ -50,19 +50,17 @@ mod lists;
 mod load;
 mod premises;
 mod rankings;
-pub mod readers;
+mod readers;
 mod register;
 pub mod scope;
+mod secrecy;
 mod texts;
 mod unstated;
 mod withdrawals;
 
 #[doc(hidden)]
 pub use decided::Decided;
-#[allow(deprecated)]
-pub use described::fitting;
 #[doc(hidden)]
-pub use described::fitting_input;
 pub use described::matching_profiles;
 pub use doubts::lines::lines_at;
 pub use import::{Column, Count, CsvFile, Import, Outcome, Undecided};
@@ -70,12 +68,10 @@ pub use jiff::civil::Date;
 pub use load::{Loaded, Options, load, load_by_profile, load_files};
 #[doc(hidden)]
 pub use load::{load_folder, load_inputs_by_profile};
-/// The ballot file counter, re-exported for compatibility with earlier releases.
-pub use saylau_ballots as ballots;
 pub use saylau_sheets::error::{Error, ErrorKind};
 pub use saylau_tally::election::ContestKind;
 pub use saylau_tally::finding::{Finding, Severity};
 pub use saylau_tally::rules::Rule;
 pub use saylau_tally::{ListSettings, ThresholdIn, Verdict};
 #[doc(hidden)]
-pub use unstated::ballots as ballots_cast;
+pub use unstated::ballots_cast;

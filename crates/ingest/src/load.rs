@@ -17,7 +17,7 @@ use saylau_tally::mapping::Mapping;
 use saylau_tally::message::{ToMessage, say};
 use saylau_tally::outcome::{RecordedDecision, Value};
 use saylau_tally::relations;
-use saylau_tally::secrecy::{self, HIGHEST_BOUND};
+use saylau_tally::secrecy::Policy;
 use saylau_tally::text::{Id, Text};
 
 use crate::assemble::{Assembled, SourceGroup, StationEntry, assemble, place};
@@ -32,13 +32,12 @@ use crate::readers::mapping::Mappings;
 use crate::readers::source_rows::SourceRows;
 use crate::readers::{selection, unused};
 use crate::scope::Scope;
-use crate::{below, corrections, described, list_settings, lists, premises, register, unstated, withdrawals};
+use crate::{below, corrections, described, list_settings, lists, premises, register, secrecy, unstated, withdrawals};
 use saylau_ballots::Scanner;
 use saylau_definition::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Purpose, RegisterSettings, Settings};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::folder::{Bytes, Folder, digest};
 use saylau_sheets::opening::Wanted;
-use toml::Spanned;
 
 /// Options for loading an election: threads, scanner, size limit and progress callback.
 #[derive(Clone, Copy, Default)]
@@ -90,15 +89,14 @@ pub struct Loaded {
     pub commission: Option<Commission>,
     /// The corrections applied to the counts, in order; `None` if `election.toml` names no corrections file.
     pub corrections: Option<Vec<Correction>>,
-    /// Each contest's secrecy threshold: a row with some ballots but fewer than this could reveal how somebody voted. 0
-    /// turns the check off.
-    pub min_ballots: Vec<u64>,
+    /// What a result must hide to keep the ballot secret.
+    pub secrecy: Policy,
     /// The SHA-256 digest of the record of the result that this one replaces.
     pub replaces: Option<String>,
     /// The path and contents of an earlier result's record, if `election.toml` names one.
     pub previous: Option<(String, Vec<u8>)>,
-    /// Groups of stations that always share a row when rows are merged.
-    pub together: Vec<Vec<Id>>,
+    /// The patterns of files in the folder that `election.toml` deliberately does not count.
+    pub ignored: Vec<String>,
     /// The text of the lines that findings point at, by (file, line number). Covers the first hundred findings of each
     /// code, in files that were held in memory.
     pub lines: BTreeMap<(String, u64), String>,
@@ -291,7 +289,7 @@ fn run_pipeline(
     );
     findings.extend(incomplete.into_iter().chain(alike));
     findings.extend(check_election_date(file, &settings)?);
-    findings.extend(settings.min_ballots.as_ref().and_then(|bound| check_secrecy_threshold(file, bound)));
+    findings.extend(secrecy::check_min_ballots(file, &settings));
     counts.iter().try_for_each(check_no_overflow)?;
     let revision = file.premises().revision;
     findings.extend(impossible::check(&election, &counts, revision));
@@ -311,9 +309,8 @@ fn run_pipeline(
     let lines = lines::for_findings(&inputs, &files, &findings);
     sources.sort();
     let mappings = mappings.into_ordered(&mut sources);
-    let Settings { decisions, commission, min_ballots, together, replaces, .. } = settings;
-    let min_ballots = min_ballots.map(Spanned::into_inner);
-    let min_ballots = election.contests.iter().map(|contest| secrecy::bound(&contest.kind, min_ballots)).collect();
+    let secrecy = secrecy::policy(toml, file, &settings, &election, &counts);
+    let Settings { decisions, commission, replaces, .. } = settings;
     Ok(Loaded {
         election,
         counts,
@@ -327,10 +324,10 @@ fn run_pipeline(
         acceptances,
         commission,
         corrections,
-        min_ballots,
+        secrecy,
         replaces,
         previous,
-        together,
+        ignored: file.premises().ignore.clone(),
         lines,
     })
 }
@@ -395,13 +392,6 @@ fn check_election_date(file: &ElectionFile, settings: &Settings) -> Result<Vec<F
     let findings = election_day(&settings.election, calendar.occasion, &calendar.facts)
         .map_err(|error| file.complain(calendar.date.clone(), error.to_message()))?;
     Ok(findings.into_iter().map(|finding| finding.at(place.clone())).collect())
-}
-
-/// Reports that the configured secrecy threshold exceeds the maximum, which is used instead.
-fn check_secrecy_threshold(file: &ElectionFile, bound: &Spanned<u64>) -> Option<Finding> {
-    let configured = *bound.get_ref();
-    let finding = || Finding::new(Code::BoundTooHigh, Severity::Note).at(file.place(bound.span()));
-    (configured > HIGHEST_BOUND).then(|| finding().with("bound", configured).with("highest", HIGHEST_BOUND))
 }
 
 /// Reads the register file; if it is missing, the error points at the setting that names it.

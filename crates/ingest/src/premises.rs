@@ -29,10 +29,11 @@ pub(crate) fn check(
     let (differences, reconciled) = controls::check(&scope.file.premises().controls, election, counts);
     findings.retain(|finding| reconciled != Reconciled::All || finding.code != Code::VotesUnchecked);
     findings.extend(differences.into_iter().chain(premises_note(scope, reconciled, lists)));
-    if let Some(Earlier { results, outcomes }) = &scope.file.premises().earlier {
-        // If `replaces` was edited manually, the stored outcomes belong to a different result.
-        let outcomes = outcomes.as_deref().filter(|_| results.last() == scope.settings.replaces.as_ref());
-        findings.extend(replaced::notes(results, outcomes));
+    if let Some(Earlier { results, outcomes, comparison }) = &scope.file.premises().earlier {
+        // If `replaces` was edited manually, the stored outcomes and figures belong to a different result.
+        let is_replaced = results.last() == scope.settings.replaces.as_ref();
+        let outcomes = outcomes.as_deref().filter(|_| is_replaced);
+        findings.extend(replaced::notes(results, outcomes, comparison.as_ref().filter(|_| is_replaced)));
     }
 }
 

@@ -101,7 +101,7 @@ pub(crate) fn fill_in_invalid(scope: &Scope, assembled: &mut Assembled, correcti
             let count = &mut station.count;
             count.accounts.insert(Account::Invalid, station_figure(invalid));
             if needs_in_boxes && (contest.votes_each == 1 || count.accounts.contains_key(&Account::Valid)) {
-                count.accounts.insert(Account::InBoxes, station_figure(ballots(count, contest.votes_each)));
+                count.accounts.insert(Account::InBoxes, station_figure(ballots_cast(count, contest.votes_each)));
             }
             filled[contest_index].push(index);
         }
@@ -111,7 +111,7 @@ pub(crate) fn fill_in_invalid(scope: &Scope, assembled: &mut Assembled, correcti
 
 /// Returns a station's number of ballots: the number in its ballot boxes if reported, and otherwise the minimum implied
 /// by its other figures.
-pub fn ballots(count: &Count, votes_each: u64) -> u64 {
+pub fn ballots_cast(count: &Count, votes_each: u64) -> u64 {
     count.account(Account::InBoxes).unwrap_or_else(|| {
         let line = |account| count.account(account).unwrap_or(0);
         let valid = count.account(Account::Valid).filter(|_| votes_each > 1);

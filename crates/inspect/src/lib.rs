@@ -3,33 +3,19 @@
 //!
 //! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
 //!
-//! [`tally`](fn@tally) returns the count, [`settled`] the draft, and [`inspect`](fn@inspect) the contents and role of
-//! each column; all three use one plan, so they always agree. Begin reading at `plan/routes.rs`, which lists the ways in
-//! which files are read. The routes call `saylau_draft`, `saylau_guess` and `saylau_checks`.
-//!
-//! ```
-//! use saylau_inspect::{DraftChoices, InspectOptions, tally};
-//! use saylau_ingest::Options;
-//!
-//! let files = ["../../fixtures/history/majilis-2004-lists/protocols.csv".into()];
-//! let counted = tally(&files, &InspectOptions::default(), &DraftChoices::default(), &Options::default())?;
-//! assert_eq!(counted.loaded.counts.len(), 1);
-//! # Ok::<(), saylau_inspect::TallyError>(())
-//! ```
+//! [`plan`](fn@plan) returns the draft and its count, and [`view`](fn@view) adds the contents and role of each column.
+//! Begin reading at `plan/routes.rs`, which lists the ways in which files are read. The routes call `saylau_draft`,
+//! `saylau_guess` and `saylau_checks`.
 
 mod explain;
 mod plan;
-mod released;
 mod texts;
+mod view;
 
-#[doc(hidden)]
 pub use self::plan::{continued, plan};
-pub use self::released::forms::{Form, Turned};
-pub use self::released::inspect::inspect;
-#[doc(hidden)]
-pub use self::released::inspect::{View, view};
-pub use self::released::inspected::{Contradiction, Inspected, OddRow, OddRows, Unnamed};
-pub use self::released::{Proven, Settled, Tally, draft, settled, sheets_with_votes, tally};
+pub use self::view::forms::{Form, Turned};
+pub use self::view::inspected::{Contradiction, Inspected, OddRow, OddRows, Unnamed};
+pub use self::view::{View, view};
 pub use saylau_columns::cell::Written;
 pub use saylau_columns::column::{Column, ColumnType};
 pub use saylau_columns::relations::{Compared, Relation};

@@ -6,10 +6,11 @@ use std::fmt::Write;
 use jiff::civil::date;
 use saylau_ballots::Scanner;
 use saylau_ingest::{Loaded, Options, load_files};
-use saylau_inspect::{DraftChoices, DraftRule, InspectOptions, settled};
+use saylau_inspect::{DraftChoices, DraftRule};
 use saylau_tally::text::Language;
 
 use crate::folder::folder;
+use crate::planned::draft_and_count;
 
 /// With names this long, so many rows are some blocks.
 const ROWS: usize = 14_000;
@@ -44,8 +45,7 @@ fn table(header: &str, row: impl Fn(usize, usize, [usize; 3]) -> String, odd: &[
 /// The count by the election that is drafted of a file, which is the same if every row is read.
 fn counted(text: &str, choices: &DraftChoices, change: impl Fn(String) -> String) -> Loaded {
     let dir = folder(&[("ballots.csv", text)]);
-    let (draft, drafted) =
-        settled(&[dir.path().join("ballots.csv")], &InspectOptions::default(), choices, &Options::default()).unwrap();
+    let (draft, drafted) = draft_and_count(&[dir.path().join("ballots.csv")], choices, &Options::default()).unwrap();
     let toml = change(draft.toml.clone());
     assert!(toml.contains("layout = \"cvr\"") || toml.contains("layout = \"form\""), "{toml}");
     let [by_likeness, row_by_row] = [Scanner::Fastest, Scanner::Csv]
@@ -175,7 +175,7 @@ fn voters_who_answer_again_are_found_however_their_address_is_written() {
     let first: String = text.split_inclusive('\n').take(90).collect();
     let dir = folder(&[("ballots.csv", &first)]);
     let (paths, choices) = ([dir.path().join("ballots.csv")], by(DraftRule::Plurality));
-    let (draft, _) = settled(&paths, &InspectOptions::default(), &choices, &Options::default()).unwrap();
+    let (draft, _) = draft_and_count(&paths, &choices, &Options::default()).unwrap();
     std::fs::write(&paths[0], &text).unwrap();
 
     let mut reader = csv::ReaderBuilder::new().flexible(true).from_reader(text.as_bytes());
@@ -252,8 +252,7 @@ fn a_form_with_counts_gets_the_same_draft_and_count_from_its_groups_as_from_its_
         let choices = DraftChoices { columns: vec!["weight=4".to_owned()], ..by(DraftRule::Plurality) };
         let [by_groups, by_rows] = [Scanner::Fastest, Scanner::Csv].map(|scanner| {
             let options = Options { scanner, ..Options::default() };
-            let (draft, loaded) =
-                settled(&[dir.path().join("ballots.csv")], &InspectOptions::default(), &choices, &options).unwrap();
+            let (draft, loaded) = draft_and_count(&[dir.path().join("ballots.csv")], &choices, &options).unwrap();
             (draft.toml, loaded.unwrap())
         });
         assert!(by_groups == by_rows && rows(&by_rows.1).0 >= ROWS as u64, "{odd}");

@@ -4,13 +4,14 @@ use std::fs::File;
 use std::io::Write;
 
 use saylau_ingest::Options;
-use saylau_inspect::{DraftChoices, DraftError, InspectOptions, Tally, TallyError, draft, inspect, tally};
+use saylau_inspect::{DraftChoices, DraftError, InspectOptions, TallyError};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Severity;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
 use crate::folder::folder;
+use crate::planned::{Tally, draft, tally};
 use crate::tally::{account, count, told};
 
 fn counted(export: &str) -> Tally {
@@ -170,10 +171,10 @@ fn of_two_contests_that_are_named_none_is_lost_without_a_word() {
         "cvr.csv",
         "Cast Vote Record,Precinct,Ballot Style,Mayor,Clerk\n1,P1,A,Ash,Cole\n2,P1,A,Beech,Cole\n",
     )]);
-    let groups = inspect(&[dir.path().join("cvr.csv")], &InspectOptions::default()).unwrap();
+    let paths = [dir.path().join("cvr.csv")];
     let drafted = |columns: &[&str]| {
         let columns = columns.iter().map(|column| (*column).to_owned()).collect();
-        draft(&groups, &DraftChoices { columns, ..DraftChoices::default() })
+        draft(&paths, &DraftChoices { columns, ..DraftChoices::default() })
     };
     assert!(drafted(&["choice=Mayor"]).is_ok());
     assert_eq!(drafted(&["choice=Mayor", "choice=Clerk"]).unwrap().toml.matches("[[contest]]").count(), 2);

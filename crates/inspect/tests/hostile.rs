@@ -9,11 +9,13 @@ use std::sync::atomic::Ordering::Relaxed;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use saylau_ingest::{Options, load};
-use saylau_inspect::{DraftChoices, InspectOptions, TallyError, tally};
+use saylau_inspect::{DraftChoices, InspectOptions, TallyError};
 use saylau_sheets::error::{Error, ErrorKind};
 use tempfile::TempDir;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
+
+use crate::planned::tally;
 
 const PROTOCOLS: &str = r#"
 [[source]]

@@ -3,10 +3,11 @@
 use std::path::PathBuf;
 
 use saylau_ingest::Options;
-use saylau_inspect::{DraftChoices, InspectOptions, Tally, TallyError, draft, inspect, tally};
+use saylau_inspect::{DraftChoices, InspectOptions, TallyError};
 use saylau_tally::count::Account;
 
 use crate::folder::folder;
+use crate::planned::{Tally, draft, inspect, tally};
 use crate::tally::{account, count, told};
 
 fn counted(list: &str) -> Tally {
@@ -192,7 +193,7 @@ Timestamp,First name,Last name,Voter Email,District,Choice
     let dir = folder(&[("list.csv", list)]);
     let groups = inspect(&[dir.path().join("list.csv")], &InspectOptions::default()).unwrap();
     assert_eq!(groups[0].rows, 3);
-    let draft = draft(&groups, &DraftChoices::default()).unwrap();
+    let draft = draft(&[dir.path().join("list.csv")], &DraftChoices::default()).unwrap();
     let all = format!("{groups:?}{}", draft.toml);
     for secret in ["Rowan", "Dale", "mail.example", "09:0"] {
         assert!(!all.contains(secret), "{secret}: {all}");

@@ -15,6 +15,7 @@ mod lists;
 mod long_tables;
 mod odd_ballots;
 mod passes;
+mod planned;
 mod profiles;
 mod published;
 mod tally;

@@ -1,13 +1,12 @@
 //! Tables as those who publish results write them: what is right follows from adding up the rows by hand.
 
 use saylau_ingest::{Options, load_files};
-use saylau_inspect::{
-    DraftChoices, DraftError, DraftKind, DraftRule, InspectOptions, Open, TallyError, draft, inspect, tally,
-};
+use saylau_inspect::{DraftChoices, DraftError, DraftKind, DraftRule, InspectOptions, Open, TallyError};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Severity;
 
 use crate::folder::folder;
+use crate::planned::{draft, inspect, tally};
 use crate::tally::{account, count, told};
 
 /// The contests of a table, each with its votes.
@@ -399,8 +398,7 @@ fn results_without_a_column_of_votes_are_no_ballots() {
     let second = tally(&[dir.path().join("results.csv")], &InspectOptions::default(), &choices, &Options::default());
     let second = second.unwrap();
     assert_eq!(told(&second), ["contest: Rowan Ash 560, Lily Beech 600"]);
-    let groups = inspect(&[dir.path().join("results.csv")], &InspectOptions::default()).unwrap();
-    let drafted = draft(&groups, &choices).unwrap().toml;
+    let drafted = draft(&[dir.path().join("results.csv")], &choices).unwrap().toml;
     assert!(drafted.contains("\nvotes = \"Round 2\""), "{drafted}");
 }
 
@@ -426,10 +424,7 @@ fn a_total_that_its_rows_do_not_make_is_told() {
     }
     // Somebody else leads by the total.
     for table in [rows.replace("230", "250"), columns.replace("170", "140")] {
-        assert!(
-            matches!(count(&[("results.csv", &table)]), Err(TallyError::Draft(DraftError::Unclear { .. }))),
-            "{table}"
-        );
+        assert!(matches!(count(&[("results.csv", &table)]), Err(TallyError::Draft(DraftError::Asked(_)))), "{table}");
     }
 }
 
@@ -501,8 +496,7 @@ fn the_answer_no_has_its_role_and_stations_may_lie_in_one_constituency() {
     ]);
     let drafted = |file: &str, choices: DraftChoices| {
         let choices = DraftChoices { date: Some("2026-03-15".parse().unwrap()), ..choices };
-        let groups = inspect(&[dir.path().join(file)], &InspectOptions::default()).unwrap();
-        draft(&groups, &choices).unwrap()
+        draft(&[dir.path().join(file)], &choices).unwrap()
     };
     let question = DraftChoices { rule: Some(DraftRule::Question), ..DraftChoices::default() };
     let answers = drafted("results.csv", question.clone());

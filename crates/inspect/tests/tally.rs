@@ -5,11 +5,10 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use crate::folder::folder;
+use crate::planned::{Tally, draft, draft_and_count, inspect, tally};
 use jiff::civil::date;
 use saylau_ingest::{Options, load};
-use saylau_inspect::{
-    DraftChoices, DraftKind, InspectOptions, Role, Tally, TallyError, draft, inspect, settled, sheets_with_votes, tally,
-};
+use saylau_inspect::{DraftChoices, DraftKind, InspectOptions, Role, TallyError};
 use saylau_sheets::error::ErrorKind;
 use saylau_tally::count::Account;
 use saylau_tally::message::ToMessage;
@@ -114,7 +113,6 @@ fn sheets_with_other_headers_are_counted_too_and_those_that_are_not_are_named() 
     let counted = tally(&files, &InspectOptions::default(), &DraftChoices::default(), &options).unwrap();
     assert_eq!(told(&counted), ["Mayor: Ash 700, Birch 676", "Clerk: Cedar 692, Elm 677"]);
     assert!(counted.draft.assumed[0].why.to_string().contains("the sheet “Notes” is not counted"));
-    assert_eq!(sheets_with_votes(&files, &InspectOptions::default(), &options), ["Mayor", "Clerk"]);
 }
 
 #[test]
@@ -208,7 +206,7 @@ fn a_register_beside_protocols_is_kept_though_it_lacks_a_station() {
         told(&tally(&files, &InspectOptions::default(), &choices, &Options::default()).unwrap()),
         ["contest: a 540, b 300, c 160"]
     );
-    let settled = settled(&files, &InspectOptions::default(), &choices, &Options::default()).unwrap();
+    let settled = draft_and_count(&files, &choices, &Options::default()).unwrap();
     assert!(settled.0.toml.contains("[register]"), "{}", settled.0.toml);
 }
 
@@ -351,7 +349,7 @@ fn a_count_and_the_draft_for_it_give_the_same_figures() {
     let dir = folder(&[("r.csv", text)]);
     let paths = [dir.path().join("r.csv")];
     let choices = DraftChoices { date: Some("2020-01-01".parse().unwrap()), ..DraftChoices::default() };
-    let draft = draft(&inspect(&paths, &InspectOptions::default()).unwrap(), &choices).unwrap();
+    let draft = draft(&paths, &choices).unwrap();
     std::fs::write(dir.path().join("election.toml"), &draft.toml).unwrap();
     let drafted = load(dir.path(), &Options::default()).unwrap();
     let counted = tally(&paths, &InspectOptions::default(), &DraftChoices::default(), &Options::default()).unwrap();
@@ -483,7 +481,7 @@ fn the_sheets_of_one_election_are_its_places_and_a_summary_is_not_added() {
         let sheets = [("North", sheet("90", "60")), ("Total", sheet("145", total)), ("South", sheet("55", "195"))];
         let rows = sheets.each_ref().map(|(_, rows)| rows.each_ref().map(|row| &row[..]));
         workbook(&file, &[0, 1, 2].map(|at| (sheets[at].0, &rows[at][..])));
-        saylau_inspect::settled(std::slice::from_ref(&file), &InspectOptions::default(), &choices, &Options::default())
+        draft_and_count(std::slice::from_ref(&file), &choices, &Options::default())
     };
     let counts = counted("255").unwrap().1.unwrap().counts;
     assert_eq!(counts.len(), 1);

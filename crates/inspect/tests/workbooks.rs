@@ -3,11 +3,12 @@
 use std::io::{Cursor, Write};
 
 use saylau_ingest::Options;
-use saylau_inspect::{DraftChoices, InspectOptions, Tally, TallyError, tally};
+use saylau_inspect::{DraftChoices, InspectOptions, TallyError};
 use saylau_tally::finding::Severity;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
+use crate::planned::{Tally, tally};
 use crate::tally::told;
 
 fn zipped(members: &[(&str, &str)]) -> Vec<u8> {

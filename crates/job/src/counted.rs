@@ -10,11 +10,10 @@ use saylau_record::certification::Certification;
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
-use crate::default_out::{aggregate_folder_name, check_out_for_draft, check_out_for_folder};
 use crate::drafted_folder::{DraftedFolder, Stamps, default_result_path, election_folder_path};
 use crate::election_folder::TOML;
 use crate::history::{History, is_amendable};
-use crate::paths::{result_beside, without_endings};
+use crate::paths::{aggregate_folder_name, result_beside, without_endings};
 use crate::planned::ResolvedElection;
 use crate::succession::Succession;
 use crate::{Decided, Election, Error, Planned, Reading, guards, succession};
@@ -27,7 +26,8 @@ pub struct Counted {
     pub reading: Reading,
     pub(crate) origin: Origin,
     pub(crate) is_provisional: bool,
-    pub(crate) merges_small: bool,
+    /// Whether small stations are merged in every contest or in none, or `None` for the default of each contest.
+    pub(crate) merges_small: Option<bool>,
 }
 
 /// The source of an election's definition and input files.
@@ -76,9 +76,11 @@ impl Election {
             Some(folder) => resolved.decide_stored(folder)?,
             None => resolved.decide_drafted()?,
         };
-        let (is_provisional, merges_small) = (self.settings.is_provisional, self.settings.merges_small);
+        let (is_provisional, merges_small) = (self.settings.is_provisional, self.settings.merges_small());
         let counted = Counted { decided: Arc::new(decided), reading, origin, is_provisional, merges_small };
-        if merges_small && counted.decided.loaded.min_ballots.iter().all(|min_ballots| *min_ballots == 0) {
+        let (Loaded { secrecy, counts, .. }, is_disabled) = (&counted.decided.loaded, |minimum: &u64| *minimum == 0);
+        let has_stations = counts.iter().any(|count| count.stations.len() > 1);
+        if merges_small == Some(true) && has_stations && secrecy.min_ballots.iter().all(is_disabled) {
             let message = say!(
                 "--merge-small needs a minimum number of ballots: add min_ballots = 10, or another number, under [secrecy] in election.toml"
             );
@@ -103,7 +105,7 @@ impl Election {
 impl ResolvedElection<'_> {
     /// Returns the election folder, or `None` if the inputs are plain files. A single path that is not a file is
     /// assumed to be an election folder if no options are set.
-    fn election_folder(&self) -> Result<Option<&InputPath>, Error> {
+    pub(crate) fn election_folder(&self) -> Result<Option<&InputPath>, Error> {
         match (self.files.iter().find(|path| path.join(TOML).exists()), &self.files[..]) {
             (Some(folder), _) if !guards::can_amend_folder(self) => {
                 let folder = folder.display();
@@ -116,6 +118,7 @@ impl ResolvedElection<'_> {
 
     fn decide_stored(&self, folder: &InputPath) -> Result<(Decided, Reading, Origin), Error> {
         let decided = Decided::of_folder(folder, self.edition, &self.options())?;
+        self.reject_unread_votes(folder, &decided.loaded)?;
         // The user may have added rows to the folder's corrections table.
         if !self.settings.is_provisional && succession::find_for_folder(folder, &decided.loaded, false)?.is_some() {
             return self.decide_amended(folder);
@@ -181,7 +184,7 @@ impl Counted {
     ///
     /// Returns an error if the edition of the law cannot be serialised for the record.
     pub fn certification(&self) -> Result<Certification<'_>, Error> {
-        Ok(Certification { merge_small: self.merges_small, ..self.decided.certification(self.is_provisional)? })
+        Ok(self.decided.certification(self.is_provisional)?.with_merging(self.merges_small))
     }
 
     /// Returns `true` if blocking findings or open questions prevent certification. Always `false` for a provisional
@@ -217,20 +220,15 @@ impl Counted {
     ///
     /// # Errors
     ///
-    /// Returns an error if that folder already contains the result of a different election, or if no name can be
-    /// derived for it.
+    /// Returns an error if no name can be derived for it.
     pub fn default_out(&self) -> Result<PathBuf, Error> {
-        let election = self.decided.election();
-        if let Origin::Drafted(first, planned, _) = &self.origin {
-            if planned.plan.has_lower_commissions() {
-                let out = first.with_file_name(aggregate_folder_name(election));
-                return check_out_for_folder(&out, election).map(|()| out);
+        Ok(match &self.origin {
+            Origin::Drafted(first, planned, _) if planned.plan.has_lower_commissions() => {
+                first.with_file_name(aggregate_folder_name(self.decided.election()))
             }
-            let out = result_beside(&without_endings(first));
-            return check_out_for_draft(&out, election, &planned.plan.draft, first).map(|()| out);
-        }
-        let out = default_result_path(&self.folder(Path::new(""))?);
-        check_out_for_folder(&out, election).map(|()| out)
+            Origin::Drafted(first, ..) => result_beside(&without_endings(first)),
+            _ => default_result_path(&self.folder(Path::new(""))?),
+        })
     }
 
     /// Writes the folder of a drafted election that could not be certified, so that the user can edit it and try again.

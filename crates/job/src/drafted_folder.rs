@@ -9,13 +9,17 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 use crate::planned::{Planned, ResolvedElection};
+use saylau_definition::ElectionFile;
 use saylau_ingest::Loaded;
 use saylau_record::digest;
+use saylau_record::error::Error as RecordError;
 use saylau_record::left_behind::is_left_behind;
+use saylau_record::overwrite::is_same_election;
 use saylau_record::record::{Record, record_at};
 use saylau_record::staging::{self, Staging};
 use saylau_report::shell_word;
 use saylau_sheets::input::InputPath;
+use saylau_tally::election::Election;
 use saylau_tally::message::say;
 
 use crate::election_folder::{Copies, NewParents, TOML, link_or_copy, populate_dir};
@@ -85,6 +89,7 @@ pub(crate) struct DraftedFolder {
     dir: PathBuf,
     out: PathBuf,
     existing: Destination,
+    election: Election,
     digests: Digests,
     originals: Vec<PathBuf>,
     history: History,
@@ -103,13 +108,15 @@ impl DraftedFolder {
         let digests = draft_digests(&inputs, toml, &counted.decided.loaded)?;
         let on_disk = inputs.iter().filter(|(from, _)| from.is_on_disk());
         let originals: Vec<PathBuf> = on_disk.map(|(from, _)| from.to_path_buf()).collect();
-        let existing = inspect_destination(&dir, &digests, &originals, out)?;
+        let election = counted.decided.election().clone();
+        let existing = inspect_destination(&dir, &election, &digests, &originals, out)?;
         let parents = NewParents::create(&dir)?;
         let (history, carried_over) = Default::default();
         let mut folder = Self {
             dir,
             out: out.to_owned(),
             existing,
+            election,
             digests,
             originals,
             history,
@@ -163,10 +170,11 @@ impl DraftedFolder {
         if self.carried_over.is_empty() {
             return;
         }
-        let results = results_near(&InputPath::on_disk(&self.dir));
+        let folder = InputPath::on_disk(&self.dir);
+        let (results, Ok(history)) = (results_near(&folder), History::load(&folder)) else { return };
         let needed: BTreeSet<_> =
-            results.iter().flat_map(|result| &result.record.sources).map(|source| &source.sha256).collect();
-        for digest in self.carried_over.iter().filter(|digest| !needed.contains(digest)) {
+            results.iter().flat_map(|result| history.source_digests(&result.record).into_values()).collect();
+        for digest in self.carried_over.iter().filter(|digest| !needed.contains(*digest)) {
             let _ = fs::remove_file(self.dir.join(HISTORY).join(digest));
         }
     }
@@ -230,7 +238,7 @@ impl DraftedFolder {
                 fs::remove_dir_all(&history).map_err(|error| cannot(&say!("write"), &history, &error))?;
             }
             self.dir.set_file_name(format!("{}-undecided", base_name(&self.out)?));
-            self.existing = inspect_destination(&self.dir, &self.digests, &self.originals, &self.out)?;
+            self.existing = inspect_destination(&self.dir, &self.election, &self.digests, &self.originals, &self.out)?;
             if matches!(&self.existing, Destination::Unedited(digests, _) if has_matching_sources(&result_beside(&self.dir), digests))
             {
                 return Err(edited_folder_error(&self.dir, &self.out));
@@ -251,6 +259,11 @@ pub(crate) fn default_result_path(folder: &Path) -> PathBuf {
         Some(name) => folder.with_file_name(format!("{name}-result")),
         None => result_beside(folder),
     }
+}
+
+/// Returns `true` if `certify` created the election folder.
+pub(crate) fn is_drafted(folder: &Path) -> bool {
+    folder.join(MANIFEST).is_file()
 }
 
 /// Returns the path of the election folder that is drafted for the result in `out`.
@@ -294,6 +307,7 @@ fn format_digests(digests: &Digests) -> String {
 /// replaced.
 fn inspect_destination(
     dir: &PathBuf,
+    election: &Election,
     expected: &Digests,
     originals: &[PathBuf],
     out: &Path,
@@ -316,7 +330,23 @@ fn inspect_destination(
         let (file, dir) = (file.display(), dir.display());
         return Err(say!("{file} is inside {dir}, which would be replaced; choose another folder with --out").into());
     }
+    reject_other_election(dir, &found, election, expected)?;
     Ok(Destination::Unedited(found, stamps))
+}
+
+/// Returns an error if replacing the `found` files in `dir` by the `expected` ones would delete another election's
+/// inputs.
+fn reject_other_election(dir: &Path, found: &Digests, election: &Election, expected: &Digests) -> Result<(), Error> {
+    let kept: BTreeSet<&String> = expected.values().collect();
+    if found.iter().all(|(name, digest)| name == TOML || kept.contains(digest)) {
+        return Ok(());
+    }
+    let toml = fs::read(dir.join(TOML)).map_err(|error| cannot(&say!("read"), &dir.join(TOML), &error))?;
+    let other = ElectionFile::new(&toml)?.settings()?.election;
+    if is_same_election((&other, found.keys().map(String::as_str)), (election, expected.keys().map(String::as_str))) {
+        return Ok(());
+    }
+    Err(RecordError::occupied_by(dir, &other).into())
 }
 
 /// Returns `true` if `result` contains a result whose published source digests all match `digests`.

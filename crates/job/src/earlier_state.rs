@@ -9,7 +9,7 @@ use saylau_tally::message::say;
 
 use crate::Error;
 use crate::election_folder::TOML;
-use crate::history::{Digests, History, digests_by_path};
+use crate::history::History;
 use crate::paths::cannot;
 
 /// The input files of a result, reconstructed from an election folder that has been amended since.
@@ -27,7 +27,7 @@ impl EarlierState {
     pub(crate) fn find(record: &Record, path: &InputPath) -> Result<Option<Self>, Error> {
         let (history, folder) = (History::load(path)?, Folder::at(path)?);
         let Some(latest) = history.states.last() else { return Ok(None) };
-        let expected = source_digests(record, &history);
+        let expected = history.source_digests(record);
         let added = latest.files.keys().filter(|name| !expected.contains_key(*name) && folder.input(name).is_ok());
         let mut state = Self { files: Vec::new(), changed: added.cloned().collect() };
         for (name, digest) in expected {
@@ -55,23 +55,6 @@ impl EarlierState {
         let text = toml.read_to_string().map_err(|error| cannot(&say!("read"), &toml, &error))?;
         Ok(grouped::Digests::Wanted.load(&text, &self.files, options).map_err(|error| error.in_folder(folder))?)
     }
-}
-
-/// Returns the digests of the source files of `record`, taking any that the record withholds from the history.
-fn source_digests(record: &Record, history: &History) -> Digests {
-    let (digest, states) =
-        (record.sha256().ok(), || history.states.iter().filter(|state| state.matches_record(record)));
-    let exact_state = states().find(|state| state.result.as_ref().map(|summary| &summary.record) == digest.as_ref());
-    let mut digests = digests_by_path(&record.sources);
-    for (name, digest) in digests.iter_mut().filter(|(_, digest)| digest.is_empty()) {
-        *digest = exact_state
-            .into_iter()
-            .chain(states().rev())
-            .find_map(|state| state.files.get(name))
-            .cloned()
-            .unwrap_or_default();
-    }
-    digests
 }
 
 /// If `name` is the record of a lower commission's result, returns the other files of that result that are read but may

@@ -8,6 +8,7 @@ use saylau_ballots::Scanner;
 use saylau_inspect::{DraftKind, Voters};
 use saylau_tally::message::Message;
 
+use crate::contradictions::Claims;
 use crate::settings::Settings;
 use crate::{Answer, ElectionResult, Error, Input, Reading};
 
@@ -19,6 +20,7 @@ use crate::{Answer, ElectionResult, Error, Input, Reading};
 #[must_use]
 pub struct Election {
     pub(crate) settings: Settings,
+    claims: Claims,
     pub(crate) inputs: Vec<(InputKind, Input)>,
     pub(crate) progress: Option<Arc<dyn Fn(u64) + Send + Sync>>,
     /// The error for the first invalid option, reported when the election is read or certified.
@@ -135,16 +137,18 @@ impl Election {
     /// Sets a `saylau certify` option by name, without the leading dashes. For example,
     /// `option("skip", "status=cancelled")` or `option("lot", "Fir")`.
     ///
-    /// Repeatable options accumulate; for all others, the last value wins. A file name refers to an
+    /// Repeatable options accumulate, and it is an error if they contradict each other, as two thresholds for one list
+    /// do. For all others, the last value wins. A file name refers to an
     /// [attached](Self::attach) input. Options that control printing and writing are not supported. An invalid name or
     /// value is reported by [`certify`](Self::certify).
     pub fn option(mut self, name: &str, value: impl fmt::Display) -> Self {
-        let result = self.settings.set(name, &value.to_string());
+        let value = value.to_string();
+        let result = self.settings.set(name, &value).and_then(|()| self.claims.add(name, &value));
         self.first_error = self.first_error.or(result.err());
         self
     }
 
-    /// Applies an answer to a [`Question`](crate::Question).
+    /// Applies an answer to a [`Question`](crate::Question). It takes precedence over earlier options.
     pub fn answer(mut self, answer: &Answer) -> Self {
         self.first_error = self.first_error.or_else(|| answer.placeholder_error());
         // `kind` and `rule` are mutually exclusive, so setting one clears the other.
@@ -154,6 +158,7 @@ impl Election {
                 "rule" => self.settings.choices.kind = DraftKind::Custom,
                 _ => {}
             }
+            self.claims.make_way_for(name, value);
             self = self.option(name, value);
         }
         self

@@ -19,11 +19,16 @@ use crate::{Error, Planned};
 
 pub(crate) const TOML: &str = "election.toml";
 
+/// The permission bits of a file's owner.
+const OWNER: u32 = 0o700;
+
 /// The files to copy into a folder, each with its destination name.
 pub(crate) struct Copies {
     files: Vec<(InputPath, String)>,
     /// The permissions for files that have no original on disk.
     mode: u32,
+    /// Whether the files show how each person voted, so that only their owner may read them.
+    is_private: bool,
     /// The copies that were already made during the count.
     early: BTreeMap<PathBuf, Arc<EarlyCopy>>,
 }
@@ -32,11 +37,17 @@ impl Copies {
     /// Creates a list of copies. Files generated in memory get only the permissions shared by all the on-disk inputs of
     /// `planned`.
     pub(crate) fn new(files: Vec<(InputPath, String)>, planned: Option<&Planned>) -> Self {
-        let max_mode = if planned.is_some_and(|planned| planned.plan.names_voters) { 0o600 } else { 0o666 };
+        let is_private = planned.is_some_and(|planned| planned.plan.names_voters);
         let inputs = planned.map(Planned::inputs).unwrap_or_default();
         let originals = inputs.iter().filter(|(path, _)| path.is_on_disk());
         let modes = originals.filter_map(|(path, _)| fs::metadata(&**path).ok()).map(|original| mode(&original));
-        Self { files, mode: modes.fold(max_mode, |shared, file_mode| shared & file_mode), early: BTreeMap::new() }
+        let mode = modes.fold(0o666, |shared, file_mode| shared & file_mode);
+        Self { files, mode, is_private, early: BTreeMap::new() }
+    }
+
+    /// Limits the permissions `mode` to the owner if the files are private.
+    fn limit(&self, mode: u32) -> u32 {
+        if self.is_private { mode & OWNER } else { mode }
     }
 
     pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
@@ -142,6 +153,9 @@ fn write_folder(out: &Path, copies: &Copies, texts: &[(&str, &str)]) -> Result<V
 /// Creates the directory `dir`, writes `copies` and `texts` into it, and syncs it to disk.
 pub(crate) fn populate_dir(dir: &Path, copies: &Copies, texts: &[(&str, &str)]) -> Result<(), Error> {
     fs::create_dir(dir).map_err(|error| cannot(&say!("create"), dir, &error))?;
+    if copies.is_private {
+        make_private(dir).map_err(|error| cannot(&say!("create"), dir, &error))?;
+    }
     // Use each early copy only once, so that a file copied under two names does not end up hard-linked.
     let mut early = copies.early.clone();
     for (from, name) in &copies.files {
@@ -149,14 +163,17 @@ pub(crate) fn populate_dir(dir: &Path, copies: &Copies, texts: &[(&str, &str)]) 
         if let Some(copy) = early.remove(&**from).filter(|_| from.is_on_disk()) {
             let kept = fs::create_dir_all(parent(to)).and_then(|()| copy.keep_as(to));
             if kept.map_err(|error| cannot(&say!("copy"), from, &error))? {
+                if copies.is_private {
+                    make_private(to).map_err(|error| cannot(&say!("copy"), from, &error))?;
+                }
                 continue;
             }
         }
         let result = if from.is_on_disk() {
             let file = File::open(&**from).map_err(read_error)?;
-            file.metadata().and_then(|original| copy(file, mode(&original), to))
+            file.metadata().and_then(|original| copy(file, copies.limit(mode(&original)), to))
         } else {
-            copy(from.open().map_err(read_error)?, copies.mode, to)
+            copy(from.open().map_err(read_error)?, copies.limit(copies.mode), to)
         };
         result.map_err(|error| cannot(&say!("copy"), from, &error))?;
     }
@@ -164,6 +181,20 @@ pub(crate) fn populate_dir(dir: &Path, copies: &Copies, texts: &[(&str, &str)]) 
         write_file(&dir.join(name), text.as_bytes()).map_err(|error| cannot(&say!("write"), name.as_ref(), &error))?;
     }
     sync_folder(dir).map_err(|error| cannot(&say!("write"), dir, &error))
+}
+
+/// Removes all permissions for `path` except its owner's.
+#[cfg(unix)]
+pub(crate) fn make_private(path: &Path) -> io::Result<()> {
+    use std::os::unix::fs::PermissionsExt;
+    fs::set_permissions(path, fs::Permissions::from_mode(path.metadata()?.permissions().mode() & OWNER))
+}
+
+/// Does nothing: files inherit the access rules of their folder.
+#[cfg(not(unix))]
+#[expect(clippy::unnecessary_wraps, reason = "the Unix version can fail")]
+pub(crate) fn make_private(_path: &Path) -> io::Result<()> {
+    Ok(())
 }
 
 #[cfg_attr(not(unix), expect(unused_variables, reason = "file modes are Unix-only"))]

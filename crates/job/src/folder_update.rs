@@ -15,8 +15,8 @@ use saylau_record::staging::{self, Staging, parent};
 use saylau_sheets::input::InputPath;
 
 use crate::counted::Origin;
-use crate::drafted_folder::input_changed_error;
-use crate::election_folder::{Copies, has_same_contents};
+use crate::drafted_folder::{input_changed_error, is_drafted};
+use crate::election_folder::{Copies, has_same_contents, make_private};
 use crate::folder_change::FolderChange;
 use crate::history::{HISTORY, History, STATES};
 use crate::paths::exists;
@@ -49,6 +49,9 @@ pub(crate) fn update_with_result<T>(
         Err(error) if amendment.is_none() && is_read_only(&error) => return write(),
         staging => staging?,
     };
+    if counted.decided.loaded.secrecy.names_voters && is_drafted(dir) {
+        make_private(dir).map_err(|error| staging::failed(dir, error))?;
+    }
     let history = counted.extend_history(History::load(&InputPath::on_disk(dir))?)?;
     let mut new_files = missing_files(dir, amendment.map(|(planned, _)| planned.files()).unwrap_or_default());
     let amendable: Vec<&str> = counted.amendable_files().collect();

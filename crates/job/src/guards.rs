@@ -8,6 +8,7 @@ use saylau_tally::mapping::Meaning;
 use saylau_tally::message::{Message, say};
 use saylau_words::Phrases;
 
+use crate::contradictions::contradiction;
 use crate::planned::ResolvedElection;
 use crate::{Error, Question};
 
@@ -41,6 +42,9 @@ pub(crate) fn validate_option_combinations(resolved: &ResolvedElection) -> Resul
             .into());
         }
         _ => {}
+    }
+    if settings.merge_small && settings.no_merge_small {
+        return Err(contradiction("--merge-small", "--no-merge-small").into());
     }
     if hints.is_runoff && has_second_round {
         return Err(say!("--round 2 is only for a runoff counted without its first round; remove it").into());

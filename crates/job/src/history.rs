@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use saylau_ingest::Loaded;
+use saylau_record::corrections::Corrections;
 use saylau_record::digest::sha256;
 use saylau_record::record::Record;
 use saylau_record::replaced;
@@ -50,10 +51,13 @@ pub(crate) struct State {
 }
 
 impl State {
-    /// Returns `true` if `record` could have been produced from this state. Withheld digests are ignored; a record with
-    /// merged stations withholds most of them.
+    /// Returns `true` if `record` could have been produced from this state. Withheld digests are ignored. If the record
+    /// withholds all of them, it must be the result that the state lists.
     pub(crate) fn matches_record(&self, record: &Record) -> bool {
-        let mut published = record.sources.iter().filter(|source| !source.sha256.is_empty());
+        let mut published = record.sources.iter().filter(|source| !source.sha256.is_empty()).peekable();
+        if published.peek().is_none() {
+            return self.result.as_ref().map(|summary| &summary.record) == Some(&record.sha256().unwrap_or_default());
+        }
         self.files.contains_key(TOML)
             && published.all(|source| self.files.get(&source.path).is_none_or(|digest| *digest == source.sha256))
     }
@@ -79,13 +83,13 @@ pub(crate) struct ResultSummary {
 impl ResultSummary {
     /// Summarises `record`. Returns `None` for a provisional or what-if result, which cannot be signed.
     pub(crate) fn from_record(record: &Record) -> Option<Self> {
-        if record.provisional || (record.is_what_if() && record.named_edition() != Some(&record.edition.name)) {
+        if record.is_trial() {
             return None;
         }
         Some(Self {
             record: record.sha256().ok()?,
             replaces: record.replaces.clone(),
-            corrections: record.corrections.as_ref().map_or(0, |corrections| corrections.made.len()),
+            corrections: record.corrections.as_ref().map_or(0, Corrections::count),
             outcomes: Some(replaced::outcomes(record)),
             counts: record.sums.iter().flat_map(count_digests).collect(),
             signed: false,
@@ -126,6 +130,24 @@ impl History {
     /// Returns `true` if any state contains a file with this name and digest.
     pub(crate) fn contains(&self, name: &str, digest: &str) -> bool {
         self.states.iter().any(|state| state.files.get(name).is_some_and(|stored| stored == digest))
+    }
+
+    /// Returns the digests of the source files of `record`, taking any that the record withholds from the history.
+    pub(crate) fn source_digests(&self, record: &Record) -> Digests {
+        let (digest, states) =
+            (record.sha256().ok(), || self.states.iter().filter(|state| state.matches_record(record)));
+        let exact_state =
+            states().find(|state| state.result.as_ref().map(|summary| &summary.record) == digest.as_ref());
+        let mut digests = digests_by_path(&record.sources);
+        for (name, digest) in digests.iter_mut().filter(|(_, digest)| digest.is_empty()) {
+            *digest = exact_state
+                .into_iter()
+                .chain(states().rev())
+                .find_map(|state| state.files.get(name))
+                .cloned()
+                .unwrap_or_default();
+        }
+        digests
     }
 
     /// Appends a state, unless the latest state already contains all of `files`.

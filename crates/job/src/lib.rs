@@ -9,9 +9,9 @@
 #![forbid(unsafe_code)]
 #![warn(clippy::missing_errors_doc)]
 
+mod contradictions;
 mod counted;
 mod decided;
-mod default_out;
 mod drafted_folder;
 mod earlier_state;
 mod election;
@@ -39,8 +39,11 @@ mod settings;
 mod succession;
 mod texts;
 mod typed_options;
+mod unread;
 mod verify;
 
+#[doc(hidden)]
+pub use self::contradictions::contradiction;
 #[doc(hidden)]
 pub use self::counted::Counted;
 #[doc(hidden)]

@@ -3,7 +3,9 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
+use saylau_tally::election::Election;
 use saylau_tally::message::{Message, say};
+use saylau_tally::text::Language;
 
 use crate::Error;
 
@@ -41,6 +43,12 @@ pub fn result_beside(folder: &Path) -> PathBuf {
         }
         None => folder.join("../result"),
     }
+}
+
+/// Returns the folder name for a result that aggregates other results, and so cannot be named after any one input.
+pub(crate) fn aggregate_folder_name(election: &Election) -> String {
+    let part = election.part.as_ref().map_or("total", |part| part.get(Language::English));
+    format!("{}-result", part.replace(|c: char| !c.is_alphanumeric(), "-"))
 }
 
 /// Returns the error for a path that already exists and must not be overwritten.

@@ -99,14 +99,20 @@ impl Election {
         guards::validate_option_combinations(&resolved).map(|()| resolved)
     }
 
-    /// Reads the input files, drafts an election from them and counts it.
+    /// Reads the input files, drafts an election from them and counts it. An election folder is counted as its
+    /// `election.toml` says, unless the purpose is a new draft of its files.
     ///
     /// # Errors
     ///
     /// Returns an error if an option is invalid, there are no vote files, or an input cannot be read or is ambiguous.
     #[doc(hidden)]
     pub fn plan(&self, purpose: Purpose, digests: Digests) -> Result<Planned, Error> {
-        self.resolve()?.plan(purpose, digests)
+        let resolved = self.resolve()?;
+        let is_stored = purpose != Purpose::Draft && resolved.files.iter().any(|path| path.join(TOML).exists());
+        match is_stored.then(|| resolved.election_folder()).transpose()?.flatten() {
+            Some(folder) => resolved.plan_amendment(folder),
+            None => resolved.plan(purpose, digests),
+        }
     }
 
     /// Returns a summary of each column of the input files, reading at most `bytes` bytes from each group of files with
@@ -244,7 +250,9 @@ impl ResolvedElection<'_> {
 
     /// Applies the inputs and options to the election in `folder`, and counts it.
     pub(crate) fn plan_amendment(&self, folder: &InputPath) -> Result<Planned, Error> {
-        self.plan_with(Purpose::Result, Digests::Wanted, |request| continued(folder, request))
+        let planned = self.plan_with(Purpose::Result, Digests::Wanted, |request| continued(folder, request))?;
+        planned.plan.count.iter().try_for_each(|loaded| self.reject_unread_votes(folder, loaded))?;
+        Ok(planned)
     }
 
     fn plan_with(
@@ -279,6 +287,7 @@ impl ResolvedElection<'_> {
         }) {
             Ok(mut plan) => {
                 plan.count = plan.count.map_err(|error| self.attribute_error(error));
+                plan.names_voters |= plan.count.as_ref().is_ok_and(|loaded| loaded.secrecy.names_voters);
                 Ok(Planned { plan, store: self.store.clone() })
             }
             Err(TallyError::File(error)) => Err(self.attribute_error(*error).into()),

@@ -98,7 +98,7 @@ impl Reading {
 
     /// Creates a reading with only the ballot papers and warnings of `loaded`. This is sufficient for a stored
     /// election, whose columns are defined in `election.toml`.
-    pub(crate) fn from_loaded(Loaded { election, counts, findings, .. }: &Loaded) -> Self {
+    pub(crate) fn from_loaded(Loaded { election, counts, findings, secrecy, .. }: &Loaded) -> Self {
         let mut papers = Vec::new();
         for (contest, count) in election.contests.iter().zip(counts) {
             let sums = count.sums().ok();
@@ -114,7 +114,8 @@ impl Reading {
                 || (finding.code == Code::ReadingAssumed && finding.severity == Severity::Warning)
         };
         let warnings: Vec<_> = findings.iter().filter(is_about_reading).cloned().collect();
-        Self { papers, loose_ends: Finding::collect_sorted(&warnings, &[], election), ..Self::default() }
+        let loose_ends = Finding::collect_sorted(&warnings, &[], election);
+        Self { papers, loose_ends, names_voters: secrecy.names_voters, ..Self::default() }
     }
 
     /// Returns the columns and their roles. Files that were already in the election folder are not included.

@@ -16,7 +16,8 @@ use crate::drafted_folder::DraftedFolder;
 use crate::history::History;
 use crate::{Counted, Error, Files, Finding, Outcome, Reading, folder_update};
 
-/// The result of an election. It is certified unless the `provisional` option was set.
+/// The result of an election. It is final unless the `provisional` option was set, and certified once enough members
+/// of its commission have signed it.
 pub struct ElectionResult {
     counted: Counted,
     documents: Documents,
@@ -28,6 +29,8 @@ pub struct Written {
     pub folder: PathBuf,
     /// The signers, if any keys were supplied.
     pub signed: Option<Signed>,
+    /// The folder in which the replaced result was kept, if it had another outcome.
+    pub kept: Option<PathBuf>,
 }
 
 impl Counted {
@@ -35,23 +38,13 @@ impl Counted {
     ///
     /// # Errors
     ///
-    /// Returns an error if the election [is undecided](Self::is_undecided), the documents cannot be generated, or a
-    /// correction would reveal the figures of a merged station.
+    /// Returns an error if the election [is undecided](Self::is_undecided) or the documents cannot be generated.
     pub fn into_result(self) -> Result<ElectionResult, Error> {
         let certification = self.certification()?;
         if self.is_undecided()? {
             return Err(Error::undecided(&certification).with_reading(self.reading));
         }
         let documents = Documents::sharing(&certification, Some(self.decided.clone()))?;
-        if let Some(correction) = documents.record().correction_of_a_merged_station() {
-            let (line, station) = (correction.line, &correction.station);
-            return Err(say!(
-                "--merge-small hides the figures of station `{station}`, but line {line} of the corrections reveals \
-                 them, so nothing was written; replace the original protocol with the corrected one and remove the \
-                 correction, or certify without --merge-small"
-            )
-            .into());
-        }
         Ok(ElectionResult { counted: self, documents })
     }
 }
@@ -127,13 +120,14 @@ impl ElectionResult {
     /// Writes the result to `folder`, like `saylau certify --out`. Either the whole result is written or none of it is.
     ///
     /// If the election has no folder on disk, one named `NAME-election` is created next to the result. Otherwise, the
-    /// existing election folder is updated. An earlier unsigned result in `folder` is replaced.
+    /// existing election folder is updated. An unsigned result of the same election in `folder` is replaced. If it
+    /// has another outcome, it is kept next to `folder`, as `NAME-replaced-` and the first eight digits of its digest.
     ///
     /// # Errors
     ///
     /// Returns an error if:
     ///
-    /// - `folder` contains a signed result, or files that are not a result;
+    /// - `folder` contains a signed result, the result of another election, or files that are not a result;
     /// - the election folder would overwrite manual edits or the inputs of another result;
     /// - an input file changed after it was counted;
     /// - this result and the one in `folder` would together reveal how a merged station voted;
@@ -151,7 +145,10 @@ impl ElectionResult {
     #[doc(hidden)]
     pub fn write_signed(&self, out: &Path, keys: &[PathBuf]) -> Result<Written, Error> {
         let Self { counted, documents } = self;
-        if let Some(disclosed) = documents.disclosed_with(out)? {
+        documents.may_write(out)?;
+        if counted.merges_small != Some(false)
+            && let Some(disclosed) = documents.disclosed_with(out)?
+        {
             return Err(counted.adapt_error(self.disclosure_error(out, &disclosed)));
         }
         // Sign first, so that an unusable key is reported before anything is written.
@@ -163,7 +160,6 @@ impl ElectionResult {
             .map_err(|error| counted.adapt_error(Error::from(error).with_needs_toml(lacks_commission)))?;
         let signatures = to_sign.as_ref().map(|to_sign| to_sign.signatures(&keys));
         let signatures = signatures.transpose()?;
-        documents.may_write(out)?;
         let (record, write) = (documents.record(), || Ok(documents.write(out)?));
         let written = match &counted.origin {
             Origin::Drafted(_, planned, stamps) => {
@@ -180,7 +176,7 @@ impl ElectionResult {
         if let Some(folder) = counted.folder(out).ok().filter(|_| signed.is_some()) {
             folder_update::mark_signed(&folder, &documents.record_sha256());
         }
-        Ok(Written { folder: written.folder, signed })
+        Ok(Written { folder: written.folder, signed, kept: written.kept })
     }
 
     #[doc(hidden)]
@@ -196,9 +192,10 @@ impl ElectionResult {
     /// Returns the error for two results that merge stations differently. Comparing them would reveal the figures that
     /// each hides, so all results of an election must merge the same stations.
     fn disclosure_error(&self, out: &Path, disclosed: &Disclosed) -> Error {
-        let (out, together) = (out.display(), &self.counted.decided.loaded.together);
+        let (out, together) = (out.display(), &self.counted.decided.loaded.secrecy.together);
         let stations = disclosed.stations.iter().map(ToString::to_string).collect::<Vec<_>>().join("`, `");
-        let is_late = self.counted.merges_small && disclosed.together.iter().all(|list| together.contains(list));
+        let merges = !self.documents.record().secrecy.merged.is_empty() || self.counted.merges_small == Some(true);
+        let is_late = merges && disclosed.together.iter().all(|list| together.contains(list));
         let remedy = if is_late {
             say!(
                 "its protocol arrived after the neighbouring stations were published, so its figures could be deduced however it is merged now: leave the protocol out until there are other new stations to merge it with"

@@ -35,7 +35,8 @@ pub(crate) struct Settings {
     pub quorum: Option<String>,
     pub controls: Controls,
     pub is_provisional: bool,
-    pub merges_small: bool,
+    pub merge_small: bool,
+    pub no_merge_small: bool,
     pub scanner: Scanner,
     pub max_bytes: Option<u64>,
 }
@@ -87,7 +88,7 @@ impl<'v> Value<'v> {
 }
 
 /// Splits `NAME=SHARE`. The name may contain `=`, and the share may begin with `>=`.
-fn split_list_threshold(text: &str) -> Option<(&str, &str)> {
+pub(crate) fn split_list_threshold(text: &str) -> Option<(&str, &str)> {
     let (list, share) = text.rsplit_once("=>=").or_else(|| text.rsplit_once('='))?;
     Some((list.trim(), share.trim())).filter(|(list, share)| !list.is_empty() && !share.is_empty())
 }
@@ -189,7 +190,8 @@ impl Settings {
                 .ok_or_else(|| say!("--expect takes ballots=N, invalid=N, stations=N or a file, not “{text}”"))?,
             "expect" => self.named_files.push((InputKind::Controls, value.non_empty()?)),
             "provisional" => self.is_provisional = value.parse_bool()?,
-            "merge-small" => self.merges_small = value.parse_bool()?,
+            "merge-small" => self.merge_small = value.parse_bool()?,
+            "no-merge-small" => self.no_merge_small = value.parse_bool()?,
             "max-bytes" => self.max_bytes = Some(value.parse_positive()?),
             _ => return Err(say!("unknown option “{option}”; see `saylau certify --help` for the list of options")),
         }
@@ -202,6 +204,11 @@ impl Settings {
         keys.retain(|(key, _)| *key != name);
         keys.extend(RANKED_KEYS.into_iter().find(|key| *key == name).zip(value));
         keys.sort_by_key(|(key, _)| RANKED_KEYS.iter().position(|other| other == key));
+    }
+
+    /// Returns whether to merge small stations, or `None` if no option says so.
+    pub(crate) fn merges_small(&self) -> Option<bool> {
+        (self.merge_small || self.no_merge_small).then_some(self.merge_small)
     }
 
     /// Returns `true` if a kind or a rule is set.

@@ -40,7 +40,7 @@ impl Succession {
         results.push(summary.record.clone());
         Self {
             replaces: Some(summary.record.clone()),
-            earlier: Earlier { results, outcomes: summary.outcomes.clone() },
+            earlier: Earlier { results, outcomes: summary.outcomes.clone(), comparison: None },
         }
     }
 }
@@ -112,7 +112,7 @@ pub(crate) fn find_for_folder(
     let listed_results = || replaced::earlier_results(&loaded.findings);
     if only_adds_runoff(summary, loaded) {
         let results = listed_results().chain(loaded.replaces.as_deref().filter(|_| listed_results().next().is_none()));
-        let earlier = Earlier { results: results.map(str::to_owned).collect(), outcomes: None };
+        let earlier = Earlier { results: results.map(str::to_owned).collect(), ..Earlier::default() };
         return Ok(loaded.replaces.is_some().then_some(Succession { replaces: None, earlier }));
     }
     let others = listed_results().chain(valid.iter().map(|(summary, _)| summary.record.as_str()));
@@ -187,7 +187,11 @@ pub(crate) fn find_for_files(first: &InputPath, loaded: &Loaded) -> Option<Succe
         let mut votes = record.sources.iter().filter(|source| !is_amendable(source));
         *is_signed
             && record.election.id == loaded.election.id
-            && votes.all(|source| files.get(&source.path) == Some(&source.sha256))
+            && record.election.date == loaded.election.date
+            && votes.all(|source| {
+                // A withheld digest is empty.
+                files.get(&source.path).is_some_and(|digest| source.sha256.is_empty() || *digest == source.sha256)
+            })
     };
     let found = results_near(first);
     let candidates = found

@@ -50,10 +50,10 @@ impl Verification {
     /// This does not prove who produced the result, because signatures are checked against the keys listed in the
     /// result itself.
     pub fn passed(&self) -> bool {
-        self.checks.passed() && self.recount_error.is_none()
+        self.checks.passed()
     }
 
-    /// Returns `true` if the result is marked as provisional rather than certified.
+    /// Returns `true` if the result is marked as provisional rather than final.
     pub fn is_provisional(&self) -> bool {
         self.checks.provisional
     }
@@ -66,9 +66,9 @@ impl Verification {
 
     /// Returns a report of each check and the overall verdict, as `saylau verify` prints it.
     pub fn text(&self, language: Language) -> String {
-        let recount_error = self.recount_error.as_ref().map(|error| error.text(language));
-        recount_error
-            .unwrap_or_else(|| render_verification(&self.checks, language) + &self.changed_files.text(language))
+        let recount_error = self.recount_error.as_ref().map(|error| format!("\n{}", error.text(language)));
+        render_verification(&self.checks, language)
+            + &recount_error.unwrap_or_else(|| self.changed_files.text(language))
     }
 }
 
@@ -123,13 +123,17 @@ pub fn recount(
         Ok((decided, changed_files)) => {
             Ok((result.verify(Some(&decided.certification(record.provisional)?))?, None, changed_files))
         }
-        Err(error) => Ok((result.verify(None)?, Some(error), GoneOn::default())),
+        Err(error) => {
+            let mut verification = result.verify(None)?;
+            verification.reject_inputs();
+            Ok((verification, Some(error), GoneOn::default()))
+        }
     }
 }
 
 /// Decides the election in `folder`, in the state from which `record` was produced.
 fn decide_for_record(record: &Record, folder: &InputPath, options: &Options) -> Result<(Decided, GoneOn), Error> {
-    let edition = Some(edition_named(&record.edition.name)?);
+    let edition = Some(record.edition.built_in().map_or_else(|| edition_named(&record.edition.name), Ok)?);
     Ok(match EarlierState::find(record, folder)? {
         Some(state) => (Decided::of_loaded(folder, state.count(folder, options)?, edition)?, GoneOn(state.changed)),
         None => (Decided::of_folder(folder, edition, options)?, GoneOn::default()),

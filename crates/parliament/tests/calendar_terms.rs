@@ -62,7 +62,7 @@ const WITHIN: &[(Matter, Fact, Date, Date)] = &[
 #[test]
 fn a_term_includes_the_day_of_the_event_and_its_last_day_and_neither_the_day_before_nor_the_day_after() {
     for (matter, fact, event, last) in WITHIN {
-        let answer = ask(*matter, &Facts::of([(*fact, *event)]));
+        let answer = ask(*matter, &Facts::of([(*fact, *event)]).never(Fact::CommissionDeadline));
         let case = format!("{matter} from {event}");
         assert_eq!(answer.allowed.unwrap().last_day(), Some(*last), "{case}");
         assert_eq!(answer.check_day(*event), Verdict::Lawful, "{case}");
@@ -70,6 +70,33 @@ fn a_term_includes_the_day_of_the_event_and_its_last_day_and_neither_the_day_bef
         assert_eq!(answer.check_day(last.tomorrow().unwrap()), Verdict::NotLawful, "{case}");
         assert_eq!(answer.check_day(event.yesterday().unwrap()), Verdict::NotLawful, "{case}");
         assert!(answer.steps.iter().any(|step| step.citation == matter.citation()), "{case}");
+    }
+}
+
+#[test]
+fn majilis_repeat_voting_is_within_one_month_since_2023() {
+    let answer = ask(Matter::MajilisRepeatVoting, &Facts::of([(Fact::VotingDay, date(2023, 3, 19))]));
+    assert_eq!(answer.check_day(date(2023, 4, 19)), Verdict::Lawful);
+    assert_eq!(answer.check_day(date(2023, 4, 20)), Verdict::NotLawful);
+    let earlier = ask(Matter::MajilisRepeatVoting, &Facts::of([(Fact::VotingDay, date(2022, 12, 31))]));
+    assert_eq!(earlier.check_day(date(2023, 1, 15)), Verdict::CannotBeEstablished);
+}
+
+#[test]
+fn late_repeat_election_depends_on_commission_deadline() {
+    // The Majilis in 2004 and 2023, and the Kurultai.
+    for year in [2004, 2023, 2026] {
+        let check =
+            |facts: &Facts, month, day| ask(Matter::MajilisRepeatElection, facts).check_day(date(year, month, day));
+        let voting = (Fact::VotingDay, date(year, 9, 19));
+        let unknown = Facts::of([voting]);
+        assert_eq!(check(&unknown, 9, 18), Verdict::NotLawful);
+        assert_eq!(check(&unknown, 11, 19), Verdict::Lawful);
+        assert_eq!(check(&unknown, 11, 20), Verdict::CannotBeEstablished);
+        let set = Facts::of([voting, (Fact::CommissionDeadline, date(year, 12, 26))]);
+        assert_eq!(check(&set, 12, 26), Verdict::Lawful);
+        assert_eq!(check(&set, 12, 27), Verdict::NotLawful);
+        assert_eq!(check(&unknown.never(Fact::CommissionDeadline), 11, 20), Verdict::NotLawful);
     }
 }
 

@@ -42,11 +42,6 @@ impl ColumnHints {
         self.columns.iter().any(|(at, _)| *at == column.at)
     }
 
-    /// Whether the hints name a choice column but no vote column, which means that each row is a ballot.
-    pub fn lists_ballots(&self) -> bool {
-        !self.says_votes() && self.columns_with(Is::Header(Header::Choice)).next().is_some()
-    }
-
     /// Whether the hints name any column of votes.
     pub(crate) fn says_votes(&self) -> bool {
         self.columns_with(Is::Option).chain(self.columns_with(Is::Header(Header::Votes))).next().is_some()

@@ -55,18 +55,6 @@ pub use saylau_columns::words;
 pub use table::Table;
 pub use verdict::{Contest, Question, Reading, Verdict, read};
 
-/// The former name of [`invariants`].
-#[deprecated = "use `invariants`"]
-pub mod laws {
-    pub use crate::invariants::*;
-}
-
-/// The former name of [`hints`].
-#[deprecated = "use `hints`, and its `ColumnHints` for `Told`"]
-pub mod told {
-    pub use crate::hints::{ColumnHints as Told, Is};
-}
-
 /// The fewest rows worth giving to a thread in a parallel loop.
 const ROWS: usize = 1 << 14;
 

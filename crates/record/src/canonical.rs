@@ -13,10 +13,6 @@ use crate::error::Error;
 /// The largest permitted integer. Parsers that use 64-bit floats represent all integers up to this one exactly.
 pub const MAX_SAFE_INTEGER: u64 = (1 << 53) - 1;
 
-#[doc(hidden)]
-#[deprecated(since = "0.6.0", note = "renamed to `MAX_SAFE_INTEGER`")]
-pub const LARGEST: u64 = MAX_SAFE_INTEGER;
-
 /// Serialises `value` as canonical JSON, without a trailing newline.
 ///
 /// # Errors

@@ -9,7 +9,7 @@ use saylau_tally::finding::{Acceptance, Finding, SetAside, Severity, Source};
 use saylau_tally::law::ContestResult;
 use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::{Outcome, RecordedDecision};
-use saylau_tally::text::Id;
+use saylau_tally::secrecy::{Merging, Policy};
 
 use crate::previous::Previous;
 use crate::record::Edition;
@@ -46,16 +46,12 @@ pub struct Certification<'a> {
     pub commission: Option<&'a Commission>,
     /// The corrections applied to the counts, if `election.toml` names a corrections file.
     pub corrections: Option<&'a [Correction]>,
-    /// For each contest, the fewest ballots that a non-empty row needs to keep votes secret. 0 disables the check.
-    pub min_ballots: &'a [u64],
+    /// What the result must hide to keep the ballot secret.
+    pub secrecy: Policy,
     /// The SHA-256 digest of the record that this result replaces, if `election.toml` names one.
     pub replaces: Option<&'a str>,
     /// The result of an earlier election, if `election.toml` names one.
     pub previous: Option<&'a Previous>,
-    /// Groups of stations that must share a row when rows are merged, as they did in an earlier result.
-    pub together: &'a [Vec<Id>],
-    /// Whether to merge rows that would reveal a vote with other rows.
-    pub merge_small: bool,
     /// Whether the result is provisional rather than certified.
     pub provisional: bool,
     /// The program and its version, such as `saylau 0.2.0`.
@@ -63,6 +59,16 @@ pub struct Certification<'a> {
 }
 
 impl Certification<'_> {
+    /// Merges small stations in every contest or in none. `None` keeps the default of each contest.
+    #[must_use]
+    pub fn with_merging(mut self, merges_small: Option<bool>) -> Self {
+        if let Some(merges) = merges_small {
+            let merging = |contest| if merges { Merging::widest_for(contest) } else { Merging::Off };
+            self.secrecy.merging = self.election.contests.iter().map(merging).collect();
+        }
+        self
+    }
+
     /// Returns `true` if every blocking finding is accepted, no station is missing and no outcome is unresolved.
     pub fn can_be_certified(&self) -> bool {
         self.open_findings().next().is_none() && self.missing_stations() == 0 && self.results.iter().all(is_resolved)
@@ -73,9 +79,9 @@ impl Certification<'_> {
         self.expected.iter().map(|expected| expected.missing.len()).sum()
     }
 
-    /// Returns each contest with its entry in [`min_ballots`](Self::min_ballots), or 0 if it has none.
+    /// Returns each contest with its [minimum number of ballots](Policy::min_ballots), or 0 if it has none.
     pub fn bounds(&self) -> impl Iterator<Item = (&Contest, u64)> {
-        let bounds = self.min_ballots.iter().copied().chain(std::iter::repeat(0));
+        let bounds = self.secrecy.min_ballots.iter().copied().chain(std::iter::repeat(0));
         self.election.contests.iter().zip(bounds)
     }
 

@@ -1,7 +1,8 @@
 //! The corrections stored in a record, with the effect of each and the state before the first.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use saylau_tally::correction::{Corrected, Correction};
@@ -15,6 +16,7 @@ use saylau_tally::text::Id;
 use crate::difference::{Difference, difference, json_difference};
 use crate::error::Error;
 use crate::record::Record;
+use crate::secrecy::{MergedRow, MergedStations};
 
 /// The corrections of an election.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -24,6 +26,52 @@ pub struct Corrections {
     pub before: Before,
     /// The corrections in the order they were made.
     pub made: Vec<MadeCorrection>,
+    /// The corrections of merged stations. Their effect is already included in `before`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub withheld: Vec<WithheldCorrection>,
+}
+
+/// A correction of a merged station, without the station and the figures, which would reveal a vote.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct WithheldCorrection {
+    /// The 1-based line number in the corrections file.
+    pub line: u64,
+    /// The date of the correction.
+    pub date: Date,
+    /// The author of the correction.
+    pub author: String,
+    /// The reason for the correction.
+    pub reason: String,
+    /// The contest.
+    pub contest: Id,
+    /// The constituency of the station.
+    pub constituency: Id,
+    /// The merged row that contains the station.
+    pub row: Id,
+}
+
+/// Splits `corrections` into those that can be published with the given `sums` and those of `merged` stations.
+pub fn split_withheld(
+    corrections: &[Correction],
+    merged: &[MergedRow],
+    sums: &[ContestSums],
+) -> (Vec<Correction>, Vec<WithheldCorrection>) {
+    let (stations, mut published, mut withheld) = (MergedStations::new(merged), Vec::new(), Vec::new());
+    for mut correction in corrections.iter().cloned() {
+        let Correction { contest, constituency, station, .. } = &correction;
+        if let Some(merged) = stations.row_of(Some(contest), Some(constituency), station.as_str()) {
+            let Correction { line, date, author, reason, contest, constituency, .. } = correction;
+            let row = merged.row.clone();
+            withheld.push(WithheldCorrection { line, date, author, reason, contest, constituency, row });
+            continue;
+        }
+        // A station of a pooled region is published without its region.
+        let regions = sums.iter().find(|sums| sums.contest == *contest).and_then(|sums| sums.regions.get(constituency));
+        correction.region.take_if(|region| regions.is_none_or(|regions| !regions.contains_key(region)));
+        published.push(correction);
+    }
+    (published, withheld)
 }
 
 /// The sums and results before any correction.
@@ -88,7 +136,13 @@ impl Corrections {
         Self {
             before: Before { sums: effect.sums, results: effect.results },
             made: made.map(|(correction, changed)| MadeCorrection { correction, changed }).collect(),
+            withheld: Vec::new(),
         }
+    }
+
+    /// Returns the number of corrections, including the withheld ones.
+    pub fn count(&self) -> usize {
+        self.made.len() + self.withheld.len()
     }
 }
 
@@ -99,8 +153,16 @@ pub fn check(record: &Record, counts: &[ContestCount]) -> Option<Difference> {
     if let Some(mismatch) = check_chain(&corrections, &record.election, counts) {
         return Some(mismatch);
     }
+    let rows: BTreeSet<_> =
+        record.secrecy.merged.iter().map(|row| (&row.contest, &row.constituency, &row.row)).collect();
+    let is_unknown = |entry: &&WithheldCorrection| !rows.contains(&(&entry.contest, &entry.constituency, &entry.row));
+    if let Some(unknown) = stored.withheld.iter().find(is_unknown) {
+        return Some(difference("record.json", "corrections.withheld", say!("a merged row"), unknown.row.as_str()));
+    }
     let edition = record.edition.law();
-    match Corrections::by(&corrections, &record.election, &record.sums, &record.decisions, edition.as_deref()) {
+    let recomputed =
+        Corrections::by(&corrections, &record.election, &record.sums, &record.decisions, edition.as_deref());
+    match recomputed.map(|recomputed| Corrections { withheld: stored.withheld.clone(), ..recomputed }) {
         Ok(recomputed) if recomputed == *stored => None,
         Ok(recomputed) => json_difference("corrections", &recomputed, stored),
         Err(error) => Some(difference(

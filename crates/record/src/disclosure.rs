@@ -3,7 +3,7 @@
 //! Merging hides a station's figures only while the other stations in the row cannot be subtracted. A later result that
 //! merges the stations differently, or not at all, makes that subtraction possible.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::accounts::Accounts;
 use saylau_tally::count::{ContestCount, Count, Figure};
@@ -45,13 +45,10 @@ pub fn of(earlier: (&Record, &[ContestCount]), later: (&Record, &[ContestCount])
 /// Returns the published rows of a constituency.
 fn published_rows((record, counts): (&Record, &[ContestCount]), contest: &Id, constituency: &Id) -> Vec<StationSum> {
     let rows = counts.iter().filter(|count| count.contest == *contest).flat_map(|count| &count.stations);
-    let stations = |row: &Id| {
-        let mut merged = record.secrecy.merged.iter();
-        let merged = merged.find(|merged_row| {
-            (&merged_row.contest, &merged_row.constituency, &merged_row.row) == (contest, constituency, row)
-        });
-        merged.map_or_else(|| BTreeSet::from([row.clone()]), |merged_row| merged_row.stations.iter().cloned().collect())
-    };
+    let merged =
+        record.secrecy.merged.iter().filter(|row| (&row.contest, &row.constituency) == (contest, constituency));
+    let merged: BTreeMap<&Id, &[Id]> = merged.map(|row| (&row.row, &row.stations[..])).collect();
+    let stations = |row: &Id| merged.get(row).copied().unwrap_or(std::slice::from_ref(row)).iter().cloned().collect();
     let in_constituency = rows.filter(|row| row.constituency == *constituency);
     in_constituency.map(|row| (stations(&row.station), row.count.clone())).collect()
 }
@@ -61,6 +58,10 @@ fn find_revealed(
     after: &[StationSum],
     reveals_vote: impl Fn(&Count) -> bool,
 ) -> Option<BTreeSet<Id>> {
+    // The same grouping allows no subtraction.
+    if before.iter().map(|(stations, _)| stations).eq(after.iter().map(|(stations, _)| stations)) {
+        return None;
+    }
     let hidden = |rows: &[StationSum]| -> BTreeSet<Id> {
         rows.iter().filter(|(stations, _)| stations.len() > 1).flat_map(|(stations, _)| stations.clone()).collect()
     };

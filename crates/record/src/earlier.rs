@@ -10,8 +10,14 @@ use serde_json::{Map, Value, json};
 use saylau_tally::law::{self, ContestResult, decide_election};
 
 use crate::corrections::Corrections;
+use crate::reading::is_later;
 use crate::record::{Edition, Record};
 use crate::{canonical, digest};
+
+/// Returns `true` if `program` is a release that left a tie in a Majilis constituency to a lot or a ruling.
+pub(crate) fn applies_former_law(program: &str) -> bool {
+    is_later("saylau 0.7.0", program)
+}
 
 /// Migrates the JSON of an election to the current format.
 pub(crate) fn migrate_election(election: &mut Value) {
@@ -26,14 +32,39 @@ pub(crate) fn migrate_election(election: &mut Value) {
 /// Migrates the JSON of a record to the current format.
 pub(crate) fn migrate_record(record: &mut Value) {
     record.get_mut("election").into_iter().for_each(migrate_election);
+    let weight_decimals = stated_weight_decimals(record);
     let mappings = record.get_mut("mappings").and_then(Value::as_array_mut);
-    mappings.into_iter().flatten().filter_map(Value::as_object_mut).for_each(migrate_mapping);
+    for mapping in mappings.into_iter().flatten().filter_map(Value::as_object_mut) {
+        migrate_mapping(mapping);
+        if let Some(decimals) = weight_decimals.filter(|_| mapping.get("layout").is_some_and(|layout| layout == "cvr"))
+        {
+            mapping.entry("weight_decimals").or_insert(json!(decimals));
+        }
+    }
     let day = record.pointer("/election/date").and_then(|day| Date::deserialize(day).ok());
+    let is_former = record.get("program").and_then(Value::as_str).is_some_and(applies_former_law);
     if let Some(stored) = record.get_mut("edition")
-        && let Some(Ok(migrated)) = migrate_edition(stored, day).map(serde_json::to_value)
+        && let Some(Ok(migrated)) = migrate_edition(stored, day, is_former).map(serde_json::to_value)
     {
         *stored = migrated;
     }
+}
+
+/// Returns the decimal places of the weights, if the ballots are weighted. Releases up to 0.6 recorded them only in an
+/// assumption: `Each ballot counts as many times as its weight under “Area” says: 70.35 counts as 7035.`
+fn stated_weight_decimals(record: &Value) -> Option<usize> {
+    let listed = record.pointer("/findings/listed")?.as_array()?;
+    let mut texts = listed.iter().filter_map(|entry| entry.pointer("/finding/values/en/text")?.as_str());
+    let text = texts.find(|text| text.starts_with("Each ballot counts as many times as its weight"))?;
+    let (weight, units) = text.rsplit_once(": ")?.1.trim_end_matches('.').split_once(" counts as ")?;
+    let written = weight.rsplit_once(['.', ',']).map_or(0, |(_, fraction)| fraction.len());
+    if written == 3 {
+        // `1.200` may have a thousands separator, so keep the units of the record.
+        return Some(0);
+    }
+    let digits: String = weight.chars().filter(char::is_ascii_digit).collect();
+    // Another weight may have more decimal places than the example.
+    Some(written + units.len().saturating_sub(digits.trim_start_matches('0').len()))
 }
 
 /// Migrates a mapping. Cast vote records used to have a separate layout per voting system and one contest per mapping.
@@ -65,7 +96,7 @@ struct StoredParameter {
 
 /// Rebuilds a stored edition from this release's data. An incorrect value, digest or name is preserved so that
 /// verification reports it.
-fn migrate_edition(value: &Value, day: Option<Date>) -> Option<Edition> {
+fn migrate_edition(value: &Value, day: Option<Date>, is_former: bool) -> Option<Edition> {
     let stored = StoredEdition::deserialize(value).ok()?;
     let find_conflict = |known: &law::Parameter| {
         stored.parameters.iter().find(|entry| entry.key == known.key).filter(|entry| entry.value != known.value)
@@ -77,6 +108,7 @@ fn migrate_edition(value: &Value, day: Option<Date>) -> Option<Edition> {
         .filter(|law| !law.parameters().iter().any(|entry| find_conflict(entry).is_some()));
     let stored_value = |key| stored.parameters.iter().find(|entry| entry.key == key).map(|entry| entry.value.as_str());
     let known = in_force.or_else(|| law::Edition::on(stored.in_force_from))?;
+    let known = if is_former { law::Edition::former(known.name())? } else { known };
     let mut edition =
         Edition::of(&known.with_own(stored_value(law::Edition::OWN_QUORUM), stored_value(law::Edition::OWN_LISTS)))
             .ok()?;
@@ -107,8 +139,10 @@ pub(crate) fn regenerate_explanations(record: &mut Record) {
     if let Some(stored) = &mut record.corrections {
         let corrections: Vec<_> = stored.made.iter().map(|made| made.correction.clone()).collect();
         let effects = [law::former_effect, law::effect].map(|effect| {
-            effect(&record.election, &record.sums, &corrections, &record.decisions, edition)
-                .map(|effect| Corrections::from_effect(&corrections, effect))
+            effect(&record.election, &record.sums, &corrections, &record.decisions, edition).map(|effect| Corrections {
+                withheld: stored.withheld.clone(),
+                ..Corrections::from_effect(&corrections, effect)
+            })
         });
         let [Ok(legacy), Ok(recomputed)] = effects else { return };
         for known in [&legacy, &recomputed] {

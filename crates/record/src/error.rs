@@ -64,6 +64,16 @@ pub enum Error {
         /// The reason why the folder was not recognised.
         reason: Message,
     },
+    /// The output path is occupied by another election or vote.
+    #[error("{} belongs to another election or vote (`{name}`, {date}): nothing was written; choose another folder with --out, or move this one", path.display())]
+    Occupied {
+        /// The folder that was to be replaced.
+        path: PathBuf,
+        /// The identifier of the election, or the subject of the vote.
+        name: String,
+        /// The day of voting.
+        date: String,
+    },
     /// A signed result would have been replaced.
     #[error("{} is a signed result: nothing was written; name another folder with --out. A runoff or --corrections needs nothing more; if you changed the files, write `replaces = \"{sha256}\"` at the top of election.toml", path.display())]
     Signed {
@@ -205,7 +215,7 @@ pub enum Error {
 
 impl Error {
     /// All codes that [`Error::code`] can return.
-    pub const CODES: [&'static str; 24] = [
+    pub const CODES: [&'static str; 25] = [
         "result-read",
         "result-not-a-record",
         "result-later",
@@ -213,6 +223,7 @@ impl Error {
         "result-overtaken",
         "result-no-name",
         "result-not-a-result",
+        "result-occupied",
         "result-signed",
         "result-not-to-sign",
         "result-private-key",
@@ -242,6 +253,7 @@ impl Error {
             Self::Overtaken { .. } => "result-overtaken",
             Self::NoName { .. } => "result-no-name",
             Self::NotAResult { .. } => "result-not-a-result",
+            Self::Occupied { .. } => "result-occupied",
             Self::Signed { .. } => "result-signed",
             Self::NotToSign { .. } => "result-not-to-sign",
             Self::PrivateKey { .. } => "result-private-key",

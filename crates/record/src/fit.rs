@@ -83,10 +83,10 @@ fn is_digest(text: &str) -> bool {
 /// The container formats from which an input may have been extracted.
 const CONTAINERS: [&str; 8] = ["gzip", "zstd", "zip", "xlsx", "xlsb", "xls", "ods", "jsonl"];
 
-/// Validates the digests and input metadata. Every input must have a digest unless stations are merged, in which case a
-/// digest would allow the hidden figures to be found by brute force.
+/// Validates the digests and input metadata. Every input must have a digest unless stations are merged or voters are
+/// named, in which case a digest would allow the hidden votes to be found by brute force.
 fn validate_digests(record: &Record) -> Option<Difference> {
-    let merged = !record.secrecy.merged.is_empty();
+    let is_secret = record.secrecy.withholds_inputs();
     let replaces = record.replaces.iter().map(|digest| ("replaces", digest));
     let previous = record.previous.iter().map(|previous| ("previous.sha256", &previous.sha256));
     let roots = record.roots.iter().map(|root| ("roots", &root.sha256));
@@ -115,11 +115,11 @@ fn validate_digests(record: &Record) -> Option<Difference> {
     let is_valid = |source: &Source| {
         let withheld = source.sha256.is_empty() && source.bytes == 0;
         // The first release did not withhold digests.
-        let is_legacy_digest = record.program != PROGRAM && is_digest(&source.sha256);
-        if merged && source.path != DEFINITION { withheld || is_legacy_digest } else { is_digest(&source.sha256) }
+        let may_have_digest = !is_secret || source.path == DEFINITION || record.program != PROGRAM;
+        (is_secret && withheld) || (may_have_digest && is_digest(&source.sha256))
     };
     let (index, source) = record.sources.iter().enumerate().find(|(_, source)| !is_valid(source))?;
-    let expected = if merged { say!("nothing, because stations are merged") } else { say!("a SHA-256 digest") };
+    let expected = if is_secret { say!("nothing, because it would reveal votes") } else { say!("a SHA-256 digest") };
     Some(difference("record.json", format!("sources[{index}].sha256"), expected, &source.sha256))
 }
 

@@ -3,6 +3,8 @@
 //! A result lists its own commission and keys, and a forged result can do the same. Only keys from an independent
 //! source establish who signed.
 
+use std::collections::BTreeSet;
+
 use jiff::civil::Date;
 use saylau_tally::commission::{Announced, Commission};
 use saylau_tally::election::Election;
@@ -12,7 +14,7 @@ use saylau_tally::text::{is_control, visible};
 
 use crate::difference::{Difference, difference, json_difference};
 use crate::signatures::Signatures;
-use crate::signers::commission_sha256;
+use crate::signers::{commission_sha256, fingerprint_of};
 use crate::sshsig::RECORD;
 
 /// A commission that was published independently of the result.
@@ -38,6 +40,11 @@ pub struct Backing {
 }
 
 impl Backing {
+    /// Creates the backing of a result that `signed` members of `commission` have signed.
+    pub fn new(commission: &Commission, signed: usize) -> Self {
+        Self { signed: to_u64(signed), members: to_u64(commission.members.len()), must_sign: commission.must_sign }
+    }
+
     /// Returns `true` if enough members signed.
     pub fn suffices(&self) -> bool {
         self.signed >= self.must_sign
@@ -55,8 +62,15 @@ impl Known {
         let mismatch =
             |found: Message| difference("record.json", "commission", say!("the commission that you named"), found);
         match (self, &signatures.commission) {
-            (Self::Signers(allowed), _) => Ok(allowed.backing(&signatures.keys, election.date)),
             (_, None) => Err(mismatch(say!("nothing"))),
+            (Self::Signers(allowed), Some(recorded)) => {
+                if let Some(difference) = allowed.difference(recorded) {
+                    return Err(difference);
+                }
+                // A list of keys cannot state `must_sign`, and the record may require more than a majority.
+                let backing = allowed.backing(&signatures.keys, election.date);
+                Ok(Backing { must_sign: backing.must_sign.max(recorded.must_sign), ..backing })
+            }
             (Self::Announced(known), Some(recorded)) => {
                 let other_election = [
                     ("election.id", known.election.to_string(), election.id.to_string()),
@@ -66,24 +80,16 @@ impl Known {
                 let other_election =
                     other_election.map(|(at, known, found)| difference("record.json", at, known, &found));
                 match json_difference("commission", &known.commission, recorded).or(other_election) {
-                    None => Ok(count_signatures(signatures, recorded)),
+                    None => Ok(Backing::new(recorded, signatures.signed().len())),
                     Some(difference) => Err(difference),
                 }
             }
             (Self::Digest(known), Some(recorded)) => match commission_sha256(recorded) {
-                Ok(found) if found == *known => Ok(count_signatures(signatures, recorded)),
+                Ok(found) if found == *known => Ok(Backing::new(recorded, signatures.signed().len())),
                 Ok(found) => Err(difference("record.json", "commission, SHA-256", known, found)),
                 Err(_) => Err(mismatch(say!("one without a digest"))),
             },
         }
-    }
-}
-
-fn count_signatures(signatures: &Signatures, commission: &Commission) -> Backing {
-    Backing {
-        signed: to_u64(signatures.signed().len()),
-        members: to_u64(commission.members.len()),
-        must_sign: commission.must_sign,
     }
 }
 
@@ -140,6 +146,28 @@ impl AllowedSigners {
             return Err(say!("it has keys for {owners} members, but the commission has only {members}"));
         }
         Ok(Self { signers, members })
+    }
+
+    /// Returns the first difference from `recorded` in the number of members or in their keys.
+    fn difference(&self, recorded: &Commission) -> Option<Difference> {
+        let members = to_u64(recorded.members.len());
+        if members != self.members {
+            let (expected, found) = (self.members.to_string(), members.to_string());
+            return Some(difference("record.json", "commission.members", expected, found));
+        }
+        let mut owners = BTreeSet::new();
+        for (index, member) in recorded.members.iter().enumerate() {
+            let Some(key) = &member.key else { continue };
+            let key = PublicKey::read(key).ok();
+            let signer = self.signers.iter().find(|signer| Some(&signer.key) == key.as_ref());
+            if !signer.is_some_and(|signer| owners.insert(&signer.owner)) {
+                let at = format!("commission.members[{index}].key");
+                let expected = say!("a key of the commission that you named");
+                return Some(difference("record.json", at, expected, fingerprint_of(member).unwrap_or_default()));
+            }
+        }
+        let absent = self.signers.iter().find(|signer| !owners.contains(&signer.owner))?;
+        Some(difference("record.json", "commission.members", say!("the key of `{}`", absent.owner), say!("nothing")))
     }
 
     /// Counts the members who signed with a key that was valid throughout `day`. A member with several keys counts

@@ -14,7 +14,7 @@
 //!
 //! [`tree`] builds the Merkle tree of the protocols, and [`proof`] proves that one protocol is included. [`signatures`]
 //! verifies signatures against the commission named in the result, and [`known`] against an independently published
-//! one. [`secrecy`] merges stations whose figures would reveal a vote.
+//! one. [`merge`] merges stations whose figures would reveal a vote.
 
 #![forbid(unsafe_code)]
 #![warn(clippy::missing_errors_doc)]
@@ -38,8 +38,10 @@ pub mod known;
 #[doc(hidden)]
 pub mod left_behind;
 pub mod mappings;
+pub mod merge;
 #[doc(hidden)]
 pub mod openssh;
+pub mod overwrite;
 #[doc(hidden)]
 pub mod part_acts;
 #[doc(hidden)]
@@ -56,6 +58,7 @@ pub mod record;
 pub mod rejected_csv;
 #[doc(hidden)]
 pub mod replaced;
+pub mod replaced_figures;
 pub mod result_file;
 pub mod results_csv;
 pub mod secrecy;

@@ -8,7 +8,9 @@ use saylau_tally::finding::{Finding, LaterCode, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, Language, Text};
 
+use crate::corrections::WithheldCorrection;
 use crate::record::Record;
+use crate::secrecy::{MergedStations, WITHHELD, withheld_value};
 
 /// The prefix of the keys that a note adds to the accepted finding's values.
 const ACCEPTED_PREFIX: &str = "accepted_";
@@ -84,10 +86,10 @@ impl PartCorrection {
 pub struct PartAcceptance {
     /// The lower commission, preceded by any intermediate ones, such as `Akmola / North`.
     pub part: String,
-    /// The person who accepted the finding.
-    pub author: Text,
-    /// The date of the acceptance.
-    pub date: jiff::civil::Date,
+    /// The person who accepted the finding, if stated.
+    pub author: Option<Text>,
+    /// The date of the acceptance, if stated.
+    pub date: Option<jiff::civil::Date>,
     /// The reason for the acceptance.
     pub reason: Text,
     /// The finding, without its file location.
@@ -107,7 +109,7 @@ impl PartAcceptance {
         let accepted = |finding: Finding, unlisted| {
             let mut candidates = record.acceptances.iter().filter(|entry| entry.code == finding.code);
             let acceptance = candidates.find(|entry| unlisted > 0 || entry.covers(&finding))?;
-            let [author, reason] = [&acceptance.author, &acceptance.reason].map(Text::clone);
+            let (author, reason) = (acceptance.author.clone(), acceptance.reason.clone());
             Some(Self { part: part.to_owned(), author, date: acceptance.date, reason, finding, unlisted })
         };
         let listed = || record.findings.listed.iter().filter(|entry| entry.accepted).map(|entry| &entry.finding);
@@ -126,13 +128,13 @@ impl PartAcceptance {
         let Self { part, author, date, reason, finding, unlisted } = self;
         let texts = [("by", part), ("code", &finding.code)];
         let values = (texts.map(|(key, text)| (key, Value::Text(text.clone()))).into_iter())
-            .chain([("on", Value::Date(*date))])
+            .chain(date.map(|date| ("on", Value::Date(date))))
             .chain((*unlisted > 0).then_some(("unlisted", Value::Number(*unlisted))));
         let mut note = LaterCode::PartAccepted.finding(Severity::Note);
         (note.contest, note.station, note.values) =
             (finding.contest.clone(), finding.station.clone(), finding.values.clone());
         note.values.extend(values.map(|(key, value)| (format!("{ACCEPTED_PREFIX}{key}"), value)));
-        for (key, text) in [("author", author), ("reason", reason)] {
+        for (key, text) in author.iter().map(|author| ("author", author)).chain([("reason", reason)]) {
             let translated = |language: Language| {
                 (format!("{ACCEPTED_PREFIX}{key}_{}", language.code()), Value::Text(text.get(language).to_owned()))
             };
@@ -147,7 +149,11 @@ impl PartAcceptance {
             let [kk, ru, en] = Language::ALL.map(|language| text(&format!("{key}_{}", language.code())));
             Text { kk, ru, en }
         });
-        let Value::Date(date) = *note.values.get(&format!("{ACCEPTED_PREFIX}on"))? else { return None };
+        let author = author.en.is_some().then_some(author);
+        let date = match note.values.get(&format!("{ACCEPTED_PREFIX}on")) {
+            Some(Value::Date(date)) => Some(*date),
+            _ => None,
+        };
         let mut finding = Finding { code: text("code")?, severity: Severity::Blocking, ..note.clone() };
         finding.values.retain(|key, _| !key.starts_with(ACCEPTED_PREFIX));
         let unlisted = note.number(&format!("{ACCEPTED_PREFIX}unlisted")).unwrap_or(0);
@@ -155,12 +161,38 @@ impl PartAcceptance {
     }
 }
 
-/// Returns `true` if a note contains figures of a part or of one of its stations, which could reveal those of a merged
-/// station.
-pub fn has_figures(note: &Finding) -> bool {
-    note.code == LaterCode::PartFigures.name()
-        || note.code == LaterCode::PartCorrection.name()
-        || (note.code == LaterCode::PartAccepted.name() && note.station.is_some())
+/// Returns the corrections that the record lists for its parts without their figures, each with the name of its part.
+pub fn withheld_corrections(record: &Record) -> impl Iterator<Item = (&str, WithheldCorrection)> {
+    record.listed(LaterCode::PartCorrection.name()).filter_map(|note| {
+        let id = |key| Id::new(note.text(key)?).ok();
+        let Value::Date(date) = *note.values.get("date")? else { return None };
+        let correction = WithheldCorrection {
+            line: note.number("number")?,
+            date,
+            author: note.text("author")?.to_owned(),
+            reason: note.text("reason")?.to_owned(),
+            contest: note.contest.clone()?,
+            constituency: id("paper")?,
+            row: id(WITHHELD)?,
+        };
+        Some((note.text("part")?, correction))
+    })
+}
+
+/// If `note` is a lower commission's correction or acceptance for a merged station, returns it with only the details
+/// of who acted, when and why.
+pub(crate) fn without_merged_figures(note: &Finding, stations: &MergedStations) -> Option<Finding> {
+    let contest = note.contest.as_ref();
+    let (row, is_kept): (_, fn(&str) -> bool) = if note.code == LaterCode::PartCorrection.name() {
+        let row = stations.row_of(contest, Id::new(note.text("paper")?).ok().as_ref(), note.text("station")?)?;
+        (row, |key| ["part", "paper", "number", "date", "author", "reason"].contains(&key))
+    } else if note.code == LaterCode::PartAccepted.name() {
+        (stations.row_of(contest, None, note.station.as_ref()?.as_str())?, |key| key.starts_with(ACCEPTED_PREFIX))
+    } else {
+        return None;
+    };
+    let kept = note.values.clone().into_iter().filter(|(key, _)| is_kept(key));
+    Some(Finding { values: kept.chain([withheld_value(row)]).collect(), ..note.clone() })
 }
 
 fn blocking_finding(code: &str) -> Finding {

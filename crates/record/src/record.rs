@@ -54,15 +54,17 @@ pub const ALWAYS_LISTED: [Code; 8] = [
 /// Returns `true` if notes with this code are table rows, which a record always lists in full.
 #[doc(hidden)]
 pub fn is_table_row(code: &str) -> bool {
-    const ROWS: [LaterCode; 8] = [
+    const ROWS: [LaterCode; 10] = [
         LaterCode::EarlierResults,
         LaterCode::ListCandidates,
         LaterCode::ListDeputies,
+        LaterCode::NewProtocol,
         LaterCode::PartAccepted,
         LaterCode::PartCorrection,
         LaterCode::PartFigures,
         LaterCode::PartNotStations,
         LaterCode::ReplacedOutcome,
+        LaterCode::ReplacedTotals,
     ];
     ROWS.iter().any(|row| row.name() == code)
 }
@@ -167,6 +169,7 @@ impl Stored for Record {
 
     fn renewed(&mut self, sha256: String) {
         self.renewed_from = Some(sha256);
+        self.edition.is_former = earlier::applies_former_law(&self.program);
         earlier::regenerate_explanations(self);
     }
 
@@ -187,19 +190,25 @@ pub struct Edition {
     pub parameters: Vec<Parameter>,
     /// The SHA-256 digest of the canonical JSON of `parameters`.
     pub sha256: String,
+    /// Whether a release up to 0.6 wrote the record, so that [`law::Edition::former`] applies.
+    #[serde(skip)]
+    is_former: bool,
 }
 
 impl Edition {
+    /// Returns the built-in edition with this name, as the release that wrote the record applied it.
+    #[doc(hidden)]
+    pub fn built_in(&self) -> Option<&'static law::Edition> {
+        if self.is_former { law::Edition::former(&self.name) } else { law::Edition::named(&self.name) }
+    }
+
     /// Returns the built-in edition with this name, with the election's custom quorum and list settings applied.
     #[doc(hidden)]
     pub fn law(&self) -> Option<Cow<'static, law::Edition>> {
         let stored_value = |key| {
             self.parameters.iter().find(|parameter| parameter.key == key).map(|parameter| parameter.value.as_str())
         };
-        Some(
-            law::Edition::named(&self.name)?
-                .with_own(stored_value(law::Edition::OWN_QUORUM), stored_value(law::Edition::OWN_LISTS)),
-        )
+        Some(self.built_in()?.with_own(stored_value(law::Edition::OWN_QUORUM), stored_value(law::Edition::OWN_LISTS)))
     }
 
     /// Converts a built-in edition to its stored form and computes the digest of its parameters.
@@ -210,7 +219,13 @@ impl Edition {
     pub fn of(edition: &law::Edition) -> Result<Self, Error> {
         let parameters = edition.parameters().to_vec();
         let sha256 = digest::sha256(&canonical::to_bytes(&parameters, "record.json")?);
-        Ok(Self { name: edition.name().to_owned(), in_force_from: edition.in_force_from(), parameters, sha256 })
+        Ok(Self {
+            name: edition.name().to_owned(),
+            in_force_from: edition.in_force_from(),
+            parameters,
+            sha256,
+            is_former: false,
+        })
     }
 }
 
@@ -308,6 +323,12 @@ impl Record {
     pub fn is_what_if(&self) -> bool {
         let in_force = law::Edition::on(self.election.date).map(law::Edition::name);
         !self.is_all_custom() && in_force != Some(self.edition.name.as_str())
+    }
+
+    /// Returns `true` if the result can never be signed: it is provisional, or applies an edition of the law that is
+    /// neither in force nor named by `election.toml`.
+    pub fn is_trial(&self) -> bool {
+        self.provisional || (self.is_what_if() && self.named_edition() != Some(&self.edition.name))
     }
 
     /// Returns the edition of the law that `election.toml` names, if any.

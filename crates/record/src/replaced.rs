@@ -3,20 +3,25 @@
 use saylau_tally::finding::{Finding, LaterCode, Severity};
 use saylau_tally::law::{ChangedOutcome, ContestResult};
 use saylau_tally::outcome::{Outcome, Value};
+use saylau_tally::replacement::Comparison;
 use saylau_tally::text::Id;
 
 use crate::record::Record;
+use crate::replaced_figures;
 
-/// Creates notes for the digests of the earlier `results` and, if known, the `outcomes` of the replaced result.
-pub fn notes(results: &[String], outcomes: Option<&[ChangedOutcome]>) -> Vec<Finding> {
+/// Creates notes for the digests of the earlier `results` and, if known, the `outcomes` of the replaced result and
+/// the `comparison` with its figures.
+pub fn notes(results: &[String], outcomes: Option<&[ChangedOutcome]>, comparison: Option<&Comparison>) -> Vec<Finding> {
     let mut list = LaterCode::EarlierResults.finding(Severity::Note).with("records", Value::Text(results.join(" ")));
     list.values.extend(outcomes.map(|outcomes| ("compared".to_owned(), Value::Number(outcomes.len() as u64))));
+    list.values.extend(comparison.map(|comparison| ("corrections".to_owned(), Value::Number(comparison.corrections))));
     let note = |changed: &ChangedOutcome| {
         let outcome = serde_json::to_string(changed.outcome.as_ref()?).ok()?;
         let note = LaterCode::ReplacedOutcome.finding(Severity::Note).about(&changed.contest);
         Some(note.with("paper", Value::Text(changed.constituency.to_string())).with("outcome", Value::Text(outcome)))
     };
-    [list].into_iter().chain(outcomes.into_iter().flatten().filter_map(note)).collect()
+    let outcomes = outcomes.into_iter().flatten().filter_map(note);
+    [list].into_iter().chain(outcomes).chain(comparison.into_iter().flat_map(replaced_figures::notes)).collect()
 }
 
 /// Returns the digests of the earlier results that the `findings` list, oldest first.

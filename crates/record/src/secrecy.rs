@@ -1,19 +1,20 @@
-//! Protects ballot secrecy by merging stations whose rows would reveal a vote (docs/development/record.md, "Small
-//! stations").
+//! What a record hides to keep the ballot secret: the figures of merged stations and the digests of sensitive inputs
+//! (docs/development/record.md, "Small stations").
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use saylau_tally::correction::Correction;
-use saylau_tally::count::{Account, ContestCount, Count, Figure, Overflow, StationCount};
+use saylau_tally::count::{Account, ContestCount, Figure, Overflow};
 use saylau_tally::election::Contest;
-use saylau_tally::finding::{Finding, Source};
+use saylau_tally::finding::{Finding, LaterCode, Source};
 use saylau_tally::mapping::{Layout, Mapping};
 use saylau_tally::outcome::Value;
-use saylau_tally::secrecy::told;
+use saylau_tally::secrecy::{Merging, told};
 use saylau_tally::text::Id;
 
+use crate::part_acts;
+use crate::reading::is_later;
 use crate::record::Record;
 
 /// The measures that protect ballot secrecy at small stations.
@@ -24,6 +25,17 @@ pub struct Secrecy {
     pub merged: Vec<MergedRow>,
     /// For each contest, the fewest ballots that a non-empty row needs to keep votes secret. 0 disables the check.
     pub min_ballots: Vec<u64>,
+    /// Whether an input shows who cast each ballot.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub names_voters: bool,
+}
+
+impl Secrecy {
+    /// Returns `true` if the inputs contain more about individual votes than the result does. Their digests and the text
+    /// of rejected rows are then withheld.
+    pub fn withholds_inputs(&self) -> bool {
+        self.names_voters || !self.merged.is_empty()
+    }
 }
 
 /// A row of `results.csv` that combines several stations.
@@ -45,17 +57,42 @@ pub struct MergedRow {
     pub accounts: BTreeMap<Account, Figure>,
 }
 
+/// The merged rows, indexed by their stations.
+pub struct MergedStations<'a>(BTreeMap<&'a str, Vec<&'a MergedRow>>);
+
+impl<'a> MergedStations<'a> {
+    /// Indexes `rows`.
+    pub fn new(rows: &'a [MergedRow]) -> Self {
+        let mut index: BTreeMap<&str, Vec<&MergedRow>> = BTreeMap::new();
+        for row in rows {
+            for station in &row.stations {
+                index.entry(station.as_str()).or_default().push(row);
+            }
+        }
+        Self(index)
+    }
+
+    /// Returns the row that contains `station`. A `contest` or `constituency` of `None` matches any.
+    pub fn row_of(&self, contest: Option<&Id>, constituency: Option<&Id>, station: &str) -> Option<&'a MergedRow> {
+        self.0.get(station)?.iter().copied().find(|row| {
+            contest.is_none_or(|id| *id == row.contest) && constituency.is_none_or(|id| *id == row.constituency)
+        })
+    }
+}
+
 impl Record {
-    /// Returns the first correction that would reveal a figure of a merged station.
-    pub fn correction_of_a_merged_station(&self) -> Option<&Correction> {
-        let made = self.corrections.iter().flat_map(|corrections| &corrections.made).map(|made| &made.correction);
-        let is_merged = |correction: &&Correction| {
-            self.secrecy.merged.iter().any(|row| {
-                (&row.contest, &row.constituency) == (&correction.contest, &correction.constituency)
-                    && row.stations.contains(&correction.station)
-            })
+    /// Returns how the rows of each contest were merged, so that a recount can merge them in the same way.
+    pub fn merging(&self) -> Vec<Merging> {
+        let merging = |contest: &Contest| {
+            if self.secrecy.merged.iter().all(|row| row.contest != contest.id) {
+                Merging::Off
+            } else if is_later(&self.program, "saylau 0.6.0") {
+                Merging::widest_for(contest)
+            } else {
+                Merging::WithinRegions
+            }
         };
-        made.into_iter().find(is_merged)
+        self.election.contests.iter().map(merging).collect()
     }
 }
 
@@ -74,158 +111,41 @@ pub fn findings(contest: &Contest, count: &ContestCount, min_ballots: u64) -> Re
     Ok(found)
 }
 
-fn option_ids<'a>(contest: &'a Contest, constituency: &Id) -> Vec<&'a Id> {
+pub(crate) fn option_ids<'a>(contest: &'a Contest, constituency: &Id) -> Vec<&'a Id> {
     let options = contest.constituency(constituency).map_or(&[][..], |constituency| &constituency.options);
     options.iter().map(|option| &option.id).collect()
 }
 
-/// Stations that are published as one row.
-struct Block<'a> {
-    rows: Vec<&'a StationCount>,
-    count: Count,
-}
-
-/// Merges rows that would reveal a vote with adjacent rows in the same constituency and region.
-///
-/// Each such row absorbs the following rows until it no longer reveals a vote, and any remainder at the end joins the
-/// preceding row. If a whole region still reveals a vote, it is left as a single row. The stations in each group of
-/// `together` start out as one row.
-///
-/// # Errors
-///
-/// Returns an error if a sum overflows.
-pub fn merge(
-    contest: &Contest,
-    count: &ContestCount,
-    min_ballots: u64,
-    together: &[Vec<Id>],
-) -> Result<(ContestCount, Vec<MergedRow>), Overflow> {
-    let mut groups: BTreeMap<(&Id, Option<&Id>), Vec<&StationCount>> = BTreeMap::new();
-    for row in &count.stations {
-        groups.entry((&row.constituency, row.region.as_ref())).or_default().push(row);
-    }
-    let mut names: BTreeSet<(&Id, String)> =
-        count.stations.iter().map(|row| (&row.constituency, row.station.to_string())).collect();
-    let (mut stations, mut merged) = (Vec::new(), Vec::new());
-    for ((constituency, region), rows) in groups {
-        let options = option_ids(contest, constituency);
-        let reveals_vote = |count: &Count| Ok(!told(count, &options, contest.votes_each, min_ballots)?.is_empty());
-        for block in merge_blocks(initial_blocks(rows, together)?, reveals_vote)? {
-            if let [only] = block.rows.as_slice() {
-                stations.push((*only).clone());
-                continue;
-            }
-            let mut ids: Vec<Id> = block.rows.iter().map(|row| row.station.clone()).collect();
-            ids.sort();
-            let row = unique_row_name(constituency, &ids, &mut names);
-            let partial = block.count.accounts.iter().filter(|(_, figure)| figure.stations < block.count.stations);
-            merged.push(MergedRow {
-                contest: contest.id.clone(),
-                constituency: constituency.clone(),
-                region: region.cloned(),
-                row: row.clone(),
-                stations: ids,
-                accounts: partial.map(|(account, figure)| (*account, *figure)).collect(),
-            });
-            let (region, constituency) = (region.cloned(), constituency.clone());
-            stations.push(StationCount { station: row, region, constituency, count: block.count });
-        }
-    }
-    stations.sort_by(|a, b| (&a.constituency, &a.station).cmp(&(&b.constituency, &b.station)));
-    let position = |id: &Id| contest.constituencies.iter().position(|constituency| constituency.id == *id);
-    merged.sort_by(|a, b| (position(&a.constituency), &a.row).cmp(&(position(&b.constituency), &b.row)));
-    Ok((ContestCount { contest: contest.id.clone(), stations }, merged))
-}
-
-/// Creates one block for each group in `together` and one for each remaining row.
-fn initial_blocks<'a>(rows: Vec<&'a StationCount>, together: &[Vec<Id>]) -> Result<Vec<Block<'a>>, Overflow> {
-    let mut blocks: Vec<Block> = Vec::new();
-    let mut group_blocks: BTreeMap<usize, usize> = BTreeMap::new();
-    for row in rows {
-        let group = together.iter().position(|group| group.contains(&row.station));
-        if let Some(block) = group.and_then(|group| group_blocks.get(&group)).and_then(|index| blocks.get_mut(*index)) {
-            block.rows.push(row);
-            block.count.add(&row.count)?;
-            continue;
-        }
-        if let Some(group) = group {
-            group_blocks.insert(group, blocks.len());
-        }
-        blocks.push(Block { rows: vec![row], count: row.count.clone() });
-    }
-    Ok(blocks)
-}
-
-fn merge_blocks(
-    units: Vec<Block>,
-    reveals_vote: impl Fn(&Count) -> Result<bool, Overflow>,
-) -> Result<Vec<Block>, Overflow> {
-    let mut blocks: Vec<Block> = Vec::new();
-    let mut last_reveals_vote = false;
-    for next in units {
-        match blocks.last_mut() {
-            Some(last) if last_reveals_vote => {
-                last.rows.extend(next.rows);
-                last.count.add(&next.count)?;
-            }
-            _ => blocks.push(next),
-        }
-        last_reveals_vote = blocks.last().map_or(Ok(false), |last| reveals_vote(&last.count))?;
-    }
-    while last_reveals_vote && blocks.len() > 1 {
-        let Some(small) = blocks.pop() else { break };
-        if let Some(last) = blocks.last_mut() {
-            last.rows.extend(small.rows);
-            last.count.add(&small.count)?;
-            last_reveals_vote = reveals_vote(&last.count)?;
-        }
-    }
-    Ok(blocks)
-}
-
-/// Joins the identifiers with `+`, repeating the separator until the name is unique in the constituency.
-fn unique_row_name<'a>(constituency: &'a Id, ids: &[Id], taken: &mut BTreeSet<(&'a Id, String)>) -> Id {
-    let mut separator = "+".to_owned();
-    loop {
-        let joined = ids.iter().map(Id::as_str).collect::<Vec<_>>().join(&separator);
-        if let Ok(id) = Id::new(joined.clone())
-            && taken.insert((constituency, joined))
-        {
-            return id;
-        }
-        separator.push('+');
-    }
-}
-
-/// Returns `findings` with the values removed from those about a merged station.
+/// Returns `findings` without the figures of merged stations.
 pub fn withhold(findings: &[Finding], merged: &[MergedRow]) -> Vec<Finding> {
-    let mut rows: BTreeMap<&Id, Vec<&MergedRow>> = BTreeMap::new();
-    for row in merged {
-        for station in &row.stations {
-            rows.entry(station).or_default().push(row);
-        }
-    }
+    let stations = MergedStations::new(merged);
     let redact = |finding: &Finding| {
-        let rows = finding.station.as_ref().and_then(|station| rows.get(station));
-        let is_same_contest =
-            |row: &&&MergedRow| finding.contest.as_ref().is_none_or(|contest| *contest == row.contest);
-        match rows.and_then(|rows| rows.iter().find(is_same_contest)) {
-            Some(row) => Finding {
-                values: BTreeMap::from([(WITHHELD.to_owned(), Value::Text(row.row.to_string()))]),
-                ..finding.clone()
-            },
+        if let Some(note) = part_acts::without_merged_figures(finding, &stations) {
+            return note;
+        }
+        let station = finding.station.as_ref().map(Id::as_str);
+        match station.and_then(|station| stations.row_of(finding.contest.as_ref(), None, station)) {
+            Some(row) => Finding { values: BTreeMap::from([withheld_value(row)]), ..finding.clone() },
             None => finding.clone(),
         }
     };
-    findings.iter().map(redact).collect()
+    // A lower commission's total could expose a station that is merged with a station of another commission.
+    let is_safe = |finding: &&Finding| merged.is_empty() || finding.code != LaterCode::PartFigures.name();
+    findings.iter().filter(is_safe).map(redact).collect()
 }
 
-/// The election definition file. It contains no counts, so its digest is safe to publish.
+/// Returns the value that replaces the figures of a station in `row`.
+pub(crate) fn withheld_value(row: &MergedRow) -> (String, Value) {
+    (WITHHELD.to_owned(), Value::Text(row.row.to_string()))
+}
+
+/// The name of the election definition file.
 pub const DEFINITION: &str = "election.toml";
 
-/// Clears the digests and sizes of the inputs, which would allow a few hidden numbers to be found by brute force.
-pub fn withhold_digests(sources: &mut [Source]) {
-    for source in sources.iter_mut().filter(|source| source.path != DEFINITION) {
+/// Clears the digests and sizes of the inputs, which would allow a few hidden votes to be found by brute force. That of
+/// `election.toml` is kept, unless it contains the digests of other inputs.
+pub fn withhold_digests(sources: &mut [Source], definition_has_digests: bool) {
+    for source in sources.iter_mut().filter(|source| definition_has_digests || source.path != DEFINITION) {
         source.sha256.clear();
         source.bytes = 0;
     }

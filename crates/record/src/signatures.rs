@@ -17,6 +17,7 @@ use saylau_tally::text::is_of_file_manager;
 use crate::difference::{Difference, difference};
 use crate::digest;
 use crate::error::Error;
+use crate::known::Backing;
 use crate::left_behind::is_left_behind;
 use crate::signers::{Signers, fingerprint};
 use crate::sshsig::{self, Flaw};
@@ -126,10 +127,14 @@ impl Signatures {
         self.commission.iter().flat_map(|commission| &commission.members).filter(is_match).collect()
     }
 
+    /// Counts the signatures against the commission that the result names, if any.
+    pub fn backing(&self) -> Option<Backing> {
+        self.commission.as_ref().map(|commission| Backing::new(commission, self.signed().len()))
+    }
+
     /// Returns `true` if enough members signed.
     pub fn suffices(&self) -> bool {
-        let signed = u64::try_from(self.signed().len()).unwrap_or(u64::MAX);
-        self.commission.as_ref().is_some_and(|commission| signed >= commission.must_sign)
+        self.backing().is_some_and(|backing| backing.suffices())
     }
 
     /// Returns the difference for the first invalid file.

@@ -1,7 +1,7 @@
 //! The status of a result. All outputs derive their wording from it, so that none overstates the result.
 //!
-//! A result is *certified* only if more than half of the commission's members signed it; otherwise it is at most
-//! *counted*. While stations are missing, no candidate is elected, no question adopted and no seat won.
+//! A result is *certified* only if it is final and `must_sign` members of the commission signed it; otherwise it is at
+//! most *counted*. While stations are missing, no candidate is elected, no question adopted and no seat won.
 
 use serde::Serialize;
 
@@ -10,6 +10,7 @@ use saylau_tally::finding::Severity;
 use saylau_tally::text::Id;
 
 use crate::certification::is_resolved;
+use crate::known::Backing;
 use crate::record::Record;
 use crate::signatures::Signatures;
 
@@ -26,7 +27,7 @@ pub enum State {
     },
     /// An outcome is unresolved, or a blocking finding has not been accepted.
     Open,
-    /// More than half of the commission's members signed this record.
+    /// The result is not provisional, and as many members have signed it as must sign.
     Certified {
         /// The number of members who signed.
         signed: u64,
@@ -52,6 +53,11 @@ pub struct Progress {
 impl State {
     /// Determines the state of a record, taking its signatures into account if given.
     pub fn of(record: &Record, signatures: Option<&Signatures>) -> Self {
+        Self::with_signers(record, signatures.map_or(0, |signatures| signatures.signed().len()))
+    }
+
+    /// Determines the state of a record that `signers` members of its commission have signed.
+    pub fn with_signers(record: &Record, signers: usize) -> Self {
         let contests = record.election.contests.iter();
         let counting = contests.filter_map(|contest| record.progress(&contest.id));
         if let Some(progress) = counting.max_by_key(|progress| (progress.stations, progress.counted)) {
@@ -63,12 +69,11 @@ impl State {
         if record.has_open_question() {
             return Self::Open;
         }
-        let to_u64 = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
-        if let Some((signatures, commission)) = signatures.zip(record.commission.as_ref()) {
-            let (signed, members) = (to_u64(signatures.signed().len()), to_u64(commission.members.len()));
-            if signed > members / 2 {
-                return Self::Certified { signed, members };
-            }
+        let backing = record.commission.as_ref().map(|commission| Backing::new(commission, signers));
+        if let Some(Backing { signed, members, .. }) =
+            backing.filter(|backing| backing.suffices() && !record.provisional)
+        {
+            return Self::Certified { signed, members };
         }
         if record.is_all_custom() { Self::OwnRule } else { Self::Counted }
     }

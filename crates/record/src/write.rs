@@ -10,6 +10,7 @@ use std::{fs, io};
 use crate::bundle::{Bundle, Form};
 use crate::error::Error;
 use crate::left_behind::is_left_behind;
+use crate::overwrite::Overwrite;
 use crate::result_file::result_file;
 use crate::staging::{Staging, failed, hold, overtaken, parent, put, sync_folder, write_file};
 use crate::{digest, signatures};
@@ -24,6 +25,8 @@ pub struct Written {
     pub record_sha256: String,
     /// The name, size in bytes and SHA-256 digest of each file.
     pub files: Vec<(&'static str, u64, String)>,
+    /// The folder in which the replaced result was kept, if it had another outcome.
+    pub kept: Option<PathBuf>,
 }
 
 /// A callback that receives the contents of a file in chunks.
@@ -76,16 +79,23 @@ impl Bundle {
     /// Returns an error if `out` is not a replaceable result, another run writes it concurrently, or an I/O operation
     /// fails.
     pub fn write(&self, out: &Path) -> Result<Written, Error> {
-        self.write_with(out, None)
+        self.write_with(out, None, &|| Ok(Overwrite::Delete))
     }
 
-    /// Like [`write`](Self::write), but adds a streamed file, which must already be in the list of digests.
+    /// Like [`write`](Self::write), but adds a streamed file, which must already be in the list of digests, and
+    /// lets `decide` determine what happens to a result in `out`.
     ///
     /// # Errors
     ///
-    /// Returns the same errors as [`write`](Self::write), and any error from generating the streamed file.
+    /// Returns the same errors as [`write`](Self::write), and any error from `decide` or from generating the streamed
+    /// file.
     #[doc(hidden)]
-    pub fn write_with(&self, out: &Path, streamed: Option<&Streamed>) -> Result<Written, Error> {
+    pub fn write_with(
+        &self,
+        out: &Path,
+        streamed: Option<&Streamed>,
+        decide: &dyn Fn() -> Result<Overwrite, Error>,
+    ) -> Result<Written, Error> {
         let replaces = self.replaces(out)?;
         fs::create_dir_all(parent(out)).map_err(|source| failed(parent(out), source))?;
         let staging = Staging::of(out)?;
@@ -105,15 +115,49 @@ impl Bundle {
         if replaces && !is_replaceable(out, self.form)? {
             return Err(Error::Overtaken { path: out.to_owned() });
         }
-        put(&staged, out, replaces)?;
+        let must_keep = out.join(self.form.key_file).exists() && decide()? == Overwrite::Keep;
+        let kept = must_keep.then(|| kept_path(out, self.form)).transpose()?;
+        // The result is copied first, so that it exists under one of its names at every moment.
+        let copy = kept.as_deref().filter(|kept| !has_same_record(kept, out, self.form));
+        copy.map(|kept| copy_result(out, kept, &staging)).transpose()?;
+        put(&staged, out, replaces).inspect_err(|_| drop(copy.map(|kept| fs::rename(kept, staging.join("kept")))))?;
         drop(lock);
         let length = |bytes: &[u8]| u64::try_from(bytes.len()).unwrap_or(u64::MAX);
         files.extend(self.files.iter().map(|(name, bytes)| (*name, length(bytes), digest::sha256(bytes))));
         if streamed.is_some() {
             files.sort();
         }
-        Ok(Written { folder: out.to_owned(), record_sha256: self.record_sha256(), files })
+        Ok(Written { folder: out.to_owned(), record_sha256: self.record_sha256(), files, kept })
     }
+}
+
+/// Returns the sibling folder `NAME-replaced-DIGEST`, in which the result in `out` is kept.
+fn kept_path(out: &Path, form: &Form) -> Result<PathBuf, Error> {
+    let mut name = out.file_name().unwrap_or_default().to_owned();
+    name.push(format!("-replaced-{}", &digest::sha256(&result_file(&out.join(form.key_file))?)[..8]));
+    Ok(out.with_file_name(name))
+}
+
+fn has_same_record(a: &Path, b: &Path, form: &Form) -> bool {
+    let [a, b] = [a, b].map(|result| result_file(&result.join(form.key_file)).ok());
+    a.is_some() && a == b
+}
+
+/// Copies the result in `out` to the new folder `kept` atomically.
+fn copy_result(out: &Path, kept: &Path, staging: &Staging) -> Result<(), Error> {
+    let staged = staging.join("kept");
+    let copy = || {
+        fs::create_dir(&staged)?;
+        fs::set_permissions(&staged, out.metadata()?.permissions())?;
+        for entry in fs::read_dir(out)? {
+            let entry = entry?;
+            let (from, to) = (entry.path(), staged.join(entry.file_name()));
+            fs::hard_link(&from, &to).or_else(|_| write_file(&to, &fs::read(&from)?))?;
+        }
+        sync_folder(&staged)
+    };
+    copy().map_err(|source| failed(kept, source))?;
+    staging.put("kept", kept)
 }
 
 /// Returns `true` if `out` is an empty folder or an unsigned result of the same kind, and `false` if it does not exist.

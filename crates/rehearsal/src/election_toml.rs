@@ -244,8 +244,12 @@ fn decision(out: &mut String, decision: &RecordedDecision) {
     line(out, "among", &list(decision.among.iter().map(id)));
     line(out, "chosen", &list(decision.chosen.iter().map(id)));
     line(out, "by", &word(&decision.by));
-    line(out, "author", &names(&decision.author));
-    line(out, "date", &decision.date.to_string());
+    if let Some(author) = &decision.author {
+        line(out, "author", &names(author));
+    }
+    if let Some(date) = decision.date {
+        line(out, "date", &date.to_string());
+    }
 }
 
 fn line(out: &mut String, key: &str, value: &str) {

@@ -99,7 +99,7 @@ impl Report<'_> {
     /// Writes the documents to the folder `out` and the inputs to its sibling `OUT-election`. Returns the input folder,
     /// which `saylau verify OUT --inputs OUT-election` recounts.
     ///
-    /// Each folder is written atomically. An earlier result in `out` is replaced unless it is signed. Copied files keep
+    /// Each folder is written atomically. An unsigned result of the same election in `out` is replaced. Copied files keep
     /// their permissions; on Unix, in-memory inputs are written as readable by the owner only.
     ///
     /// # Errors

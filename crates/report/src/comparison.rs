@@ -150,14 +150,16 @@ pub fn compare(first: &Path, second: &Path) -> Result<Comparison, Error> {
     let compared = a.election.contests.iter().map(|contest| compare_contest(&left, &right, &contest.id));
     let compared: Vec<_> = compared.collect();
     let (gone, new) = (subtract(&left.findings, &right.findings), subtract(&right.findings, &left.findings));
-    let contests = compared
+    let contests: Vec<_> = compared
         .into_iter()
-        .filter(|diff| !(diff.outcomes.is_empty() && diff.sums.is_empty() && diff.stations.is_empty()));
+        .filter(|diff| !(diff.outcomes.is_empty() && diff.sums.is_empty() && diff.stations.is_empty()))
+        .collect();
     Ok(Comparison {
-        equal: members.is_empty(),
+        // An altered table differs although the records, and so their digests of it, are equal.
+        equal: members.is_empty() && contests.is_empty() && gone.is_empty() && new.is_empty(),
         results: [left.summary(), right.summary()],
         members,
-        contests: contests.collect(),
+        contests,
         findings_gone: gone,
         findings_new: new,
         records: [left.record, right.record],

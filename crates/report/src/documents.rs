@@ -11,21 +11,23 @@ use saylau_tally::digest::{Hasher, hexadecimal};
 use saylau_tally::election::Contest;
 use saylau_tally::finding::{Code, Finding, SetAside, Severity};
 use saylau_tally::message::{ToMessage, say};
+use saylau_tally::secrecy::Merging;
 use saylau_tally::text::Id;
 
 use crate::{findings_csv, html};
 use saylau_record::bundle::{Bundle, Form, OUTPUTS};
 use saylau_record::canonical::MAX_SAFE_INTEGER;
 use saylau_record::certification::Certification;
-use saylau_record::corrections::Corrections;
+use saylau_record::corrections::{Corrections, split_withheld};
 use saylau_record::disclosure::{self, Disclosed};
 use saylau_record::error::Error;
+use saylau_record::merge::merge;
 use saylau_record::record::{Digests, FORMAT, Record, record_at};
+use saylau_record::replaced_figures;
 use saylau_record::result_file::result_file;
 use saylau_record::secrecy::{self, MergedRow, Secrecy};
 use saylau_record::write::{Pieces, Streamed, Written};
-use saylau_record::{deputies, digest, rejected_csv, results_csv, tree};
-use saylau_record::{part_acts, replaced};
+use saylau_record::{deputies, digest, overwrite, rejected_csv, replaced, results_csv, tree};
 
 /// The folder layout of an election result.
 pub(crate) static ELECTION: Form = Form {
@@ -133,8 +135,9 @@ impl Documents {
     /// Returns the same errors as [`of`](Self::of).
     #[doc(hidden)]
     pub fn sharing(certification: &Certification, shared: Option<SharedCounts>) -> Result<Self, Error> {
-        let (counts, sums) = ordered_counts(certification)?;
-        let (counts, merged) = rows_to_publish(certification, counts)?;
+        let policy = &certification.secrecy;
+        let (counts, merged) = rows_to_publish(certification, ordered_counts(certification)?)?;
+        let sums = sum_counts(certification, &counts)?;
         let findings = secrecy::silence(certification.findings, certification.sources, certification.mappings);
         let mut findings = secrecy::withhold(&findings, &merged);
         let mut late_findings = secrecy_findings(certification, &counts)?;
@@ -147,31 +150,32 @@ impl Documents {
                 findings.iter(),
             ));
         }
-        // A lower commission's total could expose a station that is merged with a station of another commission.
-        findings.retain(|finding| merged.is_empty() || !part_acts::has_figures(finding));
         findings.retain(|finding| !replaced::is_unchanged(finding, certification.results));
+        replaced_figures::publish(&mut findings, certification.election, &counts, &sums, &merged);
         findings.extend(late_findings.iter().cloned());
-        let secrecy = Secrecy { merged, min_ballots: certification.bounds().map(|(_, bound)| bound).collect() };
+        let min_ballots = certification.bounds().map(|(_, bound)| bound).collect();
+        let secrecy = Secrecy { merged, min_ballots, names_voters: policy.names_voters };
         let ordered = findings_csv::sort_findings(&findings, certification.acceptances);
         let findings = findings_csv::write(&ordered, Some(certification.election))?;
-        let rejected = if secrecy.merged.is_empty() {
-            rejected_csv::write(certification.set_aside)?
-        } else {
-            // A rejected row may contain the figures of a merged station under a different name, so omit the text of
-            // all rows.
+        let rejected = if secrecy.withholds_inputs() {
+            // A rejected row may name a voter, or contain the figures of a merged station under a different name.
             let without_text = |row: &SetAside| SetAside { row: String::new(), ..row.clone() };
             rejected_csv::write(&certification.set_aside.iter().map(without_text).collect::<Vec<_>>())?
+        } else {
+            rejected_csv::write(certification.set_aside)?
         };
         let mut sources = certification.sources.to_vec();
         sources.sort();
-        if !secrecy.merged.is_empty() {
-            secrecy::withhold_digests(&mut sources);
+        if secrecy.withholds_inputs() {
+            secrecy::withhold_digests(&mut sources, policy.definition_has_digests);
         }
         let inputs = digest::list_of(&sources);
         let rows_set_aside = u64::try_from(certification.set_aside.len()).unwrap_or(u64::MAX);
-        let correct = |made| {
+        let correct = |all| {
+            let (made, withheld) = split_withheld(all, &secrecy.merged, &sums);
             let (election, edition) = (certification.election, certification.edition.law());
-            Corrections::by(made, election, &sums, certification.decisions, edition.as_deref())
+            Corrections::by(&made, election, &sums, certification.decisions, edition.as_deref())
+                .map(|corrections| Corrections { withheld, ..corrections })
         };
         let corrections = certification.corrections.map(correct).transpose()?;
         let record = Record {
@@ -302,20 +306,19 @@ pub(crate) fn render_page(record: &Record, results: &[u8], signed: &[Id]) -> Res
     html::render(record, &counts, signed)
 }
 
-/// Returns the rows to publish. If `merge_small` is set, rows that reveal how someone voted are merged with others.
+/// Returns the rows to publish. Those that reveal how someone voted are merged if the secrecy policy says so.
 fn rows_to_publish<'a>(
     certification: &Certification,
     counts: Vec<Cow<'a, ContestCount>>,
 ) -> Result<(Vec<Cow<'a, ContestCount>>, Vec<MergedRow>), Error> {
-    if !certification.merge_small {
-        return Ok((counts, Vec::new()));
-    }
-    let (mut rows, mut all) = (Vec::new(), Vec::new());
-    for ((contest, bound), count) in certification.bounds().zip(counts) {
-        let (count, mut merged) = secrecy::merge(contest, &count, bound, certification.together)
-            .map_err(|_| Error::Overflow { contest: contest.id.to_string() })?;
-        rows.push(Cow::Owned(count));
-        all.append(&mut merged);
+    let (policy, mut rows, mut all) = (&certification.secrecy, Vec::new(), Vec::new());
+    for (index, ((contest, bound), count)) in certification.bounds().zip(counts).enumerate() {
+        let merging = policy.merging.get(index).copied().unwrap_or(Merging::Off);
+        let (count, merged) = merge(contest, &count, merging, bound, &policy.together)
+            .map_err(|_| Error::Overflow { contest: contest.id.to_string() })?
+            .map_or((count, Vec::new()), |(count, merged)| (Cow::Owned(count), merged));
+        rows.push(count);
+        all.extend(merged);
     }
     Ok((rows, all))
 }
@@ -333,24 +336,22 @@ fn secrecy_findings(certification: &Certification, counts: &[Cow<ContestCount>])
 
 /// Warns about transfer paths that few ballots took, since they could let a vote buyer confirm a vote.
 fn rare_path_findings(certification: &Certification, sums: &[ContestSums]) -> Vec<Finding> {
-    let rare_path_finding = |((contest, bound), sums): ((&Contest, u64), &ContestSums)| {
+    let bound = certification.secrecy.min_path_ballots;
+    let rare_path_finding = |sums: &ContestSums| {
         let rare = sums.paths.values().flatten().filter(|path| path.ballots < bound).count() as u64;
-        let finding = Finding::new(Code::RarePaths, Severity::Warning).about(&contest.id);
+        let finding = Finding::new(Code::RarePaths, Severity::Warning).about(&sums.contest);
         (rare > 0).then(|| finding.with("paths", rare).with("bound", bound))
     };
-    certification.bounds().zip(sums).filter_map(rare_path_finding).collect()
+    sums.iter().filter_map(rare_path_finding).collect()
 }
 
-/// Returns the counts and their sums in contest order. A contest without a count gets an empty one.
-fn ordered_counts<'a>(
-    certification: &Certification<'a>,
-) -> Result<(Vec<Cow<'a, ContestCount>>, Vec<ContestSums>), Error> {
+/// Returns the counts in contest order. A contest without a count gets an empty one.
+fn ordered_counts<'a>(certification: &Certification<'a>) -> Result<Vec<Cow<'a, ContestCount>>, Error> {
     let election = certification.election;
     if let Some(unknown) = certification.counts.iter().find(|count| election.contest(&count.contest).is_none()) {
         return Err(Error::DoesNotFit { contest: unknown.contest.to_string(), constituency: String::new() });
     }
     let mut counts = Vec::new();
-    let mut sums = Vec::new();
     for contest in &election.contests {
         let count = certification.counts.iter().find(|count| count.contest == contest.id);
         let empty = || Cow::Owned(ContestCount { contest: contest.id.clone(), stations: Vec::new() });
@@ -362,15 +363,23 @@ fn ordered_counts<'a>(
                 return Err(Error::DoesNotFit { contest, constituency });
             }
         }
+        counts.push(count);
+    }
+    Ok(counts)
+}
+
+/// Returns the sums of each contest's `counts`.
+fn sum_counts(certification: &Certification, counts: &[Cow<ContestCount>]) -> Result<Vec<ContestSums>, Error> {
+    let mut sums = Vec::new();
+    for (contest, count) in certification.election.contests.iter().zip(counts) {
         let mut sum = count.sums().map_err(|_| Error::Overflow { contest: contest.id.to_string() })?;
         if let Some(kept) = certification.paths.iter().find(|kept| kept.contest == contest.id) {
             sum.paths.clone_from(&kept.paths);
         }
         validate_sums(contest, &sum)?;
         sums.push(sum);
-        counts.push(count);
     }
-    Ok((counts, sums))
+    Ok(sums)
 }
 
 /// Rejects a sum that is too large for a record, naming the figure so that its protocols can be found.
@@ -389,7 +398,7 @@ fn validate_sums(contest: &Contest, sums: &ContestSums) -> Result<(), Error> {
 
 /// Renders the documents of a certification and writes them to the folder `out`.
 ///
-/// An earlier result in `out` is replaced.
+/// An earlier result of the same election in `out` is replaced.
 ///
 /// # Errors
 ///
@@ -437,26 +446,30 @@ impl Documents {
         find_disclosure_with(out, &self.record, || self.file(RESULTS).unwrap_or_default())
     }
 
-    /// Writes the documents to the folder `out`, replacing an earlier result.
+    /// Writes the documents to the folder `out`, replacing an earlier result of the same election. If that result has
+    /// another outcome, it is [kept](Written::kept) next to `out`.
     ///
     /// # Errors
     ///
-    /// Returns an error if `out` contains anything other than a replaceable result, or if writing fails.
+    /// Returns an error if `out` contains anything other than an unsigned result of the same election, or if writing
+    /// fails.
     pub fn write(&self, out: &Path) -> Result<Written, Error> {
+        let decide = &|| overwrite::decide(out, &self.record);
         let (Some(rows), Record { election, sums, digests, .. }) = (&self.rows, &self.record) else {
-            return self.bundle.write(out);
+            return self.bundle.write_with(out, None, decide);
         };
         let make = &|out: Pieces| results_csv::write_in_pieces(election, (*rows.counts).as_ref(), sums, out);
-        self.bundle.write_with(out, Some(&Streamed { name: RESULTS, sha256: &digests.results_csv, make }))
+        self.bundle.write_with(out, Some(&Streamed { name: RESULTS, sha256: &digests.results_csv, make }), decide)
     }
 
     /// Checks that [`write`](Self::write) may replace the contents of `out`.
     ///
     /// # Errors
     ///
-    /// Returns an error if `out` cannot be read or contains anything other than a replaceable result.
+    /// Returns an error if `out` cannot be read or contains anything other than an unsigned result of the same election.
     #[doc(hidden)]
     pub fn may_write(&self, out: &Path) -> Result<(), Error> {
-        self.bundle.replaces(out).map(drop)
+        self.bundle.replaces(out)?;
+        overwrite::decide(out, &self.record).map(drop)
     }
 }

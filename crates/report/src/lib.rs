@@ -54,15 +54,12 @@ mod view;
 mod vote_record;
 
 pub use certify::{CertifyError, Report, certify};
-/// The former name of [`Presence`].
-#[doc(hidden)]
-pub use comparison::Presence as Held;
 pub use comparison::{
     ComparedContest, ComparedFigure, ComparedFigures, ComparedFinding, ComparedOutcome, ComparedResult, Comparison,
     Presence, compare,
 };
 pub use documents::{Documents, write};
-pub use export::{export, rctab_summaries};
+pub use export::{export, export_at, rctab_summaries};
 pub use html::audit_slips;
 #[doc(hidden)]
 pub use observed::Observation;
@@ -83,22 +80,17 @@ pub use terminal::observed::render_observation;
 pub use terminal::proof::{proof_page, render_disproved, render_proved};
 #[doc(hidden)]
 pub use terminal::refusal::Refusal;
-/// The former name of [`SnippetRenderer`].
-#[doc(hidden)]
-pub use terminal::refusal::SnippetRenderer as Picture;
 pub use terminal::refusal::{SnippetRenderer, render_doubts, render_refusal, render_refusal_with, render_warnings};
 pub use terminal::signatures::{render_commission, render_signed, render_to_sign};
 #[doc(hidden)]
 pub use terminal::summary::{Origin, Summary, protocol_command, who_won};
-pub use terminal::summary::{render_protocol_command, render_signed_text, render_text};
+pub use terminal::summary::{render_signed_text, render_text};
 #[doc(hidden)]
 pub use terminal::table::Rows;
 pub use terminal::verification::render_verification;
 #[doc(hidden)]
 pub use verify::Unverified;
 pub use verify::{Check, CheckKind, Status, Verification, verify};
-#[allow(deprecated)]
-pub use verify_audit::audited;
 pub use verify_audit::{AuditVerification, SLIPS, is_audit, load_for_audit, verify_audit};
 pub use verify_vote::{is_vote, verify_vote};
 #[doc(hidden)]

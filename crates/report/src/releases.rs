@@ -8,4 +8,5 @@ pub(crate) const RELEASED_VERIFIERS: &[(&str, &str)] = &[
     ("saylau 0.3.0", "cd52f59db988e4c3521eed23e72e2587aefb482a1e6a8f29cd3ab252bd4c6f49"),
     ("saylau 0.4.0", "2aafa48427a960f4eaca6e34a5ef18b4b6b2a5ff58e8403799ef50cce2d609c5"),
     ("saylau 0.5.0", "85349892d5b222d62036f2cd7d78d9533d11ac6563d8a53b541e28ba827745c3"),
+    ("saylau 0.6.0", "f5c4abc23363d62326f2742dc804d1c5d39b6a2c81d7cda5a50689186d9aa99c"),
 ];

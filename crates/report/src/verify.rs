@@ -37,6 +37,7 @@ use saylau_record::reading::{self, PROGRAM, Stored, Unread};
 use saylau_record::record::{Edition, FindingsRecord, Record};
 use saylau_record::result_file::result_file;
 use saylau_record::signatures::{self, SignatureFiles, Signatures};
+use saylau_record::state::State;
 use saylau_record::{canonical, cell, corrections, digest, rejected_csv, results_csv, secrecy, tree};
 use saylau_words::Words;
 
@@ -51,6 +52,8 @@ pub struct Verification {
     pub record_sha256: Option<String>,
     /// Whether the result is marked as provisional.
     pub provisional: bool,
+    /// The status of an election result, according to its record and the commission that the record names.
+    pub state: Option<State>,
     /// The edition of the law that was applied, if it was not in force on the day of voting.
     pub other_edition: Option<String>,
     /// The SHA-256 digest of the record that this one claims to replace.
@@ -75,14 +78,36 @@ impl Verification {
         !self.checks.iter().any(|check| check.status == Status::Failed)
     }
 
-    /// Checks the signatures against an independently known commission. Verification fails if the result names a
-    /// different commission.
+    /// Fails the verification unless the result names an independently known commission and enough of its members have
+    /// signed. The name alone proves nothing, since anyone can copy a published commission into a result.
     pub fn hold_against(&mut self, known: &Known) {
-        let Some(election) = &self.election else { return };
-        match known.backing(self.signatures.as_ref().unwrap_or(&Signatures::default()), election) {
-            Ok(backing) => self.backing = Some(backing),
+        let backing = match &self.election {
+            Some(election) => known.backing(self.signatures.as_ref().unwrap_or(&Signatures::default()), election),
+            // A parliamentary vote has no commission.
+            None => Err(difference(self.record_file, "commission", say!("a signed election result"), say!("nothing"))),
+        };
+        match backing {
+            Ok(backing) => {
+                self.backing = Some(backing);
+                self.require_signatures();
+            }
             Err(other) => self.fail(CheckKind::Signatures, other),
         }
+    }
+
+    /// Fails the verification if the commission passed to [`hold_against`](Self::hold_against) does not have exactly
+    /// `members` members.
+    pub fn require_members(&mut self, members: u64) {
+        if let Some(backing) = self.backing.take_if(|backing| backing.members != members) {
+            let (expected, found) = (members.to_string(), backing.members.to_string());
+            self.fail(CheckKind::Signatures, difference("record.json", "commission.members", expected, found));
+        }
+    }
+
+    /// Fails the verification because inputs were supplied but could not be counted.
+    pub fn reject_inputs(&mut self) {
+        let (expected, found) = (say!("the files of this result"), say!("files that cannot be counted"));
+        self.fail(CheckKind::Inputs, file_difference("--inputs", expected, found));
     }
 
     /// Fails the verification unless enough members of a known commission have signed. Keys that appear only in the
@@ -104,29 +129,25 @@ impl Verification {
         self.fail(CheckKind::Signatures, shortfall);
     }
 
-    /// Fails the verification unless the result is fully certified: recomputed from its inputs, decided by the law in
-    /// force, not provisional, and signed by enough members of a known commission.
+    /// Fails the verification unless the result is [certified](State::Certified) by a known commission, was recomputed
+    /// from its inputs, and was decided by the law rather than by a custom rule.
     pub fn require_certified(&mut self) {
         self.require_signatures();
-        let record_mismatch =
-            |at: &str, expected: Message, found: Message| difference("record.json", at, expected, found);
-        if self.provisional {
-            self.fail(
-                CheckKind::Certified,
-                record_mismatch("provisional", say!("a certified result"), say!("a provisional one")),
-            );
-        }
-        if let Some(edition) = self.other_edition.clone() {
-            self.fail(
-                CheckKind::Certified,
-                record_mismatch("edition.name", say!("the law in force on the day of voting"), Message::same(edition)),
-            );
+        let obstacle = match (&self.state, &self.other_edition) {
+            (Some(State::Certified { .. }), _) => None,
+            (_, Some(edition)) => {
+                Some(("edition.name", say!("the law in force on the day of voting"), Message::same(edition)))
+            }
+            _ if self.provisional => Some(("provisional", say!("a certified result"), say!("a provisional one"))),
+            // Missing signatures and open questions have already failed their own checks.
+            _ => self.passed().then(|| ("", say!("a certified result"), say!("nothing"))),
+        };
+        if let Some((at, expected, found)) = obstacle {
+            self.fail(CheckKind::Certified, difference("record.json", at, expected, found));
         }
         if !self.own_rules.is_empty() {
-            self.fail(
-                CheckKind::Certified,
-                record_mismatch("election.contests", say!("outcomes decided by the law"), say!("a custom rule")),
-            );
+            let (expected, found) = (say!("outcomes decided by the law"), say!("a custom rule"));
+            self.fail(CheckKind::Edition, difference("record.json", "election.contests", expected, found));
         }
         // Only the release that rendered a page can compare it, and the page adds nothing to the record.
         let is_foreign_page = |kind| kind == CheckKind::Page && self.other_release.is_some();
@@ -424,7 +445,7 @@ pub(crate) fn verify_stored(
             let mut certification = certification.clone();
             if let Some(record) = stored.record() {
                 // Merging rows is the publisher's choice, so follow the record.
-                certification.merge_small = !record.secrecy.merged.is_empty();
+                certification.secrecy.merging = record.merging();
             }
             let documents = Documents::of(&certification)?;
             if let Some(record) = stored.record().filter(|record| record.other_release().is_some()) {
@@ -454,6 +475,7 @@ pub(crate) fn verify_stored(
             (CheckKind::Page, _) => check_election_page(stored, record, &signed),
             _ => run_record_check(stored, kind, record),
         })?;
+    verification.state = stored.record().map(|record| State::of(record, signatures.as_ref()));
     verification.signatures = signatures;
     Ok(verification)
 }
@@ -733,6 +755,7 @@ impl<R: Verifiable> StoredResult<R> {
             other_edition: record.and_then(Verifiable::other_edition).map(str::to_owned),
             replaces: record.and_then(Verifiable::replaces).map(str::to_owned),
             own_rules: record.map(Verifiable::own_rules).unwrap_or_default(),
+            state: None,
             signatures: None,
             backing: None,
             election: record.and_then(Verifiable::election).cloned(),
@@ -1123,7 +1146,7 @@ fn check_figures(
         .or_else(|| json_difference("results", &rebuilt_record.results, &record.results))
 }
 
-/// Finds the first input that has changed. Digests that were withheld because of merged stations are ignored.
+/// Finds the first input that has changed. Digests that were withheld are ignored.
 pub(crate) fn check_same_inputs(recorded: &[Source], now: &[Source]) -> Option<Difference> {
     let digests = |sources: &[Source]| {
         sources.iter().map(|source| (source.path.clone(), source.sha256.clone())).collect::<BTreeMap<_, _>>()

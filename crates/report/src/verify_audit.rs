@@ -67,12 +67,6 @@ pub fn load_for_audit(result: &Path) -> Result<Audited, Error> {
     Ok(Audited { record: record.clone(), record_sha256, counts })
 }
 
-#[doc(hidden)]
-#[deprecated(since = "0.6.0", note = "renamed to `load_for_audit`")]
-pub fn audited(result: &Path) -> Result<Audited, Error> {
-    load_for_audit(result)
-}
-
 /// Verifies the audit in the folder `out` against the folder `result`. If `result` is `None`, the sibling folders of
 /// `out` are searched for the digest that the audit names.
 ///

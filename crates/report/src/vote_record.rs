@@ -25,9 +25,11 @@ use saylau_record::difference::Difference;
 use saylau_record::digest;
 use saylau_record::error::Error;
 use saylau_record::fit;
-use saylau_record::reading::Stored;
+use saylau_record::overwrite::Overwrite;
+use saylau_record::reading::{self, Stored};
 use saylau_record::record::FindingsRecord;
 use saylau_record::rejected_csv;
+use saylau_record::result_file::result_file;
 use saylau_record::votes_csv;
 use saylau_record::write::Written;
 use saylau_words::Words;
@@ -262,13 +264,28 @@ impl VoteDocuments {
         &self.bundle.files
     }
 
-    /// Writes the documents to the folder `out`, replacing an earlier result of a vote.
+    /// Writes the documents to the folder `out`, replacing an earlier result of the same vote. If that result has
+    /// another outcome, it is [kept](Written::kept) next to `out`.
     ///
     /// # Errors
     ///
     /// Returns an error if `out` contains anything else, or if writing fails.
     pub fn write(&self, out: &Path) -> Result<Written, Error> {
-        self.bundle.write(out)
+        self.bundle.write_with(out, None, &|| self.decide_overwrite(out))
+    }
+
+    /// Decides what happens to the result in `out`. Returns an error if it belongs to another vote.
+    fn decide_overwrite(&self, out: &Path) -> Result<Overwrite, Error> {
+        let Ok(old) = reading::read::<VoteRecord>(&result_file(&out.join(VOTE.key_file))?) else {
+            return Ok(Overwrite::Keep);
+        };
+        let new = &self.record;
+        if (old.motion, old.date) != (new.motion, new.date) || (old.counts != new.counts && old.title != new.title) {
+            let (name, date) = (old.motion.name().to_owned(), old.date.to_string());
+            return Err(Error::Occupied { path: out.to_owned(), name, date });
+        }
+        let has_other_outcome = old.decision.outcome != new.decision.outcome;
+        Ok(if has_other_outcome && !old.provisional { Overwrite::Keep } else { Overwrite::Delete })
     }
 }
 

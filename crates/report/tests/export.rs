@@ -7,12 +7,17 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 use tempfile::TempDir;
 
+use saylau_record::certification::Certification;
 use saylau_record::record::record_at;
-use saylau_report::{export, write};
+use saylau_report::{export, export_at, write};
 use saylau_tally::count::{Account, Count};
+use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::text::Id;
 
 use crate::samples::{Sample, all, decided, id, majilis_2004, provisional};
+
+/// The time of every export of a sample.
+const GENERATED: &str = "2024-02-29T08:15:00Z";
 
 /// An exported sample in a temporary folder.
 struct Exported {
@@ -23,8 +28,13 @@ impl Exported {
     fn new(sample: &Sample) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let exported = Self { folder };
-        write(&exported.result(), &sample.certification()).unwrap();
-        export(&exported.result(), &exported.out()).unwrap();
+        let runoffs = sample.election.contests.iter().filter(|contest| contest.first_round().is_some());
+        let day =
+            Finding::new(Code::SecondRoundDay, Severity::Note).with("date", sample.election.date.tomorrow().unwrap());
+        let findings: Vec<_> =
+            runoffs.map(|runoff| day.clone().about(&runoff.id)).chain(sample.findings.clone()).collect();
+        write(&exported.result(), &Certification { findings: &findings, ..sample.certification() }).unwrap();
+        export_at(&exported.result(), &exported.out(), GENERATED.parse().unwrap()).unwrap();
         exported
     }
 
@@ -265,7 +275,7 @@ fn assert_package_is_valid(exported: &Exported, name: &str) {
 fn unsigned_final_count_is_unofficial_complete() {
     let report = Exported::new(&majilis_2004()).report();
     assert_eq!(report["Status"], "unofficial-complete");
-    assert_eq!(report["GeneratedDate"], "2004-09-19T00:00:00Z");
+    assert_eq!(report["GeneratedDate"], GENERATED);
     assert_eq!(report["IsTest"], false);
     let election = &report["Election"][0];
     let contest = &election["Contest"][0];
@@ -388,7 +398,7 @@ fn overwrites_only_an_earlier_export() {
     let (result, out) = (exported.result(), exported.out());
     let first = read_folder(&out);
     assert_eq!(first.len(), 5);
-    export(&result, &out).unwrap();
+    export_at(&result, &out, GENERATED.parse().unwrap()).unwrap();
     assert_eq!(read_folder(&out), first);
     fs::write(out.join("letter.txt"), "dear newsroom").unwrap();
     let error = export(&result, &out).unwrap_err();

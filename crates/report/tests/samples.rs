@@ -12,6 +12,7 @@ use saylau_tally::law::{ContestResult, Edition, decide_election};
 use saylau_tally::mapping::{Column, Layout, Mapping, Meaning};
 use saylau_tally::outcome::{Outcome, RecordedDecision, Value};
 use saylau_tally::relations::contradictions;
+use saylau_tally::secrecy::{Merging, Policy};
 use saylau_tally::text::{Id, Text};
 
 /// Owns the data that a certification borrows.
@@ -47,11 +48,13 @@ impl Sample {
             acceptances: &self.acceptances,
             commission: self.commission.as_ref(),
             corrections: None,
-            min_ballots: &self.min_ballots,
+            secrecy: Policy {
+                min_ballots: self.min_ballots.clone(),
+                merging: self.election.contests.iter().filter(|_| self.merge_small).map(Merging::widest_for).collect(),
+                ..Policy::default()
+            },
             replaces: None,
             previous: None,
-            together: &[],
-            merge_small: self.merge_small,
             set_aside: &self.set_aside,
             sources: &self.sources,
             mappings: &self.mappings,
@@ -325,8 +328,12 @@ pub fn provisional() -> Sample {
         code: "boxes-not-accounted".to_owned(),
         contest: Some(id("lists")),
         station: Some(id("AKM-1")),
-        author: text("Орталық сайлау комиссиясы", "Центральная избирательная комиссия", "Central Election Commission"),
-        date: date(2004, 9, 25),
+        author: Some(text(
+            "Орталық сайлау комиссиясы",
+            "Центральная избирательная комиссия",
+            "Central Election Commission",
+        )),
+        date: Some(date(2004, 9, 25)),
         reason: text("хаттама түзетілді", "протокол исправлен", "the protocol has been corrected"),
     }];
     sample.set_aside =

@@ -93,8 +93,8 @@ fn with_omitted_station(voters: u64) -> Sample {
         code: "station-missing".to_owned(),
         contest: Some(contest),
         station: Some(id("late")),
-        author: Text::same("Commission"),
-        date: jiff::civil::date(2004, 9, 21),
+        author: Some(Text::same("Commission")),
+        date: Some(jiff::civil::date(2004, 9, 21)),
         reason: Text::same("The protocol burnt."),
     });
     // The station is no longer expected.

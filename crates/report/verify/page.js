@@ -5,7 +5,13 @@
   const { WORDS, LANGUAGES } = Saylau;
   const at = id => document.getElementById(id);
   const [schema, voteSchema] = ["schema", "vote-schema"].map(id => JSON.parse(at(id).textContent));
+  /** How long typing must pause before the files are checked against the new checksum, in milliseconds. */
+  const TYPING_PAUSE = 300;
   let language = "kk", shown = null;
+  /** @type {Promise<Map<string, Uint8Array> | null> | null} The files given last; they resolve to null if they cannot be read. */
+  let given = null;
+  /** The number of the latest check. An earlier one stops when it sees that it is outdated. */
+  let latest = 0;
 
   /** An element with a class, texts and children; texts are never read as markup. */
   function make(name, className, ...children) {
@@ -40,19 +46,16 @@
     return make("li", tone, make("span", "state", told.state), right);
   }
 
-  function summary({ checks, record, digest, given, notRead, milliseconds }) {
+  function summary({ checks, record, digest, notRead, milliseconds }) {
     const words = WORDS[language].page, verdict = Saylau.verdictOf(checks, record, language);
     at("verdict").textContent = verdict.title;
-    const box = make("div", `box ${!verdict.good ? "bad" : verdict.sure && !record?.provisional ? "good" : "open"}`);
+    const box = make("div", `box ${verdict.tone}`);
     if (record) box.append(make("p", "", Saylau.tellSubject(record, language)));
     const failed = checks.filter(c => c.state === "failed").map(c => Saylau.tell(c, language, record));
     if (failed.length) box.append(make("ul", "failed", ...failed.map(told => make("li", "", ...difference(told.difference)))));
     box.append(...verdict.lines.map(line => make("p", "", line)));
     if (notRead.length) box.append(make("p", "soft", words.notRead.replace("{list}", () => notRead.join(", "))));
-    if (digest) {
-      box.append(make("p", "", words.digest), make("p", "digest", digest));
-      if (given) box.append(make("p", "", given === digest || record?.roots?.some(r => r.sha256 === given) || checks.some(c => c.facts?.known) ? words.digestSame : words.digestOther));
-    }
+    if (digest) box.append(make("p", "", words.digest), make("p", "digest", digest));
     if (record?.roots) {
       const rows = record.roots.map((root, i) => make("tr", "", make("td", "", Saylau.named(record.election.contests[i].title, language) || root.contest), make("td", "digest", root.sha256)));
       const heads = make("tr", "", ...[words.contest, "SHA-256"].map(text => { const th = make("th", "", text); th.scope = "col"; return th; }));
@@ -91,48 +94,58 @@
     at("report").hidden = false;
   }
 
-  const pause = () => new Promise(resolve => setTimeout(resolve));
+  /** @param {number} [milliseconds] */
+  const pause = milliseconds => new Promise(resolve => setTimeout(resolve, milliseconds));
 
-  async function check(given) {
+  /**
+   * Checks files against the entered checksum. Returns what to show, or null once the check is outdated.
+   * @param {Map<string, Uint8Array>} all @param {() => boolean} isOutdated
+   */
+  async function examine(all, isOutdated) {
+    const begun = performance.now();
+    const { files, proofs, rest, audit, several, notRead } = Saylau.sortFiles(all);
+    if (several) return { problem: "several" };
+    if (!files && !proofs.size) return { problem: "none" };
+    const checks = [];
+    const run = Saylau.check({ files, schema, voteSchema, inputs: rest, proofs, audit, root: at("root").value });
+    let step = run.next();
+    for (; !step.done; step = run.next()) {
+      checks.push(step.value);
+      at("busy").textContent = `${WORDS[language].page.busy} ${checks.length} / ${Saylau.CHECKS.length}`;
+      await pause();
+      if (isOutdated()) return null;
+    }
+    const record = step.value, digest = files ? Saylau.sha256(files.get("record.json")) : undefined;
+    const decided = record && checks.every(c => c.id !== "form" || c.state === "held");
+    return { checks, record: decided ? record : undefined, decided, digest, notRead, milliseconds: Math.round(performance.now() - begun) };
+  }
+
+  /**
+   * Withdraws the verdict at once, and checks the given files after `delay` milliseconds. Returns whether the new verdict is shown.
+   * @param {number} delay
+   */
+  async function check(delay) {
+    const own = latest += 1, isOutdated = () => own !== latest;
+    shown = null;
     at("report").hidden = true;
     at("busy").textContent = WORDS[language].page.busy;
-    await pause();
-    const begun = performance.now();
-    const root = at("root").value.trim().toLowerCase() || undefined;
-    const { files, proofs, rest, audit, several, notRead } = Saylau.sortFiles(given);
-    if (several) shown = { problem: "several" };
-    else if (!files && !proofs.size) shown = { problem: "none" };
-    else {
-      const checks = [];
-      const digest = files ? Saylau.sha256(files.get("record.json")) : undefined;
-      const trusted = root === digest ? undefined : root;
-      const run = Saylau.check({ files, schema, voteSchema, inputs: rest, proofs, audit, root: trusted });
-      let step = run.next();
-      for (; !step.done; step = run.next()) {
-        checks.push(step.value);
-        at("busy").textContent = `${WORDS[language].page.busy} ${checks.length} / ${Saylau.CHECKS.length}`;
-        await pause();
-      }
-      const record = step.value;
-      const decided = record && checks.every(c => c.id !== "form" || c.state === "held");
-      shown = { checks, record: decided ? record : undefined, decided, digest, notRead, given: root, milliseconds: Math.round(performance.now() - begun) };
-    }
+    const [all] = await Promise.all([given, pause(delay)]);
+    if (isOutdated()) return false;
+    const found = all ? await examine(all, isOutdated) : { problem: "unread" };
+    if (isOutdated()) return false;
+    shown = found;
     render();
-    at("verdict").focus();
+    return true;
   }
 
   /** Reads the files of a promised list and checks them; what cannot be read is said, not passed over. */
   async function read(promised) {
-    const given = new Map();
-    try {
-      for (const [path, file] of await promised) given.set(path, new Uint8Array(await file.arrayBuffer()));
-    } catch {
-      shown = { problem: "unread" };
-      render();
-      at("verdict").focus();
-      return;
-    }
-    await check(given);
+    given = (async () => {
+      const all = new Map();
+      for (const [path, file] of await promised) all.set(path, new Uint8Array(await file.arrayBuffer()));
+      return all;
+    })().catch(() => null);
+    if (await check(0)) at("verdict").focus();
   }
 
   /** All files below a handle that was dropped, with their paths. */
@@ -157,8 +170,10 @@
   addEventListener("dragover", event => { event.preventDefault(); document.body.classList.add("over"); });
   addEventListener("dragleave", event => { if (!event.relatedTarget) document.body.classList.remove("over"); });
   addEventListener("drop", async event => {
-    event.preventDefault();
     document.body.classList.remove("over");
+    // A checksum may be dragged into its field as text.
+    if (event.target === at("root") && !event.dataTransfer.types.includes("Files")) return;
+    event.preventDefault();
     // What was dropped is gone after the first wait. On a page opened from a disk Chromium reads no entries, but handles.
     const dropped = [...event.dataTransfer.items].filter(item => item.kind === "file").map(async item => {
       const entry = item.webkitGetAsEntry?.(), file = item.getAsFile();
@@ -167,6 +182,7 @@
     });
     await read(Promise.all(dropped).then(lists => lists.flat()));
   });
+  at("root").addEventListener("input", () => { if (given) check(TYPING_PAUSE); });
   for (const id of ["folder", "files"]) {
     at(id).addEventListener("click", () => at(`${id}-input`).click());
     at(`${id}-input`).addEventListener("change", async event => {

@@ -116,7 +116,7 @@ impl Numbers {
     #[inline]
     #[doc(hidden)]
     pub fn whole_number(self, cell: &[u8]) -> Option<u64> {
-        if self == Self::default() { digits(cell) } else { self.with_marks(cell) }
+        if self == Self::default() { whole_number(cell) } else { self.with_marks(cell) }
     }
 
     fn with_marks(self, cell: &[u8]) -> Option<u64> {
@@ -132,16 +132,16 @@ impl Numbers {
         }
         match self.thousands {
             Some(mark) => grouped(cell, mark),
-            None => digits(cell.as_bytes()),
+            None => whole_number(cell.as_bytes()),
         }
     }
 
     /// The setting that would make a whole number of a cell, as `election.toml` writes it; nothing where none would.
     pub fn setting_for(cell: &[u8]) -> Option<String> {
-        if digits(cell).is_some() {
+        if whole_number(cell).is_some() {
             return None;
         }
-        if formula_text(cell).is_some_and(|inner| digits(inner).is_some()) {
+        if formula_text(cell).is_some_and(|inner| whole_number(inner).is_some()) {
             return Some("cells = \"formula-text\"".to_owned());
         }
         let marks = [None, Some(' '), Some(','), Some('.'), Some('\'')];
@@ -162,7 +162,7 @@ impl Numbers {
 
 /// A whole number written with digits only; spaces around it have been taken off.
 #[inline]
-pub fn digits(cell: &[u8]) -> Option<u64> {
+pub fn whole_number(cell: &[u8]) -> Option<u64> {
     if cell.is_empty() {
         return None;
     }
@@ -176,7 +176,7 @@ pub fn digits(cell: &[u8]) -> Option<u64> {
 fn grouped(cell: &str, mark: char) -> Option<u64> {
     let is_mark = |letter: char| if mark == ' ' { SPACES.contains(&letter) } else { letter == mark };
     if !cell.contains(is_mark) {
-        return digits(cell.as_bytes());
+        return whole_number(cell.as_bytes());
     }
     let mut all = String::with_capacity(cell.len());
     for (at, group) in cell.split(is_mark).enumerate() {
@@ -186,7 +186,7 @@ fn grouped(cell: &str, mark: char) -> Option<u64> {
         }
         all.push_str(group);
     }
-    digits(all.as_bytes())
+    whole_number(all.as_bytes())
 }
 
 /// The text before a share in brackets, `(56.7)`; all of it where there is none.
@@ -211,10 +211,10 @@ mod tests {
 
     #[test]
     fn a_number_is_digits_and_nothing_else() {
-        assert_eq!(digits(b"007"), Some(7));
-        assert_eq!(digits(b"18446744073709551615"), Some(u64::MAX));
+        assert_eq!(whole_number(b"007"), Some(7));
+        assert_eq!(whole_number(b"18446744073709551615"), Some(u64::MAX));
         for wrong in ["", "-1", "+1", "1e9", "1.0", "1 000", "18446744073709551616", "4l2", "\u{661}", "1\0"] {
-            assert_eq!(digits(wrong.as_bytes()), None, "{wrong}");
+            assert_eq!(whole_number(wrong.as_bytes()), None, "{wrong}");
         }
     }
 

@@ -21,7 +21,7 @@ use crate::header_elsewhere;
 use crate::nearest::did_you_mean;
 use crate::opening::{is_workbook, reference};
 use crate::records::{Record, Records};
-pub use crate::row_rules::digits as whole_number;
+pub use crate::row_rules::whole_number;
 use crate::row_rules::{Cells, Fits, Numbers, RowRules};
 use crate::toml_text::TomlText;
 

@@ -170,10 +170,12 @@ pub struct Acceptance {
     /// The station of the finding, or `None` to match every station.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub station: Option<Id>,
-    /// The person or body that accepted the finding.
-    pub author: Text,
-    /// The date of the acceptance.
-    pub date: Date,
+    /// The person or body that accepted the finding, if stated.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub author: Option<Text>,
+    /// The date of the acceptance, if stated.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub date: Option<Date>,
     /// The reason for the acceptance.
     pub reason: Text,
 }

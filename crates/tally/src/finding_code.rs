@@ -91,6 +91,7 @@ codes! {
     StationOverVoters = "station-over-voters", LastLineUnfinished = "last-line-unfinished",
     PartCorrection = "part-correction", PartAccepted = "part-accepted", PartNotStations = "part-not-stations",
     EarlierResults = "earlier-results", ReplacedOutcome = "replaced-outcome",
+    ReplacedTotals = "replaced-totals", NewProtocol = "new-protocol",
 }
 
 impl Code {

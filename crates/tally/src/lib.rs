@@ -59,6 +59,8 @@ pub mod outcome;
 #[doc(hidden)]
 pub mod public_key;
 pub mod relations;
+#[doc(hidden)]
+pub mod replacement;
 pub mod rules;
 pub mod secrecy;
 pub mod share;

@@ -45,6 +45,10 @@ pub struct Mapping {
     /// if there are several.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub choices: BTreeMap<String, String>,
+    /// If the ballots are weighted, the decimal places of a weight. All figures are then sums of weights, in units of
+    /// the last place.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub weight_decimals: Option<u8>,
 }
 
 impl Mapping {
@@ -61,6 +65,7 @@ impl Mapping {
             options: BTreeMap::new(),
             accounts: BTreeMap::new(),
             choices: BTreeMap::new(),
+            weight_decimals: None,
         }
     }
 }

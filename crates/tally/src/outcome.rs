@@ -58,9 +58,9 @@ pub enum Outcome {
         /// The elected candidates, ordered by votes or, in a ranked count, by time of election.
         elected: Vec<Id>,
     },
-    /// Nobody is elected yet, and two candidates go to a second round.
+    /// Nobody is elected yet, and a second round follows.
     Runoff {
-        /// The two candidates, the one with more votes first.
+        /// The two candidates, the one with more votes first; or all tied leaders, in ballot order.
         between: Vec<Id>,
     },
     /// Nobody is elected, and the election is repeated with new nominations.
@@ -207,10 +207,12 @@ pub struct RecordedDecision {
     pub chosen: Vec<Id>,
     /// Whether the decision is a lot or a ruling.
     pub by: DecisionKind,
-    /// The person or body that made the decision.
-    pub author: Text,
-    /// The date of the decision.
-    pub date: Date,
+    /// The person or body that made the decision, if stated.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub author: Option<Text>,
+    /// The date of the decision, if stated.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub date: Option<Date>,
 }
 
 /// The way a recorded decision was made.

@@ -164,22 +164,6 @@ fn is_weak(point: &[u8]) -> bool {
     y.iter().rev().ge(FIELD_MODULUS.iter().rev()) || SMALL_ORDER.contains(&y)
 }
 
-/// Removes a length-prefixed SSH string (RFC 4251) from the start of `bytes` and returns its contents.
-#[deprecated(since = "0.6.0", note = "use the `ssh-encoding` crate")]
-pub fn string<'a>(bytes: &mut &'a [u8]) -> Option<&'a [u8]> {
-    let (length, rest) = bytes.split_first_chunk::<4>()?;
-    let (string, rest) = rest.split_at_checked(usize::try_from(u32::from_be_bytes(*length)).ok()?)?;
-    *bytes = rest;
-    Some(string)
-}
-
-/// Appends a length-prefixed SSH string to `bytes`.
-#[deprecated(since = "0.6.0", note = "use the `ssh-encoding` crate")]
-pub fn put_string(bytes: &mut Vec<u8>, string: &[u8]) {
-    bytes.extend_from_slice(&u32::try_from(string.len()).unwrap_or(u32::MAX).to_be_bytes());
-    bytes.extend_from_slice(string);
-}
-
 #[cfg(test)]
 mod tests {
     use ssh_key::encoding::Encode;

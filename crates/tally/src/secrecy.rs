@@ -4,8 +4,8 @@
 //! Station figures are published so that anyone can add them up. If a station has very few ballots, or all of them are
 //! for one option, those figures also reveal individual votes.
 
-use crate::count::{Account, Count, Overflow};
-use crate::election::ContestKind;
+use crate::count::{Account, ContestCount, Count, Overflow};
+use crate::election::{Contest, ContestKind, Election};
 use crate::finding::{Code, Finding, Severity};
 use crate::outcome::Value;
 use crate::text::Id;
@@ -13,21 +13,73 @@ use crate::text::Id;
 /// The codes of all findings that [`told`] can return.
 pub const CODES: [Code; 2] = [Code::FewBallots, Code::OneChoice];
 
-/// The default minimum number of ballots for a contest under the law. With only two ballots, each voter can deduce the
-/// other's vote.
+/// The default minimum number of ballots. With only two ballots, each voter can deduce the other's vote.
 pub const LEAST_BALLOTS: u64 = 3;
 
 /// The largest allowed minimum number of ballots. A larger one would hide stations that reveal no votes, and leave
 /// nothing to compare with a protocol.
 pub const HIGHEST_BOUND: u64 = 100;
 
-/// Returns the minimum number of ballots for a contest, capped at [`HIGHEST_BOUND`]. `configured` is the election's
-/// setting, if any.
-///
-/// Zero disables the check. This is the default for a custom rule, which may belong to a country without a secret
-/// ballot.
-pub fn bound(kind: &ContestKind, configured: Option<u64>) -> u64 {
-    configured.unwrap_or(if matches!(kind, ContestKind::Custom(_)) { 0 } else { LEAST_BALLOTS }).min(HIGHEST_BOUND)
+/// How the rows that would reveal a vote are published.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Merging {
+    /// Each station has its own row.
+    Off,
+    /// Such a row is merged with others of its region.
+    WithinRegions,
+    /// Like `WithinRegions`, but a region whose total would reveal a vote is first pooled with others.
+    AcrossRegions,
+}
+
+impl Merging {
+    /// Returns the widest merging that `contest` allows. The law decides by regions and publishes their totals.
+    pub fn widest_for(contest: &Contest) -> Self {
+        if is_custom(contest) { Self::AcrossRegions } else { Self::WithinRegions }
+    }
+}
+
+fn is_custom(contest: &Contest) -> bool {
+    matches!(contest.kind, ContestKind::Custom(_))
+}
+
+/// What a result must hide to keep the ballot secret. The default hides nothing.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Policy {
+    /// For each contest, the fewest ballots that a non-empty row needs to keep votes secret. 0 disables the check.
+    pub min_ballots: Vec<u64>,
+    /// For each contest, how the rows that would reveal a vote are published.
+    pub merging: Vec<Merging>,
+    /// The fewest ballots that a transfer path of a ranked count needs. 0 disables the check.
+    pub min_path_ballots: u64,
+    /// Groups of stations that must share a row when rows are merged, as they did in an earlier result.
+    pub together: Vec<Vec<Id>>,
+    /// Whether an input shows who cast each ballot.
+    pub names_voters: bool,
+    /// Whether `election.toml` contains the digest of an input, so that its own digest is just as sensitive.
+    pub definition_has_digests: bool,
+}
+
+impl Policy {
+    /// Returns the default policy for an election. `configured` is its own minimum number of ballots, if any.
+    ///
+    /// Rows are merged under a custom rule. They are not merged under the law, which publishes every station, or in a
+    /// part, whose stations the commission above needs.
+    pub fn new(election: &Election, counts: &[ContestCount], configured: Option<u64>) -> Self {
+        let configured = configured.map(|minimum| minimum.min(HIGHEST_BOUND));
+        let min_ballots = election.contests.iter().zip(counts).map(|(contest, count)| {
+            // A single row is the outcome itself, which cannot be hidden.
+            configured.unwrap_or(if is_custom(contest) && count.stations.len() < 2 { 0 } else { LEAST_BALLOTS })
+        });
+        let merging = election.contests.iter().map(|contest| {
+            if is_custom(contest) && election.part.is_none() { Merging::AcrossRegions } else { Merging::Off }
+        });
+        Self {
+            min_ballots: min_ballots.collect(),
+            merging: merging.collect(),
+            min_path_ballots: configured.unwrap_or(0),
+            ..Self::default()
+        }
+    }
 }
 
 /// Returns findings if a station's count reveals votes. The findings have no location, contest or station.
@@ -66,7 +118,6 @@ pub fn told(count: &Count, options: &[&Id], votes_each: u64, min_ballots: u64) -
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rules::Rule;
 
     fn codes(votes: &[u64], accounts: &[(Account, u64)], min_ballots: u64) -> Vec<String> {
         finding_codes_with_votes_each(votes, accounts, 1, min_ballots)
@@ -82,13 +133,6 @@ mod tests {
         let count = Count::of_station(votes.to_vec(), accounts.iter().copied());
         let findings = told(&count, &ids.iter().collect::<Vec<_>>(), votes_each, min_ballots).unwrap();
         findings.into_iter().map(|finding| finding.code).collect()
-    }
-
-    #[test]
-    fn default_bound_depends_on_contest_kind() {
-        let custom = ContestKind::Custom(Rule::Plurality { seats: 1 });
-        assert_eq!((bound(&ContestKind::President, None), bound(&custom, None)), (3, 0));
-        assert_eq!((bound(&ContestKind::President, Some(10)), bound(&custom, Some(10))), (10, 10));
     }
 
     #[test]

@@ -137,16 +137,12 @@ impl<'de> Deserialize<'de> for Ratio {
 /// cent meets *not less than* seven per cent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[doc(alias = "Bar")]
 pub enum Threshold {
     /// The share must be greater than the fraction.
     MoreThan(Ratio),
     /// The share must be greater than or equal to the fraction.
     NotLessThan(Ratio),
 }
-
-/// The former name of [`Threshold`].
-pub use Threshold as Bar;
 
 impl Threshold {
     /// Formats the threshold as a parameter value, such as `> 1/2` or `>= 2/3`.

@@ -13,6 +13,8 @@ pub enum Verdict {
     SeveralElected(Vec<String>),
     /// These two go to a runoff; the first has at least as many votes.
     Runoff(String, String),
+    /// These three or more tied leaders go to a runoff, as in a Majilis constituency since 2023.
+    RunoffAmong(Vec<String>),
     /// The seats that each list fills, in the order of the ballot paper. A list below the threshold has 0.
     Seats(Vec<(String, u64)>),
     /// A tie leaves the outcome open. A lot or a ruling must resolve it.
@@ -48,7 +50,7 @@ impl Verdict {
             },
             Outcome::Runoff { between } => match &between[..] {
                 [first, second] => Self::Runoff(name(first), name(second)),
-                _ => Self::Undecided,
+                tied => Self::RunoffAmong(names(tied)),
             },
             Outcome::Seats { seats, .. } => {
                 Self::Seats(seats.iter().map(|list| (name(&list.option), list.taken())).collect())

@@ -98,8 +98,8 @@ fn acceptance_matches_code_contest_and_station() {
         code: Code::StationMissing.to_string(),
         contest: contest.map(id),
         station: station.map(id),
-        author: Text::same("commission"),
-        date: date(2004, 9, 21),
+        author: Some(Text::same("commission")),
+        date: Some(date(2004, 9, 21)),
         reason: Text::same("explained"),
     };
     let station_finding = finding(Code::StationMissing, Some("lists"), Some("1"));

@@ -174,8 +174,8 @@ pub fn decision(contest: &str, question: QuestionKind, among: &[&str], chosen: &
         chosen: ids(chosen),
         // A lot can break a tie, but cannot interpret the law.
         by: if question == QuestionKind::Reading { DecisionKind::Ruling } else { DecisionKind::Lot },
-        author: Text::same("Central Election Commission"),
-        date: date(2004, 9, 27),
+        author: Some(Text::same("Central Election Commission")),
+        date: Some(date(2004, 9, 27)),
     }
 }
 

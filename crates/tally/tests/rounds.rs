@@ -260,6 +260,48 @@ fn majilis_constituency_rule_depends_on_edition() {
 }
 
 #[test]
+fn majilis_tie_leads_to_runoff_among_all_leaders() {
+    let majilis = |votes: &[(&str, u64)]| poll(MajilisConstituency, votes);
+    assert_eq!(majilis(&[("a", 40), ("b", 40), ("c", 25)]).outcome("2023"), runoff("a", "b"));
+    assert_eq!(majilis(&[("a", 41), ("b", 40), ("c", 40)]).outcome("2023"), elected(&["a"]));
+    assert_eq!(majilis(&[("a", 0), ("b", 0), ("c", 0)]).outcome("2023"), Outcome::NotElected);
+
+    let first = majilis(&[("a", 40), ("b", 25), ("c", 40), ("d", 40)]);
+    let determination = first.decide("2023").unwrap();
+    assert_eq!(determination.outcome, Outcome::Runoff { between: ids(&["a", "c", "d"]) });
+    assert_eq!(determination.steps.last().unwrap().citation.article, "95(3)");
+    let second = |votes: &[(&str, u64)]| second_round(&first, &majilis(votes), &[], "2023").map(|found| found.outcome);
+    assert_eq!(second(&[("a", 30), ("c", 30), ("d", 31)]), Ok(elected(&["d"])));
+    assert_eq!(second(&[("a", 31), ("c", 30), ("d", 31)]), Ok(unresolved(QuestionKind::Winner, &["a", "d"], 1)));
+    assert!(matches!(second(&[("a", 31), ("c", 30)]), Err(Error::PairDiffers { .. })));
+
+    let by_lot = first.with_decision(QuestionKind::Winner, &["a", "c", "d"], &["a"]);
+    assert!(matches!(by_lot.decide("2023"), Err(Error::DecisionNotAsked { .. })));
+}
+
+#[test]
+fn majilis_runoff_has_no_replacements() {
+    let first = poll(MajilisConstituency, &[("a", 40), ("b", 39), ("c", 40), ("d", 40)]);
+    let second = |votes: &[(&str, u64)], dropped_out: &[&str]| {
+        second_round(&first, &poll(MajilisConstituency, votes), dropped_out, "2023").unwrap()
+    };
+    assert_eq!(second(&[("a", 30), ("d", 31)], &["c"]).outcome, elected(&["d"]));
+    let alone = second(&[("d", 0)], &["a", "c"]);
+    assert_eq!(alone.outcome, elected(&["d"]));
+    assert_eq!(keys(&alone.steps), ["dropped-out", "dropped-out", "elected-without-vote"]);
+}
+
+#[test]
+fn majilis_tie_of_only_two_repeats_election() {
+    let two = poll(MajilisConstituency, &[("a", 40), ("b", 40), ("against-all", 7)]);
+    let first = poll(MajilisConstituency, &[("a", 40), ("b", 40), ("c", 25)]);
+    for determination in [two.decide("2023").unwrap(), second_round(&first, &two, &[], "2023").unwrap()] {
+        assert_eq!(determination.outcome, Outcome::RepeatElection);
+        assert_eq!(determination.steps.last().unwrap().citation.article, "96(1)");
+    }
+}
+
+#[test]
 fn stated_total_prevails_and_is_flagged() {
     // 51 is more than half of the 101 stated ballots, but not of the 102 that the accounts sum to.
     let votes = |stated| president(&[("a", 51), ("b", 40), ("c", 9)]).account(Invalid, 2).account(InBoxes, stated);

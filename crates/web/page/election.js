@@ -18,7 +18,7 @@ const ONE_FILE = ["voters", "candidates", "commission", "corrections", "lists"];
 
 /** The options that add up. The command takes any other once. */
 const REPEATED = ["column", "only", "skip", "invalid", "same", "others", "list-threshold", "withdrawn", "lot", "ruling", "accept", "second-round", "expect", "lower-commissions"];
-export const FLAGS = ["strict", "provisional", "merge-small", "batch", "until-two"];
+export const FLAGS = ["strict", "provisional", "merge-small", "no-merge-small", "batch", "until-two"];
 
 export const CONTROL_FIGURES = ["ballots", "invalid", "stations"];
 

@@ -3,11 +3,14 @@ import { fill, h, heading } from "./dom.js";
 import { storedElection, used } from "./election.js";
 import { messageView, stopView } from "./reading.js";
 import { unusedView } from "./result.js";
-import { isOfAnotherKind, state } from "./state.js";
+import { isOfAnotherKind, state, unusedItems } from "./state.js";
 import { language, words } from "./words.js";
 
+/** A result does not pass while a file that was added with it is unchecked. @param {Verification} verification */
+const statusOf = ({ passed }) => !passed ? "failed" : unusedItems().length > 0 ? "incomplete" : storedElection() ? "verified" : "consistent";
+
 /** @param {Verification} verification */
-export const verdictOf = ({ passed }) => !passed ? words().failed : storedElection() ? words().verified : words().consistent;
+export const verdictOf = verification => words()[statusOf(verification)];
 
 /** @param {Item} result */
 function verificationBody(result) {
@@ -18,7 +21,7 @@ function verificationBody(result) {
   if (!reply?.verification) return h("p", { class: "waiting" }, w.work.verifying);
   const { passed, provisional, text } = reply.verification;
   return [
-    h("p", { id: "verdict", class: `headline ${!passed ? "failed" : storedElection() ? "verified" : "consistent"}` }, verdictOf(reply.verification)),
+    h("p", { id: "verdict", class: `headline ${statusOf(reply.verification)}` }, verdictOf(reply.verification)),
     passed && !storedElection() && h("div", { class: "card" }, h("p", {}, w.addElection)),
     passed && provisional && h("div", { class: "card warn" }, h("p", {}, w.isProvisional)),
     passed && unusedView(),

@@ -39,6 +39,7 @@ step-within-years = Counted from { $event }, { $from }: { $number } { $number-pl
     *[other] years
  }. The last day is { $last }.
 step-same-day = On the same day: { $event }, { $from }.
+step-commission-deadline = The Central Election Commission set another term. Its last day is { $last }.
 step-not-before-months = Counted from { $event }, { $from }: at least { $number } { $number-plural ->
      [one] month
     *[other] months
@@ -92,6 +93,7 @@ step-over-recess = It goes on after the recess of the Parliament, in July and Au
 step-akims-end = The powers of the akims of the oblasts, the major cities and the capital end when the newly elected President takes office.
 step-shortened-to-ten-days = The term is shortened to ten days, as the official texts in Kazakh and Russian say; an English translation that says by ten days has no force.
 step-closed-at-eight = The hours of voting are not given, so the count is assumed to begin at { $from }.
+step-commission-may-extend = The Central Election Commission may set another term, so a later day cannot be judged without its decision. Give the last day that it set as commission-deadline, or never if it set none.
 
 word-matter-president-term = The President's term of office
 word-matter-president-election = Regular election of the President
@@ -147,7 +149,7 @@ word-matter-senate-result = Senate: establishment of the result
 word-matter-majilis-call = Call of a regular election of the Majilis
 word-matter-majilis-protocol = Majilis: protocols to the Central Election Commission
 word-matter-majilis-repeat-voting = Majilis: runoff
-word-matter-majilis-repeat-election = Majilis: repeat election
+word-matter-majilis-repeat-election = Majilis or Kurultai: repeat election
 word-matter-majilis-result = Majilis: establishment of the result
 word-matter-by-election = By-election of the Majilis
 word-matter-referendum = Republican referendum
@@ -192,6 +194,7 @@ word-fact-session-day = a day of the parliamentary year
 word-fact-voting-day = the day of voting
 word-fact-polls-closed = the close of voting
 word-fact-result-established = the establishment of the result
+word-fact-commission-deadline = the last day set by the Central Election Commission
 word-fact-referendum-decided = the decision to hold a referendum
 
 word-date-missing = a date is missing

@@ -35,4 +35,6 @@ observed-same-outcome = Your figures would change no outcome, if all others are 
 observed-outcome-unknown = Whether the outcome would change cannot be told from these figures.
 observed-unknown-stations = Not compared ({ $all }): { $list }. The result has no such station with these candidates.
 observed-ambiguous-stations = Not compared ({ $all }): { $list }. Each fits several rows of the result. Add a column with the region, or name the contest with --against: { $contests }.
+observed-unknown-accounts = Not compared: { $list }. The result does not state these figures. To compare the rest, remove them from your files.
+observed-merged-stations = Not compared ({ $all }): { $list }. The result has only the sum of each with other stations. Give one row for every station of that sum.
 observed-unknown-names = Not compared: the votes of { $list }. Write these names as the result does.

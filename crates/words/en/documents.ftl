@@ -146,7 +146,6 @@ rule-by-largest-remainders = largest remainders
 rule-by-d-hondt = D’Hondt
 rule-by-sainte-lague = Sainte-Laguë
 text-rules = Each vote is decided by the rule stated for it.
-text-protocol = To print and sign: { $command }
 
 text-other-edition = On the day of voting, the law of { $name } was in force.
 
@@ -178,8 +177,10 @@ warnings-all = All of them are in findings.csv of the result.
 
 export-election = Election
 export-country = Kazakhstan
+export-weighted = The ballots of “{ $contest }” are weighted. Its votes are sums of weights, and its numbers of ballots and voters are omitted.
+export-weighted-tables = The ballots of “{ $contest }” are weighted. In the tables, its votes, ballots and voters are sums of weights, and a weight of 1 counts as { $one }.
 export-defused = A text that starts with =, +, -, @, a tab, a carriage return or an apostrophe has one apostrophe put in front: spreadsheets run such cells as formulas.
-digest-withheld = SHA-256 withheld: small stations are merged, and it would let anybody guess their figures
+digest-withheld = SHA-256 withheld: it would let anybody guess individual votes
 row-law = Law
 row-rule = Rule
 row-checks = Checks

@@ -444,7 +444,7 @@ finding-few-ballots = The row has { $ballots } { $ballots-plural ->
    *[other] ballots
 }, fewer than { $bound }: it may tell how somebody voted.
     .heading = Fewer ballots than the bound
-    .help = Certify with --merge-small to publish the station together with a neighbour.
+    .help = If the row has a neighbour, certify with --merge-small to publish them together. Do not merge in a part; keep its result private instead.
 finding-bound-too-high = min_ballots is { $bound } and counts as { $highest }: a higher bound would hide stations that tell nobody's vote.
     .heading = A bound that counts as a lower one
     .help = Write 100 or fewer as min_ballots, such as 10.
@@ -459,7 +459,7 @@ finding-one-choice = { $votes-plural ->
    *[other] All { $votes } votes are
 } for { $option } and no ballot is invalid: the row tells how everybody voted.
     .heading = All ballots for one choice
-    .help = Certify with --merge-small to publish the station together with a neighbour.
+    .help = If the row has a neighbour, certify with --merge-small to publish them together. Do not merge in a part; keep its result private instead.
 figures-withheld = The station is published in the row { $row } together with others; its figures are withheld.
 finding-ranks-skipped = { $ballots } { $ballots-plural ->
     [one] ballot leaves
@@ -572,6 +572,12 @@ finding-earlier-results = This result supersedes earlier results of the same ele
 finding-replaced-outcome = The outcome in the replaced result is recorded for comparison.
     .heading = Outcome in the replaced result
     .help = The protocol and the report show it beside the present outcome, if the two differ.
+finding-replaced-totals = The totals of the replaced result are recorded for comparison.
+    .heading = Totals in the replaced result
+    .help = The protocol and the report show them beside the present totals, if the two differ.
+finding-new-protocol = A new protocol of station { $station } was counted after the replaced result.
+    .heading = New protocol of a station
+    .help = The protocol and the report list it with its reason and its figures.
 finding-station-in-two-parts = Station { $station } is in the results of both { $other } and { $part }. That of { $part } is not counted.
     .heading = Station in two parts
     .help = Have the wrong result corrected. If each part numbers its own stations, add --column station=part,station.

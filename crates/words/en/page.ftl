@@ -182,6 +182,7 @@ outcome-in-regions = { $outcome } in { $places } { $places-plural ->
    *[other] regions
 }
 
+regions-pooled = Regions too small to keep the ballot secret are pooled with others, and these regions are not listed.
 regions-shortened = Only the { $columns } with the most votes are shown; results.csv has all of them.
 section-map = The regions on a map
 map-colour = The colour shows
@@ -259,6 +260,7 @@ parameter-single-list-factor = Factor for the next list
 parameter-single-list-least-seats = Least number of seats of the next list
 parameter-constituency-seats = Seats of single-mandate constituencies
 parameter-constituency-rule = Rule in single-mandate constituencies
+parameter-constituency-tie = Majilis: a tie in a constituency
 parameter-assembly-seats = Deputies elected by the Assembly of the People
 parameter-senators-per-region = Senators elected in each region
 parameter-appointed-senators = Senators appointed by the President

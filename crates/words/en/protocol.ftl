@@ -70,6 +70,7 @@ protocol-annex-reading = { $warnings-any ->
    *[yes] How the files were read (warnings: { $warnings })
 }
 protocol-law-in-part = Some rules of the Law on Elections of that day are inferred from its other versions.
+protocol-new-protocols = The decision rests on the new station protocols above.
 protocol-corrected = The decision rests on the corrected figures above.
 protocol-rows-not-counted = Rows of the files that are not counted: { $rows }. They are listed in the electronic copy.
 parts-title = Summary table

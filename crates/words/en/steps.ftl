@@ -54,6 +54,7 @@ step-majority-missed = { $option } leads with { $votes } { $votes-plural ->
        *[other] votes
     }, short of the required majority.
 step-runoff-pair = The two with the most votes go to the runoff: { $first } with { $first_votes } and { $second } with { $second_votes }.
+step-runoff-of-tied = The tied candidates go to a runoff, which is held within a month: { $options }.
 step-runoff-pair-tied = { $options } are tied, with { $votes } { $votes-plural ->
         [one] vote
        *[other] votes
@@ -67,6 +68,7 @@ step-no-second-round = The rule has no runoff.
 step-second-round-waits = The first round does not yet say who goes to the runoff.
 step-dropped-out = { $option } dropped out before the runoff.
 step-second-round-pair = In the runoff: { $first } and { $second }.
+step-second-round-candidates = In the runoff: { $options }.
 step-pair-incomplete = Fewer than two candidates are left for the runoff: { $options }.
 step-second-round-elected = { $option } has { $votes } { $votes-plural ->
         [one] vote
@@ -262,9 +264,18 @@ step-ranked-quota = The quota is { $quota }: the valid ballots ({ $ballots }) di
 step-ranked-earlier-rounds = { $options } have equal votes in round { $round }. Earlier rounds narrow this to { $left }.
 step-ranked-tie = { $options } are tied in round { $round }.
 step-ranked-elected = { $option } is elected in round { $round }.
-step-decided-by-lot = Lot drawn on { $date }: { $chosen }.
-step-decided-by-ruling = Ruling of { $date }: { $chosen }.
-step-reading-chosen = Ruling of { $date } on the reading of the law: { $reading }.
+step-decided-by-lot = { $date-any ->
+    [yes] Lot drawn on { $date }: { $chosen }.
+   *[no] Lot drawn: { $chosen }.
+}
+step-decided-by-ruling = { $date-any ->
+    [yes] Ruling of { $date }: { $chosen }.
+   *[no] Ruling: { $chosen }.
+}
+step-reading-chosen = { $date-any ->
+    [yes] Ruling of { $date } on the reading of the law: { $reading }.
+   *[no] Ruling on the reading of the law: { $reading }.
+}
 
 step-two-candidates-conflict = Two candidates and nobody elected: the Constitution calls for a runoff, the Law on Elections for repeat elections. The Constitution has been followed.
 step-one-candidate = { $option } was the only candidate on the ballot paper.

@@ -134,6 +134,7 @@ fact-warnings = { $figure } ескерту
 outcome-in-constituencies = { $places } округте – { $outcome }
 outcome-in-regions = { $places } өңірде – { $outcome }
 
+regions-pooled = Дауыс беру құпиясын сақтауға тым шағын өңірлер басқаларымен біріктірілген; бұл өңірлер көрсетілмеген.
 regions-shortened = Дауыс саны бойынша алғашқы { $columns } баған ғана көрсетілген; бәрі results.csv ішінде.
 section-map = Өңірлер картасы
 map-colour = Түс нені көрсетеді
@@ -199,6 +200,7 @@ parameter-single-list-factor = Келесі тізімнің коэффицие�
 parameter-single-list-least-seats = Келесі тізім мандатының ең аз саны
 parameter-constituency-seats = Бір мандатты округтердің мандаттары
 parameter-constituency-rule = Бір мандатты округтердегі ереже
+parameter-constituency-tie = Мәжіліс: округте дауыстар тең болса
 parameter-assembly-seats = Халық Ассамблеясы сайлайтын депутаттар
 parameter-senators-per-region = Әр өңірден сайланатын Сенат депутаттары
 parameter-appointed-senators = Президент тағайындайтын Сенат депутаттары

@@ -21,6 +21,7 @@ step-sitting-depends-on-invalid = Отырыс кворумының бар-жо�
 step-majority-reached = { $option } { $votes } дауыс алып, қажетті көпшілікті жинады.
 step-majority-missed = { $option } { $votes } дауыспен алда, бірақ қажетті көпшілікті жинамады.
 step-runoff-pair = Дауыс берудің екінші туры ең көп дауыс алған екеуінің арасында өтеді: { $first } ({ $first_votes }) және { $second } ({ $second_votes }).
+step-runoff-of-tied = Тең дауыс алған кандидаттар бойынша бір ай ішінде қайта дауыс беріледі: { $options }.
 step-runoff-pair-tied = { $options } тең, { $votes } дауыстан алды, ал екінші турда оларға { $choose } орын қалды. Орынды кім алатынын заң айтпайды.
 step-no-pair = Кандидат біреу ғана, сондықтан екінші турға жұп жоқ.
 step-no-second-round = Ереже екінші турды көздемейді.
@@ -28,6 +29,7 @@ step-no-second-round = Ереже екінші турды көздемейді.
 step-second-round-waits = Екінші турға кімдер шығатынын бірінші тур әлі анықтаған жоқ.
 step-dropped-out = { $option } екінші турға дейін шығып қалды.
 step-second-round-pair = Екінші турға { $first } және { $second } қатысады.
+step-second-round-candidates = Екінші турға { $options } қатысады.
 step-pair-incomplete = Екінші турға толық жұп қалмады. Қалғаны: { $options }.
 step-second-round-elected = { $option } { $votes } дауыс алды, бұл { $other } алған дауыстан көп ({ $other_votes }).
 step-second-round-tied = { $options } екінші турда тең, { $votes } дауыстан алды.
@@ -91,9 +93,18 @@ step-ranked-quota = Квота — { $quota }: жарамды бюллетень
 step-ranked-earlier-rounds = { $options } { $round }-кезеңде тең дауыс алды. Алдыңғы кезеңдер бойынша олардың ішінен { $left } қалады.
 step-ranked-tie = { $options } { $round }-кезеңде тең дауыс алды.
 step-ranked-elected = { $option } { $round }-кезеңде сайланды.
-step-decided-by-lot = Жеребе бойынша ({ $date }): { $chosen }.
-step-decided-by-ruling = Шешім бойынша ({ $date }): { $chosen }.
-step-reading-chosen = Заңды түсіну туралы шешім бойынша ({ $date }): { $reading }.
+step-decided-by-lot = { $date-any ->
+    [yes] Жеребе бойынша ({ $date }): { $chosen }.
+   *[no] Жеребе бойынша: { $chosen }.
+}
+step-decided-by-ruling = { $date-any ->
+    [yes] Шешім бойынша ({ $date }): { $chosen }.
+   *[no] Шешім бойынша: { $chosen }.
+}
+step-reading-chosen = { $date-any ->
+    [yes] Заңды түсіну туралы шешім бойынша ({ $date }): { $reading }.
+   *[no] Заңды түсіну туралы шешім бойынша: { $reading }.
+}
 
 step-two-candidates-conflict = Кандидат екеу, ешкім сайланбады: Конституция екінші турды, Сайлау туралы заң қайта сайлауды талап етеді. Конституция қолданылды.
 step-one-candidate = { $option } — бюллетеньдегі жалғыз кандидат.

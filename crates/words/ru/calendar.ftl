@@ -43,6 +43,7 @@ step-within-years = Отсчёт: { $event }, { $from }. Срок: { $number } {
     *[many] лет
  }. Последний день: { $last }.
 step-same-day = В тот же день: { $event }, { $from }.
+step-commission-deadline = Центральная избирательная комиссия установила другой срок. Его последний день – { $last }.
 step-not-before-months = Отсчёт: { $event }, { $from }. Должно пройти не менее { $number } { $number-plural ->
         [one] месяца
        *[other] месяцев
@@ -99,6 +100,7 @@ step-over-recess = Срок продолжается после перерыва
 step-akims-end = Полномочия акимов областей, городов республиканского значения и столицы прекращаются при вступлении в должность вновь избранного Президента.
 step-shortened-to-ten-days = Срок сокращается до десяти дней: так в официальных текстах на казахском и русском языках; английский перевод говорит о сокращении на десять дней и силы не имеет.
 step-closed-at-eight = Часы голосования не заданы, поэтому предполагается, что подсчёт начался { $from }.
+step-commission-may-extend = Центральная избирательная комиссия может установить другой срок, поэтому без её решения более поздний день оценить нельзя. Укажите последний день этого срока как commission-deadline или never, если она его не устанавливала.
 
 word-matter-president-term = Срок полномочий Президента
 word-matter-president-election = Очередные выборы Президента
@@ -154,7 +156,7 @@ word-matter-senate-result = Установление итогов выборов
 word-matter-majilis-call = Назначение очередных выборов депутатов Мажилиса
 word-matter-majilis-protocol = Выборы в Мажилис: протоколы в Центральную избирательную комиссию
 word-matter-majilis-repeat-voting = Выборы в Мажилис: повторное голосование (второй тур)
-word-matter-majilis-repeat-election = Повторные выборы депутата Мажилиса
+word-matter-majilis-repeat-election = Повторные выборы в Мажилис или Курултай
 word-matter-majilis-result = Установление итогов выборов в Мажилис
 word-matter-by-election = Выборы вместо выбывшего депутата Мажилиса
 word-matter-referendum = Республиканский референдум
@@ -199,6 +201,7 @@ word-fact-session-day = какой-либо день парламентског�
 word-fact-voting-day = день голосования
 word-fact-polls-closed = окончание голосования
 word-fact-result-established = установление итогов выборов
+word-fact-commission-deadline = последний день срока, установленного Центральной избирательной комиссией
 word-fact-referendum-decided = решение о проведении референдума
 
 word-date-missing = не хватает даты

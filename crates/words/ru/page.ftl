@@ -204,6 +204,7 @@ outcome-in-regions = { $outcome } – в { $places } { $places-plural ->
    *[other] регионах
 }
 
+regions-pooled = Регионы, слишком малые для сохранения тайны голосования, объединены с другими; эти регионы не показаны.
 regions-shortened = Показаны только первые { $columns } по числу голосов; все — в results.csv.
 section-map = Карта регионов
 map-colour = Цвет показывает
@@ -285,6 +286,7 @@ parameter-single-list-factor = Коэффициент для следующег�
 parameter-single-list-least-seats = Наименьшее число мандатов следующего списка
 parameter-constituency-seats = Мандаты одномандатных округов
 parameter-constituency-rule = Правило в одномандатных округах
+parameter-constituency-tie = Мажилис: равное число голосов в округе
 parameter-assembly-seats = Депутаты, избираемые Ассамблеей народа
 parameter-senators-per-region = Депутаты Сената от каждого региона
 parameter-appointed-senators = Депутаты Сената, назначаемые Президентом

@@ -92,6 +92,7 @@ step-majority-missed = { $option } лидирует с { $votes } { $votes-plura
        *[other] голосами
     }, но не набирает требуемого большинства.
 step-runoff-pair = Во второй тур голосования выходят двое с наибольшим числом голосов: { $first } ({ $first_votes }) и { $second } ({ $second_votes }).
+step-runoff-of-tied = По кандидатам с равным числом голосов в течение месяца проводится повторное голосование: { $options }.
 step-runoff-pair-tied = { $options } набирают по { $votes } { $votes-plural ->
         [one] голосу
         [few] голоса
@@ -107,6 +108,7 @@ step-no-second-round = Правило не предусматривает вто
 step-second-round-waits = Первый тур ещё не определил участников второго.
 step-dropped-out = { $option } выбывает до второго тура.
 step-second-round-pair = Во втором туре участвуют { $first } и { $second }.
+step-second-round-candidates = Во втором туре участвуют { $options }.
 step-pair-incomplete = Для второго тура не осталось полной пары. Остались: { $options }.
 step-second-round-elected = { $option } набирает { $votes } { $votes-plural ->
         [one] голос
@@ -340,9 +342,18 @@ step-ranked-earlier-rounds = { $options } набирают в раунде { $ro
     } { $left }.
 step-ranked-tie = { $options } набирают в раунде { $round } поровну.
 step-ranked-elected = В раунде { $round } мандат получает { $option }.
-step-decided-by-lot = По жребию от { $date }: { $chosen }.
-step-decided-by-ruling = По решению от { $date }: { $chosen }.
-step-reading-chosen = По решению от { $date } о толковании закона: { $reading }.
+step-decided-by-lot = { $date-any ->
+    [yes] По жребию от { $date }: { $chosen }.
+   *[no] По жребию: { $chosen }.
+}
+step-decided-by-ruling = { $date-any ->
+    [yes] По решению от { $date }: { $chosen }.
+   *[no] По решению: { $chosen }.
+}
+step-reading-chosen = { $date-any ->
+    [yes] По решению от { $date } о толковании закона: { $reading }.
+   *[no] По решению о толковании закона: { $reading }.
+}
 
 step-two-candidates-conflict = Кандидатов двое, и никто не избран: Конституция требует второго тура, Закон о выборах — повторных выборов. Применена Конституция.
 step-one-candidate = { $option } — единственный кандидат в бюллетене.

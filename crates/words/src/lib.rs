@@ -20,7 +20,6 @@
 
 pub mod answers;
 pub mod citation;
-mod error_text;
 pub mod number_words;
 pub mod numbers;
 mod phrases;
@@ -46,8 +45,6 @@ pub use answers::ics::calendar_ics;
 pub use answers::law::{LawView, editions_apart, render_edition, render_editions_apart, render_law};
 pub use answers::law_error::render_law_error;
 pub use answers::succession::render_succession;
-#[expect(deprecated, reason = "programs written against version 0.1 call it")]
-pub use error_text::error_text;
 pub use phrases::Phrases;
 
 /// The files of one language, each with its name.
@@ -187,7 +184,7 @@ fn without_gaps(text: &str) -> String {
 /// The values of a message, already worded for its language.
 ///
 /// A number `n` brings two more values: `n-plural`, the plural form it takes, for messages that inflect a noun, and `n-any`, `yes` or `no`, for those that
-/// leave a zero out.
+/// leave a zero out. A date `d` brings `d-any`, for messages in which it is optional.
 #[derive(Default)]
 #[must_use]
 pub struct Values(BTreeMap<String, String>);
@@ -229,7 +226,7 @@ impl Values {
             Value::Fraction(numerator, denominator) => {
                 all.text(key, numbers::fraction(*numerator, *denominator, words.language))
             }
-            Value::Date(date) => all.text(key, numbers::date(*date, words.language)),
+            Value::Date(date) => all.text(key, numbers::date(*date, words.language)).text(&format!("{key}-any"), "yes"),
             Value::Word(word) => all.text(key, words.plain(&format!("word-{word}"))),
             Value::Text(text) => all.text(key, text.clone()),
         })

@@ -163,12 +163,12 @@ fn the_day_of_a_runoff_is_offered_with_its_own_option() {
     let first = Election::of(&PRESIDENT, "station,Ash,Elm,Oak\n1,40,35,25\n2,41,30,20\n");
     let both = first.and("--second-round=b.csv", "station,date,Ash,Elm\n1,1999-01-24,40,55\n2,1999-01-24,41,50\n");
     both.asks(&["--second-date=1999-01-17"], "--second-date 1999-01-24");
-    let run = both.certify(&["--second-date=1999-01-17", "--second-date=1999-01-24"]).run;
+    let run = both.certify(&["--second-date=1999-01-24"]).run;
     assert!(run.stdout.contains("Elm is elected"), "{}", run.said());
 }
 
 #[test]
-fn an_offered_day_or_kind_can_be_added_to_the_same_command() {
+fn an_offered_day_or_kind_settles_its_question() {
     let dated = Election::of(&PRESIDENT, "station,date,Ash,Elm\n1,2005-12-04,40,55\n2,2005-12-04,41,50\n");
     assert_eq!(dated.answered("Which is right?", &["--date", "2005-12-04"]), "Ash 81, Elm 105");
     let deputies = Election::of(&PRESIDENT, "constituency,candidate,votes\n1,Ash,40\n1,Elm,20\n2,Oak,35\n2,Yew,15\n");

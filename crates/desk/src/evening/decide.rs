@@ -8,7 +8,7 @@ use super::definition::{Definition, Figures, SheetId, Station};
 use super::event::{Correction, Deed, Event, Person, Role};
 use super::refusal::Refusal;
 use super::sheet::{Sheet, State};
-use super::{Evening, MISSING};
+use super::{Evening, Found, MISSING};
 
 /// No station has as many voters; sums of such figures fit into 64 bits.
 const LARGEST: u64 = 999_999_999;
@@ -88,6 +88,7 @@ impl Evening {
             }
             Deed::GoWithout { sheets, reason } => {
                 said(reason)?;
+                sheets.iter().try_for_each(|sheet| self.check_no_entry_awaited(sheet))?;
                 let missing = |sheet: &SheetId| {
                     let known = self.sheets.get(sheet).is_some_and(|sheet| sheet.counted().is_none());
                     let finding = Finding::new(MISSING, Severity::Blocking).about(&sheet.contest);
@@ -126,6 +127,7 @@ impl Evening {
             }
             Deed::Accept { sheet, code, reason } => {
                 said(reason)?;
+                self.check_no_entry_awaited(sheet)?;
                 let about = |id: &Option<Id>, this: &Id| id.as_ref() == Some(this);
                 let is_there = self.obstacles().iter().any(|finding| {
                     finding.code == *code
@@ -148,12 +150,15 @@ impl Evening {
             Deed::Close | Deed::Certify { .. } if self.obstacles().iter().any(|finding| !self.accepts(finding)) => {
                 return Err(Refusal::InTheWay);
             }
+            Deed::Certify { .. } => self.check_no_correction_waits()?,
+            Deed::Reject { correction, reason } => {
+                said(reason)?;
+                self.waiting_correction(correction)?;
+            }
             Deed::AcceptFound { reason, .. } | Deed::Reopen { reason } => said(reason)?,
             Deed::Correct(correction) => self.correct(correction, definition)?,
             Deed::Confirm(correction) => {
-                let found = self.corrections.iter().find(|found| found.waits_as(correction));
-                let found = found.ok_or(Refusal::NotCorrected)?;
-                if found.by == *by {
+                if self.waiting_correction(correction)?.by == *by {
                     return Err(Refusal::OwnCorrection);
                 }
                 self.correct(correction, definition)?;
@@ -165,6 +170,24 @@ impl Evening {
             _ => {}
         }
         Ok(deed)
+    }
+
+    /// Checks that the last result may be printed and signed: it has the current figures, and no correction waits.
+    pub fn check_signable(&self) -> Result<(), Refusal> {
+        self.check_no_correction_waits()?;
+        if self.is_certified { Ok(()) } else { Err(Refusal::NotCertified) }
+    }
+
+    fn check_no_correction_waits(&self) -> Result<(), Refusal> {
+        if self.corrections.iter().any(Found::is_waiting) { Err(Refusal::CorrectionWaits) } else { Ok(()) }
+    }
+
+    fn check_no_entry_awaited(&self, sheet: &SheetId) -> Result<(), Refusal> {
+        if self.state(sheet).awaits_entry() { Err(Refusal::AwaitsEntry) } else { Ok(()) }
+    }
+
+    fn waiting_correction(&self, correction: &Correction) -> Result<&Found, Refusal> {
+        self.corrections.iter().find(|found| found.waits_as(correction)).ok_or(Refusal::NotCorrected)
     }
 
     fn sheet(&self, sheet: &SheetId) -> Result<&Sheet, Refusal> {
@@ -250,7 +273,8 @@ fn least(deed: &Deed) -> Role {
         | Deed::Close
         | Deed::Reopen { .. }
         | Deed::Certify { .. }
-        | Deed::Confirm(_) => Role::Chair,
+        | Deed::Confirm(_)
+        | Deed::Reject { .. } => Role::Chair,
     }
 }
 

@@ -1,6 +1,6 @@
 //! What people do on the evening. What was allowed is an event, and the log is nothing but events.
 
-use jiff::civil::DateTime;
+use jiff::civil::{Date, DateTime};
 use saylau_tally::outcome::{DecisionKind, QuestionKind};
 use saylau_tally::text::Id;
 use serde::{Deserialize, Serialize};
@@ -17,6 +17,26 @@ pub struct Event {
     pub by: Id,
     /// What was done.
     pub deed: Deed,
+}
+
+/// The day on which a lot was drawn or a ruling was given.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum DecisionDay {
+    /// The day of the log entry. Only logs of releases up to 0.6 have this, and their results state that day.
+    #[default]
+    OfEntry,
+    /// The day that was typed in.
+    Stated(Date),
+    /// No day was typed in.
+    NotStated,
+}
+
+impl DecisionDay {
+    #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde requires this signature")]
+    fn is_of_entry(&self) -> bool {
+        *self == Self::OfEntry
+    }
 }
 
 /// What can be done.
@@ -110,6 +130,9 @@ pub enum Deed {
         chosen: Vec<Id>,
         /// Who chose: the lot, or somebody who ruled.
         by: DecisionKind,
+        /// The day of the lot or the ruling.
+        #[serde(default, skip_serializing_if = "DecisionDay::is_of_entry")]
+        day: DecisionDay,
     },
     /// No more papers and no more figures are taken.
     Close,
@@ -127,6 +150,13 @@ pub enum Deed {
     Correct(Correction),
     /// The chair confirms a correction that somebody else found.
     Confirm(Correction),
+    /// The chair rejects a correction that waits.
+    Reject {
+        /// The correction.
+        correction: Correction,
+        /// Why.
+        reason: String,
+    },
 }
 
 /// A figure that was found to be wrong after the result was certified.

@@ -21,7 +21,7 @@ use saylau_tally::text::{Id, Text};
 
 pub use self::definition::{Definition, Figures, Form, SheetId, Station};
 pub use self::doubts::Doubt;
-pub use self::event::{Correction, Deed, Event, Person, Role};
+pub use self::event::{Correction, DecisionDay, Deed, Event, Person, Role};
 pub use self::refusal::Refusal;
 pub use self::sheet::{Paper, Reading, Sheet, State};
 
@@ -50,6 +50,10 @@ pub struct Evening {
     replaces: Option<String>,
     /// Whether the last record is of what is counted now.
     is_certified: bool,
+    /// The reason given when the evening was last reopened.
+    reopening_reason: String,
+    /// The sheets whose papers were received, typed or sent back since the last result, with the reasons given.
+    changed_sheets: BTreeMap<SheetId, Vec<String>>,
 }
 
 /// A correction, and who stands for it.
@@ -61,12 +65,21 @@ pub struct Found {
     pub by: Id,
     /// Who confirmed it, and on which day; only then it counts.
     pub confirmed: Option<(Id, Date)>,
+    /// Why the chair rejected it.
+    pub rejected: Option<String>,
+    /// Whether the last result includes it.
+    pub is_certified: bool,
 }
 
 impl Found {
-    /// Whether it is this correction and nobody has confirmed it.
+    /// Returns `true` if the chair has neither confirmed nor rejected it.
+    pub fn is_waiting(&self) -> bool {
+        self.confirmed.is_none() && self.rejected.is_none()
+    }
+
+    /// Whether it is this correction and still waits.
     fn waits_as(&self, correction: &Correction) -> bool {
-        self.confirmed.is_none() && self.correction == *correction
+        self.is_waiting() && self.correction == *correction
     }
 }
 
@@ -96,6 +109,17 @@ impl Evening {
     /// All sheets in the order of stations.
     pub fn sheets(&self) -> &BTreeMap<SheetId, Sheet> {
         &self.sheets
+    }
+
+    /// Returns the state of a sheet.
+    pub fn state(&self, sheet: &SheetId) -> State {
+        self.sheets.get(sheet).map_or(State::Awaited, Sheet::state)
+    }
+
+    /// Returns the counted papers that the last result does not include, each with the reasons given for it.
+    pub fn new_papers(&self) -> impl Iterator<Item = (&SheetId, &Paper, &[String])> {
+        let counted = self.changed_sheets.iter().filter(|(sheet, _)| self.state(sheet) == State::Counted);
+        counted.filter_map(|(sheet, reasons)| Some((sheet, self.sheets.get(sheet)?.papers.last()?, reasons.as_slice())))
     }
 
     /// The stations that came onto the register during the evening.
@@ -141,8 +165,9 @@ impl Evening {
     /// Whether somebody could type a sheet now: a paper is here, and the person has not read it.
     pub fn waits_for(&self, person: &Id, sheet: &SheetId) -> bool {
         let Some(sheet) = self.sheets.get(sheet) else { return false };
-        let is_read = matches!(sheet.state(), State::Arrived | State::TypedOnce | State::Differs);
-        !self.closed && is_read && sheet.papers.last().is_some_and(|paper| !paper.was_read_by(person))
+        !self.closed
+            && sheet.state().awaits_entry()
+            && sheet.papers.last().is_some_and(|paper| !paper.was_read_by(person))
     }
 
     /// The figures of a sheet as they are now, with the corrections that were confirmed.
@@ -227,12 +252,15 @@ impl Evening {
                 for contest in contests {
                     let sheet = SheetId { station: station.clone(), contest: contest.clone() };
                     self.begin_anew(&sheet);
+                    self.mark_changed(&sheet, reason);
                     if let Some(sheet) = self.sheets.get_mut(&sheet) {
-                        sheet.papers.push(Paper { reason: reason.clone(), ..Paper::default() });
+                        let (received, reason) = ((event.by.clone(), event.at.date()), reason.clone());
+                        sheet.papers.push(Paper { received, reason, readings: Vec::new(), sent_back: None });
                     }
                 }
             }
             Deed::Read { sheet, figures, .. } => {
+                self.mark_changed(sheet, "");
                 if let Some(paper) = self.sheets.get_mut(sheet).and_then(|sheet| sheet.papers.last_mut()) {
                     paper.readings.push(Reading { by: event.by.clone(), figures: figures.clone() });
                     // Three people who read three things: it is read again from the first line on.
@@ -243,6 +271,7 @@ impl Evening {
             }
             Deed::SendBack { sheet, reason } => {
                 self.begin_anew(sheet);
+                self.mark_changed(sheet, reason);
                 if let Some(paper) = self.sheets.get_mut(sheet).and_then(|sheet| sheet.papers.last_mut()) {
                     paper.sent_back = Some(reason.clone());
                 }
@@ -264,17 +293,20 @@ impl Evening {
                 }
             }
             Deed::Close => self.closed = true,
-            Deed::Reopen { .. } => {
+            Deed::Reopen { reason } => {
+                self.reopening_reason.clone_from(reason);
                 self.closed = false;
                 self.changes();
             }
-            Deed::Certify { record } => {
-                self.records.push(record.clone());
-                self.is_certified = true;
-                self.settled.clone_from(&self.decisions);
-            }
+            Deed::Certify { record } => self.certify(record),
             Deed::Correct(correction) => {
-                self.corrections.push(Found { correction: correction.clone(), by: event.by.clone(), confirmed: None });
+                let (correction, by) = (correction.clone(), event.by.clone());
+                self.corrections.push(Found { correction, by, confirmed: None, rejected: None, is_certified: false });
+            }
+            Deed::Reject { correction, reason } => {
+                if let Some(found) = self.corrections.iter_mut().find(|found| found.waits_as(correction)) {
+                    found.rejected = Some(reason.clone());
+                }
             }
             Deed::Confirm(correction) => {
                 if let Some(found) = self.corrections.iter_mut().find(|found| found.waits_as(correction)) {
@@ -285,8 +317,28 @@ impl Evening {
         }
     }
 
+    fn certify(&mut self, record: &str) {
+        self.records.push(record.to_owned());
+        self.is_certified = true;
+        self.settled.clone_from(&self.decisions);
+        self.changed_sheets.clear();
+        for found in &mut self.corrections {
+            found.is_certified = found.confirmed.is_some();
+        }
+    }
+
+    /// Records that a sheet changed. A late paper needs no reason of its own, so it gets the reason for reopening.
+    fn mark_changed(&mut self, sheet: &SheetId, reason: &str) {
+        let reasons = self.changed_sheets.entry(sheet.clone()).or_default();
+        if !reason.is_empty() {
+            reasons.push(reason.to_owned());
+        } else if reasons.is_empty() {
+            reasons.push(self.reopening_reason.clone());
+        }
+    }
+
     fn decision_of(&self, event: &Event) -> Option<RecordedDecision> {
-        let Deed::Decide { contest, constituency, question, among, chosen, by } = &event.deed else { return None };
+        let Deed::Decide { contest, constituency, question, among, chosen, by, day } = &event.deed else { return None };
         Some(RecordedDecision {
             contest: contest.clone(),
             constituency: constituency.clone(),
@@ -294,8 +346,12 @@ impl Evening {
             among: among.clone(),
             chosen: chosen.clone(),
             by: *by,
-            author: Text::same(self.name_of(&event.by)),
-            date: event.at.date(),
+            author: Some(Text::same(self.name_of(&event.by))),
+            date: match *day {
+                DecisionDay::OfEntry => Some(event.at.date()),
+                DecisionDay::Stated(date) => Some(date),
+                DecisionDay::NotStated => None,
+            },
         })
     }
 
@@ -310,8 +366,8 @@ impl Evening {
             code: code.to_owned(),
             contest: about.0,
             station: about.1,
-            author: Text::same(self.name_of(&event.by)),
-            date: event.at.date(),
+            author: Some(Text::same(self.name_of(&event.by))),
+            date: Some(event.at.date()),
             reason: Text::same(reason),
         }
     }

@@ -68,8 +68,17 @@ pub enum Refusal {
     #[error("there is nothing of this kind to accept any more")]
     NothingToAccept,
     /// Something stands in the way of closing.
-    #[error("protocols are missing or do not add up: get them right, or accept them one by one with a reason")]
+    #[error("protocols are missing, await an entry or do not add up: resolve each one listed under Close")]
     InTheWay,
+    /// The commission cannot decide without a protocol whose paper is here.
+    #[error("this protocol has come and awaits an entry: have it typed, or send it back")]
+    AwaitsEntry,
+    /// A correction is neither confirmed nor rejected.
+    #[error("a correction awaits the chair: confirm or reject it under Correct")]
+    CorrectionWaits,
+    /// There is no result of the current figures.
+    #[error("the current figures are not certified: the chair certifies them under Close")]
+    NotCertified,
     /// A lot names somebody.
     #[error("choose who was drawn")]
     NobodyChosen,

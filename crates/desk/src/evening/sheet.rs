@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use jiff::civil::Date;
 use saylau_tally::text::Id;
 
 use super::definition::Figures;
@@ -14,8 +15,10 @@ pub struct Sheet {
 }
 
 /// A signed protocol on paper.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Paper {
+    /// Who received it, and on which day.
+    pub received: (Id, Date),
     /// Why it came after another one; empty where nobody had to say it.
     pub reason: String,
     /// Who read what, at most three.
@@ -51,6 +54,11 @@ pub enum State {
 }
 
 impl State {
+    /// Returns `true` if a paper is here but is not counted until somebody types it.
+    pub fn awaits_entry(self) -> bool {
+        matches!(self, Self::Arrived | Self::TypedOnce | Self::Differs)
+    }
+
     /// The name in words.
     pub fn name(self) -> &'static str {
         match self {

@@ -263,7 +263,10 @@ fn any_deed() -> impl Strategy<Value = Deed> {
         1 => reason().prop_map(|reason| Deed::Reopen { reason: reason.to_owned() }),
         1 => Just(Deed::Certify { record: "3f".to_owned() }),
         2 => correction.clone().prop_map(Deed::Correct),
-        2 => correction.prop_map(Deed::Confirm),
+        2 => correction.clone().prop_map(Deed::Confirm),
+        1 => (correction, reason()).prop_map(|(correction, reason)| Deed::Reject {
+            correction, reason: reason.to_owned()
+        }),
     ]
 }
 

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use askama::Template;
 
 use super::{Frame, Row, Typed, station};
-use crate::evening::{Evening, Person, Role, Sheet, SheetId, State};
+use crate::evening::{Evening, Person, Role, SheetId, State};
 
 /// So many of those that have not come are named, the largest first; the others are found by their number.
 const NAMED: usize = 20;
@@ -38,7 +38,7 @@ impl<'a> Board<'a> {
     pub fn of(frame: Frame<'a>, evening: &Evening, person: &Person, asked: &Typed) -> Self {
         let words = frame.words;
         let in_order: Vec<SheetId> = evening.definition().iter().flat_map(|definition| definition.sheets()).collect();
-        let state = |sheet: &SheetId| evening.sheets().get(sheet).map_or(State::Awaited, Sheet::state);
+        let state = |sheet: &SheetId| evening.state(sheet);
         let place = |sheet: &SheetId| station(evening, &sheet.station).map(|station| station.name.clone());
         let described = |sheet: &SheetId, with_state: bool| {
             let mut notes: Vec<String> = place(sheet).into_iter().filter(|place| !place.is_empty()).collect();

@@ -4,9 +4,10 @@ use askama::Template;
 use saylau_tally::outcome::{DecisionKind, QuestionKind, RecordedDecision};
 use saylau_tally::text::Id;
 
+use super::correct::Proposal;
 use super::count::Count;
-use super::{Frame, Typed, query, station, title};
-use crate::evening::{Doubt, Evening, MISSING, SheetId};
+use super::{Frame, Row, Typed, query, station, title};
+use crate::evening::{Doubt, Evening, MISSING, SheetId, State};
 use crate::words::Words;
 
 /// So many missing protocols are shown without being asked for.
@@ -27,6 +28,10 @@ pub struct Close<'a> {
     /// Protocols that have not come, which the commission can go on without.
     missing: Vec<Missing>,
     missing_in_words: String,
+    /// Protocols that have come and are not counted until somebody types them.
+    awaiting_entry: Vec<Row>,
+    /// Corrections that the chair has neither confirmed nor rejected.
+    waiting_corrections: Vec<Proposal>,
     /// Figures that contradict each other.
     obstacles: Vec<Obstacle>,
     /// What the commission decided already.
@@ -35,6 +40,8 @@ pub struct Close<'a> {
     doubts: Vec<Remark>,
     closed: bool,
     certified: bool,
+    /// Whether the last result may be printed and signed.
+    signable: bool,
     /// The reason that was typed before, where something else was wrong.
     reason: String,
     /// What `saylau certify` said against a result.
@@ -130,10 +137,8 @@ fn decided(decision: &RecordedDecision, evening: &Evening, words: &Words) -> (St
     };
     let by = words.say(if decision.by == DecisionKind::Lot { "decide-lot" } else { "decide-ruling" });
     let (place, chosen) = (asked.place(evening, words).unwrap_or_default(), names(&decision.chosen).join(", "));
-    (
-        format!("{place}. {by}, {}: {chosen}", decision.date),
-        (evening.is_closed() && !evening.is_settled(decision)).then_some(asked),
-    )
+    let date = decision.date.map(|date| format!(", {date}")).unwrap_or_default();
+    (format!("{place}. {by}{date}: {chosen}"), (evening.is_closed() && !evening.is_settled(decision)).then_some(asked))
 }
 
 /// A result that was written.
@@ -164,8 +169,35 @@ pub fn named(sheet: &SheetId) -> String {
 
 /// The protocols that have not come and that the commission still waits for, in the order of the register.
 pub fn without(evening: &Evening) -> Vec<SheetId> {
+    uncounted(evening).filter(|sheet| !evening.state(sheet).awaits_entry()).collect()
+}
+
+/// Returns the protocols that are not counted and that the commission has not decided to go without.
+fn uncounted(evening: &Evening) -> impl Iterator<Item = SheetId> {
     let waits = evening.obstacles().into_iter().filter(|finding| finding.code == MISSING && !evening.accepts(finding));
-    waits.filter_map(|finding| Some(SheetId { station: finding.station?, contest: finding.contest? })).collect()
+    waits.filter_map(|finding| Some(SheetId { station: finding.station?, contest: finding.contest? }))
+}
+
+/// Returns the protocols that have not come. Those in the refused form `typed` stay ticked.
+fn missing(evening: &Evening, typed: &Typed, words: &Words) -> Vec<Missing> {
+    let sheets = without(evening);
+    let row = |sheet: &SheetId| {
+        let station = station(evening, &sheet.station);
+        let voters = station.and_then(|station| station.on_list).map(|voters| words.number("voters", voters));
+        let place = station.map(|station| station.name.clone()).filter(|place| !place.is_empty());
+        let is_sent_back = evening.state(sheet) == State::SentBack;
+        let state = is_sent_back.then(|| words.state(State::SentBack).to_owned());
+        let named = named(sheet);
+        let was_ticked = typed.0.iter().any(|(name, value)| name == "sheet" && *value == named);
+        Missing {
+            contest: super::only_where_several(evening, &sheet.contest, words),
+            note: place.into_iter().chain(voters).chain(state).collect::<Vec<_>>().join(" · "),
+            ticked: was_ticked || (sheets.len() == 1 && !is_sent_back),
+            station: sheet.station.clone(),
+            named,
+        }
+    };
+    sheets.iter().map(row).collect()
 }
 
 impl<'a> Close<'a> {
@@ -179,23 +211,12 @@ impl<'a> Close<'a> {
         requests: impl Fn() -> String,
     ) -> Self {
         let words = frame.words;
-        let missing = without(evening).into_iter().map(|sheet| {
-            let station = station(evening, &sheet.station);
-            let voters = station.and_then(|station| station.on_list).map(|voters| words.number("voters", voters));
-            let place = station.map(|station| station.name.clone()).filter(|place| !place.is_empty());
-            let named = named(&sheet);
-            Missing {
-                contest: super::only_where_several(evening, &sheet.contest, words),
-                note: place.into_iter().chain(voters).collect::<Vec<_>>().join(" · "),
-                ticked: typed.0.iter().any(|(name, value)| name == "sheet" && *value == named),
-                station: sheet.station,
-                named,
-            }
+        let missing = missing(evening, typed, words);
+        let awaiting_entry = uncounted(evening).filter_map(|sheet| {
+            let state = evening.state(&sheet);
+            state.awaits_entry().then(|| Row::of(&sheet, evening, words, words.state(state)))
         });
-        let mut missing: Vec<Missing> = missing.collect();
-        if let [only] = missing.as_mut_slice() {
-            only.ticked = true;
-        }
+        let waiting_corrections = evening.corrections().iter().filter(|found| found.is_waiting());
         let findings = evening.obstacles();
         let message = |finding| match evening.definition() {
             Some(definition) => words.findings(std::slice::from_ref(finding), &definition.election).join(" "),
@@ -223,7 +244,8 @@ impl<'a> Close<'a> {
                 (Some(station), _) => station.to_string(),
                 (None, contest) => contest.as_ref().map(|contest| title(evening, contest, words)).unwrap_or_default(),
             };
-            format!("{about}: {what}{} ({})", accepted.reason.get(language), accepted.author.get(language))
+            let author = accepted.author.as_ref().map_or("", |author| author.get(language));
+            format!("{about}: {what}{} ({author})", accepted.reason.get(language))
         });
         // Contradictions that block nothing are among the warnings.
         let odd = evening.doubtful().into_iter().flat_map(|(sheet, mut doubts)| {
@@ -238,11 +260,14 @@ impl<'a> Close<'a> {
             shown: String::new(),
             missing_in_words: words.about("close-missing", &missing.len().to_string()),
             missing,
+            awaiting_entry: awaiting_entry.collect(),
+            waiting_corrections: waiting_corrections.map(|found| Proposal::new(found, evening, words)).collect(),
             obstacles: obstacles.collect(),
             accepted: accepted.collect(),
             doubts: odd.chain(warnings).collect(),
             closed: evening.is_closed(),
             certified: evening.is_certified(),
+            signable: evening.check_signable().is_ok(),
             reason: typed.get("reason").to_owned(),
             places: stops
                 .iter()
@@ -272,7 +297,7 @@ impl<'a> Close<'a> {
 
     /// Whether anything stands in the way of a result.
     fn in_the_way(&self) -> bool {
-        !(self.missing.is_empty() && self.obstacles.is_empty())
+        !(self.missing.is_empty() && self.awaiting_entry.is_empty() && self.obstacles.is_empty())
     }
 
     /// Whether the list of missing protocols is open: a short one, and one in which somebody ticked something.

@@ -4,7 +4,7 @@ use askama::Template;
 use saylau_tally::text::Id;
 
 use super::{Frame, Typed, figure, title};
-use crate::evening::{Correction, Evening, Person, Role, SheetId};
+use crate::evening::{Correction, Evening, Found, Person, Role, SheetId};
 use crate::words::Words;
 
 /// The corrections, and a form for one more.
@@ -24,18 +24,41 @@ pub struct Correct<'a> {
 }
 
 /// A correction in words.
+pub(super) struct Proposal {
+    pub(super) station: Id,
+    pub(super) contest: String,
+    pub(super) line: String,
+    pub(super) old: String,
+    pub(super) new: String,
+    pub(super) reason: String,
+    pub(super) by: String,
+}
+
+impl Proposal {
+    pub(super) fn new(found: &Found, evening: &Evening, words: &Words) -> Self {
+        let correction = &found.correction;
+        Self {
+            station: correction.sheet.station.clone(),
+            contest: title(evening, &correction.sheet.contest, words),
+            line: words.line(&correction.line),
+            old: figure(correction.old),
+            new: figure(correction.new),
+            reason: correction.reason.clone(),
+            by: evening.name_of(&found.by).to_owned(),
+        }
+    }
+}
+
+/// A correction with its status.
 struct Change {
-    station: Id,
-    contest: String,
-    line: String,
-    old: String,
-    new: String,
-    reason: String,
-    by: String,
+    proposal: Proposal,
     /// What is doubtful with it.
     doubts: String,
     confirmed: bool,
+    /// Why the chair rejected it.
+    rejected: Option<String>,
     may_confirm: bool,
+    may_reject: bool,
     request: String,
 }
 
@@ -59,21 +82,14 @@ impl<'a> Correct<'a> {
         requests: impl Fn() -> String,
     ) -> Self {
         let words = frame.words;
-        let corrections = evening.corrections().iter().map(|found| {
-            let correction = &found.correction;
-            Change {
-                station: correction.sheet.station.clone(),
-                contest: title(evening, &correction.sheet.contest, words),
-                line: words.line(&correction.line),
-                old: figure(correction.old),
-                new: figure(correction.new),
-                reason: correction.reason.clone(),
-                by: evening.name_of(&found.by).to_owned(),
-                doubts: if found.confirmed.is_some() { String::new() } else { new_doubts(evening, correction, words) },
-                confirmed: found.confirmed.is_some(),
-                may_confirm: person.role == Role::Chair && found.by != person.id,
-                request: requests(),
-            }
+        let corrections = evening.corrections().iter().map(|found| Change {
+            proposal: Proposal::new(found, evening, words),
+            doubts: if found.is_waiting() { new_doubts(evening, &found.correction, words) } else { String::new() },
+            confirmed: found.confirmed.is_some(),
+            rejected: found.rejected.clone(),
+            may_confirm: person.role == Role::Chair && found.by != person.id,
+            may_reject: person.role == Role::Chair && found.is_waiting(),
+            request: requests(),
         });
         let has_result = evening.is_closed() && !evening.records().is_empty();
         let contests = evening.definition().into_iter().flat_map(|definition| &definition.election.contests);

@@ -110,12 +110,14 @@ impl Standing {
                 _ => None,
             },
         };
+        // Without a count the sentence says that no station has reported, but Close lists those that await an entry.
+        let has_lead = if is_counted { !is_result } else { watcher != Watcher::Deciding };
         let flags = race.flags.iter().filter(|_| watcher != Watcher::Hall && outcome.is_some());
         Self {
             place: race.place.clone(),
             stations: words.with("count-stations", &[&words.figure(race.counted), &words.figure(all)]),
             lines: lines(race, watcher, words),
-            lead: (!is_result || !is_counted).then(|| race.lead.clone()),
+            lead: has_lead.then(|| race.lead.clone()),
             rest: rest(race, is_result, words),
             is_open,
             warnings: race.against_all.iter().chain(flags).cloned().collect(),

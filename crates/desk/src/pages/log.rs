@@ -69,5 +69,6 @@ fn what(event: &Event, evening: &Evening, frame: &Frame) -> String {
         Deed::Certify { record } => words.about("did-certify", record.get(..8).unwrap_or(record)),
         Deed::Correct(correction) => with(words.about("did-correct", &sheet(&correction.sheet)), &correction.reason),
         Deed::Confirm(correction) => words.about("did-confirm", &sheet(&correction.sheet)),
+        Deed::Reject { correction, reason } => with(words.about("did-reject", &sheet(&correction.sheet)), reason),
     }
 }

@@ -7,8 +7,8 @@ mod showing;
 use saylau_record::digest::sha256;
 use saylau_tally::text::{Id, Language};
 
-use super::access::{digest_of_code, new_secret};
-use super::desk::{CHAIR, Desk, Failed};
+use super::access::new_secret;
+use super::desk::{Desk, Failed};
 use super::request::{Answer, Asked};
 use crate::evening::{Definition, Person, Refusal, SheetId, Station};
 use crate::pages::count::{HallPage, Watcher};
@@ -42,7 +42,7 @@ pub fn answer(desk: &mut Desk, asked: &Asked) -> Answer {
 
 fn routed(desk: &mut Desk, asked: &Asked, words: &Words) -> Result<Answer, Failed> {
     let route = Route::of(asked.post, &asked.path);
-    let session = asked.cookie(&desk.cookie).map(|cookie| sha256(cookie.as_bytes()));
+    let session = session(desk, asked);
     let person = |desk: &Desk| -> Result<Option<Person>, Failed> {
         let idle = if asked.follows && route.outlasts_the_lock() { WALL } else { IDLE };
         let Some(digest) = &session else { return Ok(None) };
@@ -74,6 +74,11 @@ fn routed(desk: &mut Desk, asked: &Asked, words: &Words) -> Result<Answer, Faile
             })
         }
     }
+}
+
+/// Returns the digest of the request's session cookie.
+fn session(desk: &Desk, asked: &Asked) -> Option<String> {
+    asked.cookie(&desk.cookie).map(|cookie| sha256(cookie.as_bytes()))
 }
 
 /// The page for the hall. Whoever may see the count opens it; then it has a cookie of its own, and stays when they sign out.
@@ -133,8 +138,7 @@ fn enter(desk: &mut Desk, asked: &Asked, words: &Words) -> Result<Answer, Failed
     if desk.must_wait(DOOR) {
         return door(desk, asked, words, Some("enter-often"));
     }
-    let digest = digest_of_code(asked.form.get("code"));
-    let owner = if digest == desk.first_code { Some(CHAIR.to_owned()) } else { desk.store.owner(&digest)? };
+    let owner = desk.owner(asked.form.get("code"))?;
     let Some(person) = owner.and_then(|owner| desk.person(&owner)) else {
         desk.was_wrong(DOOR);
         let said = if desk.must_wait(DOOR) { "enter-often" } else { "enter-wrong" };
@@ -143,8 +147,8 @@ fn enter(desk: &mut Desk, asked: &Asked, words: &Words) -> Result<Answer, Failed
     let cookie = new_secret()?;
     desk.store.sign_in(&sha256(cookie.as_bytes()), person.id.as_str())?;
     // What a person typed is for nobody else to see.
-    let before = match asked.cookie(&desk.cookie) {
-        Some(before) => desk.store.session(&sha256(before.as_bytes()))?,
+    let before = match session(desk, asked) {
+        Some(before) => desk.store.session(&before)?,
         None => None,
     };
     let is_theirs = before.is_some_and(|(before, _)| before == person.id.as_str());

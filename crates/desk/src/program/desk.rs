@@ -81,8 +81,8 @@ pub struct Desk {
     pub address: String,
     /// The cookie of its sessions. All ports of a machine share their cookies, so two desks on it need two names.
     pub cookie: String,
-    /// The digest of the code that the program printed when it was started.
-    pub first_code: String,
+    /// The digest of the code that the program printed when it was started, unless the chair has replaced it.
+    pub first_code: Option<String>,
     /// Who typed a wrong code, and when.
     wrong_codes: Vec<(String, Instant)>,
 }
@@ -95,7 +95,7 @@ impl Desk {
         let events = store.events()?;
         let evening = Evening::of(events.iter().map(|(_, event)| event));
         let (address, cookie) = (format!("http://127.0.0.1:{port}/"), format!("desk-{port}"));
-        let (no_copy, wrong_codes) = (None, Vec::new());
+        let (no_copy, first_code, wrong_codes) = (None, Some(first_code), Vec::new());
         let mut desk = Self { folder, store, evening, copy, no_copy, address, cookie, first_code, wrong_codes };
         desk.write()?;
         match desk.no_copy.take() {
@@ -140,9 +140,17 @@ impl Desk {
 
     /// Whether a code is that of a person who is signed in: an unlocked screen decides nothing.
     pub fn knows(&self, person: &Id, code: &str) -> Result<bool, Failed> {
+        Ok(self.owner(code)?.as_deref() == Some(person.as_str()))
+    }
+
+    /// Returns the person whom a code belongs to.
+    pub fn owner(&self, code: &str) -> Result<Option<String>, Failed> {
         let digest = digest_of_code(code);
-        let is_first = person.as_str() == CHAIR && digest == self.first_code;
-        Ok(is_first || self.store.owner(&digest)?.as_deref() == Some(person.as_str()))
+        Ok(if self.first_code.as_ref() == Some(&digest) {
+            Some(CHAIR.to_owned())
+        } else {
+            self.store.owner(&digest)?
+        })
     }
 
     /// Who somebody is in this evening; before it begins there is the chair alone.

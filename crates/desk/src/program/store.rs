@@ -268,8 +268,10 @@ impl Store {
         Ok(())
     }
 
-    /// Gives a person a new code, by its digest; the former one ends.
-    pub fn set_code(&self, person: &Id, digest: &str) -> Result<(), StoreError> {
+    /// Gives a person a new code, by its digest. Ends the former code, and all their sessions except `keep_session`.
+    pub fn set_code(&self, person: &Id, digest: &str, keep_session: Option<&str>) -> Result<(), StoreError> {
+        let sessions = "DELETE FROM session WHERE person = ?1 AND cookie IS NOT ?2";
+        self.db.execute(sessions, params![person.as_str(), keep_session])?;
         self.db.execute("DELETE FROM account WHERE person = ?1", [person.as_str()])?;
         self.db.execute("INSERT INTO account VALUES (?1, ?2)", [digest, person.as_str()])?;
         Ok(())

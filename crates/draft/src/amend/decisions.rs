@@ -1,16 +1,14 @@
 //! Records the commission's decisions: lots drawn, rulings given and findings accepted.
 
-use jiff::civil::Date;
 use saylau_statement::compile::visible;
 use saylau_tally::election::Election as Model;
-use saylau_tally::finding::Code;
 use saylau_tally::law::{self, ContestResult};
 use saylau_tally::message::{Message, say};
-use saylau_tally::outcome::{DecisionKind, Outcome, Question, QuestionKind, RecordedDecision, Value};
+use saylau_tally::outcome::{DecisionKind, Outcome, Question, QuestionKind, RecordedDecision};
 use saylau_tally::text::{Id, Language, Text};
-use toml_edit::{Array, Table, value};
+use toml_edit::{Array, Item, Table, value};
 
-use super::text::{day, name, tables};
+use super::text::{day, tables};
 use super::{Election, is_second};
 use crate::ask::error::refused;
 use crate::ask::{DraftError, TallyError};
@@ -106,7 +104,7 @@ impl Election<'_> {
                 return Err(answer.refused(why).into());
             }
             let (contest, constituency, among) = (contest.clone(), constituency.clone(), question.among.clone());
-            let (author, date) = self.author_and_day(Some(&contest))?;
+            let (author, date) = (self.request.decisions.author.as_deref().map(Text::same), self.request.decisions.day);
             let (question, by) = (question.kind, answer.by);
             self.record(RecordedDecision { contest, constituency, question, among, chosen, by, author, date })?;
         }
@@ -115,16 +113,15 @@ impl Election<'_> {
 
     fn record(&mut self, decision: RecordedDecision) -> Result<(), TallyError> {
         let ids = |ids: &[Id]| value(ids.iter().map(Id::as_str).collect::<Array>());
-        let table = Table::from_iter([
+        let mut table = Table::from_iter([
             ("contest", value(decision.contest.as_str())),
             ("constituency", value(decision.constituency.as_str())),
             ("question", value(decision.question.name())),
             ("among", ids(&decision.among)),
             ("chosen", ids(&decision.chosen)),
             ("by", value(if decision.by == DecisionKind::Lot { "lot" } else { "ruling" })),
-            ("author", name(|language| decision.author.get(language).to_owned())),
-            ("date", day(decision.date)),
         ]);
+        table.extend(author_and_date(self.request.decisions));
         tables(self.text_mut()?.root(), "decision").push(table);
         // No figure has changed, so a recount is needed only for an election that is saved: its record holds the digest
         // of the text.
@@ -133,27 +130,6 @@ impl Election<'_> {
             self.is_stale = false;
         }
         Ok(())
-    }
-
-    /// The author and date to record for a decision. The date defaults to the polling day of `contest`, which the
-    /// result then states as an assumption.
-    fn author_and_day(&mut self, contest: Option<&Id>) -> Result<(Text, Date), TallyError> {
-        let decisions = self.request.decisions;
-        let findings = self.loaded.findings.iter().filter(|finding| finding.code == Code::SecondRoundDay);
-        let of_runoff =
-            findings.filter(|finding| contest.is_none() || finding.contest.as_ref() == contest).filter_map(|finding| {
-                if let Some(Value::Date(day)) = finding.values.get("date") { Some(*day) } else { None }
-            });
-        let day = decisions.day.or(of_runoff.max()).unwrap_or(self.loaded.election.date);
-        if decisions.day.is_none() && self.request.purpose != Purpose::Outcome {
-            self.assume(say!("the commission decided on the day of voting; --decided-on names another day"))?;
-        }
-        let loaded = &self.loaded;
-        let unnamed = say!("Election commission");
-        let [kk, ru, en] = Language::ALL.map(|language| Some(unnamed.get(language).to_owned()));
-        let commission = loaded.commission.as_ref().map(|commission| commission.name.clone());
-        let author = decisions.author.as_deref().map(Text::same).or(commission);
-        Ok((author.unwrap_or(Text { kk, ru, en }), day))
     }
 
     pub(super) fn enter_acceptances(&mut self) -> Result<(), TallyError> {
@@ -167,16 +143,19 @@ impl Election<'_> {
                 let why = say!("nothing of this kind was found in this election; remove this setting");
                 return Err(refused(&format!("--accept {}", shell_word(code)), why).into());
             }
-            let (author, date) = self.author_and_day(None)?;
-            tables(self.text_mut()?.root(), "acceptance").push(Table::from_iter([
-                ("code", value(code)),
-                ("author", name(|language| author.get(language).to_owned())),
-                ("date", day(date)),
-                ("reason", value(reason.as_deref().unwrap_or_default())),
-            ]));
+            let mut table = Table::from_iter([("code", value(code))]);
+            table.extend(author_and_date(self.request.decisions));
+            table.insert("reason", value(reason.as_deref().unwrap_or_default()));
+            tables(self.text_mut()?.root(), "acceptance").push(table);
         }
         Ok(())
     }
+}
+
+/// Returns the keys `author` and `date`, each only if the user stated it.
+fn author_and_date(decisions: &Decisions) -> impl Iterator<Item = (&'static str, Item)> {
+    let author = decisions.author.as_ref().map(|author| ("author", value(author)));
+    author.into_iter().chain(decisions.day.map(|date| ("date", day(date))))
 }
 
 /// The error for a `--lot` or `--ruling` that answers no open question.

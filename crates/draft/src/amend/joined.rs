@@ -123,6 +123,9 @@ impl Election<'_> {
             .filter_map(|original| original.get_mut("file")?.as_value_mut())
             .for_each(moved);
         self.text_mut()?.absorb(text)?;
+        if other.names_voters {
+            self.text_mut()?.root().insert("names_voters", toml_edit::value(true));
+        }
         let plan = &mut self.plan;
         other.draft.assumed.retain(|assumed| !plan.draft.assumed.contains(assumed));
         other.draft.open.retain(|open| !plan.draft.open.contains(open));

@@ -28,12 +28,20 @@ pub fn lapse_warning(decision: &RecordedDecision, election: &Model) -> String {
             ids.iter().map(name).collect::<Vec<_>>().join(", ")
         })
     };
-    let (day, among, chosen) = (decision.date, names(&decision.among), names(&decision.chosen));
-    let ended = match decision.by {
-        DecisionKind::Lot => say!(
+    let (among, chosen) = (names(&decision.among), names(&decision.chosen));
+    let ended = match (decision.by, decision.date) {
+        (DecisionKind::Lot, None) => {
+            say!(
+                "The lot ({among}), which fell to {chosen}, no longer holds: the corrected figures do not have that tie."
+            )
+        }
+        (DecisionKind::Ruling, None) => {
+            say!("The ruling for {chosen} no longer holds: the corrected figures do not raise its question.")
+        }
+        (DecisionKind::Lot, Some(day)) => say!(
             "The lot of {day} ({among}), which fell to {chosen}, no longer holds: the corrected figures do not have that tie."
         ),
-        DecisionKind::Ruling => {
+        (DecisionKind::Ruling, Some(day)) => {
             say!("The ruling of {day} for {chosen} no longer holds: the corrected figures do not raise its question.")
         }
     };

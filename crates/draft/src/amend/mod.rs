@@ -106,6 +106,7 @@ impl<'r> Election<'r> {
         election.end_lapsed_decisions()?;
         election.enter_acceptances()?;
         election.enter_decisions()?;
+        election.enter_unopposed_runoffs()?;
         election.check_impossible_counts()?;
         election.check_one_vote_a_sitting()?;
         election.finished()

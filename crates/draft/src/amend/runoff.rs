@@ -6,14 +6,15 @@ use std::path::Path;
 use saylau_sheets::nearest::nearest;
 use saylau_statement::DraftRule;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::{Message, ToMessage, say};
+use saylau_tally::outcome::Outcome;
 use saylau_tally::rules::Rule;
 use saylau_tally::text::{Id, Language};
 use toml_edit::{Array, Item, Table, value};
 
 use super::candidates::name;
 use super::plan::Plan;
-use super::text::{self, ElectionText, day, inner, is_of_totals, number, tables};
+use super::text::{self, ElectionText, day, inner, is_of_totals, number, tables, text_of};
 use super::withdrawals::withdrawn_option;
 use super::{Election, has_gaps, is_second};
 use crate::ask::error::refused;
@@ -119,6 +120,54 @@ impl Election<'_> {
         self.plan.lacks_second_date = self.request.hints.second_date.is_none();
         let folder = self.make_room_for(&second);
         self.join(second, &loaded, text, &folder)
+    }
+
+    /// Adds a runoff without files for each constituency where withdrawals leave one candidate, whom the law elects.
+    pub(super) fn enter_unopposed_runoffs(&mut self) -> Result<(), TallyError> {
+        let Some(edition) = self.edition().filter(|_| !self.request.hints.withdrawn.is_empty()) else { return Ok(()) };
+        for result in self.decided()?.unwrap_or_default() {
+            for determination in result.determinations {
+                let Outcome::Runoff { between } = determination.outcome else { continue };
+                let (contests, place) = (self.contests()?, determination.constituency);
+                let Some(first) = contests.iter().find(|contest| contest.id == result.contest) else { continue };
+                if !edition.elects_last_candidate(&first.kind) || runoff_in(&contests, &first.id, &place).is_some() {
+                    continue;
+                }
+                let Some(mut paper) = first.constituency(&place).cloned() else { continue };
+                let dropped_out = tables(self.text_mut()?.contest(&first.id), "dropped_out");
+                paper.options.retain(|option| {
+                    let keys = [("constituency", place.as_str()), ("option", option.id.as_str())];
+                    let is_out = |out: &Table| keys.iter().all(|(key, id)| text_of(out, key) == Some(id));
+                    between.contains(&option.id) && !dropped_out.iter().any(is_out)
+                });
+                if paper.options.len() == 1 {
+                    self.add_unopposed_runoff(first, paper, &contests)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn add_unopposed_runoff(
+        &mut self,
+        first: &Contest,
+        paper: Constituency,
+        contests: &[Contest],
+    ) -> Result<(), DraftError> {
+        let id = numbered(&format!("{}-2", first.id), |id| contests.iter().all(|other| other.id.as_str() != id));
+        let id = Id::new(id).map_err(|error| DraftError::File(error.to_message()))?;
+        let title = self.title_rounds(first, contests)?;
+        let text = self.text_mut()?;
+        let of_first = text.contest(&first.id).clone();
+        let table = text.contest(&id);
+        table.extend(["kind", "level"].into_iter().filter_map(|key| Some((key, of_first.get(key)?.clone()))));
+        table.extend([("round", number(2)), ("follows", value(first.id.as_str())), ("title", title)]);
+        if paper.id != Id::nation() {
+            let name = text::name(|language| paper.name.get(language).to_owned());
+            tables(table, "constituency").push(Table::from_iter([("id", value(paper.id.as_str())), ("name", name)]));
+        }
+        text.list_papers(&Contest { id, constituencies: vec![paper], ..first.clone() });
+        Ok(())
     }
 
     /// Calls `first` the first round, unless an earlier runoff has done so. Returns the title of the new runoff.

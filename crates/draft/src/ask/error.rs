@@ -31,16 +31,6 @@ pub enum DraftError {
         /// The suggested option for each possible column.
         columns: String,
     },
-    /// The file can be read in several ways, or nothing says that its figures are votes.
-    #[error("{file}: {question}{readings}")]
-    Unclear {
-        /// The file.
-        file: String,
-        /// The question for the user.
-        question: Message,
-        /// The possible answers, one per line, each with the option that selects it.
-        readings: Message,
-    },
     /// Several profiles describe the file.
     #[error("`{file}` has the columns of several profiles; say which one describes it: {profiles}")]
     Profiles {
@@ -144,13 +134,6 @@ pub enum TallyError {
     /// It is unclear how to interpret the files.
     #[error("{0}")]
     Draft(#[from] DraftError),
-}
-
-impl TallyError {
-    #[must_use]
-    pub fn released(self) -> Self {
-        if let Self::Draft(error) = &self { error.as_released().into() } else { self }
-    }
 }
 
 impl From<Error> for TallyError {

@@ -306,12 +306,4 @@ impl DraftError {
     pub fn is_about_rows(&self) -> bool {
         !self.has_readings() && self.questions().iter().any(|question| question.check.is_about_rows())
     }
-
-    /// The same with its questions as text, in the variant that callers of earlier releases match.
-    pub(crate) fn as_released(&self) -> Self {
-        let questions = self.questions();
-        let Some(first) = questions.first() else { return self.clone() };
-        let readings = joined(iter::once(Message::default()).chain(lines(&questions).skip(1)), "\n");
-        Self::Unclear { file: first.about.clone(), question: first.text.clone(), readings }
-    }
 }

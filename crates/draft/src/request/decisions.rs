@@ -16,7 +16,7 @@ pub struct Decisions {
     pub reason: Option<String>,
     /// The date of all these decisions.
     pub day: Option<Date>,
-    /// Who decided, if not the commission of the election.
+    /// Who made all these decisions.
     pub author: Option<String>,
     /// The path of the table of corrected figures.
     pub corrections: Option<InputPath>,

@@ -3,7 +3,7 @@
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
 
-use saylau_ingest::{Loaded, Options, fitting_input, load_inputs_by_profile};
+use saylau_ingest::{Loaded, Options, load_inputs_by_profile, matching_profiles};
 use saylau_sheets::error::Error;
 use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::finding::{Code, Finding, Severity};
@@ -97,7 +97,7 @@ impl Profile {
             if left.is_empty() || !path.is_file() {
                 return Vec::new();
             }
-            fit = Some(fitting_input(&left, path));
+            fit = Some(matching_profiles(&left, path));
         }
         // Unmapped columns that may hold votes indicate another layout, even if they would change no seat.
         let doubts =

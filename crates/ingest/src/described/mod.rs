@@ -27,9 +27,7 @@ use saylau_sheets::folder::Folder;
 
 pub(crate) use self::interner::Interner;
 pub(crate) use self::papers::fill_in_options;
-#[allow(deprecated)]
-pub use self::profiles::fitting;
-pub use self::profiles::{fitting_input, matching_profiles};
+pub use self::profiles::matching_profiles;
 pub(crate) use self::rows::Extract;
 pub(crate) use self::stations::readings;
 pub(crate) use self::totals::PendingMismatch;

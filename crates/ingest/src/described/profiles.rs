@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
-use std::path::Path;
 
 use saylau_definition::{ContestOf, Description, ElectionFile, Layout, Settings, SourceSettings};
 use saylau_sheets::column_name::ColumnName;
@@ -28,19 +27,7 @@ const MIN_NAMED_COLUMNS: usize = 4;
 
 /// Returns the names of the profiles that match a file. Each profile is a (name, TOML text) pair. A profile matches if
 /// the file has all of its columns and it names enough columns to rule out a coincidence.
-pub fn matching_profiles<'p>(profiles: &[(&'p str, &'p str)], path: &Path) -> Vec<&'p str> {
-    fitting_input(profiles, &InputPath::on_disk(path))
-}
-
-#[doc(hidden)]
-#[deprecated(since = "0.6.0", note = "renamed to `matching_profiles`")]
-pub fn fitting<'p>(profiles: &[(&'p str, &'p str)], path: &Path) -> Vec<&'p str> {
-    matching_profiles(profiles, path)
-}
-
-/// Like [`matching_profiles`], but for an input that need not be on disk.
-#[doc(hidden)]
-pub fn fitting_input<'p>(profiles: &[(&'p str, &'p str)], path: &InputPath) -> Vec<&'p str> {
+pub fn matching_profiles<'p>(profiles: &[(&'p str, &'p str)], path: &InputPath) -> Vec<&'p str> {
     let mut opened = BTreeMap::new();
     let is_match = |(name, profile): &&(&str, &str)| matches_profile(name, profile, path, &mut opened).unwrap_or(false);
     profiles.iter().filter(is_match).map(|(name, _)| *name).collect()

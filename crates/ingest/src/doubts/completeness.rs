@@ -15,6 +15,14 @@ use crate::register::RegisteredStation;
 use crate::scope::Scope;
 use saylau_definition::{Assumption, Constituencies};
 
+/// Returns `true` if `contest` is a runoff with one candidate left in each constituency, who is elected without a vote.
+pub(super) fn needs_no_vote(scope: &Scope, contest: &Contest) -> bool {
+    contest.first_round().is_some()
+        && scope.edition().is_some_and(|edition| edition.elects_last_candidate(&contest.kind))
+        && !contest.constituencies.is_empty()
+        && contest.constituencies.iter().all(|paper| paper.options.len() == 1)
+}
+
 /// Runs the completeness checks on every contest. `election` includes the constituencies and regions found in the
 /// files.
 pub(crate) fn check(
@@ -26,7 +34,9 @@ pub(crate) fn check(
     let mut findings = Vec::new();
     for (contest, count) in counts.iter().enumerate() {
         if count.stations.is_empty() {
-            findings.push(Finding::new(Code::ContestWithoutRows, Severity::Blocking).about(&count.contest));
+            if !needs_no_vote(scope, &election.contests[contest]) {
+                findings.push(Finding::new(Code::ContestWithoutRows, Severity::Blocking).about(&count.contest));
+            }
             continue;
         }
         findings.extend(missing_stations(scope, contest, election, count, aside));

@@ -9,7 +9,7 @@ use saylau_tally::finding::{Finding, LaterCode, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
-use crate::unstated::ballots;
+use crate::unstated::ballots_cast;
 
 /// A station paired with the index of its contest.
 type Station<'c> = (usize, &'c StationCount);
@@ -97,7 +97,7 @@ fn bounds(count: &Count, votes_each: u64) -> [Bounds; 2] {
         .into_iter()
         .filter(|_| in_boxes.or(invalid).is_none())
         .filter_map(|line| count.account(line));
-    let min_cast = spoilt.fold(ballots(count, votes_each), u64::saturating_add);
+    let min_cast = spoilt.fold(ballots_cast(count, votes_each), u64::saturating_add);
     let cast = (min_cast, in_boxes.unwrap_or(min_cast.saturating_add(max_valid - min_valid)));
     let rest = (cast.1.saturating_sub(max_valid), cast.0.saturating_sub(min_valid));
     [cast, invalid.map_or(rest, |invalid| (invalid, invalid))]

@@ -31,9 +31,12 @@ pub(crate) fn findings(settings: &Settings, corrections: &[Correction]) -> Vec<F
         .iter()
         .map(|entry| (entry.date, (entry.question == QuestionKind::Winner).then_some(&entry.contest)));
     let accepted = settings.acceptances.iter().map(|(_, entry)| (entry.date, entry.contest.as_ref()));
-    let corrected = corrections.iter().map(|entry| (entry.date, Some(&entry.contest)));
-    let dates: BTreeSet<_> =
-        decided.chain(accepted).chain(corrected).map(|(day, contest)| (day, voting_day(contest))).collect();
+    let corrected = corrections.iter().map(|entry| (Some(entry.date), Some(&entry.contest)));
+    let dates: BTreeSet<_> = decided
+        .chain(accepted)
+        .chain(corrected)
+        .filter_map(|(day, contest)| Some((day?, voting_day(contest))))
+        .collect();
     let late = runoffs().filter_map(|(contest, day)| check_runoff_deadline(contest, election.date, day));
     late.chain(dates.into_iter().filter_map(|(day, voting_day)| check_not_before_vote(day, voting_day))).collect()
 }

@@ -10,6 +10,7 @@ use saylau_tally::finding::{Acceptance, Code, Finding, LaterCode, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
+use crate::doubts::completeness::needs_no_vote;
 use crate::scope::Scope;
 use saylau_definition::{Constituencies, ContestOf, Purpose, SourceSettings};
 
@@ -34,6 +35,7 @@ pub(crate) fn expected(
     }
     let contests = counts.iter().enumerate();
     contests
+        .filter(|(contest, count)| !(count.stations.is_empty() && needs_no_vote(scope, &election.contests[*contest])))
         .filter_map(|(contest, count)| {
             let unaccepted = by_contest.get(&count.contest).map_or(&[][..], Vec::as_slice);
             expected_in_contest(scope, contest, election, count, unaccepted)

@@ -134,7 +134,7 @@ fn check_at_most(code: LaterCode, part: (&str, Option<u64>), whole: (&str, Optio
 pub(crate) fn ballots<'a>(contest: &Contest, stations: impl IntoIterator<Item = &'a StationCount>) -> u64 {
     stations
         .into_iter()
-        .map(|station| unstated::ballots(&station.count, contest.votes_each))
+        .map(|station| unstated::ballots_cast(&station.count, contest.votes_each))
         .fold(0, u64::saturating_add)
 }
 

@@ -19,7 +19,7 @@ use crate::doubts::assumptions::{in_each_language, message_finding};
 use crate::doubts::completeness::stations_in;
 use crate::doubts::impossible::{self, voters};
 use crate::scope::Scope;
-use crate::unstated::ballots;
+use crate::unstated::ballots_cast;
 
 /// The largest plausible share of invalid ballots at a station, as a percentage of the ballots cast.
 const MAX_PLAUSIBLE_PERCENT: u128 = 5;
@@ -142,7 +142,7 @@ fn find_min(changes: impl Fn(u64) -> bool, max: u64) -> Option<u64> {
 /// Returns the largest plausible number of unreported invalid ballots at these stations.
 fn max_plausible<'a>(stations: impl Iterator<Item = &'a StationCount>, votes_each: u64) -> u64 {
     let hundredths = stations.map(|StationCount { count, .. }| {
-        let cast = ballots(count, votes_each);
+        let cast = ballots_cast(count, votes_each);
         let excess =
             |account| Some(u128::from(count.account(account).filter(|sum| *sum > 0)?.saturating_sub(cast)) * 100);
         let plausible = (u128::from(cast) * MAX_PLAUSIBLE_PERCENT).max(excess(Account::Issued).unwrap_or(0));
@@ -221,7 +221,7 @@ impl<'a> WhatIf<'a> {
             return Vec::new();
         };
         let close = sums.iter().filter_map(|(region, count)| {
-            let lead = count.votes.get(yes)?.saturating_mul(2).checked_sub(ballots(count, 1))?;
+            let lead = count.votes.get(yes)?.saturating_mul(2).checked_sub(ballots_cast(count, 1))?;
             let region_stations =
                 self.stations.iter().copied().filter(|station| station.region.as_ref() == Some(region));
             (lead <= max_plausible(region_stations, self.contest.votes_each)).then_some((lead, region))

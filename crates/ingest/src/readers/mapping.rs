@@ -25,6 +25,7 @@ pub(crate) fn new(scope: &Scope, source: &SourceSettings, sheet: &Sheet, locator
         Layout::Cvr { .. } => mapping::Layout::Cvr,
     });
     mapping.check = source.purpose == Purpose::Check;
+    mapping.weight_decimals = source.ballots.form.as_ref().and_then(|form| form.weight).map(|weight| weight.decimals);
     mapping.contest = locator.fixed_contest().map(|contest| scope.contest_id(contest).clone());
     for (meaning, columns) in locator.meanings() {
         add_columns(&mut mapping, sheet, meaning, columns);

@@ -1,7 +1,6 @@
 //! Opens files for the ballot scanner, decompressing or decoding them on the way if necessary.
 
 use std::io::{self, Read};
-use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use saylau_ballots::Again;
@@ -28,14 +27,8 @@ pub(crate) fn plain(path: &InputPath) -> Again {
 pub struct Unpacked(Mutex<Option<(Stamp, Option<ReadAs>)>>);
 
 impl Unpacked {
-    /// Returns a function that opens the file and a handle that receives its digest. `name` identifies the file in
-    /// messages.
-    #[expect(clippy::needless_pass_by_value, reason = "the signature is part of the released API")]
-    pub fn of(name: &str, path: PathBuf, wanted: &Wanted) -> (saylau_ballots::Open, Arc<Self>) {
-        Self::from_input(name, InputPath::on_disk(&path), wanted, Digests::Wanted)
-    }
-
-    /// Like [`Self::of`], but for any input path, and computes the digest only if it is wanted.
+    /// Returns a function that opens the file, and a handle that receives its digest if `digests` asks for one. `name`
+    /// identifies the file in messages.
     pub(crate) fn from_input(
         name: &str,
         path: InputPath,

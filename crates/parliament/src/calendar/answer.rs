@@ -4,7 +4,6 @@ use jiff::civil::{Date, DateTime};
 use serde::{Deserialize, Serialize};
 
 use crate::calendar::arithmetic::{end_of_day, start_of_day};
-use crate::calendar::matter::NEW_CONSTITUTION;
 use crate::calendar::{Fact, Matter};
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::Step;
@@ -82,6 +81,9 @@ pub struct Answer {
     pub citation: Citation,
     /// The lawful time as far as it can be reckoned; `None` where it cannot, or the provision does not apply.
     pub allowed: Option<Range>,
+    /// Whether a decision that is not known may have extended it, so that a later date cannot be judged.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub may_be_extended: bool,
     /// Times inside it that another provision bars.
     pub barred: Vec<Exception>,
     /// Times whose lawfulness depends on how a text is read.
@@ -133,6 +135,7 @@ impl Answer {
             matter,
             citation: matter.citation(),
             allowed: None,
+            may_be_extended: false,
             barred: Vec::new(),
             disputed: Vec::new(),
             missing: Vec::new(),
@@ -164,7 +167,8 @@ impl Answer {
         let Some(allowed) = self.allowed.filter(|_| self.holds_the_wording_of(asked)) else {
             return Verdict::CannotBeEstablished;
         };
-        if !allowed.meets(asked) || self.barred.iter().any(|barred| barred.range.covers(asked)) {
+        let possible = if self.may_be_extended { Range { last: None, ..allowed } } else { allowed };
+        if !possible.meets(asked) || self.barred.iter().any(|barred| barred.range.covers(asked)) {
             return Verdict::NotLawful;
         }
         let partly_out = !allowed.covers(asked) || self.barred.iter().any(|barred| barred.range.meets(asked));
@@ -186,7 +190,8 @@ impl Answer {
     /// Whether all of `asked` lies before the wording, or after the Constitution that it belongs to.
     fn is_outside_the_constitution(&self, asked: Range) -> bool {
         let (from, _) = self.matter.wording();
-        asked.last_day().is_some_and(|day| day < from) || asked.first_day().is_some_and(|day| day >= NEW_CONSTITUTION)
+        asked.last_day().is_some_and(|day| day < from)
+            || asked.first_day().is_some_and(|day| self.matter.has_ended_by(day))
     }
 }
 

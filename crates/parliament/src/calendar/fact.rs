@@ -93,13 +93,15 @@ pub enum Fact {
     PollsClosed,
     /// The day on which the commission established the result.
     ResultEstablished,
+    /// The last day that the Central Election Commission set for a repeat election; `never` if it set none.
+    CommissionDeadline,
     /// The day of the decision to hold a referendum.
     ReferendumDecided,
 }
 
 impl Fact {
     /// Every fact, in the order of the table.
-    pub const ALL: [Self; 40] = [
+    pub const ALL: [Self; 41] = [
         Self::PresidentElected,
         Self::PresidentTookOffice,
         Self::PresidentTermEnd,
@@ -139,6 +141,7 @@ impl Fact {
         Self::VotingDay,
         Self::PollsClosed,
         Self::ResultEstablished,
+        Self::CommissionDeadline,
         Self::ReferendumDecided,
     ];
 
@@ -184,6 +187,7 @@ impl Fact {
             Self::VotingDay => "voting-day",
             Self::PollsClosed => "polls-closed",
             Self::ResultEstablished => "result-established",
+            Self::CommissionDeadline => "commission-deadline",
             Self::ReferendumDecided => "referendum-decided",
         }
     }

@@ -121,7 +121,7 @@ pub enum Matter {
     MajilisProtocol,
     /// The second round in a constituency.
     MajilisRepeatVoting,
-    /// A repeat election in a constituency.
+    /// A repeat election to the Majilis or the Kurultai.
     MajilisRepeatElection,
     /// The establishment of the result of an election of the Majilis.
     MajilisResult,
@@ -154,6 +154,8 @@ const FIRST_EXTRAORDINARY_ELECTIONS: Date = date(2011, 2, 3);
 pub(crate) const NEW_CONSTITUTION: Date = date(2026, 7, 1);
 /// The wording of the Law on Elections that is held, and the day of the next amendment.
 const ELECTIONS_2004: (Date, Date) = (date(2004, 4, 14), date(2005, 4, 15));
+/// The day from which Art. 95 of the Law on Elections orders repeat voting for the Majilis within one month.
+const REPEAT_VOTING_2023: Date = date(2023, 1, 1);
 /// The wording of the Law on the Referendum that is held: the terms are the same in the wordings of 2004 and 2008.
 const REFERENDUM: (Date, Date) = (date(2004, 4, 14), NEW_CONSTITUTION);
 
@@ -426,6 +428,18 @@ impl Matter {
         }
     }
 
+    /// Returns the rule of a later wording that is held too, if it governs an election on `voting_day`.
+    pub(crate) fn later_rule(self, voting_day: Date) -> Option<Rule> {
+        (self == Self::MajilisRepeatVoting && voting_day >= REPEAT_VOTING_2023)
+            .then_some(Rule::Within(Fact::VotingDay, Length::Months(1)))
+    }
+
+    /// Returns `true` if the provision ended with the Constitution of 1995 by `day`. Art. 96 of the Law on Elections
+    /// continues for the Kurultai.
+    pub(crate) fn has_ended_by(self, day: Date) -> bool {
+        day >= NEW_CONSTITUTION && self != Self::MajilisRepeatElection
+    }
+
     /// Whether the lawful time begins with the event itself, so that its first day is no news to anybody.
     pub fn begins_with_its_event(self) -> bool {
         matches!(self.rule(), Rule::Within(..)) || matches!(self, Self::UrgentCouncilDecision | Self::PresidentSigning)
@@ -452,6 +466,8 @@ impl Matter {
             _ => AMENDMENTS_2007,
         };
         match self.citation().act {
+            // This term is the same in every wording since 2004.
+            Act::Elections if self == Self::MajilisRepeatElection => (ELECTIONS_2004.0, Date::MAX),
             Act::Elections => ELECTIONS_2004,
             Act::Referendum => REFERENDUM,
             _ => (AMENDMENTS_1998, held_until),

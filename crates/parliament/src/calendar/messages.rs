@@ -10,6 +10,7 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("within-months", &["event", "from", "number", "last"]),
     ("within-years", &["event", "from", "number", "last"]),
     ("same-day", &["event", "from"]),
+    ("commission-deadline", &["last"]),
     ("not-before-months", &["event", "from", "number", "first"]),
     ("months-before-the-end", &["number", "term_end", "last"]),
     // Moments are texts such as `2004-09-19 20:00`.
@@ -54,6 +55,7 @@ pub const FLAGS: &[(&str, &[&str])] = &[
     ("over-recess", &["otherwise"]),
     ("appeal-not-known", &[]),
     ("akims-end", &[]),
+    ("commission-may-extend", &[]),
     ("oath-after-suspension-silent", &[]),
     ("time-not-known", &["event"]),
     ("shortened-to-ten-days", &[]),

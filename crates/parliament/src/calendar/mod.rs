@@ -53,10 +53,14 @@ use saylau_tally::outcome::{Step, Value};
 /// A term that ends outside the years 1 to 9999, or working days in a year whose public holidays are not known.
 pub fn answer(matter: Matter, facts: &Facts) -> Result<Answer, CountError> {
     let mut answer = Answer::new(matter);
-    match matter.rule() {
+    let later_rule = facts.day(Fact::VotingDay).and_then(|day| matter.later_rule(day));
+    match later_rule.unwrap_or_else(|| matter.rule()) {
         Rule::Within(event, length) => within(&mut answer, facts, event, length)?,
         Rule::AfterMonths(event, months) => after_months(&mut answer, facts, event, months)?,
         Rule::Own => by_its_own_rule(&mut answer, facts)?,
+    }
+    if matter == Matter::MajilisRepeatElection {
+        parliament::extend_to_commission_deadline(&mut answer, facts);
     }
     limit_to_the_wording(&mut answer, facts);
     Ok(answer)
@@ -157,12 +161,12 @@ fn limit_to_the_wording(answer: &mut Answer, facts: &Facts) {
     let (from, until) = answer.matter.wording();
     let Some(day) = governing_day(answer, facts) else { return };
     let citation = answer.citation.clone();
-    if day >= matter::NEW_CONSTITUTION {
+    if answer.matter.has_ended_by(day) {
         answer.not_applicable =
             Some(Step::new(citation, "another-constitution").with("from", matter::NEW_CONSTITUTION));
     } else if day < from {
         answer.not_applicable = Some(Step::new(citation, "wording-begins").with("from", from));
-    } else if day >= until {
+    } else if day >= until && answer.matter.later_rule(day).is_none() {
         answer.wording_held = false;
         answer.flags.push(Step::new(citation, "wording-not-held").with("from", until));
     }

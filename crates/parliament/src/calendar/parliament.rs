@@ -156,3 +156,16 @@ fn note_unknown(answer: &mut Answer, facts: &Facts, fact: Fact) {
         answer.missing.push(fact);
     }
 }
+
+/// Applies the second term of Art. 96 of the Law on Elections: a repeat election is held within two months, or within
+/// a term that the Central Election Commission sets.
+pub(super) fn extend_to_commission_deadline(answer: &mut Answer, facts: &Facts) {
+    let Some(allowed) = &mut answer.allowed else { return };
+    if let Some(last) = facts.day(Fact::CommissionDeadline) {
+        allowed.last = allowed.last.max(Range::day(last).last);
+        answer.steps.push(Step::new(answer.citation.clone(), "commission-deadline").with("last", last));
+    } else if facts.is_unknown(Fact::CommissionDeadline) {
+        answer.may_be_extended = true;
+        answer.flags.push(Step::new(answer.citation.clone(), "commission-may-extend"));
+    }
+}

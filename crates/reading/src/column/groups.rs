@@ -148,17 +148,7 @@ impl Groups {
     /// Whether the group determines the name in a column (a functional dependency), within a tolerance.
     #[doc(hidden)]
     pub fn determines(&self, column: &Column, tolerance: crate::tolerance::Tolerance) -> bool {
-        self.has_pairs(column, tolerance as usize)
-    }
-
-    /// Whether there are at most `percent` distinct (group, name) pairs per hundred groups.
-    #[deprecated = "use `determines`"]
-    pub fn tell(&self, column: &Column, percent: usize) -> bool {
-        self.has_pairs(column, percent)
-    }
-
-    fn has_pairs(&self, column: &Column, percent: usize) -> bool {
-        let most = self.count() * percent / 100;
+        let most = self.count() * tolerance as usize / 100;
         let mut value = vec![u32::MAX; self.count()];
         let mut more: FxHashSet<u64> = FxHashSet::default();
         let mut pairs = 0;

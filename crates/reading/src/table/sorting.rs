@@ -1,7 +1,5 @@
 //! Classifies the rows of a file as header, data or notes.
 
-use std::ops::Range;
-
 use rayon::prelude::*;
 use saylau_columns::cell::{has_only_digits, is_date_line};
 use saylau_columns::column::is_mark;
@@ -25,21 +23,6 @@ pub(super) struct RowClassifier<'g> {
     /// The lines classified so far as not data.
     pub others: Vec<(u64, Class)>,
     pub blank: u64,
-}
-
-impl Grid {
-    /// The table's width and the range of its header rows. A table without numbers has its first row as the header.
-    pub fn outline(&self) -> (usize, Range<usize>) {
-        let (mut rows, mut body) = RowClassifier::new(self);
-        let (head, numeric) = rows.take_header(&mut body);
-        let data = body.first().copied().unwrap_or(self.rows());
-        let last = rows.others.iter().filter(|(_, class)| *class == Class::Header).map(|(line, _)| *line).max();
-        let header = match head.first().zip(last) {
-            Some((first, last)) => *first..self.row_in(last + 1),
-            None => data..self.rows().min(data + usize::from(numeric.is_empty())),
-        };
-        (rows.width, header)
-    }
 }
 
 /// A row with less than this percentage of the table's width does not fit it.

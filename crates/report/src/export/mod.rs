@@ -1,6 +1,6 @@
 //! Exports a verified result as tidy tables in a Data Package and in the NIST Common Data Format for election results.
 //!
-//! The output depends only on the record and on the station rows in `results.csv`, so it is deterministic. The formats
+//! The output depends only on the record, the station rows in `results.csv` and the time of the export. The formats
 //! cannot express legal doubts, so only final outcomes are exported.
 
 mod nist;
@@ -10,9 +10,10 @@ mod tables;
 
 use std::path::Path;
 
+use jiff::Timestamp;
 use saylau_tally::count::ContestCount;
 use saylau_tally::message::{Message, say};
-use saylau_tally::text::Language;
+use saylau_tally::text::{Id, Language};
 
 use crate::documents::ELECTION;
 use crate::verify::{StoredResult, verify_stored};
@@ -24,7 +25,7 @@ use saylau_record::record::Record;
 use saylau_record::state::State;
 use saylau_record::write::Written;
 use saylau_record::{digest, results_csv};
-use saylau_words::Words;
+use saylau_words::{Values, Words};
 
 pub use self::rctab::rctab_summaries;
 
@@ -54,17 +55,29 @@ struct Source<'a> {
     state: State,
     /// The message catalogue of each language, in the order of [`Language::ALL`].
     words: [Words; 3],
+    /// The time of the export.
+    generated: Timestamp,
 }
 
 /// Exports the result in the folder `out` to the folder `to`.
 ///
-/// An earlier export in `to` is replaced.
+/// An earlier export in `to` is replaced. The Common Data Format requires the last day of voting, so
+/// `election-results.json` is omitted if the result has a runoff without a date.
 ///
 /// # Errors
 ///
 /// Returns an error if `out` is not an election result that verifies, if `to` is inside `out` or contains anything
 /// other than an export, or if reading or writing fails.
 pub fn export(out: &Path, to: &Path) -> Result<Written, Error> {
+    export_at(out, to, Timestamp::now())
+}
+
+/// Like [`export`], but states `generated` as the time of the export, which makes the output reproducible.
+///
+/// # Errors
+///
+/// Returns the same errors as [`export`].
+pub fn export_at(out: &Path, to: &Path, generated: Timestamp) -> Result<Written, Error> {
     let reject = |reason: Message| Error::NotToExport { path: out.to_owned(), reason };
     if is_vote(out) {
         return Err(reject(say!("it is the result of a parliamentary vote; only election results can be exported")));
@@ -87,6 +100,7 @@ pub fn export(out: &Path, to: &Path) -> Result<Written, Error> {
         sha256: verification.record_sha256.unwrap_or_default(),
         counts: results_csv::read(results, record).map_err(|reason| reject(Message::same(reason)))?,
         words: Language::ALL.map(Words::of),
+        generated,
     };
     let mut written = source.bundle()?.write(to)?;
     written.record_sha256 = source.sha256;
@@ -104,8 +118,9 @@ impl Source<'_> {
     fn bundle(&self) -> Result<Bundle, Error> {
         let report = nist::write(self)?;
         let tables = tables::build_all(self)?;
-        let package = package::write(self, &tables, &report)?;
-        let mut files = vec![(PACKAGE, package), (nist::FILE, report)];
+        let package = package::write(self, &tables, report.as_deref())?;
+        let mut files = vec![(PACKAGE, package)];
+        files.extend(report.map(|report| (nist::FILE, report)));
         files.extend(tables.into_iter().map(|table| (table.file, table.bytes)));
         for (summary, number) in rctab_summaries(self.record).into_iter().zip(1_u64..) {
             let Some(summary) = summary else { continue };
@@ -130,6 +145,24 @@ impl Source<'_> {
     /// Returns the human-readable status of the result.
     fn status_label(&self) -> String {
         self.join_translations(|words| status::label(self.record, &self.state, words))
+    }
+
+    /// Returns the decimal places of the weights, if the ballots of `contest` are weighted.
+    fn weight_decimals(&self, contest: &Id) -> Option<u8> {
+        let counted = self.record.mappings.iter().filter(|mapping| !mapping.check);
+        let own =
+            counted.filter(|mapping| mapping.contest.iter().chain(mapping.contests.values()).any(|id| id == contest));
+        own.filter_map(|mapping| mapping.weight_decimals).max()
+    }
+
+    /// Returns the status of the result, followed by the message `key` for each contest with weighted ballots.
+    fn notes(&self, key: &str) -> String {
+        let weighted = self.record.election.contests.iter().filter_map(|contest| {
+            let one = format!("1{}", "0".repeat(self.weight_decimals(&contest.id)?.into()));
+            let values = Values::default().text("contest", contest.id.as_str()).text("one", one);
+            Some(self.join_translations(|words| words.say(key, &values)))
+        });
+        [self.status_label()].into_iter().chain(weighted).collect::<Vec<_>>().join("\n")
     }
 
     /// Joins the translations of a text, for fields that take a single string.

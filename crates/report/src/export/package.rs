@@ -89,8 +89,8 @@ struct Reference {
     fields: &'static [&'static str],
 }
 
-/// Serialises `datapackage.json`. `report` is the content of the Common Data Format file.
-pub(super) fn write(source: &Source, tables: &[Table], report: &[u8]) -> Result<Vec<u8>, Error> {
+/// Serialises `datapackage.json`. `report` is the content of the Common Data Format file, if any.
+pub(super) fn write(source: &Source, tables: &[Table], report: Option<&[u8]>) -> Result<Vec<u8>, Error> {
     let record = source.record;
     let id = record.election.id.as_str();
     let is_name = |text: &str| text.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.' | b'_'));
@@ -103,7 +103,7 @@ pub(super) fn write(source: &Source, tables: &[Table], report: &[u8]) -> Result<
             .map(|file| Origin { title: &file.path, hash: format!("sha256:{}", file.sha256) }),
     );
     let mut resources: Vec<Resource> = tables.iter().map(|table| table_resource(table, source)).collect();
-    resources.push(Resource {
+    resources.extend(report.map(|report| Resource {
         name: "election-results",
         path: nist::FILE,
         profile: None,
@@ -116,11 +116,11 @@ pub(super) fn write(source: &Source, tables: &[Table], report: &[u8]) -> Result<
         bytes: report.len(),
         hash: format_digest(report),
         schema: None,
-    });
+    }));
     let package = Package {
         name: Some(id).filter(|id| is_name(id)),
         title: source.join_translations(|words| record.election.title.get(words.language()).to_owned()),
-        description: source.status_label(),
+        description: source.notes("export-weighted-tables"),
         format: EXPORT.format,
         status: source.status(),
         sources,

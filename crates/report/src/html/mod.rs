@@ -322,9 +322,8 @@ fn render_part(
     let in_order = rounds::display_order(record);
     let contests: Vec<_> = in_order.iter().filter_map(|entry| ContestView::new(record, *entry, words)).collect();
     let lead = in_order.first().map(|(_, contest, _)| *contest);
-    let state = State::of(record, None);
-    let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
-    let members = record.commission.as_ref().map_or(0, |commission| number(commission.members.len()));
+    // The page is rendered before anyone signs, and again after each signature.
+    let state = State::with_signers(record, signed.len());
     let waiting = record.certainty.first().filter(|_| record.certainty.len() == 1);
     let progress = match state {
         State::Counting(Progress { counted, stations: Some(all) }) => {
@@ -335,14 +334,13 @@ fn render_part(
         _ => None,
     };
     let (state, state_class) = match state {
-        // The page is rendered before anyone signs, and again after each signature.
-        State::Counted | State::OwnRule if number(signed.len()) > members / 2 => {
-            (status::label(record, &State::Certified { signed: number(signed.len()), members }, words), "ok")
-        }
+        State::Certified { .. } => (status::label(record, &state, words), "ok"),
         State::Counted | State::OwnRule if record.commission.as_ref().is_some_and(signs_by_hand) => {
             (words.plain("state-counted-by-hand"), "final")
         }
-        State::Counted | State::OwnRule if members > 0 => (words.plain("state-counted-with-commission"), "final"),
+        State::Counted | State::OwnRule if record.commission.is_some() => {
+            (words.plain("state-counted-with-commission"), "final")
+        }
         state => (status::label(record, &state, words), if state.is_final() { "final" } else { "now" }),
     };
     let first = contests.first();

@@ -9,16 +9,20 @@ use saylau_tally::election::{BallotOption, Constituency, Election, Role};
 use saylau_tally::text::{Id, Language, Text};
 
 use saylau_record::places::says_station;
+use saylau_record::secrecy::MergedRow;
 
 type Keys = BTreeSet<String>;
 
 /// One ballot paper at one station.
+#[derive(Clone)]
 pub(super) struct Row<'e> {
     /// The indices of the contest and the station in the counts.
     pub(super) at: (usize, usize),
     pub(super) contest: &'e Id,
     pub(super) paper: &'e Constituency,
     pub(super) station: &'e StationCount,
+    /// If `station` is a merged row, the index of the station within it that this row stands for.
+    pub(super) member: Option<usize>,
     /// The normalised name or number of the station.
     station_key: String,
     /// The names of the places that contain the station.
@@ -29,7 +33,15 @@ pub(super) struct Row<'e> {
     lines: Rc<[Keys]>,
 }
 
-pub(super) fn rows<'e>(election: &'e Election, counts: &'e [ContestCount], key: fn(&str) -> String) -> Vec<Row<'e>> {
+/// Returns a row for each station, including each station of the `merged` rows.
+pub(super) fn rows<'e>(
+    election: &'e Election,
+    counts: &'e [ContestCount],
+    merged: &[MergedRow],
+    key: fn(&str) -> String,
+) -> Vec<Row<'e>> {
+    let merged: BTreeMap<_, _> =
+        merged.iter().map(|row| ((&row.contest, &row.constituency, &row.row), &row.stations)).collect();
     let keys = |id: &Id, name: &Text| -> Keys {
         Language::ALL.iter().map(|language| name.get(*language)).chain([id.as_str()]).map(key).collect()
     };
@@ -50,24 +62,24 @@ pub(super) fn rows<'e>(election: &'e Election, counts: &'e [ContestCount], key: 
         };
         let papers: BTreeMap<_, _> = contest.constituencies.iter().map(describe).collect();
         for (at, station) in count.stations.iter().enumerate() {
-            let Some((paper, titles, lines)) = papers.get(&station.constituency).cloned() else { continue };
-            let mut parts = station.station.as_str().rsplit('/');
-            let station_key = key(strip_label(parts.next().unwrap_or_default()));
-            let region = station
-                .region
-                .iter()
-                .flat_map(|id| regions.get(id).cloned().unwrap_or_else(|| [key(id.as_str())].into()));
-            let places = parts.map(key).chain(region).collect();
-            rows.push(Row {
-                at: (number, at),
-                contest: &contest.id,
-                paper,
-                station,
-                station_key,
-                places,
-                titles,
-                lines,
-            });
+            let Some((paper, titles, lines)) = papers.get(&station.constituency) else { continue };
+            let members = merged.get(&(&contest.id, &station.constituency, &station.station));
+            let region =
+                station.region.as_ref().map(|id| regions.get(id).cloned().unwrap_or_else(|| [key(id.as_str())].into()));
+            for (index, id) in members.map_or(std::slice::from_ref(&station.station), |ids| ids).iter().enumerate() {
+                let mut parts = id.as_str().rsplit('/');
+                rows.push(Row {
+                    at: (number, at),
+                    contest: &contest.id,
+                    paper,
+                    station,
+                    member: members.map(|_| index),
+                    station_key: key(strip_label(parts.next().unwrap_or_default())),
+                    places: parts.map(key).chain(region.iter().flatten().cloned()).collect(),
+                    titles: Rc::clone(titles),
+                    lines: Rc::clone(lines),
+                });
+            }
         }
     }
     rows
@@ -81,7 +93,12 @@ fn strip_label(station: &str) -> &str {
     if is_labelled && !number.is_empty() { number } else { station }
 }
 
-impl Row<'_> {
+impl<'e> Row<'e> {
+    /// Returns this row with other figures.
+    pub(super) fn with_station(&self, station: &'e StationCount) -> Self {
+        Self { station, ..self.clone() }
+    }
+
     /// Returns `true` if this ballot paper has at least half of the options in `other`, not counting unknown options
     /// without votes. "Against all" is ignored, since any paper may have it.
     fn has_similar_ballot(&self, other: &Row) -> bool {

@@ -1,9 +1,9 @@
-//! Compares an observer's figures with a result, for the stations and figures that both have.
+//! Compares an observer's figures with a result. A figure that cannot be compared does not agree.
 
 mod matching;
 mod outcomes;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use saylau_tally::finding::Finding;
@@ -12,7 +12,7 @@ use serde::Serialize;
 use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_tally::correction::Corrected;
-use saylau_tally::count::{Account, ContestCount, Count, Figure};
+use saylau_tally::count::{Account, ContestCount, Count, Figure, StationCount};
 use saylau_tally::election::{Constituency, Election};
 use saylau_tally::text::{Id, Language};
 
@@ -38,7 +38,13 @@ pub struct Observation {
     pub(crate) outcomes: Vec<ChangedOutcome>,
     pub(crate) unknown_stations: Vec<Id>,
     pub(crate) ambiguous_stations: Vec<Id>,
+    /// The stations that the result merges with others, of which the observer does not have exactly one row each.
+    pub(crate) merged_stations: Vec<Id>,
     pub(crate) unknown_names: BTreeSet<String>,
+    /// The protocol lines that the observer reports for a station and the result does not.
+    pub(crate) unknown_accounts: BTreeSet<Account>,
+    /// The number of the observer's rows that could not be read.
+    pub(crate) rows_set_aside: usize,
     #[serde(skip)]
     pub(crate) record: Record,
 }
@@ -65,37 +71,61 @@ impl Observation {
         result: &Path,
         against: Option<&Id>,
         (election, observed, findings): (&Election, &[ContestCount], &[Finding]),
+        rows_set_aside: usize,
         key: fn(&str) -> String,
     ) -> Result<Self, Error> {
         let LoadedResult { record, sha256, counts, .. } = LoadedResult::load(result)?;
-        let rows = matching::rows(&record.election, &counts, key);
+        let rows = matching::rows(&record.election, &counts, &record.secrecy.merged, key);
         let stations = Stations::from_rows(rows.iter().filter(|row| against.is_none_or(|id| id == row.contest)));
-        let mut observation = Self::new(record.clone(), sha256);
+        let mut observation = Self { rows_set_aside, ..Self::new(record.clone(), sha256) };
         let mut as_observed = counts.clone();
-        for theirs in matching::rows(election, &without_assumed_invalid(observed, findings), key) {
+        let (observed, mut merged) = (without_assumed_invalid(observed, findings), BTreeMap::<_, Vec<_>>::new());
+        for theirs in matching::rows(election, &observed, &[], key) {
             match stations.find(&theirs)[..] {
                 [] => observation.unknown_stations.push(theirs.station.station.clone()),
+                [ours] if ours.member.is_some() => merged.entry(ours.at).or_default().push((ours, theirs)),
                 [ours] => observation.compare(ours, &theirs, &mut as_observed[ours.at.0].stations[ours.at.1].count),
                 _ => observation.ambiguous_stations.push(theirs.station.station.clone()),
             }
         }
-        observation.equal = observation.differences.is_empty() && !observation.is_empty();
+        for ((contest, row), members) in merged {
+            observation.compare_merged(&members, &mut as_observed[contest].stations[row].count);
+        }
+        observation.equal = !observation.has_differences() && observation.is_complete();
         as_observed
             .retain(|count| observation.differences.iter().any(|difference| difference.contest == count.contest));
         let outcomes = outcomes::find_changes(&record, &as_observed);
-        observation.changes_outcome = outcomes.as_ref().map(|changed| !changed.is_empty());
+        let changes_outcome = outcomes.as_ref().map(|changed| !changed.is_empty());
+        // The figures that were not compared might change an outcome.
+        observation.changes_outcome = changes_outcome.filter(|changes| *changes || observation.is_complete());
         observation.outcomes = outcomes.unwrap_or_default();
         Ok(observation)
     }
 
-    /// Returns `true` if stations were compared and all their shared figures are equal.
+    /// Returns `true` if all of the observer's figures were compared and are equal.
     pub fn agrees(&self) -> bool {
         self.equal
+    }
+
+    /// Returns `true` if a figure was compared and differs.
+    pub fn has_differences(&self) -> bool {
+        !self.differences.is_empty()
     }
 
     /// Returns `true` if no station could be compared.
     pub fn is_empty(&self) -> bool {
         self.stations_compared == 0
+    }
+
+    /// Returns `true` if the observer has figures and all of them were compared.
+    fn is_complete(&self) -> bool {
+        !self.is_empty()
+            && self.unknown_stations.is_empty()
+            && self.ambiguous_stations.is_empty()
+            && self.merged_stations.is_empty()
+            && self.unknown_names.is_empty()
+            && self.unknown_accounts.is_empty()
+            && self.rows_set_aside == 0
     }
 
     fn new(record: Record, record_sha256: String) -> Self {
@@ -111,15 +141,34 @@ impl Observation {
             outcomes: Vec::new(),
             unknown_stations: Vec::new(),
             ambiguous_stations: Vec::new(),
+            merged_stations: Vec::new(),
             unknown_names: BTreeSet::new(),
+            unknown_accounts: BTreeSet::new(),
+            rows_set_aside: 0,
             record,
         }
     }
 
-    /// Compares one station and copies the differing figures into `count`. Equal figures are not copied, so a second
+    /// Compares a merged row with the sum of the observer's rows for its stations. `members` pairs each station in the
+    /// result with the observer's row.
+    fn compare_merged(&mut self, members: &[(&Row, Row)], count: &mut Count) {
+        let (ours, theirs) = &members[0];
+        let distinct: BTreeSet<_> = members.iter().map(|(ours, _)| ours.member).collect();
+        let is_whole = distinct.len() == members.len()
+            && members.len() as u64 == ours.station.count.stations
+            && members.iter().all(|(_, other)| other.paper == theirs.paper);
+        let mut sum = Count::empty(theirs.paper.options.len());
+        if is_whole && members.iter().all(|(_, other)| sum.add(&other.station.count).is_ok()) {
+            self.compare(ours, &theirs.with_station(&StationCount { count: sum, ..theirs.station.clone() }), count);
+        } else {
+            self.merged_stations.extend(members.iter().map(|(_, theirs)| theirs.station.station.clone()));
+        }
+    }
+
+    /// Compares one row and copies the differing figures into `count`. Equal figures are not copied, so a second
     /// copy of the protocol cannot undo a difference.
     fn compare(&mut self, ours: &Row, theirs: &Row, count: &mut Count) {
-        let before = self.differences.len();
+        let (before, mut is_complete) = (self.differences.len(), true);
         for (line, &observed) in theirs.station.count.votes.iter().enumerate() {
             if let Some(index) = ours.matching_option(theirs, line) {
                 let result = ours.station.count.votes[index];
@@ -129,19 +178,40 @@ impl Observation {
                 self.record_figure(ours, Corrected::Option(ours.paper.options[index].id.clone()), result, observed);
             } else if observed > 0 {
                 self.unknown_names.insert(option_name(theirs.paper, line));
+                is_complete = false;
             }
         }
         for (&account, observed) in theirs.station.count.accounts.iter() {
-            if let Some(result) = ours.station.count.account(account) {
+            let is_reported_by_all = observed.stations == theirs.station.count.stations;
+            if let Some(result) = self.published_account(ours, account).filter(|_| is_reported_by_all) {
                 if observed.sum != result {
                     count.accounts.insert(account, Figure { sum: observed.sum, stations: count.stations });
                 }
                 self.record_figure(ours, Corrected::Account(account), result, observed.sum);
+            } else if observed.sum > 0 {
+                self.unknown_accounts.insert(account);
+                is_complete = false;
             }
         }
         self.contests.insert(ours.contest.clone());
-        self.stations_compared += 1;
-        self.stations_agreeing += u64::from(self.differences.len() == before);
+        let stations = if ours.member.is_some() { ours.station.count.stations } else { 1 };
+        self.stations_compared += stations;
+        self.stations_agreeing += if is_complete && self.differences.len() == before { stations } else { 0 };
+    }
+
+    /// Returns a protocol line of a station in the result. If each ballot has one vote, the valid ballots and the
+    /// ballots in the boxes follow from the other figures.
+    fn published_account(&self, row: &Row, account: Account) -> Option<u64> {
+        let count = &row.station.count;
+        count.account(account).or_else(|| {
+            self.record.election.contest(row.contest).filter(|contest| contest.votes_each == 1)?;
+            let valid = count.votes_cast().ok()?.checked_add(count.account(Account::NotCounted).unwrap_or(0))?;
+            match account {
+                Account::Valid => Some(valid),
+                Account::InBoxes => valid.checked_add(count.account(Account::Invalid)?),
+                _ => None,
+            }
+        })
     }
 
     fn record_figure(&mut self, row: &Row, figure: Corrected, result: u64, observed: u64) {

@@ -1,4 +1,4 @@
-//! The commission's actions other than counting: corrections, accepted findings, lots and rulings.
+//! The commission's actions other than counting: new protocols, corrections, accepted findings, lots and rulings.
 
 use std::collections::BTreeMap;
 
@@ -6,33 +6,41 @@ use saylau_record::record::{FindingCount, Record};
 use saylau_tally::finding::{Acceptance, Finding};
 use saylau_tally::text::Id;
 use saylau_words::wording::capital;
-use saylau_words::{Values, Words, numbers};
+use saylau_words::{Values, Words};
 
 use super::blocks::{Block, Column, Section, prepend_heading};
 use super::reading::strip_advice;
 use crate::findings_csv;
 use crate::view::corrections::{CorrectionRow, CorrectionsView};
 use crate::view::lower_commissions::{self, AcceptedRow};
+use crate::view::replacement::ProtocolView;
 use crate::view::{inputs, titles};
 
 pub(super) fn sections(record: &Record, words: &Words) -> Vec<Section> {
-    let all = [
-        (
-            "section-corrections",
-            CorrectionsView::new(record, words)
-                .map(|view| correction_sections(record, view, words))
-                .unwrap_or_default(),
-        ),
+    let corrections = CorrectionsView::new(record, words).into_iter().flat_map(|view| {
+        let earlier = correction_sections(record, &view.earlier_rows, words);
+        [(view.title(), change_sections(record, view, words)), ("section-earlier-corrections", earlier)]
+    });
+    let others = [
         ("section-accepted-below", lower_acceptance_sections(record, words)),
         ("section-acceptances", acceptance_sections(record, words)),
         ("protocol-lots", lot_sections(record, words)),
     ];
-    all.into_iter().flat_map(|(key, sections)| prepend_heading([Block::title(words.plain(key))], sections)).collect()
+    corrections
+        .chain(others)
+        .flat_map(|(key, sections)| prepend_heading([Block::title(words.plain(key))], sections))
+        .collect()
 }
 
-/// Returns a line with the author, date and reason of an action.
+/// Joins the texts that are not empty.
+fn join_stated(texts: [&str; 2], separator: &str) -> String {
+    texts.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(separator)
+}
+
+/// Returns a line with the author, date and reason of an action. The author and the date may be empty.
 fn action_line(author: &str, date: &str, reason: &str, words: &Words) -> Block {
-    Block::text(format!("{author}, {date}. {}: {reason}", words.plain("protocol-reason")))
+    let reason = format!("{}: {reason}", words.plain("protocol-reason"));
+    Block::text(join_stated([&join_stated([author, date], ", "), &reason], ". "))
 }
 
 /// Returns `place`, or an empty string if the election has only one outcome.
@@ -43,13 +51,21 @@ fn place_if_ambiguous(record: &Record, place: &str) -> String {
 
 /// Returns the author's name, prefixed with the lower commission if there is one.
 fn qualified_author(part: &str, author: &str) -> String {
-    if part.is_empty() { author.to_owned() } else { format!("{part}: {author}") }
+    join_stated([part, author], ": ")
 }
 
-fn correction_sections(record: &Record, view: CorrectionsView, words: &Words) -> Vec<Section> {
-    let (verdict, [before, after]) = (view.verdict(), view.outcome_headers());
-    let (place, line) = ((Column::Text, "column-question"), (Column::Text, "column-figure"));
-    let (old, new) = ((Column::Number, "column-old"), (Column::Figure, "column-new"));
+const PLACE: (Column, &str) = (Column::Text, "column-question");
+const FIGURE: (Column, &str) = (Column::Text, "column-figure");
+const OLD: (Column, &str) = (Column::Number, "column-old");
+const NEW: (Column, &str) = (Column::Figure, "column-new");
+
+fn new_protocol_section(protocol: ProtocolView, words: &Words) -> Section {
+    let figures = Block::table([FIGURE, OLD, NEW], protocol.lines, words);
+    let figures = figures.unwrap_or_else(|| Block::text(words.plain("new-protocol-merged")));
+    Section::new([Block::heading(protocol.heading), Block::text(protocol.receipt), figures])
+}
+
+fn correction_sections(record: &Record, rows: &[CorrectionRow], words: &Words) -> Vec<Section> {
     let to_section = |rows: &[CorrectionRow]| {
         let cells = rows.iter().map(|row| {
             [
@@ -60,7 +76,7 @@ fn correction_sections(record: &Record, view: CorrectionsView, words: &Words) ->
                 row.new.clone(),
             ]
         });
-        let table = Block::table([place, (Column::Label, "column-station"), line, old, new], cells, words);
+        let table = Block::table([PLACE, (Column::Label, "column-station"), FIGURE, OLD, NEW], cells, words);
         Section::new(
             [action_line(&qualified_author(&rows[0].part, &rows[0].author), &rows[0].date, &rows[0].reason, words)]
                 .into_iter()
@@ -68,18 +84,29 @@ fn correction_sections(record: &Record, view: CorrectionsView, words: &Words) ->
         )
     };
     let acts =
-        view.rows.chunk_by(|a, b| (&a.part, &a.author, &a.date, &a.reason) == (&b.part, &b.author, &b.date, &b.reason));
-    let mut sections: Vec<Section> = acts.map(to_section).collect();
+        rows.chunk_by(|a, b| (&a.part, &a.author, &a.date, &a.reason) == (&b.part, &b.author, &b.date, &b.reason));
+    acts.map(to_section).collect()
+}
+
+/// Returns the new protocols and the corrections, followed by their effect on the totals and outcomes.
+fn change_sections(record: &Record, view: CorrectionsView, words: &Words) -> Vec<Section> {
+    let (verdict, [before, after], totals_heading) = (view.verdict(), view.outcome_headers(), view.totals_heading());
+    let mut sections: Vec<Section> =
+        view.protocols.into_iter().map(|protocol| new_protocol_section(protocol, words)).collect();
+    let heading = view.compares_figures.then(|| Block::heading(words.plain("section-corrections")));
+    sections.extend(prepend_heading(heading, correction_sections(record, &view.rows, words)));
+    sections.extend(view.withheld_remark.map(|remark| Section::new([Block::note(remark)])));
 
     let totals = view
         .totals
         .into_iter()
         .map(|row| [place_if_ambiguous(record, &row.place), capital(&row.figure), row.old, row.new]);
     let outcomes = view.outcomes.into_iter().map(|row| [place_if_ambiguous(record, &row.place), row.before, row.after]);
-    let totals = Block::table([place, line, old, new], totals, words);
+    let totals = Block::table([PLACE, FIGURE, OLD, NEW], totals, words);
     let mut effect: Vec<Block> =
-        totals.into_iter().flat_map(|table| [Block::heading(words.plain("corrections-totals")), table]).collect();
-    let outcomes = Block::table([place, (Column::Text, before), (Column::Text, after)], outcomes, words);
+        totals.into_iter().flat_map(|table| [Block::heading(words.plain(totals_heading)), table]).collect();
+    effect.extend(view.totals_remark.map(Block::text));
+    let outcomes = Block::table([PLACE, (Column::Text, before), (Column::Text, after)], outcomes, words);
     let verdict = verdict.map(|key| words.plain(key));
     effect
         .extend(verdict.map(if outcomes.is_some() { Block::strong } else { Block::text }).into_iter().chain(outcomes));
@@ -112,7 +139,8 @@ fn acceptance_sections(record: &Record, words: &Words) -> Vec<Section> {
     let language = words.language();
     let to_section = |all: &[Acceptance]| {
         let Acceptance { author, date, reason, .. } = &all[0];
-        let act = action_line(author.get(language), &numbers::date(*date, language), reason.get(language), words);
+        let (author, date) = (inputs::stated_author(author.as_ref(), words), inputs::stated_date(*date, words));
+        let act = action_line(&author, &date, reason.get(language), words);
         let rows = all.iter().flat_map(|acceptance| covered_findings(record, acceptance, words));
         Section::new([act].into_iter().chain(Block::table(ACCEPTED_COLUMNS, rows, words)))
     };

@@ -13,7 +13,7 @@ use super::contest::{ContestPart, Race};
 use super::reading;
 use crate::view::contest::{ConstituencyView, ballot_order, format_share, region_name, threshold};
 use crate::view::parts::PartsTable;
-use crate::view::regions::{base, base_is_all_ballots};
+use crate::view::regions::{base, base_is_all_ballots, pooled_note};
 use crate::view::steps::{self, Sentence, Table};
 
 /// The number of regions that fit across a sheet.
@@ -103,7 +103,8 @@ fn region_sections(part: &ContestPart, race: &Race) -> Vec<Section> {
             rows: region_rows(part, race, &counts),
         }])
     };
-    counts.chunks(REGIONS_PER_TABLE).map(table).collect()
+    let pooled = pooled_note(record, &contest.id, &race.paper.id, words).filter(|_| !counts.is_empty());
+    counts.chunks(REGIONS_PER_TABLE).map(table).chain(pooled.map(|note| Section::new([Block::note(note)]))).collect()
 }
 
 /// Returns a row for each account that any count reports, followed by a row for each option.

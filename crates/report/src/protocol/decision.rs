@@ -2,6 +2,7 @@
 
 use saylau_record::places;
 use saylau_record::record::Record;
+use saylau_record::replaced_figures;
 use saylau_words::Words;
 
 use super::blocks::{Block, Column, Section, spell_number};
@@ -82,7 +83,10 @@ fn summary_blocks(record: &Record, words: &Words) -> Vec<Block> {
     let conditions = assumptions::conditions(record, words);
     let beside = stand.into_iter().map(|line| if conditions.contains(&line) { strip_advice(&line) } else { line });
     let mut blocks: Vec<Block> = [Block::strong(first)].into_iter().chain(beside.map(Block::text)).collect();
-    let is_corrected = record.corrections.as_ref().is_some_and(|corrections| !corrections.made.is_empty());
+    let has_new_protocols = replaced_figures::new_protocols(record).next().is_some();
+    blocks.extend(has_new_protocols.then(|| Block::text(words.plain("protocol-new-protocols"))));
+    let earlier = replaced_figures::earlier_corrections(record).unwrap_or(0);
+    let is_corrected = record.corrections.as_ref().is_some_and(|corrections| corrections.count() as u64 > earlier);
     blocks.extend(is_corrected.then(|| Block::text(words.plain("protocol-corrected"))));
     let with_parties = chamber.iter().filter(|chamber| chamber.is_of_many && !chamber.parties.is_empty());
     let seats = with_parties.flat_map(Chamber::rows).map(|row| {

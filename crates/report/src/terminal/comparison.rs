@@ -51,8 +51,10 @@ pub fn render_comparison(comparison: &Comparison, language: Language) -> String 
     }
     write_findings(&mut text, "comparison-gone", &comparison.findings_gone, &words);
     write_findings(&mut text, "comparison-new", &comparison.findings_new, &words);
-    let members = Values::default().text("members", comparison.members.join(", "));
-    let _ = writeln!(text, "\n{}", words.say("comparison-members", &members));
+    if !comparison.members.is_empty() {
+        let members = Values::default().text("members", comparison.members.join(", "));
+        let _ = writeln!(text, "\n{}", words.say("comparison-members", &members));
+    }
     text
 }
 

@@ -82,6 +82,7 @@ fn short_outcome(round: &Round, paper: &Constituency, words: &Words) -> Option<S
         || !determination.rounds.is_empty()
         || names.are_answers()
         || wording::is_won_by_lot(determination)
+        || crate::view::rounds::is_unopposed(determination)
     {
         return None;
     }

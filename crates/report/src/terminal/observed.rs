@@ -22,10 +22,12 @@ pub fn render_observation(observation: &Observation, language: Language) -> Stri
 fn header_lines(observation: &Observation, words: &Words) -> Vec<String> {
     let election = &observation.record.election;
     let contests = election.contests.iter().filter(|contest| observation.contests.contains(&contest.id));
+    let unmatched =
+        observation.unknown_stations.len() + observation.ambiguous_stations.len() + observation.merged_stations.len();
     let values = Values::default()
         .names("contests", contests.map(|contest| titles::contest(election, contest, words)), words)
         .number("agreeing", observation.stations_agreeing, words)
-        .number("stations", observation.stations_compared, words)
+        .number("stations", observation.stations_compared + unmatched as u64, words)
         .number("differences", observation.differences.len() as u64, words)
         .number("figures", observation.figures_compared, words);
     vec![
@@ -38,7 +40,7 @@ fn header_lines(observation: &Observation, words: &Words) -> Vec<String> {
 fn difference_lines(observation: &Observation, words: &Words) -> Vec<String> {
     let election = &observation.record.election;
     let mut lines: Vec<String> =
-        (!observation.agrees()).then(|| words.plain("observed-differences")).into_iter().collect();
+        observation.has_differences().then(|| words.plain("observed-differences")).into_iter().collect();
     for group in observation
         .differences
         .chunk_by(|a, b| (&a.contest, &a.constituency, &a.station) == (&b.contest, &b.constituency, &b.station))
@@ -84,10 +86,15 @@ fn unmatched_lines(observation: &Observation, words: &Words) -> Vec<String> {
         let values = Values::default().text("list", visible(&named.collect::<Vec<_>>().join(", ")));
         words.say(key, &values.number("all", all.len() as u64, words).text("contests", contests.join(", ")))
     };
-    let lists: [(&str, Vec<&str>); 3] = [
+    let accounts =
+        observation.unknown_accounts.iter().map(|account| words.plain(&format!("account-{}", account.name())));
+    let accounts: Vec<String> = accounts.collect();
+    let lists: [(&str, Vec<&str>); 5] = [
         ("observed-unknown-stations", observation.unknown_stations.iter().map(Id::as_str).collect()),
         ("observed-ambiguous-stations", observation.ambiguous_stations.iter().map(Id::as_str).collect()),
+        ("observed-merged-stations", observation.merged_stations.iter().map(Id::as_str).collect()),
         ("observed-unknown-names", observation.unknown_names.iter().map(String::as_str).collect()),
+        ("observed-unknown-accounts", accounts.iter().map(String::as_str).collect()),
     ];
     lists.into_iter().filter(|(_, all)| !all.is_empty()).map(line).collect()
 }

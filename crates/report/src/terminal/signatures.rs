@@ -82,12 +82,7 @@ fn write_digest(text: &mut String, commission: &Commission) {
 /// States whether enough members have signed, according to independently known keys (`backing`) or else to the result's
 /// own claim.
 pub(crate) fn sufficiency_text(signatures: &Signatures, backing: Option<Backing>, words: &Words) -> String {
-    let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
-    let claimed = signatures.commission.as_ref().map(|commission| Backing {
-        signed: number(signatures.signed().len()),
-        members: number(commission.members.len()),
-        must_sign: commission.must_sign,
-    });
+    let claimed = signatures.backing();
     let (key, Some(counted)) = (match backing {
         None if signatures.commission.as_ref().is_some_and(signs_by_hand) => ("commission-by-hand", claimed),
         None => ("signatures-claimed", claimed),

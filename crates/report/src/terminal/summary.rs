@@ -272,12 +272,6 @@ pub fn who_won(record: &Record, words: &Words) -> Vec<String> {
     [first].into_iter().chain(rounds::display_order(record).into_iter().filter(|_| several).map(line)).collect()
 }
 
-/// Renders a hint on how to create the printable protocol of the result in `folder`.
-#[must_use]
-pub fn render_protocol_command(folder: &Path, language: Language) -> String {
-    Words::of(language).say("text-protocol", &Values::default().text("command", protocol_command(folder, language)))
-}
-
 /// Returns the command that creates the protocol of the result in `folder`.
 #[doc(hidden)]
 pub fn protocol_command(folder: &Path, language: Language) -> String {

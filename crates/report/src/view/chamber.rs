@@ -139,7 +139,7 @@ impl Chamber {
                 let id = &determination.constituency;
                 let is_last = match contest.first_round() {
                     None => rounds::counted_runoff(record, contest, id).is_none(),
-                    Some(_) => record.count_of(&contest.id, id).is_some(),
+                    Some(_) => rounds::has_begun(record, contest, id),
                 };
                 settled.extend(is_last.then_some((*contest, determination)));
             }

@@ -9,8 +9,10 @@ use saylau_tally::law::{ChangedOutcome, ContestResult};
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::{Id, visible};
 
+use crate::view::replacement::{ProtocolView, ReplacementView};
 use crate::view::titles::place;
-use saylau_record::part_acts::PartCorrection;
+use saylau_record::corrections::{Corrections, WithheldCorrection};
+use saylau_record::part_acts::{PartCorrection, withheld_corrections};
 use saylau_record::record::Record;
 use saylau_record::replaced;
 use saylau_words::wording::{self, Names};
@@ -18,13 +20,23 @@ use saylau_words::{Values, Words, numbers};
 
 /// The corrections of a record.
 pub(crate) struct CorrectionsView {
+    /// The protocols that the replaced result did not include.
+    pub(crate) protocols: Vec<ProtocolView>,
+    /// The corrections, except for `earlier_rows`.
     pub(crate) rows: Vec<CorrectionRow>,
+    /// The corrections that the replaced result already included. Empty unless `compares_figures` is set.
+    pub(crate) earlier_rows: Vec<CorrectionRow>,
     pub(crate) totals: Vec<TotalRow>,
+    pub(crate) totals_remark: Option<String>,
+    /// Whether `totals` are compared with the replaced result rather than with the uncorrected figures.
+    pub(crate) compares_figures: bool,
     pub(crate) outcomes: Vec<OutcomeRow>,
     /// Whether the result replaces another, which may differ in more than the corrected figures.
     pub(crate) replaces: bool,
     /// Whether `outcomes` are compared with the replaced result rather than with the uncorrected figures.
     is_compared: bool,
+    /// The sentence that explains the corrections of merged stations, if there are any.
+    pub(crate) withheld_remark: Option<String>,
 }
 
 /// One correction.
@@ -43,7 +55,7 @@ pub(crate) struct CorrectionRow {
     pub(crate) changed: Vec<String>,
 }
 
-/// A constituency total that the corrections changed.
+/// A constituency total that changed.
 pub(crate) struct TotalRow {
     pub(crate) place: String,
     pub(crate) figure: String,
@@ -63,22 +75,53 @@ impl CorrectionsView {
     pub(crate) fn new(record: &Record, words: &Words) -> Option<Self> {
         let (local, lower) = (record.corrections.as_ref(), PartCorrection::all(record).collect::<Vec<_>>());
         let compared = changes_since_replaced(record, words);
-        if local.is_none() && lower.is_empty() && compared.is_none() {
+        let replacement = ReplacementView::new(record, words);
+        let lower_withheld: Vec<_> = withheld_corrections(record).collect();
+        if local.is_none()
+            && lower.is_empty()
+            && lower_withheld.is_empty()
+            && compared.is_none()
+            && replacement.is_none()
+        {
             return None;
         }
         let lower_rows = lower.iter().map(|entry| CorrectionRow {
             part: visible(&entry.part).into_owned(),
             ..row(&entry.correction, &[], record, words)
         });
-        let made =
-            local.iter().flat_map(|local| &local.made).map(|made| row(&made.correction, &made.changed, record, words));
+        let lower_rows =
+            lower_rows.chain(lower_withheld.iter().map(|(part, entry)| withheld_row(part, entry, record, words)));
+        let mut made = local.map(|local| own_rows(local, record, words)).unwrap_or_default().into_iter();
+        let has_withheld = !lower_withheld.is_empty() || local.is_some_and(|local| !local.withheld.is_empty());
+        let compares_figures = replacement.is_some();
+        let (earlier, protocols, totals, totals_remark) = match replacement {
+            Some(view) => (view.earlier_corrections, view.protocols, view.totals, view.totals_remark),
+            None => (0, Vec::new(), totals(&lower, record, words), None),
+        };
+        // The effect of an earlier correction is recomputed with today's protocols, so it may never have occurred.
+        let earlier_rows = made.by_ref().take(earlier).map(|row| CorrectionRow { changed: Vec::new(), ..row });
         Some(Self {
+            protocols,
+            earlier_rows: earlier_rows.collect(),
             rows: lower_rows.chain(made).collect(),
-            totals: totals(&lower, record, words),
+            totals,
+            totals_remark,
+            compares_figures,
+            withheld_remark: has_withheld.then(|| words.plain("corrections-withheld")),
             replaces: record.replaces.is_some(),
             is_compared: compared.is_some(),
             outcomes: compared.unwrap_or_else(|| changes_from_corrections(record, words)),
         })
+    }
+
+    /// Returns the message key of the section's title.
+    pub(crate) fn title(&self) -> &'static str {
+        if self.compares_figures { "section-changes" } else { "section-corrections" }
+    }
+
+    /// Returns the message key of the heading above the totals.
+    pub(crate) fn totals_heading(&self) -> &'static str {
+        if self.compares_figures { "replaced-totals" } else { "corrections-totals" }
     }
 
     /// Returns the message keys of the headers for the earlier and the current outcome.
@@ -97,6 +140,7 @@ impl CorrectionsView {
             (true, true) => Some("replaced-outcomes-same"),
             (true, false) => Some("replaced-outcome-changed"),
             (false, false) => Some("protocol-outcome-changed"),
+            (false, true) if self.withheld_remark.is_some() => None,
             (false, true) if self.rows.iter().all(|row| row.part.is_empty()) && !self.rows.is_empty() => {
                 Some("corrections-outcomes-same")
             }
@@ -158,7 +202,7 @@ fn row(correction: &Correction, changed: &[ChangedOutcome], record: &Record, wor
         reason: correction.reason.clone(),
         place: place_name(election, &correction.contest, &correction.constituency, words),
         station: correction.station.to_string(),
-        figure: figure_name(correction, election, words),
+        figure: corrected_figure_name(correction, election, words),
         old: format_value(correction.old, words),
         new: format_value(correction.new, words),
         changed: changed
@@ -170,6 +214,32 @@ fn row(correction: &Correction, changed: &[ChangedOutcome], record: &Record, wor
                 format!("{place}: {outcome}")
             })
             .collect(),
+    }
+}
+
+/// Returns the rows of the record's own corrections, in the order in which they were made.
+fn own_rows(corrections: &Corrections, record: &Record, words: &Words) -> Vec<CorrectionRow> {
+    let made =
+        corrections.made.iter().map(|made| (made.correction.line, row(&made.correction, &made.changed, record, words)));
+    let withheld = corrections.withheld.iter().map(|entry| (entry.line, withheld_row("", entry, record, words)));
+    let mut rows: Vec<_> = made.chain(withheld).collect();
+    rows.sort_by_key(|(line, _)| *line);
+    rows.into_iter().map(|(_, row)| row).collect()
+}
+
+fn withheld_row(part: &str, correction: &WithheldCorrection, record: &Record, words: &Words) -> CorrectionRow {
+    CorrectionRow {
+        part: visible(part).into_owned(),
+        line: correction.line.to_string(),
+        date: numbers::date(correction.date, words.language()),
+        author: correction.author.clone(),
+        reason: correction.reason.clone(),
+        place: place_name(&record.election, &correction.contest, &correction.constituency, words),
+        station: correction.row.to_string(),
+        figure: words.plain("correction-withheld"),
+        old: "–".to_owned(),
+        new: "–".to_owned(),
+        changed: Vec::new(),
     }
 }
 
@@ -189,7 +259,7 @@ fn totals(lower: &[PartCorrection], record: &Record, words: &Words) -> Vec<Total
         });
         (old != new).then(|| TotalRow {
             place: place_name(election, &entry.contest, &entry.constituency, words),
-            figure: figure_name(entry, election, words),
+            figure: corrected_figure_name(entry, election, words),
             old: format_value(old, words),
             new: format_value(new, words),
         })
@@ -210,15 +280,18 @@ fn total(correction: &Correction, election: &Election, sums: &[ContestSums]) -> 
     }
 }
 
-fn figure_name(correction: &Correction, election: &Election, words: &Words) -> String {
-    let names = Names::of(election, &correction.contest, &correction.constituency, words);
-    match &correction.figure {
+fn corrected_figure_name(correction: &Correction, election: &Election, words: &Words) -> String {
+    figure_name(&correction.figure, &Names::of(election, &correction.contest, &correction.constituency, words), words)
+}
+
+pub(super) fn figure_name(figure: &Corrected, names: &Names, words: &Words) -> String {
+    match figure {
         Corrected::Account(account) => words.plain(&format!("account-{}", account.name())),
         Corrected::Option(id) => words.say("correction-votes", &Values::default().text("option", names.option(id))),
     }
 }
 
-fn format_value(number: Option<u64>, words: &Words) -> String {
+pub(super) fn format_value(number: Option<u64>, words: &Words) -> String {
     number.map_or_else(|| words.plain("correction-not-reported"), |number| numbers::whole(number, words.language()))
 }
 

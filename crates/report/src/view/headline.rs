@@ -129,7 +129,7 @@ fn last_rounds<'r>(
     let find_runoff = |constituency| {
         seconds.iter().find_map(|&(contest, result)| {
             let follows = contest.first_round() == Some(&first.id);
-            follows.then(|| record.count_of(&contest.id, constituency))??;
+            (follows && rounds::has_begun(record, contest, constituency)).then_some(())?;
             Some((contest, result.determinations.iter().find(|entry| entry.constituency == *constituency)?))
         })
     };

@@ -1,9 +1,10 @@
 //! The last part of the report page: findings, acceptances, decisions, legal parameters and input files.
 
+use jiff::civil::Date;
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Severity, Source};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
-use saylau_tally::text::Id;
+use saylau_tally::text::{Id, Text};
 
 use crate::findings_csv;
 use crate::view::assumptions;
@@ -201,6 +202,16 @@ fn listed_rows(findings: &FindingsRecord, election: Option<&Election>, words: &W
         .collect()
 }
 
+/// Returns the author of a decision, or an empty string if nobody stated one.
+pub(crate) fn stated_author(author: Option<&Text>, words: &Words) -> String {
+    author.map(|author| author.get(words.language()).to_owned()).unwrap_or_default()
+}
+
+/// Returns the date of a decision, or an empty string if nobody stated one.
+pub(crate) fn stated_date(date: Option<Date>, words: &Words) -> String {
+    date.map(|date| numbers::date(date, words.language())).unwrap_or_default()
+}
+
 fn acceptance_rows(record: &Record, words: &Words) -> Vec<AcceptanceRow> {
     let language = words.language();
     let row = |acceptance: &saylau_tally::finding::Acceptance| AcceptanceRow {
@@ -211,15 +222,14 @@ fn acceptance_rows(record: &Record, words: &Words) -> Vec<AcceptanceRow> {
             .map(Id::to_string)
             .collect::<Vec<_>>()
             .join(", "),
-        author: acceptance.author.get(language).to_owned(),
-        date: numbers::date(acceptance.date, language),
+        author: stated_author(acceptance.author.as_ref(), words),
+        date: stated_date(acceptance.date, words),
         reason: acceptance.reason.get(language).to_owned(),
     };
     record.acceptances.iter().map(row).collect()
 }
 
 pub(crate) fn decision_row(election: &Election, decision: &RecordedDecision, words: &Words) -> DecisionRow {
-    let language = words.language();
     let names = Names::of(election, &decision.contest, &decision.constituency, words);
     let kind = match decision.by {
         DecisionKind::Lot => "decision-lot",
@@ -231,8 +241,8 @@ pub(crate) fn decision_row(election: &Election, decision: &RecordedDecision, wor
         kind: words.plain(kind),
         among: names.choices(&decision.among),
         chosen: names.choices(&decision.chosen),
-        author: decision.author.get(language).to_owned(),
-        date: numbers::date(decision.date, language),
+        author: stated_author(decision.author.as_ref(), words),
+        date: stated_date(decision.date, words),
     }
 }
 

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use saylau_record::part_acts::{PartAcceptance, PartCorrection};
+use saylau_record::part_acts::{PartAcceptance, PartCorrection, withheld_corrections};
 use saylau_record::record::Record;
 use saylau_tally::finding::LaterCode;
 use saylau_tally::text::{Id, visible};
-use saylau_words::{Values, Words, numbers};
+use saylau_words::{Values, Words};
 
 use crate::findings_csv;
+use crate::view::inputs;
 use crate::view::titles;
 
 /// A finding that a lower commission accepted.
@@ -41,11 +42,11 @@ pub(crate) fn accepted_rows(record: &Record, words: &Words) -> Vec<AcceptedRow> 
         };
         AcceptedRow {
             part: visible(&acceptance.part).into_owned(),
-            date: numbers::date(acceptance.date, words.language()),
+            date: inputs::stated_date(acceptance.date, words),
             contest: contest.map(|contest| titles::contest(election, contest, words)).unwrap_or_default(),
             station: acceptance.finding.station.as_ref().map(Id::to_string).unwrap_or_default(),
             finding: format!("{heading}. {details}"),
-            author: acceptance.author.get(words.language()).to_owned(),
+            author: inputs::stated_author(acceptance.author.as_ref(), words),
             reason: acceptance.reason.get(words.language()).to_owned(),
         }
     };
@@ -63,7 +64,8 @@ pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
         format!("{}: {}", entry.part, findings_csv::message(&entry.finding, Some(&record.election), words))
     };
     let mut lines: Vec<String> = missing.iter().map(describe).collect::<BTreeSet<_>>().into_iter().collect();
-    let corrected: BTreeSet<String> = PartCorrection::all(record).map(|entry| entry.part).collect();
+    let withheld = withheld_corrections(record).map(|(part, _)| part.to_owned());
+    let corrected: BTreeSet<String> = PartCorrection::all(record).map(|entry| entry.part).chain(withheld).collect();
     let accepted: BTreeSet<String> = others.into_iter().map(|entry| entry.part).collect();
     for (key, parts) in [("below-corrected", corrected), ("below-accepted", accepted)] {
         if !parts.is_empty() {

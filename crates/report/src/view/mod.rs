@@ -29,6 +29,7 @@ pub(crate) mod previous;
 pub(crate) mod quorum;
 pub(crate) mod ranked;
 pub(crate) mod regions;
+pub(crate) mod replacement;
 pub(crate) mod rounds;
 pub(crate) mod standing;
 pub(crate) mod status;

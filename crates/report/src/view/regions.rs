@@ -18,6 +18,8 @@ pub(crate) struct RegionTable {
     pub(crate) options: Vec<String>,
     /// The note shown if some options are omitted.
     pub(crate) shortened: Option<String>,
+    /// The note shown if some regions are omitted.
+    pub(crate) pooled: Option<String>,
     /// Whether any region has more than one station row.
     pub(crate) has_stations: bool,
     /// Whether any region has a turnout.
@@ -89,11 +91,19 @@ impl RegionTable {
             options: order.iter().map(name).collect(),
             shortened: (order.len() < constituency.options.len())
                 .then(|| words.say("regions-shortened", &Values::default().number("columns", MAX_COLUMNS, words))),
+            pooled: pooled_note(record, &contest.id, &constituency.id, words),
             has_stations: rows.iter().any(|row| row.stations_number > 1),
             has_turnout: rows.iter().any(|row| !row.turnout.is_empty()),
             rows,
         })
     }
+}
+
+/// Returns a note if some regions of a constituency have no totals because they are pooled.
+pub(crate) fn pooled_note(record: &Record, contest: &Id, constituency: &Id, words: &Words) -> Option<String> {
+    let mut merged = record.secrecy.merged.iter();
+    let is_pooled = merged.any(|row| (&row.contest, &row.constituency, &row.region) == (contest, constituency, &None));
+    is_pooled.then(|| words.plain("regions-pooled"))
 }
 
 /// Returns `true` if shares are relative to all ballots rather than to the votes.

@@ -7,7 +7,7 @@ use saylau_record::record::Record;
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::finding::Code;
 use saylau_tally::law::ContestResult;
-use saylau_tally::outcome::Value;
+use saylau_tally::outcome::{Determination, Value};
 use saylau_tally::text::Id;
 use saylau_words::{Values, Words, numbers};
 
@@ -23,10 +23,23 @@ pub(crate) fn runoff<'e>(election: &'e Election, first: &Contest) -> Option<&'e 
     election.contests.iter().find(|other| other.first_round() == Some(&first.id))
 }
 
-/// Returns the runoff that follows `first`, if any of its votes are counted in `constituency`.
+/// Returns `true` if the only candidate left in a runoff is elected without a vote.
+pub(crate) fn is_unopposed(determination: &Determination) -> bool {
+    determination.steps.iter().any(|step| step.key == "elected-without-vote")
+}
+
+/// Returns `true` if any votes of `runoff` are counted in `constituency`, or none are needed there.
+pub(crate) fn has_begun(record: &Record, runoff: &Contest, constituency: &Id) -> bool {
+    let results = record.results.iter().filter(|result| result.contest == runoff.id);
+    let mut determinations = results.flat_map(|result| &result.determinations);
+    record.count_of(&runoff.id, constituency).is_some()
+        || determinations.any(|entry| entry.constituency == *constituency && is_unopposed(entry))
+}
+
+/// Returns the runoff that follows `first`, if it has begun in `constituency`.
 pub(crate) fn counted_runoff<'r>(record: &'r Record, first: &Contest, constituency: &Id) -> Option<&'r Contest> {
     let mut seconds = record.election.contests.iter().filter(|other| other.first_round() == Some(&first.id));
-    seconds.find(|second| record.count_of(&second.id, constituency).is_some())
+    seconds.find(|second| has_begun(record, second, constituency))
 }
 
 /// Returns the date of a runoff, if it is stated.
@@ -79,7 +92,7 @@ pub(crate) fn display_order(record: &Record) -> Vec<(usize, &Contest, &ContestRe
         let body = majilis.filter(|_| is_majilis(first)).or(maslikhat.filter(|_| is_maslikhat(first))).or(place);
         let round = match (&contest.round, &first.constituencies[..]) {
             (Round::First, _) => 1,
-            (_, [only]) if record.count_of(&contest.id, &only.id).is_some() => 0,
+            (_, [only]) if has_begun(record, contest, &only.id) => 0,
             _ => 2,
         };
         (body, !first.is_of_lists(), place, round)

@@ -30,28 +30,35 @@ function made(run, result) {
 
 /**
  * Checks the folder of a result. `files` is a Map from the name of a file inside the folder to its bytes, `schema` and `voteSchema` the JSON Schemas
- * of the records of elections and votes, `inputs` a Map of the files the result was made from, where there are any, `proofs` a Map of proofs, `audit` one of the files of its audit, `root` a root one trusts.
- * Gives the checks, each `held`, `failed` with its difference, or `not-made` with the reason why.
+ * of the records of elections and votes, `inputs` a Map of the files the result was made from, where there are any, `proofs` a Map of proofs, `audit` one of the files of its audit, `root` a checksum one trusts.
+ * Gives the checks, each `held`, `failed` with its difference, or `not-made` with the reason why. One that `isOfGiven` and is not made leaves
+ * something unchecked that the reader gave.
  */
 function* checkResult({ files, schema, voteSchema, inputs = new Map(), proofs = new Map(), audit, root }) {
   const result = { files, schema, voteSchema, audit, root, vote: isVote(files) };
-  const states = {};
+  const states = {}, checks = [];
+  const kept = check => { checks.push(check); return check; };
   for (const { id, run, needs, when } of result.vote ? VOTE_CHECKS : CHECKS) {
     const unmet = needs.find(n => states[n] !== "held");
     const check = unmet ? { state: "not-made", why: "needs", needs: unmet } : when && !when(result) ? { state: "not-made", why: `no-${id}` } : made(run, result);
     states[id] = check.state;
-    yield { id, ...check };
+    yield kept({ id, ...check });
   }
-  if (result.record && inputs.size) yield { id: "inputs", ...made(() => checkInputs(result.record, inputs), result) };
+  if (result.record && inputs.size) {
+    const check = made(() => checkInputs(result.record, inputs), result);
+    yield { id: "inputs", ...(check.facts?.isWithheld ? { state: "not-made", why: "withheld", isOfGiven: true } : check) };
+  }
   if (audit) {
     // Only a result that is right in itself can be audited.
     const unmet = ["sums", "law"].find(n => states[n] !== "held");
-    yield { id: "audit", ...(unmet ? { state: "not-made", why: "needs", needs: unmet } : made(checkAudit, result)) };
-    if (result.record?.commission) yield { id: "audit-signatures", ...made(() => checkSignatures({ files: audit, record: result.record, root }, AUDIT), result) };
+    yield { id: "audit", ...(unmet ? { state: "not-made", why: "needs", needs: unmet, isOfGiven: true } : made(checkAudit, result)) };
+    if (result.record?.commission) yield kept({ id: "audit-signatures", ...made(() => checkSignatures({ files: audit, record: result.record, root }, AUDIT), result) });
   }
+  const checksum = root === undefined ? undefined : made(() => checkChecksum(result, checks), result);
+  if (checksum) yield { id: "checksum", ...checksum };
   for (const [name, bytes] of proofs) {
-    // What is trusted may be the commission, and says nothing of a proof then.
-    const trusted = result.record?.commission && sha256(utf8(canonical(result.record.commission))) === root ? undefined : root;
+    // Any other checksum vouches for the record, and the proof is checked against that.
+    const trusted = checksum?.facts?.matches === "count" ? root : undefined;
     const beside = result.record && !result.vote ? { record: result.record, recordSha256: sha256(files.get("record.json")), root: trusted } : { root };
     yield { id: "proof", name, ...made(() => checkProof(bytes, name, beside), result) };
   }
@@ -85,13 +92,15 @@ function checkInputs(record, inputs) {
     const found = sha256(bytes);
     if (found !== source.sha256) fail("digest", source.path, source.sha256, found);
   }
-  return { sources: record.sources.length };
+  return { sources: record.sources.length, isWithheld: record.sources.some(source => source.sha256 === undefined) };
 }
 
 /** A result with what lies beside it, or proofs alone. */
 function* check(given) {
-  if (given.files) return yield* checkResult(given);
-  for (const [name, bytes] of given.proofs) yield { id: "proof", name, ...made(() => checkProof(bytes, name, given), given) };
+  const root = readChecksum(given.root);
+  if (given.files) return yield* checkResult({ ...given, root });
+  for (const [name, bytes] of given.proofs) yield { id: "proof", name, ...made(() => checkProof(bytes, name, { ...given, root }), given) };
+  for (const id of ["inputs", "audit"]) if (given[id]?.size) yield { id, state: "not-made", why: "no-result", isOfGiven: true };
   return undefined;
 }
 

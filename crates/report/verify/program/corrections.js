@@ -44,8 +44,11 @@ function correct(count, { figure, old, new: put }, options, where) {
 
 /** The corrections, made again one after the other, lead from the sums before them to those of the record. */
 function checkCorrections({ record, contests }) {
-  const { before, made } = record.corrections;
+  const { before, made, withheld = [] } = record.corrections;
   const path = "record.corrections";
+  const rowOf = ({ contest, constituency, row }) => canonical([contest, constituency, row]);
+  const mergedRows = new Set(record.secrecy.merged.map(rowOf)), unknown = withheld.find(entry => !mergedRows.has(rowOf(entry)));
+  if (unknown) fail("correction", `${path}.withheld`, undefined, unknown.row);
   const results = lawOn(record, before.sums);
   const wrong = firstDifference(results ?? null, before.results ?? null, `${path}.before.results`);
   if (wrong) fail("correction-before", wrong.path, wrong.expected, wrong.found);
@@ -90,5 +93,5 @@ function checkCorrections({ record, contests }) {
     const stands = c.figure.option === undefined ? row.count.accounts[c.figure.account]?.sum : row.count.votes[at];
     if (stands !== now) fail("correction-row", `${where} (${row.where})`, shown(now), shown(stands));
   }
-  return { corrections: made.length };
+  return { corrections: made.length + withheld.length };
 }

@@ -21,7 +21,7 @@ function readFindings({ files }) {
 const ALWAYS_LISTED = [
   "ballot-paper-assumed", "ballots-not-numbered", "constituencies-not-all", "law-not-available", "reading-assumed", "rule-not-available", "second-round-day", "stations-not-stated",
   "rests-on", "list-candidates", "list-deputies", "part-figures",
-  "part-accepted", "part-correction", "part-not-stations", "earlier-results", "replaced-outcome",
+  "part-accepted", "part-correction", "part-not-stations", "earlier-results", "replaced-outcome", "replaced-totals", "new-protocol",
 ];
 
 function checkFindings(result) {

@@ -57,11 +57,12 @@ function readRecord({ files }, format, schema) {
   return record;
 }
 
-/** Every input has a digest. One of a file with the figures of a hidden station would let everybody try what they were, so there only the definition has one. */
+/** Checks that every input has a digest, or that none but the definition has one if a digest would allow hidden votes to be guessed. */
 function checkWithheld({ secrecy, sources }) {
-  const open = source => !secrecy.merged.length || source.path === "election.toml";
-  const odd = sources.find(source => (source.sha256 !== undefined) !== open(source) || (!open(source) && source.bytes !== 0));
-  if (odd) fail("digest-withheld", `record.sources (${odd.path})`, open(odd) ? "…" : undefined, shown(odd.sha256));
+  const secret = secrecy.merged.length > 0 || secrecy.names_voters === true;
+  const valid = ({ path, sha256: digest, bytes }) => digest === undefined ? secret && bytes === 0 : !secret || path === "election.toml";
+  const odd = sources.find(source => !valid(source));
+  if (odd) fail("digest-withheld", `record.sources (${odd.path})`, secret ? undefined : "…", shown(odd.sha256));
 }
 
 function checkForm(result) {

@@ -1,4 +1,4 @@
-// What ranked.js and notes.js use of the other files, for the type checker.
+// What checksum.js, notes.js and ranked.js use of the other files, for the type checker.
 
 interface OnBallot { id: string; role: string; at: number; votes: bigint }
 
@@ -27,4 +27,5 @@ declare function outcomeOf<T>(c: RankedCase, decide: () => T): T | { kind: "unre
 declare const ACCOUNTS: string[];
 declare function canonical(value: unknown): string;
 declare function fail(reason: string, where: string, expected?: string, found?: string): never;
+declare function sha256(bytes: Uint8Array): string;
 declare function groupBy<T>(items: T[], key: (item: T) => string): Map<string, T[]>;

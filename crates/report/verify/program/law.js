@@ -36,6 +36,9 @@ const value = {
   date: date => ({ date }),
 };
 
+/** The value `date` of a step that applies a decision, if the decision has a date. @param {{ date?: string }} decision */
+const dateOf = ({ date }) => (date === undefined ? {} : { date: value.date(date) });
+
 /** Thrown where the law leaves a question open and no recorded decision answers it. */
 class Open { constructor(question) { this.question = question; } }
 /** Thrown where a record holds what no election decided by this law can hold. */
@@ -121,14 +124,14 @@ class Case {
   /** Options between whom the law does not choose: the lot or the ruling that did. */
   choose(citation, question, options, howMany) {
     const decision = this.answer(question, options.map(o => o.id), howMany);
-    this.step(citation, `decided-by-${decision.by}`, { chosen: value.ids(decision.chosen), date: value.date(decision.date) });
+    this.step(citation, `decided-by-${decision.by}`, { chosen: value.ids(decision.chosen), ...dateOf(decision) });
     return options.filter(o => decision.chosen.includes(o.id));
   }
   /** A sentence of the law that can be read in two ways: the ruling that chose one. */
   reading(citation, among) {
     const decision = this.answer("reading", among, 1);
     if (decision.by === "lot") throw new Impossible("reading-by-lot");
-    this.step(citation, "reading-chosen", { date: value.date(decision.date), reading: value.word(`reading-${decision.chosen[0]}`) });
+    this.step(citation, "reading-chosen", { ...dateOf(decision), reading: value.word(`reading-${decision.chosen[0]}`) });
     return decision.chosen[0];
   }
 }
@@ -304,20 +307,25 @@ function secondRound(c, first, rule) {
   return largerNumber(c, pair.map(o => c.contenders.find(here => here.id === o.id)), rule);
 }
 
-/** Of the two in a second round, the larger number elects. */
-function largerNumber(c, two, rule) {
-  const { citation } = rule;
-  c.step(citation, "second-round-pair", { first: value.option(two[0]), second: value.option(two[1]) });
-  const [winner, loser] = two[0].votes >= two[1].votes ? two : [two[1], two[0]];
+/**
+ * Of the two or more in a second round, the largest number elects.
+ * @param {Case} c @param {OnBallot[]} candidates @param {{ citation: object, tieRepeats: object | null }} rule
+ */
+function largerNumber(c, candidates, rule) {
+  const { citation } = rule, isPair = candidates.length === 2;
+  if (isPair) c.step(citation, "second-round-pair", { first: value.option(candidates[0]), second: value.option(candidates[1]) });
+  else c.step(citation, "second-round-candidates", { options: value.options(candidates) });
+  const [winner, loser] = [...candidates].sort((a, b) => Number(b.votes - a.votes));
   if (winner.votes !== loser.votes) {
     againstAll(c, citation, winner);
     c.step(citation, "second-round-elected", { option: value.option(winner), other: value.option(loser), other_votes: value.number(loser.votes), votes: value.number(winner.votes) });
     return { kind: "elected", elected: [winner.id] };
   }
-  c.step(citation, "second-round-tied", { options: value.options(two), votes: value.number(winner.votes) });
-  if (rule.tieRepeats) { c.step(rule.tieRepeats, "repeat-election"); return { kind: "repeat-election" }; }
+  const tied = candidates.filter(o => o.votes === winner.votes);
+  c.step(citation, "second-round-tied", { options: value.options(tied), votes: value.number(winner.votes) });
+  if (rule.tieRepeats && isPair) { c.step(rule.tieRepeats, "repeat-election"); return { kind: "repeat-election" }; }
   c.step(citation, "law-silent");
-  return { kind: "elected", elected: c.choose(citation, "winner", two, 1).map(o => o.id) };
+  return { kind: "elected", elected: c.choose(citation, "winner", tied, 1).map(o => o.id) };
 }
 
 /** No rule is stated: whoever has the most votes leads, and nobody is elected. */
@@ -625,6 +633,27 @@ function maslikhatConstituency(c, citation, repeats) {
   return callRunoff(c, repeats);
 }
 
+/**
+ * A constituency of the Majilis since 2023: the most votes elect. All tied leaders go to repeat voting (Art. 95(3)), but a tie of the
+ * only two candidates leads to a repeat election (Art. 96(1)).
+ * @param {object} citation @param {object} repeatVoting
+ */
+function majilisWithRepeatVoting(citation, repeatVoting) {
+  const repeatElection = elections("96(1)");
+  /** @param {Case} c */
+  const first = c => {
+    const { tied, open } = top(c.contenders, 1);
+    if (!open || c.votes === 0n) return plurality(c, 1, citation);
+    againstAll(c, citation, tied[0]);
+    c.step(citation, "equal-votes-for-seats", { choose: value.number(1), options: value.options(tied), votes: value.number(tied[0].votes) });
+    if (c.contenders.length === 2) { c.step(repeatElection, "repeat-election"); return { kind: "repeat-election" }; }
+    c.step(repeatVoting, "runoff-of-tied", { options: value.options(tied) });
+    return { kind: "runoff", between: tied.map(o => o.id) };
+  };
+  const rule = { citation: repeatVoting, replaces: repeatVoting, dropOut: "nobody", tieRepeats: repeatElection };
+  return { first, second: (c, before) => secondRound(c, before, rule), followsTie: true };
+}
+
 /** Before 2004 either the most votes elected or more than half of them; who has more than half is elected by both. */
 function eitherRule(c, citation) {
   const byMajority = { citation, bar: moreThanHalf, runoff: true }, boxes = ballotsInBoxes(c);
@@ -686,6 +715,7 @@ function ruleOf(contest, parameters) {
   };
   if (kind === "president") return inTwoRounds(at("president-rule"), "61", "63", "63", "64(1)");
   if (kind === "majilis-constituency" && get("constituency-rule") === "majority") return inTwoRounds(at("constituency-rule"), "93", "96", "95", "96");
+  if (kind === "majilis-constituency" && get("constituency-tie") === "all-tied-leaders") return majilisWithRepeatVoting(at("constituency-rule"), at("constituency-tie"));
   if (kind === "majilis-constituency" && get("constituency-rule") === "plurality") return { first: c => plurality(c, c.place.seats ?? 1, at("constituency-rule")) };
   if (kind === "majilis-list" && BigInt(get("list-seats")) > 0n) {
     const rule = {
@@ -861,7 +891,8 @@ function decideElection(record) {
       // Ranked ballots are counted by their first preferences; whom the others elect is not known.
       if (contest.ranked) return determine(c, () => c.missing(CUSTOM, "preferences"));
       if (isRunoffAlone(contest)) {
-        if (c.contenders.length !== 2 || c.contenders.some(o => o.role !== "contender")) throw new Impossible("second-ballot", { found: c.contenders.map(o => o.id) });
+        const isRightNumber = c.contenders.length === 2 || (rule.followsTie && c.contenders.length > 2);
+        if (!isRightNumber || c.contenders.some(o => o.role !== "contender")) throw new Impossible("second-ballot", { found: c.contenders.map(o => o.id) });
         return determine(c, decide, () => c.flag((c.steps.find(step => step.key === "second-round-pair") ?? c.steps.at(-1)).citation, "first-round-not-given"));
       }
       return determine(c, before ? c_ => decide(c_, first) : decide, before ? undefined : rule.after);

@@ -24,7 +24,9 @@ function checkEdition({ record }) {
     const value = edition.parameters.find(p => p.key === key)?.value;
     return value !== undefined && fits(value) ? [{ citation: CUSTOM, from: known.from, key, source: "election.toml", sure: "text", value }] : [];
   });
-  const wrong = firstDifference([...known.parameters, ...own], edition.parameters, "record.edition.parameters");
+  // Releases up to 0.6 lacked this parameter, and left a tie in a Majilis constituency to a lot or a ruling.
+  const applied = known.parameters.filter(({ key }) => key !== "constituency-tie" || !/^saylau 0\.[1-6]\./.test(record.program));
+  const wrong = firstDifference([...applied, ...own], edition.parameters, "record.edition.parameters");
   if (wrong) fail("parameter", wrong.path, wrong.expected, wrong.found);
   const digest = sha256(utf8(canonical(edition.parameters)));
   if (digest !== edition.sha256) fail("edition-digest", "record.edition.sha256", digest, edition.sha256);

@@ -45,6 +45,10 @@ const LAW = [
     ["2022-06-08", "plurality", "elections 9(2)", "text", "wording of 2022; agrees with the elections of 19 March 2023"],
     ["2026-07-01", "none", "constitution-2026 53(1)", "text", "there are no constituencies"],
   ]],
+  ["constituency-tie", [
+    ["2023-01-01", "all-tied-leaders", "elections 95(3)", "text", "in force from 1 January 2023: within a month; with only two candidates, a repeat election by Art. 96(1)"],
+    ["2026-07-01", "none", "constitution-2026 53(1)", "text", "there are no constituencies"],
+  ]],
   ["assembly-seats", [
     ["1998-10-07", "0", "constitution 50(3)", "text", "1998 wording"],
     ["2007-05-21", "9", "constitution 51(1)", "text", "2007 wording"],

@@ -79,7 +79,7 @@ function readResults(result) {
     const one = merged.size ? merged.get(canonical([here.contest.id, constituency, station])) : undefined;
     const count = { accounts: {}, stations: numberOf(row[5], where), votes: ballot.map(column => numberOf(row[column], where, headers[column])) };
     if (count.stations !== (one ? one.stations.length : 1)) fail("row-stations", where, `${one ? one.stations.length : 1}`, row[5]);
-    if (one) { merged.delete(canonical([here.contest.id, constituency, station])); one.used = true; if (one.region !== region) fail("row-region", where, one.region, region); }
+    if (one) { merged.delete(canonical([here.contest.id, constituency, station])); if (one.region !== region) fail("row-region", where, one.region, region); }
     for (let i = 0; i < accounts.length; i++) {
       const cell = row[first + i];
       if (cell !== "") count.accounts[accounts[i]] = { stations: count.stations, sum: numberOf(cell, where, accounts[i]) };

@@ -16,11 +16,12 @@ const WORDS = {
       held: "дұрыс", failed: "қате", notMade: "тексерілмеді",
       source: "Бұл saylau бағдарламасынан бөлек жазылған екінші бағдарлама: екеуінің бірдей қатеге ұрыну ықтималы аз. Бетті нәтиженің қалтасынан емес, өзіңіз сенетін жерден алыңыз: қалтадағы бетті нәтижені өзгерткен адам да ауыстыра алады.",
       digest: "record.json файлының SHA-256 бақылау сомасы. Оны жарияланған немесе қол қойылған бақылау сомасымен салыстырыңыз:", roots: "Есептердің бақылау сомалары (түбірлер)", contest: "Дауыс беру",
-      digestSame: "Бақылау сомасы сіз жазғанмен бірдей.", digestOther: "Бұл бақылау сомасы да, есептердікі де сіз жазғаннан басқа.", copy: "Көшіру", details: "Толығырақ", milliseconds: "Тексеруге {n} мс кетті.",
+      copy: "Көшіру", details: "Толығырақ", milliseconds: "Тексеруге {n} мс кетті.",
     },
     verdict: {
+      incomplete: "Сіз берген деректердің бәрі тексерілген жоқ", figuresOnly: "Сіз жазған бақылау сомасы тек сандарды растайды",
       otherVersion: "Бұл бет record.json файлының осындай құрылымын білмейді. Нәтижені saylau бағдарламасының басқа нұсқасы жасаған болса, оны сол нұсқаның verify.html бетімен тексеріңіз.",
-      held: "Айырма табылмады", failed: "Нәтиже расталмады", provisional: "Нәтиже алдын ала: учаскелер жетіспеуі немесе сұрақ ашық қалуы мүмкін.", certified: "Бекітілген: сіз сенетін комиссияның {all} мүшесінің {n} мүшесі қол қойды.", replaces: "{sha256} нәтижесін алмастырады.", counted: "Түпкілікті есеп, қол қойылмаған.", claimed: "Түпкілікті есеп. Нәтиженің өз сөзінше, {all} мүшенің {n} мүшесі қол қойды, ал оған кілтті кез келген адам жаза алады: комиссия жариялаған бақылау сомасын жоғарыға жазыңыз.", short: "Түпкілікті есеп. Сіз сенетін комиссияның {all} мүшесінің {n} мүшесі қол қойды; {must} қолтаңба қажет.", whatIf: "Бұл — сайлау күнгі заң емес, «{name}» редакциясы бойынша шартты есеп; ол бекітілмеген.", ownRule: "Қазақстан заңы бойынша емес, ұйымдастырушылардың өз ережесі бойынша шешілді: {contests}.", final: "Нәтиже алдын ала емес.", open: "Нәтиже алдын ала жасалған.",
+      held: "Айырма табылмады", failed: "Нәтиже расталмады", provisional: "Нәтиже алдын ала: учаскелер жетіспеуі немесе сұрақ ашық қалуы мүмкін.", certified: "Бекітілген: сіз сенетін комиссияның {all} мүшесінің {n} мүшесі қол қойды.", replaces: "{sha256} нәтижесін алмастырады.", counted: "Түпкілікті есеп, қол қойылмаған.", claimed: "Түпкілікті есеп. Нәтиженің өз сөзінше, {all} мүшенің {n} мүшесі қол қойды, ал оған кілтті кез келген адам жаза алады: комиссия жариялаған бақылау сомасын жоғарыға жазыңыз.", whatIf: "Бұл — сайлау күнгі заң емес, «{name}» редакциясы бойынша шартты есеп; ол бекітілмеген.", ownRule: "Қазақстан заңы бойынша емес, ұйымдастырушылардың өз ережесі бойынша шешілді: {contests}.", final: "Нәтиже алдын ала емес.", open: "Нәтиже алдын ала жасалған.",
       counts: "{held} тексеру өтті, {failed} тексеру өтпеді, {open} тексеру жүргізілмеді.", proof: "Дәлел дұрыс", proofFailed: "Дәлел дұрыс емес", proofUntrusted: "Дәлел өз ішінде дұрыс, бірақ неге сенетініңіз көрсетілмеді",
     },
     checks: {
@@ -37,6 +38,7 @@ const WORDS = {
       secrecy: ["Дауыс құпиясын ашатын жолдардың бәрінде ескерту бар", "{warnings} ескерту және {merged} біріктірілген жол бар; шегі — {bound} бюллетень."],
       rejected: ["Оқылған әр жол есепке алынды немесе неге алынбағаны көрсетілді", "{rows} жол есепке алынбады."],
       certified: ["Бекітуге ештеңе кедергі емес", ""],
+      checksum: ["Сіз жазған бақылау сомасы осы нәтижеге сәйкес", ""],
       settled: ["Ашық қалған ештеңе жоқ", ""],
       signatures: ["Қолтаңбалар осы нәтиженікі", ""],
       votes: ["votes.csv тізіміндегі дауыстар жиынтықты береді", "Тізімде {members} мүше бар."],
@@ -56,7 +58,11 @@ const WORDS = {
       rows: "Дауыстар, күмәнді орындар және Төрағаның дауысы бастапқы файлдардан дұрыс алынған ба: оны «saylau verify RESULT --inputs INPUTS» тексереді.",
       facts: "Отырыс хаттамалары мен хаттарда айтылғандардың шындыққа сай екені: бастамашылар саны, қорытындылар, күндер.",
     },
-    why: { needs: "Алдымен мына тексеру өтуі керек: {check}.", "no-corrections": "Түзету жоқ.", "no-votes": "Дауыстар жиынтық санмен берілген: аты-жөндер тізімі жоқ.", "no-tree": "Нәтижеде есептердің бақылау сомалары жоқ.", "no-secrecy": "Бұл сайлауда шек жоқ, сондықтан мұндай жолдар іздестірілмеген.", "no-signatures": "Комиссия да, қолтаңба да жоқ." },
+    matches: {
+      record: "Сіз жазған бақылау сомасы — record.json файлынікі.", audit: "Сіз жазған бақылау сомасы — audit.json файлынікі.", commission: "Сіз жазған бақылау сомасы — қол қойған комиссиянікі.",
+      count: "Сіз жазған бақылау сомасы — бір есептікі. Ол аттарды, ережелерді және қорытындыны қамтымайды: оларды тексеру үшін record.json файлының немесе комиссияның бақылау сомасын жазыңыз.",
+    },
+    why: { withheld: "Нәтиже бастапқы файлдардың бақылау сомаларын жарияламайды. Оларды “saylau verify RESULT --inputs INPUTS” тексереді.", "no-result": "Бұл файлдарды тексеру үшін нәтиженің қалтасын да әкеліңіз.", needs: "Алдымен мына тексеру өтуі керек: {check}.", "no-corrections": "Түзету жоқ.", "no-votes": "Дауыстар жиынтық санмен берілген: аты-жөндер тізімі жоқ.", "no-tree": "Нәтижеде есептердің бақылау сомалары жоқ.", "no-secrecy": "Бұл сайлауда шек жоқ, сондықтан мұндай жолдар іздестірілмеген.", "no-signatures": "Комиссия да, қолтаңба да жоқ." },
     notes: {
       chosen: "Сайлау күні ({date}) күште болған редакция — «{name}», ал нәтиже басқа редакциямен шығарылған.",
       otherWording: "Дауыс беру күні Конституцияның басқа редакциясы күшінде болған.",
@@ -99,12 +105,13 @@ const WORDS = {
       correction: "түзетуді жасау мүмкін емес", "correction-before": "түзетуге дейінгі сандардан заң басқа нәтиже шығарады", "correction-order": "түзетулер ретімен емес", "correction-old": "ескі сан алдыңғы түзетуден қалған сан емес", "correction-effect": "түзету нәтижені басқаша өзгертеді", "correction-sums": "түзетулер бұл қосындыға апармайды", "correction-row": "учаске жолында түзетілген сан емес",
       blocking: "бекітуге кедергі ескертуді ешкім қабылдамаған", unresolved: "шешілмеген сұрақ бар", "stations-missing": "есепке кірмеген учаскелер бар", "row-station": "жолда учаске аталмаған",
       "parts-sum": "жиынтық кестенің жолдары қорытындыға тең емес", deputies: "депутаттардың аты-жөні тізімдерден шықпайды",
+      "checksum-other": "сіз жазған бақылау сомасы бұл нәтижеге тиесілі емес", "checksum-unsigned": "сіз сенетін комиссияның қол қойған мүшелері жеткіліксіз",
       "input-missing": "бастапқы файл жоқ", "input-bytes": "бастапқы файлдың ұзындығы басқа",
       "signature-file": "бұл қалтада болмайтын файл", "signature-large": "файл тым үлкен", "signature-form": "SSHSIG түрі дұрыс емес", "signature-type": "кілттің түрі басқа", "signature-namespace": "қолтаңбаның атау кеңістігі басқа",
       "signature-hash": "хештің түрі басқа", "signature-wrong": "қолтаңба бұл файлдікі емес", "allowed-signers": "allowed_signers осы record.json файлынан жасалмаған", "dissent-unsigned": "ерекше пікірге қол қойылмаған",
       "dissent-missing": "ерекше пікірдің мәтіні жоқ", "dissent-other": "ерекше пікір басқа нәтиже туралы",
       "proof-form": "дәлелдің түрі дұрыс емес", "proof-number": "дәлелдегі сан дұрыс емес", "proof-order": "дәлел жолындағы деңгейлер саны дұрыс емес", "proof-neighbour": "дәлелдегі көрші дұрыс жазылмаған", "proof-root": "дәлел бұл бақылау сомасына апармайды", "proof-sum": "дәлелдегі қосынды нәтижедегідей емес",
-      "proof-record": "дәлел басқа нәтижеден", "proof-contest": "нәтижеде мұндай дауыс беру жоқ", "proof-trusted": "бақылау сомасы сіз сенетіннен басқа", "csv-cell": "кесте бағдарламасы іске қосатын немесе артық апострофы бар ұяшық", "text-steers": "мәтінде көрсетілмейтін, мәтінді басқаратын таңба бар", "commission-twice": "комиссияның екі мүшесінің бір атауы немесе бір кілті бар", "commission-majority": "барлық мүшенің көпшілігі қол қоюға тиіс", "key-weak": "бұл кілтпен кез келген адам кез келген нәрсеге қол қоя алады", "region-unknown": "сайлауда мұндай өңір жоқ", "digest-withheld": "учаскелері біріктірілген нәтижеде бастапқы файлдың бақылау сомасы болмауға тиіс, басқасында болуға тиіс",
+      "proof-record": "дәлел басқа нәтижеден", "proof-contest": "нәтижеде мұндай дауыс беру жоқ", "proof-trusted": "бақылау сомасы сіз сенетіннен басқа", "csv-cell": "кесте бағдарламасы іске қосатын немесе артық апострофы бар ұяшық", "text-steers": "мәтінде көрсетілмейтін, мәтінді басқаратын таңба бар", "commission-twice": "комиссияның екі мүшесінің бір атауы немесе бір кілті бар", "commission-majority": "барлық мүшенің көпшілігі қол қоюға тиіс", "key-weak": "бұл кілтпен кез келген адам кез келген нәрсеге қол қоя алады", "region-unknown": "сайлауда мұндай өңір жоқ", "digest-withheld": "учаскелері біріктірілген немесе файлдарында сайлаушылар аталған нәтижеде бастапқы файлдың бақылау сомасы болмауға тиіс, басқасында болуға тиіс",
       unreadable: "оқу мүмкін болмады",
     },
   },
@@ -121,11 +128,12 @@ const WORDS = {
       held: "верно", failed: "неверно", notMade: "не проверено",
       source: "Это вторая программа, написанная отдельно от saylau: одинаковая ошибка в обеих маловероятна. Берите страницу не из папки результата, а там, где вы ей доверяете: кто изменил результат, мог подменить и страницу в его папке.",
       digest: "SHA-256 файла record.json. Сверьте его с опубликованным или подписанным:", roots: "Контрольные суммы подсчётов (корни)", contest: "Голосование",
-      digestSame: "Он совпадает с тем, что вы указали.", digestOther: "Ни он, ни контрольные суммы подсчётов не совпадают с тем, что вы указали.", copy: "Скопировать", details: "Подробнее", milliseconds: "Проверка заняла {n} мс.",
+      copy: "Скопировать", details: "Подробнее", milliseconds: "Проверка заняла {n} мс.",
     },
     verdict: {
+      incomplete: "Проверено не всё, что вы передали", figuresOnly: "Ваша контрольная сумма подтверждает только числа",
       otherVersion: "Эта страница не знает record.json с таким строением. Если результат составила другая версия saylau, проверьте его страницей verify.html той версии.",
-      held: "Различий не найдено", failed: "Результат не подтверждён", provisional: "Результат предварительный: может недоставать участков, или открыт вопрос.", certified: "Утверждено: {n|подписал|подписали|подписали} {n} из {all} {all|члена|членов|членов} комиссии, которой вы доверяете.", replaces: "Заменяет результат {sha256}.", counted: "Окончательный подсчёт, не подписан.", claimed: "Окончательный подсчёт. По словам самого результата, {n|подписал|подписали|подписали} {n} из {all} {all|члена|членов|членов} комиссии, но ключи в него может вписать кто угодно: укажите выше контрольную сумму, которую опубликовала комиссия.", short: "Окончательный подсчёт. {n|Подписал|Подписали|Подписали} {n} из {all} {all|члена|членов|членов} комиссии, которой вы доверяете; нужно {must}.", whatIf: "Это условный расчёт по редакции «{name}», а не по закону дня выборов; он не утверждён.", ownRule: "Решено по собственному правилу организаторов, а не по закону Казахстана: {contests}.", final: "Результат не предварительный.", open: "Результат предварительный.",
+      held: "Различий не найдено", failed: "Результат не подтверждён", provisional: "Результат предварительный: может недоставать участков, или открыт вопрос.", certified: "Утверждено: {n|подписал|подписали|подписали} {n} из {all} {all|члена|членов|членов} комиссии, которой вы доверяете.", replaces: "Заменяет результат {sha256}.", counted: "Окончательный подсчёт, не подписан.", claimed: "Окончательный подсчёт. По словам самого результата, {n|подписал|подписали|подписали} {n} из {all} {all|члена|членов|членов} комиссии, но ключи в него может вписать кто угодно: укажите выше контрольную сумму, которую опубликовала комиссия.", whatIf: "Это условный расчёт по редакции «{name}», а не по закону дня выборов; он не утверждён.", ownRule: "Решено по собственному правилу организаторов, а не по закону Казахстана: {contests}.", final: "Результат не предварительный.", open: "Результат предварительный.",
       counts: "{held|Пройдена|Пройдены|Пройдено} {held} {held|проверка|проверки|проверок}, {failed} не {failed|пройдена|пройдены|пройдено}, {open} не {open|проводилась|проводились|проводилось}.", proof: "Доказательство верно", proofFailed: "Доказательство неверно", proofUntrusted: "Доказательство верно само по себе, но не указано, чему вы доверяете",
     },
     checks: {
@@ -142,6 +150,7 @@ const WORDS = {
       secrecy: ["У каждой строки, раскрывающей тайну голосования, есть предупреждение", "{warnings} {warnings|предупреждение|предупреждения|предупреждений} и {merged} {merged|объединённая строка|объединённые строки|объединённых строк}; граница — {bound} {bound|бюллетень|бюллетеня|бюллетеней}."],
       rejected: ["Каждая прочитанная строка учтена, или указано, почему нет", "Не {rows|учтена|учтены|учтено} {rows} {rows|строка|строки|строк}."],
       certified: ["Ничто не препятствует утверждению", ""],
+      checksum: ["Указанная вами контрольная сумма соответствует этому результату", ""],
       settled: ["Ничего не осталось открытым", ""],
       signatures: ["Подписи относятся к этому результату", ""],
       votes: ["Голоса из списка votes.csv складываются в итоги", "В списке {members} {members|человек|человека|человек}."],
@@ -161,7 +170,11 @@ const WORDS = {
       rows: "Верно ли взяты из исходных файлов голоса, сомнительные места и голос Председателя: это проверяет «saylau verify RESULT --inputs INPUTS».",
       facts: "Правда ли то, что сказано в протоколах заседаний и письмах: число инициаторов, заключения, даты.",
     },
-    why: { needs: "Сначала должна пройти проверка: {check}.", "no-corrections": "Исправлений нет.", "no-votes": "Голоса даны итогами: списка по именам нет.", "no-tree": "В результате нет контрольных сумм подсчётов.", "no-secrecy": "На этих выборах границы нет, поэтому таких строк никто не искал.", "no-signatures": "Нет ни комиссии, ни подписей." },
+    matches: {
+      record: "Вы указали контрольную сумму файла record.json.", audit: "Вы указали контрольную сумму файла audit.json.", commission: "Вы указали контрольную сумму комиссии, которая поставила подписи.",
+      count: "Вы указали контрольную сумму одного подсчёта. Она не охватывает имена, правила и итог: чтобы проверить их, укажите контрольную сумму файла record.json или комиссии.",
+    },
+    why: { withheld: "Результат не раскрывает контрольные суммы исходных файлов. Их проверяет «saylau verify RESULT --inputs INPUTS».", "no-result": "Чтобы проверить эти файлы, перетащите вместе с ними папку результата.", needs: "Сначала должна пройти проверка: {check}.", "no-corrections": "Исправлений нет.", "no-votes": "Голоса даны итогами: списка по именам нет.", "no-tree": "В результате нет контрольных сумм подсчётов.", "no-secrecy": "На этих выборах границы нет, поэтому таких строк никто не искал.", "no-signatures": "Нет ни комиссии, ни подписей." },
     notes: {
       chosen: "В день выборов ({date}) действовала редакция «{name}», а результат выведен по другой.",
       otherWording: "В день голосования действовала другая редакция Конституции.",
@@ -204,12 +217,13 @@ const WORDS = {
       correction: "исправление невозможно", "correction-before": "по закону из чисел до исправлений следует другое", "correction-order": "исправления не по порядку", "correction-old": "прежнее число не то, что оставило предыдущее исправление", "correction-effect": "исправление меняет исход иначе", "correction-sums": "исправления не ведут к этой сумме", "correction-row": "в строке участка не исправленное число",
       blocking: "препятствующее замечание никем не принято", unresolved: "есть нерешённый вопрос", "stations-missing": "есть участки, которые не вошли в подсчёт", "row-station": "в строке не назван участок",
       "parts-sum": "строки сводной таблицы не дают итога", deputies: "имена депутатов не следуют из списков",
+      "checksum-other": "указанная вами контрольная сумма не относится к этому результату", "checksum-unsigned": "подписало слишком мало членов комиссии, которой вы доверяете",
       "input-missing": "исходного файла нет", "input-bytes": "длина исходного файла другая",
       "signature-file": "такого файла в этой папке не бывает", "signature-large": "файл слишком велик", "signature-form": "неверная форма SSHSIG", "signature-type": "ключ другого вида", "signature-namespace": "подпись в другом пространстве имён",
       "signature-hash": "хеш другого вида", "signature-wrong": "это подпись не этого файла", "allowed-signers": "allowed_signers сделан не из этого record.json", "dissent-unsigned": "особое мнение не подписано",
       "dissent-missing": "нет текста особого мнения", "dissent-other": "особое мнение о другом результате",
       "proof-form": "неверная форма доказательства", "proof-number": "неверное число в доказательстве", "proof-order": "в пути доказательства не столько уровней", "proof-neighbour": "сосед в доказательстве записан неверно", "proof-root": "доказательство не ведёт к этой контрольной сумме", "proof-sum": "сумма в доказательстве не та, что в результате",
-      "proof-record": "доказательство из другого результата", "proof-contest": "такого голосования в результате нет", "proof-trusted": "контрольная сумма не та, которой вы доверяете", "csv-cell": "ячейка, которую запустит таблица, или лишний апостроф", "text-steers": "в тексте есть невидимый управляющий знак", "commission-twice": "у двух членов комиссии одно имя или один ключ", "commission-majority": "подписать должно большинство всех членов", "key-weak": "этим ключом кто угодно может подписать что угодно", "region-unknown": "такого региона в выборах нет", "digest-withheld": "в результате с объединёнными участками контрольной суммы исходного файла быть не должно, а в другом она должна быть",
+      "proof-record": "доказательство из другого результата", "proof-contest": "такого голосования в результате нет", "proof-trusted": "контрольная сумма не та, которой вы доверяете", "csv-cell": "ячейка, которую запустит таблица, или лишний апостроф", "text-steers": "в тексте есть невидимый управляющий знак", "commission-twice": "у двух членов комиссии одно имя или один ключ", "commission-majority": "подписать должно большинство всех членов", "key-weak": "этим ключом кто угодно может подписать что угодно", "region-unknown": "такого региона в выборах нет", "digest-withheld": "если участки объединены или в файлах названы избиратели, контрольной суммы исходного файла быть не должно, а иначе она должна быть",
       unreadable: "не удалось прочитать",
     },
   },
@@ -226,11 +240,12 @@ const WORDS = {
       held: "passed", failed: "failed", notMade: "not checked",
       source: "This is a second program, written apart from saylau, so that the same mistake in both is unlikely. Take the page from somewhere you trust and not from the folder of the result: whoever changed a result can also have changed the page that lies in its folder.",
       digest: "SHA-256 of record.json. Compare it with the one that was published or signed:", roots: "Checksums of the counts (roots)", contest: "Vote",
-      digestSame: "It is the one you gave.", digestOther: "Neither it nor the checksum of a count is the one you gave.", copy: "Copy", details: "Details", milliseconds: "The check took {n} ms.",
+      copy: "Copy", details: "Details", milliseconds: "The check took {n} ms.",
     },
     verdict: {
+      incomplete: "Not everything that you gave was checked", figuresOnly: "Your checksum confirms only the figures",
       otherVersion: "This page knows no record.json of this shape. If another version of saylau wrote the result, check it with the verify.html of that version.",
-      held: "The result checks out", failed: "The result is not verified", provisional: "The result is provisional: stations may be missing, or a question is open.", certified: "Certified: signed by {n} of the {all} {all|member|members} of the commission that you trust.", replaces: "It replaces the result {sha256}.", counted: "Final count, not signed.", claimed: "Final count. The result lists signatures from {n} of {all} {all|member|members}, but anybody can write keys into a result: give the checksum above that the commission published.", short: "Final count. Signed by {n} of the {all} {all|member|members} of the commission that you trust; {must} must sign.", whatIf: "It is a what-if under the version “{name}” of the law, not that of the day of voting, and nobody certified it.", ownRule: "Decided by the organizers’ own rule, not by the law of Kazakhstan: {contests}.", final: "The result is not provisional.", open: "The result is provisional.",
+      held: "The result checks out", failed: "The result is not verified", provisional: "The result is provisional: stations may be missing, or a question is open.", certified: "Certified: signed by {n} of the {all} {all|member|members} of the commission that you trust.", replaces: "It replaces the result {sha256}.", counted: "Final count, not signed.", claimed: "Final count. The result lists signatures from {n} of {all} {all|member|members}, but anybody can write keys into a result: give the checksum above that the commission published.", whatIf: "It is a what-if under the version “{name}” of the law, not that of the day of voting, and nobody certified it.", ownRule: "Decided by the organizers’ own rule, not by the law of Kazakhstan: {contests}.", final: "The result is not provisional.", open: "The result is provisional.",
       counts: "{held} {held|check|checks} passed, {failed} failed, {open} {open|was|were} not made.", proof: "The proof holds", proofFailed: "The proof does not hold", proofUntrusted: "The proof holds in itself, but nothing says which checksum you trust",
     },
     checks: {
@@ -247,6 +262,7 @@ const WORDS = {
       secrecy: ["Every row that gives the secret of a vote away has its warning", "{warnings} {warnings|warning|warnings} and {merged} merged {merged|row|rows}; the limit is {bound} {bound|ballot|ballots}."],
       rejected: ["Every row that was read is counted, or it says why not", "{rows} {rows|row was|rows were} not counted."],
       certified: ["Nothing stands against the certification", ""],
+      checksum: ["The checksum that you entered matches this result", ""],
       settled: ["Nothing is left open", ""],
       signatures: ["The signatures are of this result", ""],
       votes: ["The votes listed in votes.csv add up to the totals", "{members} {members|member is|members are} listed."],
@@ -266,7 +282,11 @@ const WORDS = {
       rows: "Whether the votes, the seats in doubt and the vote of the Chairperson were taken rightly from the inputs: “saylau verify RESULT --inputs INPUTS” checks that.",
       facts: "Whether what minutes and letters state is true: the number of initiators, conclusions, dates.",
     },
-    why: { needs: "Another check must pass first: {check}.", "no-corrections": "There are no corrections.", "no-votes": "The votes are given by totals: there is no list by name.", "no-tree": "The result holds no checksums of its counts.", "no-secrecy": "This election sets no limit, so nobody looked for such rows.", "no-signatures": "There is neither a commission nor a signature." },
+    matches: {
+      record: "You entered the checksum of record.json.", audit: "You entered the checksum of audit.json.", commission: "You entered the checksum of the commission that signed.",
+      count: "You entered the checksum of one count. It does not cover names, rules or the outcome: to check those, enter the checksum of record.json or of the commission.",
+    },
+    why: { withheld: "The result withholds the checksums of inputs. “saylau verify RESULT --inputs INPUTS” checks them.", "no-result": "To check these files, drop the folder of the result with them.", needs: "Another check must pass first: {check}.", "no-corrections": "There are no corrections.", "no-votes": "The votes are given by totals: there is no list by name.", "no-tree": "The result holds no checksums of its counts.", "no-secrecy": "This election sets no limit, so nobody looked for such rows.", "no-signatures": "There is neither a commission nor a signature." },
     notes: {
       chosen: "On the day of the election ({date}) the version “{name}” of the law was in force, and the result was decided by another one.",
       otherWording: "On the day of the vote another wording of the Constitution was in force.",
@@ -309,12 +329,13 @@ const WORDS = {
       correction: "the correction cannot be made", "correction-before": "by the law something else follows from the figures before the corrections", "correction-order": "the corrections are not in their order", "correction-old": "the old figure is not the one the correction before left", "correction-effect": "the correction changes the outcome in another way", "correction-sums": "the corrections do not lead to this sum", "correction-row": "the station's row has not the corrected figure",
       blocking: "nobody accepted a blocking error", unresolved: "a question is open", "stations-missing": "there are stations that are not counted", "row-station": "the row names no station",
       "parts-sum": "the rows of the summary table do not add up to the totals", deputies: "the names of the deputies do not follow from the lists",
+      "checksum-other": "the checksum that you entered does not belong to this result", "checksum-unsigned": "too few members of the commission that you trust have signed",
       "input-missing": "the input is missing", "input-bytes": "the input has another length",
       "signature-file": "no file of this folder", "signature-large": "the file is too large", "signature-form": "not the form of an SSHSIG", "signature-type": "another type of key", "signature-namespace": "a signature in another namespace",
       "signature-hash": "another hash", "signature-wrong": "not a signature of this file", "allowed-signers": "allowed_signers was not made from record.json", "dissent-unsigned": "the opinion is not signed",
       "dissent-missing": "the text of the opinion is missing", "dissent-other": "the opinion is about another result",
       "proof-form": "the proof has the wrong form", "proof-number": "not a right number in the proof", "proof-order": "the path of the proof has not the right levels", "proof-neighbour": "a neighbour in the proof is not written as one", "proof-root": "the proof does not lead to this checksum", "proof-sum": "the sum in the proof is not that of the result",
-      "proof-record": "the proof is of another result", "proof-contest": "the result has no such count", "proof-trusted": "the checksum is not the one you trust", "csv-cell": "a cell that a spreadsheet would run, or an apostrophe too many", "text-steers": "the text holds a character that is not shown but steers how it is", "commission-twice": "two members of the commission have one identifier or one key", "commission-majority": "a majority of all members must sign", "key-weak": "with this key anybody can sign anything", "region-unknown": "the election has no such region", "digest-withheld": "a result with merged stations has no checksum of an input, and any other one has",
+      "proof-record": "the proof is of another result", "proof-contest": "the result has no such count", "proof-trusted": "the checksum is not the one you trust", "csv-cell": "a cell that a spreadsheet would run, or an apostrophe too many", "text-steers": "the text holds a character that is not shown but steers how it is", "commission-twice": "two members of the commission have one identifier or one key", "commission-majority": "a majority of all members must sign", "key-weak": "with this key anybody can sign anything", "region-unknown": "the election has no such region", "digest-withheld": "an input has a checksum unless stations are merged or the files name voters",
       unreadable: "could not be read",
     },
   },
@@ -345,6 +366,7 @@ function tell(check, language, record) {
   if (check.state === "held" && check.id === "wording" && check.facts.other) lines.push(words.notes.otherWording);
   if (check.state === "held" && check.id === "certified" && check.facts.provisional) lines.push(words.notes.provisionalOpen);
   if (check.state === "held" && check.id === "settled" && check.facts.provisional) lines.push(words.verdict.open);
+  if (check.state === "held" && check.id === "checksum") lines.push(words.matches[check.facts.matches]);
   if (check.state === "held" && check.id === "audit") lines.push(words.audit[check.facts.conclusion]);
   if (check.state === "held" && check.id.endsWith("signatures")) lines.push(...tellSignatures(check.facts, words, language));
   if (check.state === "held" && check.id === "proof") lines.push(...tellProof(check.facts, words, language, record));
@@ -444,25 +466,35 @@ function standing(record, signatures, language) {
   else if (!signatures?.signed.length) lines.push(words.counted);
   else {
     const { known, enough, signed, commission } = signatures;
-    lines.push(fill(words[known && enough ? "certified" : known ? "short" : "claimed"], { n: signed.length, all: commission.members.length, must: commission.must_sign }));
+    lines.push(fill(words[known && enough ? "certified" : "claimed"], { n: signed.length, all: commission.members.length }));
   }
   if (record.replaces !== undefined) lines.push(fill(words.replaces, { sha256: record.replaces }));
   return lines;
 }
 
-/** The verdict over all checks: what colour it has and what it says. */
+/**
+ * Returns the verdict over all checks. Its tone is "good" only if everything that the reader gave was checked and agrees, "bad" if anything differs,
+ * and otherwise "open".
+ * @param {object[]} checks @param {object | undefined} record @param {string} language
+ * @returns {{ tone: "good" | "open" | "bad", isComplete: boolean, title: string, lines: string[] }}
+ */
 function verdictOf(checks, record, language) {
   const words = WORDS[language].verdict;
   const count = state => checks.filter(c => c.state === state).length;
-  const counts = fill(words.counts, { held: count("held"), failed: count("failed"), open: count("not-made") });
-  const good = count("failed") === 0;
-  const proofs = checks.filter(c => c.id === "proof");
-  if (proofs.length === checks.length) {
-    const trusted = proofs.every(c => c.facts?.trusted);
-    return { good, sure: trusted, title: good ? (trusted ? words.proof : words.proofUntrusted) : words.proofFailed, lines: [] };
+  const factsOf = id => checks.find(c => c.id === id)?.facts;
+  const isResult = checks.some(c => c.id === "form");
+  const counts = isResult ? [fill(words.counts, { held: count("held"), failed: count("failed"), open: count("not-made") })] : [];
+  if (count("failed") > 0) {
+    const strange = isResult && checks.some(c => c.state === "failed" && ["format", "shape"].includes(c.difference.reason));
+    return { tone: "bad", isComplete: false, title: isResult ? words.failed : words.proofFailed, lines: [...counts, ...(strange ? [words.otherVersion] : [])] };
   }
-  const signatures = checks.find(c => c.id === "signatures")?.facts;
-  const strange = checks.some(c => c.state === "failed" && ["format", "shape"].includes(c.difference.reason));
-  const more = good && record ? standing(record, signatures, language) : strange ? [words.otherVersion] : [];
-  return { good, sure: true, title: good ? words.held : words.failed, lines: [counts, ...more] };
+  const unchecked = checks.filter(c => c.isOfGiven), matches = factsOf("checksum")?.matches;
+  const caveat = unchecked.length ? words.incomplete
+    : checks.some(c => c.id === "proof" && !c.facts.trusted) ? words.proofUntrusted
+      : matches === "count" ? words.figuresOnly : undefined;
+  const lines = [
+    ...counts, ...unchecked.flatMap(c => tell(c, language, record).lines),
+    ...(record ? standing(record, factsOf("signatures"), language) : []), ...(matches ? [WORDS[language].matches[matches]] : []),
+  ];
+  return { tone: caveat || record?.provisional ? "open" : "good", isComplete: !unchecked.length, title: caveat ?? (isResult ? words.held : words.proof), lines };
 }

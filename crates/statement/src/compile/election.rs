@@ -110,7 +110,7 @@ impl Election {
 impl Toml {
     fn head(&mut self, election: &Election) {
         if election.names_voters {
-            self.line("# NOT FOR PUBLISHING: the files beside this one say who voted how.");
+            self.line("names_voters = true  # NOT FOR PUBLISHING: the files beside this one say who voted how.");
         }
         self.line("# Drafted by `saylau init` from the files beside it. Lines marked CHECK are assumptions: look at each of them.");
         self.key("id", &text(&visible(&election.id)));

@@ -13,7 +13,7 @@ use super::electorate::missing_figure_outcome;
 use super::national::NationalTotals;
 use super::referendum::Regions;
 use super::replay::{Replay, unused_decision_error};
-use super::rounds::{PreviousRound, pair_from_ballot};
+use super::rounds::{PreviousRound, validate_ballot};
 use super::{Citation, Edition, Error, custom, majilis, maslikhat, others, president, referendum, senate};
 use crate::count::ContestSums;
 use crate::election::{Constituency, Contest, ContestKind, Election, Region, Role, Round};
@@ -314,7 +314,7 @@ fn is_same_kind(first: &ContestKind, second: &ContestKind) -> bool {
 }
 
 /// Returns the first round of the same constituency. Returns `None` if it is not available, in which case the ballot
-/// paper alone identifies the two candidates.
+/// paper alone identifies the candidates.
 fn previous_round<'a>(
     tally: &ConstituencyCount<'a>,
     case: &Case<'a>,
@@ -325,7 +325,9 @@ fn previous_round<'a>(
         return Err(Error::RoundUnknown { contest: contest.id.clone() });
     };
     if contest.first_round().is_none() && dropped_out.is_empty() {
-        return pair_from_ballot(tally).map(|_| None);
+        let follows_tie =
+            contest.kind == ContestKind::MajilisConstituency && edition.constituency_repeat_voting().is_some();
+        return validate_ballot(tally, follows_tie).map(|()| None);
     }
     let missing = || Error::FirstRoundMissing { contest: contest.id.clone(), follows: follows.clone() };
     let (first, sums, determinations) = case.first_round.ok_or_else(missing)?;
@@ -363,7 +365,7 @@ fn validate_kind(contest: &Contest, edition: &Edition) -> Result<(), Error> {
             if *value == ConstituencyRule::None {
                 return unknown("majilis-constituency", at, source);
             }
-            *value == ConstituencyRule::Majority
+            *value == ConstituencyRule::Majority || edition.constituency_repeat_voting().is_some()
         }
         ContestKind::Senate => {
             let Provision { at, source, .. } = edition.senators_per_region();

@@ -183,6 +183,7 @@ struct Values {
     single_list: Provision<SingleList>,
     constituency_seats: Provision<u64>,
     constituency_rule: Provision<ConstituencyRule>,
+    constituency_repeat_voting: Option<Citation>,
     assembly_seats: Provision<u64>,
     senators_per_region: Provision<u64>,
     appointed_senators: Provision<u64>,
@@ -237,6 +238,16 @@ const FILES: [&str; 6] = [
 /// checks for it.
 static EDITIONS: LazyLock<Result<Vec<Edition>, DataError>> = LazyLock::new(|| parse_editions(&FILES));
 
+/// The editions as releases up to 0.6 had them, without [`Edition::CONSTITUENCY_TIE`].
+static FORMER_EDITIONS: LazyLock<Vec<Edition>> = LazyLock::new(|| {
+    let mut editions = Edition::all().to_vec();
+    for edition in &mut editions {
+        edition.parameters.retain(|parameter| parameter.key != Edition::CONSTITUENCY_TIE);
+        edition.values.constituency_repeat_voting = None;
+    }
+    editions
+});
+
 impl Edition {
     /// The key of the parameter that [`Edition::with_quorum`] adds.
     #[doc(hidden)]
@@ -245,6 +256,10 @@ impl Edition {
     /// The key of the parameter that [`Edition::with_list_settings`] adds.
     #[doc(hidden)]
     pub const OWN_LISTS: &str = "own-lists";
+
+    /// The key of the parameter that says what follows a tie in a Majilis constituency.
+    #[doc(hidden)]
+    pub const CONSTITUENCY_TIE: &str = "constituency-tie";
 
     /// Returns the edition in force on `date`, or `None` if `date` precedes the first edition.
     pub fn on(date: Date) -> Option<&'static Self> {
@@ -255,6 +270,14 @@ impl Edition {
     pub fn named(name: &str) -> Option<&'static Self> {
         let named = Self::all().iter().find(|edition| edition.name == name);
         named.or_else(|| Self::on(name.parse().ok()?))
+    }
+
+    /// Returns the named edition as releases up to 0.6 applied it: a lot or a ruling settles a tie in a Majilis
+    /// constituency. Their stored results are verified against it.
+    #[doc(hidden)]
+    pub fn former(name: &str) -> Option<&'static Self> {
+        let current = Self::named(name)?;
+        FORMER_EDITIONS.iter().find(|edition| edition.name == current.name)
     }
 
     /// Returns all editions, oldest first.
@@ -397,6 +420,21 @@ impl Edition {
     /// Returns the rule for filling the seats of single-mandate constituencies.
     pub fn constituency_rule(&self) -> &Provision<ConstituencyRule> {
         &self.values.constituency_rule
+    }
+
+    /// Returns the provision that orders repeat voting among the tied leaders of a single-mandate constituency, if any.
+    pub fn constituency_repeat_voting(&self) -> Option<&Citation> {
+        self.values.constituency_repeat_voting.as_ref()
+    }
+
+    /// Returns `true` if nobody replaces a candidate who drops out of a runoff of this kind, and the last one left is
+    /// elected without a vote.
+    pub fn elects_last_candidate(&self, kind: &ContestKind) -> bool {
+        match kind {
+            ContestKind::MajilisConstituency => self.constituency_repeat_voting().is_some(),
+            ContestKind::Maslikhat { .. } => self.maslikhat_repeat_voting().value,
+            _ => false,
+        }
     }
 
     /// Returns the number of Majilis deputies elected by the Assembly of the People.
@@ -569,6 +607,7 @@ impl Values {
                     ("none", ConstituencyRule::None),
                 ],
             )?,
+            constituency_repeat_voting: reader.constituency_repeat_voting()?,
             assembly_seats: reader.number("assembly-seats")?,
             senators_per_region: reader.number("senators-per-region")?,
             appointed_senators: reader.number("appointed-senators")?,
@@ -649,6 +688,14 @@ impl Reader<'_> {
     fn next_list(&self, factor: &'static str, least: &'static str) -> Result<Provision<SingleList>, DataError> {
         let Provision { value: factor, at, source } = self.parse_with(factor, |value| value.parse().ok())?;
         Ok(Provision { value: SingleList::NextList { factor, least: self.number(least)?.value }, at, source })
+    }
+
+    fn constituency_repeat_voting(&self) -> Result<Option<Citation>, DataError> {
+        if !self.contains(Edition::CONSTITUENCY_TIE) {
+            return Ok(None);
+        }
+        let rule = self.word(Edition::CONSTITUENCY_TIE, &[("all-tied-leaders", true), ("none", false)])?;
+        Ok(rule.value.then_some(rule.at))
     }
 
     fn maslikhat_lists(&self) -> Result<Option<MaslikhatLists>, DataError> {

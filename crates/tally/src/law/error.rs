@@ -175,7 +175,7 @@ pub enum Error {
         constituency: Id,
     },
     /// A recorded decision answers a question that was not raised or is already answered.
-    #[error("a decision on `{}` is recorded for contest `{contest}`, constituency `{constituency}`, but no such question is open", question.name())]
+    #[error("a decision on `{}` is recorded for contest `{contest}`, constituency `{constituency}`, but no such question is open; remove that [[decision]]", question.name())]
     DecisionNotAsked {
         /// The contest.
         contest: Id,

@@ -5,10 +5,14 @@ use super::constituency_count::{ConstituencyCount, Trace};
 use super::lists::ListRule;
 use super::plurality::elect_by_plurality;
 use super::replay::Replay;
-use super::rounds::{Fallback, FirstRoundRule, PreviousRound, SecondRoundRule, decide_majority_round, second_round};
+use super::rounds::{
+    Fallback, FirstRoundRule, PreviousRound, Replacement, SecondRoundRule, decide_majority_round, flag_against_all,
+    second_round,
+};
 use super::{Citation, Edition, Error};
-use crate::outcome::Determination;
+use crate::outcome::{Determination, Outcome, Step};
 use crate::rules::Method;
+use crate::rules::plurality::plurality;
 use crate::share::Threshold;
 
 /// Art. 97-1: seats are allocated by quota, integer parts and largest remainders. Ties go to the list registered
@@ -21,6 +25,8 @@ const POSTPONEMENT: Citation = Citation::elections("93");
 const REPEAT_VOTING: Citation = Citation::elections("95");
 /// Art. 96: if two candidates were on the ballot and neither is elected, the election is repeated.
 const REPEAT_ELECTION: Citation = Citation::elections("96");
+/// Art. 96(1), since 2023: if the only two candidates on the ballot are tied, the election is repeated.
+const REPEAT_ELECTION_AFTER_TIE: Citation = Citation::elections("96(1)");
 
 /// Distributes the edition's party-list seats among the lists that meet its threshold (Art. 50(3), 51(5)).
 pub(super) fn decide_lists(
@@ -67,22 +73,50 @@ pub(super) fn decide_second_round(
     edition: &Edition,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    let citation = edition.constituency_rule().at.clone();
-    second_round(
-        tally,
-        previous,
-        &SecondRoundRule::from_edition(edition, citation, REPEAT_VOTING, REPEAT_ELECTION),
-        replay,
-    )
+    let rule = match edition.constituency_repeat_voting() {
+        Some(at) => SecondRoundRule {
+            citation: at.clone(),
+            replacement: Replacement::NotReplaced(at.clone()),
+            repeat_election: Some(REPEAT_ELECTION_AFTER_TIE),
+        },
+        None => SecondRoundRule::from_edition(
+            edition,
+            edition.constituency_rule().at.clone(),
+            REPEAT_VOTING,
+            REPEAT_ELECTION,
+        ),
+    };
+    second_round(tally, previous, &rule, replay)
 }
 
-/// Decides a constituency by plurality.
+/// Decides a constituency by plurality. Since 2023, a tie leads to repeat voting among all tied leaders (Art. 95(3)),
+/// or to a repeat election if there are only two candidates (Art. 96(1)).
 pub(super) fn decide_plurality(
     tally: &ConstituencyCount,
     edition: &Edition,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    let mut trace = Trace::default();
-    let outcome = elect_by_plurality(tally, 1, &edition.constituency_rule().at, &mut trace, replay)?;
+    let (mut trace, citation) = (Trace::default(), &edition.constituency_rule().at);
+    let (contenders, has_votes) = (tally.contenders(), tally.votes_cast()? > 0);
+    let tie = plurality(tally.votes(), &contenders, 1).tie.filter(|_| has_votes);
+    let Some((tie, repeat_voting)) = tie.zip(edition.constituency_repeat_voting()) else {
+        let outcome = elect_by_plurality(tally, 1, citation, &mut trace, replay)?;
+        return Ok(build_determination(tally, outcome, trace));
+    };
+    let leaders = tally.ids(&tie.among);
+    flag_against_all(tally, tie.among[0], citation, &mut trace);
+    trace.add_step(
+        Step::new(citation.clone(), "equal-votes-for-seats")
+            .with("options", leaders.clone())
+            .with("votes", tie.votes)
+            .with("choose", 1),
+    );
+    let outcome = if contenders.len() == 2 {
+        trace.add_step(Step::new(REPEAT_ELECTION_AFTER_TIE, "repeat-election"));
+        Outcome::RepeatElection
+    } else {
+        trace.add_step(Step::new(repeat_voting.clone(), "runoff-of-tied").with("options", leaders.clone()));
+        Outcome::Runoff { between: leaders }
+    };
     Ok(build_determination(tally, outcome, trace))
 }

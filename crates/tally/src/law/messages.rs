@@ -34,6 +34,8 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("runoff-pair", &["first", "first_votes", "second", "second_votes"]),
     // `options` are tied at `votes`, and `choose` of them go to the second round.
     ("runoff-pair-tied", &["options", "votes", "choose"]),
+    // All tied leaders go to a second round.
+    ("runoff-of-tied", &["options"]),
     // There is only one contender, or the rule has no second round.
     ("no-pair", &[]),
     ("no-second-round", &[]),
@@ -41,6 +43,7 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("second-round-waits", &[]),
     ("dropped-out", &["option"]),
     ("second-round-pair", &["first", "second"]),
+    ("second-round-candidates", &["options"]),
     ("pair-incomplete", &["options"]),
     ("second-round-elected", &["option", "votes", "other", "other_votes"]),
     ("second-round-tied", &["options", "votes"]),
@@ -123,7 +126,8 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("regions-decide-amendment", &[]),
     // Maslikhats before 2004: the rule was either plurality, or majority with a second round.
     ("rule-not-at-hand", &[]),
-    // A recorded decision is applied. `chosen` are options, and `reading` is one of `WORDS`.
+    // A recorded decision is applied. `chosen` are options, and `reading` is one of `WORDS`. `date` is absent if the
+    // decision has none.
     ("decided-by-lot", &["chosen", "date"]),
     ("decided-by-ruling", &["chosen", "date"]),
     ("reading-chosen", &["reading", "date"]),

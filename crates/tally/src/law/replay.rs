@@ -61,7 +61,7 @@ impl<'a> Replay<'a> {
             DecisionKind::Lot => "decided-by-lot",
             DecisionKind::Ruling => "decided-by-ruling",
         };
-        trace.add_step(Step::new(citation.clone(), key).with("chosen", chosen.clone()).with("date", decision.date));
+        trace.add_step(decision_step(citation, key, decision).with("chosen", chosen.clone()));
         Ok(Ok(chosen))
     }
 
@@ -80,7 +80,7 @@ impl<'a> Replay<'a> {
         };
         let reading = decision.chosen.iter().map(Id::as_str).collect::<String>();
         let word = Value::Word(format!("reading-{reading}"));
-        trace.add_step(Step::new(citation.clone(), "reading-chosen").with("reading", word).with("date", decision.date));
+        trace.add_step(decision_step(citation, "reading-chosen", decision).with("reading", word));
         Ok(Ok(reading))
     }
 
@@ -122,6 +122,15 @@ impl<'a> Replay<'a> {
             Some((decision, _)) => Err(unused_decision_error(decision)),
             None => Ok(()),
         }
+    }
+}
+
+/// Creates the step that applies `decision`, with its date if it has one.
+fn decision_step(citation: &Citation, key: &str, decision: &RecordedDecision) -> Step {
+    let step = Step::new(citation.clone(), key);
+    match decision.date {
+        Some(date) => step.with("date", date),
+        None => step,
     }
 }
 

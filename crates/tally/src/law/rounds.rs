@@ -1,6 +1,8 @@
 //! Two-round elections. A candidate who meets the threshold wins the first round. Otherwise the top two go to a second
 //! round, which is decided by plurality.
 
+use std::cmp::Reverse;
+
 use super::base::{base_citation, build_determination, decide_with_base, resolve_base};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{Provision, SecondRoundTie};
@@ -261,7 +263,7 @@ pub(super) fn decide_runoff(
     trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Outcome, Error> {
-    let Some(previous) = previous else { return decide_pair(tally, pair_from_ballot(tally)?, rule, trace, replay) };
+    let Some(previous) = previous else { return decide_among(tally, &tally.contenders(), rule, trace, replay) };
     let between = match &previous.determination.outcome {
         Outcome::Runoff { between } => between,
         Outcome::Unresolved { question } => {
@@ -283,7 +285,7 @@ pub(super) fn decide_runoff(
     }
     validate_pair(tally, &pair)?;
     let indices: Vec<usize> = pair.iter().filter_map(|id| tally.index_of(id)).collect();
-    let &[first, second] = indices.as_slice() else {
+    if indices.len() < 2 {
         if let Replacement::Unknown(at, base) = &rule.replacement {
             return decide_sole_candidate(tally, (at, base), took_part, trace, replay);
         }
@@ -293,20 +295,20 @@ pub(super) fn decide_runoff(
         return Ok(
             answer.map_or_else(|unresolved| unresolved, |chosen| Outcome::Elected { elected: tally.ids(&chosen) })
         );
-    };
-    decide_pair(tally, [first, second], rule, trace, replay)
+    }
+    decide_among(tally, &indices, rule, trace, replay)
 }
 
-/// Returns the two candidates of a second round whose first round is not available.
-pub(super) fn pair_from_ballot(tally: &ConstituencyCount) -> Result<[usize; 2], Error> {
-    match tally.contenders()[..] {
-        [first, second] if tally.with_role(Role::WriteIn).next().is_none() => Ok([first, second]),
-        ref others => Err(Error::NoPair {
-            contest: tally.contest.id.clone(),
-            constituency: tally.constituency.id.clone(),
-            found: tally.ids(others),
-        }),
+/// Checks the ballot paper of a second round whose first round is not available. It must have two named candidates, or
+/// at least two if the second round `follows_tie`.
+pub(super) fn validate_ballot(tally: &ConstituencyCount, follows_tie: bool) -> Result<(), Error> {
+    let contenders = tally.contenders();
+    let is_right_number = contenders.len() == 2 || (follows_tie && contenders.len() > 2);
+    if is_right_number && tally.with_role(Role::WriteIn).next().is_none() {
+        return Ok(());
     }
+    let (contest, constituency) = (tally.contest.id.clone(), tally.constituency.id.clone());
+    Err(Error::NoPair { contest, constituency, found: tally.ids(&contenders) })
 }
 
 /// Decides a second round with a sole candidate, who needs more than half of those who took part. Raises a flag,
@@ -338,40 +340,41 @@ fn decide_sole_candidate(
     first_round(tally, took_part, &rule, trace, replay)
 }
 
-/// Elects the candidate of the pair who has more votes.
-fn decide_pair(
+/// Elects the one of two or more `candidates` who has the most votes.
+fn decide_among(
     tally: &ConstituencyCount,
-    pair: [usize; 2],
+    candidates: &[usize],
     rule: &SecondRoundRule,
     trace: &mut Trace,
     replay: &mut Replay,
 ) -> Result<Outcome, Error> {
-    let [first, second] = pair;
-    trace.add_step(
-        Step::new(rule.citation.clone(), "second-round-pair")
+    trace.add_step(match *candidates {
+        [first, second] => Step::new(rule.citation.clone(), "second-round-pair")
             .with("first", tally.id(first))
             .with("second", tally.id(second)),
-    );
-    let (winner, other) = match tally.votes_for(first).cmp(&tally.votes_for(second)) {
-        std::cmp::Ordering::Greater => (first, second),
-        std::cmp::Ordering::Less => (second, first),
-        std::cmp::Ordering::Equal => {
-            trace.add_step(
-                Step::new(rule.citation.clone(), "second-round-tied")
-                    .with("options", tally.ids(&pair))
-                    .with("votes", tally.votes_for(first)),
-            );
-            if let Some(repeat_election) = &rule.repeat_election {
-                trace.add_step(Step::new(repeat_election.clone(), "repeat-election"));
-                return Ok(Outcome::RepeatElection);
-            }
-            trace.add_step(Step::new(rule.citation.clone(), "law-silent"));
-            let answer = replay.choose(tally, trace, &rule.citation, QuestionKind::Winner, (&pair, 1))?;
-            return Ok(
-                answer.map_or_else(|unresolved| unresolved, |chosen| Outcome::Elected { elected: tally.ids(&chosen) })
-            );
+        _ => Step::new(rule.citation.clone(), "second-round-candidates").with("options", tally.ids(candidates)),
+    });
+    let mut ranked = candidates.to_vec();
+    ranked.sort_by_key(|&option| Reverse(tally.votes_for(option)));
+    let [winner, other, ..] = ranked[..] else { return Ok(Outcome::NotElected) };
+    if tally.votes_for(winner) == tally.votes_for(other) {
+        ranked.retain(|&option| tally.votes_for(option) == tally.votes_for(winner));
+        trace.add_step(
+            Step::new(rule.citation.clone(), "second-round-tied")
+                .with("options", tally.ids(&ranked))
+                .with("votes", tally.votes_for(winner)),
+        );
+        // The law orders a repeat election only if the ballot paper had two candidates.
+        if let Some(repeat_election) = rule.repeat_election.as_ref().filter(|_| candidates.len() == 2) {
+            trace.add_step(Step::new(repeat_election.clone(), "repeat-election"));
+            return Ok(Outcome::RepeatElection);
         }
-    };
+        trace.add_step(Step::new(rule.citation.clone(), "law-silent"));
+        let answer = replay.choose(tally, trace, &rule.citation, QuestionKind::Winner, (&ranked, 1))?;
+        return Ok(
+            answer.map_or_else(|unresolved| unresolved, |chosen| Outcome::Elected { elected: tally.ids(&chosen) })
+        );
+    }
     trace.add_step(
         Step::new(rule.citation.clone(), "second-round-elected")
             .with("option", tally.id(winner))

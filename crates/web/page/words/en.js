@@ -169,7 +169,7 @@ export const en = {
   apply: "Apply",
   options: {
     others: "Votes for other lists or candidates", "list-threshold": "Threshold of one list",
-    "amends-constitution": "The question amends the Constitution", "merge-small": "Merge small stations",
+    "amends-constitution": "The question amends the Constitution", "merge-small": "Merge small stations", "no-merge-small": "Publish small stations separately",
     column: "Role of a column", keep: "Which of a voter’s ballots counts", base: "Shares are of", round: "Round", reason: "Reason",
     skip: "Leave out rows", only: "Count only these rows", invalid: "Word for a spoilt ballot", same: "Two spellings of a name", withdrawn: "Withdrew before the runoff",
     sheet: "Sheet of the workbook", contest: "Only this contest", "votes-each": "Votes per voter", encoding: "Text encoding",
@@ -210,6 +210,7 @@ export const en = {
   verificationTitle: "Verify the result",
   verificationAbout: "The sums are added up again, and the law is applied again.",
   verified: "The result is verified.",
+  incomplete: "Not everything that you added was checked.",
   consistent: "The result is internally consistent.",
   failed: "The result does not verify.",
   addElection: "To check it against the ballots, add the election’s folder too.",

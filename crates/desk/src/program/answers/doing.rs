@@ -9,15 +9,15 @@ use saylau_tally::text::Id;
 
 use super::begin::{election, mistakes, more_stations, odd, people, person, signatories};
 use super::showing::typed_lines;
-use super::{HTML, Screen, TEXT, frame, sheet, showing, station};
-use crate::evening::{Correction, Deed, Doubt, Person, Refusal, Role, SheetId, State};
+use super::{HTML, Screen, TEXT, frame, session, sheet, showing, station};
+use crate::evening::{Correction, DecisionDay, Deed, Doubt, Person, Refusal, Role, SheetId, State};
 use crate::folder::{self, FolderError};
 use crate::pages::begin::Review;
 use crate::pages::close::{named, without};
 use crate::pages::typing::{Before, figures};
 use crate::pages::{Named, People, Typed};
 use crate::program::access::{digest_of_code, new_code, new_secret};
-use crate::program::desk::{Desk, Failed};
+use crate::program::desk::{CHAIR, Desk, Failed};
 use crate::program::request::{Answer, Asked};
 use crate::route::{Form, Sender};
 use crate::words::Words;
@@ -98,7 +98,7 @@ pub fn done(desk: &mut Desk, asked: &Asked, sent: Form, who: &Person, words: &Wo
         Form::Close => (Deed::Close, "/close".to_owned()),
         Form::Reopen => (Deed::Reopen { reason: reason() }, "/".to_owned()),
         Form::Certify => {
-            let stops = desk.certify(&who.id, form.get("request"), words.language())?;
+            let stops = desk.certify(&who.id, &request(asked)?, words.language())?;
             if stops.is_empty() {
                 return Ok(Answer::see("/close#result"));
             }
@@ -114,12 +114,9 @@ pub fn done(desk: &mut Desk, asked: &Asked, sent: Form, who: &Person, words: &Wo
             }
             (Deed::Correct(correction), "/correct".to_owned())
         }
-        Form::Confirm => {
-            let found = form.get("number").parse().ok().and_then(|at: usize| desk.evening.corrections().get(at));
-            // The list may be another one since the page was made; then what was looked at is not what would be confirmed.
-            let new = |found: &Correction| found.new.map(|new| new.to_string()).unwrap_or_default();
-            let found = found.map(|found| &found.correction).filter(|found| new(found) == form.get("new"));
-            (Deed::Confirm(found.ok_or(Refusal::NotCorrected)?.clone()), "/correct".to_owned())
+        Form::Confirm => (Deed::Confirm(listed_correction(desk, form)?), "/correct".to_owned()),
+        Form::Reject => {
+            (Deed::Reject { correction: listed_correction(desk, form)?, reason: reason() }, "/correct".to_owned())
         }
         Form::Sign => {
             desk.sign(form.get("key"), form.get("digest"))?;
@@ -154,6 +151,15 @@ fn correction(desk: &Desk, form: &Typed) -> Result<Correction, Refusal> {
     Ok(Correction { sheet, line, old, new, reason: form.get("reason").trim().to_owned() })
 }
 
+/// Returns the correction that a form names by its position in the list.
+fn listed_correction(desk: &Desk, form: &Typed) -> Result<Correction, Refusal> {
+    let found = form.get("number").parse().ok().and_then(|at: usize| desk.evening.corrections().get(at));
+    // The list may have changed since the page was made, and the chair decides only on what was shown.
+    let new = |found: &Correction| found.new.map(|new| new.to_string()).unwrap_or_default();
+    let found = found.map(|found| &found.correction).filter(|found| new(found) == form.get("new"));
+    found.cloned().ok_or(Refusal::NotCorrected)
+}
+
 /// The answer to a question of the law.
 fn decision(form: &Typed) -> Result<Deed, Refusal> {
     let id = |text: &str| Id::new(text).map_err(|_| Refusal::NobodyChosen);
@@ -164,7 +170,11 @@ fn decision(form: &Typed) -> Result<Deed, Refusal> {
     let question = serde_json::from_value(form.get("question").into()).map_err(|_| Refusal::NobodyChosen)?;
     let by = serde_json::from_value(form.get("by").into()).map_err(|_| Refusal::NobodyChosen)?;
     let (contest, constituency) = (id(form.get("contest"))?, id(form.get("constituency"))?);
-    Ok(Deed::Decide { contest, constituency, question, among: all("among")?, chosen: all("chosen")?, by })
+    let day = match form.get("day") {
+        "" => DecisionDay::NotStated,
+        day => DecisionDay::Stated(day.parse().map_err(|_| Refusal::Impossible(day.to_owned()))?),
+    };
+    Ok(Deed::Decide { contest, constituency, question, among: all("among")?, chosen: all("chosen")?, by, day })
 }
 
 /// The number of a request; one without gets a number of its own, and does something each time.
@@ -173,14 +183,18 @@ fn request(asked: &Asked) -> Result<String, Failed> {
     Ok(if request.is_empty() { new_secret()? } else { request.to_owned() })
 }
 
-/// New codes, for one person or for everybody but the chair, who is in.
-fn slips(desk: &Desk, asked: &Asked, who: &Person, words: &Words) -> Result<Answer, Failed> {
+/// Issues new codes to one person or to everybody, and ends their sessions except the one that asks.
+fn slips(desk: &mut Desk, asked: &Asked, who: &Person, words: &Words) -> Result<Answer, Failed> {
     let wanted = asked.form.get("person");
-    let mut slips = Vec::new();
+    // The code that the program printed stays valid beside the chair's slip, until the chair's code alone is replaced.
+    if wanted == CHAIR {
+        desk.first_code = None;
+    }
+    let (mut slips, session) = (Vec::new(), session(desk, asked));
     for person in desk.evening.people() {
         if wanted.is_empty() || person.id.as_str() == wanted {
             let code = new_code()?;
-            desk.store.set_code(&person.id, &digest_of_code(&code))?;
+            desk.store.set_code(&person.id, &digest_of_code(&code), session.as_deref())?;
             slips.push((Named::of(person, words), code));
         }
     }

@@ -37,6 +37,9 @@ pub fn page(screen: &Screen, page: Page, told: Option<Told>) -> Result<Answer, F
     if screen.person.role < page.least() {
         return board(screen, Some(Told::wrong(&Refusal::NotYours.into(), screen.words)));
     }
+    if let (Page::Protocol | Page::Pdf, Err(refusal)) = (page, evening.check_signable()) {
+        return board(screen, Some(Told::wrong(&refusal.into(), screen.words)));
+    }
     match page {
         Page::Board => board(screen, told),
         Page::Count => {

@@ -5,6 +5,7 @@ use saylau_tally::election::{BallotOption, ContestKind, Role};
 use saylau_tally::outcome::Outcome;
 use saylau_tally::rules::Rule;
 use saylau_tally::text::Language;
+use serde_json::Number;
 
 use super::schema::{
     Candidate, Contest, ExternalIdentifier, InternationalizedText, OtherCounts, Party, Selection, VoteCounts,
@@ -35,6 +36,7 @@ pub(super) fn build_contest<'a>(
         ContestKind::Referendum { .. } | ContestKind::Custom(Rule::Question { .. }) => BallotKind::Question,
         _ => BallotKind::Candidates,
     };
+    let seats = contest.ranked_method(constituency).map(|(method, _)| method.seats()).or(constituency.seats);
     let is_national = paper.district == COUNTRY;
     let title = contest.title.get(Language::English);
     let part = constituency.name.get(Language::English);
@@ -93,11 +95,12 @@ pub(super) fn build_contest<'a>(
         election_district_id: &units[paper.district].id,
         external_identifier: ExternalIdentifier::from_record_id(contest.id.as_str()),
         sequence_order: order,
+        vote_variation: paper.is_ranked().then_some("rcv"),
         votes_allowed: (ballot_kind == BallotKind::Candidates).then_some(contest.votes_each),
-        number_elected: constituency.seats.filter(|_| ballot_kind == BallotKind::Candidates),
+        number_elected: seats.filter(|_| ballot_kind == BallotKind::Candidates),
         sub_units_reported: paper.rows.first().map_or(0, |sum| sum.count.stations),
         contest_selection: selections.collect(),
-        other_counts: paper.rows.iter().filter_map(|row| other_counts(row, contest.votes_each, units)).collect(),
+        other_counts: paper.rows.iter().filter_map(|row| other_counts(paper, row, units)).collect(),
     }
 }
 
@@ -106,16 +109,44 @@ fn id_suffix(paper: &Paper, index: usize) -> String {
     format!("{}-{}", paper.id.trim_start_matches("contest-"), index + 1)
 }
 
+impl Paper<'_> {
+    fn is_ranked(&self) -> bool {
+        self.contest.ranked || self.contest.ranked_reading().is_some()
+    }
+
+    /// Converts a figure of the record to votes. The figure has `decimals` decimal places besides those of the weights.
+    fn votes(&self, figure: u64, decimals: u32) -> Number {
+        let scale = decimals + u32::from(self.weight_decimals.unwrap_or(0));
+        if scale == 0 {
+            return figure.into();
+        }
+        let digits = format!("{figure:0>width$}", width = scale as usize + 1);
+        let (whole, fraction) = digits.split_at(digits.len() - scale as usize);
+        let decimal = format!("{whole}.{fraction}");
+        decimal.trim_end_matches('0').trim_end_matches('.').parse().expect("a decimal is a valid JSON number")
+    }
+}
+
 /// Returns an option's votes in every unit, followed by the seats that it won.
+///
+/// In a ranked contest, the district has the votes of every round, and other units only those of the first.
 fn vote_counts<'a>(paper: &Paper, index: usize, option: &BallotOption, units: &'a [Unit<'a>]) -> Vec<VoteCounts<'a>> {
-    let count = |unit: usize, kind, count| VoteCounts { gp_unit_id: &units[unit].id, kind, count };
-    let votes = paper.rows.iter().filter_map(|row| Some(count(row.unit, "total", *row.count.votes.get(index)?)));
+    let count = |unit: usize, kind, round, count| VoteCounts { gp_unit_id: &units[unit].id, kind, round, count };
+    let decimals = paper.contest.ranked_method(paper.constituency).map_or(0, |(method, _)| method.one().ilog10());
+    let rounds = paper.rounds.iter().zip(1..).map(|(round, number)| {
+        let votes = round.votes.get(&option.id).copied().unwrap_or(0);
+        count(paper.district, "total", Some(number), paper.votes(votes, decimals))
+    });
+    let rows = paper.rows.iter().filter(|row| paper.rounds.is_empty() || row.unit != paper.district);
+    let votes = rows.filter_map(|row| {
+        Some(count(row.unit, "total", paper.is_ranked().then_some(1), paper.votes(*row.count.votes.get(index)?, 0)))
+    });
     let seats = match paper.outcome {
         Some(Outcome::Seats { seats, .. }) => seats.iter().find(|list| list.option == option.id),
         _ => None,
     };
-    let seats = seats.map(|list| count(paper.district, "seats", list.taken()));
-    votes.chain(seats).collect()
+    let seats = seats.map(|list| count(paper.district, "seats", None, list.taken().into()));
+    rounds.chain(votes).chain(seats).collect()
 }
 
 /// Returns a candidate's post-election status, if it is decided.
@@ -129,7 +160,8 @@ fn post_election_status(outcome: Option<&Outcome>, option: &BallotOption) -> Opt
 }
 
 /// Returns the overvotes and undervotes, if known. Each ballot accounts for `votes_each` votes.
-fn other_counts<'a>(row: &Row, votes_each: u64, units: &'a [Unit<'a>]) -> Option<OtherCounts<'a>> {
+fn other_counts<'a>(paper: &Paper, row: &Row, units: &'a [Unit<'a>]) -> Option<OtherCounts<'a>> {
+    let votes_each = paper.contest.votes_each;
     let ballots = |account| row.count.account(account);
     let overvotes = ballots(Account::Overvoted).and_then(|ballots| ballots.checked_mul(votes_each));
     let undervotes = ballots(Account::Blank).and_then(|blank| {
@@ -139,5 +171,6 @@ fn other_counts<'a>(row: &Row, votes_each: u64, units: &'a [Unit<'a>]) -> Option
         blank.checked_add(valid)?.checked_mul(votes_each)?.checked_sub(used)
     });
     let known = overvotes.or(undervotes).is_some();
+    let [overvotes, undervotes] = [overvotes, undervotes].map(|figure| Some(paper.votes(figure?, 0)));
     known.then(|| OtherCounts { gp_unit_id: &units[row.unit].id, overvotes, undervotes })
 }

@@ -10,13 +10,17 @@ mod units;
 
 use std::collections::BTreeMap;
 
+use jiff::civil::Date;
 use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::election::{Constituency, Contest, Round};
-use saylau_tally::outcome::Outcome;
+use saylau_tally::law::ContestResult;
+use saylau_tally::outcome::{Outcome, RankedRound};
 use saylau_tally::text::{Id, Language};
 
 use crate::export::Source;
+use crate::view::rounds::{is_unopposed, runoff_date};
 use saylau_record::error::Error;
+use saylau_record::record::Record;
 
 use schema::{BallotCounts, Election, ElectionReport, ExternalIdentifier, InternationalizedText, ReportingUnit};
 use units::{COUNTRY, Kind, Unit, Units};
@@ -40,6 +44,10 @@ struct Paper<'a> {
     rows: Vec<Row<'a>>,
     /// The outcome, if it is final.
     outcome: Option<&'a Outcome>,
+    /// The rounds of a ranked count, if the outcome is final.
+    rounds: &'a [RankedRound],
+    /// The decimal places of the weights, if the ballots are weighted.
+    weight_decimals: Option<u8>,
 }
 
 /// The count of a unit.
@@ -48,9 +56,10 @@ struct Row<'a> {
     count: &'a Count,
 }
 
-/// Serialises the result as JSON.
-pub(super) fn write(source: &Source) -> Result<Vec<u8>, Error> {
+/// Serialises the result as JSON. Returns `None` if the last day of voting, which the format requires, is not known.
+pub(super) fn write(source: &Source) -> Result<Option<Vec<u8>>, Error> {
     let record = source.record;
+    let Some(last_day) = last_day(record) else { return Ok(None) };
     let election = &record.election;
     let mut units = Units::new(election);
     let papers = collect_papers(source, &mut units);
@@ -60,17 +69,15 @@ pub(super) fn write(source: &Source) -> Result<Vec<u8>, Error> {
     let contests = contests
         .map(|(paper, order)| contests::build_contest(paper, order, &units, &mut parties, &mut candidates))
         .collect();
-    let day = election.date.to_string();
     let is_runoff = election.contests.iter().all(|contest| contest.round != Round::First);
     let is_national = !record.is_all_custom();
     let report = ElectionReport {
         format: "precinct-level",
-        // Use the election date rather than the clock, so that the output is reproducible.
-        generated_date: format!("{day}T00:00:00Z"),
+        generated_date: source.generated.strftime("%Y-%m-%dT%H:%M:%SZ").to_string(),
         issuer: record.commission.as_ref().map_or(UNKNOWN_ISSUER, |commission| commission.name.get(Language::English)),
         issuer_abbreviation: if is_national { "KZ" } else { UNKNOWN_ISSUER },
         is_test: election.id.as_str().ends_with(REHEARSAL_SUFFIX),
-        notes: source.status_label(),
+        notes: source.notes("export-weighted"),
         sequence_start: 1,
         sequence_end: 1,
         status: source.status(),
@@ -81,8 +88,8 @@ pub(super) fn write(source: &Source) -> Result<Vec<u8>, Error> {
         election: [Election {
             kind: if is_runoff { "runoff" } else { "general" },
             name: InternationalizedText::from_name(&election.title, election.id.as_str()),
-            start_date: day.clone(),
-            end_date: day,
+            start_date: election.date.to_string(),
+            end_date: last_day.to_string(),
             election_scope_id: &units[COUNTRY].id,
             external_identifier: ExternalIdentifier::from_record_id(election.id.as_str()),
             candidate: candidates,
@@ -93,7 +100,16 @@ pub(super) fn write(source: &Source) -> Result<Vec<u8>, Error> {
     let mut bytes =
         serde_json::to_vec(&report).map_err(|error| Error::Document { file: FILE, reason: error.to_string() })?;
     bytes.push(b'\n');
-    Ok(bytes)
+    Ok(Some(bytes))
+}
+
+/// Returns the last day of voting, or `None` if a runoff has no date.
+fn last_day(record: &Record) -> Option<Date> {
+    let needs_vote = |result: &&ContestResult| !result.determinations.iter().all(is_unopposed);
+    let contests =
+        record.results.iter().filter(needs_vote).filter_map(|result| record.election.contest(&result.contest));
+    let mut runoffs = contests.filter(|contest| contest.first_round().is_some());
+    runoffs.try_fold(record.election.date, |last, runoff| Some(last.max(runoff_date(record, runoff)?)))
 }
 
 fn country_name<'a>(source: &Source) -> InternationalizedText<'a> {
@@ -128,10 +144,18 @@ fn collect_papers<'a>(source: &'a Source, units: &mut Units<'a>) -> Vec<Paper<'a
                 let merged = merged.get(&(&contest.id, id, &station.station)).copied();
                 rows.push(Row { unit: units.row(station, merged, district), count: &station.count });
             }
-            let outcome = determinations.iter().find(|determination| determination.constituency == *id);
-            let outcome = outcome.map(|determination| &determination.outcome).filter(|_| source.state.is_final());
-            let id = format!("contest-{number}-{part}");
-            papers.push(Paper { contest, constituency, id, district, rows, outcome });
+            let determination = determinations.iter().find(|determination| determination.constituency == *id);
+            let determination = determination.filter(|_| source.state.is_final());
+            papers.push(Paper {
+                contest,
+                constituency,
+                id: format!("contest-{number}-{part}"),
+                district,
+                rows,
+                outcome: determination.map(|determination| &determination.outcome),
+                rounds: determination.map_or(&[], |determination| &determination.rounds),
+                weight_decimals: source.weight_decimals(&contest.id),
+            });
         }
     }
     papers
@@ -166,9 +190,10 @@ fn reporting_units<'a>(
 
 /// Returns the value of `account` for each unit, taken from the contest that covers most of the unit's stations. (A
 /// runoff, for example, may cover only part of a region.) The value is `None` if two such contests disagree.
+/// Weighted contests are ignored, because their figures are not numbers of voters.
 fn voter_totals(units: &[Unit], papers: &[Paper], account: Account) -> Vec<Option<u64>> {
     let mut by_contest: BTreeMap<(usize, &Id), (u64, Option<u64>)> = BTreeMap::new();
-    for paper in papers {
+    for paper in papers.iter().filter(|paper| paper.weight_decimals.is_none()) {
         for row in &paper.rows {
             // A region or a station may belong to several constituencies of a contest.
             let (stations, sum) = by_contest.entry((row.unit, &paper.contest.id)).or_insert((0, Some(0)));
@@ -189,13 +214,14 @@ fn voter_totals(units: &[Unit], papers: &[Paper], account: Account) -> Vec<Optio
 }
 
 /// Returns the ballot counts of every unit. A unit with several ballot papers gets one entry for each, tagged with its
-/// contest.
+/// contest. Weighted contests have none, because their figures are not numbers of ballots.
 fn ballot_counts<'a>(units: &'a [Unit<'a>], papers: &[Paper]) -> Vec<BallotCounts<'a>> {
     let mut used = vec![0_u64; units.len()];
     for row in papers.iter().flat_map(|paper| &paper.rows) {
         used[row.unit] += 1;
     }
-    let rows = papers.iter().flat_map(|paper| paper.rows.iter().map(move |row| (paper, row)));
+    let unweighted = papers.iter().filter(|paper| paper.weight_decimals.is_none());
+    let rows = unweighted.flat_map(|paper| paper.rows.iter().map(move |row| (paper, row)));
     let counts = rows.map(|(paper, row)| {
         let is_only = used[row.unit] == 1;
         BallotCounts {

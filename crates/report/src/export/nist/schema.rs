@@ -5,6 +5,7 @@
 use std::borrow::Cow;
 
 use serde::Serialize;
+use serde_json::Number;
 
 use saylau_tally::text::{Language, Text};
 
@@ -106,6 +107,8 @@ pub(super) struct Contest<'a> {
     pub(super) external_identifier: [ExternalIdentifier<'a>; 1],
     pub(super) sequence_order: usize,
     #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) vote_variation: Option<&'static str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) votes_allowed: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) number_elected: Option<u64>,
@@ -141,7 +144,9 @@ pub(super) struct VoteCounts<'a> {
     pub(super) gp_unit_id: &'a str,
     #[serde(rename = "Type")]
     pub(super) kind: &'static str,
-    pub(super) count: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) round: Option<u64>,
+    pub(super) count: Number,
 }
 
 #[derive(Serialize)]
@@ -149,9 +154,9 @@ pub(super) struct VoteCounts<'a> {
 pub(super) struct OtherCounts<'a> {
     pub(super) gp_unit_id: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) overvotes: Option<u64>,
+    pub(super) overvotes: Option<Number>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) undervotes: Option<u64>,
+    pub(super) undervotes: Option<Number>,
 }
 
 #[derive(Serialize)]

@@ -48,12 +48,6 @@ pub fn apply_threshold(votes: &[u64], lists: &[usize], base: u64, threshold: Thr
     lists.iter().filter_map(|&list| Some((list, Comparison::make(*votes.get(list)?, base, threshold)))).collect()
 }
 
-#[doc(hidden)]
-#[deprecated(since = "0.6.0", note = "renamed to `apply_threshold`")]
-pub fn against_bar(votes: &[u64], lists: &[usize], base: u64, threshold: Threshold) -> Vec<(usize, Comparison)> {
-    apply_threshold(votes, lists, base, threshold)
-}
-
 /// Returns the total votes of `lists`, or an error if the total is zero or overflows.
 fn total(votes: &[u64], lists: &[usize]) -> Result<u64, Error> {
     let mut sum = 0_u64;

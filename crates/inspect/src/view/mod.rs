@@ -2,10 +2,12 @@
 //! those that the count uses.
 
 mod beginnings;
+pub(crate) mod forms;
+pub(crate) mod inspected;
 mod statistics;
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use csv::ByteRecord;
 use saylau_columns::matrix::{At, CELLS_HELD};
@@ -21,20 +23,20 @@ use saylau_guess::open::register::Register;
 use saylau_guess::propose::totals::TableReading;
 use saylau_guess::state::rows::RowOptions;
 use saylau_guess::state::{self, OpenFiles, OpenTable};
-use saylau_ingest::{Loaded, Options};
+use saylau_ingest::Loaded;
 use saylau_reading::grid::{Aside, Class};
 use saylau_reading::read;
 use saylau_sheets::blocks::Blocks;
 use saylau_sheets::error::Error;
-use saylau_sheets::input::{InputPath, Store};
+use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{Opened, explain};
 use saylau_sheets::records::{Record, Records, mend_line_ends};
 use saylau_statement::Role;
 
 use self::beginnings::SampledInputs;
+use self::forms::{Form, Turned};
+use self::inspected::{Inspected, OddRows, Unnamed};
 use self::statistics::with_statistics;
-use super::forms::{Form, Turned};
-use super::inspected::{Inspected, OddRows, Unnamed};
 use crate::plan::routes::Routes;
 
 /// The most examples shown of each kind of non-data row.
@@ -51,15 +53,8 @@ pub struct View {
     pub plan: Result<Plan, TallyError>,
 }
 
-/// Inspects files, folders and standard input (`-`), grouping files with the same columns. Each column gets the role
-/// that [`tally`](super::tally) uses, or that of the likeliest reading if `tally` would ask a question.
-pub fn inspect(paths: &[PathBuf], options: &InspectOptions) -> Result<Vec<Inspected>, Error> {
-    let engine = Options { max_bytes: options.max_bytes, ..Options::default() };
-    view(&Request::new(&Store::default().all(paths), options, &DraftChoices::default(), &engine))
-        .map(|view| view.groups)
-}
-
-/// Like [`inspect`], but applies all the options of `request` and also returns the plan.
+/// Inspects the files of `request`, grouping those with the same columns. Each column gets the role that the count
+/// uses, or that of the likeliest reading if the count would ask a question.
 pub fn view(request: &Request) -> Result<View, Error> {
     let beginnings = SampledInputs::new(request)?;
     let request = &Request { paths: &beginnings.paths, store: beginnings.store.clone(), ..request.clone() };

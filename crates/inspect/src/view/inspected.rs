@@ -1,4 +1,4 @@
-//! What `inspect` returns.
+//! What `view` finds in a group of files.
 
 use saylau_columns::column::Column;
 use saylau_columns::relations::Relation;

@@ -13,8 +13,8 @@ use saylau_statement::Role;
 use saylau_tally::count::Count;
 use saylau_tally::relations::contradictions;
 
-use crate::released::forms::Form;
-use crate::released::inspected::{Contradiction, Inspected, OddRow, OddRows, Unnamed};
+use super::forms::Form;
+use super::inspected::{Contradiction, Inspected, OddRow, OddRows, Unnamed};
 
 /// Builds an [`Inspected`] with relations and contradictions. Its other fields describe a plain table: one header row
 /// and only data below it.

@@ -11,8 +11,8 @@ use saylau_sheets::error::Error;
 use saylau_sheets::input::{InputPath, Store};
 use saylau_sheets::opening::{self, Opened, explain};
 
+use super::inspected::Inspected;
 use crate::plan::is_pipe;
-use crate::released::inspected::Inspected;
 
 /// The inputs to inspect, with pipes and long files replaced by samples that can be read in full and repeatedly.
 pub(super) struct SampledInputs {

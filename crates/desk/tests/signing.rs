@@ -1,0 +1,142 @@
+//! What *Close* says and offers before a signature.
+
+use std::fs;
+
+use crate::Desk;
+use crate::browser::Browser;
+use crate::evening::{self, COMMISSION, begin, receives};
+use crate::first_evening::{SOUND, certifies, reads, small, with};
+
+#[track_caller]
+fn assert_awaits_entry(chair: &mut Browser, state: &str) {
+    let page = chair.get("/close").body;
+    assert!(page.contains("Protocols that await an entry: 1.") && page.contains(state), "{page}");
+    for untrue in ["have not come", "no station has reported", "action=\"/without\""] {
+        assert!(!page.contains(untrue), "{untrue}: {page}");
+    }
+}
+
+#[test]
+fn received_protocol_awaits_an_entry_and_cannot_be_left_out() {
+    let folder = tempfile::tempdir().unwrap();
+    let desk = Desk::start(folder.path(), "0");
+    let [mut chair, mut secretary] = small(&desk, "maslikhat", "1; A\n1; B", "1; School; 200; 1");
+    let before_arrival = chair.get("/close");
+    receives(&mut secretary, "1");
+    assert_awaits_entry(&mut chair, "Arrived, not typed yet");
+    reads(&mut secretary, "1", &SOUND);
+    assert_awaits_entry(&mut chair, "Typed once");
+    reads(&mut chair, "1", &with(&[("A", "59"), ("B", "40")]));
+    assert_awaits_entry(&mut chair, "Read differently by two people");
+
+    let without = [("sheet", "maslikhat 1"), ("reason", "snow")];
+    assert_eq!(chair.send(&before_arrival, "/without", &without).status, 422);
+    let sheet = [("station", "1"), ("contest", "maslikhat"), ("reason", "illegible"), ("slip", &desk.code)];
+    assert_eq!(chair.post("/accept", &[&sheet[..], &[("code", "station-missing")]].concat()).status, 422);
+    assert_eq!(chair.post("/close", &[("slip", &desk.code)]).status, 422);
+
+    // The commission can decide without a protocol once it has been sent back.
+    assert_eq!(secretary.post("/send-back", &sheet).status, 303);
+    let page = chair.get("/close");
+    assert!(page.body.contains("Sent back") && !page.body.contains(" checked"), "{}", page.body);
+    assert_eq!(chair.send(&page, "/without", &without).status, 303);
+}
+
+/// Certifies a first result, and returns the chair and the secretary.
+fn certified(desk: &Desk) -> [Browser; 2] {
+    let [mut chair, mut secretary, _] = begin(desk);
+    for station in ["001", "005", "009"] {
+        receives(&mut secretary, station);
+    }
+    for reader in [&mut chair, &mut secretary] {
+        for (station, votes) in [("001", 51), ("005", 55), ("009", 59)] {
+            evening::reads(reader, station, votes);
+        }
+    }
+    let page = chair.get("/close");
+    assert_eq!(chair.send(&page, "/without", &[("all", "9"), ("reason", "snow")]).status, 303);
+    certifies(&mut chair);
+    [chair, secretary]
+}
+
+/// Proposes to correct a figure, and answers the desk's question if the protocol would no longer add up.
+pub fn propose(secretary: &mut Browser, station: &str, line: &str, new: &str) {
+    let page = secretary.get(&format!("/correct?station={station}"));
+    let fields = [("line", line), ("new", new), ("reason", "act 7")];
+    let asked = secretary.send(&page, "/correct", &fields);
+    assert!(asked.status == 303 || secretary.send(&asked, "/correct", &fields).status == 303);
+}
+
+/// Asserts whether the last result can be printed and signed, from *Close* or from a page that was opened earlier.
+#[track_caller]
+fn assert_signable(chair: &mut Browser, digest: &str, expected: bool) {
+    let page = chair.get("/close").body;
+    for offer in ["href=\"/protocol", "action=\"/sign\"", "saylau sign"] {
+        assert_eq!(page.contains(offer), expected, "{offer}: {page}");
+    }
+    assert_eq!(chair.get("/protocol").body.contains("A. Akhmetov is elected"), expected);
+    let key = fs::read_to_string(format!("{COMMISSION}/keys/aigul")).unwrap();
+    assert_eq!(chair.post("/sign", &[("key", &key), ("digest", digest)]).status, if expected { 303 } else { 422 });
+}
+
+fn digest(chair: &mut Browser) -> String {
+    chair.get("/close").hidden("/sign").remove(0).1
+}
+
+#[test]
+fn waiting_correction_is_named_and_blocks_signing_until_it_is_rejected() {
+    let folder = tempfile::tempdir().unwrap();
+    let desk = Desk::start(folder.path(), "0");
+    let [mut chair, mut secretary] = certified(&desk);
+    let digest = digest(&mut chair);
+    propose(&mut secretary, "001", "on_list", "501");
+    let page = chair.get("/close").body;
+    for said in ["Corrections that await the chair: 1.", "Voters on the lists: 500 → <b>501</b>", "act 7 · Bolat"] {
+        assert!(page.contains(said), "{said}: {page}");
+    }
+    assert_signable(&mut chair, &digest, false);
+
+    let page = chair.get("/correct");
+    assert_eq!(secretary.send(&page, "/reject", &[("reason", "no such act")]).status, 422);
+    assert_eq!(chair.send(&page, "/reject", &[]).status, 422, "a rejection needs a reason");
+    assert_eq!(chair.send(&page, "/reject", &[("reason", "no such act")]).status, 303);
+    assert_eq!(chair.send(&page, "/confirm", &[]).status, 422);
+    assert!(chair.get("/log").body.contains("correction rejected. no such act"));
+    assert_signable(&mut chair, &digest, true);
+}
+
+#[test]
+fn confirmed_correction_outdates_the_protocol_and_a_waiting_one_blocks_the_next() {
+    let folder = tempfile::tempdir().unwrap();
+    let desk = Desk::start(folder.path(), "0");
+    let [mut chair, mut secretary] = certified(&desk);
+    let first = digest(&mut chair);
+    propose(&mut secretary, "001", "A. Akhmetov", "50");
+    propose(&mut secretary, "001", "B. Berik", "11");
+    propose(&mut secretary, "005", "on_list", "501");
+    for _ in 0..3 {
+        assert_eq!(chair.post("/certify", &[]).status, 422);
+        let page = chair.get("/correct");
+        assert_eq!(chair.send(&page, "/confirm", &[]).status, 303);
+    }
+    assert_signable(&mut chair, &first, false);
+    assert!(chair.get("/close").body.contains("Result 1 is outdated"));
+    assert!(!folder.path().join("result-1/signatures").exists());
+
+    assert_eq!(chair.post("/certify", &[]).status, 303);
+    let second = digest(&mut chair);
+    assert_signable(&mut chair, &second, true);
+}
+
+#[test]
+fn reopening_outdates_the_protocol() {
+    let folder = tempfile::tempdir().unwrap();
+    let desk = Desk::start(folder.path(), "0");
+    let [mut chair, _] = certified(&desk);
+    let digest = digest(&mut chair);
+    for action in ["/reopen", "/close"] {
+        let page = chair.get("/close");
+        assert_eq!(chair.send(&page, action, &[("reason", "a recount")]).status, 303);
+        assert_signable(&mut chair, &digest, false);
+    }
+}

@@ -1,0 +1,151 @@
+//! Detects repeatable options that say different things about the same list, figure, spelling, column or row.
+
+use std::ops::RangeInclusive;
+
+use saylau_inspect::ask::Argument;
+use saylau_inspect::{Controls, Role};
+use saylau_sheets::alike::fold;
+use saylau_tally::Threshold;
+use saylau_tally::message::{Message, say};
+use saylau_tally::share::Ratio;
+use saylau_tally::text::shell_word;
+
+use crate::settings::split_list_threshold;
+
+/// What the repeatable options of an election have stated so far, each with the option as it was typed.
+#[derive(Clone, Default)]
+pub(crate) struct Claims(Vec<(Claim, String)>);
+
+/// What an option states about one subject.
+#[derive(Clone)]
+enum Claim {
+    /// The threshold of a list.
+    List(String, Threshold),
+    /// The value of a control figure.
+    Figure(&'static str, u64),
+    /// The name that a spelling stands for, or `None` if it marks a spoilt ballot.
+    Spelling(String, Option<String>),
+    /// The role of some columns.
+    Columns(Vec<ColumnRef>, Role),
+    /// Whether the rows with a value in a column are counted.
+    Rows((String, String), bool),
+}
+
+/// One comma-separated item of `--column`.
+#[derive(Clone, PartialEq)]
+enum ColumnRef {
+    Positions(RangeInclusive<usize>),
+    Header(String),
+}
+
+impl Claims {
+    /// Records an option.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if it contradicts an earlier option.
+    pub(crate) fn add(&mut self, option: &str, value: &str) -> Result<(), Message> {
+        for claim in Claim::parse(option, value).unwrap_or_default() {
+            let second = format!("--{option} {}", shell_word(value));
+            if let Some((_, first)) = self.0.iter().find(|(earlier, _)| claim.contradicts(earlier)) {
+                return Err(contradiction(first, &second));
+            }
+            self.0.push((claim, second));
+        }
+        Ok(())
+    }
+
+    /// Forgets the options that this one contradicts, so that it can replace them.
+    pub(crate) fn make_way_for(&mut self, option: &str, value: &str) {
+        for claim in Claim::parse(option, value).unwrap_or_default() {
+            self.0.retain(|(earlier, _)| !claim.contradicts(earlier));
+        }
+    }
+}
+
+/// Returns the error for two options, given as they were typed, that contradict each other.
+pub fn contradiction(first: &str, second: &str) -> Message {
+    say!("`{first}` contradicts `{second}`; keep only the one that is right")
+}
+
+impl Claim {
+    /// Returns `None` if the option is not repeatable, or if its value is invalid, which is reported elsewhere.
+    fn parse(option: &str, value: &str) -> Option<Vec<Self>> {
+        let claim = match option {
+            "list-threshold" => {
+                let (list, share) = split_list_threshold(value)?;
+                Self::List(fold(list), parse_threshold(share)?)
+            }
+            "expect" => return value.split(',').map(Self::parse_figure).collect(),
+            "same" => Argument::parse_same(value).map(|(spelling, name)| Self::Spelling(spelling, Some(name)))?,
+            "invalid" => Self::Spelling(value.trim().to_owned(), None),
+            "column" => {
+                let (role, columns) = value.split_once('=')?;
+                Self::Columns(columns.split(',').map(ColumnRef::parse).collect(), Role::from_option(role.trim())?)
+            }
+            "only" | "skip" => {
+                let (column, cell) = value.split_once('=')?;
+                Self::Rows((column.trim().to_owned(), cell.trim().to_owned()), option == "only")
+            }
+            _ => return None,
+        };
+        Some(vec![claim])
+    }
+
+    fn parse_figure(text: &str) -> Option<Self> {
+        let mut controls = Controls::default();
+        controls.state(text)?;
+        controls.of_election.pop_first().map(|(figure, number)| Self::Figure(figure, number))
+    }
+
+    fn contradicts(&self, earlier: &Self) -> bool {
+        match (self, earlier) {
+            (Self::List(a, x), Self::List(b, y)) => a == b && x != y,
+            (Self::Figure(a, x), Self::Figure(b, y)) => a == b && x != y,
+            // A spelling also matches in another case, unless it only confirms a name, as `Ash=Ash` does.
+            (Self::Spelling(a, x), Self::Spelling(b, y)) => {
+                let both_rename = x.as_ref() != Some(a) && y.as_ref() != Some(b);
+                x != y && (a == b || (both_rename && a.to_lowercase() == b.to_lowercase()))
+            }
+            (Self::Rows(a, x), Self::Rows(b, y)) => a == b && x != y,
+            // An option may take some columns out of an earlier one, as in `option=2-9` and `invalid=5`, but not all.
+            (Self::Columns(a, x), Self::Columns(b, y)) => {
+                !can_share_column(*x, *y) && b.iter().all(|earlier| a.iter().any(|columns| columns.contains(earlier)))
+            }
+            _ => false,
+        }
+    }
+}
+
+impl ColumnRef {
+    fn parse(text: &str) -> Self {
+        let (first, last) = text.split_once('-').unwrap_or((text, text));
+        match (first.trim().parse(), last.trim().parse()) {
+            (Ok(first), Ok(last)) => Self::Positions(first..=last),
+            _ => Self::Header(text.trim().to_owned()),
+        }
+    }
+
+    fn contains(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Positions(outer), Self::Positions(inner)) => {
+                outer.contains(inner.start()) && outer.contains(inner.end())
+            }
+            _ => self == other,
+        }
+    }
+}
+
+/// Returns `true` if one column can have both roles. A station may also be a place of another kind.
+fn can_share_column(a: Role, b: Role) -> bool {
+    let is_place = |role| matches!(role, Role::Region | Role::Place | Role::Constituency | Role::Contest);
+    a == b || (a == Role::Station && is_place(b)) || (b == Role::Station && is_place(a))
+}
+
+/// Parses a share such as `8`, `7.5%` or `>2/25`.
+fn parse_threshold(text: &str) -> Option<Threshold> {
+    let share = text.trim_matches(['>', '=', '%', ' ']);
+    let ratio = share.parse().ok().or_else(|| Ratio::from_percent(share.replace(',', ".").parse().ok()?).ok())?;
+    let is_strict = text.starts_with('>') && !text.starts_with(">=");
+    Some(if is_strict { Threshold::MoreThan(ratio) } else { Threshold::NotLessThan(ratio) })
+}

@@ -1,0 +1,128 @@
+//! The new protocols of a result and its totals, compared with the result that it replaces.
+
+use std::collections::BTreeSet;
+
+use saylau_record::record::Record;
+use saylau_record::replaced_figures;
+use saylau_tally::correction::Corrected;
+use saylau_tally::replacement::{Figures, NewProtocol, Totals};
+use saylau_tally::text::{Id, visible};
+use saylau_words::wording::{Names, capital};
+use saylau_words::{Values, Words, numbers};
+
+use crate::view::corrections::{TotalRow, figure_name, format_value, place_name};
+
+/// The differences from the replaced result, other than corrections and outcomes.
+pub(crate) struct ReplacementView {
+    /// The number of leading corrections that the replaced result already included.
+    pub(crate) earlier_corrections: usize,
+    pub(crate) protocols: Vec<ProtocolView>,
+    /// The totals that changed.
+    pub(crate) totals: Vec<TotalRow>,
+    /// A sentence that names the totals that were not compared, or states that none changed.
+    pub(crate) totals_remark: Option<String>,
+}
+
+/// A station protocol that the replaced result did not include.
+pub(crate) struct ProtocolView {
+    pub(crate) heading: String,
+    /// Who received the protocol, when, and why.
+    pub(crate) receipt: String,
+    /// The name, old value and new value of each line. Empty if the station is merged.
+    pub(crate) lines: Vec<[String; 3]>,
+    /// Whether the lines have old values.
+    pub(crate) has_old: bool,
+}
+
+impl ReplacementView {
+    /// Returns `None` if the record does not compare its figures with a replaced result.
+    pub(crate) fn new(record: &Record, words: &Words) -> Option<Self> {
+        let earlier_corrections = usize::try_from(replaced_figures::earlier_corrections(record)?).ok()?;
+        let (mut totals, mut not_compared) = (Vec::new(), Vec::new());
+        for Totals { contest, constituency, figures } in replaced_figures::changed_totals(record) {
+            let new = replaced_figures::current_totals(&record.election, &record.sums, &contest, &constituency);
+            match figures.zip(new) {
+                Some((old, new)) => totals.extend(total_rows(record, &contest, &constituency, [&old, &new], words)),
+                None => not_compared.push(place_name(&record.election, &contest, &constituency, words)),
+            }
+        }
+        let totals_remark = if not_compared.is_empty() {
+            totals.is_empty().then(|| words.plain("replaced-totals-same"))
+        } else {
+            Some(words.say("replaced-totals-not-compared", &Values::default().text("list", not_compared.join("; "))))
+        };
+        let protocols = replaced_figures::new_protocols(record)
+            .map(|(protocol, figures)| ProtocolView::new(record, &protocol, figures.as_ref(), words));
+        Some(Self { earlier_corrections, protocols: protocols.collect(), totals, totals_remark })
+    }
+}
+
+impl ProtocolView {
+    fn new(record: &Record, protocol: &NewProtocol, current: Option<&Figures>, words: &Words) -> Self {
+        let NewProtocol { contest, constituency, station, date, author, reason, old } = protocol;
+        let names = Names::of(&record.election, contest, constituency, words);
+        let line = |figure: Corrected| {
+            // The station's current figures include corrections that were made to this protocol later.
+            let corrections = record.corrections.iter().flat_map(|corrections| &corrections.made);
+            let first_correction = corrections.map(|made| &made.correction).find(|entry| {
+                (&entry.contest, &entry.constituency, &entry.station, &entry.figure)
+                    == (contest, constituency, station, &figure)
+            });
+            let new = first_correction.map_or_else(|| current?.get(&figure), |entry| entry.old);
+            let old = old.as_ref().map(|old| format_value(old.get(&figure), words));
+            [capital(&figure_name(&figure, &names, words)), old.unwrap_or_default(), format_value(new, words)]
+        };
+        let figures = current.map(|current| list_figures(record, contest, constituency, old.iter().chain([current])));
+        let mut heading = words.say("new-protocol", &Values::default().text("station", station.as_str()));
+        if record.election.contests.len() > 1 {
+            heading = format!("{heading} ({})", place_name(&record.election, contest, constituency, words));
+        }
+        let receipt = Values::default()
+            .text("author", visible(author))
+            .text("date", numbers::date(*date, words.language()))
+            .text("reason", visible(reason));
+        Self {
+            heading,
+            receipt: words.say("new-protocol-receipt", &receipt),
+            lines: figures.into_iter().flatten().map(line).collect(),
+            has_old: old.is_some(),
+        }
+    }
+}
+
+/// Returns a row for each total of a constituency that differs between the `old` and the `new` figures.
+fn total_rows(
+    record: &Record,
+    contest: &Id,
+    constituency: &Id,
+    [old, new]: [&Figures; 2],
+    words: &Words,
+) -> Vec<TotalRow> {
+    let names = Names::of(&record.election, contest, constituency, words);
+    let stations = (words.plain("protocol-stations"), Some(old.stations), Some(new.stations));
+    let figures = list_figures(record, contest, constituency, [old, new].into_iter())
+        .into_iter()
+        .map(|figure| (figure_name(&figure, &names, words), old.get(&figure), new.get(&figure)));
+    let changed = [stations].into_iter().chain(figures).filter(|(_, old, new)| old != new);
+    let rows = changed.map(|(figure, old, new)| TotalRow {
+        place: place_name(&record.election, contest, constituency, words),
+        figure,
+        old: format_value(old, words),
+        new: format_value(new, words),
+    });
+    rows.collect()
+}
+
+/// Lists the accounts that any of `all` reports, then the options in ballot order.
+fn list_figures<'f>(
+    record: &Record,
+    contest: &Id,
+    constituency: &Id,
+    all: impl Iterator<Item = &'f Figures>,
+) -> Vec<Corrected> {
+    let accounts: BTreeSet<_> = all.flat_map(|figures| figures.accounts.keys().copied()).collect();
+    let ballot = record.election.contest(contest).and_then(|contest| contest.constituency(constituency));
+    let options = ballot.into_iter().flat_map(|ballot| &ballot.options);
+    let options = options.map(|option| Corrected::Option(option.id.clone()));
+    accounts.into_iter().map(Corrected::Account).chain(options).collect()
+}

@@ -1,0 +1,92 @@
+//! The figures that a result is compared with when it replaces another.
+
+use std::collections::BTreeMap;
+
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+
+use crate::correction::Corrected;
+use crate::count::{Account, Count};
+use crate::election::Constituency;
+use crate::text::Id;
+
+/// The figures of the replaced result, and the protocols that were counted since.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Comparison {
+    /// The number of leading rows in the table of corrections that the replaced result already included.
+    pub corrections: u64,
+    /// The totals of each constituency in the replaced result.
+    pub totals: Vec<Totals>,
+    /// The station protocols that the replaced result did not include.
+    pub protocols: Vec<NewProtocol>,
+}
+
+/// The totals of one constituency in the replaced result.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Totals {
+    /// The contest.
+    pub contest: Id,
+    /// The constituency.
+    pub constituency: Id,
+    /// The totals, or `None` if they are unknown or a comparison could reveal the votes of a merged station.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub figures: Option<Figures>,
+}
+
+/// A station protocol that was counted after the replaced result, either late or in place of another.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct NewProtocol {
+    /// The contest.
+    pub contest: Id,
+    /// The constituency of the station.
+    pub constituency: Id,
+    /// The station.
+    pub station: Id,
+    /// The date on which the protocol was received.
+    pub date: Date,
+    /// The person who received it.
+    pub author: String,
+    /// The reason for the new protocol.
+    pub reason: String,
+    /// The station's figures in the replaced result, if that result published any.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub old: Option<Figures>,
+}
+
+/// The figures of a count, by name.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Figures {
+    /// The number of stations in the count.
+    pub stations: u64,
+    /// The accounts that every station reported.
+    pub accounts: BTreeMap<Account, u64>,
+    /// The votes for each option.
+    pub votes: BTreeMap<Id, u64>,
+}
+
+impl Figures {
+    /// Names the figures of a count in `constituency`. `None` is a count without stations.
+    pub fn new(constituency: &Constituency, count: Option<&Count>) -> Self {
+        let empty = Count::empty(constituency.options.len());
+        let count = count.unwrap_or(&empty);
+        let accounts = count.accounts.iter().filter_map(|(account, _)| Some((*account, count.account(*account)?)));
+        let options = constituency.options.iter().map(|option| option.id.clone());
+        Self {
+            stations: count.stations,
+            accounts: accounts.collect(),
+            votes: options.zip(count.votes.iter().copied()).collect(),
+        }
+    }
+
+    /// Returns the value of a figure, or `None` if it was not reported.
+    pub fn get(&self, figure: &Corrected) -> Option<u64> {
+        match figure {
+            Corrected::Account(account) => self.accounts.get(account).copied(),
+            Corrected::Option(option) => self.votes.get(option).copied(),
+        }
+    }
+}
