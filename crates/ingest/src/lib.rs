@@ -37,13 +37,15 @@
 mod assemble;
 #[doc(hidden)]
 pub mod below;
+mod builder;
+pub mod checks;
 mod corrections;
 mod decided;
 mod described;
 pub mod doubts;
 #[doc(hidden)]
 pub mod grouped;
-mod import;
+pub mod import;
 pub mod inputs;
 mod list_settings;
 mod lists;
@@ -58,12 +60,12 @@ mod texts;
 mod unstated;
 mod withdrawals;
 
+pub use builder::{Column, Count, CsvFile, Import, Outcome, Undecided};
 #[doc(hidden)]
 pub use decided::Decided;
 #[doc(hidden)]
 pub use described::matching_profiles;
 pub use doubts::lines::lines_at;
-pub use import::{Column, Count, CsvFile, Import, Outcome, Undecided};
 pub use jiff::civil::Date;
 pub use load::{Loaded, Options, load, load_by_profile, load_files};
 #[doc(hidden)]

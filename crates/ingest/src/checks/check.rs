@@ -1,0 +1,59 @@
+//! The closed list of checks.
+
+macro_rules! checks {
+    ($($name:ident $code:literal $when:literal)*) => {
+        /// A reason to ask about the files.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        #[non_exhaustive]
+        pub enum Check {
+            $(#[doc = $when] $name,)*
+        }
+
+        impl Check {
+            /// Every check, in the order of the reference.
+            pub const ALL: &[Self] = &[$(Self::$name),*];
+
+            /// Returns the code that a question shows in brackets.
+            pub fn code(self) -> &'static str {
+                match self {
+                    $(Self::$name => $code,)*
+                }
+            }
+
+            /// Returns when the check asks.
+            pub fn description(self) -> &'static str {
+                match self {
+                    $(Self::$name => $when,)*
+                }
+            }
+        }
+    };
+}
+
+checks! {
+    Unreadable "unreadable" "The file is markup, has an unclosed quote or no rows, or holds a second table."
+    RowLength "row-length" "A row that is no total has another number of cells than the header."
+    Hidden "hidden" "A workbook has a hidden sheet, or a hidden row or column with figures."
+    CutShort "cut-short" "The last line has no end, and its last cell looks like the beginning of a longer one."
+    NotANumber "not-a-number" "A figure is a formula that was never calculated."
+    Note "note" "A line outside the table speaks of a withdrawal, an annulment or a correction."
+    Reading "reading" "Nothing shows which columns hold the choice, the votes or the place, or several could."
+    ColumnUnexplained "column-unexplained" "A column without a role has figures, looks like a flag, or divides the candidates into groups."
+    RowStatus "row-status" "A cell says test, cancelled, pending or recount, or a column alone says which rows have a choice."
+    OtherDay "other-day" "A ballot is dated after the day that follows the vote or, under `--kind`, before the vote."
+    ChoiceUnknown "choice-unknown" "A name is not on the ballot paper, or a question has more answers than yes and no."
+    OddName "odd-name" "Votes have no name, or a name that may be no candidate's: a null, a word of protocols, or one marked as withdrawn."
+    NamesAlike "names-alike" "Two names of a constituency may be spellings of one."
+    NameIsTotal "name-is-total" "The votes of a name may be the sum of the others."
+    FigureMissing "figure-missing" "A cell of votes is empty, or a candidate lacks a column or a row."
+    TotalDiffers "total-differs" "A stated total or percentage does not fit the figures, or over 10% of the ballots are unexplained."
+    StationIsTotal "station-is-total" "A station may be the sum of others."
+    BallotRepeated "ballot-repeated" "A voter has several ballots."
+    BallotOdd "ballot-odd" "A ballot number is written unlike over 80% of them."
+    VotesEach "votes-each" "A ballot has several choices, and no law says that this spoils it."
+    VotersDiffer "voters-differ" "A station's votes exceed its voters by 5%, or the stations or voters disagree with `--voters`."
+    PartsOverlap "parts-overlap" "Files or sheets may hold the same votes, or different votes."
+    SeveralVotes "several-votes" "The files may hold several votes, where one is to be decided."
+    Rounds "rounds" "The rounds cannot be told apart or do not fit together, or the runoff has no day."
+    ListsOrPeople "lists-or-people" "A table for the Majilis or a maslikhat does not show which vote it holds."
+}

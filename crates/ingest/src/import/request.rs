@@ -1,0 +1,164 @@
+//! What the user states: the files, how to read them, and the ballot paper.
+
+use std::collections::BTreeSet;
+use std::fmt;
+use std::ops::RangeInclusive;
+
+use jiff::civil::Date;
+use saylau_sheets::form::Keep;
+use saylau_sheets::input::InputPath;
+use saylau_sheets::sheet::one_line;
+use saylau_tally::law::Edition;
+
+use super::{Argument, DraftChoices, Profile};
+use crate::Options;
+use crate::grouped::Digests;
+
+/// The files of an election and everything that the user states about them.
+#[derive(Clone)]
+pub struct Request<'a> {
+    /// The files or folders of votes. They must be readable more than once, so a pipe has to be copied first.
+    pub files: &'a [InputPath],
+    /// The files or folders of the runoff.
+    pub second_round: &'a [InputPath],
+    /// The day of the runoff.
+    pub second_date: Option<Date>,
+    /// What is elected, when, and by which rule.
+    pub choices: DraftChoices,
+    /// How the files are read.
+    pub reading: &'a ReadOptions,
+    /// The ballot paper; empty if it was not given.
+    pub paper: &'a [Candidate],
+    /// Everyone who may vote, each as [`saylau_sheets::form::voter`] spells them.
+    pub roll: Option<&'a BTreeSet<String>>,
+    /// The names that stand for candidates or lists that are not named.
+    pub others: &'a [String],
+    /// The edition of the law, if it is not the one in force on the day of voting.
+    pub edition: Option<&'static Edition>,
+    /// The share of the voters who must cast a ballot under a custom rule.
+    pub quorum: Option<&'a str>,
+    /// The options of the counting engine.
+    pub options: Options<'a>,
+    /// Whether the digests of ballot files are needed.
+    pub digests: Digests,
+}
+
+impl<'a> Request<'a> {
+    /// Creates a request that states nothing but `choices` and `reading`.
+    pub fn new(files: &'a [InputPath], choices: DraftChoices, reading: &'a ReadOptions) -> Self {
+        Self {
+            files,
+            second_round: &[],
+            second_date: None,
+            choices,
+            reading,
+            paper: &[],
+            roll: None,
+            others: &[],
+            edition: None,
+            quorum: None,
+            options: Options::default(),
+            digests: Digests::Wanted,
+        }
+    }
+
+    /// Returns the edition of the law that is named, or else the one in force on the day of voting.
+    pub fn law(&self) -> Option<&'static Edition> {
+        self.edition.or_else(|| self.choices.date.and_then(Edition::on))
+    }
+}
+
+/// The options that say how files are opened, and what their columns, rows and names mean.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ReadOptions {
+    /// The values of `--column`, each `ROLE=COLUMNS`. A later one takes columns from an earlier one.
+    pub columns: Vec<String>,
+    /// The lines of the header, from 1; `0..=0` if there is none.
+    pub header: Option<RangeInclusive<u64>>,
+    /// The separator of cells.
+    pub delimiter: Option<u8>,
+    /// The text encoding.
+    pub encoding: Option<String>,
+    /// The file to read from an archive.
+    pub member: Option<String>,
+    /// The sheet to read from a workbook.
+    pub sheet: Option<String>,
+    /// The one contest to count, by its name in the files.
+    pub contest: Option<String>,
+    /// The values of `--only` and `--skip`.
+    pub filters: Vec<RowFilter>,
+    /// Each spelling with the name that it stands for. A name that stands for itself is confirmed.
+    pub same: Vec<(String, String)>,
+    /// The choices that mark a spoilt ballot.
+    pub invalid: Vec<String>,
+    /// Which ballot counts if a voter cast several.
+    pub keep: Option<Keep>,
+    /// Whether a missing figure means no votes.
+    pub is_missing_zero: bool,
+    /// The values of `--confirm`: doubts that the user has looked into and dismissed.
+    pub confirmed: Vec<String>,
+    /// Whether only documented headers, `--column` and the ballot paper may give a column its role.
+    pub is_strict: bool,
+    /// The publisher's profile that describes the files.
+    pub profile: ByProfile,
+}
+
+/// Whether and how a publisher's profile is chosen.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum ByProfile {
+    /// No profile is used.
+    #[default]
+    No,
+    /// A built-in profile is used if one fits the files.
+    Recognised,
+    /// This profile is used.
+    Named(Profile),
+}
+
+/// A line of the ballot paper.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Candidate {
+    /// The name of the candidate, list or answer.
+    pub name: String,
+    /// What the files may write instead of the name.
+    pub code: Option<String>,
+    /// The constituency whose ballot paper has the line; `None` if all have it.
+    pub constituency: Option<String>,
+}
+
+/// One `--only` or `--skip` option. The columns `file` and `sheet` select whole files and sheets.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RowFilter {
+    pub(crate) column: String,
+    pub(crate) value: String,
+    pub(crate) is_only: bool,
+}
+
+impl RowFilter {
+    /// Keeps only the rows with `value` in `column`. Several filters on one column keep the rows that match any, as
+    /// does a comma-separated `value`.
+    pub fn only(column: &str, value: &str) -> Self {
+        Self { column: column.trim().to_owned(), value: value.trim().to_owned(), is_only: true }
+    }
+
+    /// Leaves out the rows with `value` in `column`.
+    pub fn skip(column: &str, value: &str) -> Self {
+        Self { is_only: false, ..Self::only(column, value) }
+    }
+
+    /// Returns `true` if `cell` is the filter's value or one of its values, ignoring case.
+    pub(crate) fn matches(&self, cell: &str) -> bool {
+        let (cell, value) = (one_line(cell.trim()).to_lowercase(), self.value.to_lowercase());
+        cell == value || value.split(',').any(|value| cell == value.trim())
+    }
+
+    pub(crate) fn option(&self) -> Argument {
+        Argument::new(if self.is_only { "only" } else { "skip" }, format_args!("{}={}", self.column, self.value))
+    }
+}
+
+impl fmt::Display for RowFilter {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        self.option().fmt(formatter)
+    }
+}
