@@ -12,14 +12,14 @@ use saylau_sheets::opening::Encoding;
 use saylau_sheets::row_rules::{Cells, RowRules};
 use saylau_tally::message::say;
 use serde::de::Visitor;
-use serde::{Deserialize, Deserializer};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use toml::Spanned;
 use toml::de::DeTable;
 
 use super::format::{DelimiterFormat, EmptyVotes, NumbersFormat, OtherContests, Purpose};
 use super::row_rules::numbers;
 use super::sources::{Layout, Reading, SourceSettings, wanted};
-use super::values::{OneOrMany, many};
+use super::values::{OneOrMany, many, unspanned};
 
 /// Keys that only sources with a layout have: one with them and none of its own has a layout that is misspelt or forgotten.
 const OF_LAYOUTS: [&str; 7] = ["accounts", "options", "where", "versions", "skip", "skip_rows", "header_rows"];
@@ -32,54 +32,86 @@ pub(super) fn is_described(source: &DeTable) -> bool {
 }
 
 /// Columns, each with the texts of which a cell must be one; `*` stands for any characters.
-type RulesFormat = BTreeMap<Spanned<String>, OneOrMany<String>>;
+pub type RulesFormat = BTreeMap<Spanned<String>, OneOrMany<String>>;
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct DescribedFormat {
+pub struct DescribedFormat {
     /// Only protocols have figures.
-    #[serde(rename = "kind")]
-    _kind: Option<OfProtocols>,
+    pub kind: Option<OfProtocols>,
     /// A profile may leave them out.
     pub files: Option<Spanned<OneOrMany<String>>>,
-    encoding: Option<Encoding>,
-    member: Option<String>,
-    sheet: Option<String>,
-    #[serde(default)]
-    delimiter: DelimiterFormat,
-    revision: Option<Spanned<u64>>,
-    #[serde(default)]
-    beside_ballots: bool,
-    header: Option<Lines>,
-    lines: Option<Lines>,
-    #[serde(default)]
-    turned: bool,
-    each: Option<Spanned<String>>,
-    tables: Option<String>,
-    #[serde(default)]
-    keep: RulesFormat,
-    #[serde(default)]
-    drop: RulesFormat,
-    #[serde(default)]
-    total: RulesFormat,
-    numbers: Option<Spanned<NumbersFormat>>,
-    #[serde(default)]
-    cells: Cells,
-    empty: Option<OneOrMany<String>>,
-    empty_votes: Option<EmptyVotes>,
+    pub encoding: Option<Encoding>,
+    pub member: Option<String>,
+    pub sheet: Option<String>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub delimiter: DelimiterFormat,
+    pub revision: Option<Spanned<u64>>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub beside_ballots: bool,
+    pub header: Option<Lines>,
+    pub lines: Option<Lines>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub turned: bool,
+    pub each: Option<Spanned<String>>,
+    pub tables: Option<String>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub keep: RulesFormat,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub drop: RulesFormat,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub total: RulesFormat,
+    pub numbers: Option<Spanned<NumbersFormat>>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub cells: Cells,
+    pub empty: Option<OneOrMany<String>>,
+    pub empty_votes: Option<EmptyVotes>,
     pub contest: Option<Spanned<String>>,
-    other_contests: Option<Spanned<OtherContests>>,
-    #[serde(default, rename = "use")]
-    purpose: Purpose,
-    not_votes: Option<OneOrMany<ColumnName>>,
-    columns: Spanned<ColumnsFormat>,
-    #[serde(default)]
-    figures: BTreeMap<Spanned<String>, OneOrMany<ColumnName>>,
-    #[serde(default)]
-    choices: BTreeMap<Spanned<String>, Spanned<String>>,
+    pub other_contests: Option<Spanned<OtherContests>>,
+    #[serde(default, rename = "use", skip_serializing_if = "crate::values::is_default")]
+    pub purpose: Purpose,
+    pub not_votes: Option<OneOrMany<ColumnName>>,
+    pub columns: Spanned<ColumnsFormat>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub figures: BTreeMap<Spanned<String>, OneOrMany<ColumnName>>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub choices: BTreeMap<Spanned<String>, Spanned<String>>,
 }
 
 impl DescribedFormat {
+    /// Creates a source of these files with no other key.
+    pub fn new(files: Vec<String>) -> Self {
+        Self {
+            kind: None,
+            files: Some(unspanned(files.into_iter().collect())),
+            encoding: None,
+            member: None,
+            sheet: None,
+            delimiter: DelimiterFormat::default(),
+            revision: None,
+            beside_ballots: false,
+            header: None,
+            lines: None,
+            turned: false,
+            each: None,
+            tables: None,
+            keep: BTreeMap::new(),
+            drop: BTreeMap::new(),
+            total: BTreeMap::new(),
+            numbers: None,
+            cells: Cells::default(),
+            empty: None,
+            empty_votes: None,
+            contest: None,
+            other_contests: None,
+            purpose: Purpose::default(),
+            not_votes: None,
+            columns: unspanned(ColumnsFormat::default()),
+            figures: BTreeMap::new(),
+            choices: BTreeMap::new(),
+        }
+    }
+
     /// Whether it names its contest, or the columns that do.
     pub(super) fn has_contest(&self) -> bool {
         self.contest.is_some() || self.columns.get_ref().contest.is_some()
@@ -91,23 +123,23 @@ impl DescribedFormat {
     }
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-enum OfProtocols {
+pub enum OfProtocols {
     Protocols,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct ColumnsFormat {
-    station: Option<OneOrMany<ColumnName>>,
-    region: Option<Spanned<ColumnName>>,
-    constituency: Option<Spanned<ColumnName>>,
-    contest: Option<OneOrMany<ColumnName>>,
-    choice: Option<OneOrMany<ColumnName>>,
-    votes: Option<OneOrMany<ColumnName>>,
-    parts: Option<OneOrMany<ColumnName>>,
-    merged: Option<OneOrMany<ColumnName>>,
+pub struct ColumnsFormat {
+    pub station: Option<OneOrMany<ColumnName>>,
+    pub region: Option<Spanned<ColumnName>>,
+    pub constituency: Option<Spanned<ColumnName>>,
+    pub contest: Option<OneOrMany<ColumnName>>,
+    pub choice: Option<OneOrMany<ColumnName>>,
+    pub votes: Option<OneOrMany<ColumnName>>,
+    pub parts: Option<OneOrMany<ColumnName>>,
+    pub merged: Option<OneOrMany<ColumnName>>,
 }
 
 /// Lines of a file as an editor counts them: `3`, `"3-5"`, or `"7-"` for all from the seventh.
@@ -117,6 +149,16 @@ pub struct Lines {
     pub first: u64,
     /// The last one; `u64::MAX` where all others follow.
     pub last: u64,
+}
+
+impl Serialize for Lines {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match *self {
+            Self { first, last: u64::MAX } => serializer.collect_str(&format_args!("{first}-")),
+            Self { first, last } if first == last => serializer.serialize_u64(first),
+            Self { first, last } => serializer.collect_str(&format_args!("{first}-{last}")),
+        }
+    }
 }
 
 impl<'de> Deserialize<'de> for Lines {

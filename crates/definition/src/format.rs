@@ -5,6 +5,7 @@
 use crate::{LowerCommission, PartyList};
 use std::collections::BTreeMap;
 
+use jiff::civil::Date;
 use saylau_parliament::calendar::Occasion;
 use saylau_tally::commission;
 
@@ -13,21 +14,21 @@ use saylau_tally::outcome::{DecisionKind, QuestionKind};
 use saylau_tally::rules::ranked::{SkippedRanks, Slip, Ties};
 use saylau_tally::rules::{Base, ThresholdIn};
 use serde::de::IgnoredAny;
-use serde::{Deserialize, Deserializer};
+use serde::{Deserialize, Deserializer, Serialize};
 use toml::Spanned;
 use toml::value::Datetime;
 
 use super::layouts::SourceFormat;
 use super::premises::{ControlFigures, LawFormat, ReadingFormat};
-use super::values::{Name, OneOrMany};
+use super::values::{Name, OneOrMany, date, unspanned};
 use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::opening::Encoding;
 use saylau_sheets::row_rules::Cells;
-use saylau_tally::text::Id;
+use saylau_tally::text::{Id, Text};
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct ElectionFormat {
+pub struct ElectionFormat {
     pub id: Spanned<String>,
     pub revision: Option<Spanned<u64>>,
     pub date: Spanned<Datetime>,
@@ -35,50 +36,94 @@ pub(crate) struct ElectionFormat {
     pub part: Option<Spanned<Name>>,
     pub stations: Option<Spanned<u64>>,
     pub reported: Option<Spanned<u64>>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub region: Vec<RegionFormat>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub party: Vec<PartyFormat>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub contest: Vec<Spanned<ContestFormat>>,
     pub register: Option<RegisterFormat>,
-    #[serde(default, deserialize_with = "read_apart")]
+    #[serde(default, deserialize_with = "read_apart", skip_serializing_if = "Vec::is_empty")]
     pub source: Vec<SourceFormat>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub below: Vec<BelowFormat>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lower_commission: Vec<Spanned<LowerCommission>>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub list: Vec<Spanned<PartyList>>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub original: Vec<Original>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub decision: Vec<DecisionFormat>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub acceptance: Vec<AcceptanceFormat>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub assumption: Vec<AssumptionFormat>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub warning: Vec<WarningFormat>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notice: Vec<AssumptionFormat>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
     pub law: LawFormat,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub reading: Vec<ReadingFormat>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub expect: Vec<Spanned<ControlFigures>>,
     pub calendar: Option<CalendarFormat>,
     pub commission: Option<Spanned<CommissionFormat>>,
     pub corrections: Option<CorrectionsFormat>,
     pub secrecy: Option<SecrecyFormat>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
     pub names_voters: bool,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub ignore: Vec<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub confirmed: Vec<String>,
     pub replaces: Option<Spanned<String>>,
     pub earlier: Option<crate::Earlier>,
     pub previous: Option<Spanned<String>>,
+}
+
+impl ElectionFormat {
+    /// Creates an election without contests or sources.
+    pub fn new(id: String, day: Date, title: Text) -> Self {
+        Self {
+            id: unspanned(id),
+            revision: None,
+            date: date(day),
+            title: unspanned(Name(title)),
+            part: None,
+            stations: None,
+            reported: None,
+            region: Vec::new(),
+            party: Vec::new(),
+            contest: Vec::new(),
+            register: None,
+            source: Vec::new(),
+            below: Vec::new(),
+            lower_commission: Vec::new(),
+            list: Vec::new(),
+            original: Vec::new(),
+            decision: Vec::new(),
+            acceptance: Vec::new(),
+            assumption: Vec::new(),
+            warning: Vec::new(),
+            notice: Vec::new(),
+            law: LawFormat::default(),
+            reading: Vec::new(),
+            expect: Vec::new(),
+            calendar: None,
+            commission: None,
+            corrections: None,
+            secrecy: None,
+            names_voters: false,
+            ignore: Vec::new(),
+            confirmed: Vec::new(),
+            replaces: None,
+            earlier: None,
+            previous: None,
+        }
+    }
 }
 
 /// Makes sure that the sources are a list. Its tables are read one by one, each by its layout.
@@ -86,97 +131,97 @@ fn read_apart<'de, D: Deserializer<'de>>(list: D) -> Result<Vec<SourceFormat>, D
     Vec::<IgnoredAny>::deserialize(list).map(|_| Vec::new())
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct AssumptionFormat {
+pub struct AssumptionFormat {
     pub text: Spanned<Name>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct WarningFormat {
+pub struct WarningFormat {
     pub check: Option<Id>,
     pub text: Spanned<Name>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct BelowFormat {
+pub struct BelowFormat {
     pub result: Spanned<String>,
     pub commission: Option<Spanned<String>>,
     pub revision: Option<Spanned<u64>>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub contests: BTreeMap<String, String>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub names: BTreeMap<String, String>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct SecrecyFormat {
+pub struct SecrecyFormat {
     pub min_ballots: Option<Spanned<u64>>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub together: Vec<Spanned<Vec<String>>>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct CalendarFormat {
+pub struct CalendarFormat {
     pub occasion: Occasion,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub given: BTreeMap<Spanned<String>, Spanned<toml::Value>>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct CommissionFormat {
+pub struct CommissionFormat {
     pub name: Spanned<Name>,
     pub must_sign: Option<Spanned<u64>>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub member: Vec<MemberFormat>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct CorrectionsFormat {
+pub struct CorrectionsFormat {
     pub file: Spanned<String>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
     pub settle_totals: bool,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct MemberFormat {
+pub struct MemberFormat {
     pub id: Spanned<String>,
     pub name: Spanned<Name>,
     pub role: commission::Role,
     pub key: Option<Spanned<String>>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct RegionFormat {
+pub struct RegionFormat {
     pub id: Spanned<String>,
     pub name: Option<Spanned<Name>>,
     pub stations: Option<Spanned<u64>>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct PartyFormat {
+pub struct PartyFormat {
     pub id: Spanned<String>,
     pub name: Option<Spanned<Name>>,
     pub color: Option<Spanned<String>>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct ContestFormat {
+pub struct ContestFormat {
     pub id: Spanned<String>,
     pub title: Option<Spanned<Name>>,
     pub kind: Spanned<KindFormat>,
     pub rule: Option<Spanned<RuleFormat>>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub others: Vec<Spanned<String>>,
     pub votes_each: Option<Spanned<u64>>,
     pub ranks: Option<Spanned<Ranks>>,
@@ -188,29 +233,58 @@ pub(crate) struct ContestFormat {
     pub date: Option<Spanned<Datetime>>,
     pub entitled: Option<Spanned<u64>>,
     pub unstated_invalid: Option<Zero>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub assumed: Vec<Assumption>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub dropped_out: Vec<DroppedOutFormat>,
     pub constituencies: Option<Spanned<AsFound>>,
     pub options: Option<Spanned<AsFound>>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub constituency: Vec<ConstituencyFormat>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub option: Vec<OptionFormat>,
 }
 
-#[derive(Deserialize)]
+impl ContestFormat {
+    /// Creates a contest with no other key.
+    pub fn new(id: String, kind: KindFormat) -> Self {
+        Self {
+            id: unspanned(id),
+            title: None,
+            kind: unspanned(kind),
+            rule: None,
+            others: Vec::new(),
+            votes_each: None,
+            ranks: None,
+            amends_constitution: None,
+            announced_regions: None,
+            level: None,
+            round: None,
+            follows: None,
+            date: None,
+            entitled: None,
+            unstated_invalid: None,
+            assumed: Vec::new(),
+            dropped_out: Vec::new(),
+            constituencies: None,
+            options: None,
+            constituency: Vec::new(),
+            option: Vec::new(),
+        }
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct AnnouncedRegionsFormat {
+pub struct AnnouncedRegionsFormat {
     pub with_majority: Spanned<u64>,
     pub of: u64,
     pub source: Spanned<Name>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum KindFormat {
+pub enum KindFormat {
     President,
     MajilisList,
     KurultaiList,
@@ -225,9 +299,8 @@ pub(crate) enum KindFormat {
 }
 
 /// Something that was taken from the files alone. The result says so until a person takes it out.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-#[doc(hidden)]
 pub enum Assumption {
     /// Who stands is whoever got a vote.
     BallotPaper,
@@ -240,54 +313,76 @@ pub enum Assumption {
 }
 
 /// What a figure is taken for that the files do not state.
-#[derive(Clone, Copy, Deserialize)]
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Zero {
+pub enum Zero {
     Zero,
 }
 
 /// What the files name, and `election.toml` does not list.
-#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum AsFound {
+pub enum AsFound {
     AsFound,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct DroppedOutFormat {
+pub struct DroppedOutFormat {
     pub constituency: Spanned<String>,
     pub option: Spanned<String>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct ConstituencyFormat {
+pub struct ConstituencyFormat {
     pub id: Spanned<String>,
     pub name: Option<Spanned<Name>>,
     pub region: Option<Spanned<String>>,
     pub seats: Option<u64>,
     pub entitled: Option<u64>,
     pub present: Option<Spanned<u64>>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub option: Vec<OptionFormat>,
 }
 
-#[derive(Deserialize)]
+impl ConstituencyFormat {
+    /// Creates a constituency with no other key.
+    pub fn new(id: String) -> Self {
+        Self {
+            id: unspanned(id),
+            name: None,
+            region: None,
+            seats: None,
+            entitled: None,
+            present: None,
+            option: Vec::new(),
+        }
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct OptionFormat {
+pub struct OptionFormat {
     pub id: Spanned<String>,
     pub name: Option<Spanned<Name>>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
     pub role: Role,
     pub registered: Option<u64>,
     pub candidates: Option<u64>,
     pub party: Option<Spanned<String>>,
 }
 
-#[derive(Deserialize)]
+impl OptionFormat {
+    /// Creates an option with no other key.
+    pub fn new(id: String) -> Self {
+        Self { id: unspanned(id), name: None, role: Role::default(), registered: None, candidates: None, party: None }
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct RuleFormat {
+pub struct RuleFormat {
     pub rule: Spanned<RuleName>,
     pub seats: Option<Spanned<u64>>,
     pub bar: Option<Spanned<BarFormat>>,
@@ -305,10 +400,33 @@ pub(crate) struct RuleFormat {
     pub until_two: Option<Spanned<bool>>,
 }
 
+impl RuleFormat {
+    /// Creates a rule with no settings.
+    pub fn new(rule: RuleName) -> Self {
+        Self {
+            rule: unspanned(rule),
+            seats: None,
+            bar: None,
+            threshold_in: None,
+            list_threshold: None,
+            quorum: None,
+            base: None,
+            method: None,
+            runoff: None,
+            overvote: None,
+            skipped_ranks: None,
+            repeated: None,
+            ties: None,
+            batch: None,
+            until_two: None,
+        }
+    }
+}
+
 /// The methods of party lists, and those of the single transferable vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum MethodName {
+pub enum MethodName {
     LargestRemainders,
     DHondt,
     SainteLague,
@@ -316,9 +434,9 @@ pub(crate) enum MethodName {
     Portland,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum RuleName {
+pub enum RuleName {
     Count,
     PartyList,
     Majority,
@@ -328,61 +446,73 @@ pub(crate) enum RuleName {
     Stv,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct BarFormat {
+pub struct BarFormat {
     pub more_than: Option<Spanned<String>>,
     pub not_less_than: Option<Spanned<String>>,
 }
 
-#[derive(Deserialize)]
+impl BarFormat {
+    /// Creates a threshold from a share as an option states it: `>1/2`, `>=2/3` or `5%`. The share is not validated.
+    pub fn of_option(share: &str) -> Self {
+        let share = share.trim().trim_start_matches(">=").trim_end_matches('%');
+        let value = |share: &str| Some(unspanned(share.trim().to_owned()));
+        match share.strip_prefix('>') {
+            Some(share) => Self { more_than: value(share), not_less_than: None },
+            None => Self { more_than: None, not_less_than: value(share) },
+        }
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct RegisterFormat {
+pub struct RegisterFormat {
     pub file: Spanned<String>,
     pub encoding: Option<Encoding>,
     pub member: Option<String>,
     pub sheet: Option<String>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
     pub delimiter: DelimiterFormat,
     pub skip_rows: Option<u64>,
     pub header_rows: Option<u64>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub skip: Vec<Spanned<SkipFormat>>,
     pub numbers: Option<Spanned<NumbersFormat>>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
     pub cells: Cells,
     pub columns: RegisterColumnsFormat,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct RegisterColumnsFormat {
+pub struct RegisterColumnsFormat {
     pub station: OneOrMany<ColumnName>,
     pub region: Option<Spanned<ColumnName>>,
     pub constituency: Option<super::values::ForContests<ColumnName>>,
     pub on_list: Option<Spanned<ColumnName>>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct SkipFormat {
+pub struct SkipFormat {
     pub column: Spanned<ColumnName>,
     pub equals: Option<OneOrMany<String>>,
     pub starts_with: Option<OneOrMany<String>>,
     pub empty: Option<bool>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct NumbersFormat {
+pub struct NumbersFormat {
     pub thousands: Option<Spanned<String>>,
     pub decimal: Option<Spanned<String>>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
     pub share: bool,
 }
 
 /// What stands between the cells of a row.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DelimiterFormat {
     /// `,`
     #[default]
@@ -400,6 +530,11 @@ pub enum DelimiterFormat {
 }
 
 impl DelimiterFormat {
+    /// Returns the delimiter that is this byte, or `None` if the file cannot state it.
+    pub fn of(byte: u8) -> Option<Self> {
+        [Self::Comma, Self::Semicolon, Self::Tab, Self::Bar].into_iter().find(|delimiter| delimiter.byte() == byte)
+    }
+
     /// The character itself.
     pub fn byte(self) -> u8 {
         match self {
@@ -412,7 +547,7 @@ impl DelimiterFormat {
 }
 
 /// What a source is for.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Purpose {
     /// Its figures make the result.
@@ -423,22 +558,22 @@ pub enum Purpose {
 }
 
 /// Which preferences of ranked ballots decide.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Ranks {
+pub enum Ranks {
     First,
 }
 
 /// What becomes of rows of contests that the election does not have.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum OtherContests {
+pub enum OtherContests {
     /// They are not the source's.
     LeftOut,
 }
 
 /// What a record of a ballot that says nothing of a contest means.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum WithoutContest {
     /// The voter marked nothing in it.
@@ -447,18 +582,18 @@ pub enum WithoutContest {
     OtherPaper,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct VersionsFormat {
+pub struct VersionsFormat {
     pub column: Option<Spanned<ColumnName>>,
     pub value: Option<Spanned<String>>,
     pub order: OneOrMany<String>,
     pub choose: Spanned<String>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct DecisionFormat {
+pub struct DecisionFormat {
     pub contest: Spanned<String>,
     pub constituency: Option<Spanned<String>>,
     pub question: Spanned<QuestionKind>,
@@ -469,9 +604,9 @@ pub(crate) struct DecisionFormat {
     pub date: Option<Spanned<Datetime>>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct AcceptanceFormat {
+pub struct AcceptanceFormat {
     pub code: Spanned<String>,
     pub contest: Option<Spanned<String>>,
     pub station: Option<Spanned<String>>,
@@ -481,15 +616,15 @@ pub(crate) struct AcceptanceFormat {
 }
 
 /// What an empty cell of votes is.
-#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum EmptyVotes {
+pub enum EmptyVotes {
     Error,
     Zero,
 }
 
 /// One `[[original]]`: a file whose figures were copied into a source.
-#[derive(Debug, Clone, Deserialize)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Original {
     /// The file, relative to the election's folder.

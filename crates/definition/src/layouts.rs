@@ -3,48 +3,72 @@
 
 /// The struct of a layout and that of its `[source.columns]`, each with the keys that every source has.
 macro_rules! layout {
-    ($(#[$doc:meta])* struct $source:ident { $($keys:tt)* } struct $columns:ident { $($column_keys:tt)* }) => {
+    ($(#[$doc:meta])* struct $source:ident($kind:ident, $layout:ident) { $($(#[$key_meta:meta])* pub $key:ident: $type:ty,)* } struct $columns:ident { $($column_keys:tt)* }) => {
         $(#[$doc])*
-        #[derive(serde::Deserialize)]
+        #[derive(Clone, Debug, serde::Serialize, serde::Deserialize)]
         #[serde(deny_unknown_fields)]
-        pub(crate) struct $source {
-            kind: super::Kind,
-            layout: Spanned<super::Name>,
-            files: OneOrMany<String>,
-            encoding: Option<saylau_sheets::opening::Encoding>,
-            member: Option<String>,
-            sheet: Option<String>,
-            #[serde(default)]
-            delimiter: crate::DelimiterFormat,
-            skip_rows: Option<u64>,
-            header_rows: Option<u64>,
-            #[serde(default)]
-            skip: Vec<Spanned<crate::format::SkipFormat>>,
-            numbers: Option<Spanned<crate::format::NumbersFormat>>,
-            #[serde(default)]
-            cells: saylau_sheets::row_rules::Cells,
-            contest: Option<Spanned<String>>,
-            other_contests: Option<Spanned<crate::format::OtherContests>>,
-            #[serde(default, rename = "use")]
-            purpose: crate::Purpose,
-            #[serde(default, rename = "where")]
-            only: BTreeMap<Spanned<String>, OneOrMany<String>>,
-            columns: Spanned<$columns>,
-            $($keys)*
+        pub struct $source {
+            pub kind: super::Kind,
+            pub layout: Spanned<super::Name>,
+            pub files: OneOrMany<String>,
+            pub encoding: Option<saylau_sheets::opening::Encoding>,
+            pub member: Option<String>,
+            pub sheet: Option<String>,
+            #[serde(default, skip_serializing_if = "crate::values::is_default")]
+            pub delimiter: crate::DelimiterFormat,
+            pub skip_rows: Option<u64>,
+            pub header_rows: Option<u64>,
+            #[serde(default, skip_serializing_if = "Vec::is_empty")]
+            pub skip: Vec<Spanned<crate::format::SkipFormat>>,
+            pub numbers: Option<Spanned<crate::format::NumbersFormat>>,
+            #[serde(default, skip_serializing_if = "crate::values::is_default")]
+            pub cells: saylau_sheets::row_rules::Cells,
+            pub contest: Option<Spanned<String>>,
+            pub other_contests: Option<Spanned<crate::format::OtherContests>>,
+            #[serde(default, rename = "use", skip_serializing_if = "crate::values::is_default")]
+            pub purpose: crate::Purpose,
+            #[serde(default, rename = "where", skip_serializing_if = "BTreeMap::is_empty")]
+            pub only: BTreeMap<Spanned<String>, OneOrMany<String>>,
+            pub columns: Spanned<$columns>,
+            $($(#[$key_meta])* pub $key: $type,)*
         }
 
-        #[derive(serde::Deserialize)]
+        #[derive(Clone, Debug, Default, serde::Serialize, serde::Deserialize)]
         #[serde(deny_unknown_fields)]
-        struct $columns {
-            station: Option<OneOrMany<ColumnName>>,
-            station_else: Option<OneOrMany<ColumnName>>,
-            region: Option<Spanned<ColumnName>>,
-            constituency: Option<Spanned<ColumnName>>,
-            contest: Option<OneOrMany<ColumnName>>,
+        pub struct $columns {
+            pub station: Option<OneOrMany<ColumnName>>,
+            pub station_else: Option<OneOrMany<ColumnName>>,
+            pub region: Option<Spanned<ColumnName>>,
+            pub constituency: Option<Spanned<ColumnName>>,
+            pub contest: Option<OneOrMany<ColumnName>>,
             $($column_keys)*
         }
 
         impl $source {
+            /// Creates a source of these files in this layout, with no other key.
+            pub fn new(files: Vec<String>) -> Self {
+                Self {
+                    kind: super::Kind::$kind,
+                    layout: crate::values::unspanned(super::Name::$layout),
+                    files: files.into_iter().collect(),
+                    encoding: None,
+                    member: None,
+                    sheet: None,
+                    delimiter: Default::default(),
+                    skip_rows: None,
+                    header_rows: None,
+                    skip: Vec::new(),
+                    numbers: None,
+                    cells: Default::default(),
+                    contest: None,
+                    other_contests: None,
+                    purpose: Default::default(),
+                    only: BTreeMap::new(),
+                    columns: crate::values::unspanned($columns::default()),
+                    $($key: Default::default(),)*
+                }
+            }
+
             /// What the keys say that every source has. `own` gives the layout, once the contest is known.
             fn settings(
                 &mut self,
@@ -83,9 +107,9 @@ macro_rules! layout {
     };
 }
 
-mod ballots;
-mod form;
-mod protocols;
+pub(crate) mod ballots;
+pub(crate) mod form;
+pub(crate) mod protocols;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -94,25 +118,26 @@ use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::error::Error;
 use saylau_sheets::nearest::nearest;
 use saylau_tally::message::say;
-use serde::Deserialize;
 use serde::de::IntoDeserializer;
+use serde::{Deserialize, Serialize};
 use toml::Spanned;
 use toml::de::DeValue;
 
+use crate::ElectionFile;
 use crate::described::{self, DescribedFormat};
 use crate::sources::{ContestOf, Reading, SourceSettings};
 use crate::values::OneOrMany;
 
-#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Kind {
+pub enum Kind {
     Protocols,
     Ballots,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-enum Name {
+pub enum Name {
     Wide,
     Columns,
     Long,
@@ -127,10 +152,12 @@ enum Name {
 type Within<'a> = (&'a Reading<'a>, Range<usize>);
 
 /// What the texts of a file stand for.
-type Spellings = BTreeMap<Spanned<String>, Spanned<String>>;
+pub type Spellings = BTreeMap<Spanned<String>, Spanned<String>>;
 
 /// One `[[source]]` as it is written.
-pub(crate) enum SourceFormat {
+#[derive(Clone, Debug, Serialize)]
+#[serde(untagged)]
+pub enum SourceFormat {
     Described(Box<Spanned<DescribedFormat>>),
     Wide(Box<Spanned<protocols::Wide>>),
     Columns(Box<Spanned<protocols::Turned>>),
@@ -140,6 +167,7 @@ pub(crate) enum SourceFormat {
     Cvr(Box<Spanned<ballots::Cvr>>),
     Form(Box<Spanned<form::Answers>>),
     /// Its layout, which stands here, is none of this kind.
+    #[serde(skip)]
     OfOtherKind(Kind, Range<usize>),
 }
 
@@ -191,13 +219,7 @@ impl SourceFormat {
             Self::Marks(source) => ballots::marks((reading, source.span()), source.into_inner()),
             Self::Cvr(source) => ballots::cvr((reading, source.span()), source.into_inner()),
             Self::Form(source) => form::form((reading, source.span()), source.into_inner()),
-            Self::OfOtherKind(kind, layout) => {
-                let layouts = match kind {
-                    Kind::Protocols => say!("`wide`, `columns` or `long`"),
-                    Kind::Ballots => say!("`choice`, `marks`, `form` or `cvr`"),
-                };
-                Err(reading.file.complain(layout, say!("the layout of this kind of source is {layouts}")))
-            }
+            Self::OfOtherKind(kind, layout) => Err(of_other_kind(reading.file, kind, layout)),
         }
     }
 
@@ -234,4 +256,13 @@ fn check_station((reading, columns): Within, kind: Kind, is_named: bool) -> Resu
 /// The complaint that `[source.columns]` lacks a key.
 fn lacks((reading, columns): Within, key: &str) -> Error {
     reading.file.complain(columns, say!("this layout needs the column `{key}`"))
+}
+
+/// The error for a layout that sources of this kind do not have.
+pub(crate) fn of_other_kind(file: &ElectionFile, kind: Kind, layout: Range<usize>) -> Error {
+    let layouts = match kind {
+        Kind::Protocols => say!("`wide`, `columns` or `long`"),
+        Kind::Ballots => say!("`choice`, `marks`, `form` or `cvr`"),
+    };
+    file.complain(layout, say!("the layout of this kind of source is {layouts}"))
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use saylau_sheets::error::Error;
 use saylau_tally::message::say;
 use saylau_tally::text::Id;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use toml::Spanned;
 
 use crate::commission::public_key;
@@ -13,7 +13,7 @@ use crate::format::{BelowFormat, ElectionFormat};
 use crate::{ElectionFile, premises};
 
 /// One `[[lower_commission]]`, as it was published before the vote.
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LowerCommission {
     /// The part that it certifies.
@@ -23,7 +23,7 @@ pub struct LowerCommission {
     /// Their public keys.
     pub keys: Vec<String>,
     /// Whether it numbers its stations on its own, so that the name of the part goes before each number.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
     pub own_numbers: bool,
 }
 

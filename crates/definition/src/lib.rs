@@ -19,14 +19,19 @@ mod calendar;
 mod commission;
 mod contests;
 mod decisions;
+#[expect(missing_docs, reason = "the reference of `election.toml` documents the keys")]
 mod described;
 mod earlier;
+#[expect(missing_docs, reason = "the reference of `election.toml` documents the keys")]
 mod format;
+#[expect(missing_docs, reason = "the reference of `election.toml` documents the keys")]
 mod layouts;
 mod levels;
 mod list_settings;
 mod lists;
+pub mod manifest;
 mod parties;
+#[expect(missing_docs, reason = "the reference of `election.toml` documents the keys")]
 mod premises;
 mod profile;
 mod ranked;
@@ -253,10 +258,15 @@ impl ElectionFile {
         Place { file: FILE.to_owned(), line: number(spot.line), column: Some(number(spot.column())) }
     }
 
+    /// Parses the keys without validating their values.
+    fn format(&self) -> Result<format::ElectionFormat, Error> {
+        let (format, source) = self.parse_apart("source", layouts::SourceFormat::of)?;
+        Ok(format::ElectionFormat { source, ..format })
+    }
+
     /// Reads what the file says.
     pub fn settings(&self) -> Result<Settings, Error> {
-        let (format, source) = self.parse_apart("source", layouts::SourceFormat::of)?;
-        let format = format::ElectionFormat { source, ..format };
+        let format = self.format()?;
         let parties = parties::read(self, &format)?;
         let (contests, contest_settings) = contests::read(self, &format, &parties)?;
 

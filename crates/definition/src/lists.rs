@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use saylau_sheets::error::Error;
 use saylau_tally::message::say;
 use saylau_tally::text::{Id, is_control};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use toml::Spanned;
 
 use crate::ElectionFile;
 use crate::format::ElectionFormat;
 
 /// One `[[list]]`.
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PartyList {
     /// The contest.
@@ -25,7 +25,7 @@ pub struct PartyList {
     /// All its candidates, in its order.
     pub names: Vec<String>,
     /// The positions of those whom the party chose, 1 for the first.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub chosen: BTreeSet<usize>,
 }
 

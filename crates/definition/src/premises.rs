@@ -6,7 +6,7 @@ use saylau_tally::election::Election;
 use saylau_tally::law::Edition;
 use saylau_tally::message::say;
 use saylau_tally::share::Threshold;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use toml::Spanned;
 
 use crate::format::{BarFormat, ElectionFormat};
@@ -45,13 +45,15 @@ pub struct Premises {
     pub names_voters: bool,
     /// The patterns of files in the folder that are deliberately not counted.
     pub ignore: Vec<String>,
+    /// The doubts about the reading that were answered with `--confirm`, such as `name=Kim`.
+    pub confirmed: Vec<String>,
 }
 
 /// One `[[expect]]`: what the stations of a place add up to.
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ControlFigures {
-    contest: OneOrMany<String>,
+    pub contest: OneOrMany<String>,
     /// The positions of the contests that are added up.
     #[serde(skip)]
     pub contests: Vec<usize>,
@@ -76,30 +78,30 @@ impl ControlFigures {
     }
 }
 
-#[derive(Default, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct LawFormat {
+pub struct LawFormat {
     pub edition: Option<Spanned<String>>,
-    quorum: Option<Spanned<BarFormat>>,
+    pub quorum: Option<Spanned<BarFormat>>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct ReadingFormat {
-    columns: Columns,
-    ballot_paper: Option<BallotPaper>,
+pub struct ReadingFormat {
+    pub columns: Columns,
+    pub ballot_paper: Option<BallotPaper>,
 }
 
-#[derive(Clone, Copy, PartialEq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-enum Columns {
+pub enum Columns {
     Stated,
     Guessed,
 }
 
-#[derive(Clone, Copy, PartialEq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-enum BallotPaper {
+pub enum BallotPaper {
     Given,
     AsFound,
 }
@@ -134,6 +136,7 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
         earlier: format.earlier.clone(),
         names_voters: format.names_voters,
         ignore: format.ignore.clone(),
+        confirmed: format.confirmed.clone(),
         lower_commissions: levels::commissions(file, format)?,
         parts: levels::parts(file, format)?,
         lists: lists::read(file, format)?,

@@ -11,11 +11,37 @@ use saylau_tally::message::say;
 use saylau_tally::text::Text;
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{Error as _, MapAccess, SeqAccess, Visitor};
-use serde::{Deserialize, Deserializer};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use toml::Spanned;
+use toml::value::Datetime;
+
+/// Wraps a value that was not read from a file, and so has no position.
+pub fn unspanned<T>(value: T) -> Spanned<T> {
+    Spanned::new(0..0, value)
+}
+
+/// Converts a date to a TOML date. A negative year becomes the year 0.
+pub fn date(date: jiff::civil::Date) -> Spanned<Datetime> {
+    let year = date.year().try_into().unwrap_or(0);
+    unspanned(toml::value::Date { year, month: date.month().unsigned_abs(), day: date.day().unsigned_abs() }.into())
+}
+
+pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}
 
 /// A name: one text for all languages, or a table of languages.
+#[derive(Clone, Debug)]
 pub struct Name(pub Text);
+
+impl Serialize for Name {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match &self.0.en {
+            Some(text) if self.0 == Text::same(text) => serializer.serialize_str(text),
+            _ => self.0.serialize(serializer),
+        }
+    }
+}
 
 impl<'de> Deserialize<'de> for Name {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
@@ -55,6 +81,21 @@ impl<'de> Deserialize<'de> for Name {
 /// One value or a list of at least one, each with its place.
 #[derive(Clone, Debug)]
 pub struct OneOrMany<T>(pub Vec<Spanned<T>>);
+
+impl<T> FromIterator<T> for OneOrMany<T> {
+    fn from_iter<I: IntoIterator<Item = T>>(values: I) -> Self {
+        Self(values.into_iter().map(unspanned).collect())
+    }
+}
+
+impl<T: Serialize> Serialize for OneOrMany<T> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match self.0.as_slice() {
+            [one] => one.serialize(serializer),
+            many => many.serialize(serializer),
+        }
+    }
+}
 
 /// The values of a key that may be left out.
 pub(super) fn many<T>(values: Option<OneOrMany<T>>) -> Vec<Spanned<T>> {
@@ -116,6 +157,8 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for OneOrManyInside<T> {
 }
 
 /// One value for all contests, or a table of contests.
+#[derive(Clone, Debug, Serialize)]
+#[serde(untagged)]
 pub enum ForContests<T> {
     /// The same for every contest that has constituencies.
     All(Spanned<T>),

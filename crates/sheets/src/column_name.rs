@@ -7,10 +7,11 @@ use saylau_tally::mapping::Column;
 use saylau_tally::message::{Message, ToMessage, say};
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{MapAccess, Visitor};
-use serde::{Deserialize, Deserializer};
+use serde::{Deserialize, Deserializer, Serialize};
 
 /// A column: its header, or its position, 1 for the first.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(untagged)]
 pub enum ColumnName {
     /// The text of the header.
     Header(String),
@@ -28,7 +29,7 @@ impl ColumnName {
 }
 
 /// What the name of a file says.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FileCell {
     /// Which part of the name.
@@ -38,7 +39,7 @@ pub struct FileCell {
 }
 
 /// A part of the name of a file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum FilePart {
     /// The name without its endings.
@@ -55,6 +56,10 @@ const ENDINGS: [&str; 11] = [".csv", ".tsv", ".txt", ".gz", ".zst", ".zip", ".xl
 impl FileCell {
     /// The whole name without its endings.
     pub const NAME: Self = Self { file: FilePart::Name, pattern: None };
+    /// The name of the folder that contains the file.
+    pub const FOLDER: Self = Self { file: FilePart::Folder, pattern: None };
+    /// The name of the sheet that is read.
+    pub const SHEET: Self = Self { file: FilePart::Sheet, pattern: None };
 
     /// The same as a result tells it.
     pub(crate) fn mapped(&self) -> Column {

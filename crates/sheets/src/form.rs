@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::num::NonZeroUsize;
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use crate::sheet::{Row, text};
 
@@ -28,8 +28,8 @@ pub struct Form {
 }
 
 /// A column, 0 for the first. People count from 1.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
-#[serde(from = "NonZeroUsize")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(from = "NonZeroUsize", into = "NonZeroUsize")]
 pub struct Position(pub usize);
 
 impl From<NonZeroUsize> for Position {
@@ -38,8 +38,18 @@ impl From<NonZeroUsize> for Position {
     }
 }
 
+impl From<Position> for NonZeroUsize {
+    fn from(position: Position) -> Self {
+        Self::MIN.saturating_add(position.0)
+    }
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}
+
 /// Which rows of one voter count.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Keep {
     First,
@@ -63,15 +73,15 @@ impl Keep {
 }
 
 /// The column that says how much a ballot weighs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Weight {
     pub column: Position,
     /// Weights are counted in units of this decimal place, so that every sum is exact.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub decimals: u8,
     /// Whether a comma stands before the decimals and a point between thousands, and not the other way round.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub decimal_comma: bool,
 }
 
@@ -95,7 +105,7 @@ impl Weight {
 const HEAVIEST: u64 = 1 << 40;
 
 /// A cell by which a row is known.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Marker {
     pub column: Position,
@@ -103,7 +113,7 @@ pub struct Marker {
 }
 
 /// What the columns of a question hold.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Holds {
     /// The names of those who are chosen.
@@ -138,20 +148,25 @@ impl Holds {
 }
 
 /// One question of a form. Cells are compared without regard to case.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Question {
     /// What its contest is called.
+    #[serde(skip_serializing_if = "is_default")]
     pub title: String,
     /// The column that names the contest of each row, where rows are of several. The title then stands behind that name.
     pub contest: Option<Position>,
+    #[serde(skip_serializing_if = "is_default")]
     pub columns: Vec<Position>,
+    #[serde(skip_serializing_if = "is_default")]
     pub holds: Holds,
     /// Whose each column is.
+    #[serde(skip_serializing_if = "is_default")]
     pub candidates: Vec<String>,
     /// The column with the rank of the name in its row.
     pub rank: Option<Position>,
     /// Whether the first rank is 0, in that column or in those of the candidates.
+    #[serde(skip_serializing_if = "is_default")]
     pub from_zero: bool,
     /// The choice, such as `Other`, that stands for the name in another column.
     pub written_in: Option<Marker>,
@@ -159,13 +174,19 @@ pub struct Question {
     pub separator: Option<String>,
     pub order: Option<String>,
     /// Names that hold one of these themselves.
+    #[serde(skip_serializing_if = "is_default")]
     pub whole: Vec<String>,
     /// Other spellings of names, marks and ranks.
+    #[serde(skip_serializing_if = "is_default")]
     pub same: BTreeMap<String, String>,
     /// Cells that choose nobody, that spoil the ballot, that stand for too many marks, and that say that the voter took no part.
+    #[serde(skip_serializing_if = "is_default")]
     pub blank: Vec<String>,
+    #[serde(skip_serializing_if = "is_default")]
     pub invalid: Vec<String>,
+    #[serde(skip_serializing_if = "is_default")]
     pub overvoted: Vec<String>,
+    #[serde(skip_serializing_if = "is_default")]
     pub absent: Vec<String>,
 }
 

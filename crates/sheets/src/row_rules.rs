@@ -4,7 +4,7 @@
 //! Nothing of it is ever guessed. A number that is written in another way is not a number, and the finding about it says which
 //! setting would make it one.
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use toml::Spanned;
 
 use crate::column_name::ColumnName;
@@ -40,7 +40,7 @@ impl RowRules {
 }
 
 /// What may stand around the text of a cell, so that a spreadsheet leaves it as it is.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Cells {
     /// Nothing.

@@ -7,7 +7,7 @@ use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::error::Error;
 use saylau_sheets::row_rules::RowRules;
 use saylau_tally::message::say;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use toml::Spanned;
 
 use super::{Spellings, Within, lacks};
@@ -19,33 +19,33 @@ use crate::values::{OneOrMany, many};
 
 layout! {
     /// Ballots that name their choice.
-    struct Choice {
-        #[serde(default)]
-        choices: Spellings,
-        marks: Option<Spanned<NoChoice>>,
-        min_cells: Option<usize>,
-        #[serde(default)]
-        trim: bool,
-        #[serde(default)]
-        number_optional: bool,
-        #[serde(default)]
-        places: BTreeMap<String, String>,
+    struct Choice(Ballots, Choice) {
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        pub choices: Spellings,
+        pub marks: Option<Spanned<NoChoice>>,
+        pub min_cells: Option<usize>,
+        #[serde(default, skip_serializing_if = "crate::values::is_default")]
+        pub trim: bool,
+        #[serde(default, skip_serializing_if = "crate::values::is_default")]
+        pub number_optional: bool,
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        pub places: BTreeMap<String, String>,
     }
     struct ChoiceColumns {
-        ballot: Option<Spanned<ColumnName>>,
-        ballot_within: Option<OneOrMany<ColumnName>>,
-        choice: Option<Spanned<ColumnName>>,
+        pub ballot: Option<Spanned<ColumnName>>,
+        pub ballot_within: Option<OneOrMany<ColumnName>>,
+        pub choice: Option<Spanned<ColumnName>>,
     }
 }
 
 /// What stands for a ballot without a valid choice.
-#[derive(Default, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct NoChoice {
-    blank: Option<Vec<String>>,
-    invalid: Option<Vec<String>>,
-    overvoted: Option<Vec<String>>,
-    separator: Option<String>,
+pub struct NoChoice {
+    pub blank: Option<Vec<String>>,
+    pub invalid: Option<Vec<String>>,
+    pub overvoted: Option<Vec<String>>,
+    pub separator: Option<String>,
 }
 
 pub(super) fn choice((reading, span): Within, mut format: Choice) -> Result<SourceSettings, Error> {
@@ -77,26 +77,26 @@ pub(super) fn choice((reading, span): Within, mut format: Choice) -> Result<Sour
 
 layout! {
     /// Ballots with a mark in the column of an option.
-    struct Marked {
-        options: Option<ColumnOfOption>,
-        marks: Option<Spanned<MarkCells>>,
-        min_cells: Option<usize>,
-        #[serde(default)]
-        number_optional: bool,
-        #[serde(default)]
-        places: BTreeMap<String, String>,
+    struct Marked(Ballots, Marks) {
+        pub options: Option<ColumnOfOption>,
+        pub marks: Option<Spanned<MarkCells>>,
+        pub min_cells: Option<usize>,
+        #[serde(default, skip_serializing_if = "crate::values::is_default")]
+        pub number_optional: bool,
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        pub places: BTreeMap<String, String>,
     }
     struct MarkedColumns {
-        ballot: Option<Spanned<ColumnName>>,
-        ballot_within: Option<OneOrMany<ColumnName>>,
+        pub ballot: Option<Spanned<ColumnName>>,
+        pub ballot_within: Option<OneOrMany<ColumnName>>,
     }
 }
 
-#[derive(Default, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct MarkCells {
-    marked: Option<Vec<String>>,
-    unmarked: Option<Vec<String>>,
+pub struct MarkCells {
+    pub marked: Option<Vec<String>>,
+    pub unmarked: Option<Vec<String>>,
 }
 
 pub(super) fn marks((reading, span): Within, mut format: Marked) -> Result<SourceSettings, Error> {
@@ -129,35 +129,37 @@ fn refuse_two_meanings((reading, marks): Within, lists: &[&Vec<String>]) -> Resu
 
 layout! {
     /// Ballots with all contests on each, as a voting system exports them.
-    struct Cvr {
-        #[serde(default)]
-        contests: Spellings,
-        #[serde(default)]
-        choices: Spellings,
-        without_contest: Option<WithoutContest>,
-        revision: Option<Spanned<u64>>,
+    struct Cvr(Ballots, Cvr) {
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        pub contests: Spellings,
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        pub choices: Spellings,
+        pub without_contest: Option<WithoutContest>,
+        pub revision: Option<Spanned<u64>>,
         /// An earlier spelling of one line of `[source.contests]`.
-        contest_in_file: Option<Spanned<String>>,
+        pub contest_in_file: Option<Spanned<String>>,
         /// An earlier spelling of the contest's `ranks`.
-        ranks: Option<Ranks>,
-        #[serde(default)]
-        marks: NoVote,
-        #[serde(default)]
-        number_optional: bool,
-        #[serde(default)]
-        places: BTreeMap<String, String>,
+        pub ranks: Option<Ranks>,
+        #[serde(default, skip_serializing_if = "crate::values::is_default")]
+        pub marks: NoVote,
+        #[serde(default, skip_serializing_if = "crate::values::is_default")]
+        pub number_optional: bool,
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        pub places: BTreeMap<String, String>,
     }
     struct CvrColumns {
-        ballot: Option<Spanned<ColumnName>>,
-        ballot_within: Option<OneOrMany<ColumnName>>,
+        pub ballot: Option<Spanned<ColumnName>>,
+        pub ballot_within: Option<OneOrMany<ColumnName>>,
     }
 }
 
 /// The choices of an export or a form that choose nobody.
-#[derive(Default, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-pub(super) struct NoVote {
+pub struct NoVote {
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub blank: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub invalid: Vec<String>,
 }
 

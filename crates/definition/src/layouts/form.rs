@@ -17,33 +17,33 @@ use crate::values::{OneOrMany, many};
 
 layout! {
     /// A row for each time that a form was filled in.
-    struct Answers {
-        #[serde(default)]
-        contests: Spellings,
-        #[serde(default)]
-        choices: Spellings,
-        #[serde(default)]
-        voter: Vec<Position>,
-        keep: Option<Spanned<Keep>>,
-        revision: Option<Spanned<u64>>,
-        min_cells: Option<usize>,
-        weight: Option<Weight>,
-        without_contest: Option<WithoutContest>,
-        #[serde(default)]
-        not_ballots: Vec<Marker>,
-        question: Vec<Spanned<Question>>,
-        #[serde(default)]
-        marks: NoVote,
-        #[serde(default)]
-        number_optional: bool,
-        #[serde(default)]
-        distinct_numbers: bool,
-        #[serde(default)]
-        places: BTreeMap<String, String>,
+    struct Answers(Ballots, Form) {
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        pub contests: Spellings,
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        pub choices: Spellings,
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub voter: Vec<Position>,
+        pub keep: Option<Spanned<Keep>>,
+        pub revision: Option<Spanned<u64>>,
+        pub min_cells: Option<usize>,
+        pub weight: Option<Weight>,
+        pub without_contest: Option<WithoutContest>,
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub not_ballots: Vec<Marker>,
+        pub question: Vec<Spanned<Question>>,
+        #[serde(default, skip_serializing_if = "crate::values::is_default")]
+        pub marks: NoVote,
+        #[serde(default, skip_serializing_if = "crate::values::is_default")]
+        pub number_optional: bool,
+        #[serde(default, skip_serializing_if = "crate::values::is_default")]
+        pub distinct_numbers: bool,
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        pub places: BTreeMap<String, String>,
     }
     struct AnswerColumns {
-        ballot_within: Option<OneOrMany<ColumnName>>,
-        ballot: Option<Spanned<ColumnName>>,
+        pub ballot_within: Option<OneOrMany<ColumnName>>,
+        pub ballot: Option<Spanned<ColumnName>>,
     }
 }
 

@@ -15,19 +15,19 @@ use crate::sources::{ColumnOfOption, ContestOf, Layout, Reading, SourceSettings,
 use crate::values::{OneOrMany, many};
 use crate::versions;
 
-type Accounts = BTreeMap<Account, OneOrMany<ColumnName>>;
+pub type Accounts = BTreeMap<Account, OneOrMany<ColumnName>>;
 
 layout! {
     /// A row for each station.
-    struct Wide {
-        accounts: Option<Accounts>,
-        options: Option<ColumnOfOption>,
-        empty_votes: Option<EmptyVotes>,
-        not_votes: Option<OneOrMany<ColumnName>>,
-        versions: Option<Spanned<VersionsFormat>>,
+    struct Wide(Protocols, Wide) {
+        pub accounts: Option<Accounts>,
+        pub options: Option<ColumnOfOption>,
+        pub empty_votes: Option<EmptyVotes>,
+        pub not_votes: Option<OneOrMany<ColumnName>>,
+        pub versions: Option<Spanned<VersionsFormat>>,
     }
     struct WideColumns {
-        merged: Option<OneOrMany<ColumnName>>,
+        pub merged: Option<OneOrMany<ColumnName>>,
     }
 }
 
@@ -42,18 +42,18 @@ pub(super) fn wide((reading, span): Within, mut format: Wide) -> Result<SourceSe
 
 layout! {
     /// A column for each station.
-    struct Turned {
-        accounts: Option<Accounts>,
-        options: Option<ColumnOfOption>,
-        empty_votes: Option<EmptyVotes>,
-        not_votes: Option<OneOrMany<ColumnName>>,
-        versions: Option<Spanned<VersionsFormat>>,
+    struct Turned(Protocols, Columns) {
+        pub accounts: Option<Accounts>,
+        pub options: Option<ColumnOfOption>,
+        pub empty_votes: Option<EmptyVotes>,
+        pub not_votes: Option<OneOrMany<ColumnName>>,
+        pub versions: Option<Spanned<VersionsFormat>>,
     }
     struct TurnedColumns {
-        line: Option<Spanned<usize>>,
-        first_station: Option<Spanned<usize>>,
-        last_station: Option<Spanned<usize>>,
-        merged: Option<OneOrMany<ColumnName>>,
+        pub line: Option<Spanned<usize>>,
+        pub first_station: Option<Spanned<usize>>,
+        pub last_station: Option<Spanned<usize>>,
+        pub merged: Option<OneOrMany<ColumnName>>,
     }
 }
 
@@ -89,18 +89,18 @@ pub(super) fn turned((reading, span): Within, mut format: Turned) -> Result<Sour
 
 layout! {
     /// A row for each figure.
-    struct Long {
-        #[serde(default)]
-        choices: Spellings,
-        empty_votes: Option<EmptyVotes>,
-        not_votes: Option<OneOrMany<ColumnName>>,
-        versions: Option<Spanned<VersionsFormat>>,
+    struct Long(Protocols, Long) {
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        pub choices: Spellings,
+        pub empty_votes: Option<EmptyVotes>,
+        pub not_votes: Option<OneOrMany<ColumnName>>,
+        pub versions: Option<Spanned<VersionsFormat>>,
     }
     struct LongColumns {
-        option: Option<OneOrMany<ColumnName>>,
-        votes: Option<OneOrMany<ColumnName>>,
-        parts: Option<OneOrMany<ColumnName>>,
-        merged: Option<OneOrMany<ColumnName>>,
+        pub option: Option<OneOrMany<ColumnName>>,
+        pub votes: Option<OneOrMany<ColumnName>>,
+        pub parts: Option<OneOrMany<ColumnName>>,
+        pub merged: Option<OneOrMany<ColumnName>>,
     }
 }
 

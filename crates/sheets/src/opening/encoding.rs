@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use saylau_tally::message::say;
 use serde::de::Error as _;
-use serde::{Deserialize, Deserializer};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::error::{Error, ErrorKind};
 
@@ -59,6 +59,12 @@ impl Encoding {
     pub(super) fn decoder(self) -> Option<encoding_rs::Decoder> {
         let Self::Standard(name) = self else { return None };
         Some(encoding_rs::Encoding::for_label(name.as_bytes())?.new_decoder_without_bom_handling())
+    }
+}
+
+impl Serialize for Encoding {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(&self.name().to_ascii_lowercase())
     }
 }
 
