@@ -70,7 +70,7 @@ pub(super) fn parts(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<
             }
             None => all.push(PartSettings {
                 result: result.clone(),
-                revision: premises::revision(file, revision.as_ref())?,
+                revision: premises::revision(file, revision.as_ref(), 2)?,
                 contests: contests.clone(),
                 names: names.clone(),
             }),

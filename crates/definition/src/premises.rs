@@ -49,6 +49,14 @@ pub struct Premises {
     pub confirmed: Vec<String>,
 }
 
+impl Premises {
+    /// Returns `true` if doubts about how the files are read are warnings in the result. From revision 3 they are
+    /// questions instead, which are answered before there is a result.
+    pub fn warns_about_reading(&self) -> bool {
+        self.revision < 3
+    }
+}
+
 /// One `[[expect]]`: what the stations of a place add up to.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -106,12 +114,12 @@ pub enum BallotPaper {
     AsFound,
 }
 
-/// Validates a stated revision. Without one, the first applies.
-pub(super) fn revision(file: &ElectionFile, stated: Option<&Spanned<u64>>) -> Result<u64, Error> {
+/// Validates a stated revision against the `latest` one. Without one, the first applies.
+pub(super) fn revision(file: &ElectionFile, stated: Option<&Spanned<u64>>, latest: u64) -> Result<u64, Error> {
     match stated {
         None => Ok(1),
-        Some(revision) if (1..=2).contains(revision.get_ref()) => Ok(*revision.get_ref()),
-        Some(revision) => Err(file.complain(revision.span(), say!("this release knows the revisions 1 and 2"))),
+        Some(revision) if (1..=latest).contains(revision.get_ref()) => Ok(*revision.get_ref()),
+        Some(revision) => Err(file.complain(revision.span(), say!("this release knows the revisions 1 to {latest}"))),
     }
 }
 
@@ -132,7 +140,7 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
     };
     let readings = || format.reading.iter();
     Ok(Premises {
-        revision: revision(file, format.revision.as_ref())?,
+        revision: revision(file, format.revision.as_ref(), 3)?,
         earlier: format.earlier.clone(),
         names_voters: format.names_voters,
         ignore: format.ignore.clone(),

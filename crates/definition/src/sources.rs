@@ -319,12 +319,7 @@ pub(super) struct Reading<'a> {
 impl Reading<'_> {
     /// The `revision` of a source, if this release knows it.
     pub(crate) fn revision(&self, written: Option<Spanned<u64>>) -> Result<Option<u64>, Error> {
-        match written {
-            Some(revision) if !(1..=4).contains(revision.get_ref()) => {
-                Err(self.file.complain(revision.span(), say!("this release knows the revisions 1 to 4")))
-            }
-            known => Ok(known.map(Spanned::into_inner)),
-        }
+        written.map(|stated| crate::premises::revision(self.file, Some(&stated), 4)).transpose()
     }
 
     /// The contest of all rows, or the columns that name it.

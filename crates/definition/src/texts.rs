@@ -682,10 +682,7 @@ saylau_tally::message::texts! {
     "this table needs `ballots`, `invalid` or `stations`"
         "бұл кестеге `ballots`, `invalid` не `stations` керек"
         "в этой таблице нужен ключ `ballots`, `invalid` или `stations`"
-    "this release knows the revisions 1 to 4"
-        "бұл шығарылым 1–4 редакцияларды біледі"
-        "этот выпуск знает редакции с 1 по 4"
-    "this release knows the revisions 1 and 2"
-        "бұл шығарылым 1 және 2 редакцияларды біледі"
-        "этот выпуск знает редакции 1 и 2"
+    "this release knows the revisions 1 to {latest}"
+        "бұл шығарылым 1–{latest} редакцияларды біледі"
+        "этот выпуск знает редакции с 1 по {latest}"
 }

@@ -97,6 +97,11 @@ pub struct Loaded {
     pub previous: Option<(String, Vec<u8>)>,
     /// The patterns of files in the folder that `election.toml` deliberately does not count.
     pub ignored: Vec<String>,
+    /// The doubts about the reading that `election.toml` dismisses, such as `name=Kim`.
+    pub confirmed: Vec<String>,
+    /// Whether a counted file is a copy of an `[[original]]`. Only the digests of the two are checked, not that they
+    /// have the same figures.
+    pub counts_copy: bool,
     /// The text of the lines that findings point at, by (file, line number). Covers the first hundred findings of each
     /// code, in files that were held in memory.
     pub lines: BTreeMap<(String, u64), String>,
@@ -291,8 +296,7 @@ fn run_pipeline(
     findings.extend(check_election_date(file, &settings)?);
     findings.extend(secrecy::check_min_ballots(file, &settings));
     counts.iter().try_for_each(check_no_overflow)?;
-    let revision = file.premises().revision;
-    findings.extend(impossible::check(&election, &counts, revision));
+    findings.extend(impossible::check(&election, &counts, file.premises().revision));
     let ballot_files = truncation::BallotFiles { folder, inputs: &inputs, files: &files, mappings: &columns };
     findings.extend(ballot_files.check(&scope, &election, &counts));
     findings.extend(invalid::check(&scope, &election, &counts, &filled, list_settings.as_deref()));
@@ -301,7 +305,7 @@ fn run_pipeline(
     let acceptances = validated_acceptances(file, &settings.acceptances, &findings)?;
     let expected = expected::expected(&scope, &election, &counts, &findings, &acceptances);
     findings.extend(assumptions::findings(&scope, &election, &expected));
-    findings.extend(sources.iter().flat_map(|source| assumptions::workbook_warnings(folder, source, revision)));
+    findings.extend(sources.iter().flat_map(|source| assumptions::workbook_warnings(folder, source, file.premises())));
     cells::add_columns(&scope, &inputs, &files, &mut findings);
     sort_findings(&mut findings);
     // A malformed row is reported by every source that uses its file.
@@ -328,6 +332,8 @@ fn run_pipeline(
         replaces,
         previous,
         ignored: file.premises().ignore.clone(),
+        confirmed: file.premises().confirmed.clone(),
+        counts_copy: !file.originals().is_empty(),
         lines,
     })
 }

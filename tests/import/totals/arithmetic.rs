@@ -49,8 +49,8 @@ fn blank_ballots_that_exceed_the_invalid_ones_count_beside_them() {
     let text = fs::read_to_string(&toml).unwrap();
     fs::write(&toml, text.replacen("revision = 2\n", "", 1)).unwrap();
     assert!(election.run("certify o-election --out=p").stderr.contains("more-blank-and-overvoted-than-invalid"));
-    fs::write(&toml, text.replacen("revision = 2\n", "revision = 3\n", 1)).unwrap();
-    assert!(election.run("certify o-election --out=p").stderr.contains("knows the revisions 1 and 2"));
+    fs::write(&toml, text.replacen("revision = 2\n", "revision = 4\n", 1)).unwrap();
+    assert!(election.run("certify o-election --out=p").stderr.contains("knows the revisions 1 to 3"));
 }
 
 #[test]

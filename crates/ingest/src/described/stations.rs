@@ -277,8 +277,10 @@ impl StationAssembler<'_> {
                 reading_mut(self.readings, origin.usage).protocols.push(protocol);
             }
         }
+        let severity =
+            if self.scope.file.premises().warns_about_reading() { Severity::Warning } else { Severity::Note };
         for ((ballot, option), (first, stations)) in empty {
-            let finding = Finding::new(Code::EmptyTakenForZero, Severity::Warning)
+            let finding = Finding::new(Code::EmptyTakenForZero, severity)
                 .at(place(self.readers[0].inputs, first))
                 .about(self.scope.contest_id(contest))
                 .with("option", self.scope.ballot_paper(contest, ballot)[option].id.clone())

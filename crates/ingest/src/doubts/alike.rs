@@ -17,15 +17,17 @@ use saylau_definition::Layout;
 use saylau_sheets::alike::fold;
 
 /// Warns about confusable names of options, constituencies, regions and stations, and about stations in two regions.
-/// `election` includes the constituencies and regions found in the files.
+/// `election` includes the constituencies and regions found in the files. From revision 3, the names of options
+/// are left to the importer's checks.
 pub(crate) fn check(scope: &Scope, election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
     let mut findings = Vec::new();
+    let checks_options = scope.file.premises().warns_about_reading();
     for contest in &election.contests {
         let mut contest_groups = BTreeSet::new();
         let mut seen: Option<&[BallotOption]> = None;
         for constituency in &contest.constituencies {
             // Most constituencies share one ballot paper.
-            if seen != Some(&constituency.options) {
+            if checks_options && seen != Some(&constituency.options) {
                 let names = constituency.options.iter().map(|option| named_item(&option.id, &option.name));
                 contest_groups.extend(confusable_groups(&names.collect::<Vec<_>>()));
             }
@@ -39,7 +41,9 @@ pub(crate) fn check(scope: &Scope, election: &Election, counts: &[ContestCount])
     let regions: Vec<NamedItem> = election.regions.iter().map(|region| named_item(&region.id, &region.name)).collect();
     let mut global_groups: BTreeSet<String> = confusable_groups(&regions).into_iter().collect();
     global_groups.extend(confusable_groups(&station_names(scope, counts)));
-    global_groups.extend(confusable_spellings(scope));
+    if checks_options {
+        global_groups.extend(confusable_spellings(scope));
+    }
     findings.extend(global_groups.iter().map(|names| finding(names)));
     findings.extend(check_station_regions(counts));
     findings

@@ -54,7 +54,7 @@ fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[Stat
                 .with("station", Value::Text(rows[*row].count.station.to_string()));
         findings.push(with_location(finding.with("stations", *others), rows[*row]));
     }
-    for (row, first) in find_duplicates(&rows) {
+    for (row, first) in find_duplicates(&rows, scope.file.premises().revision > 2) {
         // A lone station equals its own subtotal, which is not a duplicate.
         if !sums.contains_key(&row) && !sums.contains_key(&first) {
             let finding = Finding::new(Code::ProtocolsAlike, Severity::Warning)
@@ -165,8 +165,9 @@ fn find_subtotals(rows: &[&StationEntry]) -> BTreeMap<usize, u64> {
 }
 
 /// Finds rows whose figures equal those of an earlier row and are too distinctive to be a coincidence. Returns (row,
-/// earlier row) pairs.
-fn find_duplicates(rows: &[&StationEntry]) -> Vec<(usize, usize)> {
+/// earlier row) pairs. With `checks_neighbours`, a row that repeats the previous one needs only the minimum of
+/// information, whatever the number of stations.
+fn find_duplicates(rows: &[&StationEntry], checks_neighbours: bool) -> Vec<(usize, usize)> {
     let accounts = |row: usize| {
         let accounts = rows[row].count.count.accounts.iter();
         accounts.map(|(account, figure)| (*account, figure.sum)).collect::<Vec<_>>()
@@ -180,9 +181,14 @@ fn find_duplicates(rows: &[&StationEntry]) -> Vec<(usize, usize)> {
         if first == row {
             continue;
         }
+        let count = &entry.count.count;
+        let repeats_previous = || rows[row - 1].count.count.votes == count.votes && accounts(row - 1) == accounts(row);
         let firsts = firsts.entry(first).or_insert_with(|| vec![first]);
         match firsts.iter().find(|first| accounts(**first) == accounts(row)) {
-            Some(first) if is_distinctive(&entry.count.count, rows.len()) => found.push((row, *first)),
+            Some(first) if is_distinctive(count, rows.len()) => found.push((row, *first)),
+            Some(_) if checks_neighbours && repeats_previous() && is_distinctive(count, 2) => {
+                found.push((row, row - 1))
+            }
             Some(_) => {}
             None => firsts.push(row),
         }

@@ -27,10 +27,10 @@ pub(crate) struct BallotFiles<'a> {
 }
 
 impl BallotFiles<'_> {
-    /// Warns about each file whose last line has no terminator and ends in a prefix of another choice. Applies from
-    /// revision 2.
+    /// Warns about each file whose last line has no terminator and ends in a prefix of another choice. Applies only
+    /// in revision 2.
     pub(crate) fn check(&self, scope: &Scope, election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
-        if scope.file.premises().revision < 2 {
+        if scope.file.premises().revision != 2 {
             return Vec::new();
         }
         let usages = (0..self.inputs.usages.len()).into_par_iter();
