@@ -14,8 +14,8 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! Saylau guesses the layout of an unfamiliar file, and can be wrong: check the [`Reading`]. Where it sees several
-//! readings, or the law leaves something open, the [`Error`] has a [`Question`] with the answers that settle it:
+//! The [`Reading`] shows which role each column was given. Where the files leave a doubt,
+//! or the law leaves something open, the [`Error`] has a [`Question`] with the answers that settle it:
 //!
 //! ```
 //! use saylau::{Date, Election, Input, Kind, Language};
@@ -32,12 +32,12 @@
 //!
 //! An [`Input`] is a file, bytes, or anything that can be read by ranges. Without files, no file system is used.
 //!
-//! To count without any guessing and with fewer dependencies, use `saylau-ingest`, `saylau-tally` and `saylau-report`.
+//! To count with fewer dependencies, use `saylau-ingest`, `saylau-tally` and `saylau-report`.
 //!
 //! The default feature `cli` builds the program. Add the library with `--no-default-features` to leave that out.
 
 pub use jiff::civil::Date;
-pub use saylau_inspect::{DraftKind as Kind, DraftRule as Rule};
+pub use saylau_ingest::import::{DraftKind as Kind, DraftRule as Rule};
 pub use saylau_job::{
     Answer, BallotPaper, Column, ControlFigure, Election, ElectionResult, Error, ErrorKind, Files, Finding, Input,
     Outcome, Question, Reading, Verification, verify, verify_with_inputs,

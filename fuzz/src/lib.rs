@@ -8,7 +8,7 @@
 
 mod ballots;
 mod folders;
-mod looks;
+mod importer;
 #[allow(dead_code, reason = "the tests of the crate use the rest")]
 #[path = "../../crates/tally/tests/oracle.rs"]
 mod oracle;
@@ -43,7 +43,7 @@ pub const TARGETS: &[Target] = &[
     folders::CAST_VOTE_RECORDS,
     folders::CONTAINERS,
     folders::CERTIFIED,
-    looks::INSPECT,
+    importer::IMPORTER,
     procedures::VOTES,
     procedures::CASES,
     procedures::PERSONS,

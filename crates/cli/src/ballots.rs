@@ -3,8 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
-use saylau_inspect::Voters;
-use saylau_inspect::ask::Argument;
+use saylau_ingest::import::{Argument, words};
 use saylau_job::Election;
 use saylau_sheets::form::Keep;
 
@@ -65,7 +64,7 @@ fn parse_spelling(text: &str) -> Result<String, &'static str> {
 
 impl BallotArgs {
     pub(crate) fn add_to(&self, election: Election) -> Election {
-        let is_number = |value: &str| Voters::number(value).is_some() || !value.contains(char::is_alphabetic);
+        let is_number = |value: &str| words::figure(value).is_some() || !value.contains(char::is_alphabetic);
         let is_table = |value: &&String| !is_number(value) || Path::new(value).exists();
         let (table, number): (Vec<_>, Vec<_>) = self.voters.iter().partition(is_table);
         let (paper, names): (Vec<_>, Vec<_>) = self.candidates.iter().partition(|value| value.exists());

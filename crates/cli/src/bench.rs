@@ -11,7 +11,7 @@ use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 
 use jiff::civil::date;
-use saylau_inspect::DraftKind;
+use saylau_ingest::import::DraftKind;
 use saylau_record::staging::Staging;
 use saylau_rehearsal::sample::Sample;
 use saylau_tally::message::say;

@@ -168,7 +168,7 @@ fn report_undecided(
 ) -> Result<Exit, Failure> {
     let (folder, certification) = (counted.keep_undecided(out)?, counted.certification()?);
     // No result is written, so list the assumptions here.
-    reading.extend(counted.drafted().into_iter().flat_map(|planned| assumptions_to_check(&planned.plan.draft, lang)));
+    reading.extend(counted.drafted().into_iter().flat_map(|planned| assumptions_to_check(&planned.plan, lang)));
     let next = advice::for_questions(&Question::of_refusal(&certification), &advice::shell_join(raw_args));
     let next = next.as_ref().map(|next| next.get(lang));
     print_refusal(FileLines::from_counted(counted, &folder), &certification, (&reading, next), lang, format)?;

@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
-use saylau_inspect::Purpose;
 use saylau_job::Election;
+use saylau_job::Purpose;
 use saylau_record::places::says_station;
 use saylau_record::record::record_at;
 use saylau_report::{Observation, compare, render_comparison, render_observation};
@@ -17,9 +17,8 @@ use saylau_tally::text::{Id, Language};
 use saylau_words::Words;
 
 use crate::arguments::Lang;
-use crate::election_args::{WithOptions, election_from_files};
+use crate::election_args::{ColumnArgs, InputArgs, WithOptions, election_from_files};
 use crate::exit::{Exit, Failure};
-use crate::inspect::{ColumnArgs, InputArgs};
 use crate::messages::{MessageFormat, print_row_findings, to_pretty_json};
 use crate::output::print_as;
 use crate::tally::print_input_report;
@@ -52,9 +51,6 @@ pub(crate) struct Arguments {
     column_args: ColumnArgs,
     #[command(flatten)]
     input_args: InputArgs,
-    /// Choose one of the readings listed in a question, by number
-    #[arg(long, value_name = "N")]
-    reading: Option<usize>,
     /// Read only the rows with this value in a column
     #[arg(long, value_name = "COLUMN=VALUE", allow_hyphen_values = true)]
     only: Vec<String>,
@@ -73,11 +69,10 @@ pub(crate) struct Arguments {
 }
 
 pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, Failure> {
-    let files =
-        election_from_files(&arguments.second, &arguments.column_args, &arguments.input_args, None, arguments.reading)
-            .with("only", &arguments.only)
-            .with("skip", &arguments.skip)
-            .with("same", &arguments.same);
+    let files = election_from_files(&arguments.second, &arguments.column_args, &arguments.input_args, None)
+        .with("only", &arguments.only)
+        .with("skip", &arguments.skip)
+        .with("same", &arguments.same);
     match &arguments.second[..] {
         [second] if second.is_dir() || (!second.exists() && second.extension().is_none()) => {
             if second.is_dir() && (files.is_said() || arguments.against.is_some()) {

@@ -5,13 +5,12 @@ use std::path::PathBuf;
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use jiff::civil::Date;
-use saylau_inspect::{DraftKind, DraftRule};
+use saylau_ingest::import::{DraftChoices, DraftKind, DraftRule};
 use saylau_job::{Election, Input};
 
 use crate::arguments::{parse_date, parse_positive};
 use crate::ballots::BallotArgs;
 use crate::decisions::DecisionArgs;
-use crate::inspect::{ColumnArgs, InputArgs};
 use crate::limits::max_bytes;
 use crate::progress::Progress;
 use crate::ranked::RankedArgs;
@@ -41,24 +40,62 @@ pub(crate) struct ElectionArgs {
     /// Skip the rows with this value in a column, such as mode=test; the result reports their number
     #[arg(long, value_name = "COLUMN=VALUE", value_parser = parse_filter, allow_hyphen_values = true)]
     skip: Vec<String>,
-    /// Disable guessing: every column needs a documented header or a --column, and --candidates must give the ballot
+    /// Infer nothing: every column needs a documented header or a --column, and --candidates must give the ballot
     /// paper. Unexplained input is an error
     #[arg(long)]
     strict: bool,
     #[command(flatten)]
     pub(crate) input_args: InputArgs,
     /// A description of the files: a publisher's name, a file of `[[source]]` tables as in election.toml, or `none`
-    #[arg(long, value_name = "NAME", conflicts_with_all = ["contest", "columns", "encoding", "member", "sheet", "reading", "only", "skip", "strict", "BallotArgs"])]
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["contest", "columns", "encoding", "member", "sheet", "header", "missing", "only", "skip", "strict", "BallotArgs"])]
     pub(crate) profile: Option<String>,
-    /// Choose one of the readings listed in a question, by number
-    #[arg(long, value_name = "N")]
-    pub(crate) reading: Option<usize>,
     #[command(flatten)]
     pub(crate) ballots: BallotArgs,
     #[command(flatten)]
     pub(crate) ranked: RankedArgs,
     #[command(flatten)]
     pub(crate) decisions: DecisionArgs,
+}
+
+/// Options that control how input files are opened.
+#[derive(Clone, Debug, Default, clap::Args)]
+pub(crate) struct InputArgs {
+    /// The text encoding, such as windows-1251, if it is not detected
+    #[arg(long)]
+    pub(crate) encoding: Option<String>,
+    /// Which file of an archive to read, such as *.csv
+    #[arg(long, value_name = "PATTERN", allow_hyphen_values = true)]
+    pub(crate) member: Option<String>,
+    /// Which sheet of a workbook to read; by default every sheet with votes is counted
+    #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
+    pub(crate) sheet: Option<String>,
+    /// The line of the header, such as 3; its lines, such as 3-4; or 0 if there is none
+    #[arg(long, value_name = "N-M")]
+    pub(crate) header: Option<String>,
+}
+
+/// Options that describe the contests and columns of input files.
+#[derive(Clone, Debug, clap::Args)]
+pub(crate) struct ColumnArgs {
+    /// Read only this contest
+    #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
+    pub(crate) contest: Option<String>,
+    /// The role of columns, by position or header: station=1,3 or option=22-28 or in_boxes=10,11 or "choice=Vote for"
+    #[arg(long = "column", value_name = "ROLE=COLUMNS")]
+    pub(crate) columns: Vec<String>,
+    /// The number of votes per voter, if not in the files; `any` for approval voting
+    #[arg(long, value_name = "N", value_parser = |text: &str| if text == "any" { Ok(DraftChoices::ANY_NUMBER) } else { parse_positive(text) })]
+    pub(crate) votes_each: Option<u64>,
+    /// Count an empty cell or a missing row as no votes
+    #[arg(long, value_name = "zero", value_parser = ["zero"], hide_possible_values = true)]
+    pub(crate) missing: Option<String>,
+    /// Dismiss a question that you have looked into, as its answer says: CODE, CODE=SUBJECT, name=NAME, column=HEADER or
+    /// value=VALUE; may be repeated
+    #[arg(long, value_name = "WHAT", allow_hyphen_values = true)]
+    pub(crate) confirm: Vec<String>,
+    /// Removed; accepted only to say what replaces it
+    #[arg(long, hide = true)]
+    reading: Option<String>,
 }
 
 fn parse_filter(text: &str) -> Result<String, &'static str> {
@@ -170,7 +207,6 @@ pub(crate) fn election_from_files(
     columns: &ColumnArgs,
     input: &InputArgs,
     profile: Option<&str>,
-    reading: Option<usize>,
 ) -> Election {
     Election::default()
         .with_files(Election::ballots, files)
@@ -181,7 +217,10 @@ pub(crate) fn election_from_files(
         .with("member", &input.member)
         .with("sheet", &input.sheet)
         .with("profile", profile)
-        .with("reading", reading)
+        .with("header", &input.header)
+        .with("missing", &columns.missing)
+        .with("confirm", &columns.confirm)
+        .with("reading", &columns.reading)
         .with("max-bytes", max_bytes())
 }
 
@@ -190,25 +229,24 @@ impl ElectionArgs {
     pub(crate) fn election(&self, files: &[PathBuf]) -> Election {
         let RuleArgs { kind, rule, seats, bar, threshold_in, list_threshold, others, quorum, base, method } =
             &self.rule_args;
-        let election =
-            election_from_files(files, &self.column_args, &self.input_args, self.profile.as_deref(), self.reading)
-                .option("kind", kind.name())
-                .with("rule", rule.map(DraftRule::name))
-                .with("seats", seats)
-                .with("threshold", bar)
-                .with("base", base)
-                .with("method", method)
-                .with("threshold-in", threshold_in)
-                .with("list-threshold", list_threshold)
-                .with("others", others)
-                .with("quorum", quorum)
-                .with("law", &self.law)
-                .with("date", self.date)
-                .with("id", &self.id)
-                .with("title", &self.title)
-                .with("only", &self.only)
-                .with("skip", &self.skip)
-                .option("strict", self.strict);
+        let election = election_from_files(files, &self.column_args, &self.input_args, self.profile.as_deref())
+            .option("kind", kind.name())
+            .with("rule", rule.map(DraftRule::name))
+            .with("seats", seats)
+            .with("threshold", bar)
+            .with("base", base)
+            .with("method", method)
+            .with("threshold-in", threshold_in)
+            .with("list-threshold", list_threshold)
+            .with("others", others)
+            .with("quorum", quorum)
+            .with("law", &self.law)
+            .with("date", self.date)
+            .with("id", &self.id)
+            .with("title", &self.title)
+            .with("only", &self.only)
+            .with("skip", &self.skip)
+            .option("strict", self.strict);
         self.decisions.add_to(self.ranked.add_to(self.ballots.add_to(election)))
     }
 

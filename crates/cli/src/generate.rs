@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use clap::ValueEnum;
 use saylau_ingest::{Options, load};
-use saylau_inspect::{law_toml, with_list_settings};
+use saylau_job::with_settings_of;
 use saylau_record::staging::Staging;
 use saylau_rehearsal::{BallotSettings, Column, Fault, Faults, GenerateError, Given, Order, Settings, generate};
 use saylau_tally::message::say;
@@ -142,9 +142,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     // the next one.
     let staging = Staging::of(&arguments.out)?;
     let generated = generate(given, &settings, &staging.join("folder"))?;
-    let law = law_toml(loaded.named_edition(), loaded.quorum());
     let definition = staging.join("folder/election.toml");
-    fs::write(&definition, with_list_settings(&(fs::read_to_string(&definition)? + &law), &loaded)?)?;
+    fs::write(&definition, with_settings_of(&fs::read_to_string(&definition)?, &loaded)?)?;
     staging.put("folder", &arguments.out)?;
     let out = arguments.out.display();
     let mut next = format!("next: {}", certify_command(&arguments.out));

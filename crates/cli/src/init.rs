@@ -4,9 +4,9 @@ use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
 use saylau_ingest::grouped::Digests;
-use saylau_inspect::{Assumed, Beginning, Draft, DraftKind, DraftRule, NewContest, NewOption, Purpose, Signatories};
+use saylau_ingest::import::{DraftKind, DraftRule};
 use saylau_job::paths::{exists, without_endings};
-use saylau_job::{Election, Reading, election_folder, guards};
+use saylau_job::{Beginning, Election, NewContest, NewOption, Plan, Purpose, Reading, election_folder, guards};
 use saylau_tally::message::say;
 use saylau_tally::text::{Language, visible};
 use saylau_words::Phrases;
@@ -14,7 +14,7 @@ use serde_json::json;
 
 use crate::arguments::{Lang, certify_command, unused_sibling_path};
 use crate::commission::CommissionArgs;
-use crate::election_args::{ElectionArgs, RuleArgs};
+use crate::election_args::ElectionArgs;
 use crate::exit::{Exit, Failure, report_written_files};
 use crate::reading::{assumptions_to_check, detailed_lines, notes, reading_json, warnings};
 
@@ -28,8 +28,8 @@ Examples:
       --title \"Maslikhat of the town\" --ballot \"1=A. Akhmetov\" \\
       --ballot \"1=B. Berik\" --ballot \"2=V. Vali\" --ballot \"2=G. Gali\"
 
-Writes election.toml and a copy of each file into the folder, and overwrites nothing. Review the lines marked CHECK, which are assumptions, and \
-fill in those marked OPEN. `saylau inspect` shows the columns and their positions.
+Writes election.toml and a copy of each file into the folder, and overwrites nothing. Review the assumptions, and \
+fill in what is open. `saylau inspect` shows the columns and their positions.
 
 Without files, it prepares a future election: add a row for each station to stations.csv, and later a row for each protocol to the other table.";
 
@@ -84,7 +84,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let written = election_folder::write(&mut planned, out)?;
     let (reading, language) = (Reading::of(&planned.plan), arguments.lang.into());
     let messages = [notes(&reading, language), warnings(&reading, language)].concat();
-    NewElection { draft: planned.plan.draft, reading, messages, written }.report(arguments, out)
+    NewElection { plan: Some(planned.plan), reading, messages, written }.report(arguments, out)
 }
 
 /// Returns the default output folder, such as `town` for `town.csv`.
@@ -96,8 +96,8 @@ fn default_folder(files: &[PathBuf]) -> Result<PathBuf, Failure> {
 
 /// A newly written election folder.
 struct NewElection {
-    /// The drafted `election.toml`.
-    draft: Draft,
+    /// The drafted election; `None` if there are no figures yet.
+    plan: Option<Plan>,
     /// How the input files were interpreted.
     reading: Reading,
     /// Additional notes, such as warnings about unused columns.
@@ -108,16 +108,15 @@ struct NewElection {
 
 impl NewElection {
     fn report(&self, arguments: &Arguments, out: &Path) -> Result<Exit, Failure> {
-        let Self { draft, reading, messages, written } = self;
+        let Self { plan, reading, messages, written } = self;
         let language = arguments.lang.into();
         let description = detailed_lines(reading, language);
         let object = || {
-            let assumed =
-                |assumption: &Assumed| json!({ "why": assumption.why.get(language), "about": assumption.about });
+            let assumed = plan.iter().flat_map(|plan| plan.assumptions(language));
             json!({
                 "folder": out.display().to_string(),
-                "open": draft.open.iter().map(|open| open.name()).collect::<Vec<_>>(),
-                "assumed": draft.assumed.iter().map(assumed).collect::<Vec<_>>(),
+                "open": plan.iter().flat_map(|plan| &plan.open).map(|open| open.name()).collect::<Vec<_>>(),
+                "assumed": assumed.map(|why| json!({ "why": why, "about": "" })).collect::<Vec<_>>(),
                 "notes": messages,
                 "reading": description,
                 "read": reading_json(reading, language),
@@ -127,7 +126,7 @@ impl NewElection {
         report_written_files(
             written,
             arguments.json.then(object),
-            &(description + &render_message(language, draft, messages, out)),
+            &(description + &render_message(language, plan.as_ref(), messages, out)),
         )
     }
 }
@@ -141,7 +140,6 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &
     if rule_args.threshold_in.is_some() || !rule_args.list_threshold.is_empty() || !rule_args.others.is_empty() {
         return Err(say!("--others, --threshold-in and --list-threshold need the votes; give them to `saylau certify` once the protocols are in").into());
     }
-    let commission = &(election.law_toml()? + &election.commission_toml()?);
     guards::ranked_options_fit(election.choices())?;
     if rule_args.rule.is_some_and(DraftRule::is_ranked) {
         return Err(say!("a ranked count requires individual ballots; specify the ballot files").into());
@@ -160,66 +158,32 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &
         .election_args
         .title
         .clone()
-        .unwrap_or_else(|| election.choices().called().get(arguments.lang.into()).to_owned());
+        .unwrap_or_else(|| election.choices().default_title().get(arguments.lang.into()).to_owned());
     let options = arguments.ballot.iter().map(option).collect();
     let contests = vec![NewContest { kind: rule_args.kind, title: title.clone(), options, seats: None }];
     let beginning = Beginning { title, date, contests, stations: Vec::new(), commission: Vec::new() };
-    let part = arguments.commission.part.as_deref().unwrap_or_default().trim().to_owned();
-    let mut files = beginning.files_signed_by(&Signatories { part, ..Signatories::default() });
+    let files = election.empty_files(&beginning)?;
     let tables = files
         .iter()
         .map(|(name, _)| name.as_str())
         .filter(|name| name.starts_with("protocols") || *name == "stations.csv");
     let tables = tables.collect::<Vec<_>>().join(", ");
     let fill_in = Phrases::of(arguments.lang.into()).say("init-fill-in", &[("files", &tables)]);
-    if let Some((_, toml)) = files.iter_mut().find(|(name, _)| name == "election.toml") {
-        if let Some(rule) = rule_args.rule.filter(|_| rule_args.kind == DraftKind::Custom) {
-            *toml = toml.replacen("rule = { rule = \"count\" }", &rule_toml(rule_args, rule), 1);
-        }
-        toml.push_str(commission);
-    }
     let texts: Vec<_> = files.iter().map(|(name, text)| (&**name, &**text)).collect();
     let written = election_folder::put(out, &texts)?;
-    NewElection { draft: Draft::default(), reading: Reading::default(), messages: vec![fill_in], written }
-        .report(arguments, out)
+    NewElection { plan: None, reading: Reading::default(), messages: vec![fill_in], written }.report(arguments, out)
 }
 
-/// Formats `rule` as one line of `election.toml`. Omitted options get the same defaults as in a draft from files.
-fn rule_toml(rule_args: &RuleArgs, rule: DraftRule) -> String {
-    // A JSON string is also a valid TOML string.
-    let mut fields = vec![format!("rule = {}", json!(rule.name()))];
-    let has_seats = matches!(rule, DraftRule::Plurality | DraftRule::PartyList);
-    if has_seats {
-        fields.push(format!("seats = {}", rule_args.seats.unwrap_or(1)));
-    }
-    if rule != DraftRule::Plurality {
-        let half = Some(">50").filter(|_| rule != DraftRule::PartyList);
-        fields.extend(rule_args.bar.as_deref().or(half).map(|bar| match bar.trim().strip_prefix('>') {
-            Some(bar) => format!("bar = {{ more_than = {} }}", json!(bar.trim())),
-            None => format!("bar = {{ not_less_than = {} }}", json!(bar.trim())),
-        }));
-        fields.push(format!("base = {}", json!(rule_args.base.as_deref().unwrap_or("valid"))));
-    }
-    match rule {
-        DraftRule::PartyList => {
-            fields.push(format!("method = {}", json!(rule_args.method.as_deref().unwrap_or("largest-remainders"))));
-        }
-        DraftRule::Majority => fields.push("runoff = true".to_owned()),
-        _ => {}
-    }
-    let check = if has_seats && rule_args.seats.is_none() { "  # CHECK: how many seats" } else { "" };
-    format!("rule = {{ {} }}{check}", fields.join(", "))
-}
-
-fn render_message(language: Language, draft: &Draft, messages: &[String], out: &Path) -> String {
+fn render_message(language: Language, plan: Option<&Plan>, messages: &[String], out: &Path) -> String {
     let phrases = Phrases::of(language);
     let toml = out.join("election.toml").display().to_string();
     let mut lines = vec![phrases.say("init-written", &[("file", &toml)])];
-    if !draft.open.is_empty() {
+    let open = plan.map_or(&[][..], |plan| &plan.open);
+    if !open.is_empty() {
         lines.push(phrases.plain("init-open"));
     }
-    lines.extend(draft.open.iter().map(|open| format!("  - {}", phrases.plain(&format!("init-open-{}", open.name())))));
-    lines.extend(assumptions_to_check(draft, language));
+    lines.extend(open.iter().map(|open| format!("  - {}", phrases.plain(&format!("init-open-{}", open.name())))));
+    lines.extend(plan.into_iter().flat_map(|plan| assumptions_to_check(plan, language)));
     lines.extend(messages.iter().map(|message| visible(message).into_owned()));
     lines.push(phrases.say("init-then", &[("command", &certify_command(out))]));
     lines.push(String::new());

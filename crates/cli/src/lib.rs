@@ -64,7 +64,7 @@ use std::process::ExitCode;
 use clap::error::{ContextKind, ContextValue};
 use clap::parser::ValueSource;
 use clap::{ArgMatches, FromArgMatches, ValueEnum};
-use saylau_inspect::DraftRule;
+use saylau_ingest::import::DraftRule;
 use saylau_report::shell_word;
 use saylau_tally::message::Message;
 use saylau_tally::text::Language;

@@ -16,6 +16,7 @@ use saylau_job::{Counted, Decided, Question};
 use saylau_record::certification::Certification;
 use saylau_report::{FindingMessage, Refusal, finding_messages, open_questions, render_doubts, render_warnings};
 use saylau_sheets::excerpt::render_finding;
+use saylau_sheets::input::InputPath;
 use saylau_tally::finding::{Finding, Place, SetAside, Severity};
 use saylau_tally::message::say;
 use saylau_tally::outcome::Value as SheetCell;
@@ -47,7 +48,7 @@ pub(crate) struct FileLines<'a> {
     /// The lines cached during reading, by file name and line number.
     pub cached: &'a BTreeMap<(String, u64), String>,
     /// For a newly drafted election, each file's original path and its name in the folder.
-    pub originals: &'a [(PathBuf, String)],
+    pub originals: &'a [(InputPath, String)],
 }
 
 impl<'a> FileLines<'a> {
@@ -58,7 +59,7 @@ impl<'a> FileLines<'a> {
 
     /// Returns the lines of an election that was counted from input files or from its folder.
     pub(crate) fn from_counted(counted: &'a Counted, folder: &'a Path) -> Self {
-        let originals = counted.drafted().map(|planned| &planned.plan.draft.files[..]).unwrap_or_default();
+        let originals = counted.drafted().map(|planned| &planned.plan.files[..]).unwrap_or_default();
         Self { originals, ..Self::new(&counted.decided, folder) }
     }
 
@@ -66,7 +67,7 @@ impl<'a> FileLines<'a> {
     /// original would have no effect.
     fn path(&self, name: &str) -> PathBuf {
         let original = self.originals.iter().find(|(path, copy)| copy == name && path.is_file());
-        original.map_or_else(|| self.folder.join(name), |(path, _)| path.clone())
+        original.map_or_else(|| self.folder.join(name), |(path, _)| path.to_path_buf())
     }
 }
 

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use saylau_ingest::Loaded;
-use saylau_inspect::DraftKind;
+use saylau_ingest::import::DraftKind;
 use saylau_job::paths::cannot;
 use saylau_job::{Decided, edition_named, guards};
 use saylau_record::staging::sync_folder;

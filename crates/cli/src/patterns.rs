@@ -3,7 +3,7 @@
 use std::io;
 use std::path::{Component, Path, PathBuf};
 
-use saylau_inspect::is_clutter;
+use saylau_ingest::import::files::is_clutter;
 use saylau_tally::message::say;
 
 use crate::exit::Failure;

@@ -3,8 +3,7 @@
 use std::fmt::Write;
 use std::path::PathBuf;
 
-use saylau_inspect::{Draft, Plan};
-use saylau_job::{Answer, BallotPaper, Column, Finding, Question, Reading};
+use saylau_job::{Answer, BallotPaper, Column, Finding, Plan, Question, Reading};
 use saylau_record::record::Record;
 use saylau_report::Summary;
 use saylau_tally::message::{Message, say};
@@ -20,7 +19,7 @@ const MAX_NAMED_FILES: usize = 3;
 
 /// Returns the lines that describe how the files were read.
 pub(crate) fn plan_lines(plan: &Plan, language: Language) -> Vec<String> {
-    plan.reading.lines.iter().map(|line| visible(line.get(language)).into_owned()).collect()
+    plan.reading.lines().iter().map(|line| visible(line.get(language)).into_owned()).collect()
 }
 
 /// Like [`plan_lines`], followed by the ballot papers if the files contain ballots.
@@ -93,14 +92,10 @@ fn paper_lines(is_closed: bool, all: &[BallotPaper], language: Language) -> Vec<
 }
 
 /// Returns a draft's assumptions under a heading that asks the user to check them, or no lines if there are none.
-pub(crate) fn assumptions_to_check(draft: &Draft, language: Language) -> Vec<String> {
-    let assumed = assumptions(draft, language).into_iter().map(|line| format!("  {line}"));
-    (!draft.assumed.is_empty()).then(|| Phrases::of(language).plain("init-check")).into_iter().chain(assumed).collect()
-}
-
-/// Returns a draft's assumptions, one per line.
-pub(crate) fn assumptions(draft: &Draft, language: Language) -> Vec<String> {
-    draft.assumed.iter().map(|assumed| assumed.line(language)).collect()
+pub(crate) fn assumptions_to_check(plan: &Plan, language: Language) -> Vec<String> {
+    let assumed = plan.assumptions(language);
+    let heading = (!assumed.is_empty()).then(|| Phrases::of(language).plain("init-check"));
+    heading.into_iter().chain(assumed.iter().map(|line| format!("  {line}"))).collect()
 }
 
 /// Converts a reading to JSON.

@@ -1,7 +1,7 @@
 //! The parser for `--rule`.
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
-use saylau_inspect::DraftRule;
+use saylau_ingest::import::DraftRule;
 
 use crate::election_args::rule_description;
 

@@ -9,7 +9,7 @@ use clap::ValueEnum;
 use rayon::prelude::*;
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
-use saylau_inspect::{DraftRule, Plan, Purpose};
+use saylau_ingest::import::DraftRule;
 use saylau_record::cell::defuse;
 use saylau_report::{Documents, FindingMessage, finding_messages};
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
@@ -25,11 +25,11 @@ use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
 use crate::messages::{MessageFormat, print_row_findings};
 use crate::outcome::OutcomeArgs;
-use crate::output::{eprint, print, quiet, stderr, stdout};
-use crate::reading::{assumptions, input_summary, plan_lines, reading_json};
+use crate::output::{eprint, print, quiet, stdout};
+use crate::reading::{input_summary, plan_lines, reading_json};
 use crate::{advice, ranked};
 use saylau_job::guards::{ask_about_numbers, has_every_day, is_complete};
-use saylau_job::{Question, Reading};
+use saylau_job::{Plan, Purpose, Question, Reading};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -101,7 +101,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     ask_about_numbers(&loaded)?;
     let all_files = outcome.election_args.ballots.with_second_round(files);
     let decide = |loaded| {
-        is_complete(&plan.draft)?;
+        is_complete(&plan)?;
         outcome.decide(&all_files, loaded)
     };
     let decided = to_decide.map(decide).transpose();
@@ -148,9 +148,6 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
             (_, MessageFormat::Json) => {}
         }
     }
-    if let (Some(profile), MessageFormat::Text, false) = (&plan.profile, format, quiet()) {
-        writeln!(stderr(), "{}", words.say("init-profile", &Values::default().text("profile", profile.as_str())))?;
-    }
     // The process is about to exit, and freeing the counts station by station is slow.
     std::mem::forget(loaded);
     Ok(exit)
@@ -177,12 +174,12 @@ pub(crate) fn print_input_report(plan: &Plan, loaded: &Loaded, decided: bool, wo
         let values = Values::default().text("file", sanitise(&path)).number("rows", source.rows_counted, words);
         writeln!(err, "{}", words.say("tally-read", &values.number("aside", source.rows_set_aside, words)))?;
     }
-    let description = if decided { &plan.reading.in_short() } else { &plan.reading.lines };
+    let description = if decided { plan.reading.summary() } else { plan.reading.lines() };
     description
         .iter()
         .filter(|_| !quiet())
         .try_for_each(|line| writeln!(err, "{}", visible(line.get(words.language()))))?;
-    let assumed = assumptions(&plan.draft, words.language());
+    let assumed = plan.assumptions(words.language());
     if !assumed.is_empty() && !decided && !quiet() {
         writeln!(err, "{}", words.plain("init-check"))?;
         assumed.iter().take(MAX_LISTED).try_for_each(|line| writeln!(err, "  {line}"))?;
@@ -409,7 +406,7 @@ fn write_json(
                 }),
                 title: match &loaded.election.contests[..] {
                     // Give a table's districts the same titles whether or not a rule combines them into one contest.
-                    [only] if plan.are_tables && only.constituencies.len() > 1 => {
+                    [only] if plan.are_tables() && only.constituencies.len() > 1 => {
                         constituency.name.get(Language::English).to_owned()
                     }
                     _ => title(contest, constituency, Language::English),
@@ -418,7 +415,7 @@ fn write_json(
         })
     });
     let mut fields = json!({
-        "assumed": assumptions(&plan.draft, Language::English),
+        "assumed": plan.assumptions(Language::English),
         "expected": loaded.expected,
         "findings": loaded.findings,
         "read": reading_json(reading, Language::English),

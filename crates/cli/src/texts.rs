@@ -274,4 +274,7 @@ saylau_tally::message::texts! {
     "--others, --threshold-in and --list-threshold need the votes; give them to `saylau certify` once the protocols are in"
         "--others, --threshold-in және --list-threshold үшін дауыстар керек; хаттамалар келген соң оларды `saylau certify` командасына беріңіз"
         "для --others, --threshold-in и --list-threshold нужны голоса; укажите их в `saylau certify`, когда поступят протоколы"
+    "{} is an election folder; inspect the files in it instead"
+        "{} — сайлау қалтасы; оның ішіндегі файлдарды көрсетіңіз"
+        "{} — папка выборов; укажите файлы из неё"
 }

@@ -5,7 +5,7 @@ use std::io::{self, Read as _, Write};
 use std::path::{Path, PathBuf};
 
 use saylau_definition::announced;
-use saylau_inspect::Members;
+use saylau_job::Members;
 use saylau_record::known::{AllowedSigners, Known};
 use saylau_record::left_behind::left_behind;
 use saylau_record::proof::Proof;

@@ -10,8 +10,8 @@ use std::path::{Path, PathBuf};
 use jiff::civil::Date;
 use saylau_definition::Earlier;
 use saylau_ingest::{Options, load, load_files};
-use saylau_inspect::{Beginning, lapse_warning};
 use saylau_job::keep_before;
+use saylau_job::{Beginning, lapse_warning};
 use saylau_record::put_files::put_files;
 use saylau_sheets::folder::Folder;
 use saylau_tally::count::{Account, ContestCount};
@@ -344,7 +344,8 @@ fn csv_text(header: Vec<&str>, rows: impl Iterator<Item = Vec<String>>) -> Strin
 #[cfg(test)]
 mod tests {
     use jiff::civil::date;
-    use saylau_inspect::{DraftKind, NewContest, NewOption, NewStation};
+    use saylau_ingest::import::DraftKind;
+    use saylau_job::{NewContest, NewOption, NewStation};
 
     use super::*;
 

@@ -2,14 +2,14 @@
 
 use std::ops::RangeInclusive;
 
-use saylau_inspect::ask::Argument;
-use saylau_inspect::{Controls, Role};
+use saylau_ingest::import::{Argument, Role};
 use saylau_sheets::alike::fold;
 use saylau_tally::Threshold;
 use saylau_tally::message::{Message, say};
 use saylau_tally::share::Ratio;
 use saylau_tally::text::shell_word;
 
+use crate::request::Controls;
 use crate::settings::split_list_threshold;
 
 /// What the repeatable options of an election have stated so far, each with the option as it was typed.
@@ -81,7 +81,7 @@ impl Claim {
             "invalid" => Self::Spelling(value.trim().to_owned(), None),
             "column" => {
                 let (role, columns) = value.split_once('=')?;
-                Self::Columns(columns.split(',').map(ColumnRef::parse).collect(), Role::from_option(role.trim())?)
+                Self::Columns(columns.split(',').map(ColumnRef::parse).collect(), Role::from_name(role.trim())?)
             }
             "only" | "skip" => {
                 let (column, cell) = value.split_once('=')?;

@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
-use saylau_inspect::Purpose;
 use saylau_record::certification::Certification;
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
@@ -13,8 +12,10 @@ use saylau_tally::message::say;
 use crate::drafted_folder::{DraftedFolder, Stamps, default_result_path, election_folder_path};
 use crate::election_folder::TOML;
 use crate::history::{History, is_amendable};
+use crate::importing::check_stored;
 use crate::paths::{aggregate_folder_name, result_beside, without_endings};
 use crate::planned::ResolvedElection;
+use crate::request::Purpose;
 use crate::succession::Succession;
 use crate::{Decided, Election, Error, Planned, Reading, guards, succession};
 
@@ -123,6 +124,7 @@ impl ResolvedElection<'_> {
         if !self.settings.is_provisional && succession::find_for_folder(folder, &decided.loaded, false)?.is_some() {
             return self.decide_amended(folder);
         }
+        check_stored(folder, &decided.loaded, &self.options())?;
         let reading = Reading::from_loaded(&decided.loaded);
         Ok((decided, reading, Origin::Stored(folder.clone())))
     }
@@ -166,7 +168,7 @@ impl ResolvedElection<'_> {
         let mut planned = self.plan(Purpose::Result, Digests::Wanted)?;
         guards::has_every_day(&planned.plan)?;
         guards::require_voters_for_quorum(self, &planned.plan)?;
-        guards::is_complete(&planned.plan.draft)?;
+        guards::is_complete(&planned.plan)?;
         let reading = Reading::of(&planned.plan);
         let loaded = self.take_count(&mut planned, |loaded| Ok(succession::find_for_files(&self.files[0], loaded)));
         // The election folder does not exist yet, so errors must not refer to it.

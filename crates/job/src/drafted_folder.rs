@@ -104,7 +104,7 @@ impl DraftedFolder {
     /// Stages the election folder for the result in `out`. Returns an error if an input no longer matches `stamps`,
     /// which were taken before the count.
     pub(crate) fn new(planned: &Planned, counted: &Counted, stamps: &Stamps, out: &Path) -> Result<Self, Error> {
-        let (dir, inputs, toml) = (election_folder_path(out)?, planned.inputs(), &planned.plan.draft.toml);
+        let (dir, inputs, toml) = (election_folder_path(out)?, planned.inputs(), &planned.plan.toml);
         let digests = draft_digests(&inputs, toml, &counted.decided.loaded)?;
         let on_disk = inputs.iter().filter(|(from, _)| from.is_on_disk());
         let originals: Vec<PathBuf> = on_disk.map(|(from, _)| from.to_path_buf()).collect();
@@ -371,7 +371,7 @@ pub(crate) fn input_changed_error(file: &Path) -> Error {
 
 #[cfg(test)]
 mod tests {
-    use saylau_inspect::DraftKind;
+    use saylau_ingest::import::DraftKind;
 
     use super::*;
     use crate::{Election, Input};

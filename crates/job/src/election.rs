@@ -5,10 +5,11 @@ use std::sync::Arc;
 
 use jiff::civil::Date;
 use saylau_ballots::Scanner;
-use saylau_inspect::{DraftKind, Voters};
+use saylau_ingest::import::DraftKind;
 use saylau_tally::message::Message;
 
 use crate::contradictions::Claims;
+use crate::request::Voters;
 use crate::settings::Settings;
 use crate::{Answer, ElectionResult, Error, Input, Reading};
 

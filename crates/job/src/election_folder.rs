@@ -76,7 +76,7 @@ pub fn put(out: &Path, texts: &[(&str, &str)]) -> Result<Vec<PathBuf>, Error> {
 /// Returns an error if an input cannot be read, or if a file cannot be written or would be overwritten.
 pub fn write(planned: &mut Planned, out: &Path) -> Result<Vec<PathBuf>, Error> {
     let files = files_to_copy(out, planned)?;
-    write_folder(out, &Copies::with_early_copies(planned, files), &[(TOML, &planned.plan.draft.toml)])
+    write_folder(out, &Copies::with_early_copies(planned, files), &[(TOML, &planned.plan.toml)])
 }
 
 /// Returns the files to copy, with their destination names. Inputs that are already inside `out` are not copied; the
@@ -90,7 +90,7 @@ fn files_to_copy(out: &Path, planned: &mut Planned) -> Result<Vec<(InputPath, St
             Some(absolute.strip_prefix(root).ok()?.to_string_lossy().replace('\\', "/"))
         });
         if let Some(relative) = relative {
-            planned.plan.draft.rename(&name, &relative);
+            planned.plan.rename(&name, &relative);
             continue;
         }
         let to = out.join(&name);

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use saylau_inspect::DraftError;
+use saylau_ingest::import::ImportError;
 use saylau_record::certification::Certification;
 use saylau_report::Refusal;
 use saylau_sheets::error::{Error as InputError, ErrorKind as InputErrorKind};
@@ -60,7 +60,7 @@ impl Error {
             ErrorKind::Question
         } else if self.0.undecidable.is_some() {
             ErrorKind::Law
-        } else if cause.is::<InputError>() || cause.is::<DraftError>() {
+        } else if cause.is::<InputError>() {
             ErrorKind::Input
         } else if cause.is::<saylau_record::error::Error>() || cause.is::<std::io::Error>() {
             ErrorKind::Result
@@ -192,7 +192,14 @@ impl Error {
 impl<E: ToMessage + std::error::Error + Send + Sync + 'static> From<E> for Error {
     fn from(error: E) -> Self {
         let (message, cause): (_, Box<dyn std::error::Error + Send + Sync>) = (error.to_message(), Box::new(error));
-        let questions = cause.downcast_ref::<DraftError>().map(Question::from_draft_error).unwrap_or_default();
+        let cause: Box<dyn std::error::Error + Send + Sync> = match cause.downcast().map(|error| *error) {
+            Ok(ImportError::File(error)) => error,
+            Ok(ImportError::Usage(message)) => Box::new(message),
+            Ok(questions) => Box::new(questions),
+            Err(other) => other,
+        };
+        let asked = cause.downcast_ref().map(ImportError::questions).unwrap_or_default();
+        let questions = asked.iter().map(Question::from).collect();
         let needs_toml = cause.downcast_ref::<InputError>().is_some_and(|error| {
             error.file() == TOML
                 || matches!(error.kind(), InputErrorKind::ColumnMissing | InputErrorKind::ColumnRepeated)

@@ -2,7 +2,7 @@
 //! expects them to apply.
 
 use saylau_ingest::Loaded;
-use saylau_inspect::{Draft, DraftChoices, DraftKind, DraftRule, Hints, Open, Plan};
+use saylau_ingest::import::{DraftChoices, DraftKind, DraftRule, Open};
 use saylau_tally::law::Edition;
 use saylau_tally::mapping::Meaning;
 use saylau_tally::message::{Message, say};
@@ -10,7 +10,7 @@ use saylau_words::Phrases;
 
 use crate::contradictions::contradiction;
 use crate::planned::ResolvedElection;
-use crate::{Error, Question};
+use crate::{Error, Plan, Question};
 
 /// Duplicates are assumed to be accidental if they affect at most one ballot in this many.
 const BALLOTS_PER_DUPLICATE: u64 = 10;
@@ -63,13 +63,10 @@ pub(crate) fn validate_option_combinations(resolved: &ResolvedElection) -> Resul
 pub(crate) fn can_amend_folder(
     resolved @ ResolvedElection { settings, hints, files, levels, .. }: &ResolvedElection,
 ) -> bool {
-    let Hints { invalid, same, keep, second_date, .. } = hints;
-    let has_read_options = settings.has_file_options()
-        || !(invalid.is_empty() && same.is_empty() && keep.is_none() && second_date.is_none())
-        || settings.profile.is_some();
+    let has_read_options = settings.has_file_options() || hints.second_date.is_some() || settings.profile.is_some();
     (files.len() == 1 || resolved.adds_results())
         && levels.lower_commissions.is_empty()
-        && settings.choices == settings.file_choices()
+        && settings.choices == DraftChoices::default()
         && !hints.is_runoff
         && !(has_read_options && hints.second_round.is_empty() && files.len() == 1)
 }
@@ -186,14 +183,14 @@ pub fn has_every_day(plan: &Plan) -> Result<(), Error> {
 /// # Errors
 ///
 /// Returns an error that lists the missing values.
-pub fn is_complete(draft: &Draft) -> Result<(), Error> {
-    if draft.open == [Open::Seats] {
+pub fn is_complete(plan: &Plan) -> Result<(), Error> {
+    if plan.open == [Open::Seats] {
         return Err(say!("specify the number of seats, such as --seats 1").into());
     }
-    if !draft.open.is_empty() {
+    if !plan.open.is_empty() {
         let open = Message::in_each_language(|language| {
             let phrases = Phrases::of(language);
-            let open = draft.open.iter().map(|open| phrases.plain(&format!("init-open-{}", open.name())));
+            let open = plan.open.iter().map(|open| phrases.plain(&format!("init-open-{}", open.name())));
             open.collect::<Vec<_>>().join("; ")
         });
         return Err(say!(

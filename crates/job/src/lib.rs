@@ -9,6 +9,8 @@
 #![forbid(unsafe_code)]
 #![warn(clippy::missing_errors_doc)]
 
+mod amend;
+mod beginning;
 mod contradictions;
 mod counted;
 mod decided;
@@ -24,24 +26,34 @@ mod folder_update;
 #[doc(hidden)]
 pub mod guards;
 mod history;
+mod importing;
 mod inline_candidates;
 mod input;
+mod names;
 mod open_question;
 mod option_errors;
 mod outcome;
 #[doc(hidden)]
 pub mod paths;
+mod pipes;
+mod plan;
 mod planned;
 mod question;
 mod reading;
+mod request;
 mod result;
 mod settings;
+mod side_tables;
+mod signed_results;
 mod succession;
 mod texts;
 mod typed_options;
 mod unread;
 mod verify;
 
+pub use self::amend::lapsed::lapse_warning;
+pub use self::amend::list_settings::with_settings_of;
+pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
 #[doc(hidden)]
 pub use self::contradictions::contradiction;
 #[doc(hidden)]
@@ -57,13 +69,16 @@ pub use self::folder_update::keep_before;
 pub use self::history::HISTORY;
 pub use self::input::{Files, Input};
 pub use self::outcome::{BallotPaper, Outcome};
+pub use self::plan::Plan;
 #[doc(hidden)]
 pub use self::planned::Planned;
 pub use self::question::{Answer, Question};
 pub use self::reading::{Column, Reading};
+pub use self::request::Purpose;
 pub use self::result::ElectionResult;
 #[doc(hidden)]
 pub use self::result::Written;
+pub use self::side_tables::members::Members;
 pub use self::typed_options::ControlFigure;
 #[doc(hidden)]
 pub use self::verify::{GoneOn, recount};

@@ -1,7 +1,7 @@
 //! Maps errors in a generated `election.toml` back to the option or file that caused them, since the user never saw the
 //! generated text.
 
-use saylau_inspect::DraftKind;
+use saylau_ingest::import::DraftKind;
 use saylau_sheets::error::Error as InputError;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Language, shell_word};
@@ -44,7 +44,9 @@ impl ResolvedElection<'_> {
     fn source_option(&self, key: &str, toml_value: &str, error: &str) -> Option<(&'static str, String)> {
         let Self { settings, hints, decisions, .. } = self;
         let choices = &settings.choices;
-        if let Some((spelling, name)) = hints.same.iter().find(|(spelling, _)| key.trim_matches('"') == spelling) {
+        if let Some((spelling, name)) =
+            settings.reading.same.iter().find(|(spelling, _)| key.trim_matches('"') == spelling)
+        {
             return Some(("--same", format!("{spelling}={name}")));
         }
         let (option, value) = match key {

@@ -1,22 +1,22 @@
 //! Resolves an election's inputs and plans how to read and count them.
 
+use saylau_definition::manifest::CommissionFormat;
 use saylau_ingest::grouped::Digests;
+use saylau_ingest::import::{self, ByProfile, DraftChoices, ImportError, Profile, ReadOptions};
 use saylau_ingest::{Loaded, Options};
-use saylau_inspect::{
-    ByProfile, Controls, Decisions, DraftChoices, DraftError, FirstRows, Hints, InspectOptions, Levels, Members, Plan,
-    Profile, Purpose, Request, TallyError, View, Voters, continued, first_rows, is_result, law_toml, plan, results_in,
-    view,
-};
 use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::law::Edition;
-use saylau_tally::message::{ToMessage, say};
+use saylau_tally::message::say;
 
 use crate::election::InputKind;
 use crate::election_folder::TOML;
 use crate::history::in_memory_file;
+use crate::importing::{inspect_files, plan_files, plan_folder};
+use crate::request::{Controls, Decisions, Hints, Levels, Purpose, Request, Voters};
 use crate::settings::Settings;
+use crate::signed_results::{is_result, results_in};
 use crate::succession::Succession;
-use crate::{Election, Error, edition_named, guards, inline_candidates, input};
+use crate::{Election, Error, Members, Plan, edition_named, guards, inline_candidates, input};
 
 /// A plan together with the store that contains its files.
 pub struct Planned {
@@ -28,12 +28,12 @@ pub struct Planned {
 impl Planned {
     /// Returns the files of the election folder, except `election.toml`, each with its name in the folder.
     pub(crate) fn inputs(&self) -> Vec<(InputPath, String)> {
-        self.plan.inputs(&self.store)
+        self.plan.files.clone()
     }
 
     /// Like [`inputs`](Self::inputs), with `election.toml` appended.
     pub(crate) fn files(&self) -> Vec<(InputPath, String)> {
-        self.inputs().into_iter().chain([in_memory_file(TOML, self.plan.draft.toml.clone().into_bytes())]).collect()
+        self.inputs().into_iter().chain([in_memory_file(TOML, self.plan.toml.clone().into_bytes())]).collect()
     }
 }
 
@@ -78,7 +78,7 @@ impl Election {
         let decisions = Decisions { corrections: paths(InputKind::Corrections).pop(), ..settings.decisions.clone() };
         let (files, members) = (paths(InputKind::Votes), paths(InputKind::Commission).pop());
         let edition = settings.law.as_deref().map(edition_named).transpose()?;
-        let controls = settings.controls.with_tables(paths(InputKind::Controls));
+        let controls = Controls { tables: paths(InputKind::Controls), ..settings.controls.clone() };
         let levels = Levels {
             part: settings.part.clone(),
             lower_commissions: paths(InputKind::LowerCommissions),
@@ -115,54 +115,26 @@ impl Election {
         }
     }
 
-    /// Returns a summary of each column of the input files, reading at most `bytes` bytes from each group of files with
-    /// the same columns.
+    /// Returns how the files of votes are read and the questions about their columns, without counting them. Election
+    /// folders and signed results are skipped.
     ///
     /// # Errors
     ///
     /// Returns an error if an option is invalid, or if an input or the profile cannot be read.
-    #[doc(hidden)]
-    pub fn view(&self, bytes: u64) -> Result<View, Error> {
+    pub fn inspect(&self) -> Result<(import::Reading, Vec<import::Question>), Error> {
         let resolved = self.resolve()?;
-        let (settings, options) = (resolved.settings, resolved.options());
-        let inspect = InspectOptions { bytes, progress: options.progress, ..resolved.inspect_options() };
-        let profile = &resolved.profile(settings.choices != DraftChoices::default())?;
-        let options = Options { progress: None, ..options };
-        Ok(view(&Request { profile, ..Request::new(&resolved.files, &inspect, &settings.choices, &options) })?)
+        let mut request = resolved.request(Purpose::Sums, Digests::Unseen)?;
+        let mut files: Vec<_> = resolved.files.iter().filter(|path| !path.join(TOML).exists()).cloned().collect();
+        if files.is_empty() {
+            files = std::mem::take(&mut request.hints.second_round);
+        }
+        if files.is_empty() || resolved.has_results() {
+            return Ok(Default::default());
+        }
+        Ok(inspect_files(&Request { paths: &files, ..request })?)
     }
 
-    /// Returns the first rows of each vote file, skipping files that are already in an election folder.
-    #[doc(hidden)]
-    pub fn first_rows(&self) -> Vec<FirstRows> {
-        let Some(resolved) = self.resolve().ok().filter(|resolved| !resolved.has_results()) else { return Vec::new() };
-        let files: Vec<InputPath> = resolved.files.iter().filter(|path| !path.join(TOML).exists()).cloned().collect();
-        [&files, &resolved.hints.second_round]
-            .into_iter()
-            .flat_map(|round| first_rows(round, &resolved.inspect_options()))
-            .collect()
-    }
-
-    /// Returns the section of `election.toml` that defines the commission.
-    ///
-    /// # Errors
-    ///
-    /// Returns an error if an option is invalid, or if the commission table is unreadable or invalid.
-    #[doc(hidden)]
-    pub fn commission_toml(&self) -> Result<String, Error> {
-        self.resolve()?.commission_toml()
-    }
-
-    /// Returns the lines of `election.toml` that set the edition of the law and the quorum.
-    ///
-    /// # Errors
-    ///
-    /// Returns an error if an option is invalid, such as an unknown edition.
-    #[doc(hidden)]
-    pub fn law_toml(&self) -> Result<String, Error> {
-        Ok(law_toml(self.resolve()?.edition, self.settings.quorum.as_deref()))
-    }
-
-    /// Returns the options that specify what is elected and how the files are read.
+    /// Returns the options that specify what is elected.
     #[doc(hidden)]
     pub fn choices(&self) -> &DraftChoices {
         &self.settings.choices
@@ -180,6 +152,7 @@ impl ResolvedElection<'_> {
         self.settings.choices != DraftChoices::default()
             || self.describes_columns()
             || self.settings.profile.is_some()
+            || !self.settings.reading.confirmed.is_empty()
             || self.decisions != Decisions::default()
             || self.members.is_some()
             || !self.controls.is_empty()
@@ -208,15 +181,9 @@ impl ResolvedElection<'_> {
         Options { progress, scanner: self.settings.scanner, max_bytes: self.settings.max_bytes, ..Options::default() }
     }
 
-    fn inspect_options(&self) -> InspectOptions<'_> {
-        let DraftChoices { encoding, member, sheet, .. } = &self.settings.choices;
-        let (encoding, member, sheet) = (encoding.as_deref(), member.as_deref(), sheet.as_deref());
-        InspectOptions { encoding, member, sheet, max_bytes: self.settings.max_bytes, ..InspectOptions::default() }
-    }
-
-    fn commission_toml(&self) -> Result<String, Error> {
+    pub(crate) fn commission(&self) -> Result<Option<CommissionFormat>, Error> {
         let members = self.members.as_ref().map(Members::read).transpose()?;
-        Ok(members.map(|members| members.toml(self.settings.commission_name.as_deref())).unwrap_or_default())
+        Ok(members.map(|members| members.commission(self.settings.commission_name.as_deref())))
     }
 
     /// Returns the profile to use: the file or built-in profile named by `--profile`. Without that option, a profile is
@@ -239,62 +206,60 @@ impl ResolvedElection<'_> {
         if self.files.is_empty() {
             return Err(say!("the election has no votes; add a file of ballots or totals").into());
         }
-        self.plan_with(purpose, digests, plan).map_err(Error::hide_draft_location)
+        self.plan_with(purpose, digests, plan_files).map_err(Error::hide_draft_location)
     }
 
     /// Updates the plan to refer to the earlier results in `succession`, and returns the new count.
     pub(crate) fn apply_succession(&self, planned: &mut Planned, succession: &Succession) -> Result<Loaded, Error> {
-        let request = Request::new(&self.files, &self.inspect_options(), &self.settings.choices, &self.options());
+        let request = self.request(Purpose::Result, Digests::Wanted)?;
         Ok(planned.plan.follow_results(succession.replaces.as_deref(), &succession.earlier, &request)?)
     }
 
     /// Applies the inputs and options to the election in `folder`, and counts it.
     pub(crate) fn plan_amendment(&self, folder: &InputPath) -> Result<Planned, Error> {
-        let planned = self.plan_with(Purpose::Result, Digests::Wanted, |request| continued(folder, request))?;
+        let planned = self.plan_with(Purpose::Result, Digests::Wanted, |request| plan_folder(folder, request))?;
         planned.plan.count.iter().try_for_each(|loaded| self.reject_unread_votes(folder, loaded))?;
         Ok(planned)
+    }
+
+    fn request(&self, purpose: Purpose, digests: Digests) -> Result<Request<'_>, Error> {
+        let settings = self.settings;
+        let is_described =
+            self.describes_columns() || (settings.choices.votes_each.is_some() && purpose == Purpose::Sums);
+        Ok(Request {
+            paths: &self.files,
+            choices: settings.choices.clone(),
+            reading: ReadOptions { profile: self.profile(is_described)?, ..settings.reading.clone() },
+            hints: self.hints.clone(),
+            decisions: &self.decisions,
+            controls: &self.controls,
+            levels: &self.levels,
+            commission: self.commission()?,
+            edition: self.edition,
+            day: settings.choices.date,
+            quorum: settings.quorum.as_deref(),
+            options: self.options(),
+            purpose,
+            digests,
+        })
     }
 
     fn plan_with(
         &self,
         purpose: Purpose,
         digests: Digests,
-        plan: impl FnOnce(&Request) -> Result<Plan, TallyError>,
+        plan: impl FnOnce(&Request) -> Result<Plan, ImportError>,
     ) -> Result<Planned, Error> {
-        let Self { settings, hints, decisions, edition, .. } = self;
-        let commission = &self.commission_toml()?;
-        guards::ranked_options_fit(&settings.choices)?;
-        guards::reject_unused_options(&settings.choices, *edition)?;
-        let profile = &self
-            .profile(self.describes_columns() || (settings.choices.votes_each.is_some() && purpose == Purpose::Sums))?;
-        let request = Request::new(&self.files, &self.inspect_options(), &settings.choices, &self.options());
-        let (filters, is_strict, edition) =
-            (&[&settings.only[..], &settings.skip].concat(), settings.is_strict, *edition);
-        match plan(&Request {
-            hints,
-            decisions,
-            edition,
-            filters,
-            is_strict,
-            profile,
-            purpose,
-            digests,
-            commission,
-            controls: &self.controls,
-            levels: &self.levels,
-            quorum: settings.quorum.as_deref(),
-            ..request
-        }) {
+        let request = self.request(purpose, digests)?;
+        guards::ranked_options_fit(&request.choices)?;
+        guards::reject_unused_options(&request.choices, self.edition)?;
+        match plan(&request) {
             Ok(mut plan) => {
                 plan.count = plan.count.map_err(|error| self.attribute_error(error));
-                plan.names_voters |= plan.count.as_ref().is_ok_and(|loaded| loaded.secrecy.names_voters);
                 Ok(Planned { plan, store: self.store.clone() })
             }
-            Err(TallyError::File(error)) => Err(self.attribute_error(*error).into()),
-            Err(TallyError::Draft(error @ DraftError::NothingToCount)) if self.files.len() == 1 => {
-                Err(say!("{}: {}", self.files[0].display(), error.to_message()).into())
-            }
-            Err(TallyError::Draft(error)) => Err(error.into()),
+            Err(ImportError::File(error)) => Err(self.attribute_error(*error).into()),
+            Err(error) => Err(error.into()),
         }
     }
 }

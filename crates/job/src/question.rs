@@ -1,13 +1,14 @@
 //! Questions that only the user can answer, and the options that answer them.
 
-use saylau_inspect::{DraftError, ask};
+use saylau_ingest::checks::Check;
+use saylau_ingest::import::{self};
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 
 /// A question that neither the input files nor the law can resolve, so the user must answer it.
 #[derive(Clone, Debug)]
 pub struct Question {
-    pub(crate) check: Option<ask::Check>,
+    pub(crate) check: Option<Check>,
     pub(crate) text: Message,
     pub(crate) answers: Vec<Answer>,
     /// The number of answers that must be chosen.
@@ -31,10 +32,10 @@ impl Question {
         self.text.get(language)
     }
 
-    /// Returns the code of the check that raised the question, such as `near-names`, or `None` if the question is not
+    /// Returns the code of the check that raised the question, such as `names-alike`, or `None` if the question is not
     /// about how to read the files.
     pub fn check(&self) -> Option<&str> {
-        self.check.map(ask::Check::code)
+        self.check.map(Check::code)
     }
 
     /// Returns the possible answers, which can be passed to [`Election::answer`](crate::Election::answer). Empty if the
@@ -54,29 +55,24 @@ impl Question {
         let (text, options) = self.advice.as_ref()?;
         Some(Message::in_each_language(|language| format!("{}: saylau {command} {options}", text.get(language))))
     }
+}
 
-    /// Extracts the questions about input files from `error`.
-    pub(crate) fn from_draft_error(error: &DraftError) -> Vec<Self> {
-        let answer = |answer: &ask::Answer| Answer {
-            options: answer
-                .arguments
-                .iter()
-                .map(|argument| (argument.name.to_owned(), argument.value.clone()))
-                .collect(),
-            meaning: answer.meaning.clone(),
-            placeholder: answer.arguments.iter().position(|argument| argument.has_placeholder),
+impl From<&import::Question> for Question {
+    /// Omits the answers that are only advice.
+    fn from(question: &import::Question) -> Self {
+        let answers = || question.answers.iter().filter(|answer| !answer.arguments.is_empty());
+        let answer = |import::Answer { arguments, meaning }: &import::Answer| Answer {
+            options: arguments.iter().map(|argument| (argument.name.to_owned(), argument.value.clone())).collect(),
+            meaning: meaning.clone(),
+            placeholder: arguments.iter().position(|argument| argument.has_placeholder),
         };
-        error
-            .questions()
-            .iter()
-            .map(|question| Self {
-                check: Some(question.check),
-                advice: question.whole_answer(),
-                text: question.headline(),
-                answers: question.answers().map(answer).collect(),
-                choose: 1,
-            })
-            .collect()
+        Self {
+            check: Some(question.check),
+            advice: None,
+            text: question.headline(),
+            answers: answers().map(answer).collect(),
+            choose: 1,
+        }
     }
 }
 

@@ -1,98 +1,112 @@
 //! Describes how the input files were interpreted, for the user to review.
 
-use std::collections::BTreeMap;
-
 use saylau_ingest::Loaded;
-use saylau_inspect::ask::{Argument, Remark};
-use saylau_inspect::{Plan, ShownColumn, ShownRows};
+use saylau_ingest::import::{self, ColumnReading, Role, TableReading};
 use saylau_tally::finding::{self, Code, Severity};
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
-use saylau_words::Phrases;
 
-use crate::{BallotPaper, Finding};
+use crate::{BallotPaper, Finding, Plan};
 
 /// A description of how the input files were interpreted.
 ///
-/// An unfamiliar file can be misread, so show this to the person responsible for the result.
+/// Show this to the person responsible for the result.
 #[derive(Clone, Debug, Default)]
 pub struct Reading {
     lines: Vec<Message>,
     summary: Vec<Message>,
     notes: Vec<Message>,
     columns: Vec<Column>,
-    rows: BTreeMap<usize, ShownRows>,
+    tables: Vec<TableReading>,
     papers: Vec<BallotPaper>,
     /// Whether every contest has an explicit ballot paper, or `None` if the inputs are not ballots.
     is_closed: Option<bool>,
     loose_ends: Vec<Finding>,
-    offers: Vec<Remark>,
     names_voters: bool,
 }
 
 /// A column of an input file.
 #[derive(Clone, Debug)]
-pub struct Column(ShownColumn);
+pub struct Column {
+    file: String,
+    reading: ColumnReading,
+}
 
 impl Column {
     /// Returns the name of the file. If several files have the same columns, returns the first name or a range of
     /// names.
     pub fn file(&self) -> &str {
-        &self.0.file
+        &self.file
     }
 
     /// Returns the position of the column, starting at 1.
     pub fn position(&self) -> usize {
-        self.0.position
+        self.reading.position
     }
 
     /// Returns the column header.
     pub fn header(&self) -> &str {
-        &self.0.header
+        &self.reading.header
     }
 
     /// Returns the role assigned to the column, as spelt in the `column` [option](crate::Election::option): for example
     /// `station`, `choice` or `votes`, or `none` if the column is unused.
     pub fn role(&self) -> &'static str {
-        self.0.role_name()
+        self.reading.role.map_or("none", Role::name)
     }
 
     /// Returns sample values from the column. In ballot files, ballot numbers, voters and unused columns have no
     /// samples.
     pub fn samples(&self) -> &[String] {
-        &self.0.examples
+        &self.reading.samples
     }
 
-    /// Returns `true` if the role was guessed rather than stated.
+    /// Returns `true` if the role was inferred rather than stated.
     #[doc(hidden)]
     pub fn is_guessed(&self) -> bool {
-        self.0.is_guessed
+        self.reading.is_inferred
+    }
+}
+
+impl From<&import::Reading> for Reading {
+    fn from(reading: &import::Reading) -> Self {
+        let mut columns = Vec::new();
+        for table in &reading.tables {
+            let file = match &table.files[..] {
+                [first, .., last] => format!("{first} … {last}"),
+                files => files.concat(),
+            };
+            columns.extend(table.columns.iter().map(|column| Column { file: file.clone(), reading: column.clone() }));
+        }
+        let unused = columns.iter().filter(|column| column.reading.role.is_none() && !column.header().is_empty());
+        let note =
+            |column: &Column| say!("{}: the column “{header}” is not used.", column.file, header = column.header());
+        Self {
+            lines: reading.lines(),
+            summary: reading.summary(),
+            loose_ends: unused.map(note).map(Finding::loose_end).collect(),
+            columns,
+            tables: reading.tables.clone(),
+            ..Self::default()
+        }
     }
 }
 
 impl Reading {
     #[doc(hidden)]
     pub fn of(plan: &Plan) -> Self {
-        let phrase =
-            |id, name, value| Message::in_each_language(|language| Phrases::of(language).say(id, &[(name, value)]));
-        let copy = plan.draft.copy.iter().map(|(file, _)| phrase("init-copy", "file", file));
-        let profile = plan.profile.iter().map(|name| phrase("init-profile", "profile", name));
         let privacy_note = say!(
             "The election folder shows how each person voted, so do not publish it. The result does not name any voter."
         );
         let counted = plan.count.as_ref().map(Self::from_loaded).unwrap_or_default();
-        let unused = plan.reading.loose_ends.iter().cloned().map(Finding::loose_end);
+        let described = Self::from(&plan.reading);
         Self {
-            lines: plan.reading.lines.clone(),
-            summary: plan.reading.in_short(),
-            notes: copy.chain(profile).chain(plan.names_voters.then_some(privacy_note)).collect(),
-            columns: plan.reading.columns.iter().cloned().map(Column).collect(),
-            rows: plan.reading.rows.clone(),
+            notes: plan.names_voters.then_some(privacy_note).into_iter().collect(),
             is_closed: plan.is_closed.filter(|_| plan.count.is_ok()),
-            loose_ends: counted.loose_ends.into_iter().chain(unused).collect(),
-            offers: plan.reading.offers.clone(),
+            loose_ends: counted.loose_ends.into_iter().chain(described.loose_ends).collect(),
             names_voters: plan.names_voters,
             papers: counted.papers,
+            ..described
         }
     }
 
@@ -123,10 +137,9 @@ impl Reading {
         &self.columns
     }
 
-    /// Returns the rows of each table of totals, keyed by the index of the table's first column.
-    #[doc(hidden)]
-    pub fn rows(&self) -> &BTreeMap<usize, ShownRows> {
-        &self.rows
+    /// Returns the tables with their first rows.
+    pub fn tables(&self) -> &[TableReading] {
+        &self.tables
     }
 
     /// Returns the ballot paper and votes for each contest in each constituency.
@@ -138,16 +151,6 @@ impl Reading {
     /// while reading them.
     pub fn loose_ends(&self) -> &[Finding] {
         &self.loose_ends
-    }
-
-    /// Returns the options that `finding` suggests. Always empty for a stored election, whose interpretation is fixed.
-    #[doc(hidden)]
-    pub fn offered_by(&self, finding: &Finding) -> &[Argument] {
-        let text = finding.text(Language::English);
-        self.offers
-            .iter()
-            .find(|remark| remark.text.get(Language::English) == text)
-            .map_or(&[], |remark| &remark.options)
     }
 
     /// Returns `true` if the files identify who cast each ballot. If so, the election folder must not be published.
@@ -168,8 +171,7 @@ impl Reading {
         &self.summary
     }
 
-    /// Returns notes to show when the election folder is written: whether a copy of the figures is counted, which
-    /// profile is used, and whether the files are private.
+    /// Returns notes to show when the election folder is written, such as that its files are private.
     #[doc(hidden)]
     pub fn notes(&self) -> &[Message] {
         &self.notes

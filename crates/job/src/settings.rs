@@ -1,15 +1,17 @@
 //! Parses election options by their command-line names.
 
+use std::ops::RangeInclusive;
 use std::str::FromStr;
 
 use saylau_ballots::Scanner;
-use saylau_inspect::ask::Argument;
-use saylau_inspect::{Controls, Decisions, DraftChoices, DraftKind, DraftRule, Hints, RowFilter, Voters};
+use saylau_ingest::checks::Check;
+use saylau_ingest::import::{Argument, DraftChoices, DraftKind, DraftRule, ReadOptions, RowFilter, words};
 use saylau_sheets::form::Keep;
 use saylau_tally::ThresholdIn;
 use saylau_tally::message::{Message, say};
 
 use crate::election::InputKind;
+use crate::request::{Controls, Decisions, Hints, Voters};
 
 /// The keys of a ranked rule, in the order in which they are written to `election.toml`.
 const RANKED_KEYS: [&str; 6] = ["overvote", "skipped_ranks", "repeated", "ties", "batch", "until_two"];
@@ -21,11 +23,10 @@ pub(crate) struct Settings {
     pub choices: DraftChoices,
     pub hints: Hints,
     pub decisions: Decisions,
-    pub only: Vec<RowFilter>,
-    pub skip: Vec<RowFilter>,
+    /// How the files are read. The profile is set when the inputs are resolved.
+    pub reading: ReadOptions,
     /// Whether the caller declared the input to be an election folder.
     pub is_stored: bool,
-    pub is_strict: bool,
     pub profile: Option<String>,
     pub commission_name: Option<String>,
     pub part: Option<String>,
@@ -81,6 +82,28 @@ impl<'v> Value<'v> {
         self.text.split_once('=').ok_or_else(|| self.invalid())
     }
 
+    /// Parses `N`, `N-M`, or `0` for no lines.
+    fn parse_lines(self) -> Result<RangeInclusive<u64>, Message> {
+        let (first, last) = self.text.split_once('-').unwrap_or((self.text, self.text));
+        match (first.trim().parse(), last.trim().parse()) {
+            (Ok(first), Ok(last)) if first <= last && (first > 0 || last == 0) => Ok(first..=last),
+            _ => Err(say!("--header takes a line such as 3, lines such as 3-4, or 0 for none, not “{}”", self.text)),
+        }
+    }
+
+    fn parse_confirmation(self) -> Result<String, Message> {
+        let (key, subject) = self.text.split_once('=').unzip();
+        let key = key.unwrap_or(self.text);
+        let is_known = Check::ALL.iter().any(|check| check.code() == key)
+            || (subject.is_some() && ["name", "column", "value"].contains(&key));
+        is_known.then(|| self.text.to_owned()).ok_or_else(|| {
+            say!(
+                "--confirm takes the code of a question, CODE=SUBJECT, name=NAME, column=HEADER or value=VALUE, not “{}”",
+                self.text
+            )
+        })
+    }
+
     fn parse_filter(self, constructor: fn(&str, &str) -> RowFilter) -> Result<RowFilter, Message> {
         let (column, value) = self.parse_pair()?;
         if column.trim().is_empty() { Err(self.invalid()) } else { Ok(constructor(column, value)) }
@@ -96,7 +119,7 @@ pub(crate) fn split_list_threshold(text: &str) -> Option<(&str, &str)> {
 impl Settings {
     pub(crate) fn set(&mut self, option: &str, text: &str) -> Result<(), Message> {
         let (value, owned) = (Value { option, text }, text.to_owned());
-        let Self { choices, hints, decisions, .. } = self;
+        let Self { choices, reading, hints, decisions, .. } = self;
         match option {
             "kind" => choices.kind = value.parse_choice(DraftKind::ALL, DraftKind::name)?,
             "rule" => choices.rule = Some(value.parse_choice(DraftRule::ALL, DraftRule::name)?),
@@ -126,24 +149,31 @@ impl Settings {
             "date" => choices.date = Some(value.parse()?),
             "id" => choices.id = Some(owned),
             "title" => choices.title = Some(owned),
-            "contest" => choices.contest = Some(owned),
-            "column" => choices.columns.push(owned),
+            "contest" => reading.contest = Some(owned),
+            "column" => reading.columns.push(owned),
             "votes-each" if text == "any" => choices.votes_each = Some(DraftChoices::ANY_NUMBER),
             "votes-each" => choices.votes_each = Some(value.parse_positive()?),
-            "encoding" => choices.encoding = Some(owned),
-            "member" => choices.member = Some(owned),
-            "sheet" => choices.sheet = Some(owned),
-            "reading" => choices.reading = Some(value.parse()?),
-            "only" => self.only.push(value.parse_filter(RowFilter::only)?),
-            "skip" => self.skip.push(value.parse_filter(RowFilter::skip)?),
-            "strict" => self.is_strict = value.parse_bool()?,
+            "encoding" => reading.encoding = Some(owned),
+            "member" => reading.member = Some(owned),
+            "sheet" => reading.sheet = Some(owned),
+            "header" => reading.header = Some(value.parse_lines()?),
+            "missing" => reading.is_missing_zero = value.parse_keyword(&["zero"]).map(|_| true)?,
+            "confirm" => reading.confirmed.push(value.parse_confirmation()?),
+            "reading" => {
+                return Err(say!(
+                    "--reading was removed; state the columns instead, as in --column station=1 --column option=2-5"
+                ));
+            }
+            "only" => reading.filters.push(value.parse_filter(RowFilter::only)?),
+            "skip" => reading.filters.push(value.parse_filter(RowFilter::skip)?),
+            "strict" => reading.is_strict = value.parse_bool()?,
             "profile" => self.profile = Some(owned),
 
             "second-round" => self.named_files.push((InputKind::SecondRound, owned)),
             "second-date" => hints.second_date = Some(value.parse()?),
             "round" => hints.is_runoff = value.parse_keyword(&["1", "2"])? == "2",
             "withdrawn" => hints.withdrawn.push(owned),
-            "voters" => match Voters::number(text) {
+            "voters" => match words::figure(text) {
                 Some(number) => hints.voters = Some(Voters::Number(number)),
                 None if text.bytes().all(|byte| b"0123456789.,".contains(&byte)) => {
                     return Err(say!(
@@ -154,10 +184,10 @@ impl Settings {
             },
             "present" => hints.present = Some(value.parse_positive()?),
             "candidates" => self.named_files.push((InputKind::Candidates, owned)),
-            "invalid" => hints.invalid.push(owned),
-            "same" => hints.same.push(Argument::parse_same(text).ok_or_else(|| value.invalid())?),
+            "invalid" => reading.invalid.push(owned),
+            "same" => reading.same.push(Argument::parse_same(text).ok_or_else(|| value.invalid())?),
             "amends-constitution" => hints.amends_constitution = Some(value.parse_bool()?),
-            "keep" => hints.keep = Some(value.parse_choice(&[Keep::First, Keep::Last, Keep::Every], Keep::name)?),
+            "keep" => reading.keep = Some(value.parse_choice(&[Keep::First, Keep::Last, Keep::Every], Keep::name)?),
 
             "overvote" | "repeated" => {
                 self.set_ranked(option, Some(format!("\"{}\"", value.parse_keyword(&["ends", "ignored"])?)));
@@ -216,16 +246,38 @@ impl Settings {
         self.choices.kind != DraftKind::Custom || self.choices.rule.is_some()
     }
 
-    /// Returns `true` if any option controls how files are opened or which columns and rows are read.
+    /// Returns `true` if any option says how files are opened, or what their columns, rows or names mean.
     pub(crate) fn has_file_options(&self) -> bool {
-        self.file_choices() != DraftChoices::default()
-            || !(self.only.is_empty() && self.skip.is_empty())
-            || self.is_strict
+        self.reading != ReadOptions { confirmed: self.reading.confirmed.clone(), ..ReadOptions::default() }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn set(option: &str, text: &str) -> Option<ReadOptions> {
+        let mut settings = Settings::default();
+        settings.set(option, text).ok().map(|()| settings.reading)
     }
 
-    /// Returns only the choices that concern the files rather than the election.
-    pub(crate) fn file_choices(&self) -> DraftChoices {
-        let DraftChoices { columns, encoding, member, sheet, contest, reading, .. } = self.choices.clone();
-        DraftChoices { columns, encoding, member, sheet, contest, reading, ..DraftChoices::default() }
+    #[test]
+    fn parses_header_lines() {
+        for (text, lines) in [("3", 3..=3), ("3-4", 3..=4), ("0", 0..=0)] {
+            assert_eq!(set("header", text).unwrap().header, Some(lines));
+        }
+        for text in ["", "4-3", "0-2", "-1", "first"] {
+            assert_eq!(set("header", text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn accepts_only_known_confirmations() {
+        for text in ["other-day", "station-is-total=7", "name=A=B", "column=Notes", "value="] {
+            assert_eq!(set("confirm", text).unwrap().confirmed, [text]);
+        }
+        for text in ["", "name", "everything", "row=3"] {
+            assert_eq!(set("confirm", text), None, "{text}");
+        }
     }
 }

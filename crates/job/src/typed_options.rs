@@ -1,6 +1,6 @@
 //! Typed setters for the common options of an [`Election`].
 
-use saylau_inspect::{DraftKind, DraftRule};
+use saylau_ingest::import::{DraftKind, DraftRule};
 use saylau_tally::{Base, Method, Threshold, ThresholdIn};
 
 use crate::{Election, Input};

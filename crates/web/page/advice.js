@@ -8,7 +8,7 @@ const QUOTED = /“[^”\n]*”|«[^»\n]*»/g;
 const OPTION = /“[^”\n]*”|«[^»\n]*»|`?(?<![\p{L}\p{N}-])--([a-z]+(?:-[a-z]+)*)(?: ((?:'[^']*'|"[^"]*"|\\.|[\p{L}\p{N}=_…-]|[.,](?=[\p{L}\p{N}…]))+))?`?/gu;
 
 /** Marks advice that only somebody with a terminal or a text editor can follow. */
-const FOR_THE_TERMINAL = /saylau [a-z]|election\.toml|docs\/|\[source|\b[a-z_]+ = |--(?:message-format|steps|json|out|reading)\b/;
+const FOR_THE_TERMINAL = /saylau [a-z]|election\.toml|docs\/|\[source|\b[a-z_]+ = |--(?:message-format|steps|json|out)\b/;
 
 const OWN_NUMBERS = "station=part,station";
 
@@ -37,7 +37,7 @@ export function valuesOf(name) {
 
 /** The header of a column that is given by its position, where all tables agree on it. @param {string} column */
 function headerOf(column) {
-  const headers = new Set(state.reply?.reading?.columns.filter(({ position }) => `${position}` === column).map(({ header }) => header));
+  const headers = new Set(state.reply?.reading?.tables.flatMap(({ columns }) => columns).filter(({ position }) => `${position}` === column).map(({ header }) => header));
   return (headers.size === 1 && [...headers][0]) || column;
 }
 
@@ -84,7 +84,7 @@ export function onThePage(text) {
 export const told = text => sentence(onThePage(text) || withControls(text));
 
 /** The answers to a finding. @param {Finding} finding @returns {Choice[]} */
-export function offeredBy({ code, offered, values }) {
+export function offeredBy({ code, values }) {
   /** @param {string} role @param {string} name @returns {Choice} */
   const columns = (role, name) => ({
     options: [["column", `${role}=${values?.[name]?.text}`]],
@@ -93,5 +93,5 @@ export function offeredBy({ code, offered, values }) {
   if (code === "columns-may-be-votes") return [columns("option", "choices"), columns("none", "positions")];
   if (code === "station-in-two-parts") return [{ options: [["column", OWN_NUMBERS]] }];
   if (code === "few-ballots" || code === "one-choice") return [{ options: [["merge-small", "yes"]] }];
-  return offered.map(setting => ({ options: [setting] }));
+  return [];
 }

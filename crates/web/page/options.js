@@ -7,7 +7,7 @@ import { columnWord } from "./tables.js";
 import { labelOf, words } from "./words.js";
 
 /** These change which figures are read. */
-const OF_READING = ["skip", "only", "invalid", "same", "sheet", "contest", "keep", "encoding"];
+const OF_READING = ["skip", "only", "invalid", "same", "sheet", "contest", "keep", "encoding", "header", "missing"];
 
 /** The empty name stands for any option of the command. */
 const SETTINGS = [...OF_READING, "others", "list-threshold", "withdrawn", "round", "amends-constitution", "votes-each", "base", "decided-on", "decided-by", ""];
@@ -47,7 +47,7 @@ function settingFields(name, tables) {
     return [field(w.list, text("option-left")), field(w.listThreshold, share), known(knownNames(tables))];
   }
   if (name === "decided-on") return [field(w.blanks.DAY, h("input", { id, type: "date", required: true }))];
-  const sheets = [...state.reply?.tables?.flatMap(table => table.sheets) ?? [], ...state.reply?.error?.input?.sheets ?? []];
+  const sheets = [...tables.flatMap(table => table.sheets), ...state.reply?.error?.input?.sheets ?? []];
   const entries = Object.entries(name === "sheet" ? Object.fromEntries(sheets.map(sheet => [sheet, sheet])) : valuesOf(name));
   if (entries.length > 0) return [field(w.value, menu(entries, "", () => {}, { id }))];
   /** @type {Record<string, string[] | undefined>} */

@@ -33,7 +33,7 @@ function labelOfChoice(choice) {
 
 /** What an answer does, where its label is only a reply such as "yes". @param {Choice} choice */
 function effectOf({ options, meaning }) {
-  const said = options.filter(([name, value]) => !["accept", "lot", "ruling", "reading", "amends-constitution"].includes(name) && !BLANK.test(value) && !/^(.*)=\1$/.test(value));
+  const said = options.filter(([name, value]) => !["accept", "lot", "ruling", "confirm", "missing", "amends-constitution"].includes(name) && !BLANK.test(value) && !/^(.*)=\1$/.test(value));
   return meaning?.[language()] && said.length > 0 && h("small", {}, said.map(meaningOf).join("; "));
 }
 
@@ -44,12 +44,10 @@ const answerButton = (choice, click) =>
 /** @param {Choice} choice */
 export const choiceButton = choice => answerButton(choice, () => reply([choice]));
 
-/** The files of votes, with the likely runoff chosen. */
+/** The files of votes. */
 function fileMenu() {
   const paths = used("votes").flatMap(({ name, isFolder, members }) => isFolder ? members.map(member => `${name}/${member.name}`) : [name]);
-  const about = state.reply?.error?.likely["second-round"] ?? "";
-  const fitting = paths.filter(path => [path, path.replace(/\.\w+$/, "")].some(name => `/${name}`.endsWith(`/${about}`)));
-  return menu(["", ...paths].map(path => [path, path || words().choose]), fitting.length === 1 ? fitting[0] : "", () => {}, { required: "" });
+  return menu(["", ...paths].map(path => [path, path || words().choose]), "", () => {}, { required: "" });
 }
 
 /** The label and the control for what an answer leaves blank. @param {Setting} setting @returns {[string, HTMLInputElement | HTMLSelectElement] | undefined} */
@@ -95,7 +93,7 @@ export function questionView(question) {
   const answers = question.answers.map(answer => answer.meaning[language()] === text ? { ...answer, meaning: NO_WORDS } : answer);
   // A figure that the law asks for may stand in a column that was not recognised.
   const role = answers.some(one => gives(one, "voters")) ? "on_list" : answers.some(one => gives(one, "present")) && "present";
-  if (role && state.reply?.error?.undecided && Object.keys(state.reply.reading?.rows ?? {}).length > 0) {
+  if (role && state.reply?.error?.undecided && state.reply.reading?.tables.some(({ areTotals }) => areTotals)) {
     answers.push({ options: [["column", `${role}=N`]], meaning: NO_WORDS, complete: false });
   }
   const buttons = question.choose > 1 ? severalView(question) : answers.toSorted((one, other) => +other.complete - +one.complete).map(answerView);

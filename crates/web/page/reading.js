@@ -2,7 +2,7 @@
 import { onThePage, sentence, told } from "./advice.js";
 import { correctionsView, findingsNow, stationSearch } from "./corrections.js";
 import { button, fill, h, heading, suggestions } from "./dom.js";
-import { chosenValue, contestedUse, gives, used } from "./election.js";
+import { chosenValue, contestedUse, used } from "./election.js";
 import { knownNames, optionForm } from "./options.js";
 import { ballotPaperView } from "./paper.js";
 import { choiceButton, choicesView, findingView, questionView } from "./questions.js";
@@ -38,7 +38,6 @@ export function warningsView({ count, first }, shown, questions = []) {
 /** What a refusal says beside its questions and the answers that are buttons. @param {Refusal} error */
 function furtherView({ text, further, questions, undecided }) {
   if (undecided && questions.length > 0) return undefined;
-  if (questions.some(({ answers }) => answers.some(answer => gives(answer, "reading")))) return h("p", { class: "aside" }, words().noAnswerFits);
   const rest = onThePage((undecided ? text : further)[language()]);
   return rest && h("details", { id: "further", open: questions.every(({ answers }) => answers.length < 2) }, h("summary", {}, words().further), h("pre", {}, rest));
 }

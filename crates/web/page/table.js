@@ -1,7 +1,7 @@
 // A table as it was read: the role of each column above it as a menu, and what each row was taken for beside it.
 import { openCell } from "./corrections.js";
 import { button, h, menu } from "./dom.js";
-import { election, gives, sides } from "./election.js";
+import { election, sides } from "./election.js";
 import { reread, state } from "./state.js";
 import { columnWord, figureAt, figuresOf, namesColumn, protocolsAt } from "./tables.js";
 import { labelOf, words } from "./words.js";
@@ -25,8 +25,7 @@ function giveRole(table, column, role) {
   // Once one column is named as a candidate's, only those that are named count.
   const others = table.columns.filter(other => role === "option" && other !== column && other.role === "option");
   const kept = others.filter(other => !election.choices.some(one => roleGiven(one, other))).map(other => choice(other, "option"));
-  // The number of a reading means another one once a column has changed.
-  reread(role ? [...kept, choice(column, role)] : [], one => !!roleGiven(one, column) || gives(one, "reading"));
+  reread(role ? [...kept, choice(column, role)] : [], one => !!roleGiven(one, column));
 }
 
 /** @param {Table} table @param {Column} column */

@@ -1,5 +1,5 @@
 // The tables of a reply, and the cells in them that findings and counted figures belong to.
-import { addsUp, election, sides, used } from "./election.js";
+import { addsUp, election, used } from "./election.js";
 import { state } from "./state.js";
 import { labelOf, language, words } from "./words.js";
 
@@ -19,31 +19,12 @@ export function columnWord({ columns, isAlone }, { header, position, role }) {
 /** @param {string} word @param {Column} column */
 export const namesColumn = (word, { position, header }) => [`${position}`, `${position}-${position}`, header].includes(word);
 
-/** The rows of ballots, or of a table without a reading. Only the answers say which of them are left out. @param {FirstRows | undefined} first @param {Column[]} columns @returns {Row[]} */
-function plainRows(first, columns) {
-  const options = election.choices.flatMap(choice => choice.options);
-  /** @param {string} option @param {Column} column */
-  const values = (option, column) => options.filter(([name, value]) => name === option && namesColumn(sides(value)[0], column)).map(([, value]) => sides(value)[1]);
-  const filters = columns.map(column => ({ at: column.position - 1, skip: values("skip", column), only: values("only", column) }));
-  const isOut = (/** @type {string[]} */ cells) => filters.some(({ at, skip, only }) =>
-    skip.some(value => isSameText(cells[at], value)) || (only.length > 0 && !only.some(value => isSameText(cells[at], value))));
-  return first?.rows.map(cells => ({ file: first.file, line: 0, takenFor: isOut(cells) ? "left-out" : "counted", station: "", cells })) ?? [];
-}
-
-/** @param {Reply} reply @returns {Table[]} */
+/** The tables as they were counted, or as far as they were read before a question. @param {Reply} reply @returns {Table[]} */
 export function tablesOf({ reading, tables = [] }) {
-  const all = reading?.columns.length ? reading.columns
-    : tables.flatMap(({ file, headers }) => headers.map((header, at) => ({ file, position: at + 1, header, role: "", guessed: false })));
-  const starts = [...all.keys()].filter(at => all[at - 1]?.file !== all[at].file || all[at - 1].position >= all[at].position);
-  return starts.map((start, number) => {
-    const [columns, read, { file }] = [all.slice(start, starts[number + 1]), reading?.rows[start], all[start]];
-    // Several files are called by their range, and the export of a voting system without its folder.
-    const own = tables.filter(table => table.file === file || file.startsWith(`${table.file} … `) || table.file.endsWith(`/${file}`));
-    const first = own.find(({ headers }) => columns.every(({ position, header }) => headers[position - 1] === header)) ?? own[0];
-    const rows = read?.rows ?? plainRows(first, columns);
-    const files = read ? [...new Set([file, rows.at(-1)?.file ?? file])] : [file];
-    const title = [files.join(" … "), read?.sheet].filter(Boolean).join(" · ");
-    return { number, title, columns, rows, areTotals: !!read, isTurned: !!read?.turned, isCut: !read || read.more > 0, isAlone: starts.length === 1 };
+  const all = reading?.tables.length ? reading.tables : tables;
+  return all.map((table, number) => {
+    const files = new Set([table.files[0], table.files.at(-1)]);
+    return { ...table, number, title: [[...files].join(" … "), table.sheet].filter(Boolean).join(" · "), isAlone: all.length === 1 };
   });
 }
 
@@ -59,7 +40,6 @@ export function spotsOf({ place, station, values }, tables) {
   const [name, cell, stated] = [said("option") ?? said("column"), said("cell"), said("stated")];
   const fits = (/** @type {Row} */ row) => station ? row.station === station : stated === undefined || row.cells.some(one => numberIn(one) === stated);
   const isThere = (/** @type {Row} */ row) => row.line === place?.[1] && baseName(row.file) === baseName(place[0]) && (fits(row) || !row.station);
-  // A table that is counted from a copy has its findings in that copy.
   const placed = tables.filter(({ rows }) => rows.some(isThere));
   return (placed.length > 0 ? placed : tables).flatMap(table => table.rows.filter(row => isThere(row) || (station && fits(row))).map(row => {
     const column = table.columns.find(({ position }) => row.cells[position - 1] === cell)

@@ -20,26 +20,23 @@ type Asked =
   | { to: "verify"; result: SentFile[]; election: Sent | null };
 
 interface Lists { version: string; kinds: string[]; laws: string[]; rules: string[]; roles: string[] }
-interface FirstRows { file: string; headers: string[]; rows: string[][]; sheets: string[] }
-interface Column { file: string; position: number; header: string; role: string; guessed: boolean }
+interface Column { position: number; header: string; role: string; guessed: boolean }
 interface Row { file: string; line: number; takenFor: string; station: string; cells: string[] }
-interface Rows { sheet: string | null; turned: boolean; more: number; rows: Row[] }
+interface ReadTable { files: string[]; sheet: string | null; sheets: string[]; columns: Column[]; rows: Row[]; areTotals: boolean; isTurned: boolean; isCut: boolean }
 interface Paper { contest: string; constituency: string; title: Worded; place: Worded; votes: Worded<[string, number][]> }
 interface Finding {
-  code: string; text: Worded; help: Worded; offered: Setting[]; warning: boolean; blocking: boolean;
+  code: string; text: Worded; help: Worded; warning: boolean; blocking: boolean;
   place: [string, number] | null; contest: string | null; station: string | null;
   /** Each value under the name of its type. */
   values: Record<string, Record<string, unknown>> | null;
 }
 interface Warnings { count: number; first: Finding[] }
-interface Reading { columns: Column[]; rows: Record<number, Rows | undefined>; papers: Paper[]; looseEnds: Finding[]; lines: Worded; namesVoters: boolean }
+interface Reading { tables: ReadTable[]; papers: Paper[]; looseEnds: Finding[]; lines: Worded; namesVoters: boolean }
 interface Answer { options: Setting[]; meaning: Worded; complete: boolean }
 interface Question { text: Worded; choose: number; answers: Answer[] }
 interface InputError { text: Worded; help: Worded; file: string; line: number | null; written: string | null; sheets: string[] }
 interface Refusal {
   text: Worded; further: Worded; input: InputError | null; undecided: boolean; questions: Question[]; warnings: Warnings;
-  /** By option, the likely value where an answer leaves it blank. */
-  likely: Record<string, string | undefined>;
 }
 interface Result { id: string; headline: Worded; sha256: string; provisional: boolean; warnings: Warnings; basis: Finding | null }
 interface Station { id: string; constituency: string; votes: number[]; accounts: [string, number][] }
@@ -57,7 +54,7 @@ interface Stop { why: "cancelled" | "crashed" | "unreadable" | "unsupported"; de
 
 interface Reply {
   lists?: Lists;
-  tables?: FirstRows[];
+  tables?: ReadTable[];
   reading?: Reading | null;
   contests?: Contest[] | null;
   result?: Result;
@@ -83,7 +80,7 @@ interface Choice { columns?: { headers: string; areCounted: boolean }; options: 
 interface Fate { name: string; is: string }
 
 /** A table as it is shown. A column has no role while a question stands in the way of the reading. */
-interface Table { number: number; title: string; columns: Column[]; rows: Row[]; areTotals: boolean; isTurned: boolean; isCut: boolean; isAlone: boolean }
+interface Table extends ReadTable { number: number; title: string; isAlone: boolean }
 
 /** A cell of a table, or a whole row. */
 interface Spot { table: Table; row: Row; column?: Column }

@@ -1,7 +1,7 @@
 //! What the page is told. Words come in all languages at once, so that a change of language counts nothing again.
 
-use saylau_inspect::{DraftError, DraftKind, DraftRule, FirstRows, ShownRow, ShownRows, ask, role_names};
-use saylau_job::{Answer, BallotPaper, Column, ElectionResult, Error, Finding, Question, Reading, Verification};
+use saylau_ingest::import::{ColumnReading, DraftKind, DraftRule, ImportError, Role, RowReading, Shape, TableReading};
+use saylau_job::{Answer, BallotPaper, ElectionResult, Error, Finding, Question, Reading, Verification};
 use saylau_sheets::error::Error as InputError;
 use saylau_tally::law::Edition;
 use saylau_tally::text::Language;
@@ -9,6 +9,9 @@ use serde_json::{Value, json};
 
 /// So many findings are listed: a bad file may raise one in every row.
 const FINDINGS: usize = 30;
+
+/// A reading with fewer rows shows the whole table.
+const SHORT_TABLE: usize = 50;
 
 pub(crate) fn worded<T: Into<Value>>(text: impl Fn(Language) -> T) -> Value {
     Language::ALL.into_iter().map(|language| (language.code(), text(language))).collect()
@@ -20,18 +23,11 @@ pub(crate) fn lists() -> Value {
         "kinds": DraftKind::ALL.iter().map(|kind| kind.name()).collect::<Value>(),
         "laws": Edition::all().iter().map(Edition::name).collect::<Value>(),
         "rules": DraftRule::ALL.iter().map(|rule| rule.name()).collect::<Value>(),
-        "roles": role_names().collect::<Value>(),
+        "roles": Role::names().collect::<Value>(),
     })
 }
 
-pub(crate) fn tables(all: &[FirstRows]) -> Value {
-    all.iter()
-        .map(|one| json!({ "file": one.file, "headers": one.headers, "rows": one.rows, "sheets": one.sheets }))
-        .collect()
-}
-
 pub(crate) fn reading(reading: &Reading) -> Value {
-    let column = |one: &Column| json!({ "file": one.file(), "position": one.position(), "header": one.header(), "role": one.role(), "guessed": one.is_guessed() });
     let paper = |one: &BallotPaper| {
         json!({
             "contest": one.contest(),
@@ -42,18 +38,41 @@ pub(crate) fn reading(reading: &Reading) -> Value {
         })
     };
     json!({
-        "columns": reading.columns().iter().map(column).collect::<Value>(),
-        "rows": reading.rows().iter().map(|(at, one)| (at.to_string(), rows(one))).collect::<Value>(),
-        "papers": reading.ballot_papers().iter().map(paper).collect::<Value>(),
-        "looseEnds": reading.loose_ends().iter().map(|one| finding(one, Some(reading))).collect::<Value>(),
+        "tables": tables(reading.tables()),
+                "papers": reading.ballot_papers().iter().map(paper).collect::<Value>(),
+        "looseEnds": reading.loose_ends().iter().map(finding).collect::<Value>(),
         "lines": worded(|language| reading.in_short().iter().map(|line| line.get(language)).collect::<Vec<_>>().join("\n")),
         "namesVoters": reading.names_voters(),
     })
 }
 
-fn rows(table: &ShownRows) -> Value {
-    let row = |one: &ShownRow| json!({ "file": one.file, "line": one.line, "takenFor": one.taken_for, "station": one.station, "cells": one.cells });
-    json!({ "sheet": table.sheet, "turned": table.is_turned, "more": table.more, "rows": table.rows.iter().map(row).collect::<Value>() })
+pub(crate) fn tables(all: &[TableReading]) -> Value {
+    all.iter().map(table).collect()
+}
+
+fn table(table: &TableReading) -> Value {
+    let (file, columns) = (table.files.first(), &table.columns);
+    let has_gap = table.rows.windows(2).any(|pair| pair[1].line > pair[0].line + 1);
+    let is_cut = table.files.len() > 1 || table.rows.len() >= SHORT_TABLE || has_gap;
+    let column = |one: &ColumnReading| {
+        let role = one.role.map_or(if table.shape.is_some() { "none" } else { "" }, Role::name);
+        json!({ "position": one.position, "header": one.header, "role": role, "guessed": one.is_inferred })
+    };
+    let row = |one: &RowReading| {
+        let names = columns.iter().zip(&one.cells).filter(|(column, _)| column.role == Some(Role::Station));
+        let station = names.map(|(_, cell)| cell.as_str()).collect::<Vec<_>>().join("/");
+        json!({ "file": file, "line": one.line, "takenFor": one.taken_for, "station": station, "cells": one.cells })
+    };
+    json!({
+        "files": table.files,
+        "sheet": table.sheet,
+        "sheets": table.sheets,
+        "areTotals": matches!(table.shape, Some(Shape::Long | Shape::Wide)),
+        "isCut": is_cut,
+        "isTurned": table.is_turned,
+        "columns": columns.iter().map(column).collect::<Value>(),
+        "rows": table.rows.iter().map(row).collect::<Value>(),
+    })
 }
 
 pub(crate) fn result(result: &ElectionResult) -> Value {
@@ -63,25 +82,24 @@ pub(crate) fn result(result: &ElectionResult) -> Value {
         "headline": worded(|language| result.headline(language)),
         "sha256": result.documents().record_sha256(),
         "provisional": record.provisional,
-        "warnings": warnings(&findings, Some(result.reading())),
-        "basis": findings.iter().find(|one| one.code() == "rests-on").map(|one| finding(one, None)),
+        "warnings": warnings(&findings),
+        "basis": findings.iter().find(|one| one.code() == "rests-on").map(finding),
     })
 }
 
 pub(crate) fn error(error: &Error) -> Value {
     let answer = |one: &Answer| json!({ "options": one.options().collect::<Vec<_>>(), "meaning": worded(|language| one.meaning(language)), "complete": one.is_complete() });
-    let asked = error.cause().downcast_ref().map(DraftError::questions).unwrap_or_default();
-    let further: Vec<_> = asked.iter().flat_map(ask::Question::further).collect();
-    let arguments = asked.iter().flat_map(ask::Question::answers).flat_map(|answer| &answer.arguments);
+    let asked = error.cause().downcast_ref().map(ImportError::questions).unwrap_or_default();
+    let advice = asked.iter().flat_map(|question| &question.answers).filter(|answer| answer.arguments.is_empty());
+    let further: Vec<_> = advice.map(|answer| &answer.meaning).collect();
     let question = |one: &Question| json!({ "text": worded(|language| one.text(language)), "choose": one.choose(), "answers": one.answers().iter().map(answer).collect::<Value>() });
     json!({
         "text": worded(|language| error.text(language)),
         "input": error.cause().downcast_ref().map(input_error),
         "further": worded(|language| further.iter().map(|line| line.get(language)).collect::<Vec<_>>().join("\n")),
-        "likely": arguments.filter_map(|one| Some((one.name, one.likely.as_deref()?))).collect::<Value>(),
         "undecided": error.is_undecided(),
         "questions": error.questions().iter().map(question).collect::<Value>(),
-        "warnings": warnings(error.findings(), error.reading()),
+        "warnings": warnings(error.findings()),
     })
 }
 
@@ -106,17 +124,15 @@ pub(crate) fn verification(verification: &Verification) -> Value {
     })
 }
 
-fn warnings(findings: &[Finding], reading: Option<&Reading>) -> Value {
+fn warnings(findings: &[Finding]) -> Value {
     let all = findings.iter().filter(|one| one.is_warning());
-    json!({ "count": all.clone().count(), "first": all.take(FINDINGS).map(|one| finding(one, reading)).collect::<Value>() })
+    json!({ "count": all.clone().count(), "first": all.take(FINDINGS).map(finding).collect::<Value>() })
 }
 
-fn finding(one: &Finding, reading: Option<&Reading>) -> Value {
-    let offered = reading.map(|reading| reading.offered_by(one)).unwrap_or_default();
+fn finding(one: &Finding) -> Value {
     json!({
         "text": worded(|language| one.text(language)),
         "help": worded(|language| one.help(language)),
-        "offered": offered.iter().map(|option| json!([option.name, option.value])).collect::<Value>(),
         "code": one.code(),
         "place": one.place(),
         "contest": one.of_count().map(|one| &one.contest),

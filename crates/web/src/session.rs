@@ -102,7 +102,10 @@ impl Session {
         let mut reply = reply.unwrap_or_else(
             |error| json!({ "error": reply::error(&error), "reading": error.reading().map(reply::reading) }),
         );
-        reply["tables"] = reply::tables(&command.election(&self.host).first_rows());
+        if reply["reading"]["tables"][0].is_null() {
+            let (reading, _) = command.election(&self.host).inspect().unwrap_or_default();
+            reply["tables"] = reply::tables(&reading.tables);
+        }
         reply
     }
 

@@ -72,9 +72,9 @@ fn a_question_comes_with_the_first_rows_and_each_answer_has_its_own_result() {
     let (shelf, mut ask) = begin();
     let votes = shelf.put("box.csv", BOX);
     let asked = ask(json!({ "to": "certify", "command": president(&votes, ["title", "Box"]) }));
-    assert_eq!(asked["tables"][0]["rows"][1], json!(["2", "Elm", "cancelled"]));
+    assert_eq!(asked["tables"][0]["rows"][1]["cells"], json!(["2", "Elm", "cancelled"]));
     assert_eq!(asked["error"]["questions"][0]["answers"][0]["options"], json!([["skip", "status=cancelled"]]));
-    for (answer, of_elm) in [(["skip", "status=cancelled"], 1), (["column", "status=3"], 3)] {
+    for (answer, of_elm) in [(["skip", "status=cancelled"], 1), (["only", "status=cast,cancelled"], 3)] {
         let reply = ask(json!({ "to": "certify", "command": president(&votes, answer) }));
         assert_eq!(reply["reading"]["papers"][0]["votes"]["kk"], json!([["Ash", 2], ["Elm", of_elm]]));
     }
@@ -116,13 +116,10 @@ fn the_page_has_a_word_for_every_kind_rule_and_role() {
 }
 
 #[test]
-fn a_warning_and_a_note_come_with_their_options() {
+fn the_role_status_still_asks_about_cancelled_ballots() {
     let (shelf, mut ask) = begin();
-    let total = "station,Ann Ash,Bo Elm,It's --all\n1,30,20,50\n2,15,25,40\n";
-    let unused = "ballot,choice,ink\n1,Ash,red\n2,Ash,blue\n3,Ash,red\n4,Elm,blue\n5,Ash,blue\n";
-    for (table, given, option) in [(total, "option=2-4", "none=4"), (unused, "choice=2", "none=3")] {
-        let command = president(&shelf.put("box.csv", table.as_bytes()), ["column", given]);
-        let reply = ask(json!({ "to": "certify", "command": command }));
-        assert_eq!(reply["reading"]["looseEnds"][0]["offered"], json!([["column", option]]), "{reply}");
-    }
+    let asked =
+        ask(json!({ "to": "certify", "command": president(&shelf.put("box.csv", BOX), ["column", "status=3"]) }));
+    assert_eq!(asked["error"]["questions"][0]["answers"][0]["options"], json!([["skip", "status=cancelled"]]));
+    assert_eq!(asked["tables"][0]["columns"][2]["role"], "status");
 }

@@ -52,7 +52,7 @@ macro_rules! files_of {
     ($language:literal) => {
         files_of!(
             $language, "audit", "calendar", "chambers", "checks", "comparison", "composition", "corrections", "documents",
-            "eligibility", "findings", "inspect", "law", "page", "proof", "protocol", "ranked", "signatures", "states", "steps"
+            "eligibility", "files", "findings", "law", "page", "proof", "protocol", "ranked", "signatures", "states", "steps"
         )
     };
     ($language:literal, $($name:literal),*) => {

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use saylau_ballots::limit::read_and_add;
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
-use saylau_inspect::Purpose;
+use saylau_job::Purpose;
 use saylau_record::staging::Staging;
 use saylau_report::Documents;
 use saylau_tally::message::say;
@@ -96,7 +96,7 @@ impl Job {
             .measure(record, || self.election_args.election(&self.files).plan(Purpose::Sums, Digests::Unseen))?
             .plan;
         let size = InputSize::new(&plan.count?, plan.is_closed.is_some());
-        Ok((plan.draft.files.into_iter().map(|(path, _)| path).collect(), size, JobOutput::Sums))
+        Ok((plan.files.into_iter().map(|(path, _)| path.to_path_buf()).collect(), size, JobOutput::Sums))
     }
 
     fn certify(&mut self, out: &Path, record: bool) -> Result<(Vec<PathBuf>, InputSize, JobOutput), Failure> {

@@ -135,7 +135,6 @@ export const en = {
   looseEndsTitle: "Loose ends",
   place: (/** @type {string} */ file, /** @type {number} */ line) => `${file}, line ${line}`,
   moreFindings: (/** @type {number} */ number) => `And ${english(number, "more finding", "more findings")}. The result lists all of them in findings.csv.`,
-  noAnswerFits: "If no answer is right, choose the roles above the columns below.",
   further: "More about this",
   provisional: "Show the count so far, uncertified",
   chooseSeveral: (/** @type {number} */ number) => `Confirm ${english(number, "name", "names")}`,
@@ -168,6 +167,7 @@ export const en = {
   value: "Value",
   apply: "Apply",
   options: {
+    header: "Lines of the header", missing: "Missing figures", confirm: "Confirmed",
     others: "Votes for other lists or candidates", "list-threshold": "Threshold of one list",
     "amends-constitution": "The question amends the Constitution", "merge-small": "Merge small stations", "no-merge-small": "Publish small stations separately",
     column: "Role of a column", keep: "Which of a voter’s ballots counts", base: "Shares are of", round: "Round", reason: "Reason",
@@ -180,6 +180,7 @@ export const en = {
   list: "List",
   listThreshold: "Threshold, % (0 for none)",
   values: {
+    missing: { zero: "No votes" },
     "threshold-in": { constituency: "In each constituency", nation: "In the whole country" },
     keep: { first: "The first", last: "The last", every: "All of them" }, base: { ballots: "All ballots", valid: "Valid ballots" },
     "amends-constitution": { yes: "Yes", no: "No" }, round: { 2: "A runoff without its first round" },

@@ -136,7 +136,6 @@ export const kk = {
   looseEndsTitle: "Ескерілмегені",
   place: (file, line) => `${file}, ${line}-жол`,
   moreFindings: number => `Тағы ${kazakh(number, "ескертпе")} бар. Толық тізімі нәтиженің findings.csv файлында.`,
-  noAnswerFits: "Ешбір жауап келмесе, төмендегі кестеде бағандардың мағынасын таңдаңыз.",
   further: "Толығырақ",
   provisional: "Алдын ала қорытындыны көрсету",
   chooseSeveral: number => `${kazakh(number, "есімді")} растау`,
@@ -169,6 +168,7 @@ export const kk = {
   value: "Мәні",
   apply: "Қолдану",
   options: {
+    header: "Тақырып жолдары", missing: "Жетіспейтін сандар", confirm: "Расталды",
     others: "Басқа тізімдерге немесе кандидаттарға берілген дауыстар", "list-threshold": "Бір тізімнің шегі",
     "amends-constitution": "Сұрақ Конституцияны өзгертеді", "merge-small": "Шағын учаскелерді біріктіру", "no-merge-small": "Шағын учаскелерді бөлек жариялау",
     column: "Баған мағынасы", keep: "Сайлаушының қай бюллетені саналады", base: "Үлес неден есептеледі", round: "Тур", reason: "Негіздеме",
@@ -181,6 +181,7 @@ export const kk = {
   list: "Тізім",
   listThreshold: "Шек, % (0 — шексіз)",
   values: {
+    missing: { zero: "Дауыс жоқ" },
     "threshold-in": { constituency: "Әр округте", nation: "Бүкіл ел бойынша" },
     keep: { first: "Біріншісі", last: "Соңғысы", every: "Барлығы" }, base: { ballots: "Барлық бюллетень", valid: "Жарамды бюллетеньдер" },
     "amends-constitution": { yes: "Иә", no: "Жоқ" }, round: { 2: "Бірінші турсыз екінші тур" },

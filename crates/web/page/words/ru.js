@@ -139,7 +139,6 @@ export const ru = {
   looseEndsTitle: "Что не учтено",
   place: (file, line) => `${file}, строка ${line}`,
   moreFindings: number => `И ещё ${russian(number, "замечание", "замечания", "замечаний")}. Полный список — в файле результата findings.csv.`,
-  noAnswerFits: "Если ни один ответ не подходит, выберите назначение столбцов в таблице ниже.",
   further: "Подробнее",
   provisional: "Показать предварительные итоги",
   chooseSeveral: number => `Подтвердить ${russian(number, "имя", "имени", "имён")}`,
@@ -172,6 +171,7 @@ export const ru = {
   value: "Значение",
   apply: "Применить",
   options: {
+    header: "Строки заголовка", missing: "Пропущенные числа", confirm: "Подтверждено",
     others: "Голоса за прочие списки или кандидатов", "list-threshold": "Порог для одного списка",
     "amends-constitution": "Вопрос об изменении Конституции", "merge-small": "Объединить малые участки", "no-merge-small": "Публиковать малые участки отдельно",
     column: "Назначение столбца", keep: "Какой бюллетень избирателя считать", base: "Доли считаются от", round: "Тур", reason: "Основание",
@@ -184,6 +184,7 @@ export const ru = {
   list: "Список",
   listThreshold: "Порог, % (0 — без порога)",
   values: {
+    missing: { zero: "Нет голосов" },
     "threshold-in": { constituency: "В каждом округе", nation: "По всей стране" },
     keep: { first: "Первый", last: "Последний", every: "Все" }, base: { ballots: "Всех бюллетеней", valid: "Действительных бюллетеней" },
     "amends-constitution": { yes: "Да", no: "Нет" }, round: { 2: "Второй тур без первого" },

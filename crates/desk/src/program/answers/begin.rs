@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use jiff::civil::Date;
-use saylau_inspect::{Beginning, DraftKind, NewContest, NewMember, NewOption, NewStation, Signatories};
+use saylau_ingest::import::DraftKind;
+use saylau_job::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
 use saylau_tally::election::Election;
 use saylau_tally::text::Id;
 

@@ -1,0 +1,166 @@
+//! Records the commission's decisions: lots drawn, rulings given and findings accepted.
+
+use crate::names::{match_key, quoted_names, visible};
+use crate::request::{Decisions, Purpose, refused};
+use saylau_ingest::import::ImportError;
+use saylau_tally::election::Election as Model;
+use saylau_tally::law::{self, ContestResult};
+use saylau_tally::message::{Message, say};
+use saylau_tally::outcome::{DecisionKind, Outcome, Question, QuestionKind, RecordedDecision};
+use saylau_tally::text::{Id, Language, Text, shell_word};
+use toml_edit::{Array, Item, Table, value};
+
+use super::text::{day, tables};
+use super::{Editor, is_second};
+
+/// One `--lot` or `--ruling`.
+#[derive(Clone, Copy)]
+struct Answer<'a> {
+    by: DecisionKind,
+    chosen: &'a str,
+}
+
+impl Answer<'_> {
+    fn refused(self, why: Message) -> ImportError {
+        let option = if self.by == DecisionKind::Lot { "--lot" } else { "--ruling" };
+        refused(&format!("{option} {}", shell_word(self.chosen)), why)
+    }
+
+    /// Finds the id in `among`, of a ballot option or an interpretation of the law, that this answer names. An exact
+    /// match is preferred to a similar spelling.
+    fn find_in<'i>(self, among: &'i [Id], election: &Model) -> Option<&'i Id> {
+        let is_exact = |id: &&Id| id.as_str() == self.chosen || option_name(id, election) == self.chosen;
+        let is_alike = |id: &&Id| match_key(option_name(id, election)) == match_key(self.chosen);
+        among.iter().find(is_exact).or_else(|| among.iter().find(is_alike))
+    }
+}
+
+/// The display name of a ballot option, or the id itself for an interpretation of the law, which has no name.
+fn option_name<'e>(id: &'e Id, election: &'e Model) -> &'e str {
+    let mut constituencies = election.contests.iter().flat_map(|contest| &contest.constituencies);
+    let option = constituencies.find_map(|constituency| constituency.option(id));
+    option.map_or(id.as_str(), |option| option.name.get(Language::English))
+}
+
+/// The unresolved questions that a lot or ruling can answer, each with its contest and constituency.
+fn open_questions(results: &[ContestResult]) -> impl Iterator<Item = (&Id, &Id, &Question)> {
+    let all = results.iter().flat_map(|result| result.determinations.iter().map(move |one| (&result.contest, one)));
+    all.filter_map(|(contest, one)| match &one.outcome {
+        Outcome::Unresolved { question } if question.kind != QuestionKind::MissingFigure => {
+            Some((contest, &one.constituency, question))
+        }
+        _ => None,
+    })
+}
+
+impl Editor<'_> {
+    /// Applies each `--lot` and `--ruling` to the open question that it answers. If that leads to a runoff, completes
+    /// the runoff's ballot paper too.
+    pub(super) fn enter_decisions(&mut self) -> Result<(), ImportError> {
+        let Decisions { lots, rulings, .. } = self.request.decisions;
+        let of = |by| move |chosen| Answer { by, chosen: String::as_str(chosen) };
+        let mut answers: Vec<Answer> =
+            lots.iter().map(of(DecisionKind::Lot)).chain(rulings.iter().map(of(DecisionKind::Ruling))).collect();
+        let has_runoff = self.loaded()?.election.contests.iter().any(is_second);
+        let mut stored = self.loaded.decisions.clone();
+        while has_runoff || !answers.is_empty() {
+            let results = match self.decided()? {
+                Ok(results) => results,
+                Err(law::Error::PairDiffers { contest, constituency, expected, found }) => {
+                    self.complete_pair(&contest, &constituency, &expected, &found)?;
+                    continue;
+                }
+                // The error is reported later, by the caller that determines the outcome.
+                Err(_) => break,
+            };
+            let Some(&answer) = answers.first() else { break };
+            let election = &self.loaded()?.election;
+            let asked =
+                open_questions(&results).find(|(.., question)| answer.find_in(&question.among, election).is_some());
+            let Some((contest, constituency, question)) = asked else {
+                // When a command is repeated, its decisions are already stored in the folder.
+                let is_it = |id: &Id| answer.find_in(std::slice::from_ref(id), election).is_some();
+                let chosen =
+                    stored.iter_mut().map(|decision| &mut decision.chosen).find(|chosen| chosen.iter().any(is_it));
+                let Some(chosen) = chosen else { return Err(unmatched_answer(answer, &results, election).into()) };
+                chosen.retain(|id| !is_it(id));
+                answers.remove(0);
+                continue;
+            };
+            let mut chosen: Vec<Id> = Vec::new();
+            answers.retain(|other| {
+                let id = other.find_in(&question.among, election).filter(|id| !chosen.contains(id));
+                let id = id.filter(|_| other.by == answer.by && (chosen.len() as u64) < question.choose);
+                chosen.extend(id.cloned());
+                id.is_none()
+            });
+            if (chosen.len() as u64) < question.choose {
+                let tied = quoted_names(question.among.iter().map(|id| option_name(id, election)));
+                let why = say!("{} of {tied} {0|is|are} to be chosen; name each of them", question.choose);
+                return Err(answer.refused(why).into());
+            }
+            let (contest, constituency, among) = (contest.clone(), constituency.clone(), question.among.clone());
+            let (author, date) = (self.request.decisions.author.as_deref().map(Text::same), self.request.decisions.day);
+            let (question, by) = (question.kind, answer.by);
+            self.record(RecordedDecision { contest, constituency, question, among, chosen, by, author, date })?;
+        }
+        Ok(())
+    }
+
+    fn record(&mut self, decision: RecordedDecision) -> Result<(), ImportError> {
+        let ids = |ids: &[Id]| value(ids.iter().map(Id::as_str).collect::<Array>());
+        let mut table = Table::from_iter([
+            ("contest", value(decision.contest.as_str())),
+            ("constituency", value(decision.constituency.as_str())),
+            ("question", value(decision.question.name())),
+            ("among", ids(&decision.among)),
+            ("chosen", ids(&decision.chosen)),
+            ("by", value(if decision.by == DecisionKind::Lot { "lot" } else { "ruling" })),
+        ]);
+        table.extend(author_and_date(self.request.decisions));
+        tables(self.text_mut()?.root(), "decision").push(table);
+        // No figure has changed, so a recount is needed only for an election that is saved: its record holds the digest
+        // of the text.
+        if self.request.purpose == Purpose::Outcome {
+            self.loaded.decisions.push(decision);
+            self.is_stale = false;
+        }
+        Ok(())
+    }
+
+    pub(super) fn enter_acceptances(&mut self) -> Result<(), ImportError> {
+        let Decisions { accepted, reason, .. } = self.request.decisions;
+        for code in accepted {
+            let loaded = self.loaded()?;
+            if loaded.acceptances.iter().any(|known| known.code == *code && known.station.is_none()) {
+                continue;
+            }
+            if loaded.findings.iter().all(|finding| finding.code != *code) {
+                let why = say!("nothing of this kind was found in this election; remove this setting");
+                return Err(refused(&format!("--accept {}", shell_word(code)), why).into());
+            }
+            let mut table = Table::from_iter([("code", value(code))]);
+            table.extend(author_and_date(self.request.decisions));
+            table.insert("reason", value(reason.as_deref().unwrap_or_default()));
+            tables(self.text_mut()?.root(), "acceptance").push(table);
+        }
+        Ok(())
+    }
+}
+
+/// Returns the keys `author` and `date`, each only if the user stated it.
+fn author_and_date(decisions: &Decisions) -> impl Iterator<Item = (&'static str, Item)> {
+    let author = decisions.author.as_ref().map(|author| ("author", value(author)));
+    author.into_iter().chain(decisions.day.map(|date| ("date", day(date))))
+}
+
+/// The error for a `--lot` or `--ruling` that answers no open question.
+fn unmatched_answer(answer: Answer, results: &[ContestResult], election: &Model) -> ImportError {
+    answer.refused(match open_questions(results).next() {
+        Some((.., question)) => {
+            let tied: Vec<String> = question.among.iter().map(|id| visible(option_name(id, election))).collect();
+            say!("it names none of the tied: {}", tied.join("; "))
+        }
+        None => say!("it answers no tie and no open question; leave it out"),
+    })
+}

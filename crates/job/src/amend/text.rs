@@ -1,0 +1,229 @@
+//! Edits `election.toml` in place, preserving its comments and whatever the commission has added.
+
+use jiff::civil::Date;
+use saylau_definition::manifest::ElectionFormat;
+use saylau_ingest::import::ImportError;
+use serde::Serialize;
+use std::fmt;
+
+use saylau_tally::election::{BallotOption, Contest, Role};
+use saylau_tally::message::Message;
+use saylau_tally::text::{Id, Language, Text};
+use toml_edit::{Array, ArrayOfTables, DocumentMut, InlineTable, Item, Table, TableLike, Value, value};
+
+/// The keys of the arrays of tables that can be copied from one `election.toml` into another.
+const MERGEABLE_KEYS: [&str; 6] = ["contest", "source", "reading", "original", "assumption", "warning"];
+
+/// An editable `election.toml` document.
+#[derive(Default)]
+pub(crate) struct ElectionText(DocumentMut);
+
+impl fmt::Display for ElectionText {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        self.0.fmt(formatter)
+    }
+}
+
+impl ElectionText {
+    pub(crate) fn parse(toml: &str) -> Result<Self, ImportError> {
+        toml.parse().map(Self).map_err(|error| ImportError::Usage(Message::same(error.to_string())))
+    }
+
+    pub(crate) fn root(&mut self) -> &mut Table {
+        self.0.as_table_mut()
+    }
+
+    /// Appends TOML text with further tables to the end of the document.
+    pub(crate) fn append(&mut self, toml: &str) -> Result<(), ImportError> {
+        for key in MERGEABLE_KEYS.into_iter().chain(["decision", "acceptance", "notice"]) {
+            if self.0.contains_key(key) {
+                tables(self.root(), key);
+            }
+        }
+        *self = Self::parse(&format!("{self}{toml}"))?;
+        Ok(())
+    }
+
+    /// Appends the contests, sources, assumptions and warnings of another election.
+    pub(crate) fn absorb(&mut self, mut other: Self) -> Result<(), ImportError> {
+        let confirmed = other.0.get("confirmed").and_then(Item::as_array).into_iter().flatten();
+        self.confirm(confirmed.filter_map(Value::as_str));
+        other.0.retain(|key, _| MERGEABLE_KEYS.contains(&key));
+        // Both parts are usually read the same way, and the result need not say so twice.
+        for key in ["assumption", "warning"] {
+            let text = |table: &Table| {
+                let text = table.get("text")?;
+                text.get("en").unwrap_or(text).as_str().map(str::to_owned)
+            };
+            let known: Vec<_> = tables(self.root(), key).iter().map(text).collect();
+            tables(other.root(), key).retain(|table| !known.contains(&text(table)));
+        }
+        self.append(&format!("\n{}", other.to_string().trim_start()))
+    }
+
+    /// Appends the new `entries` to `confirmed`. Returns `true` if there were any.
+    pub(crate) fn confirm<'e>(&mut self, entries: impl Iterator<Item = &'e str>) -> bool {
+        let mut is_changed = false;
+        for entry in entries {
+            is_changed |= push_unique(self.root(), "confirmed", entry);
+        }
+        is_changed
+    }
+
+    /// Appends an `[[assumption]]` that has `why` as a sentence, unless it is there already.
+    pub(crate) fn add_assumption(&mut self, why: &Message) -> Result<(), ImportError> {
+        let text = name(|language| {
+            let mut letters = why.get(language).chars();
+            letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).chain(['.']).collect()
+        });
+        let mut other = Self::default();
+        tables(other.root(), "assumption").push(Table::from_iter([("text", text)]));
+        self.absorb(other)
+    }
+
+    /// Replaces each file name for which `rename` returns another.
+    pub(crate) fn rename_files(&mut self, rename: impl Fn(&str) -> Option<String>) {
+        let apply = |file: &mut Value| {
+            if let Some(new) = file.as_str().and_then(&rename) {
+                *file = new.into();
+            }
+        };
+        for source in tables(self.root(), "source").iter_mut() {
+            match source.get_mut("files") {
+                Some(Item::Value(Value::Array(files))) => files.iter_mut().for_each(apply),
+                Some(Item::Value(file)) => apply(file),
+                _ => {}
+            }
+        }
+        for key in ["register", "corrections"] {
+            inner(self.root(), key).and_then(|table| table.get_mut("file")?.as_value_mut()).into_iter().for_each(apply);
+        }
+    }
+
+    /// The `[[contest]]` table with this id, created if it is missing.
+    pub(crate) fn contest(&mut self, id: &Id) -> &mut Table {
+        with_id(tables(self.root(), "contest"), id)
+    }
+
+    /// The `[[source]]` tables that may supply rows to a contest.
+    pub(crate) fn sources(&mut self, contest: &Id) -> impl Iterator<Item = &mut Table> {
+        let is_own = |source: &&mut Table| text_of(source, "contest").is_none_or(|id| id == contest.as_str());
+        tables(self.root(), "source").iter_mut().filter(is_own)
+    }
+
+    /// The table with the settings of one constituency. For a nationwide contest, that is the contest's own table.
+    pub(crate) fn constituency(&mut self, contest: &Contest, id: &Id) -> &mut Table {
+        let table = self.contest(&contest.id);
+        if table.remove("constituencies").is_some() {
+            for constituency in &contest.constituencies {
+                let listed = with_id(tables(table, "constituency"), &constituency.id);
+                listed.extend(constituency.region.iter().map(|region| ("region", value(region.as_str()))));
+            }
+        }
+        if table.contains_key("constituency") { with_id(tables(table, "constituency"), id) } else { table }
+    }
+
+    /// Writes the ballot options of every constituency of `contest`, replacing those in the text.
+    pub(crate) fn list_papers(&mut self, contest: &Contest) {
+        let table = self.contest(&contest.id);
+        table.remove("options");
+        table.remove("option");
+        for constituency in &contest.constituencies {
+            let options = constituency.options.iter().map(option).collect();
+            self.constituency(contest, &constituency.id).insert("option", Item::ArrayOfTables(options));
+        }
+    }
+
+    /// Sets `empty_votes = "zero"` on the contest's sources of totals, so that a missing figure counts as no votes.
+    pub(crate) fn count_lacking_as_zero(&mut self, contest: &Id) {
+        for source in self.sources(contest).filter(|source| is_of_totals(source)) {
+            source.insert("empty_votes", value("zero"));
+        }
+    }
+}
+
+/// Returns the tables that `fill` adds to an empty `election.toml`, as text that can be appended to another.
+pub(crate) fn section(fill: impl FnOnce(&mut ElectionFormat)) -> String {
+    let mut manifest = ElectionFormat::new(String::new(), Date::ZERO, Text::same(""));
+    let head = manifest.to_toml().len();
+    fill(&mut manifest);
+    manifest.to_toml().split_off(head)
+}
+
+/// Appends `item` to the array under `key`, unless it is there already. Returns `true` if it was appended.
+pub(crate) fn push_unique(table: &mut Table, key: &str, item: &str) -> bool {
+    let all = table.entry(key).or_insert(value(Array::new())).as_array_mut();
+    all.filter(|all| all.iter().all(|other| other.as_str() != Some(item))).map(|all| all.push(item)).is_some()
+}
+
+/// Returns a value as TOML.
+pub(crate) fn serialized(value: &impl Serialize) -> Option<Item> {
+    toml::Value::try_from(value).ok()?.to_string().parse().ok().map(Item::Value)
+}
+
+pub(crate) fn is_of_totals(source: &Table) -> bool {
+    !source.contains_key("kind") && !source.contains_key("layout")
+}
+
+/// The array of tables under `key`. Converts an inline array, and creates an empty one if the key is missing.
+pub(crate) fn tables<'t>(parent: &'t mut Table, key: &str) -> &'t mut ArrayOfTables {
+    if !parent.get(key).is_some_and(Item::is_array_of_tables) {
+        let inline = parent.remove(key).and_then(|item| item.into_array_of_tables().ok());
+        parent.insert(key, Item::ArrayOfTables(inline.unwrap_or_default()));
+    }
+    match &mut parent[key] {
+        Item::ArrayOfTables(tables) => tables,
+        _ => unreachable!("the key was given such tables above"),
+    }
+}
+
+/// The table whose `id` matches, appended if there is none.
+pub(super) fn with_id<'t>(tables: &'t mut ArrayOfTables, id: &Id) -> &'t mut Table {
+    let found = tables.iter().position(|table| text_of(table, "id") == Some(id.as_str()));
+    let at = found.unwrap_or_else(|| {
+        tables.push(Table::from_iter([("id", id.as_str())]));
+        tables.len() - 1
+    });
+    tables.get_mut(at).unwrap_or_else(|| unreachable!("the position was found or made above"))
+}
+
+/// The table under a key, inline or not.
+pub(crate) fn inner<'t>(parent: &'t mut Table, key: &str) -> Option<&'t mut dyn TableLike> {
+    parent.get_mut(key)?.as_table_like_mut()
+}
+
+pub(crate) fn text_of<'t>(table: &'t Table, key: &str) -> Option<&'t str> {
+    table.get(key)?.as_str()
+}
+
+/// A TOML integer, capped at `i64::MAX`: TOML has no larger one, and no election has that many voters.
+pub(super) fn number(number: u64) -> Item {
+    value(i64::try_from(number).unwrap_or(i64::MAX))
+}
+
+pub(crate) fn day(day: Date) -> Item {
+    day.to_string().parse::<Value>().map(Item::Value).unwrap_or_default()
+}
+
+/// A TOML value for a translated name: a string if all languages agree, else an inline table by language.
+pub(crate) fn name(in_language: impl Fn(Language) -> String) -> Item {
+    let names = Language::ALL.map(|language| (language.code(), in_language(language)));
+    if names.iter().all(|(_, name)| *name == names[0].1) {
+        value(&names[0].1)
+    } else {
+        value(InlineTable::from_iter(names))
+    }
+}
+
+fn option(BallotOption { id, name: called, role, registered, candidates, party }: &BallotOption) -> Table {
+    let role = toml::Value::try_from(role).ok().filter(|_| *role != Role::Contender);
+    let keys = [
+        ("id", Some(value(id.as_str()))),
+        ("name", (*called != Text::same(id.as_str())).then(|| name(|language| called.get(language).to_owned()))),
+        ("role", role.as_ref().and_then(toml::Value::as_str).map(value)),
+        ("registered", registered.map(number)),
+        ("candidates", candidates.map(number)),
+        ("party", party.as_ref().filter(|party| *party != id).map(|party| value(party.as_str()))),
+    ];
+    keys.into_iter().filter_map(|(key, item)| Some((key, item?))).collect()
+}

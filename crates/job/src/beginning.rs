@@ -1,0 +1,356 @@
+//! Generates the files of a new election that has no results yet, ready for figures to be entered.
+
+use crate::election_folder::TOML;
+use crate::request::law_format;
+use crate::{Election, Error};
+use saylau_definition::manifest::{
+    BarFormat, Cells, ColumnName, CommissionFormat, ConstituencyFormat, ContestFormat, CorrectionsFormat,
+    DelimiterFormat, ElectionFormat, ForContests, KindFormat, MethodName, Name, OptionFormat, RegisterColumnsFormat,
+    RegisterFormat, RuleFormat, RuleName, SourceFormat, Wide, unspanned,
+};
+use saylau_ingest::import::{DraftChoices, DraftKind, DraftRule, words};
+use saylau_tally::Base;
+use std::collections::BTreeSet;
+
+use jiff::civil::Date;
+use saylau_tally::commission::Role;
+use saylau_tally::count::Account;
+use saylau_tally::election::Role as OptionRole;
+use saylau_tally::text::{Id, Text};
+
+use crate::side_tables::members::{Member, Members};
+
+/// The setup of an election before polling day: its ballot papers, stations and commission.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Beginning {
+    /// The election's title.
+    pub title: String,
+    /// The day of voting.
+    pub date: Date,
+    /// The contests on the ballot.
+    pub contests: Vec<NewContest>,
+    /// The stations.
+    pub stations: Vec<NewStation>,
+    /// The members who sign the result; empty to name no commission.
+    pub commission: Vec<NewMember>,
+}
+
+/// A contest and its ballot papers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NewContest {
+    /// The kind of contest, such as presidential or referendum.
+    pub kind: DraftKind,
+    /// The contest's title.
+    pub title: String,
+    /// The options on the contest's ballot papers, in order.
+    pub options: Vec<NewOption>,
+    /// For a custom contest: how many are elected by plurality; with `None`, votes are counted and nobody is elected.
+    /// For a maslikhat without constituencies: the number of seats for party lists.
+    pub seats: Option<u64>,
+}
+
+/// One option on a ballot paper.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NewOption {
+    /// The constituency whose ballot paper has the option; empty in a contest without constituencies.
+    pub constituency: String,
+    /// The candidate, the party or the answer.
+    pub name: String,
+}
+
+/// A polling station of a new election.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NewStation {
+    /// The station's number.
+    pub id: String,
+    /// The station's name or location.
+    pub name: String,
+    /// The number of registered voters; empty if not known yet.
+    pub voters: String,
+    /// Its constituency, where a contest has several.
+    pub constituency: String,
+}
+
+/// A member of the commission.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NewMember {
+    /// The member's name.
+    pub name: String,
+    /// The member's public key in OpenSSH format; empty for one who signs only on paper.
+    pub key: String,
+}
+
+/// The details of a commission that a protocol states besides its members' names.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Signatories {
+    /// The commission's name; if empty, the election's title is used.
+    pub commission: String,
+    /// The name of the member who is its secretary.
+    pub secretary: String,
+    /// The name of the member who is its deputy chair.
+    pub deputy: String,
+    /// The part of the election that it certifies; empty for the whole.
+    pub part: String,
+}
+
+/// The header of the register column that puts every station into the single constituency of a maslikhat's list vote.
+const LISTS_COLUMN: &str = "lists";
+
+const REGISTER: &str = "stations.csv";
+const CORRECTIONS: &str = "corrections.csv";
+
+/// The accounts that a protocol has besides the votes (Law on Elections, Art. 43; Law on the Referendum, Art. 30).
+const PROTOCOL_ACCOUNTS: [Account; 6] =
+    [Account::OnList, Account::Received, Account::Issued, Account::Unused, Account::InBoxes, Account::Invalid];
+
+impl Beginning {
+    /// The names and contents of the files of the election's folder: `election.toml`, the register, the corrections,
+    /// and a protocols table for each contest, all without results. `saylau_ingest::load` checks that they fit
+    /// together.
+    pub fn files(&self) -> Vec<(String, String)> {
+        self.files_signed_by(&Signatories::default())
+    }
+
+    /// Like [`Self::files`], but also names the commission and its secretary.
+    pub fn files_signed_by(&self, signatories: &Signatories) -> Vec<(String, String)> {
+        self.files_with(&self.manifest(signatories))
+    }
+
+    fn files_with(&self, manifest: &ElectionFormat) -> Vec<(String, String)> {
+        let tables = self.contests.iter().zip(self.contest_ids());
+        let mut files: Vec<_> = tables.map(|(contest, id)| (protocols_file(&id), contest.header())).collect();
+        let columns = 4 + usize::from(self.has_lists());
+        let whole = Id::nation().to_string();
+        let register = self.stations.iter().map(|one| [&one.id, &one.name, &one.voters, &one.constituency, &whole]);
+        let header = &["station", "name", "voters", "constituency", LISTS_COLUMN][..columns];
+        files.push((REGISTER.to_owned(), to_csv(header, register.map(|row| row.into_iter().take(columns)))));
+        let corrections = ["date", "author", "reason", "contest", "station", "figure", "old", "new", "constituency"];
+        files.push((CORRECTIONS.to_owned(), to_csv(&corrections, [[""; 0]; 0])));
+        // Comes last, so that every file that it names exists by the time it is written.
+        files.push((TOML.to_owned(), manifest.to_toml()));
+        files
+    }
+
+    fn manifest(&self, signatories: &Signatories) -> ElectionFormat {
+        let (id, part) = (format!("{} {}", self.title, self.date), &signatories.part);
+        let contests = || self.contests.iter().zip(self.contest_ids());
+        ElectionFormat {
+            revision: Some(unspanned(2)),
+            part: (!part.is_empty()).then(|| unspanned(Name(Text::same(part)))),
+            corrections: Some(CorrectionsFormat { file: unspanned(CORRECTIONS.to_owned()), settle_totals: false }),
+            register: Some(self.register()),
+            contest: contests().map(|(contest, id)| unspanned(contest.format(id))).collect(),
+            source: self.contest_ids().into_iter().map(protocols_source).collect(),
+            commission: self.commission_format(signatories).map(unspanned),
+            ..ElectionFormat::new(id, self.date, Text::same(&self.title))
+        }
+    }
+
+    fn register(&self) -> RegisterFormat {
+        let column = |header: &str| unspanned(ColumnName::Header(header.to_owned()));
+        let columns = self.contests.iter().zip(self.contest_ids()).filter_map(|(contest, id)| {
+            let own = (!contest.constituencies().is_empty()).then_some("constituency");
+            Some((unspanned(id), column(contest.list_seats().map(|_| LISTS_COLUMN).or(own)?)))
+        });
+        let constituency = if self.has_lists() {
+            Some(ForContests::Each(columns.collect()))
+        } else {
+            columns.map(|(_, column)| ForContests::All(column)).next()
+        };
+        let station = [column("station").into_inner()].into_iter().collect();
+        RegisterFormat {
+            file: unspanned(REGISTER.to_owned()),
+            encoding: None,
+            member: None,
+            sheet: None,
+            delimiter: DelimiterFormat::Comma,
+            skip_rows: None,
+            header_rows: None,
+            skip: Vec::new(),
+            numbers: None,
+            cells: Cells::default(),
+            columns: RegisterColumnsFormat { station, region: None, constituency, on_list: Some(column("voters")) },
+        }
+    }
+
+    fn has_lists(&self) -> bool {
+        self.contests.iter().any(|contest| contest.list_seats().is_some())
+    }
+
+    /// An id for each contest: the name of its kind, numbered from the second contest of that kind on.
+    fn contest_ids(&self) -> Vec<String> {
+        let before = |at: usize, kind| self.contests[..at].iter().filter(|other| other.kind == kind).count();
+        let name = |(at, contest): (usize, &NewContest)| match before(at, contest.kind) {
+            0 => contest.kind.name().to_owned(),
+            others => format!("{}-{}", contest.kind.name(), others + 1),
+        };
+        self.contests.iter().enumerate().map(name).collect()
+    }
+
+    /// The position of the member of this name, who is not the chairperson.
+    pub fn member_called(&self, name: &str) -> Option<usize> {
+        let letters = |name: &str| name.to_lowercase().replace(|letter: char| !letter.is_alphabetic(), "");
+        (1..self.commission.len()).find(|at| !name.is_empty() && letters(&self.commission[*at].name) == letters(name))
+    }
+
+    fn commission_format(&self, signatories: &Signatories) -> Option<CommissionFormat> {
+        if self.commission.is_empty() {
+            return None;
+        }
+        // The first member listed is the chairperson.
+        let (secretary, deputy) = (self.member_called(&signatories.secretary), self.member_called(&signatories.deputy));
+        let roles = (0..).map(|at| match at {
+            0 => Role::Chairperson,
+            _ if Some(at) == secretary => Role::Secretary,
+            _ if Some(at) == deputy => Role::Deputy,
+            _ => Role::Member,
+        });
+        let member =
+            |(NewMember { name, key }, role): (&NewMember, Role)| Member { name: name.clone(), role, key: key.clone() };
+        let members = Members { title: None, all: self.commission.iter().zip(roles).map(member).collect() };
+        let name = if signatories.commission.is_empty() { &self.title } else { &signatories.commission };
+        Some(members.commission(Some(name)))
+    }
+}
+
+impl NewContest {
+    /// The distinct constituencies, in the order in which the options name them.
+    fn constituencies(&self) -> Vec<&str> {
+        let mut known = BTreeSet::new();
+        let named = self.options.iter().map(|option| option.constituency.as_str());
+        named.filter(|name| !name.is_empty() && known.insert(*name)).collect()
+    }
+
+    /// The seats of a maslikhat that go to party lists.
+    fn list_seats(&self) -> Option<u64> {
+        self.seats.filter(|_| self.kind == DraftKind::Maslikhat && self.constituencies().is_empty())
+    }
+
+    fn format(&self, id: String) -> ContestFormat {
+        let title = Some(unspanned(Name(Text::same(&self.title))));
+        let kind = match self.kind {
+            DraftKind::President => KindFormat::President,
+            DraftKind::Majilis | DraftKind::MajilisList => KindFormat::MajilisList,
+            DraftKind::KurultaiList => KindFormat::KurultaiList,
+            DraftKind::MajilisConstituency => KindFormat::MajilisConstituency,
+            DraftKind::Senate => KindFormat::Senate,
+            DraftKind::Maslikhat if self.list_seats().is_some() => KindFormat::MaslikhatList,
+            DraftKind::Maslikhat => KindFormat::Maslikhat,
+            DraftKind::Referendum => KindFormat::Referendum,
+            _ => KindFormat::Custom,
+        };
+        let rule = RuleFormat::new(self.seats.map_or(RuleName::Count, |_| RuleName::Plurality));
+        let lists = self.list_seats().map(|seats| ConstituencyFormat {
+            name: title.clone(),
+            seats: Some(seats),
+            ..ConstituencyFormat::new(Id::nation().to_string())
+        });
+        let constituency = |id: &str| {
+            // A bare number would mean nothing to a reader of the result.
+            let name = id.bytes().all(|byte| byte.is_ascii_digit()).then(|| Text {
+                kk: Some(format!("№ {id} округ")),
+                ru: Some(format!("Округ № {id}")),
+                en: Some(format!("Constituency {id}")),
+            });
+            let name = name.map(|name| unspanned(Name(name)));
+            ConstituencyFormat { name, option: self.paper(id), ..ConstituencyFormat::new(id.to_owned()) }
+        };
+        ContestFormat {
+            title,
+            rule: (kind == KindFormat::Custom)
+                .then(|| unspanned(RuleFormat { seats: self.seats.map(unspanned), ..rule })),
+            option: self.paper(""),
+            constituency: lists.into_iter().chain(self.constituencies().into_iter().map(constituency)).collect(),
+            ..ContestFormat::new(id, kind)
+        }
+    }
+
+    /// Returns the options on the ballot paper of `constituency`.
+    fn paper(&self, constituency: &str) -> Vec<OptionFormat> {
+        let option = |NewOption { name, .. }: &NewOption| {
+            let role = match words::option_role(name) {
+                role @ OptionRole::AgainstAll => role,
+                role @ (OptionRole::Yes | OptionRole::No) if self.kind == DraftKind::Referendum => role,
+                _ => OptionRole::Contender,
+            };
+            OptionFormat { role, ..OptionFormat::new(name.clone()) }
+        };
+        self.options.iter().filter(|option| option.constituency == constituency).map(option).collect()
+    }
+
+    /// The CSV header of the contest's protocols table: the station, the accounts, then the options in ballot order.
+    fn header(&self) -> String {
+        let mut known = BTreeSet::new();
+        let accounts: [&str; 6] = PROTOCOL_ACCOUNTS.map(Account::name);
+        let mut columns = [&["station"], accounts.as_slice()].concat();
+        columns.extend(self.options.iter().map(|option| option.name.as_str()).filter(|name| known.insert(*name)));
+        to_csv(&columns, [[""; 0]; 0])
+    }
+}
+
+impl Election {
+    /// Returns the files of `beginning`, with the rule, the law, the part and the commission of this election.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if an option is invalid, or if the commission table is unreadable or invalid.
+    pub fn empty_files(&self, beginning: &Beginning) -> Result<Vec<(String, String)>, Error> {
+        let (resolved, settings) = (self.resolve()?, &self.settings);
+        let part = settings.part.clone().unwrap_or_default();
+        let mut manifest = beginning.manifest(&Signatories { part, ..Signatories::default() });
+        manifest.law = law_format(resolved.edition, settings.quorum.as_deref());
+        manifest.commission = resolved.commission()?.map(unspanned);
+        for rule in manifest.contest.iter_mut().filter_map(|contest| contest.get_mut().rule.as_mut()) {
+            *rule = unspanned(rule_format(&settings.choices));
+        }
+        Ok(beginning.files_with(&manifest))
+    }
+}
+
+/// Returns the rule of a custom contest without ranks. Omitted options get the same defaults as in a draft from files.
+fn rule_format(choices: &DraftChoices) -> RuleFormat {
+    let seats = Some(unspanned(choices.seats.unwrap_or(1)));
+    let with_bar = |rule, default: Option<&str>| RuleFormat {
+        bar: choices.bar.as_deref().or(default).map(|bar| unspanned(BarFormat::of_option(bar))),
+        base: Some(unspanned(if choices.base.as_deref() == Some("ballots") { Base::Ballots } else { Base::Valid })),
+        ..RuleFormat::new(rule)
+    };
+    let method = match choices.method.as_deref() {
+        Some("d-hondt") => MethodName::DHondt,
+        Some("sainte-lague") => MethodName::SainteLague,
+        _ => MethodName::LargestRemainders,
+    };
+    match choices.rule {
+        Some(DraftRule::Plurality) => RuleFormat { seats, ..RuleFormat::new(RuleName::Plurality) },
+        Some(DraftRule::PartyList) => {
+            RuleFormat { seats, method: Some(unspanned(method)), ..with_bar(RuleName::PartyList, None) }
+        }
+        Some(DraftRule::Majority) => {
+            RuleFormat { runoff: Some(unspanned(true)), ..with_bar(RuleName::Majority, Some(">50")) }
+        }
+        Some(DraftRule::Question) => with_bar(RuleName::Question, Some(">50")),
+        _ => RuleFormat::new(RuleName::Count),
+    }
+}
+
+fn protocols_file(contest: &str) -> String {
+    format!("protocols-{contest}.csv")
+}
+
+fn protocols_source(contest: String) -> SourceFormat {
+    let mut source = Wide::new(vec![protocols_file(&contest)]);
+    source.contest = Some(unspanned(contest));
+    source.columns.get_mut().station = Some([ColumnName::Header("station".to_owned())].into_iter().collect());
+    SourceFormat::Wide(Box::new(unspanned(source)))
+}
+
+/// Formats a header and rows as CSV text.
+fn to_csv<R: IntoIterator<Item = C>, C: AsRef<[u8]>>(header: &[&str], rows: impl IntoIterator<Item = R>) -> String {
+    let mut writer = csv::Writer::from_writer(Vec::new());
+    // Writing to memory cannot fail, and all rows have the length of their header.
+    let _ = writer.write_record(header);
+    for row in rows {
+        let _ = writer.write_record(row);
+    }
+    String::from_utf8(writer.into_inner().unwrap_or_default()).unwrap_or_default()
+}

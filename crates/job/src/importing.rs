@@ -1,0 +1,130 @@
+//! Passes files of votes to the importer, or loads an election folder, and applies the amendments.
+
+use saylau_definition::manifest::ElectionFormat;
+use saylau_ingest::checks::{check_folder, check_voters};
+use saylau_ingest::import::{self, Candidate, ImportError, Question, Reading, files};
+use saylau_ingest::{Loaded, Options, load_folder};
+use saylau_sheets::error::Error;
+use saylau_sheets::folder::cannot_read;
+use saylau_sheets::input::InputPath;
+use saylau_tally::message::say;
+use tempfile::TempDir;
+
+use crate::amend::{Editor, is_same_file, lower_commissions};
+use crate::election_folder::TOML;
+use crate::pipes::{is_pipe, rereadable};
+use crate::plan::Plan;
+use crate::request::{Purpose, Request};
+use crate::side_tables::{SideTable, roll};
+
+/// Drafts the election of the request's files, and counts it.
+pub(crate) fn plan_files(request: &Request) -> Result<Plan, ImportError> {
+    if matches!(request.purpose, Purpose::Draft | Purpose::Result) && request.paths.iter().any(is_pipe) {
+        return Err(say!("standard input cannot be copied into an election's folder; save it to a file first").into());
+    }
+    if lower_commissions::are_given(request) {
+        return lower_commissions::plan(request);
+    }
+    let (mut request, mut piped) = (request.clone(), None);
+    request.rename_write_ins();
+    request.fit_to_law()?;
+    let (votes, runoff) = vote_files(&request, &mut piped)?;
+    let paper = request.paper()?;
+    let voters = request.hints.table_of_voters().map(|path| SideTable::read(path, &request)).transpose()?;
+    let roll = voters.as_ref().and_then(roll::voters);
+    let imported = import::import(&import::Request {
+        second_round: &runoff,
+        second_date: request.hints.second_date,
+        roll: roll.as_ref(),
+        ..request.for_importer(&votes, &paper)
+    })?;
+    let mut plan = Editor::amend(imported.into(), &request)?;
+    plan.count.iter().try_for_each(check_voters)?;
+    plan.reading.notes.extend(request.other_law_note());
+    plan.piped = piped;
+    Ok(plan)
+}
+
+/// Returns how the importer reads the request's files, and its questions about their columns.
+pub(crate) fn inspect_files(request: &Request) -> Result<(Reading, Vec<Question>), ImportError> {
+    let mut piped = None;
+    let ((votes, runoff), paper) = (vote_files(request, &mut piped)?, request.paper()?);
+    import::inspect(&import::Request { second_round: &runoff, ..request.for_importer(&votes, &paper) })
+}
+
+/// Applies the request's amendments to the election in `folder`, and counts it. Nothing is written.
+pub(crate) fn plan_folder(folder: &InputPath, request: &Request) -> Result<Plan, ImportError> {
+    let (loaded, toml) = (load_folder(folder, &request.options), read_manifest(folder)?);
+    let named = |file: InputPath| {
+        let name = file.strip_prefix(&**folder).ok()?.to_string_lossy().replace('\\', "/");
+        (name != TOML).then_some((file, name))
+    };
+    let files = files::expand(std::slice::from_ref(folder))?.into_iter().filter_map(named).collect();
+    let mut request = request.clone();
+    request.edition = request.edition.or_else(|| loaded.as_ref().ok()?.named_edition());
+    request.reading.confirmed.extend(ElectionFormat::parse(&toml).into_iter().flat_map(|stored| stored.confirmed));
+    let mut plan = Plan::new(toml, files, loaded);
+    plan.is_stored = true;
+    let plan = Editor::amend(plan, &request)?;
+    if let Ok(loaded) = &plan.count {
+        let file = |name: &str| plan.files.iter().find(|(_, other)| other == name).map(|(path, _)| path.clone());
+        check_folder(&plan.toml, &file, loaded, &request.options)?;
+        check_voters(loaded)?;
+    }
+    Ok(plan)
+}
+
+/// Runs the importer's checks on the count of an unchanged election folder.
+pub(crate) fn check_stored(folder: &InputPath, loaded: &Loaded, options: &Options) -> Result<(), ImportError> {
+    let file = |name: &str| Some(folder.join(name)).filter(InputPath::is_file);
+    check_folder(&read_manifest(folder)?, &file, loaded, options)?;
+    check_voters(loaded)
+}
+
+fn read_manifest(folder: &InputPath) -> Result<String, Error> {
+    let path = folder.join(TOML);
+    path.read_to_string().map_err(|error| cannot_read(&path.display().to_string(), &error))
+}
+
+/// Returns the files of the first round and those of the runoff.
+fn vote_files(request: &Request, piped: &mut Option<TempDir>) -> Result<(Vec<InputPath>, Vec<InputPath>), Error> {
+    let mut of = |paths: &[InputPath]| {
+        let paths = paths.iter().map(|path| rereadable(path, piped)).collect::<Result<Vec<_>, _>>()?;
+        request.without_side_tables(paths)
+    };
+    Ok((of(request.paths)?, of(&request.hints.second_round)?))
+}
+
+impl Request<'_> {
+    /// Returns the importer's request for `files` alone.
+    pub(crate) fn for_importer<'r>(&'r self, files: &'r [InputPath], paper: &'r [Candidate]) -> import::Request<'r> {
+        import::Request {
+            paper,
+            others: &self.hints.others,
+            edition: self.edition,
+            quorum: self.quorum,
+            options: self.options,
+            digests: self.digests,
+            ..import::Request::new(files, self.choices.clone(), &self.reading)
+        }
+    }
+
+    /// Returns the ballot paper of `--candidates`; empty without that option.
+    pub(crate) fn paper(&self) -> Result<Vec<Candidate>, ImportError> {
+        let Some(path) = &self.hints.candidates else { return Ok(Vec::new()) };
+        Ok(SideTable::read(path, self)?.candidates(self)?.into_iter().map(Candidate::from).collect())
+    }
+
+    /// Removes the tables that options name from `paths` and from the folders among them, unless no file would be left.
+    pub(crate) fn without_side_tables(&self, paths: Vec<InputPath>) -> Result<Vec<InputPath>, Error> {
+        let tables: Vec<InputPath> = self.side_tables().collect();
+        if tables.is_empty() || paths.is_empty() {
+            return Ok(paths);
+        }
+        let is_table = |file: &InputPath| {
+            tables.iter().any(|table| table.file_name() == file.file_name() && is_same_file(table, file))
+        };
+        let (found, votes): (Vec<_>, Vec<_>) = files::expand(&paths)?.into_iter().partition(is_table);
+        Ok(if found.is_empty() || votes.is_empty() { paths } else { votes })
+    }
+}

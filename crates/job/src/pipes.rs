@@ -1,0 +1,46 @@
+//! Copies input that can be read only once, such as standard input, to a temporary folder.
+
+use std::env;
+use std::fs::File;
+use std::io::{self, Read};
+
+use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::input::{Entry, InputPath};
+use saylau_sheets::opening::explain;
+use saylau_tally::message::say;
+use tempfile::TempDir;
+
+/// Whether a path can be read only once, like standard input or a pipe. A metadata error gives `false`, and is reported
+/// when the file is opened.
+pub(crate) fn is_pipe(path: &InputPath) -> bool {
+    (path.as_os_str() == "-" && path.is_on_disk()) || path.metadata().is_ok_and(|(entry, _)| entry == Entry::Other)
+}
+
+/// Returns a path that can be read repeatedly: `path` itself, or for a pipe a copy in the temporary folder `piped`.
+pub(crate) fn rereadable(path: &InputPath, piped: &mut Option<TempDir>) -> Result<InputPath, Error> {
+    if !is_pipe(path) {
+        return Ok(path.clone());
+    }
+    let copies = match piped {
+        Some(copies) => copies,
+        None => {
+            piped.insert(tempfile::tempdir().map_err(|error| explain(&env::temp_dir().display().to_string(), error))?)
+        }
+    };
+    let name = path.display().to_string();
+    let (mut from, called): (Box<dyn Read>, _) = if name == "-" {
+        (Box::new(io::stdin().lock()), "standard-input".as_ref())
+    } else {
+        (Box::new(path.open().map_err(|error| explain(&name, error))?), path.file_name().unwrap_or("pipe".as_ref()))
+    };
+    let copy = copies.path().join(called);
+    File::create_new(&copy)
+        .and_then(|mut to| io::copy(&mut from, &mut to))
+        .map_err(|error| not_copied(&name, &error))?;
+    Ok(path.store().at(copy))
+}
+
+fn not_copied(name: &str, error: &io::Error) -> Error {
+    Error::new(ErrorKind::Unreadable, name, say!("it cannot be copied to a temporary file: {error}"))
+        .help(say!("make room where temporary files are, or name another folder for them by TMPDIR"))
+}

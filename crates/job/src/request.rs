@@ -1,0 +1,256 @@
+//! Everything that the user states about an election, as the importer and the amendments receive it.
+
+use std::collections::BTreeMap;
+
+use jiff::civil::Date;
+use saylau_definition::manifest::{BarFormat, CommissionFormat, LawFormat, unspanned};
+use saylau_ingest::Options;
+use saylau_ingest::checks::Check;
+use saylau_ingest::grouped::Digests;
+use saylau_ingest::import::{Answer, Argument, DraftChoices, DraftKind, ImportError, Question, ReadOptions, words};
+use saylau_sheets::input::InputPath;
+use saylau_tally::ThresholdIn;
+use saylau_tally::election::Role;
+use saylau_tally::law::Edition;
+use saylau_tally::message::{Message, say};
+
+/// The name of write-ins that are counted under the law.
+const OTHER_CANDIDATES: &str = "Other candidates";
+
+/// The keys of `[[expect]]`.
+pub(crate) const FIGURES: [&str; 3] = ["ballots", "invalid", "stations"];
+
+/// The input files with all options.
+#[derive(Clone)]
+pub(crate) struct Request<'a> {
+    /// Files and folders of votes, an election folder, or signed results.
+    pub paths: &'a [InputPath],
+    pub choices: DraftChoices,
+    pub reading: ReadOptions,
+    pub hints: Hints,
+    pub decisions: &'a Decisions,
+    pub controls: &'a Controls,
+    pub levels: &'a Levels,
+    pub commission: Option<CommissionFormat>,
+    /// The edition of the law, if it is not the one in force on the day of voting.
+    pub edition: Option<&'static Edition>,
+    /// The day of voting, if the user gave it. `choices` may have a stand-in.
+    pub day: Option<Date>,
+    pub quorum: Option<&'a str>,
+    pub options: Options<'a>,
+    pub purpose: Purpose,
+    pub digests: Digests,
+}
+
+/// What a plan is made for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Purpose {
+    /// To add up the votes.
+    Sums,
+    /// To determine who is elected, without saving the election.
+    Outcome,
+    /// To write the folder of an election, which may be counted later.
+    Draft,
+    /// To write the folder and its result.
+    Result,
+}
+
+/// The facts of an election that its files of votes lack.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Hints {
+    pub second_round: Vec<InputPath>,
+    pub second_date: Option<Date>,
+    /// Whether the main input files are themselves a second round.
+    pub is_runoff: bool,
+    /// The candidates who withdrew between the rounds.
+    pub withdrawn: Vec<String>,
+    /// How many electors were present at a sitting.
+    pub present: Option<u64>,
+    pub voters: Option<Voters>,
+    /// The table of candidates.
+    pub candidates: Option<InputPath>,
+    pub amends_constitution: Option<bool>,
+    /// The names that stand for lists or candidates that are not named.
+    pub others: Vec<String>,
+    pub threshold_in: Option<ThresholdIn>,
+    /// The lists with a threshold of their own, each with its share as `--threshold` takes it.
+    pub list_thresholds: Vec<(String, String)>,
+}
+
+/// The value of `--voters`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Voters {
+    /// The number of voters in the only constituency.
+    Number(u64),
+    /// A table by station, constituency or region, or with a row for each voter.
+    Table(InputPath),
+}
+
+/// What a commission has decided.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Decisions {
+    /// The winners of drawn lots, in the order of the ties.
+    pub lots: Vec<String>,
+    /// The candidates, or interpretations of the law, chosen by rulings.
+    pub rulings: Vec<String>,
+    /// The codes of the blocking findings that the commission accepts.
+    pub accepted: Vec<String>,
+    /// The reason for accepting the findings.
+    pub reason: Option<String>,
+    pub day: Option<Date>,
+    pub author: Option<String>,
+    /// The table of corrected figures.
+    pub corrections: Option<InputPath>,
+}
+
+/// The figures that a count must have.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Controls {
+    pub of_election: BTreeMap<&'static str, u64>,
+    pub tables: Vec<InputPath>,
+}
+
+/// The options that place a result in the chain of commissions.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Levels {
+    /// The part of the election that is certified, if it is not the whole.
+    pub part: Option<String>,
+    /// The tables of the lower commissions' members, or folders of them.
+    pub lower_commissions: Vec<InputPath>,
+    /// The table of the party lists' candidates.
+    pub lists: Option<InputPath>,
+}
+
+impl Hints {
+    pub(crate) fn table_of_voters(&self) -> Option<&InputPath> {
+        if let Some(Voters::Table(path)) = &self.voters { Some(path) } else { None }
+    }
+
+    /// Returns the tables of candidates and of voters.
+    pub(crate) fn tables(&self) -> impl Iterator<Item = InputPath> {
+        self.candidates.iter().chain(self.table_of_voters()).cloned()
+    }
+}
+
+impl Controls {
+    /// Adds figures of the whole election, such as `ballots=500,invalid=9`. Returns `None` if `text` is invalid.
+    pub(crate) fn state(&mut self, text: &str) -> Option<()> {
+        for pair in text.split(',') {
+            let (name, figure) = pair.split_once('=')?;
+            self.of_election.insert(FIGURES.into_iter().find(|known| *known == name.trim())?, words::figure(figure)?);
+        }
+        Some(())
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
+}
+
+/// Returns the table `[law]` for `--law` and `--quorum`.
+pub(crate) fn law_format(edition: Option<&Edition>, quorum: Option<&str>) -> LawFormat {
+    LawFormat {
+        edition: edition.map(|edition| unspanned(edition.name().to_owned())),
+        quorum: quorum.map(|quorum| unspanned(BarFormat::of_option(quorum))),
+    }
+}
+
+/// Returns the error for an option that cannot be applied.
+pub(crate) fn refused(option: &str, why: Message) -> ImportError {
+    say!("`{option}`: {why}").into()
+}
+
+/// Returns the error that asks one question.
+pub(crate) fn ask(
+    check: Check,
+    place: String,
+    text: Message,
+    answers: impl IntoIterator<Item = Answer>,
+) -> ImportError {
+    Question::new(check, place, text, answers).into()
+}
+
+/// Returns the answer that dismisses a doubt. `entry` is the value of `--confirm`.
+pub(crate) fn confirmation(entry: &str) -> Answer {
+    Answer::new([Argument::new("confirm", entry)], say!("it is right as it is"))
+}
+
+/// Returns the error for a day that cannot be placed before or after the vote.
+pub(crate) fn lacks_day() -> ImportError {
+    say!("other days are given, so add the day of voting, such as --date 2024-06-09").into()
+}
+
+impl Request<'_> {
+    /// Returns the edition of the law that is named, or else the one in force on the day of voting.
+    fn law(&self) -> Option<&'static Edition> {
+        self.edition.or_else(|| self.choices.date.and_then(Edition::on))
+    }
+
+    /// Returns the tables that options name. They hold no votes, though they may lie among the files that do.
+    pub(crate) fn side_tables(&self) -> impl Iterator<Item = InputPath> {
+        let others = self.controls.tables.iter().chain(&self.levels.lists).chain(&self.decisions.corrections);
+        self.hints.tables().chain(others.cloned())
+    }
+
+    /// Returns `true` if an option has to be written into `election.toml` after the count.
+    pub(crate) fn has_amendments(&self) -> bool {
+        !self.controls.is_empty()
+            || *self.levels != Levels::default()
+            || self.hints != Hints::default()
+            || *self.decisions != Decisions::default()
+    }
+
+    /// Asks a question, unless `--confirm` has dismissed it by `entry` or by the code of its check.
+    pub(crate) fn doubt(&self, entry: &str, mut question: Question) -> Result<(), ImportError> {
+        if self.reading.confirmed.iter().any(|given| given == entry || given == question.check.code()) {
+            return Ok(());
+        }
+        question.answers.push(confirmation(entry));
+        Err(question.into())
+    }
+
+    /// Calls the chamber what its law does, and gives an outcome that is not saved a day on which its law held.
+    pub(crate) fn fit_to_law(&mut self) -> Result<(), ImportError> {
+        let is_named = self.edition.is_some();
+        self.choices.kind = match (self.choices.kind, self.law().map(Edition::has_senate)) {
+            (DraftKind::Majilis, Some(false)) => DraftKind::KurultaiList,
+            (DraftKind::MajilisList, Some(false)) if is_named => DraftKind::KurultaiList,
+            (DraftKind::KurultaiList, Some(true)) if is_named => DraftKind::MajilisList,
+            (kind, _) => kind,
+        };
+        if self.day.is_none() && self.purpose == Purpose::Outcome {
+            if self.hints.second_date.or(self.decisions.day).is_some() {
+                return Err(lacks_day());
+            }
+            self.choices.date = self.edition.or(Edition::all().first()).map(Edition::in_force_from);
+            // The dates of ballots cannot be compared with a stand-in.
+            self.reading.confirmed.push(Check::OtherDay.code().to_owned());
+        }
+        Ok(())
+    }
+
+    /// Gives write-ins that `--others` names an ordinary name, under a law whose ballot papers have no line for them.
+    pub(crate) fn rename_write_ins(&mut self) {
+        let is_by_law = self.choices.kind != DraftKind::Custom;
+        for name in self.hints.others.iter_mut().filter(|name| is_by_law && words::option_role(name) == Role::WriteIn) {
+            let written = std::mem::replace(name, OTHER_CANDIDATES.to_owned());
+            self.reading.same.push((written, name.clone()));
+        }
+    }
+
+    /// Returns the note for a day that selects another chamber or threshold than the law of 1998 has.
+    pub(crate) fn other_law_note(&self) -> Option<Message> {
+        let law = self.law().filter(|_| self.edition.is_none())?;
+        let (bar, of_1998) = (law.list_bar().value.ratio(), Edition::named("1998")?.list_bar().value.ratio());
+        let percent = 100 * bar.numerator() / bar.denominator();
+        match self.choices.kind {
+            DraftKind::KurultaiList if !law.has_senate() => Some(say!(
+                "On that day the Kurultai is elected, with a threshold of {percent}%. For the Majilis and 7%, add --law 1998."
+            )),
+            DraftKind::Majilis | DraftKind::MajilisList if law.has_senate() && bar != of_1998 => {
+                Some(say!("On that day the threshold is {percent}%. For 7%, add --law 1998."))
+            }
+            _ => None,
+        }
+    }
+}

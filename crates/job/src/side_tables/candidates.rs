@@ -1,0 +1,134 @@
+//! Reads the table of `--candidates`.
+
+use std::collections::BTreeMap;
+
+use saylau_ingest::import::{self, ImportError, Role, words};
+use saylau_sheets::error::Error;
+use saylau_tally::message::say;
+
+use super::SideTable;
+use super::facts::{FactColumns, Facts};
+use crate::names::{area_key, match_key, visible};
+use crate::request::Request;
+
+/// A candidate or party list from the table of candidates.
+#[derive(Clone)]
+pub(crate) struct Candidate {
+    pub name: String,
+    /// The code that the files may write instead of the name.
+    pub code: Option<String>,
+    pub constituency: Option<String>,
+    pub party: Option<String>,
+    pub facts: Facts,
+}
+
+impl From<Candidate> for import::Candidate {
+    fn from(Candidate { name, code, constituency, .. }: Candidate) -> Self {
+        Self { name, code, constituency }
+    }
+}
+
+impl Candidate {
+    /// Returns a function that finds a candidate among `all` by name or code. The exact name wins over a similar one.
+    pub(crate) fn by_name<'c, I: Iterator<Item = &'c Self>>(all: I) -> impl Fn(&str) -> Option<&'c Self> + use<'c, I> {
+        let keys = |one: &'c Self| {
+            let names = [match_key(&one.name), one.name.clone()];
+            one.code.as_deref().map(match_key).into_iter().chain(names).map(move |key| (key, one))
+        };
+        let all: BTreeMap<String, &Self> = all.flat_map(keys).collect();
+        move |name| all.get(name).or_else(|| all.get(&match_key(name))).copied()
+    }
+
+    pub(crate) fn stands_in(&self, constituency: &str) -> bool {
+        self.constituency.as_deref().map(area_key) == Some(area_key(constituency))
+    }
+}
+
+/// The indices of the columns of a table of candidates.
+#[derive(Default)]
+struct Columns {
+    name: usize,
+    code: Option<usize>,
+    constituency: Option<usize>,
+    party: Option<usize>,
+    facts: FactColumns,
+    has_header: bool,
+}
+
+impl SideTable {
+    /// Reads the table as a ballot paper.
+    pub(crate) fn candidates(&self, request: &Request) -> Result<Vec<Candidate>, ImportError> {
+        let Columns { name, code, constituency, party, facts, has_header } = Columns::find(self)?;
+        let used: Vec<usize> =
+            [Some(name), code, constituency, party].into_iter().flatten().chain(facts.all()).collect();
+        self.check_unused(&used, request)?;
+        let is_error = |cell: &&String| cell.starts_with('#') && (cell.ends_with(['!', '?']) || *cell == "#N/A");
+        for (row, line) in self.rows.iter().zip(&self.lines) {
+            if let Some(cell) = used.iter().map(|at| &row[*at]).find(is_error) {
+                let why = say!("line {line} has “{cell}”, a spreadsheet's error");
+                return Err(self.wrong(why, say!("Correct the file.")).into());
+            }
+        }
+        let cell = |row: &[String], at: Option<usize>| at.map(|at| visible(&row[at])).filter(|cell| !cell.is_empty());
+        let candidate = |(row, facts): (&Vec<String>, Facts)| {
+            Some(Candidate {
+                facts,
+                // A party list may have its name only in the party column.
+                name: cell(row, Some(name)).or_else(|| cell(row, party))?,
+                code: cell(row, code),
+                constituency: cell(row, constituency),
+                party: cell(row, party),
+            })
+        };
+        let rows = &self.rows[usize::from(has_header)..];
+        let mut all: Vec<Candidate> = rows.iter().zip(facts.read(self, rows)?).filter_map(candidate).collect();
+        if all.is_empty() {
+            return Err(self.wrong(say!("the table has no candidates"), say!("write a row for each candidate")).into());
+        }
+        let mut namesakes = Vec::new();
+        for one in &all {
+            let rivals = || all.iter().filter(|other| other.constituency == one.constituency);
+            if let Some(code) = &one.code
+                && rivals().any(|other| other.code == one.code && other.name != one.name)
+            {
+                let help = say!("give each candidate a code of their own, here and in the files");
+                return Err(self.wrong(say!("the code “{}” stands for two names", code), help).into());
+            }
+            namesakes.push(rivals().any(|other| other.name == one.name && other.code != one.code));
+        }
+        // Namesakes with different codes are different people.
+        for (one, _) in all.iter_mut().zip(namesakes).filter(|(_, is_namesake)| *is_namesake) {
+            one.name = format!("{} ({})", one.name, one.code.as_deref().unwrap_or_default());
+        }
+        Ok(all)
+    }
+}
+
+impl Columns {
+    /// Finds the columns by their headers. A single column of names needs no header.
+    fn find(table: &SideTable) -> Result<Self, Error> {
+        let (header, facts) = (&table.rows[0], FactColumns::find(table));
+        let others = || table.columns().filter(|at| !facts.all().contains(at));
+        let is_code = |at: &usize| words::has(&header[*at], "identifier-header") && !table.is_place(*at);
+        let headed = |role| others().find(|at| table.role(*at) == Some(role) && !is_code(at));
+        let party = headed(Role::Party);
+        let is_name = |at: &usize| {
+            words::has(&header[*at], "name-header") && !is_code(at) && !table.is_place(*at) && Some(*at) != party
+        };
+        let (named, chosen) = (others().find(is_name), headed(Role::Choice));
+        let has_codes = |at: &usize| table.rows[1..].iter().all(|row| row[*at].contains(|c: char| c.is_ascii_digit()));
+        let coded = chosen.filter(|at| named.is_some_and(|named| named != *at) && has_codes(at));
+        let Some(name) = chosen.filter(|_| coded.is_none()).or(named).or(party) else {
+            let help = say!("head the column of names `name`, and any others `code`, `constituency` or `party`");
+            let unclear = || table.wrong(say!("no column has the names of the candidates"), help);
+            return (header.len() == 1).then(Self::default).ok_or_else(unclear);
+        };
+        let code = others().find(|at| is_code(at) && !table.is_row_number(*at)).or(coded);
+        let code = code.or_else(|| others().rfind(|at| table.is_row_number(*at)));
+        let place = |role| others().find(|at| table.role(*at) == Some(role));
+        let constituency = [Role::Constituency, Role::Place, Role::Region].into_iter().find_map(place);
+        // `Green Party` may be the first of a single column of names.
+        let has_header = header.len() > 1 || Some(name) != party || words::is(&header[0], "party-header");
+        Ok(Self { name, code, constituency, party: party.filter(|at| *at != name), facts, has_header })
+    }
+}

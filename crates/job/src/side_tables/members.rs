@@ -1,0 +1,203 @@
+//! Reads the table of a commission's members: one row each, with the name, the role and optionally a public key.
+
+use super::SideTable;
+use crate::names::visible;
+use saylau_definition::manifest::{CommissionFormat, MemberFormat, Name, unspanned};
+use saylau_ingest::import::{ImportError, words};
+use saylau_tally::text::{Language, Text};
+use std::collections::BTreeSet;
+
+use saylau_sheets::error::{Error, Spot};
+use saylau_sheets::input::InputPath;
+use saylau_tally::commission::{Commission, Role};
+use saylau_tally::message::{Message, ToMessage, say};
+use saylau_tally::public_key::PublicKey;
+
+/// The members of a commission.
+pub struct Members {
+    /// The title above the table, if it has one.
+    pub(crate) title: Option<String>,
+    pub(crate) all: Vec<Member>,
+}
+
+pub(crate) struct Member {
+    pub name: String,
+    pub role: Role,
+    /// The public key in OpenSSH format; empty for a member who signs only on paper.
+    pub key: String,
+}
+
+/// The column indices of a table of members.
+struct MemberColumns {
+    /// The name columns; the surname may have its own.
+    names: Vec<usize>,
+    role: usize,
+    key: Option<usize>,
+    has_header: bool,
+}
+
+impl Members {
+    /// Reads a table of members. A key cell holds the line of a `.pub` file, or the name of such a file beside the
+    /// table.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the table cannot be read, a member is invalid, or too few members have a key.
+    pub fn read(path: &InputPath) -> Result<Self, ImportError> {
+        Ok(Self::of(SideTable::read_as(path, None)?)?)
+    }
+
+    pub(crate) fn of(list: SideTable) -> Result<Self, Error> {
+        let columns = MemberColumns::detect(&list)?;
+        let mut all: Vec<Member> = Vec::new();
+        for (row, line) in list.rows.iter().zip(&list.lines).skip(usize::from(columns.has_header)) {
+            let member = columns.member(row, &list.path, &all).map_err(|(why, help)| {
+                // Do not show the key cell: it may hold a private key.
+                let text = columns.name(row);
+                list.wrong(why, help).spot(Spot { line: *line, span: 0..text.len(), text, cell: None })
+            })?;
+            all.push(member);
+        }
+        let (members, keys) = (all.len() as u64, all.iter().filter(|member| !member.key.is_empty()).count() as u64);
+        let must_sign = Commission::majority(members);
+        if (1..must_sign).contains(&keys) {
+            let why = say!("{must_sign} members must sign, and only {keys} of {members} {keys|has|have} a key");
+            return Err(list.wrong(why, say!("add the keys of other members, or leave all keys out and sign on paper")));
+        }
+        Ok(Self { title: list.title, all })
+    }
+
+    /// Returns the table `[commission]` of `election.toml`. `name` defaults to the title of the table.
+    pub(crate) fn commission(&self, name: Option<&str>) -> CommissionFormat {
+        let name = name.or(self.title.as_deref()).map_or_else(|| say!("Election commission"), Message::same);
+        let [kk, ru, en] =
+            [Language::Kazakh, Language::Russian, Language::English].map(|language| Some(visible(name.get(language))));
+        let member = |(member, number): (&Member, u64)| MemberFormat {
+            id: unspanned(format!("member-{number}")),
+            name: unspanned(Name(Text::same(&member.name))),
+            role: member.role,
+            key: (!member.key.is_empty()).then(|| unspanned(member.key.clone())),
+        };
+        let member = self.all.iter().zip(1..).map(member).collect();
+        CommissionFormat { name: unspanned(Name(Text { kk, ru, en })), must_sign: None, member }
+    }
+
+    /// The members' keys in OpenSSH's allowed-signers format, and the total number of members.
+    pub fn allowed_signers(&self) -> (String, u64) {
+        let with_keys = self.all.iter().zip(1_u64..).filter(|(member, _)| !member.key.is_empty());
+        let lines: Vec<String> = with_keys.map(|(member, number)| format!("member-{number} {}", member.key)).collect();
+        (lines.join("\n"), self.all.len() as u64)
+    }
+}
+
+impl MemberColumns {
+    fn detect(list: &SideTable) -> Result<Self, Error> {
+        let first = &list.rows[0];
+        let with = |at: usize, is: fn(&str) -> bool| list.rows.iter().filter(|row| is(&row[at])).count();
+        let roles = |at: &usize| with(*at, |cell| role(cell).is_some() && !is_key(cell));
+        let help = || {
+            say!(
+                "write a row for each member: the name, the role (chairperson, deputy, secretary or member), and the key if any"
+            )
+        };
+        let merit = |at: &usize| (words::has(&first[*at], "member-role-header"), roles(at));
+        let role_at = list.columns().filter(|at| roles(at) > 0).max_by_key(merit);
+        let role_at = role_at.ok_or_else(|| list.wrong(say!("no column has the roles of the members"), help()))?;
+        let has_header = role(&first[role_at]).is_none()
+            && first.iter().any(|cell| {
+                ["name-header", "name-part-header", "member-role-header"]
+                    .iter()
+                    .any(|meaning| words::has(cell, meaning))
+            });
+        let headed = |at: &usize, meaning| has_header && words::has(&first[*at], meaning);
+        let others = || list.columns().filter(|at| *at != role_at);
+        let key =
+            others().find(|at| with(*at, is_key) > 0).or_else(|| others().find(|at| headed(at, "member-key-header")));
+        let others = || others().filter(|at| Some(*at) != key);
+        let others = || others().filter(|at| !headed(at, "member-body-header"));
+        let mut names = if has_header { parts_of_name(list, others()) } else { Vec::new() };
+        if names.is_empty() {
+            let has_words = |at: &usize| 2 * with(*at, |cell| cell.contains(char::is_alphabetic)) > list.rows.len();
+            names.extend(others().find(|at| headed(at, "name-part-header")).or_else(|| others().find(has_words)));
+        }
+        if names.is_empty() {
+            return Err(list.wrong(say!("no column has the names of the members"), help()));
+        }
+        Ok(Self { names, role: role_at, key, has_header })
+    }
+
+    fn name(&self, row: &[String]) -> String {
+        let parts = self.names.iter().map(|at| row[*at].as_str()).filter(|part| part.contains(char::is_alphanumeric));
+        visible(&parts.collect::<Vec<_>>().join(" "))
+    }
+
+    /// Parses one row into a member, checking it against the members `before` it. The error is a reason and a hint.
+    fn member(&self, row: &[String], table: &InputPath, before: &[Member]) -> Result<Member, (Message, Message)> {
+        let name = self.name(row);
+        if name.is_empty() {
+            return Err((say!("this member has no name"), say!("write the name, or take the row out")));
+        }
+        let written = visible(&row[self.role]);
+        let help = say!("write chairperson, deputy, secretary or member");
+        let role = role(&written).ok_or_else(|| (say!("“{written}” is not a role in a commission"), help.clone()))?;
+        if role == Role::Chairperson && before.iter().any(|other| other.role == role) {
+            return Err((say!("a commission has one chairperson, and this is the second"), help));
+        }
+        let Some(cell) = self.key.map(|at| &row[at]).filter(|cell| cell.contains(char::is_alphanumeric)) else {
+            return Ok(Member { name, role, key: String::new() });
+        };
+        let help = say!(
+            "write the line of the member's file `….pub`, or the name of that file; `ssh-keygen -t ed25519` makes one"
+        );
+        let key = public_key(cell, table).map_err(|why| (why, help))?;
+        let holds_it =
+            |other: &&Member| PublicKey::read(&other.key).is_ok_and(|other| other.is_of_the_same_holder(&key));
+        match before.iter().find(holds_it) {
+            Some(other) => {
+                Err((say!("this is also the key of {}", other.name), say!("each member signs with a key of their own")))
+            }
+            None => Ok(Member { name, role, key: key.line() }),
+        }
+    }
+}
+
+/// The columns whose headers name a person's name or a part of it, and nothing else: `user name` is none of them.
+fn parts_of_name(list: &SideTable, columns: impl Iterator<Item = usize>) -> Vec<usize> {
+    let header = |at: usize| list.rows[0][at].split('(').next().unwrap_or_default().trim();
+    let is_part = |at: &usize| {
+        let mut all = header(*at).split(|sign: char| !sign.is_alphabetic()).filter(|word| word.chars().count() > 1);
+        words::has(header(*at), "name-part-header")
+            && all.all(|word| words::has(word, "name-part-header") || words::has(word, "name-part-filler"))
+    };
+    let mut parts: Vec<usize> = columns.filter(is_part).collect();
+    // The same name in another language, as under `Name (kk)` and `Name (ru)`, is no further part of it.
+    let mut seen = BTreeSet::new();
+    parts.retain(|at| seen.insert(header(*at)));
+    parts
+        .iter()
+        .find(|at| words::has(header(**at), "full-name-header"))
+        .map_or_else(|| parts.clone(), |full| vec![*full])
+}
+
+/// Parses a role in a commission. Deputy is tried first, since "deputy chairperson" contains "chairperson".
+fn role(cell: &str) -> Option<Role> {
+    [Role::Deputy, Role::Secretary, Role::Chairperson, Role::Member]
+        .into_iter()
+        .find(|role| words::has(cell, &format!("commission-{}", role.name())))
+}
+
+fn is_key(cell: &str) -> bool {
+    ["ssh-", "ecdsa-", "sk-", "-----"].iter().any(|begin| cell.starts_with(begin))
+        || cell.to_lowercase().ends_with(".pub")
+}
+
+fn public_key(cell: &str, table: &InputPath) -> Result<PublicKey, Message> {
+    let is_line = cell.contains(" AAAA") || cell.starts_with("-----");
+    let file = table.store().at(table.with_file_name("")).join(cell);
+    let read = || file.read_to_string().map_err(|error| say!("cannot read the key {}: {error}", file.display()));
+    let line = if is_line { cell.to_owned() } else { read()? };
+    if line.contains("PRIVATE KEY") {
+        return Err(say!("this is a private key, which belongs to its owner alone"));
+    }
+    PublicKey::read(line.trim()).map_err(|error| error.to_message())
+}
