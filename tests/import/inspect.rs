@@ -59,12 +59,6 @@ fn roles(inspected: &Value) -> Vec<String> {
     columns.map(role).collect()
 }
 
-fn relations(inspected: &Value) -> Vec<(Vec<u64>, Vec<u64>, u64)> {
-    let side = |side: &Value| side.as_array().unwrap().iter().map(|at| at.as_u64().unwrap()).collect();
-    let equal = inspected["relations"].as_array().unwrap().iter().filter(|relation| relation["comparison"] == "=");
-    equal.map(|one| (side(&one["left"]), side(&one["right"]), one["exceptions"].as_u64().unwrap())).collect()
-}
-
 #[test]
 fn the_columns_of_a_protocol_are_recognised_by_their_headers() {
     let scratch = tempfile::tempdir().unwrap();
@@ -84,26 +78,6 @@ fn the_columns_of_a_protocol_are_recognised_by_their_headers() {
 }
 
 #[test]
-fn what_columns_without_names_mean_is_found_out_by_what_adds_up() {
-    let scratch = tempfile::tempdir().unwrap();
-    let path = scratch.path().join("unnamed.csv");
-    let (_, rows) = protocols(300).split_once('\n').map(|(head, rows)| (head.to_owned(), rows.to_owned())).unwrap();
-    fs::write(&path, format!("c1;c2;c3;c4;c5;c6;c7;c8;c9;c10;c11;c12\n{rows}")).unwrap();
-    let found = inspected(&path);
-    let relations = relations(&found);
-    assert!(relations.contains(&(vec![9], vec![10, 11, 12], 0)), "{relations:?}");
-    assert!(
-        relations.contains(&(vec![4], vec![5, 6], 0)) || relations.contains(&(vec![4], vec![6, 7], 0)),
-        "{relations:?}"
-    );
-    let run = saylau(["inspect", path.to_str().unwrap(), "--json", "--column=option=10-12"]);
-    let found = serde_json::from_str::<Value>(&run.stdout).unwrap()[0].take();
-    let roles = roles(&found);
-    assert_eq!(roles[8..], ["valid", "option", "option", "option"], "{roles:?}");
-    assert_eq!(found["columns"][8]["why"], "relation");
-}
-
-#[test]
 fn a_file_goes_from_init_to_a_result_without_a_line_written_by_hand() {
     let scratch = tempfile::tempdir().unwrap();
     let (file, folder, out) =
@@ -118,54 +92,6 @@ fn a_file_goes_from_init_to_a_result_without_a_line_written_by_hand() {
     let sum = |factor: u64, modulus: u64| (4..=93).map(|number| number * factor % modulus).sum::<u64>();
     assert_eq!(votes, &serde_json::json!([sum(37, 211), sum(53, 97), sum(11, 41)]));
     assert_eq!(fs::read(folder.join("p.csv")).unwrap(), fs::read(&file).unwrap());
-}
-
-#[test]
-fn a_party_whose_name_holds_a_word_of_elections_is_elected() {
-    let scratch = tempfile::tempdir().unwrap();
-    let (file, folder, out) =
-        (scratch.path().join("town.csv"), scratch.path().join("election"), scratch.path().join("out"));
-    let rows =
-        "Rathaus;201;150;310;52\nSchule Nord;240;130;320;18\nFeuerwehr;180;90;290;12\nTurnhalle;220;140;301;25\n";
-    fs::write(&file, format!("Wahlbezirk;CSU;SPD;Freie Wähler;Grüne\n{rows}")).unwrap();
-    let run = init(&file, &folder, &["--date=2024-06-09", "--rule=plurality", "--seats=1"]);
-    assert_eq!(run.code, Some(0), "{}", run.stderr);
-    let run = certify(&folder, &out, &[]);
-    assert_eq!(run.code, Some(0), "{}", run.stderr);
-    assert!(run.said().contains("Freie Wähler 1,221 "), "{}", run.stdout);
-    let record: Value = serde_json::from_str(&fs::read_to_string(out.join("record.json")).unwrap()).unwrap();
-    assert_eq!(record["sums"][0]["constituencies"]["nation"]["votes"], serde_json::json!([841, 510, 1221, 107]));
-}
-
-#[test]
-fn an_election_is_drafted_as_the_figures_of_its_table_prove_it() {
-    let scratch = tempfile::tempdir().unwrap();
-    let elected = |name: &str, table: &str, rule: &[&str]| {
-        let (file, folder) = (scratch.path().join(format!("{name}.csv")), scratch.path().join(name));
-        fs::write(&file, table).unwrap();
-        let run = init(&file, &folder, &[&["--date=2024-07-04"], rule].concat());
-        assert_eq!(run.code, Some(0), "{}", run.stderr);
-        let out = scratch.path().join(format!("{name}-out"));
-        let run = certify(&folder, &out, &[]);
-        assert_eq!(run.code, Some(0), "{}", run.stderr);
-        let record: Value = serde_json::from_str(&fs::read_to_string(out.join("record.json")).unwrap()).unwrap();
-        let places = record["results"][0]["determinations"].as_array().unwrap().clone();
-        places.iter().map(|place| place["outcome"]["elected"][0].as_str().unwrap().to_owned()).collect::<Vec<_>>()
-    };
-    // Two types of constituencies, each of which elects for itself.
-    let rows = "Ashford,County,Wales,1000,500,300,200\nBeech,Borough,Wales,900,200,400,300\nCedar,County,England,800,100,300,400\n\
-                Dogwood,Borough,England,700,400,200,100\nElder,County,England,600,300,200,100\n";
-    let table = format!("Constituency name,Constituency type,Region name,Valid votes,Red,Blue,Green\n{rows}");
-    assert_eq!(elected("house", &table, &["--rule=plurality", "--seats=1"]), ["Red", "Blue", "Green", "Red", "Red"]);
-    // Blank and spoilt ballots are rows, and no votes: 505 of 1,000 are a majority.
-    let section = |number: u64, ann: u64, ben: u64| {
-        format!(
-            "{number};1;Prefeito;ANA;{ann}\n{number};1;Prefeito;BENTO;{ben}\n{number};1;Prefeito;Branco;20\n{number};1;Prefeito;Nulo;30\n"
-        )
-    };
-    let rows = [section(1, 300, 195), section(2, 205, 300)].concat();
-    let table = format!("NR_SECAO;CD_CARGO_PERGUNTA;DS_CARGO_PERGUNTA;NM_VOTAVEL;QT_VOTOS\n{rows}");
-    assert_eq!(elected("town", &table, &["--rule=majority", "--threshold=>50", "--base=valid"]), ["ANA"]);
 }
 
 #[test]
@@ -227,16 +153,6 @@ fn the_votes_of_a_fixture_come_out_whoever_describes_it() {
         let by_hand = votes(&fixture(name), &scratch.path().join(format!("{name}-by-hand")));
         assert_eq!(votes(&folder, &out), by_hand, "{name}");
     }
-}
-
-#[test]
-fn a_column_a_station_is_told_from_a_row_a_station() {
-    let found = inspected(&fixtures().join("inputs/a-column-a-station/protocols.csv"));
-    assert_eq!(found["layout"], "columns");
-    assert_eq!(found["last_row_is_a_sum"], true, "the column of totals");
-    assert_eq!(found["columns"][4]["header"], "In the boxes");
-    let found = inspected(&fixtures().join("inputs/semicolons/protocols.csv"));
-    assert_eq!(found["layout"], "wide");
 }
 
 #[test]
@@ -356,43 +272,6 @@ fn columns_are_what_a_person_says_they_are() {
     assert_eq!(source["columns"]["station"].as_str(), Some("k"));
     assert_eq!(source["figures"]["in_boxes"].as_str(), Some("x"));
     assert_eq!(source["figures"].as_table().unwrap().keys().collect::<Vec<_>>(), ["in_boxes", "invalid", "y", "z"]);
-}
-
-#[test]
-fn rows_of_totals_and_notes_are_told_from_data() {
-    let scratch = tempfile::tempdir().unwrap();
-    let path = scratch.path().join("p.csv");
-    let csv = "Итоги выборов;;;;\n;;;;\nУчасток;В урнах;Недействительных;А;Б\n1;10;1;4;5\n2;20;1;9;10\n3;30;1;14;15\nИтого;60;3;27;30\n\nСоставлено 5 декабря;;;;\n";
-    fs::write(&path, csv).unwrap();
-    let found = inspected(&path);
-    assert_eq!((found["rows"].as_u64(), found["header_rows"].as_u64()), (Some(3), Some(3)));
-    assert_eq!(found["totals"]["count"], 1);
-    assert_eq!(found["totals"]["first"][0]["line"], 7);
-    assert_eq!(found["notes_below"]["first"][0]["line"], 9);
-    assert_eq!(found["notes_above"][0]["text"], "Итоги выборов");
-}
-
-#[test]
-fn totals_notes_and_numbers_with_gaps_do_not_change_the_votes_of_a_drafted_election() {
-    let scratch = tempfile::tempdir().unwrap();
-    let head = "Участок;В урнах;Недействительных;1. А;2. Б\n";
-    let rows = "1;1 010;10;400;600\n2;20;1;9;10\n3;2 030;30;1 014;986\n";
-    for (name, below) in [
-        ("said", "Итого;3 060;41;1 423;1 596\n\nСоставлено 5 декабря;;;;\n"),
-        ("not-said", "область;3 060;41;1 423;1 596\n"),
-        ("none", ""),
-    ] {
-        let (file, folder) = (scratch.path().join(format!("{name}.csv")), scratch.path().join(name));
-        fs::write(&file, format!("{head}{rows}{below}")).unwrap();
-        let run = init(&file, &folder, &["--date=2004-09-19", "--kind=majilis-list"]);
-        assert_eq!(run.code, Some(0), "{}", run.stderr);
-        let out = scratch.path().join(format!("{name}-out"));
-        let run = certify(&folder, &out, &[]);
-        assert_eq!(run.code, Some(0), "{name}: {}", run.stderr);
-        let record: Value = serde_json::from_str(&fs::read_to_string(out.join("record.json")).unwrap()).unwrap();
-        let votes = &record["sums"][0]["constituencies"]["nation"]["votes"];
-        assert_eq!(votes, &serde_json::json!([1423, 1596]), "{name}");
-    }
 }
 
 #[test]

@@ -148,46 +148,12 @@ fn a_column_of_contests_that_a_person_names_tells_them_apart() {
 }
 
 #[test]
-fn the_reading_says_what_it_rests_on() {
-    let wide = on("lists.csv", PROTOCOLS, "tally", &[]).stderr;
-    for line in [
-        "   3  registered    voters on the list     1900; 1990; 1500",
-        "   8  Farmers       votes for this choice  140; 137; 150",
-        "The votes add up to the ballots in 4 of 4 places.",
-        "Assumed: 2 results, one for each “constituency”, added up over “station” (101, 102, 201 and 1 more).",
-        "  All have the same choices. One result for all: --column place=constituency",
-    ] {
-        assert!(wide.lines().any(|shown| shown == line), "{line}\n{wide}");
-    }
-    let long = on("councils.csv", COUNCILS, "tally", &[]).stderr;
-    for line in [
-        "      column 4 “seats” is not counted",
-        "No totals or percentages in the file confirm the votes.",
-        "Assumed: one result, added up over “town” (Ashby, Brook, Carwell).",
-        "  A result for each “town”: --column contest=town",
-    ] {
-        assert!(long.lines().any(|shown| shown == line), "{line}\n{long}");
-    }
-}
-
-#[test]
 fn a_column_that_is_used_is_shown_with_its_role_and_its_position() {
     let ranked = "Rank 1,Rank 2,Count\nAsh,Birch,8\nBirch,Ash,6\nCedar,Birch,3\n";
     let read = on("r.csv", ranked, "tally", &[]).stderr;
     assert!(read.contains("   3  Count  how many ballots") && !read.contains("is not counted"), "{read}");
     let shown = on("r.csv", ranked, "inspect", &[]).stdout;
     assert!(shown.contains("how many ballots") && !shown.contains("not counted"), "{shown}");
-}
-
-#[test]
-fn a_question_about_a_column_has_its_answers_and_one_line_of_advice() {
-    let asked = on("abc.csv", "a,b,c\n1,Ann,Red\n2,Ann,Blue\n3,Ben,Blue\n4,Ann,Red\n5,Ann,Blue\n", "tally", &[]).stderr;
-    let wanted = "abc.csv: Which column holds the votes? [several-readings]
-  --reading 1    “b”: Ann 4, Ben 1
-  --reading 2    “c”: Blue 3, Red 2
-Add one of these, or name another column with --column choice=N.
-";
-    assert!(asked.ends_with(wanted), "{asked}");
 }
 
 #[test]
@@ -199,42 +165,6 @@ fn the_options_that_are_shown_give_the_same_count_and_leave_nothing_assumed() {
         assert_eq!(json(&told)["contests"], json(&guessed)["contests"], "{options}");
         assert!(told.stderr.contains("\nThis gives ") && !told.stderr.contains("holds if"), "{}", told.stderr);
     }
-}
-
-#[test]
-fn a_choice_that_a_person_names_is_never_taken_for_the_sum_of_the_others() {
-    // In the second constituency Progress has as many votes as both others, at both stations.
-    let run =
-        on("t.csv", PROTOCOLS, "tally", &["--column=constituency=1", "--column=station=2", "--column=option=6-8"]);
-    assert!(run.stdout.contains("Progress is 300 votes ahead of Unity"), "{}", run.stdout);
-}
-
-#[test]
-fn an_assumption_about_contests_stays_beside_the_outcome() {
-    let scratch = tempfile::tempdir().unwrap();
-    let page = scratch.path().join("result.html");
-    let said = "This outcome holds if the 3 places in “town” vote together";
-    let run = on("councils.csv", COUNCILS, "tally", &[&RULE[..], &["--page", page.to_str().unwrap()]].concat());
-    assert!(run.stdout.contains(&format!("Labour is elected.\n{said}")), "{}", run.stdout);
-    assert!(fs::read_to_string(page).unwrap().contains(&format!("<p class=\"stand\">{said}")));
-    let apart = on("councils.csv", COUNCILS, "tally", &[&RULE[..], &["--column", "contest=town"]].concat());
-    assert!(apart.stdout.contains("Greens is elected") && !apart.stdout.contains("holds if"), "{}", apart.stdout);
-}
-
-#[test]
-fn a_question_names_its_check_shows_the_columns_and_ends_with_a_way_out() {
-    let areas = "Area,Oak,Beech,Pine\nNorth,1200,950,310\nSouth,880,1090,290\nEast,1402,777,198\nWest,654,432,1021\n";
-    let asked = on("t.csv", areas, "tally", &[]).stderr;
-    assert!(
-        asked.contains("[unconfirmed-reading]")
-            && asked.contains("   2  Oak    votes for this choice  1200; 880; 1402"),
-        "{asked}"
-    );
-    let options = asked.lines().find_map(|line| line.strip_prefix("As options: ")).unwrap();
-    assert!(on("t.csv", areas, "tally", &options.split(' ').collect::<Vec<_>>()).stdout.contains("4,136"));
-    let in_text =
-        on("t.csv", "Ward,Ash,Elm\nNorth,41% (320),59% (460)\nSouth,52% (410),48% (380)\n", "tally", &[]).stderr;
-    assert!(in_text.contains("no column holds whole numbers of votes"), "{in_text}");
 }
 
 #[test]

@@ -1,0 +1,36 @@
+//! Figures that cannot all be true are findings of the engine, so they also hold for a stored folder.
+
+use std::fs;
+
+use super::election::{Election, MAJORITY};
+
+const SEATS: [&str; 6] =
+    ["--rule=party-list", "--seats=25", "--threshold=5", "--base=ballots", "--method=d-hondt", "--date=2024-06-09"];
+
+#[test]
+fn stated_ballots_are_the_votes_and_the_blank_and_overvoted_ones() {
+    let table = |ballots| {
+        format!("candidate,votes\nFir,40\nYew,52\nOak,0\nOvervotes,2\nUndervotes,4\nBallots Cast,{ballots}\n")
+    };
+    Election::of(&MAJORITY, &table(120)).stops(&[], "boxes-not-accounted");
+    Election::of(&MAJORITY, &table(98)).ends_in(&[], "Yew is elected", "Fir 40, Oak 0, Yew 52");
+    let of_votes = "precinct,Fir,Yew,Undervotes,Overvotes,Total Votes\n1,45,50,3,1,95\n2,40,30,2,0,70\n";
+    assert_eq!(Election::of(&MAJORITY, of_votes).votes(&[]), "Fir 85, Yew 80");
+}
+
+#[test]
+fn blank_ballots_that_exceed_the_invalid_ones_count_beside_them() {
+    let election = Election::of(&SEATS, "party,votes\nDawn,520\nDusk,380\nNoon,49\nblank,55\ninvalid,16\n");
+    // 49 is less than 5 % of 1,020 ballots, and more than 5 % of 965.
+    let said = election.says(&format!("certify a.csv {} --out=o", SEATS.join(" ")), "1,020");
+    assert!(!said.contains("Noon wins"), "{said}");
+    election.says("verify o --inputs=o-election", "");
+
+    // A folder of an earlier release is counted as it was.
+    let toml = election.folder.path().join("o-election/election.toml");
+    let text = fs::read_to_string(&toml).unwrap();
+    fs::write(&toml, text.replacen("revision = 2\n", "", 1)).unwrap();
+    assert!(election.run("certify o-election --out=p").stderr.contains("more-blank-and-overvoted-than-invalid"));
+    fs::write(&toml, text.replacen("revision = 2\n", "revision = 4\n", 1)).unwrap();
+    assert!(election.run("certify o-election --out=p").stderr.contains("knows the revisions 1 to 3"));
+}

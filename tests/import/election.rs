@@ -1,0 +1,247 @@
+//! Helpers that write input files to a temporary folder and run the program on them.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::{Cursor, Write};
+use std::ops::Range;
+use std::process::Command;
+
+use tempfile::TempDir;
+
+use crate::program::Run;
+
+pub(super) const PRESIDENT: [&str; 2] = ["--kind=president", "--date=1999-01-10"];
+pub(super) const LISTS: [&str; 2] = ["--kind=majilis-list", "--date=1999-10-10"];
+pub(super) const DEPUTIES: [&str; 2] = ["--kind=majilis-constituency", "--date=1999-10-10"];
+pub(super) const SENATE: [&str; 2] = ["--kind=senate", "--date=1999-09-17"];
+pub(super) const MAJORITY: [&str; 2] = ["--rule=majority", "--date=1999-01-10"];
+pub(super) const SHARES: [&str; 4] = ["--rule=party-list", "--seats=10", "--method=d-hondt", "--date=1999-01-10"];
+pub(super) const CLUB: [&str; 3] = ["--rule=plurality", "--seats=1", "--date=1999-01-10"];
+pub(super) const RANKED: [&str; 2] = ["--rule=instant-runoff", "--date=2024-06-09"];
+
+const ACCOUNTS: [&str; 6] = ["on_list", "in_boxes", "valid", "invalid", "blank", "overvoted"];
+
+/// Files in a folder of their own, and the command that counts them.
+pub(super) struct Election {
+    pub(super) folder: TempDir,
+    arguments: Vec<String>,
+}
+
+/// What `certify` made of them.
+pub(super) struct Certified {
+    pub(super) run: Run,
+    /// Who has how many votes, by the alphabet.
+    pub(super) votes: String,
+    pub(super) findings: String,
+    /// The text of `election.toml`.
+    pub(super) draft: String,
+}
+
+impl Election {
+    pub(super) fn of(kind: &[&str], table: &str) -> Self {
+        Self::of_files(kind, &[("a.csv", table)])
+    }
+
+    pub(super) fn of_files(kind: &[&str], files: &[(&str, &str)]) -> Self {
+        let arguments = kind.iter().map(|word| (*word).to_owned()).collect();
+        let empty = Self { folder: tempfile::tempdir().unwrap(), arguments };
+        files.iter().fold(empty, |election, (name, text)| election.and(name, text))
+    }
+
+    /// The same with one more file, or an option that names one.
+    pub(super) fn and(mut self, argument: &str, text: &str) -> Self {
+        fs::write(self.folder.path().join(argument.rsplit('=').next().unwrap()), text).unwrap();
+        self.arguments.push(argument.to_owned());
+        self
+    }
+
+    /// Runs any command in its folder.
+    pub(super) fn run(&self, command: &str) -> Run {
+        let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
+        program.current_dir(&self.folder).env("LC_ALL", "C").args(command.split(' '));
+        Run::from(program.output().unwrap())
+    }
+
+    /// A command succeeds, and prints this text.
+    #[track_caller]
+    pub(super) fn says(&self, command: &str, text: &str) -> String {
+        let run = self.run(command);
+        assert!(run.code == Some(0) && run.said().contains(text), "{command}\n{}", run.said());
+        run.said()
+    }
+
+    /// Certifies it with `more` options. A kind or a date among them replaces the election's own.
+    pub(super) fn certify(&self, more: &[&str]) -> Certified {
+        let is_replaced = |argument: &str| {
+            ["--kind", "--date"]
+                .iter()
+                .any(|name| argument.starts_with(name) && more.iter().any(|new| new.starts_with(name)))
+        };
+        let arguments = self.arguments.iter().filter(|argument| !is_replaced(argument));
+        let scratch = tempfile::tempdir().unwrap();
+        let out = scratch.path().join("result");
+        let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
+        program.current_dir(&self.folder).env("LC_ALL", "C").arg("certify").args(arguments).args(more);
+        let run = Run::from(program.arg("--out").arg(&out).output().unwrap());
+        let mut sums: BTreeMap<String, u64> = BTreeMap::new();
+        if let Ok(mut results) = csv::Reader::from_path(out.join("results.csv")) {
+            let headers = results.headers().unwrap().clone();
+            let first = 1 + headers.iter().position(|header| header == "stations").unwrap();
+            for row in results.records().flatten().filter(|row| &row[1] == "station") {
+                for (name, cell) in headers.iter().zip(&row).skip(first).filter(|(name, _)| !ACCOUNTS.contains(name)) {
+                    *sums.entry(name.to_owned()).or_default() += cell.parse().unwrap_or(0);
+                }
+            }
+        }
+        let votes: Vec<String> = sums.iter().map(|(name, votes)| format!("{name} {votes}")).collect();
+        Certified {
+            run,
+            votes: votes.join(", "),
+            draft: fs::read_to_string(scratch.path().join("result-election/election.toml")).unwrap_or_default(),
+            findings: fs::read_to_string(out.join("findings.csv")).unwrap_or_default(),
+        }
+    }
+
+    /// The votes of an election that is certified without a warning.
+    #[track_caller]
+    pub(super) fn votes(&self, more: &[&str]) -> String {
+        let Certified { run, votes, findings, .. } = self.certify(more);
+        assert_eq!(run.code, Some(0), "{}", run.stderr);
+        assert!(!findings.contains("warning"), "{findings}");
+        votes
+    }
+
+    /// It is certified, and a finding has this text.
+    #[track_caller]
+    pub(super) fn finds(&self, more: &[&str], text: &str) {
+        let Certified { run, findings, .. } = self.certify(more);
+        assert_eq!(run.code, Some(0), "{}", run.stderr);
+        assert!(findings.contains(text), "{findings}");
+    }
+
+    /// It stops with this text.
+    #[track_caller]
+    pub(super) fn asks(&self, more: &[&str], text: &str) -> String {
+        let run = self.certify(more).run;
+        assert!(run.code == Some(2) && run.stderr.contains(text), "{}{}", run.stdout, run.stderr);
+        run.stderr
+    }
+
+    /// A question or a finding with this text stops it, and no result is written.
+    #[track_caller]
+    pub(super) fn stops(&self, more: &[&str], text: &str) {
+        let Certified { run, votes, .. } = self.certify(more);
+        assert!(matches!(run.code, Some(2 | 3)) && votes.is_empty() && run.stderr.contains(text), "{}", run.said());
+    }
+
+    /// The votes once its question is answered by these options, which it offers.
+    #[track_caller]
+    pub(super) fn answered(&self, question: &str, answer: &[&str]) -> String {
+        let asked = self.asks(&[], question).replace(['\'', '"'], "");
+        assert!(asked.contains(&answer.join(" ")), "{asked}");
+        let Certified { run, votes, .. } = self.certify(answer);
+        assert_eq!(run.code, Some(0), "{}", run.stderr);
+        votes
+    }
+
+    /// It is certified with this outcome and these votes.
+    #[track_caller]
+    pub(super) fn ends_in(&self, more: &[&str], outcome: &str, votes: &str) {
+        let result = self.certify(more);
+        assert!(
+            result.run.code == Some(0) && result.run.said().contains(outcome) && result.votes == votes,
+            "{}\n{}",
+            result.votes,
+            result.run.said()
+        );
+    }
+
+    /// Files that no argument names yet.
+    pub(super) fn with_files(files: &[(&str, &str)]) -> Self {
+        Self { arguments: Vec::new(), ..Self::of_files(&[], files) }
+    }
+
+    /// The same for the single file `b.csv`.
+    pub(super) fn with_ballots(text: &str) -> Self {
+        Self::with_files(&[("b.csv", text)])
+    }
+
+    /// Certifies into `o` with these arguments, and checks the exit code and the output.
+    #[track_caller]
+    pub(super) fn ends(&self, code: i32, words: &[&str], expected: &[&str]) -> String {
+        let run = self.run(&format!("certify --out o {}", words.join(" ")));
+        let said = run.said();
+        assert!(run.code == Some(code) && expected.iter().all(|one| said.contains(one)), "{:?}: {said}", run.code);
+        run.stderr + &run.stdout
+    }
+
+    /// Certifies, and warns of nothing.
+    #[track_caller]
+    pub(super) fn ends_without_warning(&self, words: &[&str], expected: &[&str]) {
+        let said = self.ends(0, words, expected);
+        assert!(!said.contains("warning"), "{said}");
+    }
+
+    /// Asks a question, and gives the options that it offers.
+    #[track_caller]
+    pub(super) fn offers(&self, words: &[&str], expected: &[&str]) -> Vec<String> {
+        let said = self.ends(2, words, expected);
+        assert!(!self.folder.path().join("o-election").exists());
+        said.lines()
+            .filter_map(|line| Some(line.strip_prefix("  --")?.split_once("    ")?.0))
+            .map(|option| format!("--{option}"))
+            .collect()
+    }
+
+    pub(super) fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.folder.path().join(name)).unwrap()
+    }
+}
+
+/// Numbered ballots, so many of each choice.
+pub(super) fn ballots(votes: &[(&str, usize)]) -> String {
+    numbered("choice", &votes.iter().map(|&(name, times)| (times, name)).collect::<Vec<_>>())
+}
+
+/// Numbered ballots: so many with each of these cells.
+pub(super) fn numbered(header: &str, rows: &[(usize, &str)]) -> String {
+    let rows = rows.iter().flat_map(|(times, row)| std::iter::repeat_n(row, *times));
+    [format!("ballot,{header}\n")]
+        .into_iter()
+        .chain(rows.zip(1..).map(|(row, number)| format!("{number},{row}\n")))
+        .collect()
+}
+
+pub(super) fn rows(numbers: Range<usize>, row: impl Fn(usize) -> String) -> String {
+    numbers.map(|number| row(number) + "\n").collect()
+}
+
+/// Ash has two ballots of three.
+pub(super) fn choice(number: usize) -> &'static str {
+    ["Ash", "Ash", "Elm"][number % 3]
+}
+
+/// An OpenDocument workbook with a sheet for each part.
+pub(super) fn workbook(parts: &[Vec<String>], names: &[&str]) -> Vec<u8> {
+    let cell =
+        |cell| format!(r#"<table:table-cell office:value-type="string"><text:p>{cell}</text:p></table:table-cell>"#);
+    let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, text) in [
+        ("mimetype", "application/vnd.oasis.opendocument.spreadsheet"),
+        ("META-INF/manifest.xml", "<manifest/>"),
+        ("content.xml", "<office:spreadsheet>"),
+    ] {
+        zip.start_file(name, zip::write::SimpleFileOptions::default()).unwrap();
+        zip.write_all(text.as_bytes()).unwrap();
+    }
+    for (lines, name) in parts.iter().zip(names) {
+        write!(zip, r#"<table:table table:name="{name}">"#).unwrap();
+        for line in lines {
+            write!(zip, "<table:table-row>{}</table:table-row>", line.split(',').map(cell).collect::<String>())
+                .unwrap();
+        }
+        write!(zip, "</table:table>").unwrap();
+    }
+    write!(zip, "</office:spreadsheet>").unwrap();
+    zip.finish().unwrap().into_inner()
+}

@@ -1,0 +1,139 @@
+//! The law or the rule that is named holds on any day.
+
+use super::election::{DEPUTIES, Election, MAJORITY, PRESIDENT, choice, numbered, rows};
+
+const PARTIES: &str = "party,votes\nRiver,5130\nHill,3020\nLake,1250\nMarsh,600\n";
+
+const SITTING: &str = "candidate,votes\nAsh,35\nElm,14\ninvalid,2\n";
+
+#[test]
+fn the_law_of_1998_holds_on_any_day_and_stays_with_the_folder() {
+    for (kind, table, outcome) in [
+        ("majilis", PARTIES, "River wins 6 of the 10 seats"),
+        ("majilis-list --seats=10", PARTIES, "Marsh misses the threshold by 100"),
+        ("majilis-constituency", "candidate,votes\nAsh,40\nElm,35\nOak,25\n", "runoff"),
+        ("senate --voters=102", SITTING, "No quorum"),
+        ("president", SITTING, "Ash is elected President"),
+    ] {
+        let (election, options) = (Election::of(&[], table), format!("a.csv --kind={kind} --law=1998"));
+        election.says(&format!("tally {options}"), outcome);
+        election.says(&format!("bench {options} --date=2026-12-28 --rounds=1"), "certified result");
+        election.says(&format!("init {options} --date=2026-12-28 --out=folder"), "election.toml");
+        assert!(!election.says("certify folder --out=result", outcome).contains("warning"), "{kind}");
+        election.says("verify result --inputs=folder", "verified");
+        let page = std::fs::read_to_string(election.folder.path().join("result/report.html")).unwrap();
+        assert!(!page.contains("Kurultai"), "{kind}");
+    }
+}
+
+#[test]
+fn a_day_with_another_chamber_or_threshold_names_the_law_of_1998() {
+    let election = Election::of(&[], PARTIES);
+    election.says("tally a.csv --kind=majilis --date=2023-03-19", "the threshold is 5%. For 7%, add --law 1998");
+    assert!(!election.says("tally a.csv --kind=majilis --date=2016-03-20", "River").contains("--law"));
+    let today = election.certify(&["--kind=majilis", "--date=2026-12-28"]);
+    assert!(today.run.stderr.contains("--law 1998") && !today.draft.contains("Majilis"), "{}", today.draft);
+    election.asks(&["--kind=majilis-list", "--date=2026-12-28"], "--law 1998");
+    election.asks(&["--kind=senate", "--voters=20000", "--date=2026-12-28"], "--law 1998");
+}
+
+#[test]
+fn a_count_without_a_day_makes_none_up() {
+    let election = Election::of(&[], "date,candidate,votes\n2024-06-09,Ash,40\n2024-06-09,Elm,35\n2024-06-09,Oak,25\n")
+        .and("b.csv", SITTING)
+        .and("c.csv", "name,withdrawn\nAsh,2024-06-01\nElm,\nOak,\n");
+    assert!(!election.says("tally a.csv --rule=majority --second-round=b.csv", "Ash is elected").contains("1998"));
+    for option in ["--page=page.html", "--candidates=c.csv", "--second-round=b.csv --second-date=2024-06-23"] {
+        assert!(election.run(&format!("tally a.csv --rule=majority {option}")).stderr.contains("--date"), "{option}");
+    }
+}
+
+#[test]
+fn every_rule_takes_a_quorum_to_which_spoilt_ballots_count() {
+    let ranked = format!("rank 1,rank 2\n{}{}", "Ash,Elm\n".repeat(31), "Elm,Ash\n".repeat(20));
+    for (rule, table, outcome) in [
+        ("majority", SITTING, "Ash is elected"),
+        ("plurality --seats=1", SITTING, "Ash is elected"),
+        ("party-list --seats=7", SITTING, "Ash wins 5"),
+        ("question", "answer,votes\nYes,35\nNo,14\ninvalid,2\n", "dopted"),
+        ("instant-runoff", &ranked, "Ash is elected"),
+    ] {
+        for (quorum, voters, outcome) in [(">50", 101, outcome), (">50", 102, "No quorum"), ("1/2", 102, outcome)] {
+            let election = Election::of(&[], table);
+            election.says(
+                &format!("certify a.csv --rule={rule} --quorum={quorum} --voters={voters} --date=2026-12-28 --out=r"),
+                outcome,
+            );
+            election.says("verify r --inputs=r-election", "verified");
+        }
+    }
+    Election::of(&MAJORITY, SITTING).stops(&["--quorum=50"], "--voters");
+    Election::of(&MAJORITY, SITTING).asks(&["--quorum=half", "--voters=99"], "--quorum half");
+    Election::of(&MAJORITY, SITTING).asks(&["--quorum=0.5", "--voters=99"], "50 or 1/2");
+    Election::of(&PRESIDENT, SITTING).asks(&["--quorum=50"], "--rule");
+}
+
+#[test]
+fn a_rule_has_runoffs_in_several_constituencies() {
+    let first = "constituency,candidate,votes\nNorth,Ash,41\nNorth,Elm,35\nNorth,Fir,24\nSouth,Oak,62\nSouth,Yew,38\nWest,Box,30\nWest,Ivy,42\nWest,Rue,28\n";
+    let second = "constituency,candidate,votes\nNorth,Ash,44\nNorth,Elm,47\nWest,Box,39\nWest,Ivy,51\n";
+    let election = |second: &str| Election::of(&MAJORITY, first).and("--second-round=b.csv", second);
+    let options = ["--second-date=1999-01-24", "--expect=ballots=300"];
+    assert_eq!(election(second).votes(&options), "Ash 85, Box 69, Elm 82, Fir 24, Ivy 93, Oak 62, Rue 28, Yew 38");
+    election(&second.replace("47", "4?")).stops(&options, "b.csv");
+}
+
+#[test]
+fn a_runoff_may_keep_zeros_for_those_who_are_out() {
+    let first = "constituency,station,Red,Blue,Green\n1,11,200,180,120\n2,21,150,140,210\n";
+    for second in [
+        "constituency,station,Red,Blue,Green\n1,11,220,240,0\n2,21,190,0,260\n",
+        "constituency,station,candidate,votes\n1,11,Red,220\n1,11,Blue,240\n1,11,Green,0\n2,21,Red,190\n2,21,Blue,0\n2,21,Green,260\n",
+    ] {
+        let election = |second: &str| Election::of(&DEPUTIES, first).and("--second-round=b.csv", second);
+        assert_eq!(election(second).votes(&["--second-date=1999-10-24"]), "Blue 560, Green 590, Red 760");
+        election(&second.replace(",0", ",1")).asks(&["--second-date=1999-10-24"], "Who withdrew?");
+    }
+}
+
+#[test]
+fn a_rehearsal_keeps_the_law_and_has_no_ranked_ballots() {
+    let election = Election::of(&[], PARTIES).and("b.csv", "rank 1,rank 2\nAsh,Elm\nAsh,Elm\nElm,Ash\n");
+    election.says("init a.csv --kind=majilis --law=1998 --date=2026-12-28 --out=lists", "election.toml");
+    election.says("generate lists --out=rehearsal", "10000 ballots");
+    election.says("certify rehearsal", "River wins 6 of the 10 seats");
+    election.says("init b.csv --rule=instant-runoff --date=2026-12-28 --out=ranked", "election.toml");
+    assert!(election.run("generate ranked --out=other").stderr.contains("ranked ballots cannot"));
+}
+
+const TOTALS: &str = "station,registered,Ash,Elm,invalid\n11,900,340,221,6\n12,850,305,240,8\n";
+
+#[test]
+fn the_named_law_says_which_votes_there_are() {
+    let ballots = rows(0..24, |at| {
+        format!("{at},{},{}", 1 + at / 12, if at < 12 { choice(at) } else { ["Oak", "Oak", "Fir"][at % 3] })
+    });
+    let election =
+        Election::of(&["--kind=majilis", "--date=2016-03-20"], &format!("ballot,constituency,candidate\n{ballots}"));
+    let said = election.certify(&["--law=1998"]).run.said();
+    assert!(said.contains("2 of 2 constituencies"), "{said}");
+}
+
+#[test]
+fn a_rule_beside_a_kind_is_refused() {
+    Election::of(&PRESIDENT, TOTALS).stops(&["--rule=plurality"], "does not use --rule");
+}
+
+#[test]
+fn a_runoff_that_lacks_stations_of_the_first_round_is_not_certified() {
+    let first = numbered("station,choice", &[(4, "1,Ash"), (3, "1,Beech"), (2, "2,Cole"), (1, "2,Ash")]);
+    let election = Election::with_files(&[
+        ("b.csv", &first),
+        ("r.csv", &numbered("station,choice", &[(2, "1,Ash"), (3, "1,Beech")])),
+    ]);
+    election.ends(
+        3,
+        &["b.csv --second-round r.csv --second-date=1999-01-24", &PRESIDENT.join(" ")],
+        &["Station 2 has figures in the first round and none in the runoff"],
+    );
+}

@@ -1,0 +1,71 @@
+//! Options about rows and names apply to what they name, and a mistake in one is reported.
+
+use super::election::{CLUB, Election, LISTS, MAJORITY, PRESIDENT, SENATE, SHARES, ballots, numbered};
+
+#[test]
+fn a_mistake_in_an_option_names_the_option() {
+    let table = "station,Ash,Elm,Fir\n1,10,9,8\n2,7,6,5\n";
+    let ballots = "ballot,choice\n1,Ash\n2,Ash\n3,Elm\n";
+    let runoff =
+        |first| Election::of(&PRESIDENT, first).and("--second-round=b.csv", "station,Ash,Elm\n1,14,9\n2,9,8\n");
+    let listed = Election::of(&LISTS, ballots).and("--candidates=c.csv", "name,registered\nAsh,0\nElm,1\n");
+    for (election, options, text) in [
+        (runoff(table), &["--second-date=1998-12-01"][..], "--second-date 1998-12-01 is before --date 1999-01-10"),
+        (runoff("station,Ash,Elm\n1,10,2\n2,7,1\n"), &["--second-date=1999-01-24"], "remove --second-round"),
+        (Election::of(&SHARES, table), &["--threshold=120"], "`--threshold 120`: a share cannot be more"),
+        (Election::of(&MAJORITY, ballots), &["--threshold=half"], "`--threshold half`: "),
+        (Election::of(&[LISTS[0], "--date=2027-01-10"], ballots), &[], "set --kind kurultai-list, or"),
+        (Election::of(&SENATE, ballots), &["--voters=10", "--present=12"], "`--present 12`: 12 electors are present"),
+        (Election::of(&PRESIDENT, ballots), &["--title= "], "`--title "),
+        (Election::of(&PRESIDENT, ballots), &["--id="], "`--id "),
+        (Election::of(&PRESIDENT, ballots), &["--same=Ash=Elm", "--same=Elm=Ash"], "`--same "),
+        (listed, &[], "c.csv: the places of registration"),
+    ] {
+        let said = election.asks(options, text);
+        assert!(!said.contains("election.toml"), "{said}");
+    }
+}
+
+#[test]
+fn options_about_names_work_on_rows_and_on_columns() {
+    let long = "station,candidate,votes\n1,Ash,310\n1,Elm,335\n1,Torn,4\n1,invalid,3\n2,Ash,301\n2,Elm,327\n2,Torn,6\n2,invalid,1\n";
+    for table in [long, "station,Ash,Elm,Torn,invalid\n1,310,335,4,3\n2,301,327,6,1\n"] {
+        let election = Election::of(&PRESIDENT, table);
+        assert_eq!(election.votes(&["--invalid=Torn", "--same=Ash=Ann Ash"]), "Ann Ash 611, Elm 662");
+        election.asks(&["--invalid=Tron"], "no row and no column");
+        election.asks(&["--same=Oak=Ash"], "no row and no column");
+        let closed = election.and("--candidates=list.csv", "candidate\nAsh\nElm\n");
+        assert_eq!(closed.answered("not in the list of candidates", &["--invalid", "Torn"]), "Ash 611, Elm 662");
+    }
+    Election::of(&PRESIDENT, long).asks(&["--invalid=Torn", "--keep=last"], "--keep needs a column");
+}
+
+#[test]
+fn a_loser_keeps_the_votes_of_the_first_round() {
+    let round = |ash, elm, oak| ballots(&[("Ash", ash), ("Elm", elm), ("Oak", oak)]);
+    let election = Election::of(&PRESIDENT, &round(18, 16, 4)).and("runoff.csv", &round(14, 18, 2));
+    let options =
+        ["--candidates=Ash,Elm,Oak", "--second-round=runoff.csv", "--second-date=1999-01-24", "--invalid=Oak"];
+    assert_eq!(election.votes(&options), "Ash 32, Elm 34, Oak 4");
+}
+
+#[test]
+fn a_filter_that_meets_no_row_is_an_error_and_one_ballot_can_be_left_out_by_its_number() {
+    let election = Election::with_ballots(&numbered("choice,box", &[(4, "Ash,a"), (5, "Beech,b")]));
+    election.offers(&["b.csv", &PRESIDENT.join(" "), "--skip=box=c"], &["no row has this value", "“b” (5)"]);
+    election.offers(&["b.csv", &PRESIDENT.join(" "), "--only=urn=a"], &["no such column"]);
+    election.ends(0, &["b.csv", &PRESIDENT.join(" "), "--skip=ballot=8 --skip=ballot=9"], &["Ash is elected"]);
+}
+
+#[test]
+fn ballots_of_exports_that_overlap_count_once_when_that_is_said() {
+    let election = Election::with_ballots("ballot,choice\n1,Ash\n2,Ash\n3,Ash\n4,Beech\n5,Beech\n4,Beech\n5,Beech\n");
+    election.ends(3, &["b.csv", &PRESIDENT.join(" ")], &["--keep first"]);
+    election.ends(0, &["b.csv --keep first", &PRESIDENT.join(" ")], &["Ash is elected"]);
+}
+
+#[test]
+fn the_last_ballot_of_a_voter_is_not_guessed_from_a_sheet_in_another_order() {
+    let rows = "Timestamp,Email,Chair\n2024-06-09 09:00,a@x.org,Ash\n2024-06-09 10:00,a@x.org,Beech\n2024-06-09 11:00,b@x.org,Ash\n2024-06-09 09:30,b@x.org,Beech\n";
+    Election::with_ballots(rows).offers(&["b.csv --keep=last", &CLUB.join(" ")], &["not in the order of their times"]);
+}

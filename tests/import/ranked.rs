@@ -1,0 +1,37 @@
+//! Ranked ballots keep their places and rounds.
+
+use super::election::{Election, RANKED, numbered};
+
+#[test]
+fn ranked_ballots_keep_their_constituencies_and_numbers() {
+    let north = "N,1,Ash,Birch,8\nN,2,Birch,Ash,6\nN,2,Cedar,Birch,3\n";
+    let south = "S,3,Ash,Birch,5\nS,3,Birch,,4\nS,4,Cedar,Ash,2\n";
+    for (header, option) in [("constituency,station", "b.csv"), ("zone,station", "b.csv --column constituency=1")] {
+        let election = Election::with_ballots(&format!("{header},Rank 1,Rank 2,Count\n{north}{south}"));
+        election.ends(0, &[option, &RANKED.join(" ")], &["N 17 0 Birch is elected", "S 11 0 Ash is elected"]);
+    }
+    for header in ["ballot,station", "Ballot No,Precinct"] {
+        let rows = "1,1,Ash,Birch\n2,1,Ash,Birch\n3,2,Birch,Ash\n3,2,Birch,Ash\n";
+        Election::with_ballots(&format!("{header},Rank 1,Rank 2\n{rows}")).ends(
+            3,
+            &["b.csv", &RANKED.join(" ")],
+            &["ballot-repeated"],
+        );
+    }
+}
+
+#[test]
+fn ranked_ballots_of_two_rounds_are_not_added_up() {
+    let rows = numbered("Round,Rank 1,Rank 2", &[(5, "1,Ash,Birch"), (1, "2,Ash,Birch"), (2, "2,Birch,Ash")]);
+    for words in ["b.csv", "b.csv --column round=2"] {
+        let election = Election::with_ballots(&rows);
+        let answers = election.offers(&[words, &RANKED.join(" ")], &["Each round is counted by itself"]);
+        election.ends(0, &[words, &RANKED.join(" "), &answers[1]], &["Birch is elected"]);
+    }
+}
+
+#[test]
+fn swapped_letters_at_a_later_rank_are_a_question() {
+    let rows = numbered("Rank 1,Rank 2", &[(4, "Ann Ash,"), (3, "Ben Birch,"), (2, "Cy Cedar,Ben Brich")]);
+    Election::with_ballots(&rows).offers(&["b.csv", &RANKED.join(" ")], &["Ben Brich=Ben Birch"]);
+}

@@ -1,0 +1,158 @@
+//! The ballot paper, the voters and the members of the commission.
+
+use super::election::{CLUB, Election, LISTS, PRESIDENT, ballots, choice, numbered, rows};
+
+#[test]
+fn names_can_be_typed_and_against_all_need_not_be() {
+    let votes = [("Ash", 6), ("Elm", 3), ("Against all", 2), ("against all", 1)];
+    let election = Election::of(&["--kind=president", "--date=2022-11-20"], &ballots(&votes));
+    assert_eq!(election.votes(&["--candidates=Ash, Elm,Oak", "--strict"]), "Against all 3, Ash 6, Elm 3, Oak 0");
+    election.asks(&["--candidates=names.csv"], "names.csv");
+    let election = Election::of(&PRESIDENT, "candidate;votes\nAsh, A.;60\nElm, E.;30\n");
+    assert_eq!(election.votes(&["--candidates=Ash, A.; Elm, E."]), "Ash, A. 60, Elm, E. 30");
+    election.asks(&["--candidates=Ash,Elm"], "Ash, A.=Ash");
+}
+
+#[test]
+fn all_unknown_names_are_asked_about_at_once() {
+    let names = ["Ash", "Elm", "Box", "Fir", "Ivy", "Oak", "Rue", "Yew", "Pine", "Teak", "Lime", "Palm"];
+    let totals: Vec<String> = names.iter().zip(20..).map(|(name, votes)| format!("{name},{votes}\n")).collect();
+    for table in [ballots(&names.map(|name| (name, 5))), format!("candidate,votes\n{}", totals.concat())] {
+        let asked = Election::of(&PRESIDENT, &table).asks(&["--candidates=Ash,Elm"], "not in the list");
+        assert_eq!(asked.matches("What is").count(), 10, "{asked}");
+    }
+}
+
+const MAJILIS: [&str; 2] = ["--kind=majilis", "--date=1999-10-10"];
+
+#[test]
+fn the_ballot_paper_says_which_column_has_the_choice() {
+    let ballots = rows(0..30, |at| format!("{at},{}", [1, 1, 2][at % 3]));
+    let election = Election::of(&LISTS, &format!("ballot,code\n{ballots}"))
+        .and("--candidates=c.csv", "code,name\n1,Hill\n2,Lake\n");
+    assert_eq!(election.votes(&[]), "Hill 20, Lake 10");
+}
+
+#[test]
+fn both_votes_share_a_table_of_voters() {
+    let candidates =
+        "constituency,station,candidate,votes\n1,101,Ash,307\n1,101,Elm,111\n2,201,Fir,321\n2,201,Oak,185\n";
+    let election = Election::of(&MAJILIS, candidates)
+        .and("b.csv", "station,party,votes\n101,Reds,260\n101,Blues,150\n201,Reds,289\n201,Blues,182\n")
+        .and("--voters=v.csv", "station,voters\n101,800\n201,807\nSecretary: A. Kim,\n");
+    let said = election.certify(&[]).run.said();
+    assert!(said.contains("1,607"), "{said}");
+}
+
+#[test]
+fn damage_in_a_side_table_stops() {
+    for (option, table, text) in [
+        ("--voters=s.csv", "station,voters\n1,900\n2,800\n3,700\nTotal,2500\n", "line 5"),
+        ("--voters=s.csv", "station,voters\n1,900\n2,800\n3,700,200\n", "s.csv:4"),
+        ("--candidates=s.csv", "name\nAsh\nElm\n\"Fir\nOak\n", "s.csv:4"),
+        ("--candidates=s.csv", "name\nAsh\nElm\n#REF!\n", "line 4"),
+    ] {
+        Election::of(&PRESIDENT, "station,Ash,Elm\n1,300,200\n2,280,190\n3,250,170\n")
+            .and(option, table)
+            .stops(&[], text);
+    }
+}
+
+#[test]
+fn a_cell_of_a_side_table_is_understood_or_refused() {
+    let election = || Election::of(&PRESIDENT, "station,Ash,Elm\n11,1340,221\n12,1305,240\n");
+    let voters = "station,name,voters\n11,School,\"3,860\"\n12,Library,\"3,607\"\n";
+    assert!(election().and("--voters=v.csv", voters).certify(&[]).run.stdout.contains("7,467"));
+    election().and("--candidates=c.csv", "name,withdrawn\nAsh,died\nElm,\n").stops(&[], "line 2");
+}
+
+#[test]
+fn the_last_voter_of_a_long_file_is_held_against_the_roll() {
+    let address = |at| format!("{at:0>200}@example.org");
+    let ballots = rows(0..6001, |at| format!("{},{}", address(at), choice(at)));
+    Election::of(&PRESIDENT, &format!("voter,choice\n{ballots}"))
+        .and("--voters=roll.csv", &format!("voter\n{}", rows(0..6000, address)))
+        .stops(&[], "not on the roll");
+}
+
+#[test]
+fn codes_are_joined_to_their_names_and_two_codes_are_two_people() {
+    let rows = numbered("candidate_id", &[(3, "1"), (2, "2.0"), (4, "3")]);
+    let election = Election::with_files(&[("b.csv", &rows), ("c.csv", "id,name\n1,Ann Ash\n2,Ann Ash\n3,Ben Beech\n")]);
+    election.ends(
+        0,
+        &["b.csv --candidates c.csv", &CLUB.join(" ")],
+        &["Ben Beech is elected", "Ann Ash (1)", "Ann Ash (2)"],
+    );
+    let election = Election::with_ballots(&numbered(
+        "candidate_id,candidate",
+        &[(3, "41,Ann Ash"), (2, "42,Ann Ash"), (4, "43,Ben Beech")],
+    ));
+    election.ends(0, &["b.csv", &PRESIDENT.join(" ")], &["Ben Beech and Ann Ash (41) go to a runoff."]);
+    let election = Election::with_ballots(&numbered(
+        "candidate_id,candidate",
+        &[(1, "41,Ann Ash"), (1, "42,Ann Ash"), (30, "43,Ben Beech")],
+    ));
+    let answers = election.offers(&["b.csv", &PRESIDENT.join(" ")], &["two codes"]);
+    election.ends(0, &["b.csv", &PRESIDENT.join(" "), &answers[0]], &["Ann Ash (42) 1 "]);
+}
+
+#[test]
+fn a_place_in_other_letters_is_the_same_and_a_table_of_voters_is_used_whole() {
+    let rows = numbered(
+        "region,candidate",
+        &[
+            (3, "Kostanay,Ash"),
+            (2, "KOSTANAY,Ash"),
+            (2, "Kostanay,Beech"),
+            (5, "Mangystau,Cole"),
+            (1, "Mangystau,Dale"),
+        ],
+    );
+    let table = |more: &str| {
+        Election::with_files(&[("b.csv", &rows), ("v.csv", &format!("region,electors\nMangystau,8\n{more}"))])
+    };
+    let senate = ["b.csv --voters v.csv --kind=senate --date=1999-09-17"];
+    table("Kostanay,10\n").ends_without_warning(&senate, &["Ash is elected", "“KOSTANAY” counts as “Kostanay”"]);
+    table("Kostanay,10\nPavlodar,9\n").offers(&senate, &["voters and no ballots for “Pavlodar”"]);
+    table("Kostanay,10\nkostanay,10\n").offers(&senate, &["two rows for"]);
+    table("Kostanay,6\n").offers(&senate, &["7 ballots but only 6 voters"]);
+}
+
+#[test]
+fn a_withdrawal_dated_after_the_vote_does_not_change_it() {
+    let rows = numbered("choice", &[(4, "Ash"), (2, "Birch"), (1, "Cedar")]);
+    for (day, outcome) in [("1999-01-05", "Birch and Cedar go to a runoff"), ("15.01.1999", "Ash is elected")] {
+        let listed = format!("name,withdrawn\nAsh,{day}\nBirch,\nCedar,\n");
+        Election::with_files(&[("b.csv", &rows), ("c.csv", &listed)]).ends(
+            0,
+            &["b.csv --candidates c.csv", &PRESIDENT.join(" ")],
+            &[outcome],
+        );
+    }
+}
+
+#[test]
+fn a_roll_gives_the_number_of_voters_and_shows_who_may_not_vote() {
+    let election = Election::with_files(&[
+        ("b.csv", "voter_id,answer\n11,yes\n12,no\n13,no\n77,yes\n78,yes\n"),
+        ("roll.csv", "voter_id\n11\n12\n13\n14\n15\n"),
+    ]);
+    let referendum = "b.csv --voters roll.csv --kind=referendum --date=2003-06-01";
+    let answers = election.offers(&[referendum], &["2 of the 5 who voted are not"]);
+    election.ends(0, &[referendum, &answers[0]], &["is not adopted", "3 of 5"]);
+    assert!(!election.read("o/report.html").contains("“77”"));
+}
+
+#[test]
+fn a_table_of_members_is_read_by_its_headers() {
+    let key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIClzL7NpoO2iXXg9yMxr9Mwz1+KQAB606tmw4fvhIhzb";
+    let election = Election::with_files(&[
+        ("b.csv", &numbered("choice", &[(3, "Ash"), (1, "Beech")])),
+        ("m.csv", "sep=;\nname;role;key\nA. Alder;chairperson;chair.pub\n"),
+        ("chair.pub", key),
+    ]);
+    election.ends(0, &["b.csv --commission m.csv", &PRESIDENT.join(" ")], &[]);
+    let election = election.read("o-election/election.toml");
+    assert!(election.contains("key = \"ssh-") && !election.contains("sep="), "{election}");
+}
