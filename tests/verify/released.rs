@@ -117,6 +117,27 @@ fn every_result_audit_and_proof_of_every_release_verifies() {
     assert!(wrong.is_empty(), "{}\n{why}", wrong.join("\n"));
 }
 
+#[test]
+fn verify_says_that_a_copy_was_not_compared_with_its_original() {
+    const CAVEAT: &str = "it was not compared with its original";
+    let folder = released();
+    for record in records(folder.path()) {
+        let result = record.parent().unwrap();
+        let definition = fs::read_to_string(inputs(result).join("election.toml")).unwrap_or_default();
+        let said = done(["verify".as_ref(), result.as_os_str()]).stdout;
+        assert_eq!(said.contains(CAVEAT), definition.contains("[[original]]"), "{}: {said}", result.display());
+    }
+
+    let election = folder.path().join("32fabe17/drafted-06/election");
+    let copy = fs::read_to_string(election.join("roll.csv")).unwrap();
+    fs::write(election.join("roll.csv"), copy.trim_end().rsplit_once('\n').unwrap().0.to_owned() + "\n").unwrap();
+    let altered = election.with_file_name("altered");
+    done(["certify".as_ref(), election.as_os_str(), "--provisional".as_ref(), "--out".as_ref(), altered.as_os_str()]);
+    let said = verify(&altered, &[]).stdout;
+    assert!(said.starts_with("The result is verified only in part") && said.contains(CAVEAT), "{said}");
+    assert!(verify(&altered, &["--json"]).stdout.contains("\"counts_copy\":true"));
+}
+
 type Change = fn(&Path, &Path);
 
 /// A change of the result, whose folder comes first, or of the election, and what names it. Whoever changes a file gives it its new digest, too.

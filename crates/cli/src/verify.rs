@@ -192,6 +192,7 @@ fn to_json(verification: &Verification, ignored: &[String], changed_since: &[Str
     json!({
         "passed": verification.passed(),
         "provisional": verification.provisional,
+        "counts_copy": verification.counts_copy,
         "record_sha256": verification.record_sha256,
         "checks": verification.checks.iter().map(check).collect::<Vec<_>>(),
         "not_read": ignored,

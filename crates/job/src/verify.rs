@@ -121,7 +121,9 @@ pub fn recount(
     };
     match decide_for_record(record, inputs, options) {
         Ok((decided, changed_files)) => {
-            Ok((result.verify(Some(&decided.certification(record.provisional)?))?, None, changed_files))
+            let mut verification = result.verify(Some(&decided.certification(record.provisional)?))?;
+            verification.counts_copy = decided.loaded.counts_copy;
+            Ok((verification, None, changed_files))
         }
         Err(error) => {
             let mut verification = result.verify(None)?;

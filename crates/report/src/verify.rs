@@ -70,6 +70,9 @@ pub struct Verification {
     pub outcome: Vec<Text>,
     /// The program that wrote the result, if it is a different release.
     pub other_release: Option<String>,
+    /// Whether figures were counted from a copy of an input file, as releases up to 0.6.0 did for some layouts. No
+    /// check compares the figures of the copy with those of its original.
+    pub counts_copy: bool,
 }
 
 impl Verification {
@@ -529,6 +532,10 @@ pub(crate) trait Verifiable: Stored {
     }
     /// Returns the titles of the contests that are decided by a custom rule.
     fn own_rules(&self) -> Vec<Text>;
+    /// Returns `true` if the record lists the original of a counted copy.
+    fn counts_copy(&self) -> bool {
+        false
+    }
     /// Returns the election, if the record has one.
     fn election(&self) -> Option<&Election> {
         None
@@ -561,6 +568,19 @@ impl Verifiable for Record {
         custom
             .map(|contest| titles::in_all_languages(|words| titles::contest(&self.election, contest, words)))
             .collect()
+    }
+
+    // A record does not mark an original, but the only other inputs without rows and columns are the definition, the
+    // records of other results and an empty table of corrections.
+    fn counts_copy(&self) -> bool {
+        let is_definition_or_record = |source: &Source| {
+            source.path == "election.toml" || Path::new(&source.path).extension().is_some_and(|end| end == "json")
+        };
+        let is_unread = |source: &&Source| source.rows_read == 0 && source.mappings.is_empty();
+        let unread = self.sources.iter().filter(is_unread).filter(|source| !is_definition_or_record(source));
+        let has_empty_corrections =
+            self.corrections.as_ref().is_some_and(|table| table.made.is_empty() && table.withheld.is_empty());
+        !self.mappings.is_empty() && unread.count() > usize::from(has_empty_corrections)
     }
 
     fn election(&self) -> Option<&Election> {
@@ -761,6 +781,7 @@ impl<R: Verifiable> StoredResult<R> {
             election: record.and_then(Verifiable::election).cloned(),
             outcome: record.map(translated_outcome).unwrap_or_default(),
             other_release: other_release.map(str::to_owned),
+            counts_copy: record.is_some_and(Verifiable::counts_copy),
         })
     }
 

@@ -58,6 +58,7 @@ check-difference = { $place }: expected { $expected }, found { $found }
 
 verdict-passed = The result is verified: it was rebuilt from the inputs, and everything matches.
 verdict-same-figures = The result is verified: its inputs were counted again, and every figure and outcome matches.
+verdict-from-copy = The result is verified only in part: its figures are those of the files that were counted.
 verdict-passed-in-part = The result is internally consistent. Whether its figures are those of the original files, and whether any was left out, only these files can show: name their folder with --inputs.
 verdict-failed = The result is NOT verified. { $failed } { $failed-plural ->
         [one] check
@@ -66,6 +67,7 @@ verdict-failed = The result is NOT verified. { $failed } { $failed-plural ->
 verdict-too-few = No check found a difference, but too few members have signed: the result is NOT certified.
 
 standing-page-not-compared = { $program } wrote it, another version than this one, so its page was not compared: who won stands below, and saylau page writes the page again.
+standing-copy-not-compared = A copy was counted, and it was not compared with its original. Compare them yourself: election.toml names the original under [[original]].
 standing-provisional = The result is provisional, not certified.
 standing-what-if = It is a what-if under the version “{ $name }” of the law, not the one in force on the day of voting, and is not certified.
 standing-own-rule = Decided by the organizers’ own rule, not by the law of Kazakhstan: { $contests }.

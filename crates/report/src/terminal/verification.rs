@@ -79,6 +79,7 @@ fn verdict(verification: &Verification, words: &Words) -> Vec<String> {
     let verdict = match (failed, skipped.len()) {
         (0, _) if is_audit => "audit-holds",
         _ if is_audit => "audit-fails",
+        (0, 0) if verification.counts_copy => "verdict-from-copy",
         (0, 0) if other_release.is_some() => "verdict-same-figures",
         (0, 0) => "verdict-passed",
         (0, _) => "verdict-passed-in-part",
@@ -103,7 +104,8 @@ fn verdict(verification: &Verification, words: &Words) -> Vec<String> {
     let page =
         program.map(|program| words.say("standing-page-not-compared", &Values::default().text("program", program)));
     let replaces = |sha256: &String| words.say("standing-replaces", &Values::default().text("sha256", sha256));
-    [first.join(" ")].into_iter().chain(page).chain(verification.replaces.as_ref().map(replaces)).collect()
+    let copy = (verification.counts_copy && failed == 0).then(|| words.plain("standing-copy-not-compared"));
+    [first.join(" ")].into_iter().chain(copy).chain(page).chain(verification.replaces.as_ref().map(replaces)).collect()
 }
 
 const TOO_FEW_SIGNATURES: &str = "failed-too-few";
