@@ -23,6 +23,8 @@ mod observers;
 mod overwrite;
 mod parliaments;
 mod plain_words;
+#[cfg(target_os = "linux")]
+mod prompt;
 mod protocol;
 mod questions;
 mod ranked;

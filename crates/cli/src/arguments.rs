@@ -35,6 +35,10 @@ pub(crate) struct Arguments {
     #[arg(short, long, global = true, help_heading = GLOBAL_HEADING)]
     pub(crate) quiet: bool,
 
+    /// Stop at a question instead of asking it on the terminal
+    #[arg(long, global = true, help_heading = GLOBAL_HEADING, hide_short_help = true)]
+    pub(crate) no_input: bool,
+
     /// When to use colour
     #[arg(long, global = true, help_heading = GLOBAL_HEADING, hide_short_help = true, value_name = "WHEN", value_enum, default_value = "auto")]
     pub(crate) color: Colour,

@@ -41,6 +41,7 @@ mod page;
 mod patterns;
 mod procedure;
 mod progress;
+mod prompt;
 mod protocol;
 mod prove;
 mod ranked;
@@ -60,6 +61,7 @@ mod wrap;
 use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use clap::error::{ContextKind, ContextValue};
 use clap::parser::ValueSource;
@@ -74,7 +76,10 @@ use crate::arguments::{Arguments, Command, Lang};
 use crate::exit::{Exit, Failure};
 use crate::messages::{MessageFormat, print_failure};
 use crate::output::Colour;
+use crate::prompt::Attempt;
 use crate::repeated::option_values;
+
+static HAS_THREAD_POOL: AtomicBool = AtomicBool::new(false);
 
 /// Returns the language of the locale. `saylau-desk` also uses it for terminal output.
 #[doc(hidden)]
@@ -84,10 +89,14 @@ pub fn language_of_locale() -> Language {
 
 /// Runs the program and returns its exit code. The first argument is the program name.
 pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
-    let arguments: Vec<OsString> = arguments.into_iter().collect();
-    let wants_json = option_values(&arguments, "--message-format").any(|format| format == "json");
-    let colour = option_values(&arguments, "--color").find_map(|colour| Colour::from_str(colour, false).ok());
-    let matches = command_line().color(colour.unwrap_or_default().into()).try_get_matches_from(&arguments);
+    prompt::run_with_answers(arguments.into_iter().collect(), attempt).into()
+}
+
+/// Runs the command once, and prints its result or its error.
+fn attempt(arguments: &[OsString]) -> Attempt {
+    let wants_json = option_values(arguments, "--message-format").any(|format| format == "json");
+    let colour = option_values(arguments, "--color").find_map(|colour| Colour::from_str(colour, false).ok());
+    let matches = command_line().color(colour.unwrap_or_default().into()).try_get_matches_from(arguments);
     let raw_args = arguments.get(1..).unwrap_or_default();
     let parsed = matches.and_then(|matches| Ok((message_language(&matches), Arguments::from_arg_matches(&matches)?)));
     let (language, arguments) = match parsed {
@@ -101,16 +110,17 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
                 // clap's errors, like its help, are only available in English.
                 let failure = Failure::from(Message::same(error.to_string().trim_end()));
                 print_failure(&failure, Language::English, MessageFormat::Json);
-                return exit.into();
+                return Attempt { exit, language: Language::English, questions: Vec::new() };
             }
             // If stderr is closed, there is nowhere to report the error.
             let _ = error.print();
-            return exit.into();
+            return Attempt { exit, language: Language::English, questions: Vec::new() };
         }
     };
     let format = arguments.message_format;
+    let may_prompt = !arguments.no_input && format == MessageFormat::Text;
     match dispatch(arguments, raw_args) {
-        Ok(exit) => exit.into(),
+        Ok(exit) => Attempt { exit, language, questions: Vec::new() },
         Err(failure) => {
             print_failure(&failure, language, format);
             if let Some(next) = advice::for_questions(failure.questions(), &advice::shell_join(raw_args))
@@ -118,7 +128,8 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
             {
                 let _ = output::eprint(&format!("{}\n", next.get(language)));
             }
-            Exit::from_failure(&failure).into()
+            let questions = if may_prompt && !failure.is_undecided() { failure.questions() } else { &[] };
+            Attempt { exit: Exit::from_failure(&failure), language, questions: questions.to_vec() }
         }
     }
 }
@@ -172,7 +183,8 @@ fn dispatch(mut arguments: Arguments, raw_args: &[OsString]) -> Result<Exit, Fai
     if arguments.quiet && raw_args.iter().any(|argument| argument == "--steps") {
         return Err(saylau_job::contradiction("--quiet", "--steps").into());
     }
-    if let Some(threads) = arguments.threads {
+    // The command runs again after a prompt, and the global pool can be built only once.
+    if let Some(threads) = arguments.threads.filter(|_| !HAS_THREAD_POOL.swap(true, Ordering::Relaxed)) {
         rayon::ThreadPoolBuilder::new()
             .num_threads(usize::from(threads))
             .build_global()

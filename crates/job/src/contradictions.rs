@@ -63,6 +63,12 @@ impl Claims {
     }
 }
 
+/// Returns `true` if a repeatable option, given as `(name, value)`, contradicts an `earlier` one.
+pub fn contradicts(option: (&str, &str), earlier: (&str, &str)) -> bool {
+    let [claims, earlier] = [option, earlier].map(|(name, value)| Claim::parse(name, value).unwrap_or_default());
+    claims.iter().any(|claim| earlier.iter().any(|earlier| claim.contradicts(earlier)))
+}
+
 /// Returns the error for two options, given as they were typed, that contradict each other.
 pub fn contradiction(first: &str, second: &str) -> Message {
     say!("`{first}` contradicts `{second}`; keep only the one that is right")

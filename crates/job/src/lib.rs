@@ -55,7 +55,7 @@ pub use self::amend::lapsed::lapse_warning;
 pub use self::amend::list_settings::with_settings_of;
 pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
 #[doc(hidden)]
-pub use self::contradictions::contradiction;
+pub use self::contradictions::{contradiction, contradicts};
 #[doc(hidden)]
 pub use self::counted::Counted;
 #[doc(hidden)]

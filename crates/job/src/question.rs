@@ -94,6 +94,11 @@ impl Answer {
         self.placeholder.is_none()
     }
 
+    /// Returns the position among the [options](Self::options) of the first one whose value ends in a placeholder.
+    pub fn first_placeholder(&self) -> Option<usize> {
+        self.placeholder
+    }
+
     pub(crate) fn placeholder_error(&self) -> Option<Message> {
         let (name, value) = &self.options[self.placeholder?];
         Some(say!("the answer --{name} {value} has a placeholder; set this option to an actual value"))
