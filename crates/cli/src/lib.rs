@@ -89,7 +89,7 @@ pub fn language_of_locale() -> Language {
 
 /// Runs the program and returns its exit code. The first argument is the program name.
 pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
-    prompt::run_with_answers(arguments.into_iter().collect(), attempt).into()
+    prompt::run_with_answers(&arguments.into_iter().collect::<Vec<_>>(), attempt).into()
 }
 
 /// Runs the command once, and prints its result or its error.

@@ -28,8 +28,8 @@ pub(crate) struct Attempt {
 }
 
 /// Calls `attempt` until no question is left or the user stops. If any was answered, prints the command with the answers.
-pub(crate) fn run_with_answers(typed: Vec<OsString>, attempt: fn(&[OsString]) -> Attempt) -> Exit {
-    let mut arguments = typed.clone();
+pub(crate) fn run_with_answers(typed: &[OsString], attempt: fn(&[OsString]) -> Attempt) -> Exit {
+    let mut arguments = typed.to_vec();
     loop {
         let Attempt { exit, language, questions } = attempt(&arguments);
         // A terminal that cannot be read or written gives no answer.
@@ -55,13 +55,13 @@ fn ask_all(questions: &[Question], arguments: &mut Vec<OsString>, language: Lang
     let Some(command) = subcommand(arguments) else { return Ok(false) };
     let mut chosen: Vec<&Answer> = Vec::new();
     for question in questions {
-        let answers: Vec<&Answer> = question.answers().iter().filter(|answer| answer.options().count() > 0).collect();
-        let is_chosen = |answer: &&Answer| chosen.iter().any(|other| other.options().eq(answer.options()));
+        let answers = question.answers();
+        let is_chosen = |answer: &Answer| chosen.iter().any(|other| other.options().eq(answer.options()));
         if answers.is_empty() || answers.iter().filter(|answer| answer.is_complete()).any(is_chosen) {
             continue;
         }
         loop {
-            let Some(answer) = choose(question, &answers, language)? else { return Ok(false) };
+            let Some(answer) = choose(question, language)? else { return Ok(false) };
             let answered = with_options(arguments, &command, &fill_in(answer)?);
             match command_line().try_get_matches_from(&answered) {
                 Ok(_) => {
@@ -97,8 +97,9 @@ fn subcommand(arguments: &[OsString]) -> Option<Command> {
 
 /// Lets the user choose an answer by its number. Returns `None` if they stop. There is no default, so that Enter alone
 /// cannot dismiss a doubt.
-fn choose<'a>(question: &Question, answers: &[&'a Answer], language: Language) -> io::Result<Option<&'a Answer>> {
-    let line = |(number, answer): (usize, &&Answer)| {
+fn choose(question: &Question, language: Language) -> io::Result<Option<&Answer>> {
+    let answers = question.answers();
+    let line = |(number, answer): (usize, &Answer)| {
         let options: Vec<OsString> = answer.options().flat_map(|(name, value)| words(name, value)).collect();
         format!("  {number}  {} ({})", answer.meaning(language), shell_join(&options))
     };
@@ -112,7 +113,7 @@ fn choose<'a>(question: &Question, answers: &[&'a Answer], language: Language) -
         .with_prompt(say!("Answer").get(language))
         .validate_with(|text: &String| parse(text).map(drop).ok_or(hint.get(language)))
         .interact_text()?;
-    Ok(parse(&text).and_then(|number| number.checked_sub(1)).map(|index| answers[index]))
+    Ok(parse(&text).and_then(|number| number.checked_sub(1)).map(|index| &answers[index]))
 }
 
 /// Returns the options of an answer, with the user's value for each placeholder.

@@ -91,9 +91,10 @@ fn lay_out(table: &mut Table, path: &str) {
         let path = if is_top_level { key.get().to_owned() } else { format!("{path}.{}", key.get()) };
         if SECTIONS.contains(&path.as_str()) || (is_top_level && !matches!(key.get(), "title" | "part")) {
             key.leaf_decor_mut().clear();
-            let tables = std::mem::take(item).into_table().map(Item::Table);
-            *item =
-                tables.or_else(|item| item.into_array_of_tables().map(Item::ArrayOfTables)).unwrap_or_else(|item| item);
+            *item = match std::mem::take(item).into_table() {
+                Ok(table) => Item::Table(table),
+                Err(item) => item.into_array_of_tables().map_or_else(|item| item, Item::ArrayOfTables),
+            };
         }
         match item {
             Item::Table(table) => lay_out(table, &path),

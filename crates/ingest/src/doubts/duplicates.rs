@@ -187,7 +187,7 @@ fn find_duplicates(rows: &[&StationEntry], checks_neighbours: bool) -> Vec<(usiz
         match firsts.iter().find(|first| accounts(**first) == accounts(row)) {
             Some(first) if is_distinctive(count, rows.len()) => found.push((row, *first)),
             Some(_) if checks_neighbours && repeats_previous() && is_distinctive(count, 2) => {
-                found.push((row, row - 1))
+                found.push((row, row - 1));
             }
             Some(_) => {}
             None => firsts.push(row),
