@@ -30,8 +30,8 @@ pub(crate) fn plan_files(request: &Request) -> Result<Plan, ImportError> {
     request.fit_to_law()?;
     let (votes, runoff) = vote_files(&request, &mut piped)?;
     let paper = request.paper()?;
-    let voters = request.hints.table_of_voters().map(|path| SideTable::read(path, &request)).transpose()?;
-    let roll = voters.as_ref().and_then(roll::voters);
+    let table = request.hints.table_of_voters().map(|path| SideTable::read(path, &request)).transpose()?;
+    let roll = table.as_ref().and_then(roll::voters);
     let imported = import::import(&import::Request {
         second_round: &runoff,
         second_date: request.hints.second_date,

@@ -7,7 +7,9 @@ use saylau_definition::manifest::{BarFormat, CommissionFormat, LawFormat, unspan
 use saylau_ingest::Options;
 use saylau_ingest::checks::Check;
 use saylau_ingest::grouped::Digests;
-use saylau_ingest::import::{Answer, Argument, DraftChoices, DraftKind, ImportError, Question, ReadOptions, words};
+use saylau_ingest::import::{
+    Answer, Argument, DraftChoices, DraftKind, ImportError, Question, ReadOptions, joined, words,
+};
 use saylau_sheets::input::InputPath;
 use saylau_tally::ThresholdIn;
 use saylau_tally::election::Role;
@@ -157,7 +159,7 @@ pub(crate) fn law_format(edition: Option<&Edition>, quorum: Option<&str>) -> Law
 
 /// Returns the error for an option that cannot be applied.
 pub(crate) fn refused(option: &str, why: Message) -> ImportError {
-    say!("`{option}`: {why}").into()
+    joined([Message::same(format!("`{option}`")), why], ": ").into()
 }
 
 /// Returns the error that asks one question.

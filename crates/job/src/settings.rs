@@ -119,7 +119,7 @@ pub(crate) fn split_list_threshold(text: &str) -> Option<(&str, &str)> {
 impl Settings {
     pub(crate) fn set(&mut self, option: &str, text: &str) -> Result<(), Message> {
         let (value, owned) = (Value { option, text }, text.to_owned());
-        let Self { choices, reading, hints, decisions, .. } = self;
+        let Self { choices, hints, decisions, .. } = self;
         match option {
             "kind" => choices.kind = value.parse_choice(DraftKind::ALL, DraftKind::name)?,
             "rule" => choices.rule = Some(value.parse_choice(DraftRule::ALL, DraftRule::name)?),
@@ -149,24 +149,8 @@ impl Settings {
             "date" => choices.date = Some(value.parse()?),
             "id" => choices.id = Some(owned),
             "title" => choices.title = Some(owned),
-            "contest" => reading.contest = Some(owned),
-            "column" => reading.columns.push(owned),
             "votes-each" if text == "any" => choices.votes_each = Some(DraftChoices::ANY_NUMBER),
             "votes-each" => choices.votes_each = Some(value.parse_positive()?),
-            "encoding" => reading.encoding = Some(owned),
-            "member" => reading.member = Some(owned),
-            "sheet" => reading.sheet = Some(owned),
-            "header" => reading.header = Some(value.parse_lines()?),
-            "missing" => reading.is_missing_zero = value.parse_keyword(&["zero"]).map(|_| true)?,
-            "confirm" => reading.confirmed.push(value.parse_confirmation()?),
-            "reading" => {
-                return Err(say!(
-                    "--reading was removed; state the columns instead, as in --column station=1 --column option=2-5"
-                ));
-            }
-            "only" => reading.filters.push(value.parse_filter(RowFilter::only)?),
-            "skip" => reading.filters.push(value.parse_filter(RowFilter::skip)?),
-            "strict" => reading.is_strict = value.parse_bool()?,
             "profile" => self.profile = Some(owned),
 
             "second-round" => self.named_files.push((InputKind::SecondRound, owned)),
@@ -184,10 +168,7 @@ impl Settings {
             },
             "present" => hints.present = Some(value.parse_positive()?),
             "candidates" => self.named_files.push((InputKind::Candidates, owned)),
-            "invalid" => reading.invalid.push(owned),
-            "same" => reading.same.push(Argument::parse_same(text).ok_or_else(|| value.invalid())?),
             "amends-constitution" => hints.amends_constitution = Some(value.parse_bool()?),
-            "keep" => reading.keep = Some(value.parse_choice(&[Keep::First, Keep::Last, Keep::Every], Keep::name)?),
 
             "overvote" | "repeated" => {
                 self.set_ranked(option, Some(format!("\"{}\"", value.parse_keyword(&["ends", "ignored"])?)));
@@ -223,6 +204,35 @@ impl Settings {
             "merge-small" => self.merge_small = value.parse_bool()?,
             "no-merge-small" => self.no_merge_small = value.parse_bool()?,
             "max-bytes" => self.max_bytes = Some(value.parse_positive()?),
+            _ => self.set_reading(value)?,
+        }
+        Ok(())
+    }
+
+    /// Sets an option that says how files are read.
+    fn set_reading(&mut self, value: Value) -> Result<(), Message> {
+        let (reading, Value { option, text }) = (&mut self.reading, value);
+        let owned = text.to_owned();
+        match option {
+            "contest" => reading.contest = Some(owned),
+            "column" => reading.columns.push(owned),
+            "encoding" => reading.encoding = Some(owned),
+            "member" => reading.member = Some(owned),
+            "sheet" => reading.sheet = Some(owned),
+            "header" => reading.header = Some(value.parse_lines()?),
+            "missing" => reading.is_missing_zero = value.parse_keyword(&["zero"]).map(|_| true)?,
+            "confirm" => reading.confirmed.push(value.parse_confirmation()?),
+            "reading" => {
+                return Err(say!(
+                    "--reading was removed; state the columns instead, as in --column station=1 --column option=2-5"
+                ));
+            }
+            "only" => reading.filters.push(value.parse_filter(RowFilter::only)?),
+            "skip" => reading.filters.push(value.parse_filter(RowFilter::skip)?),
+            "strict" => reading.is_strict = value.parse_bool()?,
+            "invalid" => reading.invalid.push(owned),
+            "same" => reading.same.push(Argument::parse_same(text).ok_or_else(|| value.invalid())?),
+            "keep" => reading.keep = Some(value.parse_choice(&[Keep::First, Keep::Last, Keep::Every], Keep::name)?),
             _ => return Err(say!("unknown option “{option}”; see `saylau certify --help` for the list of options")),
         }
         Ok(())

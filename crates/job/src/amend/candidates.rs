@@ -30,7 +30,7 @@ impl Editor<'_> {
         let mut listed = SideTable::read(path, self.request)?.candidates(self.request)?;
         for one in &mut listed {
             if one.facts.withdrew_on.is_some() && self.request.day != self.request.choices.date {
-                return Err(lacks_day().into());
+                return Err(lacks_day());
             }
             one.facts.date_withdrawal(self.loaded.election.date);
         }

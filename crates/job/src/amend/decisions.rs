@@ -82,7 +82,7 @@ impl Editor<'_> {
                 let is_it = |id: &Id| answer.find_in(std::slice::from_ref(id), election).is_some();
                 let chosen =
                     stored.iter_mut().map(|decision| &mut decision.chosen).find(|chosen| chosen.iter().any(is_it));
-                let Some(chosen) = chosen else { return Err(unmatched_answer(answer, &results, election).into()) };
+                let Some(chosen) = chosen else { return Err(unmatched_answer(answer, &results, election)) };
                 chosen.retain(|id| !is_it(id));
                 answers.remove(0);
                 continue;
@@ -97,7 +97,7 @@ impl Editor<'_> {
             if (chosen.len() as u64) < question.choose {
                 let tied = quoted_names(question.among.iter().map(|id| option_name(id, election)));
                 let why = say!("{} of {tied} {0|is|are} to be chosen; name each of them", question.choose);
-                return Err(answer.refused(why).into());
+                return Err(answer.refused(why));
             }
             let (contest, constituency, among) = (contest.clone(), constituency.clone(), question.among.clone());
             let (author, date) = (self.request.decisions.author.as_deref().map(Text::same), self.request.decisions.day);
@@ -137,7 +137,7 @@ impl Editor<'_> {
             }
             if loaded.findings.iter().all(|finding| finding.code != *code) {
                 let why = say!("nothing of this kind was found in this election; remove this setting");
-                return Err(refused(&format!("--accept {}", shell_word(code)), why).into());
+                return Err(refused(&format!("--accept {}", shell_word(code)), why));
             }
             let mut table = Table::from_iter([("code", value(code))]);
             table.extend(author_and_date(self.request.decisions));

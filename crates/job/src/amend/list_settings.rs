@@ -26,7 +26,7 @@ impl Editor<'_> {
             let meant = |contest| Some(contest).zip(find(contest, given).or_else(|| write_ins(contest, given)));
             let found: Vec<_> = contests.iter().filter_map(meant).collect();
             if found.is_empty() && !runoffs {
-                return Err(unknown(&Argument::new("others", given), given, &contests).into());
+                return Err(unknown(&Argument::new("others", given), given, &contests));
             }
             // An option that `others` has renamed is in the text already.
             for (contest, option) in found {
@@ -48,7 +48,7 @@ impl Editor<'_> {
         contests.retain(|contest| matches!(contest.kind, ContestKind::Custom(Rule::PartyList { .. })));
         if contests.is_empty() {
             let option = if hints.threshold_in.is_some() { "--threshold-in" } else { "--list-threshold" };
-            return Err(refused(option, say!("it needs --rule party-list")).into());
+            return Err(refused(option, say!("it needs --rule party-list")));
         }
         for (contest, threshold_in) in contests.iter().filter_map(|contest| Some(contest).zip(hints.threshold_in)) {
             set_threshold_in(self.text_mut()?.contest(&contest.id), threshold_in);
@@ -60,9 +60,7 @@ impl Editor<'_> {
             };
             let found: Vec<_> = contests.iter().filter_map(list).collect();
             if found.is_empty() {
-                return Err(
-                    unknown(&Argument::new("list-threshold", format!("{given}={share}")), given, &contests).into()
-                );
+                return Err(unknown(&Argument::new("list-threshold", format!("{given}={share}")), given, &contests));
             }
             for (contest, list) in found {
                 set_threshold(self.text_mut()?.contest(&contest), &list, share);

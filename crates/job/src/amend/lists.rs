@@ -44,9 +44,7 @@ impl Editor<'_> {
             }
         }
         if known.is_empty() || self.loaded.election.part.is_some() {
-            return Err(
-                refused("--lists", say!("this result gives no seats to party lists; remove this setting")).into()
-            );
+            return Err(refused("--lists", say!("this result gives no seats to party lists; remove this setting")));
         }
         let table = Lists::new(SideTable::read(path, self.request)?)?;
         let used = [Some(table.party), Some(table.position), Some(table.name), table.chosen, table.constituency];

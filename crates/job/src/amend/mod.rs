@@ -213,7 +213,7 @@ impl<'r> Editor<'r> {
         let mut questions = self.contests()?;
         questions.retain(|contest| matches!(contest.kind, ContestKind::Referendum { .. }));
         if questions.is_empty() {
-            return Err(refused("--amends-constitution", say!("only a referendum can amend the Constitution")).into());
+            return Err(refused("--amends-constitution", say!("only a referendum can amend the Constitution")));
         }
         for question in questions {
             self.text_mut()?.contest(&question.id).insert("amends_constitution", value(amends));

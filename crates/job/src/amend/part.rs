@@ -26,7 +26,7 @@ impl Editor<'_> {
                 .then(|| say!("parts need whole weights; multiply those of all parts alike"))
         };
         if let Some(why) = why {
-            return Err(refused("--part", why).into());
+            return Err(refused("--part", why));
         }
         let text = self.text_mut()?;
         text.root().insert("part", value(part));

@@ -53,7 +53,7 @@ impl Editor<'_> {
     pub(super) fn enter_lone_runoff(&mut self) -> Result<(), ImportError> {
         for contest in if self.request.hints.is_runoff { self.contests()? } else { Vec::new() } {
             if kind_of_runoff(&contest).is_none() {
-                return Err(refused("--round 2", no_runoff()).into());
+                return Err(refused("--round 2", no_runoff()));
             }
             let table = self.text_mut()?.contest(&contest.id);
             table.insert("round", number(2));
@@ -98,7 +98,7 @@ impl Editor<'_> {
         let firsts: Vec<&Contest> =
             contests.iter().filter(|contest| !is_second(contest) && kind_of_runoff(contest).is_some()).collect();
         if firsts.is_empty() {
-            return Err(held_already(&Id::nation()).into());
+            return Err(held_already(&Id::nation()));
         }
         for contest in &loaded.election.contests {
             let first = first_round_of(contest, &firsts, loaded.election.contests.len()).ok_or_else(|| {
@@ -110,7 +110,7 @@ impl Editor<'_> {
             let id = numbered(&format!("{}-2", first.id), |id| contests.iter().all(|other| other.id.as_str() != id));
             let places = text.adopt_first_round_ids(contest, first, &file, has_gaps(&loaded))?;
             if let Some(place) = places.iter().find(|place| runoff_in(&contests, &first.id, place).is_some()) {
-                return Err(held_already(place).into());
+                return Err(held_already(place));
             }
             let title = self.title_rounds(first, &contests)?;
             let of_first = self.text_mut()?.contest(&first.id).clone();
@@ -245,7 +245,7 @@ impl Editor<'_> {
                 "{} withdrew before the runoff, and its files have votes for them; check the files, or take the withdrawal back: it is under `dropped_out` in election.toml, or in your settings",
                 names(&[gone])
             );
-            return Err(refused("--second-round", why).into());
+            return Err(refused("--second-round", why));
         }
         let withdrawn: Vec<Argument> =
             lacking.iter().map(|one| withdrawn_option(&contests, (first, place), name(one))).collect();
@@ -262,7 +262,7 @@ impl Editor<'_> {
             let way = (!lacking.is_empty()).then(|| Answer::new(withdrawn, say!("the next by votes took the place")));
             let ways =
                 way.into_iter().chain([Answer::advice(say!("If nobody did, these are not the files of this runoff."))]);
-            return Err(ask(Check::Rounds, "`--second-round`".to_owned(), question, ways).into());
+            return Err(ask(Check::Rounds, "`--second-round`".to_owned(), question, ways));
         };
         for paper in second.constituencies.iter_mut().filter(|paper| paper.id == *place) {
             paper.options.retain(|one| strangers.iter().all(|stranger| stranger.id != one.id));

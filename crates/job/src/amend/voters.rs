@@ -49,9 +49,7 @@ impl Editor<'_> {
         if let Some(present) = hints.present {
             let option = format!("--present {present}");
             if self.contests()?.iter().any(|contest| contest.kind != ContestKind::Senate) {
-                return Err(
-                    refused(&option, say!("only the Senate is elected at a sitting; remove this setting")).into()
-                );
+                return Err(refused(&option, say!("only the Senate is elected at a sitting; remove this setting")));
             }
             let entitled = self.entitled_from_number(&option, VoterCounts { voters: None, present: Some(present) })?;
             self.enter_entitled(&option, entitled)?;
@@ -69,7 +67,7 @@ impl Editor<'_> {
                 ),
             )),
         };
-        Ok(self.contests()?.iter().map(of).collect::<Result<_, _>>()?)
+        self.contests()?.iter().map(of).collect::<Result<_, _>>()
     }
 
     /// Computes the voters of each constituency from a table. A table of stations that spells them as the count does
@@ -169,7 +167,7 @@ impl Editor<'_> {
                             "there {ballots|is|are} {ballots} {ballots|ballot|ballots} but only {voters} {voters|voter|voters}; correct the number that is wrong"
                         )
                     };
-                    return Err(refused(option, why).into());
+                    return Err(refused(option, why));
                 }
                 let stations = count.stations.iter().filter(|station| station.constituency == id);
                 let listed = stations
@@ -208,7 +206,7 @@ impl Editor<'_> {
         let option = format!("--voters {}", table.list.path.display());
         if self.plan.weight_decimals.is_some_and(|decimals| decimals > 0) {
             let why = say!("weights have decimals, so give --voters the sum of all weights as one number");
-            return Err(refused(&option, why).into());
+            return Err(refused(&option, why));
         }
         let (file, contests) = (self.add_file(&table.list.path), self.contests()?);
         let position = |at: usize| i64::try_from(at + 1).unwrap_or(i64::MAX);
@@ -221,7 +219,7 @@ impl Editor<'_> {
         columns.insert("on_list", value(position(table.column)));
         let mut register = table.as_register(&file);
         register.insert("columns", Item::Table(columns));
-        Ok(self.text_mut()?.put_register(register, &option)?)
+        self.text_mut()?.put_register(register, &option)
     }
 }
 
@@ -266,7 +264,7 @@ fn voters_by_constituency<'c>(
             let why = say!(
                 "each constituency has its own voters; give a table with a row for each, and its number of voters"
             );
-            return Err(refused(&format!("--voters {}", table.list.path.display()), why).into());
+            return Err(refused(&format!("--voters {}", table.list.path.display()), why));
         };
         above.extend(
             row.voters

@@ -100,7 +100,7 @@ impl Editor<'_> {
                 "this setting is for who left between the rounds, and needs both; who left before the vote is marked in the table of --candidates"
             ),
         };
-        Err(refused(&option, why).into())
+        Err(refused(&option, why))
     }
 
     /// The one who is meant. Of namesakes that is the only one whom the given runoff lacks.

@@ -110,20 +110,20 @@ impl Columns {
         let (header, facts) = (&table.rows[0], FactColumns::find(table));
         let others = || table.columns().filter(|at| !facts.all().contains(at));
         let is_code = |at: &usize| words::has(&header[*at], "identifier-header") && !table.is_place(*at);
-        let headed = |role| others().find(|at| table.role(*at) == Some(role) && !is_code(at));
-        let party = headed(Role::Party);
+        let with_role = |role| others().find(|at| table.role(*at) == Some(role) && !is_code(at));
+        let party = with_role(Role::Party);
         let is_name = |at: &usize| {
             words::has(&header[*at], "name-header") && !is_code(at) && !table.is_place(*at) && Some(*at) != party
         };
-        let (named, chosen) = (others().find(is_name), headed(Role::Choice));
+        let (labelled, chosen) = (others().find(is_name), with_role(Role::Choice));
         let has_codes = |at: &usize| table.rows[1..].iter().all(|row| row[*at].contains(|c: char| c.is_ascii_digit()));
-        let coded = chosen.filter(|at| named.is_some_and(|named| named != *at) && has_codes(at));
-        let Some(name) = chosen.filter(|_| coded.is_none()).or(named).or(party) else {
+        let numbered = chosen.filter(|at| labelled.is_some_and(|labelled| labelled != *at) && has_codes(at));
+        let Some(name) = chosen.filter(|_| numbered.is_none()).or(labelled).or(party) else {
             let help = say!("head the column of names `name`, and any others `code`, `constituency` or `party`");
             let unclear = || table.wrong(say!("no column has the names of the candidates"), help);
             return (header.len() == 1).then(Self::default).ok_or_else(unclear);
         };
-        let code = others().find(|at| is_code(at) && !table.is_row_number(*at)).or(coded);
+        let code = others().find(|at| is_code(at) && !table.is_row_number(*at)).or(numbered);
         let code = code.or_else(|| others().rfind(|at| table.is_row_number(*at)));
         let place = |role| others().find(|at| table.role(*at) == Some(role));
         let constituency = [Role::Constituency, Role::Place, Role::Region].into_iter().find_map(place);

@@ -123,8 +123,7 @@ impl<'c> Arrived<'c> {
                 about,
                 say!("Which lower commission is “{part}”? There are {known}."),
                 answers,
-            )
-            .into());
+            ));
         };
         Ok(Self { path, is_runoff, is_signed: received.check(commission).is_ok(), read: Some((received, commission)) })
     }

@@ -47,8 +47,7 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, ImportError> {
             about,
             say!("`saylau certify` adds up signed results. Who has to sign them?"),
             [answer],
-        )
-        .into());
+        ));
     }
     let commissions = commissions::published(request)?;
     let mut all = arrived::all(request.paths, request, &commissions)?;
@@ -184,12 +183,10 @@ fn enter(
         tables(text.root(), "below").push(table);
     }
     if let Some((written, name)) = unused.first().filter(|_| !all.is_empty()) {
-        return Err(
-            refused(&Argument::same(written, name).to_string(), say!("none of these results has that name")).into()
-        );
+        return Err(refused(&Argument::same(written, name).to_string(), say!("none of these results has that name")));
     }
     if request.hints.second_date.is_some() && whole.days.is_empty() {
-        return Err(refused("--second-date", say!("none of these results is of a runoff; remove this setting")).into());
+        return Err(refused("--second-date", say!("none of these results is of a runoff; remove this setting")));
     }
     for commission in tables(text.root(), "lower_commission").iter_mut().filter(|_| !request.reading.columns.is_empty())
     {
@@ -230,7 +227,7 @@ impl Editor<'_> {
             let why = say!(
                 "this election has no lower commissions; certify the results without its folder, with --lower-commissions FILE"
             );
-            return if paths.is_empty() { Ok(()) } else { Err(ImportError::Usage(why).into()) };
+            return if paths.is_empty() { Ok(()) } else { Err(ImportError::Usage(why)) };
         };
         let mut all = arrived::all(&paths, request, &commissions)?;
         if all.is_empty() {

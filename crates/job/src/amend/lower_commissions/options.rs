@@ -79,7 +79,7 @@ pub(super) fn ensure_listed(contests: &[Contest], request: &Request) -> Result<(
                 say!("another spelling of NAME"),
             );
             let question = say!("Who is “{name}”? A result has this name, and the table does not.");
-            return Err(ask(Check::ChoiceUnknown, path.display().to_string(), question, [answer]).into());
+            return Err(ask(Check::ChoiceUnknown, path.display().to_string(), question, [answer]));
         }
     }
     Ok(())
