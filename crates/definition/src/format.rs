@@ -527,12 +527,15 @@ pub enum DelimiterFormat {
     /// `|`
     #[serde(rename = "|")]
     Bar,
+    /// `:`, for lines such as `Ash: 43`.
+    #[serde(rename = ":")]
+    Colon,
 }
 
 impl DelimiterFormat {
     /// Returns the delimiter that is this byte, or `None` if the file cannot state it.
     pub fn of(byte: u8) -> Option<Self> {
-        [Self::Comma, Self::Semicolon, Self::Tab, Self::Bar].into_iter().find(|delimiter| delimiter.byte() == byte)
+        [Self::Comma, Self::Semicolon, Self::Tab, Self::Bar, Self::Colon].into_iter().find(|delimiter| delimiter.byte() == byte)
     }
 
     /// The character itself.
@@ -542,6 +545,7 @@ impl DelimiterFormat {
             Self::Semicolon => b';',
             Self::Tab => b'\t',
             Self::Bar => b'|',
+            Self::Colon => b':',
         }
     }
 }

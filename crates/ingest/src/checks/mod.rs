@@ -1,33 +1,32 @@
-//! The checks of rows, names and figures.
+//! The checks of rows, names and figures. Each doubt is a [`Question`](crate::import::Question), never a warning, and
+//! no check depends on the size of a file or on the outcome.
+//!
+//! `files`, `columns` and `rows` check a table. `parts` and `gaps` check how tables make up a contest. `names` and
+//! `figures` check a count, whatever the shape of its files. `folder` runs them on a stored election.
 
+pub(crate) mod alike;
+mod asker;
 mod check;
+pub(crate) mod columns;
+mod figures;
+pub(crate) mod files;
+mod folder;
+pub(crate) mod gaps;
+mod names;
+pub(crate) mod parts;
+pub(crate) mod rows;
 
-use saylau_sheets::input::InputPath;
+use saylau_definition::manifest::ElectionFormat;
 
+pub(crate) use self::asker::{Asker, column_subject, listed};
 pub use self::check::Check;
-use crate::import::ImportError;
-use crate::{Loaded, Options};
+pub use self::figures::check_voters;
+pub use self::folder::check_folder;
+use crate::Loaded;
+use crate::import::table::Table;
 
-/// Runs the importer's checks on the count of an election folder, before a new result is made from it. `toml` is the
-/// text that `loaded` was counted by, and `file` finds a file of the folder by its name.
-///
-/// # Errors
-///
-/// Returns an error if a file cannot be read, or if there are questions.
-pub fn check_folder(
-    toml: &str,
-    file: &(dyn Fn(&str) -> Option<InputPath> + Sync),
-    loaded: &Loaded,
-    options: &Options,
-) -> Result<(), ImportError> {
-    todo!()
-}
-
-/// Checks that no station has many more votes than voters. Call it once corrections and voters are entered.
-///
-/// # Errors
-///
-/// Returns the questions about such stations.
-pub fn check_voters(loaded: &Loaded) -> Result<(), ImportError> {
-    todo!()
+/// Checks the names and figures of a count. `tables` tell where they stand.
+pub(crate) fn check_count(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], asker: &mut Asker) {
+    names::check(loaded, format, tables, asker);
+    figures::check(loaded, tables, asker);
 }

@@ -29,6 +29,7 @@ pub(crate) use self::interner::Interner;
 pub(crate) use self::papers::fill_in_options;
 pub use self::profiles::matching_profiles;
 pub(crate) use self::rows::Extract;
+pub(crate) use self::select::match_wildcard;
 pub(crate) use self::stations::readings;
 pub(crate) use self::totals::PendingMismatch;
 

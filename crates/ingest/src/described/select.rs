@@ -51,7 +51,7 @@ pub(super) fn range(text: &str) -> Option<(usize, usize)> {
 
 /// Matches `text` against a wildcard pattern and returns the shortest text that the first `*` can match. A pattern
 /// without `*` must be equal and yields the whole text.
-pub(super) fn match_wildcard<'t>(pattern: &str, text: &'t str) -> Option<&'t str> {
+pub(crate) fn match_wildcard<'t>(pattern: &str, text: &'t str) -> Option<&'t str> {
     let Some((before, after)) = pattern.split_once('*') else { return (pattern == text).then_some(text) };
     let rest = text.strip_prefix(before)?;
     let ends = rest.char_indices().map(|(index, _)| index).chain([rest.len()]);

@@ -1,28 +1,60 @@
 //! Turns files and options into an `election.toml`, or into questions.
+//!
+//! [`import`] plans once and never retries:
+//!
+//! 1. `head` finds the separator and the header of each file or sheet.
+//! 2. `roles` gives each column its role, and `shape` decides what a row holds.
+//! 3. `totals` and `ballots` read all rows, and `votes` turns them into labels with figures.
+//! 4. `contests`, `places` and `papers` sort those into contests, constituencies and ballot papers.
+//! 5. `manifest` and `sources` write `election.toml`, by which the engine counts the original files.
+//!
+//! Every doubt is a [`Question`]. Those about columns are asked together after step 3, and those about rows and names
+//! after step 5. See [`checks`](crate::checks).
 
+pub(crate) mod ballots;
+pub(crate) mod cells;
 mod choices;
+pub(crate) mod contests;
 pub mod files;
+pub(crate) mod head;
+pub(crate) mod manifest;
+pub(crate) mod paper;
+pub(crate) mod papers;
+pub(crate) mod places;
 mod profiles;
 mod question;
 mod reading;
 mod request;
 mod role;
-mod table;
+mod roles;
+pub(crate) mod rows;
+pub(crate) mod shape;
+mod side_table;
+pub(crate) mod sources;
+pub(crate) mod table;
+mod tables;
+pub(crate) mod totals;
+mod votes;
 pub mod words;
 
 use std::sync::Arc;
 
+use saylau_definition::manifest::ElectionFormat;
 use saylau_sheets::coded::CodedFile;
 use saylau_sheets::error::Error;
 use saylau_sheets::input::InputPath;
 
 pub use self::choices::{DraftChoices, DraftKind, DraftRule};
+use self::manifest::Draft;
+use self::paper::Paper;
 pub use self::profiles::Profile;
 pub use self::question::{Answer, Argument, ImportError, Question, joined};
 pub use self::reading::{ColumnReading, Reading, RowReading, Shape, TableReading};
 pub use self::request::{ByProfile, Candidate, ReadOptions, Request, RowFilter};
 pub use self::role::Role;
-pub use self::table::{SideTable, side_table};
+pub use self::side_table::{SideTable, side_table};
+use self::table::Table;
+use crate::checks::{self, Asker};
 use crate::grouped::{Digests, DraftHints, Grouped};
 use crate::{Loaded, Options};
 
@@ -100,7 +132,55 @@ impl Cache {
 ///
 /// Returns an error if a file cannot be read, an option does not fit the files, or there are questions.
 pub fn import(request: &Request) -> Result<Imported, ImportError> {
-    todo!()
+    import_with(request, &|_| {})
+}
+
+/// Like [`import`], but lets `amend` change the `election.toml` before it is counted.
+pub(crate) fn import_with(request: &Request, amend: &dyn Fn(&mut ElectionFormat)) -> Result<Imported, ImportError> {
+    let (paper, mut asker) = (Paper::new(request), Asker::for_options(request));
+    let (mut tables, cache) = tables::read(request, &paper, &mut asker)?;
+    asker.finish()?;
+    for table in &mut tables {
+        table.votes = votes::find(table, request, &paper);
+    }
+    let rows = checks::rows::Context::of_request(request);
+    tables.iter().for_each(|table| checks::rows::check(table, &rows, &mut asker));
+    let contests = contests::find(&tables, request, &paper, &mut asker)?;
+    contests.iter().for_each(|contest| checks::parts::check(contest, request, &mut asker));
+    if asker.has_asked(&[checks::Check::ChoiceUnknown, checks::Check::Reading, checks::Check::Rounds]) {
+        asker.finish()?;
+    }
+
+    let is_inferred = tables.iter().any(|table| table.is_inferred.contains(&true));
+    let mut draft = Draft::new(request, &contests, &files::file_name(&tables[0].head.path), is_inferred)?;
+    let reading = Reading::new(&tables, &contests, request);
+    reading.exclusions.iter().for_each(|note| draft.assume(note));
+    draft.format.source = sources::all(&contests, request);
+    draft.format.names_voters = tables.iter().any(|table| table.has(Role::Voter));
+    draft.format.confirmed = asker.confirmed().to_vec();
+    amend(&mut draft.format);
+
+    let mut files: Vec<_> = tables.iter().map(|table| (table.head.path.clone(), table.stored_name.clone())).collect();
+    files.sort_by(|(_, left), (_, right)| left.cmp(right));
+    files.dedup();
+    let count = cache.load(&draft.format.to_toml(), &files, &request.options, request.digests);
+    if let Ok(loaded) = &count {
+        checks::check_count(loaded, &draft.format, &tables, &mut asker);
+    }
+    asker.finish()?;
+    let has_ballots = tables.iter().any(|table| table.shape == Some(Shape::Ballots));
+    Ok(Imported {
+        toml: draft.to_toml(),
+        files,
+        open: draft.open,
+        count,
+        reading,
+        is_closed: has_ballots
+            .then(|| contests.iter().all(|contest| contest.is_paper_given || contest.follows.is_some())),
+        lacks_second_date: request.second_date.is_none() && contests.iter().any(|contest| contest.follows.is_some()),
+        weight_decimals: tables.iter().filter_map(|table: &Table| Some(ballots::weight(table)?.decimals)).max(),
+        cache,
+    })
 }
 
 /// Returns how [`import`] reads the files, and its questions about their columns, without counting them.
@@ -109,5 +189,7 @@ pub fn import(request: &Request) -> Result<Imported, ImportError> {
 ///
 /// Returns an error if a file cannot be opened or an option does not fit the files.
 pub fn inspect(request: &Request) -> Result<(Reading, Vec<Question>), ImportError> {
-    todo!()
+    let mut asker = Asker::for_options(request);
+    let (tables, _) = tables::read(request, &Paper::new(request), &mut asker)?;
+    Ok((Reading::new(&tables, &[], request), asker.into_questions()))
 }

@@ -1,8 +1,18 @@
 //! How the files were read, for the user to review.
 
-use saylau_tally::message::Message;
+use saylau_tally::message::{Message, say};
 
-use super::Role;
+use super::contests::Contest;
+use super::paper::Meaning;
+use super::question::printable;
+use super::table::{RowKind, Table};
+use super::{Argument, Request, Role, joined};
+use crate::checks::listed;
+
+/// How many distinct values of a column are shown.
+const SAMPLES: usize = 3;
+/// How many rows of a table are shown.
+const ROWS: usize = 50;
 
 /// How the files were read.
 #[derive(Clone, Debug, Default)]
@@ -11,6 +21,8 @@ pub struct Reading {
     pub tables: Vec<TableReading>,
     /// Further facts, such as which rows were left out or which profile was used.
     pub notes: Vec<Message>,
+    /// Those of the notes that say what an option left out. The result repeats them.
+    pub(crate) exclusions: Vec<Message>,
 }
 
 /// What a row of a table holds.
@@ -77,13 +89,187 @@ pub struct RowReading {
 }
 
 impl Reading {
+    pub(crate) fn new(tables: &[Table], contests: &[Contest], request: &Request) -> Self {
+        let mut reading = Self::default();
+        for table in tables {
+            let has_same_columns = |known: &&mut TableReading| {
+                known.shape == table.shape
+                    && known.columns.iter().map(|column| (&column.header, column.role)).eq(table
+                        .headers
+                        .iter()
+                        .zip(table.roles.iter().copied())
+                        .take(table.width()))
+            };
+            match reading.tables.iter_mut().find(has_same_columns) {
+                Some(known) => known.files.push(table.head.name.clone()),
+                None => reading.tables.push(TableReading::new(table)),
+            }
+        }
+        for filter in &request.reading.filters {
+            reading.exclusions.push(say!("Rows are left out as was asked: {}.", filter.option()));
+        }
+        reading.notes.clone_from(&reading.exclusions);
+        let parts = || {
+            contests.iter().flat_map(|contest| &contest.parts).filter(|part| part.is_of_ballots() && !part.is_spoilt)
+        };
+        let blank = parts().flat_map(|part| {
+            let blank = part
+                .labels
+                .iter()
+                .filter(|(_, (meaning, _))| *meaning == Meaning::Account(saylau_tally::count::Account::Blank));
+            blank.map(|(label, _)| part.vote.labels[*label].as_str())
+        });
+        let blank: Vec<&str> = blank.collect();
+        reading.notes.extend((!blank.is_empty()).then(|| say!("Counted as blank ballots: {}.", listed(blank))));
+        reading
+    }
+
     /// Returns the whole reading: each column with its role and samples, the options that state it, and the notes.
     pub fn lines(&self) -> Vec<Message> {
-        todo!()
+        let table = |table: &TableReading| {
+            let file = match &table.files[..] {
+                [first, _, .., last] => format!("{first} … {last} ({})", table.files.len()),
+                files => files.join(", "),
+            };
+            let heading = match table.shape {
+                _ if table.is_turned => say!("{file}: each column is a place. Its rows:"),
+                Some(Shape::Ballots) => say!("{file}: each row is a ballot. Its columns:"),
+                Some(Shape::Long) => say!("{file}: each row has the votes of one choice. Its columns:"),
+                Some(Shape::Wide) => say!("{file}: each row is a place. Its columns:"),
+                None => say!("{file} has these columns:"),
+            };
+            let options = (table.shape.is_some() && !table.is_turned)
+                .then(|| say!("As options: {}", Argument::typed(&table.options())));
+            [heading].into_iter().chain(table.column_lines()).chain(options).collect::<Vec<_>>()
+        };
+        self.tables.iter().flat_map(table).chain(self.notes.iter().cloned()).map(|line| printable(&line)).collect()
     }
 
     /// Returns the short form: the inferred columns, the unused ones, and the notes.
     pub fn summary(&self) -> Vec<Message> {
-        todo!()
+        let mut lines: Vec<Message> = Vec::new();
+        for table in &self.tables {
+            let inferred: Vec<&ColumnReading> = table.columns.iter().filter(|column| column.is_inferred).collect();
+            let role = |columns: &[&ColumnReading]| {
+                say!(
+                    "{} ({})",
+                    listed(columns.iter().map(|column| column.header.as_str())),
+                    columns[0].role.map_or("", Role::name)
+                )
+            };
+            let inferred = inferred.chunk_by(|left, right| left.role == right.role).map(role).collect::<Vec<_>>();
+            let unused: Vec<&str> = table
+                .columns
+                .iter()
+                .filter(|column| column.role.is_none() && !column.header.is_empty())
+                .map(|column| column.header.as_str())
+                .collect();
+            let own = [
+                (!inferred.is_empty()).then(|| say!("Read by header or contents: {}.", joined(inferred, "; "))),
+                (!unused.is_empty()).then(|| say!("Not used: {}.", listed(unused))),
+            ];
+            lines.extend(own.into_iter().flatten().filter(|line| !lines.contains(line)).collect::<Vec<_>>());
+        }
+        lines.iter().chain(&self.notes).map(printable).collect()
+    }
+}
+
+impl TableReading {
+    pub(crate) fn new(table: &Table) -> Self {
+        let head = &table.head;
+        let column = |column: usize| {
+            let role = table.roles[column];
+            // On ballots, a value that few rows share may tell who voted how.
+            let is_private = matches!(role, Some(Role::Voter | Role::Ballot))
+                || table.reduced.contains_key(&column)
+                || (table.shape == Some(Shape::Ballots)
+                    && role.is_none_or(|role| matches!(role, Role::None | Role::Time))
+                    && table.has(Role::Voter));
+            let values = table.values(column).into_iter().filter(|value| !value.text.is_empty() && !is_private);
+            ColumnReading {
+                position: column + 1,
+                header: table.headers[column].clone(),
+                role,
+                is_inferred: table.is_inferred[column],
+                samples: values.take(SAMPLES).map(|value| value.text.into_owned()).collect(),
+            }
+        };
+        let row = |row: usize| RowReading {
+            line: table.rows.lines[row],
+            taken_for: match table.kinds[row] {
+                RowKind::Counted => "counted",
+                RowKind::Total => "total",
+                RowKind::Note => "note",
+                RowKind::LeftOut => "left-out",
+            },
+            cells: (0..table.width()).map(|column| table.rows.cell(row, column).to_owned()).collect(),
+        };
+        let uncounted = (ROWS..table.rows.lines.len()).filter(|row| table.kinds[*row] != RowKind::Counted);
+        let sampled = super::head::parse_rows(&head.text, head.opening.delimiter).filter(|row| row.line >= head.data.0);
+        let rows = match table.rows.lines.len() {
+            0 => sampled
+                .take(ROWS)
+                .map(|row| RowReading { line: row.line, taken_for: "counted", cells: row.cells })
+                .collect(),
+            rows => (0..rows.min(ROWS)).chain(uncounted.take(ROWS)).map(row).collect(),
+        };
+        Self {
+            files: vec![head.name.clone()],
+            sheet: head
+                .read_as
+                .as_ref()
+                .filter(|read_as| saylau_sheets::opening::is_workbook(Some(read_as)))
+                .and_then(|read_as| read_as.part.clone()),
+            sheets: head.path.sheet_names(&saylau_sheets::opening::Wanted { sheet: None, ..head.opening.clone() }),
+            delimiter: head.opening.delimiter,
+            encoding: head.read_as.as_ref().and_then(|read_as| read_as.encoding.clone()),
+            header: head.header_lines(),
+            shape: table.shape,
+            is_turned: table.is_turned,
+            columns: (0..table.width()).map(column).collect(),
+            rows,
+        }
+    }
+
+    /// Returns a line for each column, with its position, header, role and samples.
+    pub(crate) fn column_lines(&self) -> Vec<Message> {
+        let short = |text: &str| {
+            if text.chars().count() > 30 { text.chars().take(29).chain(['…']).collect() } else { text.to_owned() }
+        };
+        let role = |column: &ColumnReading| column.role.map_or("-", Role::name);
+        let widest = |text: &dyn Fn(&ColumnReading) -> String| {
+            self.columns.iter().map(|column| text(column).chars().count()).max().unwrap_or(0)
+        };
+        let (headers, roles) = (widest(&|column| short(&column.header)), widest(&|column| role(column).to_owned()));
+        let line = |column: &ColumnReading| {
+            let samples = column.samples.iter().map(|sample| short(sample)).collect::<Vec<_>>().join("; ");
+            let line = format!(
+                "{:>4}  {:headers$}  {:roles$}  {samples}",
+                column.position,
+                short(&column.header),
+                role(column)
+            );
+            Message::same(line.trim_end())
+        };
+        self.columns.iter().map(line).collect()
+    }
+
+    /// Returns the `--column` options that state the roles.
+    fn options(&self) -> Vec<Argument> {
+        let mut roles: Vec<(Role, Vec<String>)> = Vec::new();
+        let role = |column: &ColumnReading| column.role.unwrap_or(Role::None);
+        for run in self.columns.chunk_by(|left, right| role(left) == role(right)) {
+            let (first, last) = (run[0].position, run[run.len() - 1].position);
+            let is_header = self.columns.iter().any(|column| column.header == first.to_string());
+            let range = if first == last && !is_header { first.to_string() } else { format!("{first}-{last}") };
+            match roles.iter_mut().find(|(known, _)| *known == role(&run[0])) {
+                Some((_, ranges)) => ranges.push(range),
+                None => roles.push((role(&run[0]), vec![range])),
+            }
+        }
+        roles
+            .into_iter()
+            .map(|(role, ranges)| Argument::new("column", format_args!("{}={}", role.name(), ranges.join(","))))
+            .collect()
     }
 }

@@ -149,7 +149,12 @@ impl RowFilter {
     /// Returns `true` if `cell` is the filter's value or one of its values, ignoring case.
     pub(crate) fn matches(&self, cell: &str) -> bool {
         let (cell, value) = (one_line(cell.trim()).to_lowercase(), self.value.to_lowercase());
-        cell == value || value.split(',').any(|value| cell == value.trim())
+        // A day stands for all of its timestamps.
+        let is_value = |value: &str| {
+            cell == value
+                || (super::cells::day_part(&cell.to_uppercase()) == value && !super::cells::days(value).is_empty())
+        };
+        is_value(&value) || value.split(',').map(str::trim).any(is_value)
     }
 
     pub(crate) fn option(&self) -> Argument {

@@ -1,27 +1,407 @@
+//! A file or sheet with its rows and the role of each column.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::io::Read;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use rayon::prelude::*;
+use saylau_sheets::blocks::Blocks;
+use saylau_sheets::coded::{BLOCK_BYTES, CodedFile, CodedRows};
+use saylau_sheets::column_name::FileCell;
 use saylau_sheets::error::Error;
-use saylau_sheets::input::InputPath;
+use saylau_sheets::form::Marker;
+use saylau_sheets::opening::{Opened, explain};
+use saylau_sheets::records::{Record, Records, mend_line_ends};
+use saylau_sheets::row_rules::Numbers;
+use saylau_tally::message::{Message, say};
 
-use super::{ImportError, ReadOptions};
+use super::cells::{is_nothing, is_numeric};
+use super::head::{Head, Row, clean};
+use super::rows::{Column, Rows};
+use super::votes::Vote;
+use super::{Argument, Role, RowFilter, Shape};
 
-/// A small table beside the votes, such as a list of candidates or voters.
-pub struct SideTable {
-    /// The filled rows from the header on, each with its line. All have the same width, and cells are trimmed.
-    pub rows: Vec<(u64, Vec<String>)>,
-    /// Whether the first row is a header.
-    pub has_header: bool,
-    /// The first cell above the header, if any.
-    pub title: Option<String>,
-    /// How many filled rows stand above the header.
-    pub skip_rows: u64,
-    /// How the file is opened: its separator, encoding and sheet.
-    pub opening: saylau_sheets::opening::Wanted,
+/// What a row is taken for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum RowKind {
+    Counted,
+    /// A sum of other rows.
+    Total,
+    /// An empty row, a repeated header or a signature.
+    Note,
+    /// A row that an option leaves out.
+    LeftOut,
 }
 
-/// Reads a whole table, finding its separator and header as for files of votes.
-///
-/// # Errors
-///
-/// Returns an error if the file cannot be read, is no table, or has a row of another width.
-pub fn side_table(path: &InputPath, encoding: Option<&str>) -> Result<SideTable, ImportError> {
-    todo!()
+/// A distinct cell of the counted rows.
+#[derive(Clone)]
+pub(crate) struct Value<'t> {
+    pub text: Cow<'t, str>,
+    /// How many rows of the file have it.
+    pub rows: u64,
+}
+
+/// A file or sheet with its rows. Two further columns follow those of the file: its name or sheet, and its folder.
+pub(crate) struct Table {
+    pub head: Head,
+    /// The name of the file in the election folder.
+    pub stored_name: String,
+    pub is_runoff: bool,
+    /// Whether the rows are the columns of the file.
+    pub is_turned: bool,
+    /// Whether the name of its sheet, rather than of its file, tells the table from the others.
+    pub is_one_of_sheets: bool,
+    pub headers: Vec<String>,
+    pub roles: Vec<Option<Role>>,
+    /// Whether each role comes from the dictionary or the figures.
+    pub is_inferred: Vec<bool>,
+    pub shape: Option<Shape>,
+    /// A sample of the rows until the shape is known, and then all.
+    pub rows: Rows,
+    pub kinds: Vec<RowKind>,
+    /// The indices of the counted rows.
+    pub counted: Vec<usize>,
+    /// The filters that apply, each with its column.
+    pub filters: Vec<(usize, RowFilter)>,
+    /// The cells, by column, that mark the rows which are totals, and the other rows that are not counted.
+    pub totals: BTreeMap<usize, Vec<String>>,
+    pub dropped: BTreeMap<usize, Vec<String>>,
+    /// The last line of the figures, if notes follow.
+    pub last_line: Option<u64>,
+    /// How the figures are written.
+    pub numbers: Numbers,
+    /// The columns without a role that a sum explains.
+    pub explained: Vec<usize>,
+    /// The cells that mark the previews and tests of a form.
+    pub not_ballots: Vec<Marker>,
+    pub votes: Vec<Vote>,
+    /// For each column that ballots are not grouped by, its cells without what differs from ballot to ballot.
+    pub reduced: BTreeMap<usize, Vec<Value<'static>>>,
+    /// For each group of ballots, a sort key of its lowest number.
+    pub lowest: Vec<u64>,
+    /// The columns in which the user says that ballot numbers restart.
+    pub within: Vec<usize>,
+    /// The rows below the figures.
+    pub notes: Vec<Row>,
+}
+
+impl Table {
+    /// Creates a table with the rows of the sample.
+    pub fn new(head: Head) -> Result<Self, Error> {
+        let headers: Vec<String> = head.headers().into_iter().chain(["file", "folder"].map(str::to_owned)).collect();
+        let mut table = Self {
+            stored_name: super::files::file_name(&head.path),
+            is_runoff: false,
+            is_turned: false,
+            is_one_of_sheets: false,
+            roles: vec![None; headers.len()],
+            is_inferred: vec![false; headers.len()],
+            headers,
+            shape: None,
+            rows: Rows::default(),
+            kinds: Vec::new(),
+            counted: Vec::new(),
+            filters: Vec::new(),
+            totals: BTreeMap::new(),
+            dropped: BTreeMap::new(),
+            last_line: None,
+            numbers: Numbers::default(),
+            explained: Vec::new(),
+            not_ballots: Vec::new(),
+            votes: Vec::new(),
+            reduced: BTreeMap::new(),
+            lowest: Vec::new(),
+            within: Vec::new(),
+            notes: Vec::new(),
+            head,
+        };
+        let coded = table.parse(&table.head.text[..])?;
+        table.set_rows(Rows::new(&coded, table.head.data.0, table.width()));
+        Ok(table)
+    }
+
+    pub fn parse(&self, text: impl Read + Send) -> Result<CodedRows, Error> {
+        CodedRows::read(text, self.head.opening.delimiter, |block| Cow::Borrowed(block))
+            .map_err(|error| explain(&self.head.name, error))
+    }
+
+    /// Reads all rows, and returns them for the engine unless the sample had them already.
+    pub fn read_all(&mut self) -> Result<Option<Arc<CodedFile>>, Error> {
+        if self.head.is_whole {
+            return Ok(None);
+        }
+        let Opened { text, read_as, stamp } = self.head.stream()?;
+        let rows = self.parse(text)?;
+        self.set_rows(Rows::new(&rows, self.head.data.0, self.width()));
+        Ok(stamp.take().map(|digest| Arc::new(CodedFile { path: self.head.path.to_path_buf(), read_as, digest, rows })))
+    }
+
+    /// Replaces the rows. All count that are filled and are not the header again.
+    pub fn set_rows(&mut self, rows: Rows) {
+        self.rows = rows;
+        self.name_rows();
+        let width = self.width();
+        let header = self.head.header.last().map(|header| &header.cells[..]).filter(|_| width > 1);
+        let is_note = |row: usize| {
+            let cells = || (0..width).map(|column| self.rows.cell(row, column));
+            cells().all(str::is_empty) || header.is_some_and(|header| cells().eq(header.iter().map(String::as_str)))
+        };
+        self.kinds =
+            (0..self.rows.len()).map(|row| if is_note(row) { RowKind::Note } else { RowKind::Counted }).collect();
+        self.update_counted();
+    }
+
+    /// Fills the columns of the file's name and folder.
+    pub fn name_rows(&mut self) {
+        let sheet =
+            self.head.opening.sheet.as_ref().filter(|_| self.is_one_of_sheets).map(|sheet| sheet.trim().to_owned());
+        let name = sheet.or_else(|| FileCell::NAME.of(&self.stored_name).ok()).unwrap_or_default();
+        let folder = self.head.path.parent().map(super::files::file_name).unwrap_or_default();
+        self.rows.columns.truncate(self.width());
+        self.rows.columns.extend([name, folder].map(|value| Column::constant(value, self.rows.counts.len())));
+    }
+
+    pub fn update_counted(&mut self) {
+        self.counted = (0..self.kinds.len()).filter(|row| self.kinds[*row] == RowKind::Counted).collect();
+    }
+
+    /// Gives the counted rows whose cell in `column` `matches` another kind, and notes those cells for the engine.
+    pub fn exclude(&mut self, column: usize, kind: RowKind, matches: impl Fn(&str) -> bool) {
+        let cells = &self.rows.columns[column];
+        let matching: Vec<bool> = cells.values.iter().map(|value| matches(value)).collect();
+        if !matching.contains(&true) {
+            return;
+        }
+        let mut is_used = vec![false; matching.len()];
+        for (row, own) in self.kinds.iter_mut().enumerate().filter(|(row, _)| matching[cells.code(*row)]) {
+            if *own == RowKind::Counted {
+                (*own, is_used[cells.code(row)]) = (kind, true);
+            }
+        }
+        let markers = if kind == RowKind::Total { &mut self.totals } else { &mut self.dropped };
+        for (value, _) in cells.values.iter().zip(is_used).filter(|(_, is_used)| *is_used) {
+            markers.entry(column).or_default().push(value.clone());
+        }
+        self.update_counted();
+    }
+
+    /// Returns `true` if `--only` or `--skip` leaves out a row that has `cell` in `column`.
+    pub fn leaves_out(&self, column: usize, cell: &str) -> bool {
+        let filters =
+            |is_only| self.filters.iter().filter(move |(at, filter)| *at == column && filter.is_only == is_only);
+        let matches = |is_only| filters(is_only).any(|(_, filter)| filter.matches(cell));
+        matches(false) || (filters(true).next().is_some() && !matches(true))
+    }
+
+    /// Leaves out the rows that `--only` and `--skip` name, and marks repeated headers for the engine.
+    pub fn apply_filters(&mut self) {
+        for column in self.filters.iter().map(|(column, _)| *column).collect::<Vec<_>>() {
+            let values = &self.rows.columns[column].values;
+            let left_out: rustc_hash::FxHashSet<String> =
+                values.iter().filter(|cell| self.leaves_out(column, cell)).cloned().collect();
+            self.exclude(column, RowKind::LeftOut, |cell| left_out.contains(cell));
+        }
+        let header = self.head.header.last().map(|header| header.cells.clone()).unwrap_or_default();
+        let is_marker = |column: &usize| {
+            let has_it = |row: usize| {
+                header.get(*column).is_some_and(|cell| !cell.is_empty() && cell == self.rows.cell(row, *column))
+            };
+            let mut rows = (0..self.rows.len()).filter(|row| has_it(*row)).peekable();
+            rows.peek().is_some() && rows.all(|row| self.kinds[row] == RowKind::Note)
+        };
+        if let Some(column) = self.kinds.contains(&RowKind::Note).then(|| (0..self.width()).find(is_marker)).flatten() {
+            self.dropped.entry(column).or_default().push(header[column].clone());
+        }
+    }
+
+    /// Returns the number of columns in the file. It is also the index of the column of the file's name.
+    pub fn width(&self) -> usize {
+        self.head.width
+    }
+
+    /// Returns the columns with this role.
+    pub fn columns(&self, role: Role) -> Vec<usize> {
+        (0..self.roles.len()).filter(|column| self.roles[*column] == Some(role)).collect()
+    }
+
+    /// Returns the first column with this role.
+    pub fn column(&self, role: Role) -> Option<usize> {
+        self.roles.iter().position(|own| *own == Some(role))
+    }
+
+    pub fn has(&self, role: Role) -> bool {
+        self.column(role).is_some()
+    }
+
+    /// Returns the columns whose role is `wanted`.
+    pub fn columns_where(&self, wanted: impl Fn(Role) -> bool) -> Vec<usize> {
+        (0..self.roles.len()).filter(|column| self.roles[*column].is_some_and(&wanted)).collect()
+    }
+
+    /// Returns the columns of the file that have no role.
+    pub fn open_columns(&self) -> Vec<usize> {
+        (0..self.width()).filter(|column| self.roles[*column].is_none()).collect()
+    }
+
+    /// Gives a column a role that nobody stated.
+    pub fn infer(&mut self, column: usize, role: Role) {
+        (self.roles[column], self.is_inferred[column]) = (Some(role), true);
+    }
+
+    /// Returns the distinct cells of the counted rows, the empty one too, in the order of the file.
+    pub fn values(&self, column: usize) -> Vec<Value<'_>> {
+        if let Some(values) = self.reduced.get(&column) {
+            return values.clone();
+        }
+        let cells = &self.rows.columns[column];
+        let mut rows = vec![0; cells.values.len()];
+        self.counted.iter().for_each(|row| rows[cells.code(*row)] += self.rows.counts[*row]);
+        let values = cells.values.iter().zip(rows).filter(|(_, rows)| *rows > 0);
+        values.map(|(text, rows)| Value { text: text.into(), rows }).collect()
+    }
+
+    /// Like [`values`](Self::values), without empty cells and dashes.
+    pub fn filled(&self, column: usize) -> Vec<Value<'_>> {
+        let mut values = self.values(column);
+        values.retain(|value| !is_nothing(&value.text));
+        values
+    }
+
+    /// Returns `true` if at least half of a column's filled cells satisfy `test`, and there is one.
+    pub fn mostly(&self, column: usize, test: impl Fn(&str) -> bool) -> bool {
+        let (fitting, others): (Vec<_>, Vec<_>) = self.filled(column).into_iter().partition(|value| test(&value.text));
+        let rows = |values: &[Value]| values.iter().map(|value| value.rows).sum::<u64>();
+        !fitting.is_empty() && rows(&fitting) >= rows(&others)
+    }
+
+    pub fn has_numbers(&self, column: usize) -> bool {
+        self.mostly(column, is_numeric)
+    }
+
+    /// Returns the figure in a cell.
+    pub fn figure(&self, row: usize, column: usize) -> Option<u64> {
+        self.numbers.whole_number(self.rows.cell(row, column).as_bytes())
+    }
+
+    /// Returns `true` if counted rows that agree in `cause` always agree in `effect`.
+    pub fn determines(&self, cause: &Column, effect: &Column) -> bool {
+        let mut effects = vec![None; cause.values.len()];
+        self.counted.iter().all(|row| *effects[cause.code(*row)].get_or_insert(effect.code(*row)) == effect.code(*row))
+    }
+
+    /// Returns the cells of `columns` as one column, joined by `/`.
+    pub fn joined(&self, columns: &[usize]) -> Cow<'_, Column> {
+        let mut columns = columns.iter().map(|column| &self.rows.columns[*column]);
+        let Some(first) = columns.next() else { return Cow::Owned(Column::constant(String::new(), self.rows.len())) };
+        columns.fold(Cow::Borrowed(first), |all, next| Cow::Owned(all.joined(next)))
+    }
+
+    /// Returns a column as a message names it.
+    pub fn label(&self, column: usize) -> Message {
+        match &self.headers[column] {
+            header if header.is_empty() => say!("column {}", column + 1),
+            header => say!("“{header}”"),
+        }
+    }
+
+    /// Returns a column as an option names it: by its header if that is short and unambiguous.
+    pub fn reference(&self, column: usize) -> String {
+        let header = &self.headers[column];
+        let is_plain = header.contains(char::is_alphabetic)
+            && header.chars().count() <= 30
+            && header.chars().all(|letter| letter.is_alphanumeric() || " _-".contains(letter))
+            && self.headers[..self.width()].iter().filter(|other| *other == header).count() == 1;
+        match column + 1 {
+            _ if is_plain || column >= self.width() => header.clone(),
+            position if self.headers.contains(&position.to_string()) => format!("{position}-{position}"),
+            position => position.to_string(),
+        }
+    }
+
+    /// Returns the option `--column ROLE=COLUMNS`.
+    pub fn column_option(&self, role: Role, columns: &[usize]) -> Argument {
+        let run = |run: &[usize]| match run {
+            [first, .., last] => format!("{}-{}", first + 1, last + 1),
+            _ => self.reference(run[0]),
+        };
+        let runs: Vec<String> =
+            columns.chunk_by(|left, right| left + 1 == *right && *right < self.width()).map(run).collect();
+        Argument::new("column", format_args!("{}={}", role.name(), runs.join(",")))
+    }
+
+    /// Returns the option that leaves out the rows with `value` in `column`.
+    pub fn skip_option(&self, column: usize, value: &str) -> Argument {
+        RowFilter::skip(&self.reference(column), value).option()
+    }
+
+    /// Returns the option that leaves out the whole table.
+    pub fn skip_table(&self) -> Argument {
+        match &self.head.opening.sheet {
+            Some(sheet) => RowFilter::skip("sheet", sheet).option(),
+            None => RowFilter::skip("file", &super::files::file_name(&self.head.path)).option(),
+        }
+    }
+
+    /// Returns the file and line of a row.
+    pub fn place(&self, row: usize) -> String {
+        match self.rows.lines.get(row) {
+            Some(_) if self.is_turned => self.head.name.clone(),
+            Some(line) => self.head.at(*line),
+            None => {
+                let grouped: Vec<usize> =
+                    (0..self.width()).filter(|column| !self.reduced.contains_key(column)).collect();
+                self.find(|record| {
+                    grouped.iter().all(|at| clean(record.get(*at).unwrap_or_default()) == self.rows.cell(row, *at))
+                })
+            }
+        }
+    }
+
+    /// Returns the file and line of the first row whose cell in `column` satisfies `test`.
+    pub fn place_of(&self, column: usize, test: impl Fn(&str) -> bool + Sync) -> String {
+        if self.reduced.contains_key(&column) {
+            return self.find(|record| test(&clean(record.get(column).unwrap_or_default())));
+        }
+        let row = self.counted.iter().find(|row| test(self.rows.cell(**row, column)));
+        row.map_or_else(|| self.head.name.clone(), |row| self.place(*row))
+    }
+
+    fn find(&self, test: impl Fn(&Record) -> bool + Sync) -> String {
+        let firsts =
+            self.scan(|first: &mut Option<u64>, record, line| *first = first.or_else(|| test(record).then_some(line)));
+        firsts.into_iter().flatten().flatten().min().map_or_else(|| self.head.name.clone(), |line| self.head.at(line))
+    }
+
+    /// Passes each row below the header and its line to `visit`, on all threads. Returns a state for each block of rows.
+    pub fn scan<T: Default + Send>(&self, visit: impl Fn(&mut T, &Record, u64) + Sync) -> Result<Vec<T>, Error> {
+        let (Head { name, path, opening, data, .. }, failure) = (&self.head, Mutex::new(None));
+        let opened = path.stream(name, opening)?;
+        opened.stamp.forgo();
+        let (mut blocks, mut line) = (Blocks::new(opened.text, opening.delimiter), 1);
+        let read = || {
+            let mut block = Vec::new();
+            *failure.lock().unwrap_or_else(PoisonError::into_inner) = blocks.read(&mut block, BLOCK_BYTES).err();
+            mend_line_ends(&mut block);
+            let first = line;
+            line += memchr::memchr_iter(b'\n', &block).count() as u64;
+            (!block.is_empty()).then_some((first, block))
+        };
+        let scan = |(first, block): (u64, Vec<u8>)| {
+            let (mut state, mut record) = (T::default(), Record::default());
+            let mut records = Records::new(&block, opening.delimiter, first);
+            while let Some(place) = records.next(&mut record) {
+                if place.line >= data.0 {
+                    visit(&mut state, &record, place.line);
+                }
+            }
+            (first, state)
+        };
+        let mut states: Vec<(u64, T)> = std::iter::from_fn(read).fuse().par_bridge().map(scan).collect();
+        states.sort_by_key(|(first, _)| *first);
+        match failure.into_inner().unwrap_or_else(PoisonError::into_inner) {
+            Some(error) => Err(explain(name, error)),
+            None => Ok(states.into_iter().map(|(_, state)| state).collect()),
+        }
+    }
 }

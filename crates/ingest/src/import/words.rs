@@ -1,41 +1,208 @@
-//! The dictionary: what headers and cells say.
+//! The dictionary: what headers and cells say. The words are in `words.txt`.
+
+use std::sync::LazyLock;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use saylau_tally::count::Account;
+use saylau_tally::election::Role as OptionRole;
+use unicode_normalization::UnicodeNormalization;
+use unicode_normalization::char::is_combining_mark;
+
+use super::Role;
+pub use super::cells::{days, figure};
+pub use crate::checks::alike::are_alike;
+
+const WORDS: [&str; 2] = [include_str!("words.txt"), include_str!("side_words.txt")];
+
+static DICTIONARY: LazyLock<Dictionary> = LazyLock::new(Dictionary::parse);
+
+#[derive(Default)]
+struct Dictionary {
+    /// The meanings of each whole text, in the order of the lines.
+    texts: FxHashMap<String, Vec<&'static str>>,
+    rules: Vec<Rule>,
+    /// Each word of a header that names a line of a protocol.
+    terms: FxHashSet<String>,
+}
+
+/// A line of phrases. Each has a space before it, and one after it unless it may have any ending.
+struct Rule {
+    meaning: &'static str,
+    /// The text must contain a phrase of each list.
+    required: Vec<Vec<String>>,
+    excluded: Vec<String>,
+}
+
+impl Dictionary {
+    fn parse() -> Self {
+        let mut dictionary = Self::default();
+        let phrases = |list: &str| -> Vec<String> {
+            let phrase = |text: &str| format!(" {}{}", normalise(text), if text.ends_with('*') { "" } else { " " });
+            list.split(", ").map(phrase).collect()
+        };
+        for line in WORDS.iter().flat_map(|words| words.lines()).filter(|line| !line.starts_with('#')) {
+            let Some((meaning, rest)) = line.split_once(' ') else { continue };
+            let (sign, list) = rest.split_at(2);
+            if Account::from_name(meaning).is_some() || ["filler", "joint"].contains(&meaning) {
+                dictionary.terms.extend(normalise(list).split(' ').map(str::to_owned));
+            }
+            if sign == "= " {
+                for text in list.split(", ").map(normalise).filter(|text| !text.is_empty()) {
+                    dictionary.texts.entry(text).or_default().push(meaning);
+                }
+            } else {
+                let (required, excluded) = list.split_once(" ! ").map_or((list, None), |(a, b)| (a, Some(b)));
+                let (required, excluded) = (required.split(" & ").map(phrases).collect(), excluded.map(phrases));
+                dictionary.rules.push(Rule { meaning, required, excluded: excluded.unwrap_or_default() });
+            }
+        }
+        dictionary
+    }
+
+    fn meanings(&self, words: &str) -> &[&'static str] {
+        self.texts.get(words).map_or(&[], Vec::as_slice)
+    }
+
+    fn role(&self, words: &str, prefix: &str) -> Option<Role> {
+        self.meanings(words).iter().find_map(|meaning| Role::from_name(meaning.strip_prefix(prefix)?))
+    }
+}
+
+impl Rule {
+    /// `padded` is a normalised text between two spaces.
+    fn matches(&self, padded: &str) -> bool {
+        let contains = |phrases: &Vec<String>| phrases.iter().any(|phrase| padded.contains(phrase.as_str()));
+        self.required.iter().all(contains) && !contains(&self.excluded)
+    }
+}
+
+/// Returns the words of `text` in lower case, without accents and with one space between them. `camelCase` is split.
+pub fn normalise(text: &str) -> String {
+    let (mut words, mut previous) = (String::with_capacity(text.len()), ' ');
+    for letter in text.nfkd().filter(|letter| !is_combining_mark(*letter)) {
+        let is_gap = !letter.is_alphanumeric() || (letter.is_ascii_uppercase() && previous.is_ascii_lowercase());
+        if is_gap && !words.is_empty() && !words.ends_with(' ') {
+            words.push(' ');
+        }
+        words.extend(letter.to_lowercase().filter(|letter| letter.is_alphanumeric()));
+        previous = letter;
+    }
+    words.truncate(words.trim_end().len());
+    words
+}
 
 /// Returns `true` if the whole `text` is listed under `meaning`, ignoring case, accents and punctuation.
 pub fn is(text: &str, meaning: &str) -> bool {
-    todo!()
+    DICTIONARY.meanings(&normalise(text)).contains(&meaning)
 }
 
-/// Returns `true` if `text` contains a phrase that is listed under `meaning`, as whole words.
+/// Returns `true` if `text` is listed under `meaning`, or contains a phrase of it as whole words.
 pub fn has(text: &str, meaning: &str) -> bool {
-    todo!()
+    has_any(text, &[meaning])
+}
+
+/// Like [`has`], for any of several meanings.
+pub fn has_any(text: &str, meanings: &[&str]) -> bool {
+    let words = normalise(text);
+    let padded = format!(" {words} ");
+    DICTIONARY.meanings(&words).iter().any(|meaning| meanings.contains(meaning))
+        || DICTIONARY.rules.iter().any(|rule| meanings.contains(&rule.meaning) && rule.matches(&padded))
+}
+
+/// How surely a header names a role, from the surest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Match {
+    /// It is documented.
+    Documented,
+    /// It is documented, and ends in `name`.
+    Name,
+    /// It is documented, and ends in `id`, `code` or `hash`.
+    Code,
+    /// The dictionary has all of it.
+    Whole,
+    /// It contains a word of the role among others.
+    Part,
+}
+
+/// Returns the role that a header suggests, and how surely.
+pub(crate) fn match_header(header: &str) -> Option<(Role, Match)> {
+    if is_share(header) {
+        return None;
+    }
+    let (dictionary, words) = (&*DICTIONARY, normalise(header));
+    let documented = || {
+        let account = Account::from_name(&words.replace(' ', "_")).map(Role::Account);
+        dictionary.role(&words, "header-").or(account).map(|role| (role, Match::Documented))
+    };
+    let with_ending = || {
+        let (stem, ending) = words.rsplit_once(' ')?;
+        let is_named = |role: &Role| {
+            role.is_place() || matches!(role, Role::Ballot | Role::Voter | Role::Contest | Role::Choice | Role::Party)
+        };
+        match (dictionary.role(stem, "header-").filter(is_named)?, ending) {
+            (role, "id" | "code" | "hash") => Some((role, Match::Code)),
+            (Role::Ballot, "name") => Some((Role::Choice, Match::Part)),
+            (role, "name") => Some((role, Match::Name)),
+            _ => None,
+        }
+    };
+    let whole = || {
+        let essential = words.split(' ').filter(|word| !dictionary.meanings(word).contains(&"filler"));
+        let texts = [words.clone(), essential.collect::<Vec<_>>().join(" ")];
+        let role = |text: &String| dictionary.role(text, "").or_else(|| dictionary.role(text, "header-"));
+        texts.iter().find_map(role).map(|role| (role, Match::Whole))
+    };
+    let part = || {
+        let padded = format!(" {words} ");
+        let rule = |rule: &Rule| Role::from_name(rule.meaning).filter(|_| rule.matches(&padded));
+        let role = dictionary.rules.iter().find_map(rule)?;
+        let is_term = |word: &str| {
+            let stems = word.char_indices().map(|(at, _)| &word[..at]).skip(5);
+            figure(word).is_some() || stems.chain([word]).any(|stem| dictionary.terms.contains(stem))
+        };
+        // A sentence is no name of a party, but `Free Voters` is one.
+        let is_line = words.split(' ').count() > 4 || words.split(' ').all(is_term);
+        Some((role, if is_line && matches!(role, Role::Account(_)) { Match::Whole } else { Match::Part }))
+    };
+    documented().or_else(with_ending).or_else(whole).or_else(part)
 }
 
 /// Returns the role that a header suggests.
-pub fn header_role(header: &str) -> Option<super::Role> {
-    todo!()
+pub fn header_role(header: &str) -> Option<Role> {
+    match_header(header).map(|(role, _)| role)
+}
+
+/// Returns `true` if a header or label is that of a percentage.
+pub(crate) fn is_share(header: &str) -> bool {
+    header.contains('%') || has(header, "share")
 }
 
 /// Returns the role that a name has on a ballot paper: against all, write-in, yes, no, or a contender.
-pub fn option_role(name: &str) -> saylau_tally::election::Role {
-    todo!()
+pub fn option_role(name: &str) -> OptionRole {
+    // `Yes, I agree` is an answer too.
+    let answer = name.split([',', '(']).next().unwrap_or(name);
+    match () {
+        () if has(name, "against-all") => OptionRole::AgainstAll,
+        () if is(name, "write-in") => OptionRole::WriteIn,
+        () if is(answer, "yes") => OptionRole::Yes,
+        () if is(answer, "no") => OptionRole::No,
+        () => OptionRole::Contender,
+    }
+}
+
+/// Returns the kind of ballot that a choice stands for if it is no vote: invalid, blank or overvoted.
+pub(crate) fn no_vote(choice: &str) -> Option<Account> {
+    DICTIONARY.meanings(&normalise(choice)).iter().find_map(|meaning| match *meaning {
+        "spoilt" => Some(Account::Invalid),
+        "unmarked-ballot" | "abstention" => Some(Account::Blank),
+        "overvote" => Some(Account::Overvoted),
+        _ => None,
+    })
 }
 
 /// Returns `true` if a label says that its row is a total, as `Total` and `Ward 5 total` do.
 pub fn says_total(label: &str) -> bool {
-    todo!()
-}
-
-/// Parses a whole number, which may have thousands separators and decimals that are zero.
-pub fn figure(cell: &str) -> Option<u64> {
-    todo!()
-}
-
-/// Returns the days that a cell can mean: two if the month may come first.
-pub fn days(cell: &str) -> Vec<jiff::civil::Date> {
-    todo!()
-}
-
-/// Returns `true` if two names may be spellings of one.
-pub fn are_alike(one: &str, other: &str) -> bool {
-    todo!()
+    let words = normalise(label);
+    let mut ends = words.split(' ').take(1).chain(words.rsplit(' ').take(1));
+    DICTIONARY.meanings(&words).contains(&"total") || ends.any(|word| DICTIONARY.meanings(word).contains(&"total-word"))
 }

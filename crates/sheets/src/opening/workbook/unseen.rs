@@ -37,6 +37,21 @@ impl Unseen {
         self.comment = self.comment.or(cell.parse::<u64>().is_ok().then_some((row, column)));
     }
 
+    /// Returns the hidden rows that hold anything.
+    pub fn hidden_rows(&self) -> &[u32] {
+        &self.rows
+    }
+
+    /// Returns the hidden columns that hold anything.
+    pub fn hidden_columns(&self) -> &[u32] {
+        &self.columns
+    }
+
+    /// Returns the names of the workbook's hidden sheets.
+    pub fn hidden_sheets(&self) -> &[String] {
+        &self.sheets
+    }
+
     /// The first cell, such as `G7`, whose figure has a comment attached.
     #[doc(hidden)]
     pub fn commented(&self) -> Option<String> {

@@ -1,0 +1,161 @@
+//! Collects questions, except those that the user has answered.
+
+use saylau_tally::message::{Message, say};
+
+use super::Check;
+use crate::import::paper::key;
+use crate::import::table::Table;
+use crate::import::{Answer, Argument, ImportError, Question, Request, joined};
+
+/// The most questions of one check that are asked at once.
+const MAX_QUESTIONS: usize = 8;
+/// The most values that a message lists.
+const MAX_LISTED: usize = 6;
+
+/// The questions so far, and what the user has confirmed.
+#[derive(Default)]
+pub(crate) struct Asker {
+    /// The entries of `confirmed` in `election.toml`.
+    confirmed: Vec<String>,
+    questions: Vec<Question>,
+    /// Whether the user has left the header to be found.
+    pub finds_header: bool,
+    /// Whether leaving a table out is an answer.
+    pub has_several_tables: bool,
+}
+
+/// Quotes the first few distinct values.
+pub(crate) fn listed<'v>(values: impl IntoIterator<Item = &'v str>) -> Message {
+    let mut distinct: Vec<&str> = Vec::new();
+    for value in values {
+        distinct.extend((distinct.len() <= MAX_LISTED && !distinct.contains(&value)).then_some(value));
+    }
+    let quote = |(index, value): (usize, &str)| match value.char_indices().nth(40) {
+        _ if index == MAX_LISTED => Message::same("…"),
+        Some((end, _)) => say!("“{}”", format!("{}…", &value[..end])),
+        None => say!("“{}”", value),
+    };
+    joined(distinct.into_iter().enumerate().map(quote), ", ")
+}
+
+/// Returns the entry of `confirmed` that says that a column is not needed.
+pub(crate) fn column_subject(table: &Table, column: usize) -> String {
+    match &table.headers[column] {
+        header if header.is_empty() => format!("column={}", column + 1),
+        header => format!("column={header}"),
+    }
+}
+
+impl Asker {
+    pub fn new(confirmed: Vec<String>) -> Self {
+        Self { confirmed, ..Self::default() }
+    }
+
+    /// Creates an asker that knows what `--confirm`, `--same`, `--others` and `--only` confirm.
+    pub fn for_options(request: &Request) -> Self {
+        let reading = request.reading;
+        let mut asker = Self { finds_header: reading.header.is_none(), ..Self::new(reading.confirmed.clone()) };
+        let names = reading.same.iter().filter(|(spelling, name)| key(spelling) == key(name)).map(|(_, name)| name);
+        names.chain(request.others).for_each(|name| asker.confirm(format!("name={name}")));
+        for filter in reading.filters.iter().filter(|filter| filter.is_only) {
+            filter.value.split(',').for_each(|value| asker.confirm(format!("value={}", value.trim())));
+        }
+        asker
+    }
+
+    pub fn confirm(&mut self, entry: String) {
+        if !self.confirmed.contains(&entry) {
+            self.confirmed.push(entry);
+        }
+    }
+
+    pub fn confirmed(&self) -> &[String] {
+        &self.confirmed
+    }
+
+    /// Returns `true` if an entry is confirmed, ignoring case and punctuation after its `=`.
+    pub fn is_confirmed(&self, entry: &str) -> bool {
+        let (kind, subject) = entry.split_once('=').unwrap_or((entry, ""));
+        let matches = |known: &String| {
+            known == kind || known.split_once('=').is_some_and(|(own, other)| own == kind && key(other) == key(subject))
+        };
+        self.confirmed.iter().any(matches)
+    }
+
+    pub fn is_confirmed_name(&self, name: &str) -> bool {
+        !self.confirmed.is_empty() && self.is_confirmed(&format!("name={name}"))
+    }
+
+    /// Asks a question, unless the same was asked about another place or the check has asked enough.
+    pub fn push(&mut self, question: Question) {
+        let is_dismissed = question
+            .confirmation
+            .as_ref()
+            .is_some_and(|entry| self.is_confirmed(entry) || self.is_confirmed(question.check.code()));
+        let mut same_check = self.questions.iter().filter(|other| other.check == question.check);
+        if !is_dismissed
+            && same_check.clone().count() < MAX_QUESTIONS
+            && same_check.all(|other| other.text != question.text)
+        {
+            self.questions.push(question);
+        }
+    }
+
+    /// Asks a question that only another reading or another file settles.
+    pub fn ask(&mut self, check: Check, place: String, text: Message, answers: impl IntoIterator<Item = Answer>) {
+        self.push(Question::new(check, place, text, answers));
+    }
+
+    /// Asks a question that the `entry` of `confirmed` dismisses. One of the `answers` writes that entry.
+    pub fn ask_unless(
+        &mut self,
+        entry: String,
+        check: Check,
+        place: String,
+        text: Message,
+        answers: impl IntoIterator<Item = Answer>,
+    ) {
+        self.push(Question { confirmation: Some(entry), ..Question::new(check, place, text, answers) });
+    }
+
+    /// Asks a question whose last answer is `--confirm CODE=SUBJECT`, with this `meaning`.
+    pub fn doubt(
+        &mut self,
+        check: Check,
+        place: String,
+        text: Message,
+        answers: impl IntoIterator<Item = Answer>,
+        subject: &str,
+        meaning: Message,
+    ) {
+        let entry = if subject.is_empty() { check.code().to_owned() } else { format!("{}={subject}", check.code()) };
+        let confirmation = Answer::new([Argument::new("confirm", &entry)], meaning);
+        self.ask_unless(entry, check, place, text, answers.into_iter().chain([confirmation]));
+    }
+
+    pub fn len(&self) -> usize {
+        self.questions.len()
+    }
+
+    pub fn has_asked(&self, checks: &[Check]) -> bool {
+        self.questions.iter().any(|question| checks.contains(&question.check))
+    }
+
+    /// Returns `true` if it is a question how to read this table.
+    pub fn has_asked_about(&self, table: &Table) -> bool {
+        self.questions.iter().any(|question| question.check == Check::Reading && question.place == table.head.name)
+    }
+
+    pub fn into_questions(self) -> Vec<Question> {
+        self.questions
+    }
+
+    /// Fails if there are questions.
+    pub fn finish(&mut self) -> Result<(), ImportError> {
+        if self.questions.is_empty() {
+            Ok(())
+        } else {
+            Err(ImportError::Questions(std::mem::take(&mut self.questions)))
+        }
+    }
+}

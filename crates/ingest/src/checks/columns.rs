@@ -1,0 +1,341 @@
+//! Questions about the roles of columns.
+
+use saylau_tally::count::Account;
+use saylau_tally::message::{Message, say};
+
+use super::{Asker, Check, column_subject, listed};
+use crate::import::cells::{figure, is_nothing, mark};
+use crate::import::rows::Column;
+use crate::import::shape::unknown_figures;
+use crate::import::table::Table;
+use crate::import::totals::{figures, sums};
+use crate::import::words::{self, Match};
+use crate::import::{Answer, Argument, Question, Request, Role, Shape, TableReading};
+
+/// Returns `true` if a column's header says that it only describes its row.
+pub(crate) fn is_descriptive(table: &Table, column: usize) -> bool {
+    let header = &table.headers[column];
+    if table.has_numbers(column) {
+        let has_percentages = table.mostly(column, |cell| cell.ends_with('%'));
+        has_percentages || words::is_share(header) || words::has_any(header, &["descriptive-figure", "row-number"])
+    } else {
+        words::has_any(header, &["notes", "method", "descriptive", "descriptive-figure"])
+    }
+}
+
+fn ignore(table: &Table, columns: &[usize]) -> Answer {
+    Answer::new([table.column_option(Role::None, columns)], say!("not needed for the count"))
+}
+
+/// Shows the columns with samples, and proposes their roles.
+pub(crate) fn ask_for_roles(table: &Table, asker: &mut Asker) {
+    let figures: Vec<usize> = unknown_figures(table)
+        .into_iter()
+        .chain(
+            (0..table.width())
+                .filter(|column| table.is_inferred[*column] && table.roles[*column] == Some(Role::Option)),
+        )
+        .collect();
+    let is_text = |column: &usize| {
+        !table.has_numbers(*column) && !table.filled(*column).is_empty() && !is_descriptive(table, *column)
+    };
+    let text: Vec<usize> = table.open_columns().into_iter().filter(is_text).collect();
+    let option = |role, columns: &[usize]| table.column_option(role, columns);
+    let has_choice = table.has(Role::Choice) || table.has(Role::Party);
+    let names = if has_choice { None } else { text.first().map(|column| option(Role::Choice, &[*column])) };
+    let mut answers = Vec::new();
+    if figures.len() > 1 && !has_choice {
+        let has_place = !table.columns_where(Role::is_place).is_empty();
+        let (place, votes) = text.first().map_or((figures[0], &figures[1..]), |place| (*place, &figures[..]));
+        let stated = if has_place {
+            vec![option(Role::Option, &figures)]
+        } else {
+            vec![option(Role::Station, &[place]), option(Role::Option, votes)]
+        };
+        answers.push(Answer::new(stated, say!("each row is a place, and these columns are the candidates")));
+    }
+    if has_choice || !text.is_empty() {
+        let votes: Vec<usize> = table.column(Role::Votes).map_or_else(|| figures.clone(), |column| vec![column]);
+        for column in votes.iter().take(3) {
+            let stated = names.clone().into_iter().chain([option(Role::Votes, &[*column])]);
+            answers.push(Answer::new(
+                stated,
+                say!("each row is a candidate, with the votes under {}", table.label(*column)),
+            ));
+        }
+        if figures.len() > 1 {
+            let stated = names.clone().into_iter().chain([option(Role::Station, &figures)]);
+            answers.push(Answer::new(stated, say!("each row is a candidate, and these columns are the places")));
+        }
+    }
+    let repeated: Vec<usize> = text
+        .iter()
+        .copied()
+        .filter(|column| !has_choice && table.filled(*column).len() < table.counted.len())
+        .collect();
+    for column in repeated.iter().take(4) {
+        answers.push(Answer::new(
+            [option(Role::Choice, &[*column])],
+            say!("each row is a ballot, with the choice under {}", table.label(*column)),
+        ));
+    }
+    answers.extend((repeated.len() > 1).then(|| {
+        Answer::new(
+            [option(Role::Choice, &repeated)],
+            say!("each row is a ballot, and each of these columns is a contest"),
+        )
+    }));
+    answers.extend((has_choice && !figures.is_empty()).then(|| {
+        Answer::new([option(Role::None, &figures)], say!("each row is a ballot, and these figures are not needed"))
+    }));
+    answers.extend(
+        answers
+            .is_empty()
+            .then(|| Answer::new([Argument::placeholder("column", "choice=N")], say!("column N has the choice"))),
+    );
+    answers.extend(
+        (table.head.header.is_empty() || !table.head.titles.is_empty())
+            .then(|| Answer::new([Argument::placeholder("header", "N")], say!("the header is in line N"))),
+    );
+    answers.extend(
+        asker.has_several_tables.then(|| Answer::new([table.skip_table()], say!("it holds no votes; leave it out"))),
+    );
+    answers
+        .push(Answer::advice(say!("Or save it as one plain table, with a row for each ballot, place or candidate.")));
+    let text = say!(
+        "Nothing shows where the votes are among {}. How is this table read?",
+        listed(table.headers[..table.width()].iter().map(String::as_str))
+    );
+    let details = [say!("Its columns:")].into_iter().chain(TableReading::new(table).column_lines()).collect();
+    asker.push(Question { details, ..Question::new(Check::Reading, &table.head.name, text, answers) });
+}
+
+/// Asks which of several columns has a role.
+pub(crate) fn ask_which(table: &Table, role: Role, rivals: &[usize], asker: &mut Asker) {
+    let only = |column: &usize| {
+        let others: Vec<usize> = rivals.iter().copied().filter(|other| other != column).collect();
+        Answer::new(
+            [table.column_option(role, &[*column]), table.column_option(Role::None, &others)],
+            say!("only {}", table.label(*column)),
+        )
+    };
+    let all = (role != Role::Weight).then(|| Answer::new([table.column_option(role, rivals)], say!("add them up")));
+    let text = say!(
+        "{} could each have the role {}. Which has it?",
+        listed(rivals.iter().map(|column| table.headers[*column].as_str())),
+        role.name()
+    );
+    asker.ask(Check::Reading, table.head.name.clone(), text, rivals.iter().take(4).map(only).chain(all));
+}
+
+/// Asks about a column of totals that is neither the sum of the `votes` nor of the `ballots`.
+pub(crate) fn ask_about_total(table: &Table, column: usize, (votes, ballots): (&[u128], &[u128]), asker: &mut Asker) {
+    let totals = figures(table, column);
+    let differs = |sums: &[u128]| (0..totals.len()).find(|row| sums[*row] != totals[*row]);
+    let Some(row) = differs(votes).max(differs(ballots)) else { return };
+    let text = say!(
+        "{} has {}, and the candidates add up to {}. Which is right?",
+        table.label(column),
+        totals[row].to_string(),
+        votes[row].to_string()
+    );
+    let answers = [
+        Answer::advice(say!("Correct the file.")),
+        Answer::new(
+            [table.column_option(Role::Account(Account::InBoxes), &[column])],
+            say!("it counts all ballots, invalid ones too"),
+        ),
+        ignore(table, &[column]),
+    ];
+    asker.ask(Check::TotalDiffers, table.place(table.counted[row]), text, answers);
+}
+
+/// Asks about columns that were taken for candidates only because nothing else explains their figures.
+pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
+    let options = table.columns(Role::Option);
+    let as_candidates = Answer::new([table.column_option(Role::Option, &options)], say!("all are candidates"));
+    let all = sums(table, &options);
+    for &column in &options {
+        let (header, own) = (&table.headers[column], figures(table, column));
+        let is_sum = options.len() > 2
+            && own.iter().zip(&all).all(|(own, all)| 2 * own == *all)
+            && own.iter().any(|figure| figure % 10 != 0);
+        let (text, role) = match words::match_header(header) {
+            _ if !table.is_inferred[column] || asker.is_confirmed_name(header) => continue,
+            _ if is_sum => (
+                say!("{} is the sum of the other candidates. Is it one of them?", table.label(column)),
+                Some(Role::Account(Account::Valid)),
+            ),
+            Some((role @ Role::Account(_), _)) => {
+                (say!("Is {} a candidate, or a line of the protocol?", table.label(column)), Some(role))
+            }
+            Some((role, how)) if how < Match::Part || role.is_place() => {
+                (say!("Is {} a candidate?", table.label(column)), None)
+            }
+            _ if !header.contains(char::is_alphanumeric) || words::is(header, "way") => {
+                (say!("Is {} a candidate?", table.label(column)), None)
+            }
+            _ if table.headers[..column].contains(header) => {
+                (say!("{} heads two columns. Which has the votes?", table.label(column)), None)
+            }
+            _ => continue,
+        };
+        let stated = role
+            .map(|role| Answer::new([table.column_option(role, &[column])], say!("it is the figure {}", role.name())));
+        asker.ask(
+            Check::Reading,
+            table.head.name.clone(),
+            text,
+            stated.into_iter().chain([as_candidates.clone(), ignore(table, &[column])]),
+        );
+    }
+}
+
+/// Under `--strict`, asks about every column without a role, and for the ballot paper.
+pub(crate) fn check_strict(table: &Table, request: &Request, asker: &mut Asker) {
+    for column in table
+        .open_columns()
+        .into_iter()
+        .filter(|column| !table.headers[*column].is_empty() || !table.filled(*column).is_empty())
+    {
+        let likely = words::header_role(&table.headers[column])
+            .map(|role| Answer::new([table.column_option(role, &[column])], say!("it has this role")));
+        let text = say!("--strict needs a role for {}, which is no documented header.", table.label(column));
+        asker.ask(
+            Check::ColumnUnexplained,
+            table.head.name.clone(),
+            text,
+            likely.into_iter().chain([ignore(table, &[column])]),
+        );
+    }
+    if request.paper.is_empty() && !request.choices.is_question() {
+        let answer = Answer::new([Argument::placeholder("candidates", "FILE")], say!("the names, or a table of them"));
+        asker.ask(Check::ChoiceUnknown, table.head.name.clone(), say!("--strict needs the ballot paper."), [answer]);
+    }
+}
+
+/// Asks about each column without a role that may bear on the count. Those with figures are only checked
+/// `with_figures`.
+pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker) {
+    let choices = Some(table.columns(Role::Choice))
+        .filter(|choices| !choices.is_empty())
+        .unwrap_or_else(|| table.columns(Role::Party));
+    let choice = (!choices.is_empty()).then(|| table.joined(&choices));
+    for column in table.open_columns() {
+        let values = table.values(column);
+        let is_figure = table.has_numbers(column);
+        if values.len() < 2 && (!is_figure || table.counted.len() > 1 || table.shape == Some(Shape::Ballots))
+            || table.explained.contains(&column)
+            || is_descriptive(table, column)
+            || (is_figure && !with_figures)
+        {
+            continue;
+        }
+        let cells = (!table.reduced.contains_key(&column)).then(|| &table.rows.columns[column]);
+        let beside_choice = cells.zip(choice.as_deref());
+        let is_one_to_one = beside_choice
+            .is_some_and(|(cells, choice)| table.determines(cells, choice) && table.determines(choice, cells));
+        let is_only_on_spoilt = beside_choice.is_some_and(|(cells, choice)| {
+            table.counted.iter().all(|row| {
+                cells.cell(*row).is_empty()
+                    || is_nothing(choice.cell(*row))
+                    || words::no_vote(choice.cell(*row)).is_some()
+            })
+        });
+        let has_one_row_each = choice.as_ref().is_some_and(|choice| choice.values.len() + 1 >= table.counted.len())
+            && table.shape == Some(Shape::Long);
+        if (is_one_to_one && !(is_figure && has_one_row_each)) || (is_only_on_spoilt && !is_figure) {
+            continue;
+        }
+        let question = if is_figure { about_figures(table, column) } else { about_text(table, column, beside_choice) };
+        if let Some((text, answers)) = question {
+            let answers = answers.into_iter().chain([ignore(table, &[column])]);
+            asker.ask_unless(
+                column_subject(table, column),
+                Check::ColumnUnexplained,
+                table.head.name.clone(),
+                text,
+                answers,
+            );
+        }
+    }
+}
+
+fn samples(table: &Table, column: usize) -> Message {
+    listed(table.values(column).iter().map(|value| value.text.as_ref()))
+}
+
+fn about_figures(table: &Table, column: usize) -> Option<(Message, Vec<Answer>)> {
+    let answer = |role, columns: &[usize], meaning| Answer::new([table.column_option(role, columns)], meaning);
+    let text = say!("{} has figures, and no role. What are they?", table.label(column));
+    if table.shape == Some(Shape::Ballots) {
+        // Different numbers that are far too large for weights identify their rows.
+        let is_code =
+            table.values(column).iter().all(|value| figure(&value.text).is_none_or(|figure| figure > 999_999_999));
+        let answers = vec![
+            answer(Role::Weight, &[column], say!("how many times each ballot counts")),
+            answer(Role::Station, &[column], say!("the stations")),
+            answer(Role::Ballot, &[column], say!("the numbers of the ballots")),
+        ];
+        return (!is_code).then_some((text, answers));
+    }
+    let votes = table.columns_where(|role| matches!(role, Role::Votes | Role::Option));
+    let unknown: Vec<usize> = table
+        .open_columns()
+        .into_iter()
+        .filter(|other| table.has_numbers(*other) && !is_descriptive(table, *other))
+        .collect();
+    let counted = sums(table, &votes);
+    let with_invalid = sums(table, &[votes.clone(), table.columns(Role::Account(Account::Invalid))].concat());
+    if [&counted, &with_invalid].contains(&&figures(table, column)) || sums(table, &unknown) == counted {
+        return None;
+    }
+    let role = if table.shape == Some(Shape::Long) { Role::Votes } else { Role::Option };
+    let mut further = [votes, vec![column]].concat();
+    further.sort_unstable();
+    let likely = words::header_role(&table.headers[column])
+        .filter(|role| matches!(role, Role::Account(_)))
+        .unwrap_or(Role::Account(Account::Invalid));
+    let others =
+        table.columns(likely).into_iter().filter(|_| likely != Role::Account(Account::Invalid)).collect::<Vec<_>>();
+    let replaced = (!others.is_empty()).then(|| table.column_option(Role::None, &others));
+    let account = Answer::new(
+        [table.column_option(likely, &[column])].into_iter().chain(replaced),
+        say!("it is the figure {}", likely.name()),
+    );
+    Some((text, vec![answer(role, &further, say!("further votes")), account]))
+}
+
+fn about_text(
+    table: &Table,
+    column: usize,
+    beside_choice: Option<(&Column, &Column)>,
+) -> Option<(Message, Vec<Answer>)> {
+    let values = table.values(column);
+    let all: u64 = values.iter().map(|value| value.rows).sum();
+    let is_flag = values.iter().any(|value| value.text.is_empty())
+        || values.iter().all(|value| mark(&value.text).is_some())
+        || (beside_choice.is_some() || table.shape == Some(Shape::Wide))
+            && values.iter().any(|value| 5 * value.rows >= 4 * all);
+    // `row-status` asks about these words with better answers.
+    let has_status = values.iter().any(|value| words::has(&value.text, "uncounted"));
+    let divides = beside_choice.is_some_and(|(cells, choice)| {
+        table.determines(choice, cells) && (values.len() as u64) < all && table.filled(column).len() > 1
+    });
+    let (label, samples) = (table.label(column), samples(table, column));
+    if divides && table.shape == Some(Shape::Long) || divides && !is_flag {
+        let answers = [(Role::Contest, say!("they are separate votes")), (Role::Party, say!("they are parties"))];
+        let answers = answers.map(|(role, meaning)| Answer::new([table.column_option(role, &[column])], meaning));
+        return Some((say!("{label} divides the candidates into groups: {samples}. What are they?"), answers.into()));
+    }
+    let rarest = values.iter().min_by_key(|value| value.rows).filter(|_| is_flag && !has_status)?;
+    let mut answers = vec![Answer::new([table.skip_option(column, &rarest.text)], say!("leave these rows out"))];
+    if table.shape == Some(Shape::Ballots) && !rarest.text.is_empty() {
+        answers.push(Answer::new([Argument::new("invalid", &rarest.text)], say!("they are spoilt ballots")));
+        answers.push(Answer::new(
+            [table.column_option(Role::Choice, &[table.columns(Role::Choice), vec![column]].concat())],
+            say!("it is another contest"),
+        ));
+    }
+    Some((say!("{label} has no role, and may say which rows count: {samples}. Does it?"), answers))
+}

@@ -1,0 +1,218 @@
+//! Checks the figures of a count against each other, and against the totals that the files state.
+
+use saylau_tally::count::{Account, ContestCount, StationCount};
+use saylau_tally::finding::{Code, Finding, Severity};
+use saylau_tally::message::say;
+
+use super::{Asker, Check};
+use crate::import::files::file_name;
+use crate::import::table::Table;
+use crate::import::{Answer, Argument, ImportError, Role, Shape, totals};
+use crate::{Loaded, ballots_cast};
+
+pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
+    for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
+        if contest.votes_each == 1 {
+            check_unexplained(count, tables, asker);
+        }
+        check_unnumbered(count, tables, asker);
+    }
+    for finding in &loaded.findings {
+        let station = finding.station.as_ref().map_or("", |station| station.as_str());
+        if finding.code == Code::VoterRepeated
+            && !loaded.acceptances.iter().any(|acceptance| acceptance.covers(finding))
+        {
+            let answers = [
+                ("first", say!("the first counts")),
+                ("last", say!("the last counts")),
+                ("every", say!("each counts")),
+            ];
+            let answers = answers.map(|(keep, meaning)| Answer::new([Argument::new("keep", keep)], meaning));
+            asker.ask(
+                Check::BallotRepeated,
+                place(finding, tables),
+                say!("A voter has several ballots. Which counts?"),
+                answers,
+            );
+        } else if finding.code == Code::StationSumOfOthers
+            && finding.severity == Severity::Warning
+            && !is_round(loaded, finding)
+        {
+            ask_about_station(
+                station,
+                say!("The figures of “{station}” are the sums of other stations. Is it one?"),
+                tables,
+                asker,
+            );
+        }
+    }
+    if let [count] = &loaded.counts[..] {
+        tables
+            .iter()
+            .filter(|_| tables.len() == 1)
+            .for_each(|table| check_stated(table, count, loaded.election.contests[0].votes_each, asker));
+    }
+}
+
+/// Returns the place of a finding, with the file named as the user gave it.
+fn place(finding: &Finding, tables: &[Table]) -> String {
+    let Some(place) = &finding.place else { return String::new() };
+    let table = tables.iter().find(|table| table.stored_name == place.file);
+    table.map_or_else(|| format!("{}:{}", place.file, place.line), |table| table.head.at(place.line))
+}
+
+/// Returns `true` if all votes at the station of a finding are multiples of ten.
+fn is_round(loaded: &Loaded, finding: &Finding) -> bool {
+    let counts = loaded.counts.iter().filter(|count| Some(&count.contest) == finding.contest.as_ref());
+    let mut stations =
+        counts.flat_map(|count| &count.stations).filter(|station| Some(&station.station) == finding.station.as_ref());
+    stations.all(|station| station.count.votes.iter().all(|votes| votes % 10 == 0))
+}
+
+/// Returns the table, the column and the place where a station of a table of totals is named.
+fn find<'t>(station: &str, tables: &'t [Table]) -> Option<(&'t Table, usize, String)> {
+    let name = station.rsplit('/').next().unwrap_or(station);
+    let columns = tables
+        .iter()
+        .flat_map(|table| table.columns_where(Role::is_place).into_iter().map(move |column| (table, column)));
+    let mut columns = columns.filter(|(table, _)| table.shape != Some(Shape::Ballots));
+    let (table, column) =
+        columns.find(|(table, column)| table.rows.columns[*column].values.iter().any(|cell| cell == name))?;
+    Some((table, column, table.place_of(column, |cell| cell == name)))
+}
+
+fn place_of_station(station: &str, tables: &[Table]) -> String {
+    find(station, tables)
+        .map(|(.., place)| place)
+        .or_else(|| Some(tables.first()?.head.name.clone()))
+        .unwrap_or_default()
+}
+
+fn ask_about_station(station: &str, text: saylau_tally::message::Message, tables: &[Table], asker: &mut Asker) {
+    let name = station.rsplit('/').next().unwrap_or(station);
+    let skipped = find(station, tables)
+        .map(|(table, column, _)| Answer::new([table.skip_option(column, name)], say!("it is a sum; leave it out")));
+    asker.doubt(
+        Check::StationIsTotal,
+        place_of_station(station, tables),
+        text,
+        skipped,
+        station,
+        say!("it is a station"),
+    );
+}
+
+fn votes(station: &StationCount) -> u128 {
+    station.count.votes.iter().copied().map(u128::from).sum()
+}
+
+/// Asks about a station without a number that is much larger than all numbered ones.
+fn check_unnumbered(count: &ContestCount, tables: &[Table], asker: &mut Asker) {
+    let is_numbered = |station: &&StationCount| {
+        station.station.as_str().rsplit('/').next().is_some_and(|name| name.contains(char::is_numeric))
+    };
+    let (numbered, others): (Vec<_>, Vec<_>) = count.stations.iter().partition(is_numbered);
+    let largest = numbered.iter().copied().map(votes).max().filter(|_| numbered.len() > others.len());
+    for station in
+        others.into_iter().filter(|station| largest.is_some_and(|largest| 2 * votes(station) >= 3 * largest.max(1)))
+    {
+        let name = station.station.as_str();
+        if find(name, tables).is_some() {
+            ask_about_station(
+                name,
+                say!("“{name}” has no number, and far more votes than any station. Is it one?"),
+                tables,
+                asker,
+            );
+        }
+    }
+}
+
+/// Asks if over a tenth of the ballots are neither votes nor stated to be invalid.
+fn check_unexplained(count: &ContestCount, tables: &[Table], asker: &mut Asker) {
+    let lacking = || count.stations.iter().filter(|station| !station.count.accounts.contains_key(&Account::Invalid));
+    let sums =
+        lacking().filter_map(|station| Some((u128::from(station.count.account(Account::InBoxes)?), votes(station))));
+    let (ballots, votes) = sums.fold((0, 0), |(ballots, votes), own| (ballots + own.0, votes + own.1));
+    if let Some(first) = lacking().next().filter(|_| 10 * votes < 9 * ballots) {
+        let text =
+            say!("Of {} ballots, only {} are votes. Are all others invalid?", ballots.to_string(), votes.to_string());
+        let advice = Answer::advice(say!("If a candidate is missing, add the votes to the file."));
+        asker.doubt(
+            Check::TotalDiffers,
+            place_of_station(first.station.as_str(), tables),
+            text,
+            [advice],
+            "ballots",
+            say!("they are invalid"),
+        );
+    }
+}
+
+/// Compares the count with the totals that stand above or below its table.
+fn check_stated(table: &Table, count: &ContestCount, votes_each: u64, asker: &mut Asker) {
+    for row in table.head.titles.iter().chain(&table.notes) {
+        let Some((account, stated)) = totals::stated_total(row) else { continue };
+        let figure = |station: &StationCount| match account {
+            Account::InBoxes | Account::Issued => Some(ballots_cast(&station.count, votes_each)),
+            Account::Valid if votes_each == 1 => station.count.votes_cast().ok(),
+            Account::Invalid | Account::Blank => station.count.account(account).or(Some(0)),
+            _ => station.count.account(account),
+        };
+        let counted: Option<u128> = count.stations.iter().map(|station| figure(station).map(u128::from)).sum();
+        if let Some(counted) = counted.filter(|counted| *counted != u128::from(stated)) {
+            let text = say!(
+                "This line gives {stated} for {}, and the table has {}. Which is right?",
+                account.name(),
+                counted.to_string()
+            );
+            let advice = Answer::advice(say!("If the line is right, put its figure into the table."));
+            asker.doubt(
+                Check::TotalDiffers,
+                table.head.at(row.line),
+                text,
+                [advice],
+                &file_name(&table.head.path),
+                say!("the table is right"),
+            );
+        }
+    }
+}
+
+/// Checks that no station has over 5% more ballots than voters. Call it once corrections and voters are entered.
+///
+/// # Errors
+///
+/// Returns the questions about such stations.
+pub fn check_voters(loaded: &Loaded) -> Result<(), ImportError> {
+    let mut asker = Asker::new(loaded.confirmed.clone());
+    for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
+        // The engine's own finding may stop the count, or have been accepted.
+        let blocking = loaded
+            .findings
+            .iter()
+            .filter(|finding| finding.severity == Severity::Blocking && finding.contest.as_ref() == Some(&contest.id));
+        let blocked: std::collections::BTreeSet<_> = blocking.map(|finding| finding.station.as_ref()).collect();
+        for station in count.stations.iter().filter(|station| !blocked.contains(&Some(&station.station))) {
+            let Some(voters) = station.count.account(Account::OnList).filter(|voters| *voters > 0) else { continue };
+            let (name, ballots) = (station.station.as_str(), ballots_cast(&station.count, contest.votes_each));
+            if 100 * u128::from(ballots) > 105 * u128::from(voters) {
+                let finding = loaded
+                    .findings
+                    .iter()
+                    .find(|finding| finding.station.as_ref() == Some(&station.station) && finding.place.is_some());
+                let text = say!("The station “{name}” has {ballots} ballots and {voters} voters. Is that right?");
+                let advice = Answer::advice(say!("If not, correct the figure."));
+                asker.doubt(
+                    Check::VotersDiffer,
+                    finding.map(|finding| place(finding, &[])).unwrap_or_default(),
+                    text,
+                    [advice],
+                    name,
+                    say!("it is right"),
+                );
+            }
+        }
+    }
+    asker.finish()
+}

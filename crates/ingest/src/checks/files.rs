@@ -1,0 +1,258 @@
+//! Checks that a file is one whole, visible table.
+
+use std::io::{Read, Seek, SeekFrom};
+
+use saylau_sheets::coded::CodedRows;
+use saylau_sheets::opening::is_workbook;
+use saylau_tally::message::{Message, say};
+
+use super::{Asker, Check, listed};
+use crate::import::cells::is_numeric;
+use crate::import::files::file_name;
+use crate::import::head::{Head, Row, parse_rows};
+use crate::import::table::{RowKind, Table};
+use crate::import::{Answer, Argument, ImportError, Question, Request, Role, Shape, totals, words};
+
+/// How many bytes at the end of a file are searched for its last line.
+const TAIL_BYTES: usize = 64 << 10;
+
+fn correct_it() -> Answer {
+    Answer::advice(say!("Correct the file."))
+}
+
+fn skip(table: &Table, asker: &Asker) -> Option<Answer> {
+    asker.has_several_tables.then(|| Answer::new([table.skip_table()], say!("it holds no votes; leave it out")))
+}
+
+pub(crate) fn row_length(place: String, cells: usize, expected: usize) -> Question {
+    let text = say!("The row has {cells} {cells|cell|cells}, and the header has {expected}.");
+    Question::new(Check::RowLength, place, text, [correct_it()])
+}
+
+pub(crate) fn no_rows(table: &Table) -> Question {
+    Question::new(Check::Unreadable, &table.head.name, say!("The file has no rows."), [])
+}
+
+fn unclosed_quote(head: &Head, rows: &CodedRows) -> Option<Question> {
+    let text = say!("A quotation mark is opened here and never closed in this row.");
+    Some(Question::new(
+        Check::Unreadable,
+        head.at(rows.swallowing_line()?),
+        text,
+        [Answer::advice(say!("Close it, or remove it."))],
+    ))
+}
+
+pub(crate) fn check_quotes(head: &Head, rows: &CodedRows, asker: &mut Asker) {
+    unclosed_quote(head, rows).into_iter().for_each(|question| asker.push(question));
+}
+
+/// Fails unless `text`, which starts with `head`, is a table.
+pub(crate) fn check_text(head: &Head, text: &[u8]) -> Result<(), ImportError> {
+    if head.is_markup() {
+        let advice =
+            Answer::advice(say!("Save the figures as CSV or as a workbook, or describe the file in election.toml."));
+        return Err(Question::new(
+            Check::Unreadable,
+            &head.name,
+            say!("The file is XML, HTML or JSON, and no table."),
+            [advice],
+        )
+        .into());
+    }
+    let rows = CodedRows::read(text, head.opening.delimiter, |block| block.into()).ok();
+    rows.and_then(|rows| unclosed_quote(head, &rows)).map_or(Ok(()), |question| Err(question.into()))
+}
+
+/// Asks about a file that is no table or has no rows. Returns `false` if it cannot be read further.
+pub(crate) fn check_head(table: &Table, request: &Request, asker: &mut Asker) -> bool {
+    let sample = if table.head.is_whole { &table.head.text[..] } else { &[] };
+    let mut question = match check_text(&table.head, sample) {
+        Err(error) => error.questions()[0].clone(),
+        Ok(()) if table.counted.is_empty() && table.head.is_whole => no_rows(table),
+        Ok(()) => {
+            let sheets = table.head.unseen.hidden_sheets();
+            if !sheets.is_empty() && request.reading.sheet.is_none() {
+                let text = say!(
+                    "The workbook has hidden sheets: {}. Do they count?",
+                    listed(sheets.iter().map(String::as_str))
+                );
+                let advice = Answer::advice(say!("To count a sheet, unhide it."));
+                asker.doubt(
+                    Check::Hidden,
+                    table.head.path.display().to_string(),
+                    text,
+                    [advice],
+                    "sheets",
+                    say!("they do not count"),
+                );
+            }
+            return true;
+        }
+    };
+    question.answers.extend(skip(table, asker));
+    // Each file gets its own answer.
+    question.text = if asker.has_several_tables {
+        say!("{} ({})", question.text, file_name(&table.head.path))
+    } else {
+        question.text
+    };
+    asker.push(question);
+    false
+}
+
+/// Runs the checks that need the roles and all rows.
+pub(crate) fn check(table: &Table, asker: &mut Asker) {
+    check_unseen(table, asker);
+    check_notes(table, asker);
+    check_last_line(table, asker);
+}
+
+/// Asks about hidden rows and columns with figures, and about formulas that were never calculated.
+fn check_unseen(table: &Table, asker: &mut Asker) {
+    let (head, subject) = (&table.head, file_name(&table.head.path));
+    let is_read = |column: u32| {
+        table.is_turned
+            || table.roles.get(column as usize).is_some_and(|role| role.is_some_and(|role| role != Role::None))
+    };
+    let is_counted = |row: u32| {
+        let line = u64::from(row) + 1;
+        table.is_turned
+            || (line >= head.data.0
+                && table.rows.lines.binary_search(&line).ok().is_none_or(|row| table.kinds[row] == RowKind::Counted))
+    };
+    let advice = || [Answer::advice(say!("Unhide it if it counts, and delete it if not."))];
+    if let Some(row) = head.unseen.hidden_rows().iter().find(|row| is_counted(**row)) {
+        let text = say!("Row {} is hidden. Does it count?", row + 1);
+        asker.doubt(
+            Check::Hidden,
+            head.at(u64::from(*row) + 1),
+            text,
+            advice(),
+            &subject,
+            say!("count what is hidden"),
+        );
+    }
+    if let Some(column) = head.unseen.hidden_columns().iter().find(|column| {
+        is_read(**column)
+            && (table.is_turned || table.has_numbers(**column as usize) || table.shape == Some(Shape::Ballots))
+    }) {
+        let text = say!("Column {} is hidden. Does it count?", column + 1);
+        asker.doubt(Check::Hidden, head.name.clone(), text, advice(), &subject, say!("count what is hidden"));
+    }
+    let uncalculated = head
+        .unseen
+        .saved_as_zero(|row, column| is_counted(row) && is_read(column))
+        .or_else(|| head.unseen.without_values());
+    if let Some(why) = uncalculated {
+        let advice = Answer::advice(say!("Open the workbook in a spreadsheet program, recalculate it and save it."));
+        asker.doubt(
+            Check::NotANumber,
+            head.name.clone(),
+            say!("The sheet is incomplete: {why}."),
+            [advice],
+            &subject,
+            say!("these cells do not matter"),
+        );
+    }
+}
+
+/// Asks about lines outside the table that hold further figures, or that speak of a withdrawal or a correction.
+fn check_notes(table: &Table, asker: &mut Asker) {
+    for row in table.head.titles.iter().chain(&table.notes) {
+        let (line, place, subject) =
+            (row.filled().collect::<Vec<_>>().join(", "), table.head.at(row.line), file_name(&table.head.path));
+        let has_figures = |row: &Row| {
+            let is_figure = |column: &usize| row.cells.get(*column).is_some_and(|cell| is_numeric(cell));
+            row.filled().count() > 1
+                && totals::stated_total(row).is_none()
+                && !table.is_turned
+                && table.columns_where(|role| matches!(role, Role::Votes | Role::Option)).iter().all(is_figure)
+        };
+        if words::has_any(&line, &["withdrawn", "correction"]) {
+            let advice = Answer::advice(say!(
+                "If it does, correct the figures, or mark the withdrawal in the table of --candidates."
+            ));
+            asker.doubt(
+                Check::Note,
+                place,
+                say!("A note says {}. Does it change the count?", listed([line.as_str()])),
+                [advice],
+                &subject,
+                say!("it does not"),
+            );
+        } else if table.shape != Some(Shape::Ballots) && has_figures(row) && !words::says_total(&line) {
+            let text: Message =
+                say!("Figures stand outside the table: {}. Is there a second table?", listed([line.as_str()]));
+            let answers = [
+                Answer::new([Argument::placeholder("header", "N")], say!("the header is in line N")),
+                Answer::advice(say!("Save each table as a file or sheet of its own.")),
+            ];
+            asker.doubt(Check::Unreadable, place, text, answers, &subject, say!("they are no votes"));
+        }
+    }
+}
+
+/// Returns the end of a table's text.
+fn tail(head: &Head) -> Option<Vec<u8>> {
+    let mut tail = Vec::new();
+    if head.is_whole {
+        return Some(head.text.clone());
+    } else if head.read_as.is_none() {
+        let mut file = head.path.open().ok()?;
+        file.seek(SeekFrom::Start(head.path.length()?.saturating_sub(TAIL_BYTES as u64))).ok()?;
+        return file.read_to_end(&mut tail).ok().map(|_| tail);
+    }
+    let opened = head.path.stream(&head.name, &head.opening).ok()?;
+    opened.stamp.forgo();
+    let mut text = opened.text;
+    while (&mut text).take(TAIL_BYTES as u64).read_to_end(&mut tail).ok()? > 0 {
+        tail.drain(..tail.len().saturating_sub(TAIL_BYTES));
+    }
+    Some(tail)
+}
+
+/// Asks if the last line has no end, and its last cell looks like the beginning of a longer one.
+fn check_last_line(table: &Table, asker: &mut Asker) {
+    let (head, column) = (&table.head, table.width().saturating_sub(1));
+    let is_packed = head.read_as.as_ref().is_some_and(|read_as| read_as.container.is_some());
+    let matters = table.roles[column].is_some_and(|role| {
+        role.is_figure()
+            || role.is_place()
+            || matches!(role, Role::Choice | Role::Party | Role::Weight | Role::Preference)
+    });
+    if !matters || is_packed || is_workbook(head.read_as.as_ref()) || table.is_turned || table.last_line.is_some() {
+        return;
+    }
+    let Some(tail) =
+        tail(head).filter(|tail| !tail.ends_with(b"\n") && !tail.ends_with(b"\r") && !tail.ends_with(b"\""))
+    else {
+        return;
+    };
+    let line = &tail[memchr::memrchr(b'\n', &tail).map_or(0, |end| end + 1)..];
+    let Some(last) = parse_rows(line, head.opening.delimiter).next().filter(|row| row.cells.len() == table.width())
+    else {
+        return;
+    };
+    let (cell, values) = (&last.cells[column], table.values(column));
+    let begins_another =
+        values.iter().any(|value| value.text.len() > cell.len() && value.text.starts_with(cell.as_str()));
+    let is_short = || {
+        let (last_row, choices) = (table.rows.len() - 1, table.joined(&table.columns(Role::Choice)));
+        let above = || table.counted.iter().copied().filter(|row| *row != last_row);
+        let digits = |row: usize| table.rows.cell(row, column).len();
+        let own: Vec<usize> = above().filter(|row| choices.code(*row) == choices.code(last_row)).map(digits).collect();
+        above().map(digits).min().is_some_and(|fewest| fewest >= cell.len() + 2)
+            || (own.len() > 1 && own.iter().all(|digits| *digits > cell.len()))
+    };
+    let is_total = table.kinds.last() == Some(&RowKind::Total) && !table.rows.lines.is_empty();
+    let is_figure = table.shape != Some(Shape::Ballots) && table.roles[column].is_some_and(Role::is_figure);
+    if !is_total && (begins_another || (is_figure && is_short())) {
+        let place = table.rows.lines.last().map_or_else(|| head.name.clone(), |line| head.at(*line));
+        let text = say!(
+            "The last line has no end, and “{cell}” may be only the beginning of its last cell. Is the file complete?"
+        );
+        let advice = Answer::advice(say!("If it is cut short, get it again."));
+        asker.doubt(Check::CutShort, place, text, [advice], &file_name(&head.path), say!("it is complete"));
+    }
+}

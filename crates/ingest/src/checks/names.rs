@@ -1,0 +1,257 @@
+//! Checks the names that were taken from the files, because no ballot paper was given.
+
+use saylau_definition::manifest::{Assumption, ElectionFormat};
+use saylau_tally::count::{Account, StationCount};
+use saylau_tally::election::{Constituency, Role as OptionRole};
+use saylau_tally::mapping::Layout;
+use saylau_tally::message::{Message, say};
+
+use super::alike::Spelling;
+use super::{Asker, Check};
+use crate::Loaded;
+use crate::doubts::completeness::stations_in;
+use crate::import::paper::key;
+use crate::import::table::Table;
+use crate::import::words::{self, Match};
+use crate::import::{Answer, Argument, Role, Shape};
+
+/// The names of one constituency with their figures.
+struct Names<'a> {
+    paper: &'a Constituency,
+    stations: &'a [StationCount],
+    votes: Vec<u128>,
+    are_totals: bool,
+    tables: &'a [Table],
+}
+
+pub(super) fn check(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], asker: &mut Asker) {
+    let has_ballots =
+        loaded.mappings.iter().any(|mapping| matches!(mapping.layout, Layout::Choice | Layout::Marks | Layout::Cvr));
+    for ((contest, count), format) in loaded.election.contests.iter().zip(&loaded.counts).zip(&format.contest) {
+        let format = format.get_ref();
+        if format.options.is_none() && !format.assumed.contains(&Assumption::BallotPaper) {
+            continue;
+        }
+        for paper in &contest.constituencies {
+            let stations = stations_in(count, &paper.id);
+            let votes = (0..paper.options.len())
+                .map(|option| stations.iter().map(|station| u128::from(station.count.votes[option])).sum())
+                .collect();
+            let names = Names { paper, stations, votes, are_totals: !has_ballots, tables };
+            let is_open = |option: &usize| {
+                paper.options[*option].role == OptionRole::Contender
+                    && !format.others.iter().any(|others| others.get_ref() == names.name(*option))
+            };
+            let open: Vec<usize> = (0..paper.options.len()).filter(is_open).collect();
+            let asked = asker.len();
+            open.iter().for_each(|option| names.check_odd(*option, &open, asker));
+            names.check_alike(&open, asker);
+            if names.are_totals && asker.len() == asked && contest.votes_each == 1 {
+                names.check_totals(&open, asker);
+            }
+        }
+    }
+}
+
+/// Returns why a name may be no candidate's, if there is a reason.
+fn oddity(name: &str, is_large: bool, are_others_words: bool) -> Option<Message> {
+    let is_term = words::match_header(name)
+        .is_some_and(|(role, how)| how < Match::Part && !role.is_place() && role != Role::Party);
+    let has_letters = name.contains(char::is_alphabetic);
+    let has_signs = name.contains(['#', '%', '=', '<', '>', '@', '*', '_', '\\', '|', ';', ':'])
+        || (name.contains(char::is_numeric) && are_others_words)
+        || !name.contains(char::is_alphanumeric);
+    Some(match () {
+        () if name.contains(['?', '\u{fffd}']) => say!("It has lost letters"),
+        () if words::has(name, "withdrawn") => say!("It is marked as withdrawn"),
+        () if words::is(name, "others") => return is_large.then(|| say!("It may stand for several")),
+        () if has_letters
+            && (is_term
+                || words::is_share(name)
+                || words::has_any(name, &["doubtful", "descriptive-figure", "way", "write-in"])
+                || words::says_total(name)) =>
+        {
+            say!("It is a word of protocols")
+        }
+        () if has_signs || name == "N" => say!("It is not written like a name"),
+        () => return None,
+    })
+}
+
+impl Names<'_> {
+    fn name(&self, option: usize) -> &str {
+        self.paper.options[option].id.as_str()
+    }
+
+    /// Returns the table and column that have a name, as a header or in a cell, and its place.
+    fn find(&self, option: usize) -> (Option<(&Table, usize)>, String) {
+        let wanted = key(self.name(option));
+        for table in self.tables {
+            for column in table.columns_where(|role| {
+                matches!(role, Role::Option | Role::Choice | Role::Party | Role::Preference | Role::Rank)
+            }) {
+                if table.roles[column] == Some(Role::Option) && key(&table.headers[column]) == wanted {
+                    return (Some((table, column)), table.head.name.clone());
+                }
+                if let Some(value) = table.values(column).iter().find(|value| key(&value.text) == wanted) {
+                    return (Some((table, column)), table.place_of(column, |cell| cell == value.text));
+                }
+            }
+        }
+        (None, self.tables.first().map(|table| table.head.name.clone()).unwrap_or_default())
+    }
+
+    /// Asks whether a name is a candidate's, after these `answers`.
+    fn ask(&self, option: usize, check: Check, text: Message, mut answers: Vec<Answer>, asker: &mut Asker) {
+        let (name, (found, place)) = (self.name(option), self.find(option));
+        answers.push(Answer::new([Argument::same(name, name)], say!("a candidate or list of its own")));
+        answers.extend(found.filter(|(table, _)| check != Check::NamesAlike && !table.is_turned).map(
+            |(table, column)| {
+                let ignored = if table.roles[column] == Some(Role::Option) {
+                    table.column_option(Role::None, &[column])
+                } else {
+                    table.skip_option(column, name)
+                };
+                Answer::new([ignored], say!("no votes; leave it out"))
+            },
+        ));
+        asker.ask_unless(format!("name={name}"), check, place, text, answers);
+    }
+
+    fn check_odd(&self, option: usize, open: &[usize], asker: &mut Asker) {
+        let name = self.name(option);
+        let with_digits = || open.iter().filter(|other| self.name(**other).contains(char::is_numeric)).count();
+        let are_others_words = name.contains(char::is_numeric) && 2 * with_digits() < open.len();
+        let is_large = 20 * self.votes[option] >= self.votes.iter().sum();
+        let is_answer = matches!(words::option_role(name), OptionRole::Yes | OptionRole::No)
+            && open
+                .iter()
+                .any(|other| *other != option && words::option_role(self.name(*other)) != OptionRole::Contender);
+        let Some(why) =
+            oddity(name, is_large, are_others_words).filter(|_| !is_answer && !asker.is_confirmed_name(name))
+        else {
+            return;
+        };
+        let mut answers = vec![Answer::new([Argument::new("invalid", name)], say!("spoilt ballots"))];
+        match words::header_role(name) {
+            _ if name.contains(['?', '\u{fffd}']) => {
+                answers = vec![Answer::new(
+                    [Argument::placeholder("encoding", "NAME")],
+                    say!("the file has another encoding"),
+                )]
+            }
+            _ if words::has(name, "withdrawn") => {
+                answers = vec![Answer::new([Argument::new("others", name)], say!("valid votes that elect nobody"))]
+            }
+            _ if words::has_any(name, &["others", "write-in"]) => {
+                answers.insert(0, Answer::new([Argument::new("others", name)], say!("valid votes that elect nobody")))
+            }
+            Some(Role::Account(account)) if self.are_totals && account != Account::Invalid => answers.insert(
+                0,
+                Answer::new([Argument::same(name, account.name())], say!("it is the figure {}", account.name())),
+            ),
+            _ if words::is(name, "doubtful") && name.contains(' ') => {
+                answers.push(Answer::new([Argument::same(name, "Against all")], say!("votes against all")))
+            }
+            _ => {}
+        }
+        self.ask(option, Check::OddName, say!("Is “{name}” a candidate? {why}."), answers, asker);
+    }
+
+    fn check_alike(&self, open: &[usize], asker: &mut Asker) {
+        let spellings: Vec<Spelling> = open.iter().map(|option| Spelling::new(self.name(*option))).collect();
+        let asked = asker.len();
+        for (index, other) in (0..open.len()).flat_map(|index| (0..index).map(move |other| (index, other))) {
+            let mut pair = [open[index], open[other]];
+            pair.sort_by_key(|option| self.votes[*option]);
+            let [rare, usual] = pair;
+            let are_together = || {
+                self.are_totals
+                    && self.stations.iter().any(|station| pair.iter().all(|option| station.count.votes[*option] > 0))
+            };
+            if asker.len() > asked + 4 {
+                return;
+            } else if spellings[index].is_like(&spellings[other], 10 * self.votes[rare] <= self.votes[usual])
+                && !are_together()
+                && !asker.is_confirmed_name(self.name(usual))
+            {
+                let (one, other) = (self.name(rare), self.name(usual));
+                let answers = vec![Answer::new([Argument::same(one, other)], say!("another spelling of this name"))];
+                let text = say!(
+                    "“{one}” ({}) is much like “{other}” ({}). Are they one name?",
+                    self.votes[rare].to_string(),
+                    self.votes[usual].to_string()
+                );
+                self.ask(rare, Check::NamesAlike, text, answers, asker);
+            }
+        }
+    }
+
+    /// Asks about a name whose votes are the sum of others, or look like the voters.
+    fn check_totals(&self, open: &[usize], asker: &mut Asker) {
+        let stations: Vec<&StationCount> =
+            self.stations.iter().filter(|station| station.count.votes.iter().any(|votes| *votes > 0)).collect();
+        let all: Vec<usize> = (0..self.votes.len()).collect();
+        for &option in open.iter().filter(|option| self.votes[**option] > 0) {
+            let own = |station: &StationCount| u128::from(station.count.votes[option]);
+            let sum = |station: &StationCount, parts: &[usize]| {
+                parts.iter().map(|part| u128::from(station.count.votes[*part])).sum::<u128>()
+            };
+            let is_sum = |parts: &[usize], with_invalid: bool| {
+                let invalid = |station: &StationCount| {
+                    u128::from(station.count.account(Account::Invalid).filter(|_| with_invalid).unwrap_or(0))
+                };
+                parts.iter().filter(|part| self.votes[**part] > 0).count() > 1
+                    && stations.iter().all(|station| own(station) == sum(station, parts) + invalid(station))
+            };
+            let others: Vec<usize> = all.iter().copied().filter(|other| *other != option).collect();
+            let smaller: Vec<usize> =
+                others.iter().copied().filter(|other| self.votes[*other] < self.votes[option]).take(40).collect();
+            let mut pairs = (0..smaller.len())
+                .flat_map(|index| (0..index).map(move |other| [index, other]))
+                .map(|pair| pair.map(|index| smaller[index]));
+            let are_round = stations.iter().all(|station| own(station) % 10 == 0);
+            let name = self.name(option);
+            let text = if stations.len() > 1
+                && !are_round
+                && (is_sum(&others, false) || is_sum(&others, true) || pairs.any(|pair| is_sum(&pair, false)))
+            {
+                say!("The votes of “{name}” are the sum of others in every place. Is it a candidate?")
+            } else if self.is_written_apart(option, open)
+                && stations.iter().all(|station| {
+                    let rest = sum(station, &others);
+                    !station.count.accounts.contains_key(&Account::OnList)
+                        && own(station) >= rest
+                        && own(station) <= 4 * rest
+                })
+            {
+                say!(
+                    "“{name}” is written unlike the others, and has over half of the figures in every place. Is it a candidate?"
+                )
+            } else {
+                continue;
+            };
+            let is_wide = self.find(option).0.filter(|(table, _)| table.shape == Some(Shape::Wide) && !table.is_turned);
+            let state = |account: Account| {
+                is_wide.map_or_else(
+                    || Argument::same(name, account.name()),
+                    |(table, column)| table.column_option(Role::Account(account), &[column]),
+                )
+            };
+            let answers = [(Account::InBoxes, say!("the ballots cast")), (Account::OnList, say!("the voters"))]
+                .map(|(account, meaning)| Answer::new([state(account)], meaning));
+            self.ask(option, Check::NameIsTotal, text, answers.into(), asker);
+        }
+    }
+
+    /// Returns `true` if the first or last name differs from all others in its case or in having several words.
+    fn is_written_apart(&self, option: usize, open: &[usize]) -> bool {
+        let style = |option: &usize| {
+            let name = self.name(*option);
+            (name.contains(' '), name.contains(char::is_lowercase), name.starts_with(char::is_uppercase))
+        };
+        let others: Vec<_> = open.iter().filter(|other| **other != option).map(style).collect();
+        let is_at_end = [open.first(), open.last()].contains(&Some(&option));
+        is_at_end && others.len() > 1 && others.iter().all(|other| *other == others[0]) && style(&option) != others[0]
+    }
+}

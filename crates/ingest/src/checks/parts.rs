@@ -1,0 +1,171 @@
+//! Checks that the tables of a contest hold different votes of one kind, and that a ballot has one choice.
+
+use std::collections::BTreeMap;
+use std::hash::{BuildHasher, Hash, Hasher};
+
+use rustc_hash::{FxBuildHasher, FxHashMap};
+use saylau_sheets::form::Holds;
+use saylau_tally::message::{Message, say};
+
+use super::{Asker, Check, gaps};
+use crate::import::contests::{Contest, Part};
+use crate::import::files::file_name;
+use crate::import::places::distinct;
+use crate::import::table::Table;
+use crate::import::{Answer, Argument, DraftKind, Request, Role, Shape, words};
+
+pub(crate) fn check(contest: &Contest, request: &Request, asker: &mut Asker) {
+    check_overlaps(contest, request, asker);
+    for part in &contest.parts {
+        if !part.is_of_ballots() {
+            gaps::check(contest, part, request, asker);
+        } else if contest.kind == DraftKind::Custom
+            && request.choices.votes_each.is_none()
+            && !contest.is_ranked
+            && !request.choices.is_question()
+        {
+            check_one_choice(part, request, asker);
+        }
+    }
+}
+
+/// Asks about a ballot with several choices.
+fn check_one_choice(part: &Part, request: &Request, asker: &mut Asker) {
+    let choices = |row: usize| {
+        part.vote
+            .entries(row)
+            .filter(|(label, figure)| figure.is_some_and(|figure| figure > 0) && part.name(*label).is_some())
+            .count()
+    };
+    let Some((most, row)) = part.rows.iter().rev().map(|row| (choices(*row), *row)).max_by_key(|(choices, _)| *choices)
+    else {
+        return;
+    };
+    if most > 1 && part.vote.question.holds != Holds::Scores {
+        let allowed = request.choices.seats.filter(|seats| *seats > 1).unwrap_or(most as u64);
+        let answers = [
+            Answer::new([Argument::new("votes-each", 1)], say!("one; a ballot with more is spoilt")),
+            Answer::new([Argument::new("votes-each", allowed)], say!("up to {allowed}")),
+            Answer::new([Argument::new("votes-each", "any")], say!("any number")),
+        ];
+        asker.ask(
+            Check::VotesEach,
+            part.table.place(row),
+            say!("This ballot has {most} choices. How many may a voter mark?"),
+            answers,
+        );
+    }
+}
+
+/// Returns a hash of a part's rows that ignores their order.
+fn fingerprint(part: &Part) -> u64 {
+    let table = part.table;
+    let hash = |row: &usize| {
+        let mut hasher = FxBuildHasher.build_hasher();
+        (0..table.width()).for_each(|column| table.rows.cell(*row, column).hash(&mut hasher));
+        (table.rows.counts[*row], table.lowest.get(*row)).hash(&mut hasher);
+        hasher.finish()
+    };
+    part.rows.iter().map(hash).fold(0, u64::wrapping_add)
+}
+
+fn layout(table: &Table) -> (Option<Shape>, Vec<Role>) {
+    let matters = |role: &Role| role.is_place() && *role != Role::Place || matches!(role, Role::Weight);
+    let mut roles: Vec<Role> = table.roles[..table.width()].iter().flatten().copied().filter(matters).collect();
+    roles.sort_unstable();
+    roles.dedup();
+    (table.shape, roles)
+}
+
+/// Asks about tables that may hold the same votes again, or other votes.
+fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
+    let parts: Vec<&Part> = contest.parts.iter().filter(|part| !part.is_spoilt).collect();
+    if parts.len() < 2 {
+        return;
+    }
+    let is_stated = |table: &Table| table.roles[table.width()..].iter().any(Option::is_some);
+    let mut ask = |earlier: &Part, later: &Part, text: Message, meaning: Message| {
+        let skipped = [later, earlier]
+            .map(|part| Answer::new([part.table.skip_table()], say!("leave out {}", part.table.head.name)));
+        let name = later.table.head.opening.sheet.clone().unwrap_or_else(|| file_name(&later.table.head.path));
+        let apart = (contest.kind == DraftKind::Custom || contest.kind == DraftKind::Referendum)
+            .then(|| Answer::new([Argument::new("column", "contest=file")], say!("each is a vote of its own")));
+        let added = Answer::new([Argument::new("column", "station=file")], say!("each is a station; add them up"));
+        let answers = skipped.into_iter().chain(apart);
+        if meaning == Message::default() {
+            asker.ask(Check::PartsOverlap, later.table.head.name.clone(), text, answers.chain([added]));
+        } else {
+            asker.doubt(Check::PartsOverlap, later.table.head.name.clone(), text, answers, &name, meaning);
+        }
+    };
+    let (mut by_rows, mut by_start, mut by_station) =
+        (BTreeMap::new(), BTreeMap::new(), FxHashMap::<String, &Part>::default());
+    for &part in &parts {
+        let (table, first) = (part.table, parts[0]);
+        let name = |part: &Part| part.table.head.name.clone();
+        // An export may have grown since an earlier one was saved.
+        let start: Vec<&[u8]> = table.head.text[table.head.data.1..].split(|byte| *byte == b'\n').take(8).collect();
+        let same_start = (start.len() == 8 && (table.has(Role::Ballot) || table.has(Role::Voter)))
+            .then(|| *by_start.entry(start).or_insert(part));
+        let same_rows = [*by_rows.entry(fingerprint(part)).or_insert(part)]
+            .into_iter()
+            .chain(same_start)
+            .find(|other| !std::ptr::eq(other.table, table));
+        let has_places = part.station.iter().any(|column| *column < table.width());
+        if let Some(other) = same_rows {
+            ask(
+                other,
+                part,
+                say!("It has the same rows as {}. Are they the same votes?", name(other)),
+                say!("they are other votes; add them up"),
+            );
+        } else if part.is_of_ballots() != first.is_of_ballots() {
+            ask(
+                first,
+                part,
+                say!("One of this file and {} has ballots, and the other totals. Which counts?", name(first)),
+                say!("count the ballots, and compare the totals with them"),
+            );
+        } else if layout(table) != layout(first.table) && !is_stated(table) {
+            ask(
+                first,
+                part,
+                say!("It has another layout than {}. Does it hold other votes of the same election?", name(first)),
+                say!("they are other votes; add them up"),
+            );
+        } else if has_places && !table.has(Role::Ballot) && !table.has(Role::Voter) {
+            let stations = table.joined(&part.station);
+            let repeated = |(station, _): (&str, usize)| {
+                let other = *by_station.entry(station.to_owned()).or_insert(part);
+                (!std::ptr::eq(other.table, table)).then(|| (station.to_owned(), other))
+            };
+            if let Some((station, other)) =
+                distinct(part, &stations).into_iter().filter_map(repeated).collect::<Vec<_>>().into_iter().next()
+            {
+                ask(
+                    other,
+                    part,
+                    say!("It has the station “{station}”, and so has {}. Are they the same votes?", name(other)),
+                    say!("they are other votes of this station"),
+                );
+            }
+        } else if !has_places && !is_stated(table) && part.constituency.is_none() {
+            let other = if std::ptr::eq(part, first) { parts[1] } else { first };
+            if words::has(&table.rows.columns[table.width()].values[1], "recount") {
+                ask(
+                    other,
+                    part,
+                    say!("Its name suggests another count of the votes in {}. Is it one?", name(other)),
+                    Message::default(),
+                );
+            } else if request.choices.is_question() && !std::ptr::eq(part, first) {
+                ask(
+                    other,
+                    part,
+                    say!("This file and {} have only yes and no. Are they votes on one question?", name(other)),
+                    Message::default(),
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,226 @@
+//! Checks what the rows of a table say besides their votes.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::civil::Date;
+use saylau_sheets::form;
+use saylau_tally::message::say;
+
+use super::{Asker, Check, files, listed};
+use crate::import::ballots::pattern;
+use crate::import::cells::{day_part, days, is_nothing};
+use crate::import::head::clean;
+use crate::import::table::{Table, Value};
+use crate::import::{Answer, Argument, DraftKind, Request, Role, RowFilter, Shape, words};
+
+/// What the rows are compared with.
+#[derive(Default)]
+pub(crate) struct Context<'a> {
+    /// The days of the first round and of the last.
+    pub days: Option<(Date, Date)>,
+    /// Whether the law knows no voting before the day.
+    pub is_one_day: bool,
+    /// The cells that mark a spoilt ballot.
+    pub invalid: &'a [String],
+    pub roll: Option<&'a BTreeSet<String>>,
+}
+
+impl<'a> Context<'a> {
+    pub fn of_request(request: &Request<'a>) -> Self {
+        let choices = &request.choices;
+        Self {
+            days: choices.date.map(|day| (day, request.second_date.unwrap_or(day).max(day))),
+            is_one_day: choices.kind != DraftKind::Custom,
+            invalid: &request.reading.invalid,
+            roll: request.roll,
+        }
+    }
+}
+
+pub(crate) fn check(table: &Table, context: &Context, asker: &mut Asker) {
+    files::check(table, asker);
+    (0..table.width()).for_each(|column| check_status(table, column, context, asker));
+    if table.shape == Some(Shape::Ballots) {
+        table.columns(Role::Time).into_iter().for_each(|column| check_days(table, column, context, asker));
+        table.columns(Role::Ballot).into_iter().for_each(|column| check_numbers(table, column, asker));
+        context.roll.into_iter().for_each(|roll| check_roll(table, roll, asker));
+    }
+}
+
+/// Asks about rows that a cell calls a test, cancelled, pending or a recount, and about any status but "counted".
+fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Asker) {
+    let role = table.roles[column];
+    let is_label = role.is_some_and(|role| role.is_place() || role == Role::Contest);
+    if !(is_label || matches!(role, None | Some(Role::Status))) {
+        return;
+    }
+    let values = table.values(column);
+    let choice =
+        table.column(Role::Choice).or(table.column(Role::Party)).filter(|_| !table.reduced.contains_key(&column));
+    let has_vote = |row: usize| {
+        choice.is_none_or(|choice| {
+            !is_nothing(table.rows.cell(row, choice)) && words::no_vote(table.rows.cell(row, choice)).is_none()
+        })
+    };
+    let has_counted = values.iter().any(|value| words::is(&value.text, "counted"));
+    let is_doubtful = |value: &&Value| {
+        let cell = value.text.as_ref();
+        let is_spoilt = || words::no_vote(cell).is_some();
+        let says_so =
+            cell.contains(char::is_alphabetic) && (words::has(cell, "uncounted") || (!is_label && is_spoilt()));
+        let is_other_status = role == Some(Role::Status)
+            && (values.len() > 1 || words::is(cell, "unmarked"))
+            && !words::is(cell, "counted")
+            && (has_counted || !cell.is_empty());
+        // A spoilt ballot without a choice is counted as that anyway.
+        let matters = || {
+            !is_spoilt()
+                || choice.is_none()
+                || table.counted.iter().any(|row| table.rows.cell(*row, column) == cell && has_vote(*row))
+        };
+        (says_so || is_other_status)
+            && !context.invalid.iter().any(|word| word.eq_ignore_ascii_case(cell))
+            && !asker.is_confirmed(&format!("value={cell}"))
+            && matters()
+    };
+    let mut doubtful: Vec<&Value> = values.iter().filter(is_doubtful).collect();
+    if doubtful.is_empty()
+        && role.is_none()
+        && table.shape == Some(Shape::Ballots)
+        && choice.is_some()
+        && values.len() == 2
+    {
+        // Rows without a choice that a column sets apart may be voters who did not come.
+        let is_empty = |row: &usize| choice.is_some_and(|choice| table.rows.cell(*row, choice).is_empty());
+        let sets_apart = |value: &&Value| {
+            value.rows > 1
+                && table.counted.iter().all(|row| is_empty(row) == (table.rows.cell(*row, column) == value.text))
+        };
+        doubtful.extend(values.iter().filter(sets_apart).filter(|value| {
+            words::no_vote(&value.text).is_none() && !asker.is_confirmed(&format!("value={}", value.text))
+        }));
+    }
+    let all: u64 = values.iter().map(|value| value.rows).sum();
+    for value in doubtful {
+        let (cell, rows) = (value.text.as_ref(), value.rows);
+        let every = values.iter().map(|value| value.text.as_ref()).collect::<Vec<_>>();
+        let counted = if every.len() > 8
+            || is_label
+            || every.iter().any(|cell| cell.contains(','))
+            || table.reduced.contains_key(&column)
+        {
+            Argument::new("confirm", format_args!("value={cell}"))
+        } else {
+            RowFilter::only(&table.reference(column), &every.join(",")).option()
+        };
+        let spoilt = (table.shape == Some(Shape::Ballots) && !is_label && !cell.is_empty())
+            .then(|| Answer::new([Argument::new("invalid", cell)], say!("they are spoilt ballots")));
+        let skipped = Answer::new([table.skip_option(column, cell)], say!("leave these rows out"));
+        let answers = [skipped].into_iter().chain(spoilt).chain([Answer::new([counted], say!("count them"))]);
+        let text =
+            say!("Under {}, {rows} of {all} rows {rows|has|have} “{cell}”. Do such rows count?", table.label(column));
+        asker.ask_unless(
+            format!("value={cell}"),
+            Check::RowStatus,
+            table.place_of(column, |own| own == cell),
+            text,
+            answers,
+        );
+    }
+}
+
+/// Asks about ballots that are dated too late or too early.
+fn check_days(table: &Table, column: usize, context: &Context, asker: &mut Asker) {
+    let Some((first, last)) = context.days else { return };
+    let has_runoff = table.is_runoff || table.has(Role::Round);
+    let is_in_time = |day: &Date| {
+        let is_late = day.yesterday().is_ok_and(|before| before > if has_runoff { last } else { first })
+            && !(has_runoff && first == last);
+        !is_late && !(context.is_one_day && *day < first)
+    };
+    let mut others: BTreeMap<String, u64> = BTreeMap::new();
+    for value in table.values(column) {
+        let days = days(&value.text);
+        if !days.is_empty() && !days.iter().any(is_in_time) {
+            *others.entry(day_part(&value.text).to_owned()).or_default() += value.rows;
+        }
+    }
+    let Some(example) = others.keys().next() else { return };
+    let (rows, days) = (others.values().sum::<u64>(), others.keys().map(String::as_str));
+    let text = say!(
+        "{rows} {rows|ballot is|ballots are} dated {}, and the vote was on {}. Do they count?",
+        listed(days.clone()),
+        first.to_string()
+    );
+    let skipped =
+        Answer::new([table.skip_option(column, &days.collect::<Vec<_>>().join(","))], say!("leave these rows out"));
+    asker.doubt(
+        Check::OtherDay,
+        table.place_of(column, |cell| day_part(cell) == example),
+        text,
+        [skipped],
+        "",
+        say!("count them"),
+    );
+}
+
+/// Asks about ballot numbers whose pattern, digits aside, differs from that of over 80% of them.
+fn check_numbers(table: &Table, column: usize, asker: &mut Asker) {
+    let shape = |cell: &str| pattern(cell.trim_end_matches(".0").as_bytes()).collect::<Vec<u8>>();
+    let values = table.filled(column);
+    let mut patterns: BTreeMap<Vec<u8>, u64> = BTreeMap::new();
+    values.iter().for_each(|value| *patterns.entry(shape(&value.text)).or_default() += value.rows);
+    let all: u64 = patterns.values().sum();
+    let Some((usual, _)) = patterns.iter().find(|(_, rows)| 5 * **rows > 4 * all) else { return };
+    // The scan stops telling patterns apart once there are very many, as with random identifiers.
+    let Some(odd) = values.iter().find(|value| shape(&value.text) != *usual).filter(|_| patterns.len() < 32) else {
+        return;
+    };
+    let own = shape(&odd.text);
+    let found = table.scan(|cells: &mut Vec<String>, record, _| {
+        let cell = clean(record.get(column).unwrap_or_default());
+        cells.extend((cells.len() <= 20 && shape(&cell) == own).then_some(cell));
+    });
+    let cells: Vec<String> = found.unwrap_or_default().concat();
+    let example = values.iter().find(|value| shape(&value.text) == *usual).map_or("", |value| &value.text);
+    let (rows, text) = (patterns[&own], odd.text.as_ref());
+    let question = say!(
+        "{rows} ballot {rows|number is|numbers are} written like “{text}”, and the others like “{example}”. Do they count?"
+    );
+    let skipped = match cells.len() {
+        ..=20 => Answer::new([table.skip_option(column, &cells.join(","))], say!("leave these rows out")),
+        _ => Answer::advice(say!("If not, remove them from the file.")),
+    };
+    asker.doubt(
+        Check::BallotOdd,
+        table.place_of(column, |cell| shape(cell) == own),
+        question,
+        [skipped],
+        text,
+        say!("count them"),
+    );
+}
+
+/// Asks about voters who are not on the roll.
+fn check_roll(table: &Table, roll: &BTreeSet<String>, asker: &mut Asker) {
+    let columns = table.columns(Role::Voter);
+    if columns.is_empty() {
+        return;
+    }
+    let strangers = table.scan(|strangers: &mut Vec<(u64, String)>, record, line| {
+        let cell = |column: usize| clean(record.get(column).unwrap_or_default());
+        let cells: Vec<String> = columns.iter().map(|column| cell(*column)).collect();
+        let is_listed = |voter: String| voter.is_empty() || roll.contains(&voter);
+        let is_known = is_listed(form::voter(cells.iter().map(String::as_str)))
+            || cells.iter().any(|cell| roll.contains(&form::voter([cell.as_str()].into_iter())));
+        let is_skipped = || table.dropped.iter().any(|(column, cells)| cells.contains(&cell(*column)));
+        strangers.extend((!is_known && !is_skipped()).then(|| (line, cells[0].clone())));
+    });
+    let strangers = strangers.unwrap_or_default().concat();
+    let Some((line, _)) = strangers.first() else { return };
+    let (rows, names) = (strangers.len(), strangers.iter().map(|(_, name)| name.as_str()));
+    let text = say!("{rows} {rows|ballot is|ballots are} of voters who are not on the roll. Do they count?");
+    let skipped = (rows <= 20)
+        .then(|| Answer::new(names.map(|name| table.skip_option(columns[0], name)), say!("leave these rows out")));
+    asker.doubt(Check::VotersDiffer, table.head.at(*line), text, skipped, "roll", say!("count them"));
+}

@@ -1,0 +1,208 @@
+//! Reads files of ballots, in one pass that groups equal rows.
+
+use std::borrow::Cow;
+
+use rustc_hash::FxHashMap;
+use saylau_ballots::groups::Grouping;
+use saylau_sheets::error::Error;
+use saylau_sheets::folder::Bytes;
+use saylau_sheets::form::{self, Weight};
+use saylau_sheets::records::Record;
+
+use super::cells::day_part;
+use super::head::clean;
+use super::rows::Rows;
+use super::table::{RowKind, Table, Value};
+use super::{Role, words};
+use crate::Options;
+use crate::grouped::{BallotFile, Digests, Grouped};
+
+/// The most distinct cells that a column of the sample may have to be sure of a place in the groups.
+const FEW_VALUES: usize = 64;
+/// The most patterns of ballot numbers that are told apart in a block of rows.
+const MAX_PATTERNS: usize = 64;
+
+/// Reads all rows of `tables`. Returns the groups, which the engine counts too.
+pub(crate) fn read(tables: &mut [&mut Table], options: &Options, digests: Digests) -> Result<Grouped, Error> {
+    let files = tables.iter().map(|table| ballot_file(table)).collect();
+    let grouped = Grouped::of(files, options, digests)?;
+    for (input, table) in tables.iter_mut().enumerate() {
+        let (groups, text) = grouped.groups.of(input);
+        let coded = table.parse(&text[..])?;
+        let starts =
+            coded.blocks().iter().flat_map(|block| block.rows().map(|(place, _)| place.start).collect::<Vec<_>>());
+        // A group whose cells are all left out is an empty line, and no row.
+        let of_row = |start: usize| &groups[groups.partition_point(|group| group.start <= start) - 1];
+        let (counts, lowest) = starts.map(of_row).map(|group| (group.rows, group.lowest)).unzip();
+        let grouping = &grouped.files[input].grouping;
+        let apart: Vec<usize> = grouping.left_out.iter().copied().chain(grouping.number).collect();
+        table.dropped.clear();
+        table.set_rows(Rows { counts, lines: Vec::new(), ..Rows::new(&coded, 0, table.width()) });
+        table.lowest = lowest;
+        table.apply_filters();
+        mark_notes(table, &apart);
+        reduce(table, &apart)?;
+    }
+    Ok(grouped)
+}
+
+fn ballot_file(table: &Table) -> BallotFile {
+    let head = &table.head;
+    let is_free =
+        |column: &usize| table.filters.iter().all(|(filtered, _)| filtered != column) && !table.within.contains(column);
+    let differs_by_ballot = |column: &usize| match table.roles[*column] {
+        Some(Role::Voter) => true,
+        None | Some(Role::None | Role::Time) => {
+            table.rows.columns[*column].values.len() > FEW_VALUES.max(table.rows.len() / 4)
+        }
+        _ => false,
+    };
+    let grouping = Grouping {
+        delimiter: head.opening.delimiter,
+        header_rows: (head.titles.len() + head.header.len()) as u64,
+        width: table.width(),
+        min_cells: Some(min_cells(table)),
+        number: table.column(Role::Ballot).filter(is_free),
+        keeps_words: table
+            .column(Role::Ballot)
+            .is_some_and(|column| table.mostly(column, |cell| cell.contains(char::is_numeric))),
+        left_out: (0..table.width()).filter(|column| is_free(column) && differs_by_ballot(column)).collect(),
+        weight: None,
+    };
+    // The engine takes the width of a table without a header from its first row.
+    let end = memchr::memchr(b'\n', &head.text[head.data.1..]).filter(|_| head.header.is_empty());
+    let end =
+        if head.header.is_empty() { end.map_or(head.text.len(), |end| head.data.1 + end + 1) } else { head.data.1 };
+    let mut content = Vec::new();
+    if head.read_as.is_none() && head.has_byte_order_mark {
+        content.extend(saylau_sheets::sheet::BYTE_ORDER_MARK);
+    }
+    content.extend(&head.text[..end]);
+    let start = Bytes { path: table.stored_name.clone(), content, read_as: head.read_as.clone(), ..Bytes::default() };
+    BallotFile { path: head.path.clone(), opening: head.opening.clone(), head: start, grouping }
+}
+
+/// Returns how many cells a row needs: it may end before columns that nothing is read from.
+pub(crate) fn min_cells(table: &Table) -> usize {
+    let is_read = |column: &usize| table.roles[*column].is_some_and(|role| role != Role::None);
+    (0..table.width()).rfind(is_read).map_or(table.width(), |last| last + 1)
+}
+
+/// Takes repeated headers, signatures and empty rows for notes.
+fn mark_notes(table: &mut Table, apart: &[usize]) {
+    let holds_votes =
+        |role| matches!(role, Role::Choice | Role::Party | Role::Option | Role::Rank | Role::Preference | Role::Score);
+    let votes = table.columns_where(holds_votes);
+    if let (Some(&column), Some(header), true) = (votes.first(), table.head.header.last(), table.width() > 1) {
+        let header = header.cells[column].clone();
+        let has_other = |row: &usize| table.rows.cell(*row, column) == header;
+        if !header.is_empty()
+            && !table.dropped.values().flatten().any(|cell| *cell == header)
+            && table.counted.iter().any(has_other)
+        {
+            table.exclude(column, RowKind::Note, |cell| cell == header);
+        }
+    }
+    let is_alone = |table: &Table, row: usize| (1..table.width()).all(|column| table.rows.cell(row, column).is_empty());
+    let is_signature =
+        |row: &&usize| !votes.contains(&0) && is_alone(table, **row) && words::has(table.rows.cell(**row, 0), "signer");
+    let signatures: Vec<String> =
+        table.counted.iter().filter(is_signature).map(|row| table.rows.cell(*row, 0).to_owned()).collect();
+    table.exclude(0, RowKind::Note, |cell| signatures.iter().any(|signature| signature == cell));
+
+    // An empty row is no blank ballot if every ballot has a number or a station.
+    let is_empty = |row: usize| table.rows.cell(row, 0).is_empty() && is_alone(table, row);
+    let empty: Vec<usize> = (0..table.rows.len()).filter(|row| is_empty(*row)).collect();
+    let is_always_filled = |column: &usize| table.counted.iter().all(|row| !table.rows.cell(*row, *column).is_empty());
+    let keys = table.columns_where(|role| role.is_place() || matches!(role, Role::Ballot | Role::Time | Role::Contest));
+    let is_kept = |column: &usize| {
+        *column < table.width() && (!apart.contains(column) || table.roles[*column] == Some(Role::Ballot))
+    };
+    match keys.into_iter().filter(is_kept).find(is_always_filled) {
+        _ if empty.is_empty() => {}
+        Some(column) => table.dropped.entry(column).or_default().push(String::new()),
+        None => {
+            empty.into_iter().for_each(|row| table.kinds[row] = RowKind::Counted);
+            table.update_counted();
+        }
+    }
+}
+
+/// What is kept of the cells of one column in a block of rows: for each key, the first such cell and their number.
+type Reduced = FxHashMap<Vec<u8>, (String, u64)>;
+
+/// Collects what the checks need from the columns that the groups lack: the patterns of ballot numbers, the days of
+/// timestamps, and any other cell that is a mere word.
+fn reduce(table: &mut Table, columns: &[usize]) -> Result<(), Error> {
+    if columns.is_empty() {
+        return Ok(());
+    }
+    let is_skipped = |record: &Record| {
+        let has = |(column, cells): (&usize, &Vec<String>)| {
+            let cell = record.get(*column).unwrap_or_default().trim_ascii();
+            cells.iter().any(|skipped| skipped.as_bytes() == cell)
+        };
+        table.dropped.iter().any(has)
+    };
+    let blocks = table.scan(|(all, key): &mut (Vec<Reduced>, Vec<u8>), record, _| {
+        all.resize_with(columns.len(), Reduced::default);
+        for (column, known) in columns.iter().zip(all).filter(|_| !is_skipped(record)) {
+            let cell = record.get(*column).unwrap_or_default().trim_ascii();
+            key.clear();
+            match table.roles[*column] {
+                Some(Role::Ballot) if known.len() < MAX_PATTERNS => key.extend(pattern(cell)),
+                Some(Role::Time) if cell.len() > 8 => key.extend(cell.iter().take_while(|byte| !b" T".contains(byte))),
+                Some(Role::Ballot | Role::Voter | Role::Time) => key.extend(cell.first().map(|_| b'0')),
+                _ if cell.iter().any(u8::is_ascii_digit) && !cell.contains(&b' ') => key.push(b'0'),
+                _ => key.extend(pattern(cell)),
+            }
+            match known.get_mut(&key[..]) {
+                Some((_, rows)) => *rows += 1,
+                None => drop(known.insert(key.clone(), (clean(cell), 1))),
+            }
+        }
+    })?;
+    let mut all: Vec<std::collections::BTreeMap<Vec<u8>, (String, u64)>> =
+        vec![std::collections::BTreeMap::new(); columns.len()];
+    for (block, _) in blocks {
+        for (known, found) in all.iter_mut().zip(block) {
+            found.into_iter().for_each(|(key, (cell, rows))| known.entry(key).or_insert((cell, 0)).1 += rows);
+        }
+    }
+    for (column, known) in columns.iter().zip(all) {
+        let is_time = table.roles[*column] == Some(Role::Time);
+        let value = |(cell, rows): (String, u64)| Value {
+            text: Cow::Owned(if is_time { day_part(&cell).to_owned() } else { cell }),
+            rows,
+        };
+        table.reduced.insert(*column, known.into_values().map(value).collect());
+    }
+    Ok(())
+}
+
+/// Returns the bytes of a cell with a single `0` for each run of digits.
+pub(crate) fn pattern(cell: &[u8]) -> impl Iterator<Item = u8> {
+    cell.chunk_by(|left, right| left.is_ascii_digit() && right.is_ascii_digit())
+        .map(|run| if run[0].is_ascii_digit() { b'0' } else { run[0] })
+}
+
+/// Returns how the weights of a table are written, if it has any.
+pub(crate) fn weight(table: &Table) -> Option<Weight> {
+    let column = table.column(Role::Weight)?;
+    let values = table.filled(column);
+    let ends_in_thousands =
+        |cell: &str| cell.rsplit(',').next().is_some_and(|end| end.len() == 3) && !cell.starts_with("0,");
+    let has_decimal_comma =
+        |cell: &str| cell.rfind(',') > cell.rfind('.') && (!ends_in_thousands(cell) || cell.contains('.'));
+    let decimal_comma = values.iter().any(|value| has_decimal_comma(value.text.trim_end_matches(['%', ' '])));
+    let decimals = |value: &Value| {
+        let (_, fraction) =
+            value.text.trim_end_matches(['%', ' ']).split_once(if decimal_comma { ',' } else { '.' })?;
+        u8::try_from(fraction.trim_end_matches('0').len()).ok()
+    };
+    Some(Weight {
+        column: form::Position(column),
+        decimals: values.iter().filter_map(decimals).max().unwrap_or(0),
+        decimal_comma,
+    })
+}

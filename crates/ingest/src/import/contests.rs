@@ -1,0 +1,466 @@
+//! Sorts the rows of all tables into contests and rounds.
+
+use std::collections::BTreeMap;
+
+use rustc_hash::FxHashMap;
+use saylau_tally::count::Account;
+use saylau_tally::election::Role as OptionRole;
+use saylau_tally::message::{Message, say};
+
+use super::paper::{Meaning, Paper, key};
+use super::table::Table;
+use super::votes::Vote;
+use super::{Answer, Argument, DraftKind, DraftRule, ImportError, Request, Role, Shape, places, words};
+use crate::checks::{Asker, Check, listed};
+
+/// The rows of one table that belong to one round of one contest. Each becomes a `[[source]]`.
+pub(crate) struct Part<'t> {
+    pub table: &'t Table,
+    pub vote: &'t Vote,
+    /// The name of the contest in the table; empty if it has none.
+    pub title: String,
+    pub is_runoff: bool,
+    /// Whether a status marks these ballots as spoilt.
+    pub is_spoilt: bool,
+    /// The columns that select the rows, each with the cells that they have in it.
+    pub selection: BTreeMap<usize, Vec<String>>,
+    pub rows: Vec<usize>,
+    /// What each label that occurs stands for, with its votes, by the label's index.
+    pub labels: BTreeMap<usize, (Meaning, u64)>,
+    /// The column of the constituency, and the columns that together name the station.
+    pub constituency: Option<usize>,
+    pub station: Vec<usize>,
+    /// The columns in which ballot numbers restart.
+    pub within: Vec<usize>,
+}
+
+impl Part<'_> {
+    pub fn is_of_ballots(&self) -> bool {
+        self.table.shape == Some(Shape::Ballots)
+    }
+
+    /// Returns the name of the option that a label stands for.
+    pub fn name(&self, label: usize) -> Option<&str> {
+        match self.labels.get(&label)? {
+            (Meaning::Option(name), _) => Some(name),
+            _ => None,
+        }
+    }
+
+    /// Returns the names of the candidates and lists that have votes.
+    pub fn contenders(&self) -> impl Iterator<Item = &str> {
+        let with_votes = self.labels.iter().filter(|(_, (_, votes))| *votes > 0);
+        with_votes.filter_map(|(label, _)| self.name(*label)).filter(|name| is_contender(name))
+    }
+
+    /// Returns the file and line where a label first occurs.
+    pub fn place_of(&self, label: usize) -> String {
+        if label < self.vote.question.candidates.len() {
+            return self
+                .table
+                .head
+                .header_lines()
+                .filter(|_| !self.table.is_turned)
+                .map_or_else(|| self.table.head.name.clone(), |(_, line)| self.table.head.at(line));
+        }
+        let row = self.rows.iter().find(|row| self.vote.entries(**row).any(|(own, _)| own == label));
+        row.map_or_else(|| self.table.head.name.clone(), |row| self.table.place(*row))
+    }
+}
+
+/// Returns `true` unless a name is one that any ballot paper may have, such as "against all".
+pub(crate) fn is_contender(name: &str) -> bool {
+    words::option_role(name) == OptionRole::Contender && !words::is(name, "others")
+}
+
+/// The ballot paper of one constituency.
+#[derive(Default)]
+pub(crate) struct BallotPaper {
+    /// The constituency; empty if the contest has none.
+    pub constituency: String,
+    pub names: Vec<String>,
+    pub seats: Option<u64>,
+    pub voters: Option<u64>,
+}
+
+/// One round of one contest.
+#[derive(Default)]
+pub(crate) struct Contest<'t> {
+    pub id: String,
+    pub title: Option<Message>,
+    /// The kind, with [`DraftKind::Majilis`] resolved to one of its votes.
+    pub kind: DraftKind,
+    pub is_for_lists: bool,
+    pub is_runoff: bool,
+    /// The index of the first round.
+    pub follows: Option<usize>,
+    pub parts: Vec<Part<'t>>,
+    pub papers: Vec<BallotPaper>,
+    /// Whether the user gave the ballot papers.
+    pub is_paper_given: bool,
+    /// The other spellings of places, each with the name that it stands for.
+    pub spellings: BTreeMap<String, String>,
+    pub is_ranked: bool,
+    /// The votes for each voter, and the seats, if the files state them.
+    pub votes_each: Option<u64>,
+    pub seats: Option<u64>,
+}
+
+/// Returns whether a cell names the runoff or the first round, or `None` if it names neither.
+pub(crate) fn is_runoff(cell: &str) -> Option<bool> {
+    let cell = cell.trim_end_matches(".0");
+    let (first, second) = (words::has(cell, "first"), words::has(cell, "second"));
+    (first != second).then_some(second)
+}
+
+/// Finds the contests of `tables`, with their constituencies, ballot papers and stations.
+pub(crate) fn find<'t>(
+    tables: &'t [Table],
+    request: &Request,
+    paper: &Paper,
+    asker: &mut Asker,
+) -> Result<Vec<Contest<'t>>, ImportError> {
+    let mut parts: Vec<Part> = tables
+        .iter()
+        .flat_map(|table| &table.votes)
+        .zip(tables.iter().flat_map(|table| table.votes.iter().map(move |_| table)))
+        .flat_map(|(vote, table)| split(table, vote, paper, asker))
+        .collect();
+    if let Some(wanted) = &request.reading.contest {
+        select(&mut parts, wanted)?;
+    }
+    unify_names(&mut parts, request, paper);
+    let (runoffs, firsts): (Vec<Part>, Vec<Part>) = parts.into_iter().partition(|part| part.is_runoff);
+    let is_lone_runoff = firsts.is_empty();
+    let (firsts, runoffs) = if is_lone_runoff { (runoffs, firsts) } else { (firsts, runoffs) };
+    let mut contests = match request.choices.has_both_votes(request.law()) {
+        true => by_vote(firsts, request, paper, asker),
+        false => by_title(firsts, request, asker),
+    };
+    for contest in &mut contests {
+        contest.is_runoff = is_lone_runoff;
+        contest.title = if is_lone_runoff { Some(say!("Second round")) } else { contest.title.take() };
+    }
+    add_runoffs(&mut contests, runoffs, request, asker);
+    asker.finish()?;
+    for index in 0..contests.len() {
+        let (count, (earlier, rest)) =
+            (contests.iter().filter(|contest| contest.follows.is_none()).count(), contests.split_at_mut(index));
+        let contest = &mut rest[0];
+        let first = contest.follows.map(|first| &earlier[first]);
+        contest.is_ranked = contest.parts.iter().any(|part| part.vote.question.is_ranked());
+        places::find_constituencies(contest, first, request, paper, asker);
+        places::find_stations(contest, paper, asker);
+        super::papers::fill(contest, first, count > 1, request, paper, asker);
+    }
+    Ok(contests)
+}
+
+/// Splits the rows of a vote by their contest, round and status.
+fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker) -> Vec<Part<'t>> {
+    let (contest, round) = (table.columns(Role::Contest), table.column(Role::Round));
+    let is_status = |column: &usize| {
+        matches!(table.roles[*column], None | Some(Role::Status))
+            && table.shape == Some(Shape::Ballots)
+            && table.filled(*column).iter().any(|value| paper.is_invalid(&value.text))
+    };
+    let status = (0..table.width()).filter(|column| !table.reduced.contains_key(column)).find(is_status);
+    let columns: Vec<usize> = contest.iter().copied().chain(round).chain(status).collect();
+    let (keys, titles) = (table.joined(&columns), table.joined(&contest));
+    let mut parts: Vec<Part> = Vec::new();
+    let (mut part_of, mut known) = (vec![None; keys.values.len()], FxHashMap::default());
+    for &row in &table.counted {
+        let index = *part_of[keys.code(row)].get_or_insert_with(|| {
+            let named = round.map(|column| table.rows.cell(row, column));
+            let is_second =
+                named.map_or(Some(false), |cell| is_runoff(paper.renamed(cell).unwrap_or(cell))).unwrap_or_else(|| {
+                    let cell = named.unwrap_or_default();
+                    let answers = [
+                        Answer::new([Argument::same(cell, "1")], say!("the first round")),
+                        Answer::new([Argument::same(cell, "2")], say!("the runoff")),
+                    ];
+                    asker.ask(Check::Rounds, table.place(row), say!("Which round is “{cell}”?"), answers);
+                    false
+                });
+            let title = paper
+                .renamed(titles.cell(row))
+                .filter(|_| titles.cell(row).parse::<u64>().is_err())
+                .unwrap_or(titles.cell(row));
+            let title = [title, &vote.title].into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("/");
+            let (is_runoff, is_spoilt) = (
+                is_second || table.is_runoff,
+                status.is_some_and(|column| paper.is_invalid(table.rows.cell(row, column))),
+            );
+            let index = *known.entry((key(&title), is_runoff, is_spoilt)).or_insert(parts.len());
+            if index == parts.len() {
+                let (selection, rows, labels, station, within) = Default::default();
+                parts.push(Part {
+                    table,
+                    vote,
+                    title,
+                    is_runoff,
+                    is_spoilt,
+                    selection,
+                    rows,
+                    labels,
+                    constituency: None,
+                    station,
+                    within,
+                });
+            }
+            for column in columns.iter().filter(|column| **column < table.width()) {
+                let (cells, cell) =
+                    (parts[index].selection.entry(*column).or_default(), table.rows.cell(row, *column).to_owned());
+                cells.extend((!cells.contains(&cell)).then_some(cell));
+            }
+            index
+        });
+        parts[index].rows.push(row);
+    }
+    let is_whole = parts.len() == 1;
+    let mut votes: Vec<Option<u64>> = vec![None; vote.labels.len()];
+    let mut meanings: Vec<Option<Meaning>> = vec![None; vote.labels.len()];
+    for part in &mut parts {
+        let mut found = Vec::from_iter(0..if is_whole { vote.question.candidates.len() } else { 0 });
+        found.iter().for_each(|label| votes[*label] = Some(0));
+        for (label, figure) in part.rows.iter().flat_map(|row| vote.entries(*row)) {
+            found.extend(votes[label].is_none().then_some(label));
+            votes[label] = Some(votes[label].unwrap_or(0).saturating_add(figure.unwrap_or(0)));
+        }
+        for label in found {
+            let meaning = meanings[label].get_or_insert_with(|| {
+                // A header that is known as a line of the protocol has that role, so any other names a candidate.
+                let is_header = label < vote.question.candidates.len();
+                paper.meaning(&vote.labels[label], part.is_of_ballots() || is_header)
+            });
+            let meaning = if part.is_spoilt { Meaning::Account(Account::Invalid) } else { meaning.clone() };
+            part.labels.insert(label, (meaning, votes[label].take().unwrap_or(0)));
+        }
+    }
+    parts
+}
+
+/// Keeps the parts of the contest that `--contest` names.
+fn select(parts: &mut Vec<Part>, wanted: &str) -> Result<(), Message> {
+    if parts.iter().all(|part| part.title.is_empty()) {
+        return Err(say!(
+            "`--contest {wanted}`: the files hold only one vote, and it has no name; leave out --contest"
+        ));
+    }
+    let contests = listed(parts.iter().map(|part| part.title.as_str()));
+    parts.retain(|part| key(&part.title) == key(wanted));
+    if parts.is_empty() {
+        Err(say!("`--contest {wanted}`: the files have no such contest; they have {contests}"))
+    } else {
+        Ok(())
+    }
+}
+
+/// Gives all spellings of a name, or of an answer, the one that has the most votes.
+fn unify_names(parts: &mut [Part], request: &Request, paper: &Paper) {
+    let group = |name: &str| match words::option_role(name) {
+        role @ (OptionRole::Yes | OptionRole::No) if request.choices.is_question() => format!("\0{role:?}"),
+        role @ (OptionRole::AgainstAll | OptionRole::WriteIn) => format!("\0{role:?}"),
+        _ => key(name),
+    };
+    let mut votes: BTreeMap<String, u64> = BTreeMap::new();
+    for (meaning, figure) in parts.iter().flat_map(|part| part.labels.values()) {
+        if let Meaning::Option(name) = meaning {
+            let sum = votes.entry(name.clone()).or_default();
+            *sum = if paper.line(name).is_some() { u64::MAX } else { sum.saturating_add(*figure) };
+        }
+    }
+    let mut by_votes: Vec<(&String, String)> = votes.keys().rev().map(|name| (name, group(name))).collect();
+    by_votes.sort_by_key(|(name, _)| votes[*name]);
+    let usual: FxHashMap<&String, &String> = by_votes.iter().map(|(name, group)| (group, *name)).collect();
+    let usual: FxHashMap<&String, &String> = by_votes.iter().map(|(name, group)| (*name, usual[group])).collect();
+    for (meaning, _) in parts.iter_mut().flat_map(|part| part.labels.values_mut()) {
+        if let Meaning::Option(name) = meaning {
+            *name = usual[name].clone();
+        }
+    }
+}
+
+/// Makes a contest of the parts with each title.
+fn by_title<'t>(parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) -> Vec<Contest<'t>> {
+    let kind = match request.choices.kind {
+        DraftKind::Majilis => DraftKind::MajilisList,
+        kind => kind,
+    };
+    let is_for_lists = request.choices.is_for_lists() || kind == DraftKind::MajilisList;
+    let (mut contests, mut known) = (Vec::<Contest>::new(), FxHashMap::default());
+    for part in parts {
+        let years = [("six", 6), ("three", 3)]
+            .into_iter()
+            .find(|(word, _)| kind == DraftKind::Senate && words::has(&part.title, word));
+        let (id, title) = match years {
+            Some((_, years)) => (
+                format!("term-{years}"),
+                Some(if years == 6 { say!("Six-year term") } else { say!("Three-year term") }),
+            ),
+            None if part.title.is_empty() => ("contest".to_owned(), None),
+            None => (super::manifest::id(&part.title), None),
+        };
+        let index = *known.entry(key(&id)).or_insert(contests.len());
+        if index == contests.len() {
+            contests.push(Contest { id, title, kind, is_for_lists, ..Contest::default() });
+        }
+        contests[index].parts.push(part);
+    }
+    let has_one = !matches!(kind, DraftKind::Custom | DraftKind::Referendum)
+        && !contests.iter().all(|contest| contest.id.starts_with("term-"));
+    if contests.len() > 1 && has_one {
+        let part = &contests[1].parts[0];
+        let named = contests.iter().map(|contest| &contest.parts[0].title).filter(|title| !title.is_empty());
+        let mut answers: Vec<Answer> = named
+            .take(5)
+            .map(|title| Answer::new([Argument::new("contest", title)], say!("count only this one")))
+            .collect();
+        let columns = part.table.columns(Role::Contest);
+        if !columns.is_empty() {
+            let role = if kind.in_constituencies() { Role::Constituency } else { Role::Place };
+            answers
+                .push(Answer::new([part.table.column_option(role, &columns)], say!("they are places of one election")));
+        }
+        let text = say!(
+            "The files hold several votes, {}, and --kind {} decides one. Which counts?",
+            listed(contests.iter().map(|contest| contest.id.as_str())),
+            kind.name()
+        );
+        asker.ask(Check::SeveralVotes, part.table.place(part.rows[0]), text, answers);
+    }
+    contests
+}
+
+/// Sorts parts into the vote in constituencies and the vote for party lists.
+fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &mut Asker) -> Vec<Contest<'t>> {
+    let has_constituencies = request.paper.iter().any(|line| line.constituency.is_some());
+    let shown: Vec<Option<bool>> = parts
+        .iter()
+        .map(|part| {
+            let line = part.contenders().find_map(|name| paper.line(name)).filter(|_| has_constituencies);
+            let (says_lists, says_people) = (words::has(&part.title, "lists"), words::has(&part.title, "people"));
+            match () {
+                () if line.is_some() => line.map(|line| line.constituency.is_none()),
+                () if part.vote.is_of_parties || says_lists != says_people => {
+                    Some(part.vote.is_of_parties || says_lists)
+                }
+                () if part.table.has(Role::Party) => Some(false),
+                () => places::has_own_names(part).filter(|has_own| *has_own).map(|_| false),
+            }
+        })
+        .collect();
+    let names = |is_lists| {
+        let own = parts.iter().zip(&shown).filter(|(_, shown)| **shown == Some(is_lists));
+        own.flat_map(|(part, _)| part.contenders().map(str::to_owned)).collect::<std::collections::BTreeSet<_>>()
+    };
+    let (lists, people) = (names(true), names(false));
+    let is_local = request.choices.kind == DraftKind::Maslikhat;
+    let mut contests = [("constituencies", say!("Constituencies"), false), ("lists", say!("Party lists"), true)].map(
+        |(id, title, is_for_lists)| {
+            let kind = match (is_local, is_for_lists) {
+                (true, _) => DraftKind::Maslikhat,
+                (false, true) => DraftKind::MajilisList,
+                (false, false) => DraftKind::MajilisConstituency,
+            };
+            Contest { id: id.to_owned(), title: Some(title), kind, is_for_lists, ..Contest::default() }
+        },
+    );
+    for (part, shown) in parts.into_iter().zip(shown) {
+        let has_column = part.table.has(Role::Constituency);
+        let is_for_lists = shown.unwrap_or_else(|| match () {
+            () if part.contenders().any(|name| lists.contains(name)) => true,
+            () if part.contenders().any(|name| people.contains(name)) => false,
+            // The same names in several constituencies, or none at all, beside the vote in constituencies.
+            () if !people.is_empty() && (!has_column || places::has_own_names(&part).is_some()) => true,
+            () if has_column && places::has_own_names(&part).is_none() => false,
+            () if is_local && request.choices.seats.is_some_and(|seats| seats > 1) => true,
+            () => {
+                ask_which_vote(&part, is_local, asker);
+                false
+            }
+        });
+        contests[usize::from(is_for_lists)].parts.push(part);
+    }
+    let mut contests: Vec<Contest> = contests.into_iter().filter(|contest| !contest.parts.is_empty()).collect();
+    if let [only] = &mut contests[..] {
+        (only.id, only.title) = ("contest".to_owned(), None);
+    }
+    contests
+}
+
+fn ask_which_vote(part: &Part, is_local: bool, asker: &mut Asker) {
+    let text = say!("Are {} party lists, or the candidates of a constituency?", listed(part.contenders()));
+    let place = part.table.head.name.clone();
+    let as_lists = match part.table.shape {
+        _ if is_local => Argument::placeholder("seats", "N"),
+        Some(Shape::Ballots | Shape::Long) if part.vote.question.candidates.is_empty() => {
+            part.table.column_option(Role::Party, &part.vote.columns())
+        }
+        _ => Argument::new("kind", DraftKind::MajilisList.name()),
+    };
+    let answers = [Answer::new([as_lists], say!("they are party lists"))];
+    asker.doubt(Check::ListsOrPeople, place, text, answers, "", say!("they are candidates"));
+}
+
+/// Adds a contest for the runoff of each contest that has one.
+fn add_runoffs<'t>(contests: &mut Vec<Contest<'t>>, parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) {
+    let count = contests.len();
+    let may_have_runoff = |contest: &Contest| match contest.kind {
+        DraftKind::Custom => request.choices.rule.is_none_or(|rule| rule == DraftRule::Majority),
+        kind => !contest.is_for_lists && kind != DraftKind::Referendum,
+    };
+    for part in parts {
+        let firsts: Vec<usize> = (0..count).filter(|first| may_have_runoff(&contests[*first])).collect();
+        let has_title =
+            |first: &&usize| contests[**first].parts.iter().any(|other| key(&other.title) == key(&part.title));
+        let has_names = |first: &&usize| {
+            contests[**first]
+                .parts
+                .iter()
+                .flat_map(Part::contenders)
+                .any(|name| part.contenders().any(|own| own == name))
+        };
+        let only = firsts.first().filter(|_| firsts.len() == 1);
+        let Some(&first) = only.or_else(|| firsts.iter().find(has_title)).or_else(|| firsts.iter().find(has_names))
+        else {
+            let text = match firsts.is_empty() {
+                true => say!(
+                    "This is a second round, but only one seat that takes a majority has one: a President, a constituency, the Senate or --rule majority."
+                ),
+                false => say!("These candidates stood together nowhere in the first round."),
+            };
+            let answer = part.table.column(Role::Round).map(|column| {
+                Answer::new(
+                    [part.table.column_option(Role::Contest, &[column])],
+                    say!("each round is a vote of its own"),
+                )
+            });
+            asker.ask(Check::Rounds, part.table.place(part.rows[0]), text, answer);
+            continue;
+        };
+        if contests.iter().all(|contest| contest.follows != Some(first)) {
+            let Contest { id, title, kind, .. } = &contests[first];
+            let name = title.clone().unwrap_or_else(|| Message::same(id));
+            let [one, two] = [say!("First round"), say!("Second round")]
+                .map(|round| Some(if count == 1 { round } else { say!("{name}. {round}") }));
+            let runoff = Contest {
+                id: format!("{id}-2"),
+                title: two,
+                kind: *kind,
+                is_runoff: true,
+                follows: Some(first),
+                ..Contest::default()
+            };
+            contests[first].title = one;
+            contests.push(runoff);
+        }
+        contests
+            .iter_mut()
+            .filter(|contest| contest.follows == Some(first))
+            .next_back()
+            .into_iter()
+            .zip([part])
+            .for_each(|(runoff, part)| runoff.parts.push(part));
+    }
+}

@@ -1,0 +1,329 @@
+//! Writes contests and their rules into the model of `election.toml`.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::civil::Date;
+use saylau_definition::manifest::{
+    Assumption, AssumptionFormat, BallotPaper, BarFormat, Columns, ConstituencyFormat, ContestFormat, ElectionFormat,
+    KindFormat, Name, OptionFormat, PartyFormat, ReadingFormat, RuleFormat, RuleName, Spanned, Zero, date, unspanned,
+};
+use saylau_tally::count::Account;
+use saylau_tally::election::Role as OptionRole;
+use saylau_tally::message::{Message, say};
+use saylau_tally::text::{Language, Text, visible};
+use serde::de::DeserializeOwned;
+
+use super::contests::Contest;
+use super::paper::{Meaning, key};
+use super::{DraftChoices, DraftKind, DraftRule, Open, Request, Role, Shape, words};
+
+/// The revision of the counting rules that new elections ask for.
+const REVISION: u64 = 3;
+
+/// An `election.toml` that is being drafted.
+pub(crate) struct Draft {
+    pub format: ElectionFormat,
+    pub open: Vec<Open>,
+}
+
+/// Returns a name as an identifier: without invisible characters, and unlike the name of an account.
+pub(crate) fn id(name: &str) -> String {
+    let is_invisible =
+        |letter: &char| matches!(letter, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}'..='\u{2065}' | '\u{feff}');
+    let id = visible(name.chars().filter(|letter| !is_invisible(letter)).collect::<String>().trim()).into_owned();
+    if Account::from_name(&id).is_some() { format!("{id} (option)") } else { id }
+}
+
+fn text(message: &Message) -> Text {
+    let [kk, ru, en] = [Language::Kazakh, Language::Russian, Language::English]
+        .map(|language| Some(visible(message.get(language)).into_owned()));
+    Text { kk, ru, en }
+}
+
+fn name(message: &Message) -> Spanned<Name> {
+    unspanned(Name(text(message)))
+}
+
+/// Parses the value of an option as the value of a key.
+fn parse<T: DeserializeOwned>(value: &str) -> Option<Spanned<T>> {
+    value.parse().unwrap_or_else(|_| toml::Value::from(value)).try_into().ok().map(unspanned)
+}
+
+impl Draft {
+    /// Drafts an election with these contests, and no sources yet. `file` names it, unless it has a kind and a day.
+    pub fn new(request: &Request, contests: &[Contest], file: &str, is_inferred: bool) -> Result<Self, Message> {
+        let choices = &request.choices;
+        let stand_in = if choices.kind == DraftKind::KurultaiList {
+            Date::constant(2026, 7, 1)
+        } else {
+            Date::constant(2000, 1, 1)
+        };
+        let default_id = match choices.date {
+            Some(day) if choices.kind != DraftKind::Custom => format!("{}-{day}", choices.kind.name()),
+            _ => id(file.split('.').find(|part| !part.trim().is_empty()).unwrap_or("election")),
+        };
+        let title = choices.title.as_ref().map_or_else(|| choices.default_title(), Message::same);
+        let format = ElectionFormat::new(
+            choices.id.clone().unwrap_or(default_id),
+            choices.date.unwrap_or(stand_in),
+            text(&title),
+        );
+        let mut draft = Self { format, open: Vec::from_iter(choices.date.is_none().then_some(Open::Date)) };
+        draft.format.revision = Some(unspanned(REVISION));
+        draft.format.law.edition = request.edition.map(|edition| unspanned(edition.name().to_owned()));
+        draft.format.law.quorum = request.quorum.map(|quorum| unspanned(BarFormat::of_option(quorum)));
+        draft.format.reading.push(ReadingFormat {
+            columns: if is_inferred { Columns::Guessed } else { Columns::Stated },
+            ballot_paper: Some(if contests.iter().all(|contest| contest.is_paper_given || contest.follows.is_some()) {
+                BallotPaper::Given
+            } else {
+                BallotPaper::AsFound
+            }),
+        });
+        for contest in contests {
+            let format = draft.contest(contest, contests, request)?;
+            draft.format.contest.push(unspanned(format));
+        }
+        let votes: BTreeSet<bool> = contests.iter().map(|contest| contest.is_for_lists).collect();
+        match votes
+            .first()
+            .filter(|_| votes.len() == 1 && choices.kind == DraftKind::Majilis && choices.has_both_votes(request.law()))
+        {
+            Some(true) => draft.assume(&say!(
+                "only the vote for the party lists is given; the seats of the constituencies are not in this result"
+            )),
+            Some(false) => draft.assume(&say!(
+                "only the vote in constituencies is given; the seats of the party lists are not in this result"
+            )),
+            None => {}
+        }
+        Ok(draft)
+    }
+
+    /// Makes the result repeat an assumption, as a sentence.
+    pub fn assume(&mut self, assumption: &Message) {
+        let sentence = name(&Message::in_each_language(|language| {
+            let mut letters = assumption.get(language).trim_end_matches('.').chars();
+            letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).chain(['.']).collect()
+        }));
+        if self.format.assumption.iter().all(|known| known.text.get_ref().0 != sentence.get_ref().0) {
+            self.format.assumption.push(AssumptionFormat { text: sentence });
+        }
+    }
+
+    fn leave_open(&mut self, setting: Open) {
+        self.open.extend((!self.open.contains(&setting)).then_some(setting));
+    }
+
+    /// Returns the text of `election.toml`, in which the stand-ins of open settings are comments.
+    pub fn to_toml(&self) -> String {
+        let line = |line: &str| match line {
+            _ if line.starts_with("date = ") && self.open.contains(&Open::Date) => {
+                "# date = YYYY-MM-DD  # OPEN: the day of voting\n".to_owned()
+            }
+            "seats = 1" if self.open.contains(&Open::Seats) => "# seats = 1  # OPEN: how many\n".to_owned(),
+            "rule = \"count\"" => format!("{line}  # OPEN: nobody is elected by this; write the rule that decides\n"),
+            "names_voters = true" => {
+                format!("{line}  # NOT FOR PUBLISHING: the files beside this one say who voted how.\n")
+            }
+            _ if line.starts_with("assumed = ") => {
+                format!("{line}  # the result says so; remove what you have confirmed\n")
+            }
+            _ => format!("{line}\n"),
+        };
+        self.format.to_toml().lines().map(line).collect()
+    }
+
+    fn contest(&mut self, contest: &Contest, all: &[Contest], request: &Request) -> Result<ContestFormat, Message> {
+        let choices = &request.choices;
+        let is_local_list = contest.kind == DraftKind::Maslikhat && contest.is_for_lists;
+        let kind = match contest.kind {
+            DraftKind::President => KindFormat::President,
+            DraftKind::Majilis | DraftKind::MajilisList => KindFormat::MajilisList,
+            DraftKind::KurultaiList => KindFormat::KurultaiList,
+            DraftKind::MajilisConstituency => KindFormat::MajilisConstituency,
+            DraftKind::Senate => KindFormat::Senate,
+            DraftKind::Maslikhat if is_local_list => KindFormat::MaslikhatList,
+            DraftKind::Maslikhat => KindFormat::Maslikhat,
+            DraftKind::Referendum => KindFormat::Referendum,
+            DraftKind::Custom => KindFormat::Custom,
+        };
+        match choices.seats {
+            None if is_local_list => {
+                return Err(say!("say how many seats of the maslikhat the lists share, such as --seats 15"));
+            }
+            Some(seats @ 2..) if kind == KindFormat::Maslikhat && !all.iter().any(|other| other.is_for_lists) => {
+                return Err(say!(
+                    "`--seats {seats}`: these are the votes of candidates, and only lists share seats; remove this option"
+                ));
+            }
+            _ => {}
+        }
+        let mut format = ContestFormat::new(contest.id.clone(), kind);
+        format.title = contest.title.as_ref().map(name);
+        format.round = contest.is_runoff.then(|| unspanned(2));
+        format.follows = contest.follows.map(|first| unspanned(all[first].id.clone()));
+        format.date = request.second_date.filter(|_| contest.follows.is_some() && choices.date.is_some()).map(date);
+        let lacks_numbers = |part: &super::contests::Part| {
+            part.is_of_ballots() && !part.table.has(Role::Ballot) && !part.table.has(Role::Voter)
+        };
+        let are_all_listed = request.paper.iter().any(|line| line.constituency.is_some());
+        let assumed = [
+            (Assumption::BallotPaper, !contest.is_paper_given && contest.follows.is_none()),
+            (
+                Assumption::Constituencies,
+                matches!(kind, KindFormat::MajilisConstituency | KindFormat::Senate)
+                    && !contest.is_runoff
+                    && !are_all_listed,
+            ),
+            (Assumption::NoRepeats, contest.parts.iter().any(lacks_numbers)),
+            (Assumption::Stations, true),
+        ];
+        format.assumed =
+            assumed.into_iter().filter_map(|(assumption, applies)| applies.then_some(assumption)).collect();
+        let has_blank = |part: &super::contests::Part| {
+            let is_blank = |account| matches!(account, Account::Blank | Account::Overvoted);
+            !part.table.columns_where(|role| matches!(role, Role::Account(account) if is_blank(account))).is_empty()
+                || part.labels.values().any(|(meaning, _)| matches!(meaning, Meaning::Account(account) if is_blank(*account) || *account == Account::Invalid))
+        };
+        let needs_ballots =
+            contest.kind != DraftKind::Custom || choices.base.as_deref() == Some("ballots") || request.quorum.is_some();
+        let is_zero = |part: &super::contests::Part| !part.is_of_ballots() && (needs_ballots || has_blank(part));
+        format.unstated_invalid = contest.parts.iter().any(is_zero).then_some(Zero::Zero);
+        let most_options = contest.papers.iter().map(|paper| paper.names.len() as u64).max().unwrap_or(0).max(1);
+        let votes_each =
+            choices.votes_each.map(|each| if each == DraftChoices::ANY_NUMBER { most_options } else { each });
+        format.votes_each = votes_each.or(contest.votes_each).map(unspanned);
+        if contest.is_ranked && !choices.is_ranked() {
+            self.assume(&say!(
+                "only first preferences are counted; --rule instant-runoff or stv counts the later ones"
+            ));
+        }
+        if contest.kind == DraftKind::Custom {
+            format.rule = Some(unspanned(self.rule(contest, all, choices)));
+        }
+        let parties = self.parties(contest);
+        for paper in &contest.papers {
+            let options = options(&paper.names, &parties, request);
+            if paper.constituency.is_empty() {
+                (format.option, format.entitled) = (options, paper.voters.map(unspanned));
+            } else {
+                let seats = paper.seats.or(choices.seats.filter(|_| is_local_list));
+                format.constituency.push(ConstituencyFormat {
+                    option: options,
+                    seats,
+                    entitled: paper.voters,
+                    ..ConstituencyFormat::new(id(&paper.constituency))
+                });
+            }
+        }
+        Ok(format)
+    }
+
+    /// Returns the rule of a custom contest. A setting that is not stated gets its default, and the result says so.
+    fn rule(&mut self, contest: &Contest, all: &[Contest], choices: &DraftChoices) -> RuleFormat {
+        let Some(rule) = choices.rule else {
+            self.leave_open(Open::Rule);
+            return RuleFormat::new(RuleName::Count);
+        };
+        let mut format = RuleFormat::new(parse(rule.name()).map_or(RuleName::Count, Spanned::into_inner));
+        let has_own_seats = contest.papers.iter().all(|paper| paper.seats.is_some() && !paper.constituency.is_empty());
+        if matches!(rule, DraftRule::PartyList | DraftRule::Plurality | DraftRule::Stv) && !has_own_seats {
+            let is_one_of_several = all.len() > 1;
+            let in_title =
+                saylau_tally::titles::seats_in(&contest.id).filter(|_| is_one_of_several || choices.seats.is_none());
+            if let Some(title) = in_title.filter(|seats| Some(*seats) != choices.seats).map(|_| &contest.id) {
+                self.assume(&say!("the number of seats comes from the title “{title}”"));
+            }
+            let seats =
+                in_title.or(choices.seats).or(contest.seats).or(contest.papers.first().and_then(|paper| paper.seats));
+            seats.is_none().then(|| self.leave_open(Open::Seats));
+            format.seats = Some(unspanned(seats.unwrap_or(1)));
+        }
+        format.method = choices.method.as_deref().and_then(parse);
+        if rule.is_ranked() {
+            let value =
+                |wanted: &str| choices.ranked.iter().find(|(key, _)| *key == wanted).map(|(_, value)| value.as_str());
+            // The Scottish Local Government Elections Order 2007 accepts preferences in consecutive order only.
+            let skipped_ranks =
+                value("skipped_ranks").or((choices.method.as_deref() == Some("scotland")).then_some("0"));
+            (format.overvote, format.repeated) = (value("overvote").and_then(parse), value("repeated").and_then(parse));
+            (format.skipped_ranks, format.ties) = (skipped_ranks.and_then(parse), value("ties").and_then(parse));
+            (format.batch, format.until_two) = (value("batch").and_then(parse), value("until_two").and_then(parse));
+        }
+        if rule.is_ranked() || rule == DraftRule::Plurality {
+            return format;
+        }
+        match choices.bar.as_deref().map(str::trim) {
+            Some(bar) if rule == DraftRule::Majority && !bar.starts_with('>') => {
+                self.assume(&say!("exactly {bar} is enough; if more is needed, say --threshold \">{bar}\""));
+            }
+            None if rule != DraftRule::PartyList => {
+                self.assume(&say!("it takes more than half of the votes; --threshold sets another share"))
+            }
+            _ => {}
+        }
+        format.bar = choices
+            .bar
+            .as_deref()
+            .or((rule != DraftRule::PartyList).then_some(">50"))
+            .map(|bar| unspanned(BarFormat::of_option(bar)));
+        if choices.base.is_none() {
+            self.assume(&say!("percentages are of the valid ballots; with --base ballots, of all ballots"));
+        }
+        format.base = parse(choices.base.as_deref().unwrap_or("valid"));
+        if rule == DraftRule::PartyList && format.method.is_none() {
+            self.assume(&say!("seats go by largest remainders; --method also knows d-hondt and sainte-lague"));
+            format.method = parse("largest-remainders");
+        }
+        if rule == DraftRule::Majority {
+            self.assume(&say!("if nobody has enough votes, the top two go to a runoff"));
+            format.runoff = Some(unspanned(true));
+        }
+        format
+    }
+
+    /// Lists the parties that a column gives the candidates of a contest. Returns the party of each who has exactly one.
+    fn parties(&mut self, contest: &Contest) -> BTreeMap<String, String> {
+        let mut all: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+        for part in contest.parts.iter().filter(|part| {
+            !part.vote.is_of_parties && part.table.votes.len() == 1 && part.table.shape != Some(Shape::Wide)
+        }) {
+            let Some(column) = part.table.column(Role::Party) else { continue };
+            let pairs = part.table.joined(&[part.vote.columns(), vec![column]].concat());
+            for (_, row) in super::places::distinct(part, &pairs) {
+                for name in part.vote.entries(row).filter_map(|(label, _)| part.name(label)) {
+                    all.entry(name.to_owned()).or_default().insert(id(part.table.rows.cell(row, column)));
+                }
+            }
+        }
+        let mut party = |parties: BTreeSet<String>| {
+            let own = parties.first().filter(|own| parties.len() == 1 && own.contains(char::is_alphanumeric))?;
+            if let Some(known) = self.format.party.iter().find(|known| key(known.id.get_ref()) == key(own)) {
+                return Some(known.id.get_ref().clone());
+            }
+            self.format.party.push(PartyFormat { id: unspanned(own.clone()), name: None, color: None });
+            Some(own.clone())
+        };
+        all.into_iter().filter_map(|(name, parties)| Some((name, party(parties)?))).collect()
+    }
+}
+
+/// Returns the options of a ballot paper, each in a role that this kind of vote has.
+fn options(names: &[String], parties: &BTreeMap<String, String>, request: &Request) -> Vec<OptionFormat> {
+    let choices = &request.choices;
+    let option = |own: &String| {
+        let is_others = request.others.iter().any(|others| key(others) == key(own));
+        let role = match words::option_role(own) {
+            role @ (OptionRole::Yes | OptionRole::No) if choices.is_question() => role,
+            OptionRole::AgainstAll if !choices.is_ranked() && !choices.is_question() => OptionRole::AgainstAll,
+            OptionRole::WriteIn if choices.kind == DraftKind::Custom && !choices.is_question() && !is_others => {
+                OptionRole::WriteIn
+            }
+            _ => OptionRole::Contender,
+        };
+        let name = Account::from_name(own).map(|_| name(&Message::same(own)));
+        OptionFormat { role, name, party: parties.get(own).cloned().map(unspanned), ..OptionFormat::new(id(own)) }
+    };
+    names.iter().map(option).collect()
+}

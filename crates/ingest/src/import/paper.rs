@@ -1,0 +1,92 @@
+//! The ballot paper that the user gave, and what a name in the files stands for.
+
+use rustc_hash::FxHashMap;
+use saylau_sheets::alike::fold;
+use saylau_tally::count::Account;
+
+use super::cells::is_nothing;
+use super::words::{self, Match};
+use super::{Candidate, Request, Role};
+
+/// What a choice or the header of a column of votes stands for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Meaning {
+    /// The candidate, list or answer with this name.
+    Option(String),
+    /// A line of the protocol. On a ballot, it is an invalid, blank or overvoted one.
+    Account(Account),
+    /// The voter took no part.
+    Absent,
+}
+
+/// What the user says about names: the ballot paper, `--same`, `--invalid` and `--others`.
+pub(crate) struct Paper<'r> {
+    request: &'r Request<'r>,
+    /// The first line with each name or code, by its [`key`].
+    lines: FxHashMap<String, &'r Candidate>,
+}
+
+/// Returns what is equal in names that differ only in case, punctuation and look-alike letters.
+pub(crate) fn key(name: &str) -> String {
+    Some(fold(name))
+        .filter(|key| !key.is_empty() && !name.contains(['%', '\\', '?']))
+        .unwrap_or_else(|| name.to_owned())
+}
+
+impl<'r> Paper<'r> {
+    pub fn new(request: &'r Request<'r>) -> Self {
+        let codes = request.paper.iter().rev().filter_map(|line| Some((key(line.code.as_ref()?), line)));
+        Self { request, lines: codes.chain(request.paper.iter().rev().map(|line| (key(&line.name), line))).collect() }
+    }
+
+    pub fn is_given(&self) -> bool {
+        !self.lines.is_empty()
+    }
+
+    /// Returns the line that has this name or code, after `--same`.
+    pub fn line(&self, name: &str) -> Option<&'r Candidate> {
+        self.is_given().then(|| self.lines.get(&key(self.renamed(name).unwrap_or(name))).copied())?
+    }
+
+    /// Returns the name that `--same` gives to a spelling.
+    pub fn renamed(&self, spelling: &str) -> Option<&'r str> {
+        let same = &self.request.reading.same;
+        let exact = same.iter().find(|(written, _)| written == spelling);
+        exact.or_else(|| same.iter().find(|(written, _)| key(written) == key(spelling))).map(|(_, name)| name.as_str())
+    }
+
+    pub fn is_invalid(&self, label: &str) -> bool {
+        self.request.reading.invalid.iter().any(|word| word == label || key(word) == key(label))
+    }
+
+    pub fn is_others(&self, name: &str) -> bool {
+        self.request.others.iter().any(|others| key(others) == key(name))
+    }
+
+    /// Returns what `label` stands for on a ballot, or else in a table of totals.
+    pub fn meaning(&self, label: &str, is_ballot: bool) -> Meaning {
+        let renamed = self.renamed(label);
+        let name = renamed.unwrap_or(label);
+        if self.is_invalid(label) || self.is_invalid(name) {
+            return Meaning::Account(Account::Invalid);
+        }
+        let no_vote = words::no_vote(name);
+        if let Some(line) = self.line(label).filter(|_| no_vote != Some(Account::Invalid)) {
+            return Meaning::Option(line.name.clone());
+        }
+        if self.is_others(name) || renamed.is_some_and(|name| key(name) == key(label)) {
+            return Meaning::Option(name.to_owned());
+        }
+        let line = || match words::match_header(name)? {
+            (Role::Account(account), Match::Documented) => Some(account),
+            // A single word may be the name of a party.
+            (Role::Account(account), Match::Whole) if name.contains(' ') => Some(account),
+            _ => None,
+        };
+        match no_vote.or_else(|| if is_ballot { is_nothing(name).then_some(Account::Blank) } else { line() }) {
+            Some(account) => Meaning::Account(account),
+            None if is_ballot && words::is(name, "absent") => Meaning::Absent,
+            None => Meaning::Option(name.to_owned()),
+        }
+    }
+}

@@ -1,0 +1,358 @@
+//! Finds the constituencies and the stations of a contest.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use saylau_tally::message::say;
+
+use super::contests::{Contest, Part};
+use super::paper::{Paper, key};
+use super::table::Table;
+use super::{Answer, DraftKind, Request, Role, Shape};
+use crate::checks::{Asker, Check, listed};
+
+/// Finds in each table the column that plays one part, such as its region.
+type Finder<'f> = &'f dyn Fn(&Table) -> Option<usize>;
+
+/// Returns the contenders who have votes in each place that `place_of` names.
+fn names_by_place<'p>(
+    parts: &'p [Part],
+    place_of: &dyn Fn(&Part) -> Vec<usize>,
+) -> BTreeMap<String, BTreeSet<&'p str>> {
+    let mut all: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
+    for part in parts {
+        let contenders: FxHashSet<&str> = part.contenders().collect();
+        let (places, mut pairs) = (part.table.joined(&place_of(part)), Vec::new());
+        for &row in &part.rows {
+            let with_votes = part.vote.entries(row).filter(|(_, figure)| figure.is_some_and(|figure| figure > 0));
+            pairs.extend(with_votes.map(|(label, _)| (places.code(row), label)));
+        }
+        pairs.sort_unstable();
+        pairs.dedup();
+        for pairs in pairs.chunk_by(|left, right| left.0 == right.0) {
+            let names =
+                pairs.iter().filter_map(|(_, label)| part.name(*label)).filter(|name| contenders.contains(name));
+            all.entry(places.values[pairs[0].0].clone()).or_default().extend(names);
+        }
+    }
+    all.retain(|_, names| !names.is_empty());
+    all
+}
+
+/// Returns whether most names stand in only one of the places; `None` unless there are several.
+fn are_names_local(places: &BTreeMap<String, BTreeSet<&str>>) -> Option<bool> {
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    places.values().flatten().for_each(|name| *counts.entry(name).or_default() += 1);
+    (places.len() > 1).then(|| 2 * counts.values().filter(|places| **places > 1).count() < counts.len())
+}
+
+/// Returns whether most names of a part stand in one constituency or area each; `None` unless it has several.
+pub(crate) fn has_own_names(part: &Part) -> Option<bool> {
+    let column = part.table.column(Role::Constituency).or(part.table.column(Role::Place))?;
+    are_names_local(&names_by_place(std::slice::from_ref(part), &|_| vec![column]))
+}
+
+/// Returns the groups of names that no place connects.
+fn separate_groups<'p>(places: &BTreeMap<String, BTreeSet<&'p str>>) -> Vec<BTreeSet<&'p str>> {
+    let (mut groups, mut group_of) = (Vec::<BTreeSet<&str>>::new(), FxHashMap::<&str, usize>::default());
+    for names in places.values() {
+        let mut known: Vec<usize> = names.iter().filter_map(|name| group_of.get(name).copied()).collect();
+        known.sort_unstable();
+        known.dedup();
+        let group = known.first().copied().unwrap_or(groups.len());
+        groups.resize_with(groups.len().max(group + 1), BTreeSet::new);
+        let merged: Vec<&str> = known.iter().skip(1).flat_map(|other| std::mem::take(&mut groups[*other])).collect();
+        for name in merged.into_iter().chain(names.iter().copied()) {
+            if group_of.insert(name, group) != Some(group) {
+                groups[group].insert(name);
+            }
+        }
+    }
+    groups.retain(|names| !names.is_empty());
+    groups
+}
+
+fn set_constituency(contest: &mut Contest, find: Finder) {
+    contest.parts.iter_mut().for_each(|part| part.constituency = find(part.table));
+}
+
+/// Finds the column that names the constituency in each part of a contest, if it has constituencies.
+pub(crate) fn find_constituencies(
+    contest: &mut Contest,
+    first: Option<&Contest>,
+    request: &Request,
+    paper: &Paper,
+    asker: &mut Asker,
+) {
+    let (kind, is_custom) = (contest.kind, contest.kind == DraftKind::Custom);
+    let named = |table: &Table| {
+        table.column(Role::Constituency).or(table.column(Role::Region).filter(|_| kind == DraftKind::Senate))
+    };
+    let all_have = |find: Finder| contest.parts.iter().all(|part| find(part.table).is_some());
+    if let Some(first) = first {
+        return follow(contest, first, &named);
+    }
+    let is_stated = request
+        .reading
+        .columns
+        .iter()
+        .any(|option| Role::parse_option(option).is_ok_and(|(role, _)| role == Role::Constituency));
+    let has_seats = contest.parts.iter().any(|part| part.table.has(Role::Seats));
+    let has_local_papers = request.paper.iter().any(|line| line.constituency.is_some()) && !contest.is_for_lists;
+    let must_split = (kind.in_constituencies() && !contest.is_for_lists)
+        || (is_custom && (is_stated || has_seats || has_local_papers));
+    let may_split = must_split || (is_custom && !contest.is_for_lists && !request.choices.is_question());
+    let by = |find: Finder| names_by_place(&contest.parts, &|part| find(part.table).into_iter().collect());
+
+    if may_split && all_have(&named) {
+        let places = by(&named);
+        let are_local = are_names_local(&places);
+        let are_same = places.len() > 1 && places.values().all(|names| Some(names) == places.values().next());
+        if are_same
+            && must_split
+            && !(is_stated || contest.is_for_lists || has_local_papers || request.choices.is_question())
+        {
+            let (part, column) = (&contest.parts[0], named(contest.parts[0].table).unwrap_or(0));
+            let text = say!(
+                "All constituencies have the same names: {}. Does each elect its own?",
+                listed(places.values().flatten().copied())
+            );
+            let answers = [
+                Answer::new([part.table.column_option(Role::Constituency, &[column])], say!("yes")),
+                Answer::new([part.table.column_option(Role::Place, &[column])], say!("no, add them up")),
+            ];
+            asker.ask(Check::SeveralVotes, part.table.head.name.clone(), text, answers);
+        }
+        let is_filled = |part: &Part| {
+            named(part.table)
+                .is_some_and(|column| part.rows.iter().any(|row| !part.table.rows.cell(*row, column).is_empty()))
+        };
+        if (must_split || are_local == Some(true)) && contest.parts.iter().any(is_filled) {
+            return set_constituency(contest, &named);
+        }
+    }
+    if (paper.is_given() && !must_split) || request.choices.is_question() {
+        return;
+    }
+
+    let headers: BTreeSet<&String> = contest
+        .parts
+        .iter()
+        .flat_map(|part| part.table.columns(Role::Place).into_iter().map(|column| &part.table.headers[column]))
+        .collect();
+    let by_header = |header: &String| {
+        let header = header.clone();
+        Box::new(move |table: &Table| table.headers.iter().position(|own| *own == header))
+            as Box<dyn Fn(&Table) -> Option<usize>>
+    };
+    let by_role = |role| Box::new(move |table: &Table| table.column(role)) as Box<dyn Fn(&Table) -> Option<usize>>;
+    let mut finders = vec![by_role(Role::Constituency)];
+    finders.extend(headers.into_iter().map(by_header));
+    finders.extend([by_role(Role::Region), Box::new(|table: &Table| Some(table.width())), by_role(Role::Station)]);
+    finders.retain(|find| all_have(find));
+
+    if has_seats || has_local_papers {
+        let is_listed = |place: &String| {
+            request.paper.iter().any(|line| line.constituency.as_deref().is_some_and(|own| key(own) == key(place)))
+        };
+        let fits = |find: &&Box<dyn Fn(&Table) -> Option<usize>>| {
+            let places = by(find);
+            if has_seats { places.len() > 1 } else { places.keys().all(is_listed) }
+        };
+        if let Some(find) = finders.iter().find(fits) {
+            return set_constituency(contest, find);
+        }
+    }
+    let all_places =
+        |part: &Part| part.table.columns_where(Role::is_place).into_iter().chain([part.table.width()]).collect();
+    let places = names_by_place(&contest.parts, &all_places);
+    let groups = separate_groups(&places);
+    // A few ballots may all be for one candidate.
+    let are_ballots = contest.parts.iter().all(Part::is_of_ballots);
+    let contested = groups.iter().filter(|names| names.len() > 1).count();
+    let is_split = groups.len() > 1 && (contested > 1 || !are_ballots);
+    let separates = |find: &&Box<dyn Fn(&Table) -> Option<usize>>| {
+        let places = by(find);
+        places.len() == groups.len() && separate_groups(&places).len() == groups.len()
+    };
+    if let Some(find) = finders.iter().filter(|_| is_split && may_split && contested > 0).find(separates) {
+        return set_constituency(contest, find);
+    }
+    // Namesakes may connect the constituencies.
+    let nearly = finders.iter().filter(|_| may_split).find(|find| {
+        let places = by(find);
+        are_names_local(&places) == Some(true) && places.values().filter(|names| names.len() > 1).count() > 1
+    });
+    if is_split || nearly.is_some() {
+        let table = contest.parts[0].table;
+        let column = nearly.or_else(|| finders.iter().find(separates)).and_then(|find| find(table));
+        let role = if may_split { Role::Constituency } else { Role::Contest };
+        let apart = column
+            .filter(|_| may_split || is_custom)
+            .map(|column| Answer::new([table.column_option(role, &[column])], say!("each has its own result")));
+        let other = contest.parts.iter().find(|part| {
+            !std::ptr::eq(part.table, table)
+                && part.contenders().all(|name| contest.parts[0].contenders().all(|own| own != name))
+        });
+        let skip = other.map(|part| Answer::new([part.table.skip_table()], say!("leave this file out")));
+        let examples: Vec<&BTreeSet<&str>> = if is_split { groups.iter().collect() } else { places.values().collect() };
+        let [one, another] = [examples[0], examples[examples.len() - 1]].map(|names| listed(names.iter().copied()));
+        let text = say!("Some places have votes for {one}, and others for {another}. Are these different votes?");
+        asker.doubt(
+            Check::SeveralVotes,
+            table.head.name.clone(),
+            text,
+            apart.into_iter().chain(skip),
+            "",
+            say!("it is one vote; add them up"),
+        );
+    }
+}
+
+/// Gives a runoff the constituencies of its first round.
+fn follow(contest: &mut Contest, first: &Contest, named: Finder) {
+    if first.parts.iter().all(|part| part.constituency.is_none()) {
+        return;
+    }
+    let known: BTreeSet<String> = first.papers.iter().map(|paper| key(&paper.constituency)).collect();
+    for part in &mut contest.parts {
+        let table = part.table;
+        let has_known =
+            |column: &usize| part.rows.iter().all(|row| known.contains(&key(table.rows.cell(*row, *column))));
+        let areas = table.columns_where(|role| role.is_place() && role != Role::Station);
+        part.constituency = named(table).or_else(|| areas.into_iter().chain([table.width()]).find(has_known));
+    }
+}
+
+/// Returns the cells of a column in the rows of a part, each with its first row.
+pub(crate) fn distinct<'p>(part: &'p Part, column: &'p super::rows::Column) -> Vec<(&'p str, usize)> {
+    let mut is_seen = vec![false; column.values.len()];
+    let first = part.rows.iter().filter(|row| !std::mem::replace(&mut is_seen[column.code(**row)], true));
+    first.map(|row| (column.cell(*row), *row)).collect()
+}
+
+/// Finds the columns that name a station: its own, and those of the areas that it repeats in.
+pub(crate) fn find_stations(contest: &mut Contest, paper: &Paper, asker: &mut Asker) {
+    let has_several_files = contest.parts.iter().any(|part| !std::ptr::eq(part.table, contest.parts[0].table));
+    for part in &mut contest.parts {
+        let table = part.table;
+        let areas = table.columns_where(Role::is_place).into_iter().chain(part.constituency);
+        let is_filled = |column: &usize| part.rows.iter().any(|row| !table.rows.cell(*row, *column).is_empty());
+        let finest = areas.filter(is_filled).max_by_key(|column| distinct(part, &table.rows.columns[*column]).len());
+        part.station = table.columns(Role::Station).into_iter().filter(is_filled).collect();
+        if part.station.is_empty() {
+            part.station.extend(finest.or((has_several_files || !part.is_of_ballots()).then_some(table.width())));
+        }
+    }
+    let depth = contest.parts.iter().map(|part| part.table.columns(Role::Place).len()).max().unwrap_or(0);
+    let area = |part: &Part, level: usize| match level {
+        0 => part.constituency.or(part.table.column(Role::Constituency)),
+        1 => part.table.column(Role::Region),
+        _ => part.table.columns(Role::Place).get(level - 2).copied(),
+    };
+    let mut added = vec![0; contest.parts.len()];
+    for level in 0..depth + 2 {
+        let mut areas: FxHashMap<String, String> = FxHashMap::default();
+        let mut repeats = false;
+        for (part, column) in contest.parts.iter().filter_map(|part| Some((part, area(part, level)?))) {
+            let stations = part.table.joined(&part.station);
+            let pairs = stations.joined(&part.table.rows.columns[column]);
+            for (_, row) in distinct(part, &pairs) {
+                let own = key(part.table.rows.cell(row, column));
+                repeats |= *areas.entry(stations.cell(row).to_owned()).or_insert_with(|| own.clone()) != own;
+            }
+        }
+        for (part, added) in contest.parts.iter_mut().zip(&mut added).filter(|_| repeats) {
+            if let Some(column) = area(part, level).filter(|column| !part.station.contains(column)) {
+                part.station.insert(*added, column);
+                *added += 1;
+            }
+        }
+    }
+    contest.parts.iter().for_each(|part| ask_about_empty(part, asker));
+    find_restarts(&mut contest.parts);
+    contest.spellings = spellings(&contest.parts, paper);
+}
+
+/// Asks about rows that have votes and no station or constituency.
+fn ask_about_empty(part: &Part, asker: &mut Asker) {
+    let table = part.table;
+    let stations = table.joined(&part.station);
+    let is_uneven = |row: usize| table.rows.uneven.binary_search_by_key(&row, |(row, _)| *row).is_ok();
+    let lacks = |row: usize, column: usize| {
+        table.rows.cell(row, column).is_empty()
+            && (part.is_of_ballots() || Some(column) == part.constituency || stations.cell(row).is_empty())
+    };
+    for &column in part.station.iter().rev().chain(&part.constituency) {
+        let Some(&row) = part.rows.iter().find(|row| lacks(**row, column) && !is_uneven(**row)) else { continue };
+        let counted = (part.is_of_ballots() && Some(column) != part.constituency).then(|| {
+            Answer::new([table.column_option(Role::None, &[column])], say!("count all ballots, without this column"))
+        });
+        let skipped = Answer::new(
+            [table.skip_option(column, "")],
+            if table.shape == Some(Shape::Ballots) {
+                say!("leave these rows out")
+            } else {
+                say!("they are sums; leave these rows out")
+            },
+        );
+        let advice = Answer::advice(say!("Or fill in the place in every row."));
+        let text = say!("This row has votes, and nothing under {}. Where do they belong?", table.label(column));
+        return asker.ask(Check::Reading, table.place(row), text, counted.into_iter().chain([skipped, advice]));
+    }
+}
+
+/// Finds the stations, areas or files in which ballot numbers restart: most of them begin with the same number.
+fn find_restarts(parts: &mut [Part]) {
+    let units: [&dyn Fn(&Part) -> Vec<usize>; 4] = [
+        &|part| part.station.clone(),
+        &|part| part.constituency.into_iter().collect(),
+        &|part| part.table.column(Role::Region).into_iter().collect(),
+        &|part| vec![part.table.width()],
+    ];
+    let restarts = |unit: &&&dyn Fn(&Part) -> Vec<usize>| {
+        let mut lowest: BTreeMap<String, u64> = BTreeMap::new();
+        for part in parts.iter().filter(|part| part.is_of_ballots() && part.table.has(Role::Ballot)) {
+            let places = part.table.joined(&unit(part));
+            let mut own = vec![u64::MAX; places.values.len()];
+            part.rows
+                .iter()
+                .for_each(|row| own[places.code(*row)] = own[places.code(*row)].min(part.table.lowest[*row]));
+            for (place, own) in places.values.iter().zip(own).filter(|(_, own)| *own < u64::MAX) {
+                lowest.entry(place.clone()).and_modify(|known| *known = own.min(*known)).or_insert(own);
+            }
+        }
+        let least = lowest.values().min();
+        lowest.len() > 1 && 2 * lowest.values().filter(|own| Some(*own) == least).count() > lowest.len()
+    };
+    let unit = units.iter().find(restarts);
+    for part in parts {
+        part.within = if part.table.within.is_empty() {
+            unit.map(|unit| unit(part)).unwrap_or_default()
+        } else {
+            part.table.within.clone()
+        };
+    }
+}
+
+/// Maps the other spellings of each place on ballots to the first in the alphabet, or to the name that `--same` gives.
+fn spellings(parts: &[Part], paper: &Paper) -> BTreeMap<String, String> {
+    let mut all: BTreeSet<(usize, &str)> = BTreeSet::new();
+    for part in parts.iter().filter(|part| part.is_of_ballots()) {
+        let columns = [part.constituency, part.table.column(Role::Region), part.station.last().copied()];
+        for (level, column) in columns.into_iter().enumerate().filter_map(|(level, column)| Some((level, column?))) {
+            all.extend(distinct(part, &part.table.rows.columns[column]).into_iter().map(|(cell, _)| (level, cell)));
+        }
+    }
+    let mut usual: FxHashMap<(usize, String), &str> = FxHashMap::default();
+    let mut found = BTreeMap::new();
+    for (level, cell) in all {
+        // A number may be the code of a candidate too.
+        let name = paper.renamed(cell).filter(|_| cell.parse::<u64>().is_err()).unwrap_or(cell);
+        let name = *usual.entry((level, key(name))).or_insert(name);
+        if name != cell && cell.contains(char::is_alphabetic) {
+            found.insert(cell.to_owned(), name.to_owned());
+        }
+    }
+    found
+}

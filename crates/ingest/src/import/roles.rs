@@ -1,0 +1,248 @@
+//! Gives columns their roles: from the options, then the ballot paper, then the dictionary if the cells fit.
+
+use std::collections::BTreeMap;
+
+use saylau_sheets::nearest::did_you_mean;
+use saylau_tally::count::Account;
+use saylau_tally::election::Role as OptionRole;
+use saylau_tally::message::{Message, say};
+
+use super::cells::{days, is_address, mark};
+use super::paper::Paper;
+use super::table::Table;
+use super::words::{self, Match};
+use super::{DraftKind, DraftRule, Request, Role};
+use crate::checks::{Asker, columns};
+
+/// Resolves headers or positions such as `3,5-9` to column indices.
+pub(crate) fn resolve(table: &Table, columns: &str) -> Result<Vec<usize>, Message> {
+    let (headers, width) = (&table.headers, table.width());
+    let by_header = |name: &str| {
+        let exact = headers.iter().position(|header| !header.is_empty() && header == name.trim());
+        let folded = || {
+            headers.iter().position(|header| !header.is_empty() && header.to_lowercase() == name.trim().to_lowercase())
+        };
+        exact.or_else(folded).or((name == "sheet").then_some(width))
+    };
+    // A header may contain a comma itself.
+    if let Some(column) = by_header(columns).filter(|_| columns.trim().parse::<usize>().is_err()) {
+        return Ok(vec![column]);
+    }
+    let mut found = Vec::new();
+    for name in columns.split(',').map(str::trim) {
+        let (first, last) = name.split_once('-').unwrap_or((name, name));
+        let range = first.trim().parse::<usize>().ok().zip(last.trim().parse::<usize>().ok());
+        match (by_header(name), range.filter(|(first, last)| 1 <= *first && first <= last && *last <= width)) {
+            (Some(column), Some((position, _))) if column + 1 != position && !name.contains('-') => {
+                let headed = column + 1;
+                return Err(say!(
+                    "column {position} may be meant, or column {headed}, which is headed so; write {position}-{position} or {headed}-{headed}"
+                ));
+            }
+            (Some(column), _) => found.push(column),
+            (None, Some((first, last))) => found.extend(first - 1..last),
+            (None, None) => {
+                let meant =
+                    did_you_mean(name, headers[..width].iter().map(String::as_str).filter(|name| !name.is_empty()));
+                return Err(say!(
+                    "there is no column `{name}`; {meant}`saylau inspect` lists them with their positions"
+                ));
+            }
+        }
+    }
+    Ok(found)
+}
+
+/// Applies `--column`, `--only` and `--skip` to each table that has their columns.
+pub(crate) fn apply_options(tables: &mut [Table], request: &Request) -> Result<(), Message> {
+    for option in &request.reading.columns {
+        let (role, names) = Role::parse_option(option)?;
+        for_each_with(tables, names, |table, columns| state(table, role, columns))
+            .map_err(|why| say!("`--column {option}`: {why}"))?;
+    }
+    for filter in &request.reading.filters {
+        let add = |table: &mut Table, columns: Vec<usize>| {
+            let own =
+                columns.into_iter().filter(|column| *column < table.width()).map(|column| (column, filter.clone()));
+            table.filters.extend(own.collect::<Vec<_>>());
+        };
+        for_each_with(tables, &filter.column, add).map_err(|why| say!("`{}`: {why}", filter.option()))?;
+    }
+    tables.iter_mut().for_each(Table::apply_filters);
+    Ok(())
+}
+
+/// Calls `apply` for each table that has the columns with these `names`. Fails if none has them.
+fn for_each_with(tables: &mut [Table], names: &str, apply: impl Fn(&mut Table, Vec<usize>)) -> Result<(), Message> {
+    let results: Vec<_> =
+        tables.iter_mut().map(|table| resolve(table, names).map(|columns| apply(table, columns))).collect();
+    results.into_iter().reduce(|first, other| other.or(first)).unwrap_or(Ok(()))
+}
+
+fn state(table: &mut Table, role: Role, mut columns: Vec<usize>) {
+    if role == Role::Ballot && columns.len() > 1 {
+        table.within = columns.drain(..columns.len() - 1).collect();
+    }
+    for column in columns {
+        // A station may also be a place or contest of its own.
+        let is_area = |role| matches!(role, Role::Region | Role::Place | Role::Constituency | Role::Contest);
+        if role != Role::Station || !table.roles[column].is_some_and(is_area) {
+            table.roles[column] = Some(role);
+        }
+    }
+}
+
+/// Gives roles to the columns that no option names.
+pub(crate) fn assign(table: &mut Table, request: &Request, paper: &Paper, asker: &mut Asker) {
+    if !table.has(Role::Choice) {
+        by_names(table, request, paper);
+    }
+    by_headers(table, request, asker);
+    if !table.has(Role::Option) && (!table.has(Role::Choice) || request.choices.has_both_votes(request.law())) {
+        let is_listed = |column: &usize| table.mostly(*column, |cell| paper.line(cell).is_some());
+        let listed: Vec<usize> = table.open_columns().into_iter().filter(is_listed).collect();
+        let has_text = listed.iter().any(|column| !table.has_numbers(*column));
+        for column in listed
+            .iter()
+            .filter(|column| if has_text { !table.has_numbers(**column) } else { listed.len() == 1 })
+            .collect::<Vec<_>>()
+        {
+            table.roles[*column] = Some(Role::Choice);
+        }
+    }
+    for column in table.open_columns().into_iter().filter(|_| !request.reading.is_strict) {
+        if table.mostly(column, is_address) && !table.has(Role::Voter) {
+            table.infer(column, Role::Voter);
+        } else if table.mostly(column, |cell| !days(cell).is_empty())
+            && !words::has(&table.headers[column], "descriptive")
+        {
+            table.infer(column, Role::Time);
+        }
+    }
+}
+
+/// Finds the columns that a line of the ballot paper heads.
+fn by_names(table: &mut Table, request: &Request, paper: &Paper) {
+    let open = table.open_columns();
+    let roles: Vec<OptionRole> = open.iter().map(|column| words::option_role(&table.headers[*column])).collect();
+    // `No` also heads the numbers of rows, which come first.
+    let answer = |wanted| open.iter().zip(&roles).rfind(|(_, role)| **role == wanted).map(|(column, _)| *column);
+    let answers = answer(OptionRole::Yes).zip(answer(OptionRole::No)).filter(|_| !table.has(Role::Option));
+    for (&column, role) in open.iter().zip(&roles) {
+        let is_option = match role {
+            OptionRole::Yes | OptionRole::No => {
+                answers.is_some_and(|(yes, no)| column == yes || column == no)
+                    && (request.choices.is_question() || !request.choices.decides())
+            }
+            OptionRole::AgainstAll => !table.has(Role::Option) || table.has_numbers(column),
+            _ => paper.line(&table.headers[column]).is_some() || paper.is_others(&table.headers[column]),
+        };
+        if is_option {
+            table.roles[column] = Some(Role::Option);
+        }
+    }
+}
+
+/// Returns `true` if all filled cells of a column are marks.
+pub(crate) fn has_marks(table: &Table, column: usize) -> bool {
+    let values = table.values(column);
+    values.len() < 12 && values.iter().all(|value| mark(&value.text).is_some())
+}
+
+fn by_headers(table: &mut Table, request: &Request, asker: &mut Asker) {
+    let matches: Vec<_> =
+        table.open_columns().into_iter().map(|column| (column, header_match(table, column, request))).collect();
+    let is_unknown_figure = |(column, found): &&(usize, Option<_>)| {
+        found.is_none() && table.has_numbers(*column) && !columns::is_descriptive(table, *column)
+    };
+    let first_figure = matches.iter().find(is_unknown_figure).map(|(column, _)| *column).or(table.column(Role::Option));
+    let mut claims: BTreeMap<Role, Vec<(Match, usize)>> = BTreeMap::new();
+    for (column, (role, how)) in matches.into_iter().filter_map(|(column, found)| Some((column, found?))) {
+        // A candidate may be called Ward.
+        let is_among_figures = first_figure.is_some_and(|first| first < column) && table.has_numbers(column);
+        let may_be_candidate = is_among_figures && how >= Match::Whole && !role.is_figure();
+        if !may_be_candidate && (how < Match::Whole || !request.reading.is_strict) {
+            claims.entry(role).or_default().push((how, column));
+        }
+    }
+    for (role, mut claims) in claims {
+        claims.sort_unstable();
+        // Beside another header of the voters on the list, `voters` may be those who came.
+        if role == Role::Account(Account::OnList)
+            && claims.len() > 1
+            && claims.iter().any(|(how, _)| *how == Match::Documented)
+        {
+            let is_voters = |column: usize| words::normalise(&table.headers[column]) == "voters";
+            let is_plain = |column: usize| {
+                words::has_any(&table.headers[column], &["header-on_list"])
+                    || table.headers[column].contains([' ', '_'])
+            };
+            if claims.iter().any(|(_, column)| !is_voters(*column) && is_plain(*column)) {
+                claims.retain(|(_, column)| !is_voters(*column));
+            }
+        }
+        let best = if table.has(role) { 0 } else { claims.iter().filter(|(how, _)| *how == claims[0].0).count() };
+        let is_repeatable = matches!(role, Role::Time | Role::Status | Role::Account(Account::Invalid));
+        let winners = match role {
+            _ if is_repeatable && (role != Role::Account(Account::Invalid) || !table.has(role)) => claims.len(),
+            Role::Choice | Role::Contest | Role::Voter => best,
+            Role::Votes | Role::Account(_) | Role::Weight if best > 1 => {
+                let rivals: Vec<usize> = claims[..best].iter().map(|(_, column)| *column).collect();
+                columns::ask_which(table, role, &rivals, asker);
+                0
+            }
+            _ => best.min(1),
+        };
+        for (index, (how, column)) in claims.into_iter().enumerate() {
+            if index < winners && !words::has(&table.headers[column], "part-of") {
+                (table.roles[column], table.is_inferred[column]) = (Some(role), how >= Match::Whole);
+            } else if role.is_place() {
+                (table.roles[column], table.is_inferred[column]) = (Some(Role::Place), how >= Match::Whole);
+            }
+        }
+    }
+}
+
+/// Returns the role that a column's header suggests, if its cells fit that role.
+fn header_match(table: &Table, column: usize, request: &Request) -> Option<(Role, Match)> {
+    let header = &table.headers[column];
+    if request.choices.kind == DraftKind::Senate && words::has(header, "term") {
+        return Some((Role::Contest, Match::Documented));
+    }
+    let (has_numbers, filled) = (table.has_numbers(column), table.filled(column));
+    let (role, how) = match words::match_header(header)? {
+        (Role::Choice, _) if words::normalise(header) == "vote" && !has_numbers => (Role::Choice, Match::Code),
+        (Role::Choice, _) if words::normalise(header) == "vote" => (Role::Votes, Match::Whole),
+        found => found,
+    };
+    let is_documented = how < Match::Whole;
+    let is_text = !has_numbers && !filled.is_empty();
+    let are_distinct = || 2 * filled.len() as u64 > filled.iter().map(|value| value.rows).sum();
+    let fits = match role {
+        Role::Choice | Role::Votes if table.has(Role::Option) => {
+            role == Role::Votes && has_numbers && how < Match::Part
+        }
+        // `Ash votes` and `Free Voters` may head the votes of a candidate.
+        Role::Votes | Role::Account(_) if how == Match::Part => false,
+        Role::Votes | Role::Account(_) | Role::Weight | Role::Rank => {
+            has_numbers || (filled.is_empty() && is_documented && role != Role::Weight)
+        }
+        Role::Seats => {
+            has_numbers && request.choices.rule == Some(DraftRule::PartyList) && request.choices.seats.is_none()
+        }
+        Role::Choice | Role::Party | Role::Contest => {
+            is_documented || (is_text && !(how == Match::Part && has_marks(table, column)))
+        }
+        Role::Ballot => {
+            table.mostly(column, |cell| cell.contains(|letter: char| letter.is_ascii_digit()))
+                || (is_documented && are_distinct())
+        }
+        Role::Voter => !filled.is_empty() && (is_documented || are_distinct()),
+        Role::Time => is_documented || table.mostly(column, |cell| cell.contains(':') || !days(cell).is_empty()),
+        Role::Round => is_documented || table.mostly(column, |cell| super::contests::is_runoff(cell).is_some()),
+        Role::Status | Role::Version => is_documented || is_text || role == Role::Version,
+        // `Station 12` heads the votes of one station.
+        _ => !filled.is_empty() && (is_text || !header.contains(char::is_numeric)),
+    };
+    fits.then_some((role, how))
+}

@@ -1,0 +1,238 @@
+//! Decides what a row of a table holds, and completes the roles that follow from it.
+
+use rustc_hash::FxHashSet;
+use saylau_tally::message::say;
+
+use super::cells::figure;
+use super::roles::has_marks;
+use super::table::Table;
+use super::words::{self, Match};
+use super::{Answer, Argument, Request, Role, Shape};
+use crate::checks::{Asker, Check, columns};
+
+/// Returns the columns without a role that have figures and no header of another meaning, so may hold votes.
+pub(crate) fn unknown_figures(table: &Table) -> Vec<usize> {
+    let is_unknown = |column: &usize| {
+        let header = &table.headers[*column];
+        let is_term = words::match_header(header).is_some_and(|(role, how)| how < Match::Part && role.is_figure());
+        table.has_numbers(*column)
+            && !is_term
+            && !words::is(header, "total")
+            && !columns::is_descriptive(table, *column)
+    };
+    table.open_columns().into_iter().filter(is_unknown).collect()
+}
+
+fn headed(table: &Table, meaning: &str) -> Vec<usize> {
+    table.open_columns().into_iter().filter(|column| words::is(&table.headers[*column], meaning)).collect()
+}
+
+fn names_ballots(table: &Table) -> bool {
+    table.has(Role::Ballot) || table.has(Role::Voter)
+}
+
+/// Returns `true` if no two rows agree in their place, contest, round and choice.
+fn are_rows_distinct(table: &Table) -> bool {
+    let keys = table.columns_where(|role| {
+        role.is_place() || matches!(role, Role::Contest | Role::Round | Role::Choice | Role::Party)
+    });
+    let (keys, mut seen) = (table.joined(&keys), FxHashSet::default());
+    let repeats = table.counted.iter().filter(|row| !seen.insert(keys.code(**row))).count();
+    // A row that was pasted twice does not make ballots of totals.
+    2 * repeats < seen.len()
+}
+
+/// Returns the columns that head the votes of a station each, if the table has its stations in columns.
+pub(crate) fn station_columns(table: &Table) -> Vec<usize> {
+    let stated: Vec<usize> =
+        table.columns(Role::Station).into_iter().filter(|column| *column < table.width()).collect();
+    if table.has(Role::Votes)
+        || table.has(Role::Option)
+        || !(table.has(Role::Choice) || table.has(Role::Party))
+        || names_ballots(table)
+    {
+        return Vec::new();
+    }
+    if stated.len() > 1 && stated.iter().all(|column| table.has_numbers(*column)) {
+        return stated;
+    }
+    let unknown = unknown_figures(table);
+    let is_station = |column: &usize| {
+        let header = &table.headers[*column];
+        words::header_role(header).is_some_and(Role::is_place)
+            || figure(header).is_some_and(|number| !(1900..2100).contains(&number))
+    };
+    let has_places = !table.columns_where(Role::is_place).is_empty();
+    if unknown.len() > 1 && !has_places && unknown.iter().all(is_station) && are_rows_distinct(table) {
+        unknown
+    } else {
+        Vec::new()
+    }
+}
+
+/// Sets the shape of a table, or asks how to read it.
+pub(crate) fn decide(table: &mut Table, request: &Request, asker: &mut Asker) {
+    if table.head.has_labelled_lines() && table.roles[..2] == [None, None] {
+        table.roles[..2].copy_from_slice(&[Some(Role::Choice), Some(Role::Votes)]);
+    }
+    if !request.reading.is_strict {
+        infer_choice(table, asker);
+        infer_votes(table);
+    }
+    // Under a rule for lists the party is the choice, and a candidate only says for whom on its list.
+    let is_stated = |role| {
+        request.reading.columns.iter().any(|option| Role::parse_option(option).is_ok_and(|(own, _)| own == role))
+    };
+    if request.choices.is_for_lists() && table.has(Role::Party) && !is_stated(Role::Choice) {
+        table.explained.extend(table.columns(Role::Choice));
+        table.columns(Role::Choice).into_iter().for_each(|column| table.roles[column] = None);
+    }
+    let has_choice = table.has(Role::Choice) || table.has(Role::Party);
+    let are_marks = || {
+        let (options, has_places) = (
+            table.columns(Role::Option),
+            !table.columns_where(|role| role.is_place() || role == Role::Contest).is_empty(),
+        );
+        let has_signs = options.iter().any(|column| !table.filled(*column).is_empty() && !table.has_numbers(*column));
+        let is_one_row_each = table.counted.len() < 2 || (has_places && are_rows_distinct(table));
+        names_ballots(table)
+            || (options.iter().all(|column| has_marks(table, *column)) && (has_signs || !is_one_row_each))
+    };
+    let ranks_names = table.has(Role::Preference) || table.has(Role::Score) || (table.has(Role::Rank) && !has_choice);
+    table.shape = match () {
+        () if ranks_names && !table.has(Role::Votes) && !table.has(Role::Option) => Some(Shape::Ballots),
+        () if table.has(Role::Option) => Some(if are_marks() { Shape::Ballots } else { Shape::Wide }),
+        () if has_choice && table.has(Role::Votes) => Some(Shape::Long),
+        () if has_choice
+            && (names_ballots(table) || unknown_figures(table).is_empty() || !are_rows_distinct(table)) =>
+        {
+            Some(Shape::Ballots)
+        }
+        () if !has_choice
+            && !request.reading.is_strict
+            && !names_ballots(table)
+            && !unknown_figures(table).is_empty() =>
+        {
+            Some(Shape::Wide)
+        }
+        () => None,
+    };
+    match table.shape {
+        None => columns::ask_for_roles(table, asker),
+        Some(Shape::Ballots) if !request.reading.is_strict => infer_identity(table),
+        Some(Shape::Ballots) => {}
+        Some(_) => release_ballot_roles(table, asker),
+    }
+}
+
+/// Finds the choice, or the columns of marks, where no header of the dictionary names them.
+fn infer_choice(table: &mut Table, asker: &mut Asker) {
+    let has_votes = [Role::Choice, Role::Option, Role::Preference, Role::Score].iter().any(|role| table.has(*role));
+    if has_votes || (table.has(Role::Rank) && !names_ballots(table) && !table.has(Role::Votes)) {
+        return;
+    }
+    let is_text = |column: &usize| !table.has_numbers(*column) && !table.filled(*column).is_empty();
+    let text: Vec<usize> = table
+        .open_columns()
+        .into_iter()
+        .filter(|column| is_text(column) && !columns::is_descriptive(table, *column))
+        .collect();
+    let is_title =
+        |column: &usize| table.headers[*column].ends_with('?') || words::is(&table.headers[*column], "office");
+    let titled: Vec<usize> = text.iter().copied().filter(is_title).collect();
+    let named: Vec<usize> = headed(table, "name").into_iter().filter(is_text).collect();
+    let is_unexplained =
+        |column: &usize| !columns::is_descriptive(table, *column) && !words::is(&table.headers[*column], "row-number");
+    let marked: Vec<usize> = table
+        .open_columns()
+        .into_iter()
+        .filter(|column| has_marks(table, *column) && is_unexplained(column) && !table.headers[*column].is_empty())
+        .collect();
+    let figures = unknown_figures(table);
+    let has_one_figure = table.has(Role::Votes) && figures.is_empty()
+        || !table.has(Role::Votes) && figures.len() + headed(table, "total").len() == 1;
+
+    let (role, found) = match () {
+        () if table.width() == 1 && table.roles[0].is_none() => (Role::Choice, vec![0]),
+        () if !titled.is_empty() && figures.is_empty() && !table.has(Role::Votes) => (Role::Choice, titled),
+        () if table.has(Role::Party) && named.is_empty() => return,
+        () if has_one_figure && !named.is_empty() => (Role::Choice, named),
+        () if table.has(Role::Votes)
+            && has_one_figure
+            && text.len() == 1
+            && !table.columns_where(Role::is_place).is_empty() =>
+        {
+            (Role::Choice, text)
+        }
+        () if marked.len() > 1 && figures.iter().all(|column| marked.contains(column)) && !table.has(Role::Votes) => {
+            (Role::Option, marked)
+        }
+        () => return,
+    };
+    found.into_iter().for_each(|column| table.infer(column, role));
+    if table.width() == 1 && table.head.header.is_empty() && table.head.titles.is_empty() && asker.finds_header {
+        if let Some(first) = table.values(0).first().filter(|first| first.rows == 1) {
+            let answers = [
+                Answer::new([Argument::new("header", 0)], say!("a ballot")),
+                Answer::new([Argument::new("header", table.head.data.0)], say!("the header")),
+            ];
+            asker.ask(
+                Check::Reading,
+                table.head.at(table.head.data.0),
+                say!("Is “{}” a ballot, or the header?", first.text.as_ref()),
+                answers,
+            );
+        }
+    }
+}
+
+/// Finds the votes beside a column of choices, where no header of the dictionary names them.
+fn infer_votes(table: &mut Table) {
+    let has_choice = table.has(Role::Choice) || table.has(Role::Party);
+    if !has_choice || table.has(Role::Votes) || table.has(Role::Option) || names_ballots(table) {
+        return;
+    }
+    let figures = unknown_figures(table);
+    let totals: Vec<usize> = headed(table, "total").into_iter().filter(|column| table.has_numbers(*column)).collect();
+    let are_ways = figures.iter().all(|column| words::is(&table.headers[*column], "way"));
+    let found = match () {
+        () if totals.len() == 1 => totals,
+        () if (figures.len() == 1 || are_ways) && are_rows_distinct(table) => figures,
+        () => Vec::new(),
+    };
+    found.into_iter().for_each(|column| table.infer(column, Role::Votes));
+}
+
+/// Finds the number or the voter of a ballot under a general header, such as `id` or `name`.
+fn infer_identity(table: &mut Table) {
+    let is_distinct = |table: &Table, column: &usize| 2 * table.filled(*column).len() > table.counted.len();
+    for (meaning, role) in [("row-number", Role::Ballot), ("name", Role::Voter)] {
+        if let Some(column) =
+            headed(table, meaning).into_iter().find(|column| is_distinct(table, column)).filter(|_| !table.has(role))
+        {
+            table.infer(column, role);
+        }
+    }
+}
+
+/// Takes from the columns of a table of totals the roles that only ballots have.
+fn release_ballot_roles(table: &mut Table, asker: &mut Asker) {
+    for column in table.columns_where(|role| matches!(role, Role::Voter | Role::Weight)) {
+        let mut answers = vec![Answer::new(
+            [table.column_option(Role::None, &[column])],
+            say!("they are totals, and this column is not needed"),
+        )];
+        if let (Some(votes), false) = (table.column(Role::Votes), table.has(Role::Weight)) {
+            answers.insert(
+                0,
+                Answer::new([table.column_option(Role::Weight, &[votes])], say!("they are ballots with this weight")),
+            );
+        }
+        let text = say!("The rows look like totals, but {} belongs to ballots. What are they?", table.label(column));
+        asker.ask(Check::Reading, table.head.name.clone(), text, answers);
+    }
+    for column in table.columns_where(|role| matches!(role, Role::Ballot | Role::Rank)) {
+        table.roles[column] = None;
+        table.explained.push(column);
+    }
+}

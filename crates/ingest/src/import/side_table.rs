@@ -1,0 +1,58 @@
+//! Reads a small table beside the votes, such as a list of candidates or voters.
+
+use saylau_sheets::input::InputPath;
+use saylau_sheets::opening::{Wanted, read_whole};
+use saylau_sheets::records::mend_line_ends;
+use saylau_tally::message::say;
+
+use super::head::{self, Head, parse_rows};
+use super::{Answer, ImportError, Question};
+use crate::checks::{Check, files};
+
+/// A small table beside the votes.
+pub struct SideTable {
+    /// The filled rows from the header on, each with its line. All have the same width, and cells are trimmed.
+    pub rows: Vec<(u64, Vec<String>)>,
+    /// Whether the first row is a header.
+    pub has_header: bool,
+    /// The first cell above the header, if any.
+    pub title: Option<String>,
+    /// How many rows stand above the header.
+    pub skip_rows: u64,
+    /// How the file is opened: its separator, encoding and sheet.
+    pub opening: Wanted,
+}
+
+/// Reads a whole table, finding its separator and header as for files of votes.
+///
+/// # Errors
+///
+/// Returns an error if the file cannot be read, is no table, or has a row of another width.
+pub fn side_table(path: &InputPath, encoding: Option<&str>) -> Result<SideTable, ImportError> {
+    let wanted = Wanted { encoding: encoding.map(head::encoding).transpose()?, guesses: true, ..Wanted::default() };
+    let head = Head::open(path, &wanted, None, None)?;
+    let mut text = read_whole(&head.name, head.stream()?.text, &wanted)?;
+    mend_line_ends(&mut text);
+    files::check_text(&head, &text)?;
+    let mut rows: Vec<_> = head.header.last().map(|header| (header.line, head.headers())).into_iter().collect();
+    for mut row in parse_rows(&text, head.opening.delimiter).filter(|row| row.line >= head.data.0) {
+        if row.cells.iter().skip(head.width).any(|cell| !cell.is_empty()) {
+            return Err(files::row_length(head.at(row.line), row.cells.len(), head.width).into());
+        }
+        if row.filled().next().is_some() {
+            row.cells.resize(head.width, String::new());
+            rows.push((row.line, row.cells));
+        }
+    }
+    if rows.is_empty() {
+        let advice = Answer::advice(say!("Correct the file."));
+        return Err(Question::new(Check::Unreadable, &head.name, say!("The file has no rows."), [advice]).into());
+    }
+    Ok(SideTable {
+        rows,
+        has_header: !head.header.is_empty(),
+        title: head.titles.iter().flat_map(head::Row::filled).next().map(str::to_owned),
+        skip_rows: (head.titles.len() + head.header.len().saturating_sub(1)) as u64,
+        opening: head.opening,
+    })
+}

@@ -1,0 +1,467 @@
+//! Describes each part of a contest as a `[[source]]` of `election.toml`.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_definition::manifest::{
+    Answers, Cells, Choice, ColumnName, DelimiterFormat, DescribedFormat, EmptyVotes, FileCell, Holds, Keep, Lines,
+    MarkCells, Marked, NoChoice, NumbersFormat, OneOrMany, Position, Purpose, RulesFormat, SkipFormat, SourceFormat,
+    Spanned, Spellings, WithoutContest, unspanned,
+};
+use saylau_sheets::row_rules::Numbers;
+use saylau_tally::count::Account;
+
+use super::cells::{days, is_nothing, mark};
+use super::contests::{Contest, Part};
+use super::manifest::id;
+use super::paper::Meaning;
+use super::table::Table;
+use super::{DraftKind, Request, Role, Shape, ballots, totals, words};
+use crate::checks::gaps;
+
+/// Returns the sources of all contests. Parts that differ only in their file share one.
+pub(crate) fn all(contests: &[Contest], request: &Request) -> Vec<SourceFormat> {
+    let decimals = contests
+        .iter()
+        .flat_map(|contest| &contest.parts)
+        .filter_map(|part| Some(ballots::weight(part.table)?.decimals))
+        .max();
+    let mut sources = Vec::new();
+    for contest in contests {
+        let source = |part, files| Source { contest, part, request, files, decimals: decimals.unwrap_or(0) }.format();
+        let (mut groups, mut known) = (Vec::<(&Part, Vec<String>)>::new(), BTreeMap::new());
+        for part in &contest.parts {
+            let settings =
+                toml::Value::try_from(source(part, vec![String::new()])).map(|settings| settings.to_string());
+            let index = *known.entry(settings.unwrap_or_default()).or_insert(groups.len());
+            groups.extend((index == groups.len()).then(|| (part, Vec::new())));
+            groups[index].1.push(part.table.stored_name.clone());
+        }
+        sources.extend(groups.into_iter().map(|(part, files)| source(part, files)));
+    }
+    sources
+}
+
+struct Source<'a> {
+    contest: &'a Contest<'a>,
+    part: &'a Part<'a>,
+    request: &'a Request<'a>,
+    files: Vec<String>,
+    /// The decimal places in which all weights of the election are counted.
+    decimals: u8,
+}
+
+fn many<T>(values: impl IntoIterator<Item = T>) -> Option<OneOrMany<T>> {
+    Some(values.into_iter().collect::<OneOrMany<T>>()).filter(|values| !values.0.is_empty())
+}
+
+/// Refers to a column by its header if that is plain and unique, and else by its position.
+fn column_name(table: &Table, column: usize) -> ColumnName {
+    match column.checked_sub(table.width()) {
+        Some(0) if table.is_one_of_sheets => return ColumnName::File(FileCell::SHEET),
+        Some(0) => return ColumnName::File(FileCell::NAME),
+        Some(_) => return ColumnName::File(FileCell::FOLDER),
+        None => {}
+    }
+    let header = &table.headers[column];
+    let is_plain = table.head.header.len() == 1
+        && header.starts_with(char::is_alphabetic)
+        && header.chars().count() <= 40
+        && *header == id(header).trim_end_matches(" (option)")
+        && !header.contains(['*', '\u{fffd}'])
+        && table.head.header[0].cells.iter().filter(|other| *other == header).count() == 1;
+    if is_plain && table.not_ballots.is_empty() {
+        ColumnName::Header(header.clone())
+    } else {
+        ColumnName::Position(column + 1)
+    }
+}
+
+/// Sets the keys that all layouts of ballots have.
+macro_rules! ballot_source {
+    ($source:expr, $layout:ident, $name:expr) => {{
+        let (Source { contest, part, .. }, table) = ($source, $source.part.table);
+        let (head, name) = (&table.head, $name);
+        let mut format = $layout::new($source.files.clone());
+        (format.encoding, format.member, format.sheet) =
+            (head.opening.encoding, head.opening.member.clone(), head.opening.sheet.clone());
+        format.delimiter = DelimiterFormat::of(head.opening.delimiter).unwrap_or_default();
+        format.skip_rows = Some(head.titles.len() as u64).filter(|rows| *rows > 0);
+        format.header_rows = Some(head.header.len() as u64).filter(|rows| *rows != 1);
+        format.contest = Some(unspanned(contest.id.clone()));
+        format.min_cells = Some(ballots::min_cells(table));
+        format.places = contest.spellings.clone();
+        let (skipped, selected) = $source.selection();
+        format.skip = skip_rules(&skipped, &name);
+        format.only = rules(&selected, &name);
+        let number = table.column(Role::Ballot);
+        format.number_optional =
+            number.is_some_and(|column| table.values(column).iter().any(|value| value.text.is_empty()));
+        let columns = format.columns.get_mut();
+        columns.station = many(part.station.iter().copied().map(&name));
+        columns.region = $source.region().map(|column| unspanned(name(column)));
+        columns.constituency = part.constituency.map(|column| unspanned(name(column)));
+        columns.ballot = number.map(|column| unspanned(name(column)));
+        columns.ballot_within = many(part.within.iter().copied().filter(|_| number.is_some()).map(&name));
+        format
+    }};
+}
+
+type Cellsets = BTreeMap<usize, Vec<String>>;
+
+fn skip_rules(cells: &Cellsets, name: &dyn Fn(usize) -> ColumnName) -> Vec<Spanned<SkipFormat>> {
+    let rule = |column, equals, empty| {
+        unspanned(SkipFormat { column: unspanned(name(column)), equals, starts_with: None, empty })
+    };
+    let mut rules = Vec::new();
+    for (&column, cells) in cells {
+        rules.extend(cells.iter().any(String::is_empty).then(|| rule(column, None, Some(true))));
+        rules.extend(
+            many(cells.iter().filter(|cell| !cell.is_empty()).cloned()).map(|cells| rule(column, Some(cells), None)),
+        );
+    }
+    rules
+}
+
+fn rules(cells: &Cellsets, name: &dyn Fn(usize) -> ColumnName) -> RulesFormat {
+    let key = |column: usize| match name(column) {
+        ColumnName::Header(header) => header,
+        _ => (column + 1).to_string(),
+    };
+    cells.iter().map(|(column, cells)| (unspanned(key(*column)), cells.iter().cloned().collect())).collect()
+}
+
+impl Source<'_> {
+    fn format(&self) -> SourceFormat {
+        let (table, question) = (self.part.table, &self.part.vote.question);
+        let has_one_vote = self.request.choices.votes_each.is_none_or(|each| each == 1);
+        let needs_form = table.has(Role::Voter)
+            || table.has(Role::Weight)
+            || self.request.reading.keep.is_some()
+            || question.is_ranked()
+            || !table.not_ballots.is_empty()
+            || self.part.labels.values().any(|(meaning, _)| *meaning == Meaning::Absent)
+            || table.head.header.len() > 1
+            || self.has_row_for_each_mark();
+        let are_options = self.part.labels.values().all(|(meaning, _)| matches!(meaning, Meaning::Option(_)));
+        match (table.shape, question.holds, &question.columns[..]) {
+            (Some(Shape::Long | Shape::Wide), ..) => SourceFormat::Described(Box::new(unspanned(self.totals()))),
+            (_, Holds::Names, [_]) if !needs_form && (has_one_vote || question.separator.is_none()) => {
+                SourceFormat::Choice(Box::new(unspanned(self.choice())))
+            }
+            (_, Holds::Marks, _) if !needs_form && are_options => {
+                SourceFormat::Marks(Box::new(unspanned(self.marks())))
+            }
+            _ => SourceFormat::Form(Box::new(unspanned(self.form()))),
+        }
+    }
+
+    /// Returns `true` if the rows with one ballot number or voter are one ballot.
+    fn has_row_for_each_mark(&self) -> bool {
+        let question = &self.part.vote.question;
+        let has_several = self.request.choices.votes_each.is_some_and(|each| each > 1) && question.separator.is_none();
+        let is_named = self.part.table.has(Role::Ballot) || self.part.table.has(Role::Voter);
+        is_named
+            && (question.rank.is_some()
+                || (has_several && question.holds == Holds::Names && question.columns.len() == 1))
+    }
+
+    /// Returns the cells of the rows that are not counted at all, and those that select the rows of this part.
+    fn selection(&self) -> (Cellsets, Cellsets) {
+        let (table, part) = (self.part.table, self.part);
+        let (mut skipped, mut selected) = (table.dropped.clone(), part.selection.clone());
+        selected.retain(|_, _| part.rows.len() < table.counted.len());
+        if let ([column], true) = (&table.columns(Role::Contest)[..], self.request.reading.contest.is_some()) {
+            let own = selected.remove(column).unwrap_or_default();
+            let others = table
+                .values(*column)
+                .into_iter()
+                .map(|value| value.text.into_owned())
+                .filter(|cell| !own.is_empty() && !own.contains(cell));
+            others.for_each(|cell| skipped.entry(*column).or_default().push(cell));
+        }
+        (skipped, selected)
+    }
+
+    fn region(&self) -> Option<usize> {
+        let table = self.part.table;
+        table
+            .column(Role::Region)
+            .filter(|column| self.part.rows.iter().all(|row| !table.rows.cell(*row, *column).is_empty()))
+    }
+
+    /// Returns the labels that are no votes of this kind.
+    fn labels_of(&self, meaning: &Meaning) -> Vec<String> {
+        let own = self.part.labels.iter().filter(|(_, (own, _))| own == meaning);
+        own.map(|(label, _)| self.part.vote.labels[*label].clone()).collect()
+    }
+
+    /// Returns the labels that are not written as the identifier of their option.
+    fn spellings(&self) -> Spellings {
+        let listed: BTreeSet<&str> =
+            self.contest.papers.iter().flat_map(|paper| &paper.names).map(String::as_str).collect();
+        let spelling = |label: &usize| {
+            let (written, name) =
+                (&self.part.vote.labels[*label], id(self.part.name(*label).filter(|name| listed.contains(name))?));
+            (*written != name).then(|| (unspanned(written.clone()), unspanned(name)))
+        };
+        self.part.labels.keys().filter_map(spelling).collect()
+    }
+
+    fn choice(&self) -> Choice {
+        let (table, question) = (self.part.table, &self.part.vote.question);
+        let name = |column| column_name(table, column);
+        let mut format = ballot_source!(self, Choice, name);
+        let column = question.columns[0].0;
+        let [mut blank, mut invalid, mut overvoted] = [Account::Blank, Account::Invalid, Account::Overvoted]
+            .map(|account| self.labels_of(&Meaning::Account(account)));
+        let is_empty_invalid = self.part.is_spoilt || self.request.reading.invalid.iter().any(String::is_empty);
+        if is_empty_invalid { &mut invalid } else { &mut blank }.insert(0, String::new());
+        let cells = table.values(column).into_iter().map(|value| value.text.into_owned());
+        let several = cells.filter(|cell| !cell.is_empty() && question.names(cell) != [(0, cell.as_str())]);
+        if self.part.is_spoilt { &mut invalid } else { &mut overvoted }.extend(several);
+        // Rows that are added to the file later may have the documented word.
+        if [&blank, &invalid, &overvoted].iter().all(|cells| !cells.iter().any(|cell| cell == "invalid"))
+            && !self.part.vote.labels.iter().any(|label| label == "invalid")
+        {
+            invalid.push("invalid".to_owned());
+        }
+        let marks = NoChoice {
+            blank: Some(blank),
+            invalid: Some(invalid),
+            overvoted: Some(overvoted),
+            separator: Some(String::new()),
+        };
+        (format.trim, format.choices, format.marks) = (true, self.spellings(), Some(unspanned(marks)));
+        format.columns.get_mut().choice = Some(unspanned(name(column)));
+        format
+    }
+
+    /// Returns the cells of the columns of marks that mark, or that do not.
+    fn mark_cells(&self, is_marked: bool) -> Vec<String> {
+        let cells = self
+            .part
+            .vote
+            .columns()
+            .into_iter()
+            .flat_map(|column| self.part.table.values(column))
+            .map(|value| value.text.into_owned());
+        let usual = if is_marked { "1" } else { "" };
+        cells
+            .chain([usual.to_owned()])
+            .filter(|cell| mark(cell) == Some(is_marked))
+            .collect::<BTreeSet<_>>()
+            .into_iter()
+            .collect()
+    }
+
+    fn marks(&self) -> Marked {
+        let name = |column| column_name(self.part.table, column);
+        let mut format = ballot_source!(self, Marked, name);
+        format.options =
+            Some(self.option_columns().map(|(id, column)| (unspanned(id), unspanned(name(column)))).collect());
+        format.marks =
+            Some(unspanned(MarkCells { marked: Some(self.mark_cells(true)), unmarked: Some(self.mark_cells(false)) }));
+        format
+    }
+
+    /// Returns the identifier and the column of each option that heads one.
+    fn option_columns(&self) -> impl Iterator<Item = (String, usize)> {
+        let listed: BTreeSet<&str> =
+            self.contest.papers.iter().flat_map(|paper| &paper.names).map(String::as_str).collect();
+        let option = move |label: &usize| {
+            Some((id(self.part.name(*label).filter(|name| listed.contains(name))?), self.part.vote.column_of(*label)))
+        };
+        self.part.labels.keys().filter_map(option)
+    }
+
+    fn form(&self) -> Answers {
+        let (table, Request { choices, reading, .. }) = (self.part.table, self.request);
+        let name = |column: usize| {
+            if column < table.width() { ColumnName::Position(column + 1) } else { column_name(table, column) }
+        };
+        let mut format = ballot_source!(self, Answers, name);
+        let mut question = self.part.vote.question.clone();
+        question.title.clone_from(&self.contest.id);
+        question.blank.extend(self.labels_of(&Meaning::Account(Account::Blank)));
+        question.invalid.extend(self.labels_of(&Meaning::Account(Account::Invalid)));
+        question.overvoted.extend(self.labels_of(&Meaning::Account(Account::Overvoted)));
+        question.absent.extend(self.labels_of(&Meaning::Absent));
+        if question.holds == Holds::Marks {
+            let cells = [(true, "1"), (false, "0")].into_iter().flat_map(|(is_marked, number)| {
+                self.mark_cells(is_marked).into_iter().map(move |cell| (cell, number.to_owned()))
+            });
+            question.same.extend(cells.filter(|(cell, number)| !cell.is_empty() && cell != number));
+        }
+        format.contests = [(unspanned(question.title.clone()), unspanned(self.contest.id.clone()))].into();
+        (format.contest, format.revision, format.choices) = (None, Some(unspanned(4)), self.spellings());
+        format.question = vec![unspanned(question)];
+        format.not_ballots.clone_from(&table.not_ballots);
+        format.weight =
+            ballots::weight(table).map(|weight| saylau_sheets::form::Weight { decimals: self.decimals, ..weight });
+
+        // With one question, a row without an answer is a blank ballot anyway.
+        let counts_blanks = choices.kind != DraftKind::Custom
+            || self.request.quorum.is_some()
+            || choices.base.as_deref() == Some("ballots")
+            || reading.invalid.iter().any(String::is_empty);
+        format.without_contest = Some(if counts_blanks || table.votes.len() == 1 {
+            WithoutContest::Blank
+        } else {
+            WithoutContest::OtherPaper
+        });
+        let keep = if self.has_row_for_each_mark() {
+            Some(Keep::Together)
+        } else {
+            reading.keep.map(|keep| in_time(table, keep))
+        };
+        let mut voter = table.columns(Role::Voter);
+        if voter.is_empty() && keep.is_some() {
+            voter.extend(
+                self.part
+                    .within
+                    .iter()
+                    .copied()
+                    .filter(|column| *column < table.width())
+                    .chain(table.column(Role::Ballot)),
+            );
+        }
+        format.distinct_numbers = table.has(Role::Voter) && table.has(Role::Ballot) && keep != Some(Keep::Together);
+        format.keep = keep.filter(|_| !voter.is_empty()).map(unspanned);
+        format.voter = voter.into_iter().map(Position).collect();
+        format
+    }
+
+    fn totals(&self) -> DescribedFormat {
+        let (Self { contest, part, .. }, table) = (self, self.part.table);
+        let (head, name) = (&table.head, |column| column_name(table, column));
+        let mut format = DescribedFormat::new(self.files.clone());
+        (format.encoding, format.member, format.sheet) =
+            (head.opening.encoding, head.opening.member.clone(), head.opening.sheet.clone());
+        format.delimiter = DelimiterFormat::of(head.opening.delimiter).unwrap_or_default();
+        (format.contest, format.revision, format.turned) =
+            (Some(unspanned(contest.id.clone())), Some(unspanned(2)), table.is_turned);
+        if contest.parts.iter().any(Part::is_of_ballots) {
+            (format.purpose, format.revision) = (Purpose::Check, Some(unspanned(3)));
+        }
+        let (first, last) = head.header_lines().unwrap_or((0, 0));
+        format.header = Some(Lines { first, last }).filter(|_| (first, last) != (1, 1));
+        let starts_later = table.kinds.first() != Some(&super::table::RowKind::Counted)
+            && table.rows.lines.first() < Some(&head.data.0)
+            || (last == 0 && !head.titles.is_empty());
+        format.lines = (starts_later || table.last_line.is_some())
+            .then(|| Lines { first: head.data.0, last: table.last_line.unwrap_or(u64::MAX) });
+        let (dropped, mut selected) = self.selection();
+        let mut totals = table.totals.clone();
+        // A total of several contests or rounds is that of no source.
+        selected.iter_mut().for_each(|(column, _)| drop(totals.remove(column)));
+        (format.drop, format.keep, format.total) =
+            (rules(&dropped, &name), rules(&selected, &name), rules(&totals, &name));
+        let Numbers { thousands, decimal, .. } = table.numbers;
+        let [thousands, decimal] = [thousands, decimal].map(|mark| mark.map(|mark| unspanned(mark.to_string())));
+        format.numbers = (table.numbers != Numbers::default())
+            .then(|| unspanned(NumbersFormat { thousands, decimal, share: false }));
+        let cells =
+            || table.columns_where(Role::is_figure).into_iter().flat_map(|column| &table.rows.columns[column].values);
+        format.empty =
+            many(cells().filter(|cell| !cell.is_empty() && is_nothing(cell)).cloned().collect::<BTreeSet<_>>());
+        format.cells = if cells().any(|cell| cell.starts_with("=\"")) { Cells::FormulaText } else { Cells::Plain };
+        format.empty_votes = gaps::exist(contest, part).then_some(EmptyVotes::Zero);
+
+        let mut figures: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        let mut used: BTreeSet<usize> =
+            part.station.iter().copied().chain(part.constituency).chain(self.region()).collect();
+        for column in table.columns_where(|role| matches!(role, Role::Account(_))) {
+            figures.entry(table.roles[column].map_or("", Role::name).to_owned()).or_default().push(column);
+        }
+        let columns = format.columns.get_mut();
+        if table.shape == Some(Shape::Wide) {
+            self.option_columns().for_each(|(id, column)| figures.entry(id).or_default().push(column));
+            for (label, (meaning, _)) in &part.labels {
+                if let Meaning::Account(account) = meaning {
+                    figures.entry(account.name().to_owned()).or_default().push(part.vote.column_of(*label));
+                }
+            }
+        } else {
+            (columns.choice, columns.votes) = (
+                many(part.vote.columns().into_iter().map(name)),
+                many(table.columns(Role::Votes).into_iter().map(name)),
+            );
+            used.extend(part.vote.columns().into_iter().chain(table.columns(Role::Votes)));
+        }
+        columns.parts = many(parts(table).into_iter().map(name));
+        columns.station = many(part.station.iter().copied().map(name));
+        columns.region = self.region().map(|column| unspanned(name(column)));
+        columns.constituency = part.constituency.map(|column| unspanned(name(column)));
+        add_blank_to_invalid(table, &mut figures);
+        used.extend(figures.values().flatten());
+        format.not_votes =
+            many((0..table.width()).filter(|column| !used.contains(column) && table.has_numbers(*column)).map(name));
+        format.figures =
+            figures.into_iter().map(|(id, columns)| (unspanned(id), columns.into_iter().map(name).collect())).collect();
+        if table.shape == Some(Shape::Long) {
+            format.choices = self.spellings();
+            let has_invalid = !self.labels_of(&Meaning::Account(Account::Invalid)).is_empty();
+            for (label, (meaning, _)) in &part.labels {
+                let Meaning::Account(account) = meaning else { continue };
+                // In a protocol, the invalid ballots include the blank ones. Here each has its own row.
+                let account = if has_invalid && matches!(account, Account::Blank | Account::Overvoted) {
+                    Account::Invalid
+                } else {
+                    *account
+                };
+                let label = &part.vote.labels[*label];
+                format.choices.extend(
+                    (label != account.name()).then(|| (unspanned(label.clone()), unspanned(account.name().to_owned()))),
+                );
+            }
+        }
+        format
+    }
+}
+
+/// Returns the columns in which the rows of one figure differ: the way of voting, and the candidate of a list.
+pub(crate) fn parts(table: &Table) -> Vec<usize> {
+    let is_part = |column: &usize| {
+        let header = &table.headers[*column];
+        let is_candidate = table.explained.contains(column) && words::header_role(header) == Some(Role::Choice);
+        !table.has_numbers(*column) && table.filled(*column).len() > 1 && (is_candidate || words::has(header, "method"))
+    };
+    table.open_columns().into_iter().filter(is_part).collect()
+}
+
+/// Adds the columns of blank and overvoted ballots to those of the invalid ones, unless a total shows that they are
+/// among them.
+fn add_blank_to_invalid(table: &Table, figures: &mut BTreeMap<String, Vec<usize>>) {
+    let columns = |account: Account| figures.get(account.name()).cloned().unwrap_or_default();
+    let (invalid, further) =
+        (columns(Account::Invalid), [columns(Account::Blank), columns(Account::Overvoted)].concat());
+    let votes = if table.shape == Some(Shape::Wide) { table.columns(Role::Option) } else { columns(Account::Valid) };
+    let are_included =
+        |total: &usize| totals::figures(table, *total) == totals::sums(table, &[&votes[..], &invalid].concat());
+    if !invalid.is_empty() && !further.is_empty() && !columns(Account::InBoxes).iter().any(are_included) {
+        figures.insert(Account::Invalid.name().to_owned(), [invalid, further].concat());
+    }
+}
+
+/// Returns which row of a voter to keep, given that `keep` goes by time and a file may have its newest row first.
+fn in_time(table: &Table, keep: Keep) -> Keep {
+    let Some(column) = table.column(Role::Time) else { return keep };
+    let moment = |row: &super::head::Row| {
+        let cell = row.cells.get(column)?;
+        let time: Vec<u32> = cell
+            .split_once([' ', 'T'])
+            .map_or(cell.as_str(), |(_, time)| time)
+            .split(|letter: char| !letter.is_ascii_digit())
+            .filter_map(|part| part.parse().ok())
+            .collect();
+        (!cell.is_empty() && !cell.contains(['M', 'm'])).then(|| (days(cell).last().copied(), time))
+    };
+    let rows = super::head::parse_rows(&table.head.text[table.head.data.1..], table.head.opening.delimiter);
+    let moments: Vec<_> = rows.filter_map(|row| moment(&row)).collect();
+    match keep {
+        _ if moments.is_sorted() || !moments.iter().rev().is_sorted() => keep,
+        Keep::First => Keep::Last,
+        Keep::Last => Keep::First,
+        _ => keep,
+    }
+}

@@ -1,0 +1,192 @@
+//! Opens the files of a request as tables, gives their columns roles, and reads their rows.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use rayon::prelude::*;
+use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::input::InputPath;
+use saylau_sheets::opening::Wanted;
+use saylau_tally::message::say;
+
+use super::head::{self, Head};
+use super::paper::Paper;
+use super::table::Table;
+use super::{Cache, ImportError, Request, Role, RowFilter, Shape, ballots, files, roles, shape, totals};
+use crate::checks::{self, Asker};
+
+/// More files than this go into a folder of their own.
+const MAX_LOOSE_FILES: usize = 12;
+
+/// Reads all tables, and asks about their columns.
+pub(crate) fn read(request: &Request, paper: &Paper, asker: &mut Asker) -> Result<(Vec<Table>, Cache), ImportError> {
+    let mut tables = open(request)?;
+    asker.has_several_tables = tables.len() > 1;
+    tables.retain(|table| checks::files::check_head(table, request, asker));
+    if tables.is_empty() {
+        return Ok((tables, Cache::default()));
+    }
+    roles::apply_options(&mut tables, request)?;
+    name_files(&mut tables);
+    let mut cache = Cache::default();
+    for table in &mut tables {
+        for column in table.columns(Role::None).into_iter().filter(|column| *column < table.width()) {
+            asker.confirm(checks::column_subject(table, column));
+        }
+        let asked = asker.len();
+        roles::assign(table, request, paper, asker);
+        let stations = shape::station_columns(table);
+        if !stations.is_empty() && !request.reading.is_strict {
+            *table = totals::turned(table, &stations)?;
+            roles::assign(table, request, paper, asker);
+        }
+        if asker.len() == asked {
+            shape::decide(table, request, asker);
+        }
+        if matches!(table.shape, Some(Shape::Long | Shape::Wide)) {
+            if let Some(coded) = table.read_all()? {
+                table.dropped.clear();
+                table.apply_filters();
+                checks::files::check_quotes(&table.head, &coded.rows, asker);
+                cache.coded.push(coded);
+            }
+            totals::sort_rows(table, asker);
+        }
+        if table.shape == Some(Shape::Wide) {
+            totals::find_candidates(table, paper.is_given(), asker);
+        }
+    }
+    let mut with_ballots: Vec<&mut Table> =
+        tables.iter_mut().filter(|table| table.shape == Some(Shape::Ballots)).collect();
+    if !with_ballots.is_empty() {
+        cache.grouped = Some(ballots::read(&mut with_ballots, &request.options, request.digests)?);
+    }
+    if asker.len() == 0 {
+        check_filters(&tables, request)?;
+    }
+    for table in tables.iter().filter(|table| table.shape.is_some()) {
+        if request.reading.is_strict {
+            checks::columns::check_strict(table, request, asker);
+        } else if !asker.has_asked_about(table) {
+            checks::columns::check_unused(table, true, asker);
+        }
+    }
+    Ok((tables, cache))
+}
+
+/// Opens each file of both rounds, and each sheet of a workbook, unless a filter leaves it out.
+fn open(request: &Request) -> Result<Vec<Table>, ImportError> {
+    let reading = request.reading;
+    let second = if request.second_round.is_empty() { Vec::new() } else { files::expand(request.second_round)? };
+    let of_runoff: BTreeSet<InputPath> = second.iter().filter_map(|path| path.canonicalize().ok()).collect();
+    let mut first = files::expand(request.files)?;
+    first.retain(|path| of_runoff.is_empty() || !path.canonicalize().is_ok_and(|path| of_runoff.contains(&path)));
+    let encoding = reading.encoding.as_deref().map(head::encoding).transpose()?;
+    let wanted = Wanted {
+        encoding,
+        guesses: true,
+        member: reading.member.clone(),
+        max_bytes: request.options.max_bytes,
+        ..Wanted::default()
+    };
+    let is_left_out = |column: &str, names: &[&str]| {
+        let filters =
+            |is_only| reading.filters.iter().filter(move |filter| filter.column == column && filter.is_only == is_only);
+        let matches = |filter: &RowFilter| names.iter().any(|name| filter.matches(name));
+        filters(false).any(matches) || (filters(true).next().is_some() && !filters(true).any(matches))
+    };
+    let open_file = |(path, is_runoff): (&InputPath, bool)| {
+        let sheets = Some(path.sheet_names(&wanted)).filter(|sheets| sheets.len() > 1 && reading.sheet.is_none());
+        let sheets: Vec<Option<String>> =
+            sheets.map_or_else(|| vec![reading.sheet.clone()], |sheets| sheets.into_iter().map(Some).collect());
+        let (mut tables, has_several) = (Vec::new(), sheets.len() > 1);
+        for sheet in
+            sheets.into_iter().filter(|sheet| sheet.as_ref().is_none_or(|sheet| !is_left_out("sheet", &[sheet])))
+        {
+            match Head::open(path, &Wanted { sheet, ..wanted.clone() }, reading.delimiter, reading.header.as_ref()) {
+                Err(error) if has_several && error.kind() == ErrorKind::Empty => {}
+                head => tables.push(Table::new(head?)?),
+            }
+        }
+        let is_one_of_sheets = tables.len() > 1;
+        tables.iter_mut().for_each(|table| (table.is_runoff, table.is_one_of_sheets) = (is_runoff, is_one_of_sheets));
+        Ok(tables)
+    };
+    let is_wanted = |(path, _): &(&InputPath, bool)| {
+        let name = files::file_name(path);
+        !is_left_out(
+            "file",
+            &[&name, &path.display().to_string(), name.rsplit_once('.').map_or(&name, |(stem, _)| stem)],
+        )
+    };
+    let all: Vec<_> = first
+        .iter()
+        .map(|path| (path, false))
+        .chain(second.iter().map(|path| (path, true)))
+        .filter(is_wanted)
+        .collect();
+    let tables: Vec<Result<Vec<Table>, Error>> = all.into_par_iter().map(open_file).collect();
+    let tables: Vec<Table> = tables.into_iter().collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect();
+    if tables.is_empty() { Err(say!("--only and --skip leave no row to count").into()) } else { Ok(tables) }
+}
+
+/// Gives each file its name in the election folder. It keeps its own folder if a column is taken from that, or if
+/// another file has its name.
+fn name_files(tables: &mut [Table]) {
+    let mut taken = BTreeSet::from(["election.toml".to_owned()]);
+    let paths = |is_runoff| {
+        tables
+            .iter()
+            .filter(|table| table.is_runoff == is_runoff)
+            .map(|table| table.head.path.to_path_buf())
+            .collect::<BTreeSet<_>>()
+    };
+    let has_clash = [false, true].map(|is_runoff| {
+        let paths = paths(is_runoff);
+        paths.iter().map(|path| files::file_name(path).to_lowercase()).collect::<BTreeSet<_>>().len() < paths.len()
+    });
+    let are_many = paths(false).len() > MAX_LOOSE_FILES;
+    for index in 0..tables.len() {
+        let table = &tables[index];
+        let (path, folder) =
+            (&table.head.path, table.rows.columns[table.width() + 1].values[1].trim_start_matches('.'));
+        let top = if table.is_runoff { Some("second-round") } else { are_many.then_some("files") };
+        let name =
+            match index.checked_sub(1).map(|previous| &tables[previous]).filter(|previous| previous.head.path == *path)
+            {
+                Some(previous) => previous.stored_name.clone(),
+                None if table.roles[table.width() + 1].is_some() && !folder.is_empty() => files::free(
+                    &mut taken,
+                    Some(&top.map_or_else(|| folder.to_owned(), |top| format!("{top}/{folder}"))),
+                    path,
+                ),
+                None if has_clash[usize::from(table.is_runoff)] && !folder.is_empty() => {
+                    files::free(&mut taken, top, Path::new(&format!("{folder}-{}", files::file_name(path))))
+                }
+                None => files::free(&mut taken, top, path),
+            };
+        tables[index].stored_name = name;
+        tables[index].name_rows();
+    }
+}
+
+/// Fails if a filter matches no row, since it is then probably misspelt, or if no row is left.
+fn check_filters(tables: &[Table], request: &Request) -> Result<(), ImportError> {
+    for filter in &request.reading.filters {
+        let columns = || {
+            tables.iter().flat_map(|table| {
+                table.filters.iter().filter(|(_, own)| own == filter).map(|(column, _)| &table.rows.columns[*column])
+            })
+        };
+        let values = || columns().flat_map(|column| &column.values).map(String::as_str);
+        if columns().next().is_some() && !values().any(|cell| filter.matches(cell)) {
+            let values = checks::listed(values().filter(|cell| !cell.is_empty()));
+            return Err(say!("`{}`: no row has this value; the column has {values}", filter.option()).into());
+        }
+    }
+    match tables.iter().all(|table| table.counted.is_empty()) {
+        true if !request.reading.filters.is_empty() => Err(say!("--only and --skip leave no row to count").into()),
+        true => Err(checks::files::no_rows(&tables[0]).into()),
+        false => Ok(()),
+    }
+}

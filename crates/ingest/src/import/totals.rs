@@ -1,0 +1,257 @@
+//! Reads a table of totals: which rows are totals and notes, and which columns are the candidates.
+
+use saylau_sheets::error::Error;
+use saylau_sheets::folder::Bytes;
+use saylau_sheets::opening::read_whole;
+use saylau_sheets::records::mend_line_ends;
+use saylau_sheets::reshaped;
+use saylau_tally::count::Account;
+use saylau_tally::message::say;
+
+use super::cells::{figure, is_nothing, is_numeric, number_format};
+use super::head::{Head, Row};
+use super::shape::unknown_figures;
+use super::table::{RowKind, Table};
+use super::words::{self, Match};
+use super::{Answer, Role, Shape};
+use crate::checks::{Asker, Check, columns};
+
+/// Returns the table with its columns for rows. `stations` are the columns that hold a station's votes each.
+pub(crate) fn turned(table: &Table, stations: &[usize]) -> Result<Table, Error> {
+    let head = &table.head;
+    let mut content = read_whole(&head.name, head.stream()?.text, &head.opening)?;
+    mend_line_ends(&mut content);
+    let bytes = Bytes { path: head.name.clone(), content, ..Bytes::default() };
+    let text = reshaped::turned(&bytes, head.opening.delimiter)?.bytes.content;
+    let choice = table.column(Role::Choice).or(table.column(Role::Party)).unwrap_or(0) as u64 + 1;
+    let mut head = Head { text, is_whole: true, ..head.clone() };
+    head.opening.delimiter = b',';
+    head.set_header(Some(&(choice..=choice)));
+    let mut turned = Table::new(head)?;
+    turned.head.opening.delimiter = table.head.opening.delimiter;
+    turned.head.titles.clone_from(&table.head.titles);
+    (turned.is_turned, turned.is_runoff, turned.is_one_of_sheets) = (true, table.is_runoff, table.is_one_of_sheets);
+    turned.stored_name.clone_from(&table.stored_name);
+    turned.name_rows();
+
+    let station = (table.head.titles.len() + table.head.header.len()).saturating_sub(1);
+    turned.roles[..station].fill(Some(Role::None));
+    turned.roles[station] = Some(Role::Station);
+    let is_kept = |cell: &str| stations.iter().any(|column| table.headers[*column] == cell) || words::is(cell, "total");
+    turned.exclude(station, RowKind::Note, |cell| !is_kept(cell));
+    Ok(turned)
+}
+
+/// Marks the notes below the figures and the rows of totals, and finds how the figures are written.
+pub(crate) fn sort_rows(table: &mut Table, asker: &mut Asker) {
+    let figures: Vec<usize> = table.columns_where(Role::is_figure).into_iter().chain(unknown_figures(table)).collect();
+    mark_notes(table, &figures);
+    mark_numbering(table, asker);
+    let is_label = |column: &usize| match table.roles[*column] {
+        Some(role) => role.is_place() || matches!(role, Role::Choice | Role::Party | Role::Contest),
+        None => Some(*column) == table.open_columns().first().copied() && !figures.contains(column),
+    };
+    for column in (0..table.width()).filter(is_label).collect::<Vec<_>>() {
+        // `Total votes cast` is a line of the protocol, and a party may be called `Total Change`.
+        let is_choice = matches!(table.roles[column], Some(Role::Choice | Role::Party));
+        let is_line =
+            |cell: &str| matches!(words::match_header(cell), Some((Role::Account(_), _))) && !words::is(cell, "total");
+        let is_confirmed = |cell: &str| asker.is_confirmed_name(cell);
+        let is_total = |cell: &str| {
+            cell.contains(char::is_alphabetic)
+                && words::says_total(cell)
+                && !(is_choice && is_line(cell))
+                && !is_confirmed(cell)
+        };
+        table.exclude(column, RowKind::Total, is_total);
+    }
+    let values: Vec<_> = figures.iter().flat_map(|column| &table.rows.columns[*column].values).collect();
+    table.numbers = number_format(values.into_iter().map(String::as_str).filter(|cell| is_numeric(cell)));
+}
+
+/// Returns the account and figure of a row outside the table that states a total.
+pub(crate) fn stated_total(row: &Row) -> Option<(Account, u64)> {
+    let (label, cell) = match row.filled().collect::<Vec<_>>()[..] {
+        [label, cell] => (label, cell),
+        [line] => line.rsplit_once(':')?,
+        _ => return None,
+    };
+    match words::match_header(label)? {
+        (Role::Account(account), how) if how < Match::Part => Some((account, figure(cell)?)),
+        _ => None,
+    }
+}
+
+/// Takes the rows after the last figures for notes, from the first that cannot be a station without figures.
+fn mark_notes(table: &mut Table, figures: &[usize]) {
+    if table.is_turned {
+        return;
+    }
+    let rows = &table.rows;
+    let row_at = |row: usize| Row {
+        line: rows.lines[row],
+        start: 0,
+        cells: (0..table.width()).map(|column| rows.cell(row, column).to_owned()).collect(),
+    };
+    // In a table without places, a line of the protocol is a row like any other.
+    let has_lines = table.shape == Some(Shape::Long)
+        && table.columns_where(Role::is_place).iter().all(|column| *column >= table.width());
+    let is_stated = |row: usize| {
+        !(has_lines && figures.iter().any(|column| is_numeric(rows.cell(row, *column))))
+            && stated_total(&row_at(row)).is_some()
+    };
+    let has_figures =
+        |row: &usize| figures.iter().any(|column| is_numeric(rows.cell(*row, *column))) && !is_stated(*row);
+    let end = (0..rows.len()).rfind(has_figures).map_or(0, |last| last + 1);
+    let is_note = |row: &usize| {
+        let is_apart =
+            *row > 0 && (rows.lines[*row] > rows.lines[row - 1] + 1 || table.kinds[row - 1] == RowKind::Note);
+        let is_prose =
+            |cell: &str| cell.contains([':', '_']) || cell.split(' ').count() > 4 || words::has(cell, "signer");
+        table.kinds[*row] == RowKind::Counted && (is_apart || is_stated(*row) || row_at(*row).filled().any(is_prose))
+    };
+    let Some(first) = (end..rows.len()).find(is_note).filter(|first| *first > 0) else { return };
+    table.notes = (first..rows.len()).map(row_at).collect();
+    table.last_line = Some(rows.lines[first] - 1);
+    table.kinds[first..].fill(RowKind::Note);
+    table.update_counted();
+}
+
+/// Skips a first row that only numbers the columns: 1, 2, 3…
+fn mark_numbering(table: &mut Table, asker: &mut Asker) {
+    let is_numbering = |column: usize| table.rows.cell(0, column) == (column + 1).to_string();
+    if table.width() < 3 || table.counted.len() < 2 || table.counted[0] != 0 || !(0..table.width()).all(is_numbering) {
+        return;
+    }
+    let has_text = (0..table.width())
+        .any(|column| !is_numeric(table.rows.cell(1, column)) && !is_nothing(table.rows.cell(1, column)));
+    if has_text || table.rows.cell(1, 0) == "1" || table.rows.cell(1, 0).len() > 1 {
+        table.kinds[0] = RowKind::Note;
+        table.head.data.0 = table.rows.lines[1];
+        table.update_counted();
+    } else {
+        let answers = [Answer::new([table.skip_option(0, "1")], say!("it numbers the columns"))];
+        let text = say!("This row is 1, 2, 3… Does it number the columns, or hold votes?");
+        asker.doubt(Check::Reading, table.place(0), text, answers, &table.head.name.clone(), say!("it holds votes"));
+    }
+}
+
+/// The figures of a column in the counted rows; an empty cell is 0.
+pub(crate) fn figures(table: &Table, column: usize) -> Vec<u128> {
+    table.counted.iter().map(|row| table.figure(*row, column).unwrap_or(0).into()).collect()
+}
+
+/// Returns the sums of `columns` in the counted rows.
+pub(crate) fn sums(table: &Table, columns: &[usize]) -> Vec<u128> {
+    let mut sums = vec![0; table.counted.len()];
+    for column in columns {
+        sums.iter_mut().zip(figures(table, *column)).for_each(|(sum, figure)| *sum += figure);
+    }
+    sums
+}
+
+/// Returns the columns of the ballots that are no votes.
+fn no_votes(table: &Table) -> Vec<usize> {
+    table.columns_where(|role| matches!(role, Role::Account(Account::Invalid | Account::Blank | Account::Overvoted)))
+}
+
+/// Returns the longest run of `columns` that adds up to `total` in every row, together with the columns `beside` it.
+fn longest_run(table: &Table, columns: &[usize], beside: &[usize], total: usize) -> Option<Vec<usize>> {
+    let (total, beside) = (figures(table, total), sums(table, beside));
+    let all: Vec<Vec<u128>> = columns.iter().map(|column| figures(table, *column)).collect();
+    let mut best: Option<std::ops::Range<usize>> = None;
+    for start in 0..columns.len() {
+        let mut sums = beside.clone();
+        for (end, figures) in all.iter().enumerate().skip(start) {
+            sums.iter_mut().zip(figures).for_each(|(sum, figure)| *sum += figure);
+            if sums.iter().zip(&total).any(|(sum, total)| sum > total) {
+                break;
+            }
+            if sums == total && best.as_ref().is_none_or(|best| best.len() <= end - start) {
+                best = Some(start..end + 1);
+            }
+        }
+    }
+    best.map(|run| columns[run].to_vec())
+}
+
+/// Finds the candidates of a table with a row for each place: the longest run of columns that adds up to a stated
+/// total in every row, or else all unknown figures.
+pub(crate) fn find_candidates(table: &mut Table, is_paper_given: bool, asker: &mut Asker) {
+    let is_total = |column: &usize| words::is(&table.headers[*column], "total") && table.has_numbers(*column);
+    let unnamed: Vec<usize> =
+        table.open_columns().into_iter().filter(is_total).chain(table.columns(Role::Votes)).collect();
+    let (known, no_votes) = (table.columns(Role::Option), no_votes(table));
+    let is_stated = known
+        .iter()
+        .any(|column| words::option_role(&table.headers[*column]) != saylau_tally::election::Role::AgainstAll);
+    let mut is_proven = false;
+    if !is_stated {
+        let is_empty = |column: &usize| {
+            table.filled(*column).is_empty()
+                && !table.headers[*column].is_empty()
+                && !columns::is_descriptive(table, *column)
+        };
+        let mut unknown = unknown_figures(table);
+        let (first, last) = (unknown.first().copied(), unknown.last().copied());
+        let is_among =
+            |column: usize| first.is_some_and(|first| first < column) && last.is_some_and(|last| column <= last + 1);
+        unknown.extend(table.open_columns().into_iter().filter(|column| is_among(*column) && is_empty(column)));
+        unknown.sort_unstable();
+        let totals = table.columns_where(|role| matches!(role, Role::Account(Account::Valid | Account::InBoxes)));
+        let with_invalid = [&known[..], &no_votes].concat();
+        let runs = totals
+            .iter()
+            .chain(&unnamed)
+            .flat_map(|total| [&known, &with_invalid].map(|beside| longest_run(table, &unknown, beside, *total)));
+        let run = runs.flatten().filter(|run| run.len() > 1).max_by_key(Vec::len);
+        is_proven = run.is_some();
+        table.explained.extend(unknown.iter().filter(|_| is_proven));
+        for column in run.unwrap_or(unknown) {
+            table.infer(column, Role::Option);
+        }
+    }
+    let options = table.columns(Role::Option);
+    let (votes, ballots) = (sums(table, &options), sums(table, &[&options[..], &no_votes].concat()));
+    for column in unnamed {
+        let total = figures(table, column);
+        let account =
+            [(&votes, Account::Valid), (&ballots, Account::InBoxes)].into_iter().find(|(sums, _)| **sums == total);
+        table.roles[column] = None;
+        match account {
+            Some((_, account)) if !table.has(Role::Account(account)) => table.infer(column, Role::Account(account)),
+            Some(_) => table.explained.push(column),
+            None => columns::ask_about_total(table, column, (&votes, &ballots), asker),
+        }
+    }
+    let is_total = |column: &usize| [&votes, &ballots].contains(&&figures(table, *column));
+    if table.columns_where(|role| matches!(role, Role::Account(Account::Valid | Account::InBoxes))).iter().any(is_total)
+        && !is_paper_given
+    {
+        table
+            .explained
+            .extend(table.open_columns().into_iter().filter(|column| table.has_numbers(*column)).collect::<Vec<_>>());
+    }
+    find_place(table, is_stated || is_proven, asker);
+    if !is_stated && !is_proven {
+        columns::check_candidates(table, asker);
+    }
+}
+
+/// Finds the place of each row if no header names it, and asks if nothing shows what the rows are.
+fn find_place(table: &mut Table, are_candidates_known: bool, asker: &mut Asker) {
+    if !table.columns_where(|role| role.is_place() || role == Role::Contest).is_empty()
+        && (are_candidates_known || table.columns(Role::Option).len() > 1)
+    {
+        return;
+    }
+    let is_label = |column: &usize| {
+        let is_numbered = words::is(&table.headers[*column], "row-number");
+        (is_numbered || !table.has_numbers(*column)) && table.filled(*column).len() == table.counted.len()
+    };
+    match table.open_columns().into_iter().find(is_label) {
+        Some(column) if are_candidates_known => table.infer(column, Role::Station),
+        None if are_candidates_known && (table.counted.len() == 1 || table.has(Role::Round)) => {}
+        _ => columns::ask_for_roles(table, asker),
+    }
+}

@@ -1,0 +1,198 @@
+//! The votes in the rows of a table, whatever its shape: each is a label with a figure.
+
+use rustc_hash::FxHashMap;
+use saylau_sheets::form::{Holds, Position, Question};
+
+use super::cells::{figure, is_nothing, mark};
+use super::paper::Paper;
+use super::rows::Column;
+use super::table::Table;
+use super::{Request, Role, Shape};
+
+/// One thing that the rows of a table vote on.
+pub(crate) struct Vote {
+    /// What the table calls it; empty if it has only one.
+    pub title: String,
+    /// Whether a column of parties holds it.
+    pub is_of_parties: bool,
+    /// The columns that hold it and, for ballots, how they are written.
+    pub question: Question,
+    /// The choices as they are written: cells, parts of cells, or headers.
+    pub labels: Vec<String>,
+    /// For each column, the labels and figures that each of its values stands for.
+    cells: Vec<(Column, Vec<Vec<(usize, u64)>>)>,
+    /// What the figures of each row are multiplied by; `None` if its cell of votes is empty.
+    factors: Vec<Option<u64>>,
+}
+
+impl Vote {
+    /// Reads the vote in the columns of `question`.
+    pub fn new(table: &Table, title: String, question: Question) -> Self {
+        let columns: Vec<usize> = question.columns.iter().map(|column| column.0).collect();
+        let (mut labels, mut known) = (question.candidates.clone(), FxHashMap::default());
+        let mut label = |name: &str| {
+            *known.entry(name.to_owned()).or_insert_with(|| {
+                labels.push(name.to_owned());
+                labels.len() - 1
+            })
+        };
+        let sources = match table.shape {
+            Some(Shape::Long) => vec![table.joined(&columns).into_owned()],
+            _ => columns.iter().map(|column| table.rows.columns[*column].clone()).collect(),
+        };
+        let mut cells = Vec::new();
+        for (index, column) in sources.into_iter().enumerate() {
+            let mut entries = |cell: &str| match table.shape {
+                Some(Shape::Long) => vec![(label(cell), 1)],
+                Some(Shape::Wide) if is_nothing(cell) => Vec::new(),
+                // The engine reports a cell that is no figure.
+                Some(Shape::Wide) => vec![(index, table.numbers.whole_number(cell.as_bytes()).unwrap_or(0))],
+                _ if question.holds == Holds::Marks => vec![(index, u64::from(mark(cell) == Some(true)))],
+                _ if question.holds.is_by_candidate() => {
+                    vec![(
+                        index,
+                        u64::from(
+                            figure(question.same.get(cell).map_or(cell, String::as_str))
+                                .is_some_and(|rank| rank > 0 || question.from_zero),
+                        ),
+                    )]
+                }
+                _ => question.names(cell).into_iter().map(|(_, name)| (label(name), 1)).collect(),
+            };
+            let by_code = column.values.iter().map(|cell| entries(cell)).collect();
+            cells.push((column, by_code));
+        }
+        let is_of_parties = columns.iter().all(|column| table.roles[*column] == Some(Role::Party));
+        Self { title, is_of_parties, question, labels, cells, factors: factors(table) }
+    }
+
+    /// Returns the index of each label in a row, with its figure. The figure is `None` if its cell is empty.
+    pub fn entries(&self, row: usize) -> impl Iterator<Item = (usize, Option<u64>)> {
+        let entries = self.cells.iter().flat_map(move |(column, by_code)| &by_code[column.code(row)]);
+        entries.map(move |(label, figure)| (*label, self.factors[row].map(|factor| factor.saturating_mul(*figure))))
+    }
+
+    /// Returns the columns that hold the vote.
+    pub fn columns(&self) -> Vec<usize> {
+        self.question.columns.iter().map(|column| column.0).collect()
+    }
+
+    /// Returns the column that has a label: the one that it heads, or else the first of the vote.
+    pub fn column_of(&self, label: usize) -> usize {
+        self.question.columns[if label < self.question.candidates.len() { label } else { 0 }].0
+    }
+}
+
+fn factors(table: &Table) -> Vec<Option<u64>> {
+    if table.shape != Some(Shape::Long) {
+        return table.rows.counts.iter().copied().map(Some).collect();
+    }
+    let mut factors = vec![None; table.rows.len()];
+    for column in table.columns(Role::Votes).into_iter().map(|column| &table.rows.columns[column]) {
+        let parse =
+            |cell: &String| (!is_nothing(cell)).then(|| table.numbers.whole_number(cell.as_bytes()).unwrap_or(0));
+        let figures: Vec<Option<u64>> = column.values.iter().map(parse).collect();
+        for (row, sum) in factors.iter_mut().enumerate() {
+            *sum = figures[column.code(row)].map(|figure| figure.saturating_add(sum.unwrap_or(0))).or(*sum);
+        }
+    }
+    factors
+}
+
+fn positions(columns: &[usize]) -> Vec<Position> {
+    columns.iter().copied().map(Position).collect()
+}
+
+/// Returns a question whose `columns` each belong to the candidate in their header.
+pub(crate) fn by_candidate(table: &Table, columns: &[usize], holds: Holds) -> Question {
+    let name = |column: &usize| {
+        Some(table.headers[*column].clone()).filter(|name| !name.is_empty()).unwrap_or_else(|| (column + 1).to_string())
+    };
+    Question {
+        columns: positions(columns),
+        holds,
+        candidates: columns.iter().map(name).collect(),
+        ..Question::default()
+    }
+}
+
+/// Returns the votes of a table whose roles are complete.
+pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Vec<Vote> {
+    let (options, mut choices) = (table.columns(Role::Option), table.columns(Role::Choice));
+    let only = |question| vec![Vote::new(table, String::new(), question)];
+    let of_names = |columns: &[usize]| Question { columns: positions(columns), ..Question::default() };
+    if choices.is_empty() {
+        choices.extend(table.column(Role::Party));
+    }
+    match table.shape {
+        None => return Vec::new(),
+        Some(Shape::Wide) => return only(by_candidate(table, &options, Holds::Marks)),
+        Some(Shape::Long) => return only(of_names(&choices)),
+        Some(Shape::Ballots) => {}
+    }
+    let ranks = table.columns(Role::Rank);
+    match () {
+        () if !options.is_empty() => only(by_candidate(table, &options, Holds::Marks)),
+        () if table.has(Role::Score) => only(by_candidate(table, &table.columns(Role::Score), Holds::Scores)),
+        () if table.has(Role::Preference) => {
+            only(Question { holds: Holds::Preferences, ..of_names(&table.columns(Role::Preference)) })
+        }
+        () if choices.is_empty() => only(by_candidate(table, &ranks, Holds::Ranks)),
+        () if !ranks.is_empty() => only(Question { rank: Some(Position(ranks[0])), ..of_names(&choices) }),
+        () if choices.len() > 1
+            && request.choices.votes_each.is_some_and(|each| each > 1)
+            && share_names(table, &choices) =>
+        {
+            only(of_names(&choices))
+        }
+        () => {
+            // Beside a candidate, a party is a second vote only if the law has one and it does not follow from the first.
+            let is_own_vote = |party: &usize| {
+                let [choice, party] = [choices[0], *party].map(|column| &table.rows.columns[column]);
+                request.choices.has_both_votes(request.law()) && !table.determines(choice, party)
+            };
+            choices.extend(table.column(Role::Party).filter(is_own_vote));
+            let vote = |column: &usize| {
+                let title = if choices.len() > 1 { table.headers[*column].clone() } else { String::new() };
+                let separator = separator(table, *column, request, paper);
+                let whole = request.paper.iter().map(|line| line.name.clone());
+                let whole =
+                    whole.filter(|name| separator.as_ref().is_some_and(|separator| name.contains(separator))).collect();
+                Vote::new(table, title, Question { separator, whole, ..of_names(&[*column]) })
+            };
+            choices.iter().map(vote).collect()
+        }
+    }
+}
+
+/// Returns `true` if the first two `columns` have a name in common.
+fn share_names(table: &Table, columns: &[usize]) -> bool {
+    let first = table.filled(columns[0]);
+    table.filled(columns[1]).iter().any(|value| first.iter().any(|other| other.text == value.text))
+}
+
+/// Returns what separates several names in the cells of a column, if some cell has names that also stand elsewhere.
+fn separator(table: &Table, column: usize, request: &Request, paper: &Paper) -> Option<String> {
+    let values = table.filled(column);
+    let separates = |separator: &&str| {
+        let mut cells_with: FxHashMap<&str, usize> = FxHashMap::default();
+        values
+            .iter()
+            .flat_map(|value| value.text.split(*separator))
+            .for_each(|name| *cells_with.entry(name.trim()).or_default() += 1);
+        let is_alone = |name: &str| values.iter().any(|value| value.text == name) || paper.line(name).is_some();
+        // Two of `Hill, Ann` and `Hill, Bo` may share a surname, so a name must stand alone unless several are allowed.
+        let is_name = |name: &str| {
+            is_alone(name)
+                || (request.choices.votes_each.is_some_and(|each| each > 1)
+                    && (cells_with[name] > 1 || *separator != ","))
+        };
+        let is_list = |cell: &str| {
+            cell.contains(*separator)
+                && paper.line(cell).is_none()
+                && cell.split(*separator).map(str::trim).filter(|name| is_name(name)).count() > 1
+        };
+        values.iter().any(|value| is_list(&value.text) || (*separator == "|" && value.text.contains('|')))
+    };
+    ["|", ";", ",", "/", "+", " & ", " and ", " и "].into_iter().find(separates).map(str::to_owned)
+}
