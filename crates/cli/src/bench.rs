@@ -11,6 +11,7 @@ use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 
 use jiff::civil::date;
+use saylau_ingest::checks::Check;
 use saylau_ingest::import::DraftKind;
 use saylau_record::staging::Staging;
 use saylau_rehearsal::sample::Sample;
@@ -118,6 +119,8 @@ impl SampleArgs {
                 if self.constituencies.is_some() { DraftKind::MajilisConstituency } else { DraftKind::MajilisList };
         }
         election_args.date = election_args.date.or(Some(date(2004, 9, 19)));
+        // The generated names differ in a letter or a digit.
+        election_args.column_args.confirm.push(Check::NamesAlike.code().to_owned());
         election_args
     }
 }

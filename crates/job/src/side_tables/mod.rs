@@ -5,7 +5,6 @@ pub(crate) mod facts;
 pub(crate) mod members;
 pub(crate) mod roll;
 
-use std::io::Read;
 use std::ops::Range;
 
 use saylau_ingest::checks::Check;
@@ -29,6 +28,8 @@ pub(crate) struct SideTable {
     pub title: Option<String>,
     /// How many filled rows stand above the table.
     pub skip_rows: u64,
+    /// Whether signatures stand below the rows.
+    pub is_signed: bool,
     pub opening: Wanted,
 }
 
@@ -60,14 +61,18 @@ impl SideTable {
 
     pub(crate) fn read_as(path: &InputPath, encoding: Option<&str>) -> Result<Self, ImportError> {
         files::expand(std::slice::from_ref(path))?;
-        let table = side_table(path, encoding)?;
-        if table.rows.is_empty() {
-            return Err(Error::new(ErrorKind::Empty, path.display().to_string(), say!("the file is empty")).into());
+        let mut table = side_table(path, encoding)?;
+        // Below a table of figures, signatures have none.
+        let has_figure = |(_, row): &(u64, Vec<String>)| row[1..].iter().any(|cell| cell.contains(char::is_numeric));
+        let below = table.rows.iter().rposition(has_figure).map_or(table.rows.len(), |last| last + 1);
+        let is_signed = table.rows.get(below).is_some_and(|(_, row)| words::has(&row[0], "signature"));
+        if is_signed {
+            table.rows.truncate(below);
         }
         let (lines, rows) =
             table.rows.into_iter().map(|(line, row)| (usize::try_from(line).unwrap_or(usize::MAX), row)).unzip();
         let (title, skip_rows, opening) = (table.title, table.skip_rows, table.opening);
-        Ok(Self { path: path.clone(), rows, lines, title, skip_rows, opening })
+        Ok(Self { path: path.clone(), rows, lines, title, skip_rows, is_signed, opening })
     }
 
     pub(crate) fn columns(&self) -> Range<usize> {
@@ -87,15 +92,6 @@ impl SideTable {
     pub(crate) fn is_row_number(&self, column: usize) -> bool {
         let header = self.rows[0][column].as_str();
         matches!(header, "№" | "#") || words::is(header.trim_start_matches('№'), "row-number-header")
-    }
-
-    /// Returns `true` if the file has text below the last row, such as signatures.
-    pub(crate) fn has_footer(&self) -> bool {
-        let mut text = Vec::new();
-        let is_read =
-            self.path.stream("", &self.opening).is_ok_and(|mut file| file.text.read_to_end(&mut text).is_ok());
-        let (text, last) = (String::from_utf8_lossy(&text), self.lines.last().copied().unwrap_or(0));
-        is_read && text.lines().skip(last).any(|line| line.contains(char::is_alphanumeric))
     }
 
     /// Returns an error about this table, with `help` on how to fix it.

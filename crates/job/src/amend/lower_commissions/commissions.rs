@@ -64,6 +64,7 @@ fn by_part(list: &SideTable) -> Result<Vec<(Id, SideTable)>, Error> {
         lines: rows.iter().map(|row| list.lines[*row]).collect(),
         title: None,
         skip_rows: 0,
+        is_signed: false,
     };
     Ok(parts.into_iter().map(|(part, rows)| (part, own(&rows))).collect())
 }

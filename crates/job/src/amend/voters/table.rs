@@ -198,7 +198,7 @@ impl VoterTable {
             Some(at) => self.rows().all(|row| areas.contains(row[at].as_str())),
             None => areas == BTreeSet::from([Id::nation().as_str()]) || listed.len() == names.len(),
         };
-        self.present.is_none() && is_placed && names.iter().all(is_spelt) && !self.list.has_footer()
+        self.present.is_none() && is_placed && names.iter().all(is_spelt) && !self.list.is_signed
     }
 
     /// Whether the whole table applies to `contest` although no column matches its places: the table is a voter roll,
