@@ -37,7 +37,7 @@ impl Editor<'_> {
         }
         let mut rows = vec![Row { figures: controls.of_election.clone(), ..Row::default() }];
         for path in &controls.tables {
-            rows.extend(table::rows(&SideTable::read(path, self.request)?, self.request)?);
+            rows.extend(table::rows(&SideTable::read(path, self.request)?.without_signatures(), self.request)?);
         }
         let spellings = spellings(self.loaded()?);
         let unit = 10_u64.pow(self.plan.weight_decimals.unwrap_or(0).into());

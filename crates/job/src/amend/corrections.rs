@@ -59,7 +59,7 @@ fn is_about_wrong_total(assumption: &Table) -> bool {
 impl Editor<'_> {
     pub(super) fn enter_corrections(&mut self) -> Result<(), ImportError> {
         let Some(path) = &self.request.decisions.corrections else { return Ok(()) };
-        let list = SideTable::read(path, self.request)?;
+        let list = SideTable::read(path, self.request)?.without_signatures();
         let mut new = rows(&list, &self.loaded()?.election)?;
         let named =
             self.text_mut()?.root().get("corrections").and_then(|table| table.get("file")?.as_str()).map(str::to_owned);

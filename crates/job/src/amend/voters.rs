@@ -34,7 +34,7 @@ impl Editor<'_> {
         if let Some(given) = &hints.voters {
             let (option, entitled) = match given {
                 Voters::Table(path) => {
-                    let list = SideTable::read(path, self.request)?;
+                    let list = SideTable::read(path, self.request)?.without_signatures();
                     (format!("--voters {}", path.display()), self.entitled_from_table(list)?)
                 }
                 Voters::Number(number) => {

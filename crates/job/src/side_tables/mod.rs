@@ -61,18 +61,23 @@ impl SideTable {
 
     pub(crate) fn read_as(path: &InputPath, encoding: Option<&str>) -> Result<Self, ImportError> {
         files::expand(std::slice::from_ref(path))?;
-        let mut table = side_table(path, encoding)?;
-        // Below a table of figures, signatures have none.
-        let has_figure = |(_, row): &(u64, Vec<String>)| row[1..].iter().any(|cell| cell.contains(char::is_numeric));
-        let below = table.rows.iter().rposition(has_figure).map_or(table.rows.len(), |last| last + 1);
-        let is_signed = table.rows.get(below).is_some_and(|(_, row)| words::has(&row[0], "signature"));
-        if is_signed {
-            table.rows.truncate(below);
-        }
+        let table = side_table(path, encoding)?;
         let (lines, rows) =
             table.rows.into_iter().map(|(line, row)| (usize::try_from(line).unwrap_or(usize::MAX), row)).unzip();
         let (title, skip_rows, opening) = (table.title, table.skip_rows, table.opening);
-        Ok(Self { path: path.clone(), rows, lines, title, skip_rows, is_signed, opening })
+        Ok(Self { path: path.clone(), rows, lines, title, skip_rows, is_signed: false, opening })
+    }
+
+    /// Removes the signatures below a table of figures.
+    pub(crate) fn without_signatures(mut self) -> Self {
+        let has_figure = |row: &Vec<String>| row[1..].iter().any(|cell| cell.contains(char::is_numeric));
+        let below = self.rows.iter().rposition(has_figure).map_or(self.rows.len(), |last| last + 1);
+        self.is_signed = self.rows.get(below).is_some_and(|row| words::has(&row[0], "signer"));
+        if self.is_signed {
+            self.rows.truncate(below);
+            self.lines.truncate(below);
+        }
+        self
     }
 
     pub(crate) fn columns(&self) -> Range<usize> {
