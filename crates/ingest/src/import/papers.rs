@@ -56,10 +56,11 @@ pub(crate) fn fill(
             lines[index].1.push(&line.name);
         }
     }
+    let is_runoff = first.is_some() || request.is_paper_of_first_round;
     let by_place: FxHashMap<String, usize> =
         lines.iter().enumerate().map(|(index, (place, _))| (key(place), index)).collect();
     let is_whole =
-        first.is_none() && (has_local_lines || (found.len() == 1 && (!is_one_of_several || contest.is_for_lists)));
+        !is_runoff && (has_local_lines || (found.len() == 1 && (!is_one_of_several || contest.is_for_lists)));
 
     let mut papers = Vec::new();
     for (constituency, names) in &found {
@@ -81,7 +82,7 @@ pub(crate) fn fill(
             let text =
                 say!("“{constituency}” is none of the constituencies, which are {known}. Name them alike everywhere.");
             asker.ask(
-                if first.is_some() { Check::Rounds } else { Check::ChoiceUnknown },
+                if is_runoff { Check::Rounds } else { Check::ChoiceUnknown },
                 part.table.head.name.clone(),
                 text,
                 [],
@@ -92,7 +93,7 @@ pub(crate) fn fill(
             Some((_, own)) => own
                 .iter()
                 .filter(|name| {
-                    is_whole || names.iter().any(|found| found.name == **name && (found.has_votes || first.is_none()))
+                    is_whole || names.iter().any(|found| found.name == **name && (found.has_votes || !is_runoff))
                 })
                 .map(|name| (*name).to_owned())
                 .collect(),
@@ -105,10 +106,10 @@ pub(crate) fn fill(
                 false => own.is_none() || role == OptionRole::AgainstAll || paper.is_others(found.name),
             };
             // A table may keep a column of zeros for a candidate of the first round.
-            if is_allowed || (!found.has_votes && first.is_none() && paper.line(found.name).is_some()) {
+            if is_allowed || (!found.has_votes && !is_runoff && paper.line(found.name).is_some()) {
                 options.push(found.name.to_owned());
-            } else if found.has_votes || first.is_none() {
-                ask_about_name(found, own.map_or(&["yes", "no"][..], |(_, own)| own), first.is_some(), asker);
+            } else if found.has_votes || !is_runoff {
+                ask_about_name(found, own.map_or(&["yes", "no"][..], |(_, own)| own), is_runoff, asker);
             }
         }
         if request.choices.is_question() {
@@ -121,7 +122,7 @@ pub(crate) fn fill(
         };
         papers.push(BallotPaper { constituency, names: options, ..BallotPaper::default() });
     }
-    if first.is_none() && has_local_lines && contest.parts.iter().all(|part| part.constituency.is_some()) {
+    if !is_runoff && has_local_lines && contest.parts.iter().all(|part| part.constituency.is_some()) {
         let counted: FxHashSet<String> = papers.iter().map(|paper| key(&paper.constituency)).collect();
         let uncounted = lines.iter().filter(|(place, _)| !counted.contains(&key(place)));
         papers.extend(uncounted.map(|(place, names)| BallotPaper {

@@ -29,6 +29,8 @@ pub struct Request<'a> {
     pub reading: &'a ReadOptions,
     /// The ballot paper; empty if it was not given.
     pub paper: &'a [Candidate],
+    /// Whether `files` are a runoff and `paper` is that of its first round, so that only the names with votes stand.
+    pub is_paper_of_first_round: bool,
     /// Everyone who may vote, each as [`saylau_sheets::form::voter`] spells them.
     pub roll: Option<&'a BTreeSet<String>>,
     /// The names that stand for candidates or lists that are not named.
@@ -53,6 +55,7 @@ impl<'a> Request<'a> {
             choices,
             reading,
             paper: &[],
+            is_paper_of_first_round: false,
             roll: None,
             others: &[],
             edition: None,
