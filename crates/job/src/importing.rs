@@ -36,6 +36,7 @@ pub(crate) fn plan_files(request: &Request) -> Result<Plan, ImportError> {
         second_round: &runoff,
         second_date: request.hints.second_date,
         roll: roll.as_ref(),
+        is_paper_of_first_round: request.hints.is_runoff && paper.len() > 2,
         ..request.for_importer(&votes, &paper)
     })?;
     let mut plan = Editor::amend(imported.into(), &request)?;

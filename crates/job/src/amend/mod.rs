@@ -21,7 +21,6 @@ mod withdrawals;
 
 use std::path::Path;
 
-use jiff::civil::date;
 use saylau_definition::Earlier;
 use saylau_definition::manifest::unspanned;
 use saylau_ingest::Loaded;
@@ -121,7 +120,7 @@ impl<'r> Editor<'r> {
     /// something else that a count needs.
     fn countable_text(&self) -> Option<String> {
         let (open, text) = (&self.plan.open, self.text.as_ref()?.to_string());
-        let stand_in = open.contains(&Open::Date).then(|| format!("date = {}\n", date(2000, 1, 1)));
+        let stand_in = open.contains(&Open::Date).then(|| format!("date = {}\n", self.loaded.election.date));
         open.iter().all(|open| matches!(open, Open::Date | Open::Rule)).then(|| stand_in.unwrap_or_default() + &text)
     }
 

@@ -5,7 +5,7 @@ use crate::plan::Plan;
 use crate::request::{ask, refused};
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{
-    self, Answer, Argument, Candidate, DraftChoices, DraftKind, DraftRule, ImportError, files, words,
+    self, Answer, Argument, Candidate, DraftChoices, DraftKind, DraftRule, ImportError, Imported, files, words,
 };
 use saylau_sheets::input::InputPath;
 use std::collections::{BTreeMap, BTreeSet};
@@ -48,6 +48,15 @@ fn first_round_paper(contests: &[Contest]) -> Vec<Candidate> {
     names.into_iter().map(|name| Candidate { name: name.to_owned(), ..Candidate::default() }).collect()
 }
 
+/// Returns the position of the runoff's column of constituencies, if the first round has a contest for each of them.
+fn constituencies_as_contests(firsts: &[Contest], runoff: &Imported) -> Option<usize> {
+    let is_undivided = |contest: &Contest| contest.constituency(&Id::nation()).is_some();
+    let is_divided = runoff.count.as_ref().ok()?.election.contests.iter().any(|one| one.constituencies.len() > 1);
+    let mut columns = runoff.reading.tables.iter().flat_map(|table| &table.columns);
+    let column = columns.find(|column| column.role == Some(import::Role::Constituency))?;
+    (is_divided && firsts.len() > 1 && firsts.iter().all(is_undivided)).then_some(column.position)
+}
+
 impl Editor<'_> {
     /// Applies `--round 2`: marks every contest as a second round whose first round is not available.
     pub(super) fn enter_lone_runoff(&mut self) -> Result<(), ImportError> {
@@ -83,8 +92,18 @@ impl Editor<'_> {
         let date = request.hints.second_date.or(Some(self.loaded.election.date));
         let choices = DraftChoices { kind, rule, date, seats: None, ..request.choices.clone() };
         let paper = if request.hints.candidates.is_some() { request.paper()? } else { first_round_paper(&contests) };
-        let second =
-            import::import(&import::Request { choices, quorum: None, ..request.for_importer(&paths, &paper) })?;
+        let of_runoff = import::Request {
+            choices,
+            quorum: None,
+            is_paper_of_first_round: true,
+            ..request.for_importer(&paths, &paper)
+        };
+        let mut second = import::import(&of_runoff)?;
+        if let Some(column) = constituencies_as_contests(&contests, &second) {
+            let mut reading = request.reading.clone();
+            reading.columns.push(format!("contest={column}-{column}"));
+            second = import::import(&import::Request { reading: &reading, ..of_runoff })?;
+        }
         self.enter_runoff(second.into())
     }
 
