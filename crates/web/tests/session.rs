@@ -90,7 +90,8 @@ fn what_is_packed_unpacks_and_verifies() {
     }
     let election = json!({ "name": "election", "files": shelf.below("election/") });
     let mut result = shelf.below("result/");
-    assert_eq!(ask(json!({ "to": "verify", "result": result, "election": election }))["verification"]["passed"], true);
+    let reply = ask(json!({ "to": "verify", "result": result, "election": election }));
+    assert_eq!(reply["verification"]["passed"], true, "{}", reply["verification"]["text"]["en"]);
     result.retain(|file| file["name"] != "results.csv");
     assert_eq!(ask(json!({ "to": "verify", "result": result }))["verification"]["passed"], false);
 }
