@@ -163,7 +163,9 @@ pub(crate) fn import_with(request: &Request, amend: &dyn Fn(&mut ElectionFormat)
     let mut files: Vec<_> = tables.iter().map(|table| (table.head.path.clone(), table.stored_name.clone())).collect();
     files.sort_by(|(_, left), (_, right)| left.cmp(right));
     files.dedup();
-    let count = cache.load(&draft.format.to_toml(), &files, &request.options, request.digests);
+    // A result has the digest of the text that is counted, so that must be the one that is stored.
+    let counted = if draft.open.is_empty() { draft.to_toml() } else { draft.format.to_toml() };
+    let count = cache.load(&counted, &files, &request.options, request.digests);
     if let Ok(loaded) = &count {
         checks::check_count(loaded, &draft.format, &tables, &mut asker);
     }
