@@ -52,7 +52,7 @@ impl Finding {
     /// Returns `true` if this finding reports an empty contest whose rows were rejected by one of `others`.
     #[doc(hidden)]
     pub fn is_caused_by<'f>(&self, mut others: impl Iterator<Item = &'f Self>) -> bool {
-        self.code == Code::ContestWithoutRows
+        (self.code == Code::ContestWithoutRows || self.code == Code::ConstituencyWithoutStations)
             && others.any(|other| other.contest == self.contest && other.lacks_figures())
     }
 

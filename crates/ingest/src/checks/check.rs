@@ -40,7 +40,7 @@ checks! {
     Reading "reading" "Nothing shows which columns hold the choice, the votes or the place, or several could."
     ColumnUnexplained "column-unexplained" "A column without a role has figures, looks like a flag, or divides the candidates into groups."
     RowStatus "row-status" "A cell says test, cancelled, pending or recount, or a column alone says which rows have a choice."
-    OtherDay "other-day" "A ballot is dated after the day that follows the vote or, under `--kind`, before the vote."
+    OtherDay "other-day" "A row is dated after the day that follows the vote or, under `--kind`, before the vote."
     ChoiceUnknown "choice-unknown" "A name is not on the ballot paper, or a question has more answers than yes and no."
     OddName "odd-name" "Votes have no name, or a name that may be no candidate's: a null, a word of protocols, or one marked as withdrawn."
     NamesAlike "names-alike" "Two names of a constituency may be spellings of one."

@@ -17,7 +17,16 @@ pub(crate) fn is_descriptive(table: &Table, column: usize) -> bool {
     let header = &table.headers[column];
     if table.has_numbers(column) {
         let has_percentages = table.mostly(column, |cell| cell.ends_with('%'));
-        has_percentages || words::is_share(header) || words::has_any(header, &["descriptive-figure", "row-number"])
+        // `n` also heads a count.
+        let numbers_rows = match words::normalise(header).as_str() {
+            "" | "n" if !header.contains(['#', '№']) => {
+                let numbers = table.counted.iter().map(|row| figure(table.rows.cell(*row, column)));
+                numbers.clone().zip(numbers.skip(1)).all(|(one, next)| one.is_some_and(|one| Some(one + 1) == next))
+            }
+            "" => true,
+            _ => words::is(header, "row-number"),
+        };
+        has_percentages || numbers_rows || words::is_share(header) || words::is(header, "descriptive-figure")
     } else {
         words::has_any(header, &["notes", "method", "descriptive", "descriptive-figure"])
     }
@@ -250,15 +259,28 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
         let question = if is_figure { about_figures(table, column) } else { about_text(table, column, beside_choice) };
         if let Some((text, answers)) = question {
             let answers = answers.into_iter().chain([ignore(table, &[column])]);
-            asker.ask_unless(
-                column_subject(table, column),
-                Check::ColumnUnexplained,
-                table.head.name.clone(),
-                text,
-                answers,
-            );
+            let place = is_figure
+                .then(|| failing_sum(table))
+                .flatten()
+                .map_or_else(|| table.head.name.clone(), |row| table.place(row));
+            asker.ask_unless(column_subject(table, column), Check::ColumnUnexplained, place, text, answers);
         }
     }
+}
+
+fn unused_figures(table: &Table) -> Vec<usize> {
+    table
+        .open_columns()
+        .into_iter()
+        .filter(|column| table.has_numbers(*column) && !is_descriptive(table, *column))
+        .collect()
+}
+
+/// Returns the first row in which the unused figures do not add up to the votes, if they do in the first.
+fn failing_sum(table: &Table) -> Option<usize> {
+    let votes = sums(table, &table.columns_where(|role| matches!(role, Role::Votes | Role::Option)));
+    let first = votes.iter().zip(sums(table, &unused_figures(table))).position(|(votes, sum)| *votes != sum)?;
+    (first > 0 && table.shape != Some(Shape::Ballots)).then(|| table.counted[first])
 }
 
 fn samples(table: &Table, column: usize) -> Message {
@@ -280,14 +302,10 @@ fn about_figures(table: &Table, column: usize) -> Option<(Message, Vec<Answer>)>
         return (!is_code).then_some((text, answers));
     }
     let votes = table.columns_where(|role| matches!(role, Role::Votes | Role::Option));
-    let unknown: Vec<usize> = table
-        .open_columns()
-        .into_iter()
-        .filter(|other| table.has_numbers(*other) && !is_descriptive(table, *other))
-        .collect();
+
     let counted = sums(table, &votes);
     let with_invalid = sums(table, &[votes.clone(), table.columns(Role::Account(Account::Invalid))].concat());
-    if [&counted, &with_invalid].contains(&&figures(table, column)) || sums(table, &unknown) == counted {
+    if [&counted, &with_invalid].contains(&&figures(table, column)) || sums(table, &unused_figures(table)) == counted {
         return None;
     }
     let role = if table.shape == Some(Shape::Long) { Role::Votes } else { Role::Option };

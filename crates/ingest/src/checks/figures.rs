@@ -34,8 +34,19 @@ pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
                 say!("A voter has several ballots. Which counts?"),
                 answers,
             );
+        } else if let Some(names) = finding.text("names").filter(|_| finding.code == Code::NamesAlike) {
+            let advice = Answer::advice(say!("If they are one, write it alike in all rows."));
+            let place = tables.first().map(|table| table.head.name.clone()).unwrap_or_default();
+            asker.doubt(
+                Check::NamesAlike,
+                place,
+                say!("These names look the same: {names}. Are they one?"),
+                [advice],
+                "places",
+                say!("they are different"),
+            );
         } else if finding.code == Code::StationSumOfOthers
-            && finding.severity == Severity::Warning
+            && finding.severity != Severity::Blocking
             && !is_round(loaded, finding)
         {
             ask_about_station(
@@ -179,7 +190,7 @@ fn check_stated(table: &Table, count: &ContestCount, votes_each: u64, asker: &mu
     }
 }
 
-/// Checks that no station has over 5% more ballots than voters. Call it once corrections and voters are entered.
+/// Checks that no station has over 5% more votes than voters. Call it once corrections and voters are entered.
 ///
 /// # Errors
 ///
@@ -195,13 +206,16 @@ pub fn check_voters(loaded: &Loaded) -> Result<(), ImportError> {
         let blocked: std::collections::BTreeSet<_> = blocking.map(|finding| finding.station.as_ref()).collect();
         for station in count.stations.iter().filter(|station| !blocked.contains(&Some(&station.station))) {
             let Some(voters) = station.count.account(Account::OnList).filter(|voters| *voters > 0) else { continue };
-            let (name, ballots) = (station.station.as_str(), ballots_cast(&station.count, contest.votes_each));
-            if 100 * u128::from(ballots) > 105 * u128::from(voters) {
+            let (name, votes) = (station.station.as_str(), votes(station));
+            if 100 * votes > 105 * u128::from(voters) * u128::from(contest.votes_each) {
                 let finding = loaded
                     .findings
                     .iter()
                     .find(|finding| finding.station.as_ref() == Some(&station.station) && finding.place.is_some());
-                let text = say!("The station “{name}” has {ballots} ballots and {voters} voters. Is that right?");
+                let text = say!(
+                    "The station “{name}” has {} votes and only {voters} voters. Is that right?",
+                    votes.to_string()
+                );
                 let advice = Answer::advice(say!("If not, correct the figure."));
                 asker.doubt(
                     Check::VotersDiffer,

@@ -57,23 +57,26 @@ pub(super) fn check(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], 
 fn oddity(name: &str, is_large: bool, are_others_words: bool) -> Option<Message> {
     let is_term = words::match_header(name)
         .is_some_and(|(role, how)| how < Match::Part && !role.is_place() && role != Role::Party);
+    let is_line = matches!(words::match_header(name), Some((Role::Account(_), how)) if how < Match::Part);
+    let is_short = name.split(' ').count() < 4;
     let has_letters = name.contains(char::is_alphabetic);
-    let has_signs = name.contains(['#', '%', '=', '<', '>', '@', '*', '_', '\\', '|', ';', ':'])
-        || (name.contains(char::is_numeric) && are_others_words)
-        || !name.contains(char::is_alphanumeric);
+    let has_signs = name.starts_with(['#', '=', '<', '\\'])
+        || (!has_letters && (are_others_words || !name.contains(char::is_numeric)));
     Some(match () {
         () if name.contains(['?', '\u{fffd}']) => say!("It has lost letters"),
         () if words::has(name, "withdrawn") => say!("It is marked as withdrawn"),
         () if words::is(name, "others") => return is_large.then(|| say!("It may stand for several")),
         () if has_letters
+            && is_short
             && (is_term
                 || words::is_share(name)
                 || words::has_any(name, &["doubtful", "descriptive-figure", "way", "write-in"])
-                || words::says_total(name)) =>
+                || words::says_total(name))
+            || is_line =>
         {
             say!("It is a word of protocols")
         }
-        () if has_signs || name == "N" => say!("It is not written like a name"),
+        () if has_signs => say!("It is not written like a name"),
         () => return None,
     })
 }
@@ -120,8 +123,8 @@ impl Names<'_> {
 
     fn check_odd(&self, option: usize, open: &[usize], asker: &mut Asker) {
         let name = self.name(option);
-        let with_digits = || open.iter().filter(|other| self.name(**other).contains(char::is_numeric)).count();
-        let are_others_words = name.contains(char::is_numeric) && 2 * with_digits() < open.len();
+        let words = || open.iter().filter(|other| self.name(**other).contains(char::is_alphabetic)).count();
+        let are_others_words = !name.contains(char::is_alphabetic) && 2 * words() >= open.len();
         let is_large = 20 * self.votes[option] >= self.votes.iter().sum();
         let is_answer = matches!(words::option_role(name), OptionRole::Yes | OptionRole::No)
             && open

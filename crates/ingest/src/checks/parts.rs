@@ -10,6 +10,7 @@ use saylau_tally::message::{Message, say};
 use super::{Asker, Check, gaps};
 use crate::import::contests::{Contest, Part};
 use crate::import::files::file_name;
+use crate::import::paper::key;
 use crate::import::places::distinct;
 use crate::import::table::Table;
 use crate::import::{Answer, Argument, DraftKind, Request, Role, Shape, words};
@@ -136,7 +137,7 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
         } else if has_places && !table.has(Role::Ballot) && !table.has(Role::Voter) {
             let stations = table.joined(&part.station);
             let repeated = |(station, _): (&str, usize)| {
-                let other = *by_station.entry(station.to_owned()).or_insert(part);
+                let other = *by_station.entry(key(station)).or_insert(part);
                 (!std::ptr::eq(other.table, table)).then(|| (station.to_owned(), other))
             };
             if let Some((station, other)) =

@@ -40,8 +40,8 @@ impl<'a> Context<'a> {
 pub(crate) fn check(table: &Table, context: &Context, asker: &mut Asker) {
     files::check(table, asker);
     (0..table.width()).for_each(|column| check_status(table, column, context, asker));
+    table.columns(Role::Time).into_iter().for_each(|column| check_days(table, column, context, asker));
     if table.shape == Some(Shape::Ballots) {
-        table.columns(Role::Time).into_iter().for_each(|column| check_days(table, column, context, asker));
         table.columns(Role::Ballot).into_iter().for_each(|column| check_numbers(table, column, asker));
         context.roll.into_iter().for_each(|roll| check_roll(table, roll, asker));
     }
@@ -148,7 +148,7 @@ fn check_days(table: &Table, column: usize, context: &Context, asker: &mut Asker
     let Some(example) = others.keys().next() else { return };
     let (rows, days) = (others.values().sum::<u64>(), others.keys().map(String::as_str));
     let text = say!(
-        "{rows} {rows|ballot is|ballots are} dated {}, and the vote was on {}. Do they count?",
+        "{rows} {rows|row is|rows are} dated {}, and the vote was on {}. Do they count?",
         listed(days.clone()),
         first.to_string()
     );

@@ -37,7 +37,15 @@ pub(super) fn open<'b>(
     if description.header.last == 0 {
         return open();
     }
-    let headers = build_headers(open()?, description)?;
+    let mut headers = build_headers(open()?, description)?;
+    // From revision 4, the first row may have further columns without a header.
+    let mut sheet = open()?;
+    while let Some(row) = sheet.next_row()?.filter(|_| source.ballots.revision > Some(3)) {
+        if row.place.line > description.header.last {
+            headers.resize(row.cells.len().max(headers.len()), String::new());
+            break;
+        }
+    }
     let width = headers.len();
     Ok(open()?.with_headers(&headers, width))
 }

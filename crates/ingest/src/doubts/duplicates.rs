@@ -49,9 +49,14 @@ fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[Stat
     for (row, others) in &sums {
         // A row named like a numbered station is counted regardless of its figures, so only warn.
         let is_numbered = rows[*row].is_revised(scope, inputs) && numbering.has(short_name(*row));
-        let finding =
-            Finding::new(Code::StationSumOfOthers, if is_numbered { Severity::Warning } else { Severity::Blocking })
-                .with("station", Value::Text(rows[*row].count.station.to_string()));
+        let severity = match scope.file.premises().revision {
+            // The checks have asked about it.
+            3.. => Severity::Note,
+            _ if is_numbered => Severity::Warning,
+            _ => Severity::Blocking,
+        };
+        let finding = Finding::new(Code::StationSumOfOthers, severity)
+            .with("station", Value::Text(rows[*row].count.station.to_string()));
         findings.push(with_location(finding.with("stations", *others), rows[*row]));
     }
     for (row, first) in find_duplicates(&rows, scope.file.premises().revision > 2) {

@@ -94,7 +94,7 @@ fn mark_notes(table: &mut Table, apart: &[usize]) {
         |role| matches!(role, Role::Choice | Role::Party | Role::Option | Role::Rank | Role::Preference | Role::Score);
     let votes = table.columns_where(holds_votes);
     if let (Some(&column), Some(header), true) = (votes.first(), table.head.header.last(), table.width() > 1) {
-        let header = header.cells[column].clone();
+        let header = header.cells.get(column).cloned().unwrap_or_default();
         let has_other = |row: &usize| table.rows.cell(*row, column) == header;
         if !header.is_empty()
             && !table.dropped.values().flatten().any(|cell| *cell == header)

@@ -165,7 +165,13 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
             && table.filled(*column).iter().any(|value| paper.is_invalid(&value.text))
     };
     let status = (0..table.width()).filter(|column| !table.reduced.contains_key(column)).find(is_status);
-    let columns: Vec<usize> = contest.iter().copied().chain(round).chain(status).collect();
+    // A code may stand for another candidate in each constituency.
+    let constituency = table
+        .column(Role::Constituency)
+        .or(table.column(Role::Region))
+        .or(table.column(Role::Place))
+        .filter(|_| paper.has_local_codes());
+    let columns: Vec<usize> = contest.iter().copied().chain(round).chain(status).chain(constituency).collect();
     let (keys, titles) = (table.joined(&columns), table.joined(&contest));
     let mut parts: Vec<Part> = Vec::new();
     let (mut part_of, mut known) = (vec![None; keys.values.len()], FxHashMap::default());
@@ -191,7 +197,9 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
                 is_second || table.is_runoff,
                 status.is_some_and(|column| paper.is_invalid(table.rows.cell(row, column))),
             );
-            let index = *known.entry((key(&title), is_runoff, is_spoilt)).or_insert(parts.len());
+            let index = *known
+                .entry((key(&title), is_runoff, is_spoilt, constituency.map(|column| table.rows.cell(row, column))))
+                .or_insert(parts.len());
             if index == parts.len() {
                 let (selection, rows, labels, station, within) = Default::default();
                 parts.push(Part {
@@ -231,9 +239,19 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
             let meaning = meanings[label].get_or_insert_with(|| {
                 // A header that is known as a line of the protocol has that role, so any other names a candidate.
                 let is_header = label < vote.question.candidates.len();
-                paper.meaning(&vote.labels[label], part.is_of_ballots() || is_header)
+                let is_joined = !is_header
+                    && !part.is_of_ballots()
+                    && vote.question.columns.len() > 1
+                    && paper.renamed(&vote.labels[label]).is_none();
+                let label = if is_joined { &vote.labels[label].replace('/', " ") } else { &vote.labels[label] };
+                paper.meaning(label, part.is_of_ballots() || is_header)
             });
-            let meaning = if part.is_spoilt { Meaning::Account(Account::Invalid) } else { meaning.clone() };
+            let coded = || paper.local_code(&vote.labels[label], table.rows.cell(part.rows[0], constituency?));
+            let meaning = match coded() {
+                _ if part.is_spoilt => Meaning::Account(Account::Invalid),
+                Some(line) => Meaning::Option(line.name.clone()),
+                None => meaning.clone(),
+            };
             part.labels.insert(label, (meaning, votes[label].take().unwrap_or(0)));
         }
     }

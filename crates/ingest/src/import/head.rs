@@ -151,9 +151,13 @@ impl Head {
         };
         let end = (rows.last().map_or(1, |row| row.line + 1), self.text.len());
         self.data = rows.get(header.end).map_or(end, |row| (row.line, row.start));
+        // The last columns may have no header.
+        let first = rows.get(header.end).filter(|row| row.cells.len() == width);
+        let unheaded =
+            first.and_then(|row| row.cells.iter().rposition(|cell| !cell.is_empty())).map_or(0, |last| last + 1);
         rows.truncate(header.end);
         self.header = rows.split_off(header.start);
-        self.width = self.header.last().map_or(width, |row| row.cells.len());
+        self.width = self.header.last().map_or(width, |row| row.cells.len().max(unheaded));
         self.titles = rows;
     }
 

@@ -24,6 +24,8 @@ pub(crate) struct Paper<'r> {
     request: &'r Request<'r>,
     /// The first line with each name or code, by its [`key`].
     lines: FxHashMap<String, &'r Candidate>,
+    /// The lines by code and constituency, if some code stands for several.
+    local_codes: FxHashMap<[String; 2], &'r Candidate>,
 }
 
 /// Returns what is equal in names that differ only in case, punctuation and look-alike letters.
@@ -36,7 +38,22 @@ pub(crate) fn key(name: &str) -> String {
 impl<'r> Paper<'r> {
     pub fn new(request: &'r Request<'r>) -> Self {
         let codes = request.paper.iter().rev().filter_map(|line| Some((key(line.code.as_ref()?), line)));
-        Self { request, lines: codes.chain(request.paper.iter().rev().map(|line| (key(&line.name), line))).collect() }
+        let lines: FxHashMap<_, _> =
+            codes.clone().chain(request.paper.iter().rev().map(|line| (key(&line.name), line))).collect();
+        let are_local = codes.clone().any(|(code, line)| lines[&code].name != line.name);
+        let local = codes
+            .filter(|_| are_local)
+            .filter_map(|(code, line)| Some(([code, key(line.constituency.as_ref()?)], line)));
+        Self { request, local_codes: local.collect(), lines }
+    }
+
+    pub fn has_local_codes(&self) -> bool {
+        !self.local_codes.is_empty()
+    }
+
+    /// Returns the line that has a code in one constituency.
+    pub fn local_code(&self, code: &str, constituency: &str) -> Option<&'r Candidate> {
+        self.local_codes.get(&[key(code), key(constituency)]).copied()
     }
 
     pub fn is_given(&self) -> bool {

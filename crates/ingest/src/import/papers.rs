@@ -114,6 +114,15 @@ pub(crate) fn fill(
         }
         if request.choices.is_question() {
             add_missing_answer(&mut options);
+        } else if names.is_empty() && options.is_empty() {
+            let answer =
+                Answer::new([Argument::placeholder("candidates", "FILE")], say!("the names, or a table of them"));
+            asker.ask(
+                Check::ChoiceUnknown,
+                contest.parts[0].table.head.name.clone(),
+                say!("No row names a candidate. Who stands?"),
+                [answer],
+            );
         }
         let constituency = if constituency.is_empty() {
             own.map(|(place, _)| place.clone()).unwrap_or_default()

@@ -325,7 +325,8 @@ fn find_restarts(parts: &mut [Part]) {
         let least = lowest.values().min();
         lowest.len() > 1 && 2 * lowest.values().filter(|own| Some(*own) == least).count() > lowest.len()
     };
-    let unit = units.iter().find(restarts);
+    // If files restart, a number must still be unique in its station, which two files may share.
+    let unit = units.iter().position(|unit| restarts(&unit)).map(|unit| units[unit % 3]);
     for part in parts {
         part.within = if part.table.within.is_empty() {
             unit.map(|unit| unit(part)).unwrap_or_default()

@@ -42,6 +42,30 @@ fn are_rows_distinct(table: &Table) -> bool {
     2 * repeats < seen.len()
 }
 
+/// Takes for the choice a column that has lines of a protocol, or that stands before the columns of stations.
+pub(crate) fn infer_labels(table: &mut Table) {
+    let figures = unknown_figures(table);
+    if figures.is_empty() && !table.has(Role::Votes)
+        || table.has(Role::Choice)
+        || table.has(Role::Party)
+        || table.has(Role::Option)
+        || names_ballots(table)
+    {
+        return;
+    }
+    let is_line = |cell: &str| matches!(words::match_header(cell), Some((Role::Account(_), how)) if how < Match::Part);
+    let has_places = figures.len() > 1
+        && figures.iter().all(|column| words::header_role(&table.headers[*column]) == Some(Role::Station));
+    let has_labels = |column: &usize| {
+        let values = table.filled(*column);
+        !table.has_numbers(*column)
+            && (has_places || (values.len() < 100 && values.iter().filter(|value| is_line(&value.text)).count() > 1))
+    };
+    if let Some(column) = table.open_columns().into_iter().find(has_labels) {
+        table.infer(column, Role::Choice);
+    }
+}
+
 /// Returns the columns that head the votes of a station each, if the table has its stations in columns.
 pub(crate) fn station_columns(table: &Table) -> Vec<usize> {
     let stated: Vec<usize> =
@@ -127,7 +151,18 @@ pub(crate) fn decide(table: &mut Table, request: &Request, asker: &mut Asker) {
 
 /// Finds the choice, or the columns of marks, where no header of the dictionary names them.
 fn infer_choice(table: &mut Table, asker: &mut Asker) {
-    let has_votes = [Role::Choice, Role::Option, Role::Preference, Role::Score].iter().any(|role| table.has(*role));
+    if let Some(column) =
+        table.column(Role::Choice).filter(|column| table.has(Role::Votes) && words::is(&table.headers[*column], "name"))
+    {
+        // A surname has its given names beside it.
+        headed(table, "name")
+            .into_iter()
+            .filter(|other| other.abs_diff(column) < 3)
+            .for_each(|other| table.infer(other, Role::Choice));
+    }
+    let has_candidates =
+        table.columns(Role::Option).iter().any(|column| !words::has(&table.headers[*column], "against-all"));
+    let has_votes = has_candidates || [Role::Choice, Role::Preference, Role::Score].iter().any(|role| table.has(*role));
     if has_votes || (table.has(Role::Rank) && !names_ballots(table) && !table.has(Role::Votes)) {
         return;
     }

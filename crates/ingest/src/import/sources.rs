@@ -343,6 +343,9 @@ impl Source<'_> {
         if contest.parts.iter().any(Part::is_of_ballots) {
             (format.purpose, format.revision) = (Purpose::Check, Some(unspanned(3)));
         }
+        if head.header.last().is_some_and(|header| header.cells.len() < table.width()) {
+            format.revision = Some(unspanned(4));
+        }
         let (first, last) = head.header_lines().unwrap_or((0, 0));
         format.header = Some(Lines { first, last }).filter(|_| (first, last) != (1, 1));
         let starts_later = table.kinds.first() != Some(&super::table::RowKind::Counted)

@@ -35,8 +35,11 @@ pub(crate) fn read(request: &Request, paper: &Paper, asker: &mut Asker) -> Resul
         }
         let asked = asker.len();
         roles::assign(table, request, paper, asker);
+        if !request.reading.is_strict {
+            shape::infer_labels(table);
+        }
         let stations = shape::station_columns(table);
-        if !stations.is_empty() && !request.reading.is_strict {
+        if !stations.is_empty() && (!request.reading.is_strict || table.has(Role::Station)) {
             *table = totals::turned(table, &stations)?;
             roles::assign(table, request, paper, asker);
         }

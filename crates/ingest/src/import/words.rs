@@ -161,7 +161,8 @@ pub(crate) fn match_header(header: &str) -> Option<(Role, Match)> {
             figure(word).is_some() || stems.chain([word]).any(|stem| dictionary.terms.contains(stem))
         };
         // A sentence is no name of a party, but `Free Voters` is one.
-        let is_line = words.split(' ').count() > 4 || words.split(' ').all(is_term);
+        let (all, terms) = (words.split(' ').count(), words.split(' ').filter(|word| is_term(word)).count());
+        let is_line = terms == all || (all > 4 && 2 * terms >= all);
         Some((role, if is_line && matches!(role, Role::Account(_)) { Match::Whole } else { Match::Part }))
     };
     documented().or_else(with_ending).or_else(whole).or_else(part)

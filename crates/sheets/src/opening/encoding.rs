@@ -297,7 +297,7 @@ pub(super) fn guess(head: &[u8], wanted: bool) -> Option<Encoding> {
     let mut in_words = head
         .windows(3)
         .filter(|three| three[1] >= 0x80 && (three[0].is_ascii_alphabetic() || three[2].is_ascii_alphabetic()));
-    let is_letter = |three: &[u8]| three[0].is_ascii_alphabetic() && (0xe0..0xfe).contains(&three[1]);
+    let is_letter = |three: &[u8]| three[0].is_ascii_alphabetic() && (0xc0..0xfe).contains(&three[1]);
     let is_latin = valid == 0 && (in_words.clone().count() >= WRITTEN || (wanted && in_words.any(is_letter)));
     // In other scripts, such as Thai, some letters are UTF-8 by chance.
     if !(is_latin || (wanted && mostly_broken && broken > 10 * WRITTEN)) {
