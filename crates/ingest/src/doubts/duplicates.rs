@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 
 use rayon::prelude::*;
 use rustc_hash::{FxBuildHasher, FxHashMap};
-use saylau_columns::numbering::Numbering;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
+use super::numbering::Numbering;
 use crate::assemble::{Assembled, SourceGroup, StationEntry, place};
 use crate::inputs::Inputs;
 use crate::scope::Scope;

@@ -12,6 +12,7 @@ pub(crate) mod expected;
 pub(crate) mod impossible;
 pub(crate) mod invalid;
 pub(crate) mod lines;
+mod numbering;
 pub(crate) mod runoff;
 pub(crate) mod skipped;
 pub(crate) mod truncation;

@@ -13,6 +13,7 @@ pub(crate) mod part;
 pub(crate) mod selection;
 pub(crate) mod source_rows;
 pub(crate) mod stated_total;
+mod terms;
 pub(crate) mod transposed;
 pub(crate) mod unpacked;
 pub(crate) mod unused;

@@ -10,8 +10,8 @@ use saylau_tally::text::Id;
 
 use crate::inputs::Inputs;
 use crate::readers::source_rows::{Protocol, SourceRows};
+use crate::readers::terms::has_only_election_terms;
 use crate::scope::{Located, Scope};
-use saylau_columns::{headers, words};
 use saylau_cvr::words::names_a_thing;
 use saylau_definition::Layout;
 use saylau_sheets::sheet::{Row, Sheet};
@@ -146,14 +146,6 @@ impl UnusedTracker {
         });
         unused.collect()
     }
-}
-
-/// Returns `true` if a header consists only of election terms, such as `Turnout %` or `Registered voters`, and so is
-/// not a party's name.
-fn has_only_election_terms(header: &str) -> bool {
-    let known = |word: &str| headers::read(word).is_some() || words::speaks_of_votes(word) || word == "%";
-    let mut words = header.split(|c: char| !(c.is_alphabetic() || c == '%')).filter(|word| !word.is_empty()).peekable();
-    words.peek().is_some() && words.all(known)
 }
 
 /// A file's unused columns by (index, name); those that may contain votes have their sums per constituency.
