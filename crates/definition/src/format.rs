@@ -535,7 +535,9 @@ pub enum DelimiterFormat {
 impl DelimiterFormat {
     /// Returns the delimiter that is this byte, or `None` if the file cannot state it.
     pub fn of(byte: u8) -> Option<Self> {
-        [Self::Comma, Self::Semicolon, Self::Tab, Self::Bar, Self::Colon].into_iter().find(|delimiter| delimiter.byte() == byte)
+        [Self::Comma, Self::Semicolon, Self::Tab, Self::Bar, Self::Colon]
+            .into_iter()
+            .find(|delimiter| delimiter.byte() == byte)
     }
 
     /// The character itself.

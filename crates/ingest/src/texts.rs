@@ -1054,4 +1054,13 @@ saylau_tally::message::texts! {
     "No row names a candidate. Who stands?"
         "No row names a candidate. Who stands?"
         "No row names a candidate. Who stands?"
+    "If they are one, write it alike in all rows."
+        "If they are one, write it alike in all rows."
+        "If they are one, write it alike in all rows."
+    "These names look the same: {names}. Are they one?"
+        "These names look the same: {names}. Are they one?"
+        "These names look the same: {names}. Are they one?"
+    "they are different"
+        "they are different"
+        "they are different"
 }

@@ -111,10 +111,13 @@ pub(crate) fn ask_for_roles(table: &Table, asker: &mut Asker) {
     );
     answers
         .push(Answer::advice(say!("Or save it as one plain table, with a row for each ballot, place or candidate.")));
-    let text = say!(
-        "Nothing shows where the votes are among {}. How is this table read?",
-        listed(table.headers[..table.width()].iter().map(String::as_str))
-    );
+    let text = match table.head.header.is_empty() {
+        true => say!("The table has no header. How is it read?"),
+        false => say!(
+            "Nothing shows where the votes are among {}. How is this table read?",
+            listed(table.headers[..table.width()].iter().map(String::as_str))
+        ),
+    };
     let details = [say!("Its columns:")].into_iter().chain(TableReading::new(table).column_lines()).collect();
     asker.push(Question { details, ..Question::new(Check::Reading, &table.head.name, text, answers) });
 }

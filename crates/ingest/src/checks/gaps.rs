@@ -106,6 +106,8 @@ pub(crate) fn check(contest: &Contest, part: &Part, request: &Request, asker: &m
     }
     // The engine compares a row of totals with the votes, which shows whether the missing ones are 0.
     let has_total = table.kinds.contains(&RowKind::Total);
+    let withdrawn: Vec<&str> =
+        request.paper.iter().filter(|line| line.has_withdrawn).map(|line| line.name.as_str()).collect();
     let mut sums: FxHashMap<&str, u128> = FxHashMap::default();
     for_each_gap(contest, part, |station, paper, name| {
         let all = *sums
@@ -114,7 +116,7 @@ pub(crate) fn check(contest: &Contest, part: &Part, request: &Request, asker: &m
         let is_expected = votes.get(name).is_some_and(|own| own * u128::from(station.votes) >= 3 * all.max(1));
         let has_column = part.labels.keys().any(|label| part.name(*label) == Some(name));
         let (row, text) = match station.empty.filter(|(_, label)| part.name(*label) == Some(name)) {
-            _ if has_total || station.stated == Some(station.votes) => return true,
+            _ if has_total || station.stated == Some(station.votes) || withdrawn.contains(&name) => return true,
             Some((row, _)) => (row, say!("The votes of “{name}” are empty here. Does that mean none?")),
             None if table.shape == Some(Shape::Wide) && has_column => {
                 (station.first_row, say!("The votes of “{name}” are empty here. Does that mean none?"))

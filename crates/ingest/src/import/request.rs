@@ -127,6 +127,8 @@ pub struct Candidate {
     pub code: Option<String>,
     /// The constituency whose ballot paper has the line; `None` if all have it.
     pub constituency: Option<String>,
+    /// Whether the candidate withdrew before the vote, and so may have no figures.
+    pub has_withdrawn: bool,
 }
 
 /// One `--only` or `--skip` option. The columns `file` and `sheet` select whole files and sheets.

@@ -135,7 +135,10 @@ fn by_names(table: &mut Table, request: &Request, paper: &Paper) {
                     && (request.choices.is_question() || !request.choices.decides())
             }
             OptionRole::AgainstAll => !table.has(Role::Option) || table.has_numbers(column),
-            _ => paper.line(&table.headers[column]).is_some() || paper.is_others(&table.headers[column]),
+            _ => {
+                paper.line(&table.headers[column]).is_some()
+                    || (paper.is_given() && paper.is_others(&table.headers[column]))
+            }
         };
         if is_option {
             table.roles[column] = Some(Role::Option);

@@ -7,7 +7,7 @@ use saylau_sheets::error::Error;
 use saylau_tally::message::say;
 
 use super::SideTable;
-use super::facts::{FactColumns, Facts};
+use super::facts::{FactColumns, Facts, Withdrawal};
 use crate::names::{area_key, match_key, visible};
 use crate::request::Request;
 
@@ -23,8 +23,8 @@ pub(crate) struct Candidate {
 }
 
 impl From<Candidate> for import::Candidate {
-    fn from(Candidate { name, code, constituency, .. }: Candidate) -> Self {
-        Self { name, code, constituency }
+    fn from(Candidate { name, code, constituency, facts, .. }: Candidate) -> Self {
+        Self { name, code, constituency, has_withdrawn: facts.withdrawal == Some(Withdrawal::BeforeTheVote) }
     }
 }
 
