@@ -34,7 +34,7 @@ pub struct BallotFile {
 }
 
 /// Whether the SHA-256 digests of the files are needed. Computing them is a quarter of the work.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Digests {
     /// The digests are part of the output.
     Wanted,

@@ -12,21 +12,26 @@
 //! assert_eq!(outcome.votes, [("Ash".into(), 3), ("Elm".into(), 1)]);
 //! assert_eq!(outcome.verdict, Verdict::Elected("Ash".into()));
 //!
-//! // A name that is not on the ballot paper is reported with its line.
-//! let count = import.file(CsvFile::bytes("ballots.csv", ballots.replace("Elm", "Eln"))).read()?;
-//! let error = count.outcomes().unwrap_err();
-//! assert_eq!(error.to_string(), "ballots.csv:3: the count has the blocking finding `choice-unknown`");
+//! // A name that is not on the ballot paper raises a question. Show it, and pass on the user's answer.
+//! let import = import.file(CsvFile::bytes("ballots.csv", ballots.replace("Elm", "Eln")));
+//! let error = import.read_or_ask().unwrap_err();
+//! let question = &error.questions()[0];
+//! assert_eq!((question.check.code(), question.place.as_str()), ("choice-unknown", "ballots.csv:3"));
+//! assert_eq!(question.answers[0].meaning.to_string(), "another spelling of this name");
+//! let count = import.answer(&question.answers[0]).read()?;
+//! assert_eq!(count.outcomes()?[0].votes, outcome.votes);
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! [`Import`] never guesses or repairs data. A file that cannot be read as described is an [`Error`]. An invalid row or
-//! contradictory figures produce a [`Finding`], and the rest of the data is still read. The count does not depend on
-//! the number of threads or the order of the files. To certify a [`Count`], pass it to `saylau_report::certify`.
+//! [`Import`] reads files as `saylau certify` does, and never repairs data. A doubt about how to read them is a
+//! [`Question`], which stops the count. An invalid row or contradictory figures produce a [`Finding`], and the rest of
+//! the data is still read. The count does not depend on the number of threads or the order of the files. To certify a
+//! [`Count`], pass it to `saylau_report::certify`.
 //!
 //! # Election folders
 //!
-//! [`load()`] reads a folder that contains an `election.toml`, which can also describe workbooks, forms, cast vote
-//! records, ranked ballots and corrections. [`Import`] generates such a file, so both run the same pipeline, in
+//! [`load()`] reads a folder that contains an `election.toml`, which can also describe lots,
+//! ranked ballots and corrections. [`Import`] generates such a file, so both run the same pipeline, in
 //! `load.rs`: `scope` indexes the contests, options and stations, `inputs` resolves the files, `described` and
 //! `readers` read them, `assemble` builds one count per station, and `doubts` checks for contradictions and missing
 //! data.
@@ -66,6 +71,7 @@ pub use decided::Decided;
 #[doc(hidden)]
 pub use described::matching_profiles;
 pub use doubts::lines::lines_at;
+pub use import::{Answer, ImportError, Question};
 pub use jiff::civil::Date;
 pub use load::{Loaded, Options, load, load_by_profile, load_files};
 #[doc(hidden)]

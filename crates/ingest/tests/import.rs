@@ -31,6 +31,19 @@ fn blocking_finding(count: &Count) -> (String, u64) {
     (finding.code, finding.place.map_or(0, |place| place.line))
 }
 
+/// Returns the code and the place of each question.
+fn questions(import: &Import) -> Vec<String> {
+    let error = import.read_or_ask().unwrap_err();
+    assert_eq!(import.read().unwrap_err().to_string(), error.to_string());
+    error.questions().iter().map(|question| format!("{} {}", question.check.code(), question.place)).collect()
+}
+
+/// Gives the first answer to the first question.
+fn answered(import: Import) -> Import {
+    let error = import.read_or_ask().unwrap_err();
+    import.answer(&error.questions()[0].answers[0])
+}
+
 #[test]
 fn ballots_and_totals_give_same_count() {
     let ballots = "ballot,station,choice\n1,1,Ash\n2,1,Elm\n3,2,Ash\n4,2,Spoilt\n";
@@ -81,7 +94,7 @@ fn ballot_papers_and_voters_are_per_constituency() {
     let seats = import(ContestKind::Custom(Rule::Plurality { seats: 1 }), ballots);
     assert_eq!(votes(&seats), ["1: Ash 2, Elm 1", "2: Fir 2, Oak 1"]);
     let swapped = seats.candidates_in("1", ["Ash", "Elm", "Oak"]).candidates_in("2", ["Fir", "Yew"]);
-    assert_eq!(blocking_finding(&swapped.read().unwrap()).1, 3);
+    assert_eq!(questions(&swapped), ["choice-unknown a.csv:3"]);
 }
 
 #[test]
@@ -106,7 +119,6 @@ fn recognises_documented_keywords() {
 #[test]
 fn bad_row_is_reported_with_line() {
     for (text, code, line) in [
-        ("ballot,choice\n1,Ash\n2,Eln\n3,Elm\n", "choice-unknown", 3),
         ("ballot,choice\n1,Ash\n2\n3,Elm\n", "row-length", 3),
         ("ballot,choice\n1,Ash\n2,Elm\n2,Elm\n", "ballot-repeated", 4),
         ("candidate,votes\nAsh,5\nElm,4O\n", "votes-not-a-number", 3),
@@ -117,29 +129,72 @@ fn bad_row_is_reported_with_line() {
             (code.to_owned(), line)
         );
     }
-    assert_eq!(blocking_finding(&president("candidate,votes\nAsh,5\nElm,4\nTotal,9\n").read().unwrap()).1, 4);
+    let total = president("candidate,votes\nAsh,5\nElm,4\nTotal,8\n").read().unwrap();
+    assert_eq!(blocking_finding(&total).1, 4);
     let too_few = president("choice\nAsh\nAsh\nElm\n").expect_ballots(4).read().unwrap();
     assert_eq!(blocking_finding(&too_few).0, "control-figure-differs");
 }
 
 #[test]
-fn reports_numeric_column_not_on_ballot_paper() {
-    let text = "station,ballots,Ash,Elm,Oak\n1,30,5,4,21\n2,40,6,4,30\n";
-    let count = president(text).candidates(["Ash", "Elm"]).read().unwrap();
-    assert!(count.findings().iter().any(|finding| finding.severity != Severity::Note), "{count:?}");
+fn doubtful_input_raises_question() {
+    let paper = |text| president(text).candidates(["Ash", "Elm"]);
+    for (import, expected) in [
+        (paper("ballot,choice\n1,Ash\n2,Eln\n3,Elm\n"), "choice-unknown a.csv:3"),
+        (paper("station,ballots,Ash,Elm,Oak\n1,30,5,4,21\n2,40,6,4,30\n"), "column-unexplained"),
+        (paper("ballot,choice,x\n1,Ash,\n2,Elm,y\n3,Ash,\n4,Elm,\n"), "column-unexplained"),
+        (paper("ballot,choice,state\n1,Ash,cast\n2,Elm,cancelled\n").column("state", Column::Status), "row-status"),
+        (paper("who,choice\nann,Ash\nbo,Elm\nann,Ash\n").column("who", Column::Voter), "ballot-repeated"),
+        (paper("station,voters,Ash,Elm\n1,100,90,41\n2,100,32,41\n"), "voters-differ"),
+    ] {
+        let questions = questions(&import);
+        assert!(questions.len() == 1 && questions[0].starts_with(expected), "{expected}: {questions:?}");
+    }
 }
 
 #[test]
-fn ambiguous_input_is_an_error() {
+fn answers_and_options_settle_questions() {
+    let cancelled = president("ballot,choice,status\n1,Ash,cast\n2,Elm,cancelled\n3,Ash,cast\n4,Elm,cast\n");
+    assert_eq!(votes(&cancelled.clone().option("only", "status=cast,cancelled")), ["nation: Ash 2, Elm 2"]);
+    assert_eq!(votes(&answered(cancelled)), ["nation: Ash 2, Elm 1"]);
+    let approval = import(ContestKind::Custom(Rule::Plurality { seats: 2 }), "choice\nAsh|Elm\nAsh\nOak|Ash\nElm\n");
+    assert_eq!(votes(&answered(approval.clone())), ["nation: Ash 1, Elm 1, Oak 0"]);
+    assert_eq!(votes(&approval.option("votes-each", "any")), ["nation: Ash 3, Elm 2, Oak 1"]);
+}
+
+#[test]
+fn round_column_needs_runoff_date() {
+    let text = "stage,candidate,votes\n1,Ash,45\n1,Elm,33\n1,Oak,21\n2,Ash,44\n2,Elm,47\n";
+    let rounds = president(text).column("stage", Column::Round);
+    assert_eq!(questions(&rounds), ["rounds "]);
+    assert!(answered(rounds.clone()).read().unwrap_err().message().contains("has a placeholder"));
+    assert_eq!(verdict(&rounds.option("second-date", "1999-01-24")), Verdict::Elected("Elm".into()));
+}
+
+#[test]
+fn reads_weights_encodings_and_detected_delimiters() {
+    let weighted = president("choice;shares\nAsh;3\nElm;9\nAsh;4\n").column("shares", Column::Weight);
+    assert_eq!(votes(&weighted), ["nation: Ash 7, Elm 9"]);
+    let utf16: Vec<u8> = "\u{feff}выбор\nЕль\nДуб\nЕль\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let encoded =
+        Import::new(ContestKind::President, "1999-01-10".parse().unwrap()).file(CsvFile::bytes("a.txt", utf16));
+    assert_eq!(votes(&encoded), ["nation: Дуб 1, Ель 2"]);
+}
+
+#[test]
+fn numeric_header_is_not_a_position() {
+    let lists = president("station,1,2\nNorth,7,5\n").column("1", Column::Candidate).column("2", Column::Candidate);
+    assert_eq!(votes(&lists.candidates(["1", "2"])), ["nation: 1 7, 2 5"]);
+}
+
+#[test]
+fn invalid_setting_or_file_is_an_error() {
     for (import, kind, fragment) in [
-        (president("station,Ash,Elm\n1,5,4\n"), ErrorKind::ColumnMissing, "give the ballot paper"),
-        (president("candidate,n\nAsh,5\n"), ErrorKind::ColumnMissing, "name the column of votes"),
-        (president("ballot,choice,status\n1,Ash,void\n"), ErrorKind::Setting, "“status”"),
-        (president("ballot,choice,weight\n1,Ash,3\n"), ErrorKind::Setting, "“weight”"),
-        (president("station,precinct,choice,votes\n1,1,Ash,3\n"), ErrorKind::Setting, "“station”"),
-        (president("choice\nAsh\n").column("nr", Column::Ballot), ErrorKind::ColumnMissing, "“nr”"),
+        (president("choice\nAsh\n").column("nr", Column::Ballot), ErrorKind::Setting, "no column `nr`"),
+        (president("choice\nAsh\n").option("header", "x"), ErrorKind::Setting, "--header takes"),
+        (president("choice\nAsh\n").option("seats", "3"), ErrorKind::Setting, "unknown option"),
+        (president("choice\nAsh\n").voters_in("North", 9), ErrorKind::Setting, "no constituency “North”"),
         (president("choice\nAsh\n").law("1066"), ErrorKind::Setting, "no such edition"),
-        (president(""), ErrorKind::Empty, "no header"),
+        (president(""), ErrorKind::Setting, "a.csv: The file has no rows. [unreadable]"),
         (president("choice\nAsh\n").file("no/such.csv"), ErrorKind::Missing, "no/such.csv"),
     ] {
         let error = import.read().unwrap_err();
@@ -156,7 +211,7 @@ fn allocates_constituency_seats_under_national_threshold() {
     let lists = import(ContestKind::Custom(rule), text).seats_in("North", 3);
     let settings = ListSettings::new().others("Others");
     let south = |settings| verdict(&lists.clone().seats_in("South", 2).list_settings(settings));
-    let seats = |marsh, river| Verdict::Seats(vec![("Marsh".into(), marsh), ("River".into(), river)]);
+    let seats = |marsh, river| Verdict::Seats(vec![("River".into(), river), ("Marsh".into(), marsh)]);
     assert_eq!(south(settings.clone()), seats(1, 1));
     let national = settings.threshold_in(ThresholdIn::Nation);
     assert_eq!(south(national.clone()), seats(0, 2));

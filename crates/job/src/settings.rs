@@ -1,12 +1,9 @@
 //! Parses election options by their command-line names.
 
-use std::ops::RangeInclusive;
 use std::str::FromStr;
 
 use saylau_ballots::Scanner;
-use saylau_ingest::checks::Check;
-use saylau_ingest::import::{Argument, DraftChoices, DraftKind, DraftRule, ReadOptions, RowFilter, words};
-use saylau_sheets::form::Keep;
+use saylau_ingest::import::{DraftChoices, DraftKind, DraftRule, ReadOptions, invalid_value, parse_flag, words};
 use saylau_tally::ThresholdIn;
 use saylau_tally::message::{Message, say};
 
@@ -49,9 +46,9 @@ struct Value<'v> {
     text: &'v str,
 }
 
-impl<'v> Value<'v> {
+impl Value<'_> {
     fn invalid(self) -> Message {
-        say!("--{} does not accept “{}”; see `saylau certify --help` for the valid values", self.option, self.text)
+        invalid_value(self.option, self.text)
     }
 
     fn non_empty(self) -> Result<String, Message> {
@@ -75,38 +72,7 @@ impl<'v> Value<'v> {
     }
 
     fn parse_bool(self) -> Result<bool, Message> {
-        Ok(matches!(&*self.parse_keyword(&["yes", "true", "no", "false"])?, "yes" | "true"))
-    }
-
-    fn parse_pair(self) -> Result<(&'v str, &'v str), Message> {
-        self.text.split_once('=').ok_or_else(|| self.invalid())
-    }
-
-    /// Parses `N`, `N-M`, or `0` for no lines.
-    fn parse_lines(self) -> Result<RangeInclusive<u64>, Message> {
-        let (first, last) = self.text.split_once('-').unwrap_or((self.text, self.text));
-        match (first.trim().parse(), last.trim().parse()) {
-            (Ok(first), Ok(last)) if first <= last && (first > 0 || last == 0) => Ok(first..=last),
-            _ => Err(say!("--header takes a line such as 3, lines such as 3-4, or 0 for none, not “{}”", self.text)),
-        }
-    }
-
-    fn parse_confirmation(self) -> Result<String, Message> {
-        let (key, subject) = self.text.split_once('=').unzip();
-        let key = key.unwrap_or(self.text);
-        let is_known = Check::ALL.iter().any(|check| check.code() == key)
-            || (subject.is_some() && ["name", "column", "value"].contains(&key));
-        is_known.then(|| self.text.to_owned()).ok_or_else(|| {
-            say!(
-                "--confirm takes the code of a question, CODE=SUBJECT, name=NAME, column=HEADER or value=VALUE, not “{}”",
-                self.text
-            )
-        })
-    }
-
-    fn parse_filter(self, constructor: fn(&str, &str) -> RowFilter) -> Result<RowFilter, Message> {
-        let (column, value) = self.parse_pair()?;
-        if column.trim().is_empty() { Err(self.invalid()) } else { Ok(constructor(column, value)) }
+        parse_flag(self.text).ok_or_else(|| self.invalid())
     }
 }
 
@@ -149,8 +115,7 @@ impl Settings {
             "date" => choices.date = Some(value.parse()?),
             "id" => choices.id = Some(owned),
             "title" => choices.title = Some(owned),
-            "votes-each" if text == "any" => choices.votes_each = Some(DraftChoices::ANY_NUMBER),
-            "votes-each" => choices.votes_each = Some(value.parse_positive()?),
+            "votes-each" => choices.votes_each = Some(DraftChoices::parse_votes_each(text)?),
             "profile" => self.profile = Some(owned),
 
             "second-round" => self.named_files.push((InputKind::SecondRound, owned)),
@@ -204,36 +169,7 @@ impl Settings {
             "merge-small" => self.merge_small = value.parse_bool()?,
             "no-merge-small" => self.no_merge_small = value.parse_bool()?,
             "max-bytes" => self.max_bytes = Some(value.parse_positive()?),
-            _ => self.set_reading(value)?,
-        }
-        Ok(())
-    }
-
-    /// Sets an option that says how files are read.
-    fn set_reading(&mut self, value: Value) -> Result<(), Message> {
-        let (reading, Value { option, text }) = (&mut self.reading, value);
-        let owned = text.to_owned();
-        match option {
-            "contest" => reading.contest = Some(owned),
-            "column" => reading.columns.push(owned),
-            "encoding" => reading.encoding = Some(owned),
-            "member" => reading.member = Some(owned),
-            "sheet" => reading.sheet = Some(owned),
-            "header" => reading.header = Some(value.parse_lines()?),
-            "missing" => reading.is_missing_zero = value.parse_keyword(&["zero"]).map(|_| true)?,
-            "confirm" => reading.confirmed.push(value.parse_confirmation()?),
-            "reading" => {
-                return Err(say!(
-                    "--reading was removed; state the columns instead, as in --column station=1 --column option=2-5"
-                ));
-            }
-            "only" => reading.filters.push(value.parse_filter(RowFilter::only)?),
-            "skip" => reading.filters.push(value.parse_filter(RowFilter::skip)?),
-            "strict" => reading.is_strict = value.parse_bool()?,
-            "invalid" => reading.invalid.push(owned),
-            "same" => reading.same.push(Argument::parse_same(text).ok_or_else(|| value.invalid())?),
-            "keep" => reading.keep = Some(value.parse_choice(&[Keep::First, Keep::Last, Keep::Every], Keep::name)?),
-            _ => return Err(say!("unknown option “{option}”; see `saylau certify --help` for the list of options")),
+            _ => self.reading.set(option, text)?,
         }
         Ok(())
     }
@@ -259,35 +195,5 @@ impl Settings {
     /// Returns `true` if any option says how files are opened, or what their columns, rows or names mean.
     pub(crate) fn has_file_options(&self) -> bool {
         self.reading != ReadOptions { confirmed: self.reading.confirmed.clone(), ..ReadOptions::default() }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn set(option: &str, text: &str) -> Option<ReadOptions> {
-        let mut settings = Settings::default();
-        settings.set(option, text).ok().map(|()| settings.reading)
-    }
-
-    #[test]
-    fn parses_header_lines() {
-        for (text, lines) in [("3", 3..=3), ("3-4", 3..=4), ("0", 0..=0)] {
-            assert_eq!(set("header", text).unwrap().header, Some(lines));
-        }
-        for text in ["", "4-3", "0-2", "-1", "first"] {
-            assert_eq!(set("header", text), None, "{text}");
-        }
-    }
-
-    #[test]
-    fn accepts_only_known_confirmations() {
-        for text in ["other-day", "station-is-total=7", "name=A=B", "column=Notes", "value="] {
-            assert_eq!(set("confirm", text).unwrap().confirmed, [text]);
-        }
-        for text in ["", "name", "everything", "row=3"] {
-            assert_eq!(set("confirm", text), None, "{text}");
-        }
     }
 }

@@ -23,6 +23,8 @@ pub struct Count {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Outcome {
+    /// The identifier of the contest, which tells several contests in the files apart.
+    pub contest: String,
     /// Whether this is the runoff.
     pub is_runoff: bool,
     /// The constituency, or `nation` for a nationwide contest.
@@ -85,6 +87,7 @@ impl Count {
                 let votes =
                     sums.constituencies.get(&paper.id).into_iter().flat_map(|count| count.votes.iter().copied());
                 outcomes.push(Outcome {
+                    contest: name(&contest.id),
                     is_runoff: contest.first_round().is_some(),
                     constituency: name(&paper.id),
                     votes: paper

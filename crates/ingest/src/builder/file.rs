@@ -1,6 +1,5 @@
 //! The [`CsvFile`] input type.
 
-use std::collections::BTreeMap;
 use std::fmt;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -8,9 +7,9 @@ use std::sync::Arc;
 
 use saylau_sheets::input::{InputPath, ReadAt, Store};
 
-/// A CSV file on disk or in memory. Any path can be converted into a `CsvFile`.
+/// A CSV file or a workbook, on disk or in memory. Any path can be converted into a `CsvFile`.
 #[derive(Clone)]
-pub struct CsvFile(InputPath);
+pub struct CsvFile(pub(super) InputPath);
 
 impl CsvFile {
     /// Creates a `CsvFile` from a path. Ballots are streamed, so the file need not fit in memory.
@@ -46,16 +45,4 @@ impl fmt::Debug for CsvFile {
     fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
         formatter.debug_tuple("CsvFile").field(&self.0.display()).finish()
     }
-}
-
-/// Assigns each file a unique name in the election folder. For example, a second `ballots.csv` becomes `2/ballots.csv`.
-pub(super) fn assign_names<'f>(files: impl Iterator<Item = &'f CsvFile>) -> Vec<(InputPath, String)> {
-    let mut seen = BTreeMap::from([(saylau_definition::FILE.to_owned(), 1)]);
-    let name = |CsvFile(path): &CsvFile| {
-        // In `election.toml`, a `*` is a pattern and names that begin with a dot are skipped.
-        let name = path.file_name().unwrap_or_default().to_string_lossy().trim_start_matches('.').replace('*', "_");
-        let occurrences = seen.entry(name.to_lowercase()).and_modify(|occurrences| *occurrences += 1).or_insert(1);
-        (path.clone(), if *occurrences == 1 { name } else { format!("{occurrences}/{name}") })
-    };
-    files.map(name).collect()
 }

@@ -1,29 +1,34 @@
-//! Reads CSV files as described by the caller. The description is converted to an `election.toml` and then loaded.
+//! [`Import`], a typed builder over the [importer](crate::import).
 
+mod column;
 mod count;
-mod definition;
 mod file;
-mod table;
+mod settings;
 
 use std::collections::BTreeMap;
 
 use jiff::civil::Date;
 use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::input::InputPath;
 use saylau_tally::ListSettings;
 use saylau_tally::election::ContestKind;
-use saylau_tally::message::say;
+use saylau_tally::law::Edition;
+use saylau_tally::message::{Message, ToMessage, say};
 
+pub use self::column::Column;
 pub use self::count::{Count, Outcome, Undecided};
 pub use self::file::CsvFile;
-pub use self::table::Column;
-use self::table::Table;
-use crate::grouped::{Digests, DraftHints};
-use crate::{Decided, Options};
+use crate::Decided;
+use crate::checks::{Check, check_voters};
+use crate::grouped::Digests;
+use crate::import::{
+    Answer, Argument, DraftChoices, ImportError, Question, ReadOptions, Request, import_with, invalid_value,
+};
 
-/// A builder that describes an election and its CSV files. No file is read until [`read`](Self::read) is called.
+/// A builder that describes an election and its files. No file is read until [`read`](Self::read) is called.
 ///
-/// Each file must be UTF-8 text with one header row. A column's role is set with [`column`](Self::column), or follows
-/// from a documented header such as `ballot`, `station`, `choice` or `votes`. Other columns are ignored.
+/// Files are read as `saylau certify` reads them. A column's role is set with [`column`](Self::column), or follows from
+/// a header such as `ballot`, `station`, `choice` or `votes`. Whatever the files leave in doubt is a [`Question`].
 ///
 /// | A row is | If the file has |
 /// |---|---|
@@ -36,21 +41,25 @@ pub struct Import {
     kind: ContestKind,
     date: Date,
     title: Option<String>,
-    law: Option<String>,
+    edition: Option<&'static Edition>,
     files: Vec<CsvFile>,
-    runoff: Option<(Date, Vec<CsvFile>)>,
-    delimiter: u8,
-    columns: Vec<(String, Column)>,
+    runoff_files: Vec<CsvFile>,
+    runoff_date: Option<Date>,
+    reading: ReadOptions,
+    votes_each: Option<u64>,
     /// The ballot paper of each constituency. The key `None` applies to all constituencies.
     papers: BTreeMap<Option<String>, Vec<String>>,
-    /// The number of eligible voters in each constituency. The key `None` is the whole nation.
-    voters: BTreeMap<Option<String>, u64>,
+    /// The number of eligible voters in the whole nation.
+    voters: Option<u64>,
+    /// The number of eligible voters in each constituency.
+    local_voters: BTreeMap<String, u64>,
     /// The number of seats in each constituency, if set individually.
     seats: BTreeMap<String, u64>,
     list_settings: ListSettings,
-    invalid: Vec<String>,
     expected_ballots: Option<u64>,
-    compute_digests: bool,
+    digests: Digests,
+    /// The first invalid setting, which `read` reports.
+    error: Option<Message>,
 }
 
 impl Import {
@@ -61,18 +70,20 @@ impl Import {
             kind,
             date,
             title: None,
-            law: None,
+            edition: None,
             files: Vec::new(),
-            runoff: None,
-            delimiter: b',',
-            columns: Vec::new(),
+            runoff_files: Vec::new(),
+            runoff_date: None,
+            reading: ReadOptions::default(),
+            votes_each: None,
             papers: BTreeMap::new(),
-            voters: BTreeMap::new(),
+            voters: None,
+            local_voters: BTreeMap::new(),
             seats: BTreeMap::new(),
             list_settings: ListSettings::new(),
-            invalid: Vec::new(),
             expected_ballots: None,
-            compute_digests: true,
+            digests: Digests::Wanted,
+            error: None,
         }
     }
 
@@ -84,25 +95,24 @@ impl Import {
 
     /// Adds a runoff file and sets the date of the runoff.
     pub fn runoff(mut self, date: Date, file: impl Into<CsvFile>) -> Self {
-        let earlier = self.runoff.take().into_iter().flat_map(|(_, files)| files);
-        self.runoff = Some((date, earlier.chain([file.into()]).collect()));
-        self
+        self.runoff_files.push(file.into());
+        Self { runoff_date: Some(date), ..self }
     }
 
-    /// Sets the role of the column with exactly this `header`, in every file that has it.
+    /// Sets the role of the column with this `header`, in every file that has it.
     pub fn column(mut self, header: &str, role: Column) -> Self {
-        self.columns.retain(|(other, _)| other != header);
-        self.columns.push((header.to_owned(), role));
+        self.reading.columns.push(role.option(header));
         self
     }
 
-    /// Sets the field delimiter: a comma (the default), a semicolon, a tab or `|`.
-    pub fn delimiter(self, delimiter: u8) -> Self {
-        Self { delimiter, ..self }
+    /// Sets the field delimiter: a comma, a semicolon, a tab or `|`. By default, it is detected.
+    pub fn delimiter(mut self, delimiter: u8) -> Self {
+        self.reading.delimiter = Some(delimiter);
+        self
     }
 
-    /// Sets the names on the ballot paper. Any other name in the files is then reported as a finding. By default, the
-    /// ballot paper consists of the names found in the files, which the result notes.
+    /// Sets the names on the ballot paper. Any other name in the files then raises the question `choice-unknown`. By
+    /// default, the ballot paper consists of the names found in the files, which the result notes.
     pub fn candidates(self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.set_paper(None, names)
     }
@@ -115,14 +125,13 @@ impl Import {
 
     /// Sets the number of eligible voters in a nationwide contest. Files of totals may have a [`Column::Voters`]
     /// instead.
-    pub fn voters(mut self, voters: u64) -> Self {
-        self.voters.insert(None, voters);
-        self
+    pub fn voters(self, voters: u64) -> Self {
+        Self { voters: Some(voters), ..self }
     }
 
     /// Sets the number of eligible voters in one constituency or, for the Senate, one region.
     pub fn voters_in(mut self, constituency: &str, voters: u64) -> Self {
-        self.voters.insert(Some(constituency.to_owned()), voters);
+        self.local_voters.insert(constituency.to_owned(), voters);
         self
     }
 
@@ -141,7 +150,7 @@ impl Import {
 
     /// Adds a choice that marks a ballot as invalid, in addition to documented words such as `invalid` and `spoilt`.
     pub fn invalid(mut self, choice: &str) -> Self {
-        self.invalid.push(choice.to_owned());
+        self.reading.invalid.push(choice.to_owned());
         self
     }
 
@@ -152,7 +161,10 @@ impl Import {
 
     /// Applies this edition of the law, such as `1998`, instead of the one in force on the day of voting.
     pub fn law(self, edition: &str) -> Self {
-        Self { law: Some(edition.to_owned()), ..self }
+        match Edition::named(edition) {
+            None => self.fail(say!("there is no such edition of the law: “{edition}”")),
+            edition => Self { edition, ..self },
+        }
     }
 
     /// Sets the title of the election in its report.
@@ -163,7 +175,40 @@ impl Import {
     /// Skips computing the SHA-256 digest when there is a single ballot file. Hashing takes about as long as counting.
     /// Outcomes are still available, but the count cannot be certified.
     pub fn without_digests(self) -> Self {
-        Self { compute_digests: false, ..self }
+        Self { digests: Digests::Unseen, ..self }
+    }
+
+    /// Sets an option of `saylau certify` by its name, without the dashes: `column`, `header`, `encoding`, `member`,
+    /// `sheet`, `contest`, `only`, `skip`, `same`, `invalid`, `keep`, `missing`, `confirm`, `strict`, `others`,
+    /// `votes-each` or `second-date`. An invalid name or value is reported by [`read`](Self::read).
+    pub fn option(mut self, name: &str, value: &str) -> Self {
+        let result = match name {
+            "others" => return Self { list_settings: self.list_settings.others(value), ..self },
+            "votes-each" => DraftChoices::parse_votes_each(value).map(|each| self.votes_each = Some(each)),
+            "second-date" => {
+                value.parse().map(|date| self.runoff_date = Some(date)).map_err(|_| invalid_value(name, value))
+            }
+            _ => self.reading.set(name, value),
+        };
+        match result {
+            Ok(()) => self,
+            Err(error) => self.fail(error),
+        }
+    }
+
+    /// Applies an answer to a [`Question`]. If it is not [complete](Answer::is_complete), set the
+    /// [options](Self::option) or correct the file instead.
+    pub fn answer(self, answer: &Answer) -> Self {
+        answer.arguments.iter().fold(self, |import, argument| match argument {
+            Argument { name, value, has_placeholder: true } => {
+                import.fail(say!("the answer --{name} {value} has a placeholder; set this option to an actual value"))
+            }
+            Argument { name, value, .. } => import.option(name, value),
+        })
+    }
+
+    fn fail(self, error: Message) -> Self {
+        Self { error: self.error.or(Some(error)), ..self }
     }
 
     fn set_paper(mut self, constituency: Option<String>, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
@@ -177,28 +222,57 @@ impl Import {
     ///
     /// # Errors
     ///
-    /// Returns an error if no file was added, a file cannot be read, the vote columns cannot be identified, the
-    /// description is invalid, or no edition of the law is known for the date.
+    /// Returns an error if no file was added, a file cannot be read, a setting is invalid, no edition of the law is
+    /// known for the date, or the files raise questions. To answer those, use [`read_or_ask`](Self::read_or_ask).
     pub fn read(&self) -> Result<Count, Error> {
-        if self.files.is_empty() {
-            return Err(Error::new(ErrorKind::Setting, "", say!("no file was given")));
+        self.read_or_ask().map_err(|error| match error {
+            ImportError::File(error) => *error,
+            _ => Error::new(ErrorKind::Setting, "", error.to_message()),
+        })
+    }
+
+    /// Like [`read`](Self::read), but the error holds the [questions](ImportError::questions) as values.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error under the same conditions as [`read`](Self::read).
+    pub fn read_or_ask(&self) -> Result<Count, ImportError> {
+        if let Some(error) = self.error.clone().or_else(|| self.files.is_empty().then(|| say!("no file was given"))) {
+            return Err(error.into());
         }
-        let runoff = self.runoff.iter().flat_map(|(_, files)| files);
-        let files = file::assign_names(self.files.iter().chain(runoff));
-        let mut tables =
-            files.iter().map(|(path, name)| Table::open(self, path, name)).collect::<Result<Vec<_>, _>>()?;
-        table::validate_named_columns(self, &tables)?;
-        let digests = if self.compute_digests { Digests::Wanted } else { Digests::Unseen };
-        let grouped = table::scan(self, &mut tables, digests)?;
-        let toml = definition::generate(self, tables.split_at(self.files.len()))?;
-        let hints = DraftHints::new(grouped.as_ref(), &[], digests);
-        let loaded = hints.load(&toml, &files, &Options::default()).map_err(definition::strip_location)?;
-        let no_law = || {
-            Error::new(ErrorKind::Setting, "", say!("no edition of the law is known for {}; specify one", self.date))
+        let paths = |files: &[CsvFile]| files.iter().map(|file| file.0.clone()).collect::<Vec<InputPath>>();
+        let (files, second_round, paper) = (paths(&self.files), paths(&self.runoff_files), self.paper());
+        let others: Vec<String> = self.list_settings.other_names().map(str::to_owned).collect();
+        let request = Request {
+            second_round: &second_round,
+            second_date: self.runoff_date,
+            paper: &paper,
+            others: &others,
+            edition: self.edition,
+            rule: self.rule()?,
+            has_local_seats: !self.seats.is_empty(),
+            digests: self.digests,
+            ..Request::new(&files, self.choices()?, &self.reading)
         };
-        let edition = loaded.edition().ok_or_else(no_law)?;
+        let imported = import_with(&request, &|format| self.amend(format))?;
+        let loaded = imported.count.map_err(strip_location)?;
+        check_voters(&loaded)?;
+        if imported.lacks_second_date {
+            let answer = Answer::new([Argument::placeholder("second-date", "DAY")], say!("the day of the runoff"));
+            return Err(Question::new(Check::Rounds, "", say!("When was the runoff held?"), [answer]).into());
+        }
+        let edition =
+            loaded.edition().ok_or_else(|| say!("no edition of the law is known for {}; specify one", self.date))?;
         let (decided, law_error) =
             Decided::new(loaded, edition, None).map_err(|error| Error::internal(error.to_string()))?;
-        Ok(Count::new(decided, law_error, toml, files))
+        Ok(Count::new(decided, law_error, imported.toml, imported.files))
     }
+}
+
+/// Removes the location from an error in the generated `election.toml`, because the caller has never seen that file.
+fn strip_location(error: Error) -> Error {
+    if error.file() != saylau_definition::FILE {
+        return error;
+    }
+    Error::new(error.kind(), "", Message::in_each_language(|language| error.message_in(language).to_owned()))
 }

@@ -157,6 +157,16 @@ impl DraftChoices {
     /// The value of `votes_each` for approval voting, where a voter may mark any number of candidates.
     pub const ANY_NUMBER: u64 = 1_000_000;
 
+    /// Parses the value of `--votes-each`.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error unless `text` is a positive number or `any`.
+    pub fn parse_votes_each(text: &str) -> Result<u64, Message> {
+        let number = if text == "any" { Some(Self::ANY_NUMBER) } else { text.parse().ok() };
+        number.filter(|number| *number > 0).ok_or_else(|| super::invalid_value("votes-each", text))
+    }
+
     /// Returns the default title of the election.
     pub fn default_title(&self) -> Message {
         self.kind.title().unwrap_or_else(|| if self.is_question() { say!("Vote") } else { say!("Election") })

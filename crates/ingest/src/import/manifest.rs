@@ -186,8 +186,10 @@ impl Draft {
             !part.table.columns_where(|role| matches!(role, Role::Account(account) if is_blank(account))).is_empty()
                 || part.labels.values().any(|(meaning, _)| matches!(meaning, Meaning::Account(account) if is_blank(*account) || *account == Account::Invalid))
         };
-        let needs_ballots =
-            contest.kind != DraftKind::Custom || choices.base.as_deref() == Some("ballots") || request.quorum.is_some();
+        let needs_ballots = contest.kind != DraftKind::Custom
+            || choices.base.as_deref() == Some("ballots")
+            || request.quorum.is_some()
+            || request.rule.is_some();
         let is_zero = |part: &super::contests::Part| !part.is_of_ballots() && (needs_ballots || has_blank(part));
         format.unstated_invalid = contest.parts.iter().any(is_zero).then_some(Zero::Zero);
         let most_options = contest.papers.iter().map(|paper| paper.names.len() as u64).max().unwrap_or(0).max(1);
@@ -200,7 +202,7 @@ impl Draft {
             ));
         }
         if contest.kind == DraftKind::Custom {
-            format.rule = Some(unspanned(self.rule(contest, all, choices)));
+            format.rule = Some(unspanned(request.rule.clone().unwrap_or_else(|| self.rule(contest, all, choices))));
         }
         let parties = self.parties(contest);
         for paper in &contest.papers {

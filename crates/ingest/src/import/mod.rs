@@ -18,6 +18,7 @@ pub(crate) mod contests;
 pub mod files;
 pub(crate) mod head;
 pub(crate) mod manifest;
+mod options;
 pub(crate) mod paper;
 pub(crate) mod papers;
 pub(crate) mod places;
@@ -43,9 +44,11 @@ use saylau_definition::manifest::ElectionFormat;
 use saylau_sheets::coded::CodedFile;
 use saylau_sheets::error::Error;
 use saylau_sheets::input::InputPath;
+use saylau_tally::message::Message;
 
 pub use self::choices::{DraftChoices, DraftKind, DraftRule};
 use self::manifest::Draft;
+pub use self::options::{invalid_value, parse_flag};
 use self::paper::Paper;
 pub use self::profiles::Profile;
 pub use self::question::{Answer, Argument, ImportError, Question, joined};
@@ -132,11 +135,14 @@ impl Cache {
 ///
 /// Returns an error if a file cannot be read, an option does not fit the files, or there are questions.
 pub fn import(request: &Request) -> Result<Imported, ImportError> {
-    import_with(request, &|_| {})
+    import_with(request, &|_| Ok(()))
 }
 
 /// Like [`import`], but lets `amend` change the `election.toml` before it is counted.
-pub(crate) fn import_with(request: &Request, amend: &dyn Fn(&mut ElectionFormat)) -> Result<Imported, ImportError> {
+pub(crate) fn import_with(
+    request: &Request,
+    amend: &dyn Fn(&mut ElectionFormat) -> Result<(), Message>,
+) -> Result<Imported, ImportError> {
     let (paper, mut asker) = (Paper::new(request), Asker::for_options(request));
     let (mut tables, cache) = tables::read(request, &paper, &mut asker)?;
     asker.finish()?;
@@ -158,7 +164,7 @@ pub(crate) fn import_with(request: &Request, amend: &dyn Fn(&mut ElectionFormat)
     draft.format.source = sources::all(&contests, request);
     draft.format.names_voters = tables.iter().any(|table| table.has(Role::Voter));
     draft.format.confirmed = asker.confirmed().to_vec();
-    amend(&mut draft.format);
+    amend(&mut draft.format)?;
 
     let mut files: Vec<_> = tables.iter().map(|table| (table.head.path.clone(), table.stored_name.clone())).collect();
     files.sort_by(|(_, left), (_, right)| left.cmp(right));

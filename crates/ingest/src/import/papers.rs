@@ -38,7 +38,8 @@ pub(crate) fn fill(
     let found = names_by_constituency(contest);
     let is_listed = found.iter().flat_map(|(_, names)| names).any(|found| paper.line(found.name).is_some());
     let is_given = paper.is_given() && (is_listed || !is_one_of_several);
-    let has_local_lines = !contest.is_for_lists && request.paper.iter().any(|line| line.constituency.is_some());
+    let has_local_lines = (!contest.is_for_lists || request.has_local_seats)
+        && request.paper.iter().any(|line| line.constituency.is_some());
     let mut lines: Vec<(String, Vec<&str>)> = Vec::new();
     if let Some(first) = first {
         lines.extend(

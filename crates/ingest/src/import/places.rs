@@ -97,7 +97,7 @@ pub(crate) fn find_constituencies(
         .columns
         .iter()
         .any(|option| Role::parse_option(option).is_ok_and(|(role, _)| role == Role::Constituency));
-    let has_seats = contest.parts.iter().any(|part| part.table.has(Role::Seats));
+    let has_seats = request.has_local_seats || contest.parts.iter().any(|part| part.table.has(Role::Seats));
     let has_local_papers = request.paper.iter().any(|line| line.constituency.is_some()) && !contest.is_for_lists;
     let must_split = (kind.in_constituencies() && !contest.is_for_lists)
         || (is_custom && (is_stated || has_seats || has_local_papers));

@@ -78,6 +78,11 @@ impl Answer {
     pub fn advice(meaning: Message) -> Self {
         Self::new([], meaning)
     }
+
+    /// Returns `true` if the answer can be applied as is: it is no mere advice, and has no placeholder.
+    pub fn is_complete(&self) -> bool {
+        !self.arguments.is_empty() && self.arguments.iter().all(|argument| !argument.has_placeholder)
+    }
 }
 
 /// Something that the files leave open. It stops the count.

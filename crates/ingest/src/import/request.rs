@@ -5,6 +5,7 @@ use std::fmt;
 use std::ops::RangeInclusive;
 
 use jiff::civil::Date;
+use saylau_definition::manifest::RuleFormat;
 use saylau_sheets::form::Keep;
 use saylau_sheets::input::InputPath;
 use saylau_sheets::sheet::one_line;
@@ -39,6 +40,10 @@ pub struct Request<'a> {
     pub edition: Option<&'static Edition>,
     /// The share of the voters who must cast a ballot under a custom rule.
     pub quorum: Option<&'a str>,
+    /// The whole rule of a custom contest, if it is not to be drafted from `choices`.
+    pub rule: Option<RuleFormat>,
+    /// Whether each constituency has seats of its own, although no column states them.
+    pub has_local_seats: bool,
     /// The options of the counting engine.
     pub options: Options<'a>,
     /// Whether the digests of ballot files are needed.
@@ -60,6 +65,8 @@ impl<'a> Request<'a> {
             others: &[],
             edition: None,
             quorum: None,
+            rule: None,
+            has_local_seats: false,
             options: Options::default(),
             digests: Digests::Wanted,
         }

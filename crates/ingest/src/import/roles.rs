@@ -14,7 +14,7 @@ use super::words::{self, Match};
 use super::{DraftKind, DraftRule, Request, Role};
 use crate::checks::{Asker, columns};
 
-/// Resolves headers or positions such as `3,5-9` to column indices.
+/// Resolves headers or positions such as `3,5-9` to column indices. A number in double quotes is a header.
 pub(crate) fn resolve(table: &Table, columns: &str) -> Result<Vec<usize>, Message> {
     let (headers, width) = (&table.headers, table.width());
     let by_header = |name: &str| {
@@ -24,6 +24,9 @@ pub(crate) fn resolve(table: &Table, columns: &str) -> Result<Vec<usize>, Messag
         };
         exact.or_else(folded).or((name == "sheet").then_some(width))
     };
+    if let Some(column) = columns.strip_prefix('"').and_then(|name| name.strip_suffix('"')).and_then(by_header) {
+        return Ok(vec![column]);
+    }
     // A header may contain a comma itself.
     if let Some(column) = by_header(columns).filter(|_| columns.trim().parse::<usize>().is_err()) {
         return Ok(vec![column]);

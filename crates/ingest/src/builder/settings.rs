@@ -1,0 +1,162 @@
+//! Converts the typed settings of an [`Import`] to the importer's request and to keys of `election.toml`.
+
+use std::collections::BTreeMap;
+
+use saylau_definition::manifest::{
+    BarFormat, ContestFormat, ControlFigures, ElectionFormat, MethodName, OneOrMany, RuleFormat, RuleName, Spanned,
+    unspanned,
+};
+use saylau_tally::election::ContestKind;
+use saylau_tally::message::{Message, say};
+use saylau_tally::rules::Rule;
+use saylau_tally::{Method, Threshold, ThresholdIn};
+
+use super::Import;
+use crate::import::paper::key;
+use crate::import::{Candidate, DraftChoices, DraftKind, DraftRule};
+
+fn unsupported() -> Message {
+    say!("this kind of election needs an election.toml")
+}
+
+fn bar(threshold: Threshold) -> Spanned<BarFormat> {
+    unspanned(BarFormat::of_option(&threshold.written()))
+}
+
+impl Import {
+    pub(super) fn choices(&self) -> Result<DraftChoices, Message> {
+        let (kind, rule) = match &self.kind {
+            ContestKind::President => (DraftKind::President, None),
+            ContestKind::MajilisList => (DraftKind::MajilisList, None),
+            ContestKind::MajilisConstituency => (DraftKind::MajilisConstituency, None),
+            ContestKind::Senate => (DraftKind::Senate, None),
+            ContestKind::Referendum { announced_regions: None, .. } => (DraftKind::Referendum, None),
+            ContestKind::Referendum { .. } | ContestKind::Maslikhat { .. } => return Err(unsupported()),
+            ContestKind::Custom(rule) => (DraftKind::Custom, Some(rule)),
+        };
+        let (rule, seats) = match rule {
+            Some(Rule::Plurality { seats }) => (Some(DraftRule::Plurality), Some(*seats)),
+            Some(Rule::PartyList { seats, .. }) => (Some(DraftRule::PartyList), Some(*seats)),
+            Some(Rule::Majority { .. }) => (Some(DraftRule::Majority), None),
+            Some(Rule::Question { .. }) => (Some(DraftRule::Question), None),
+            _ => (None, None),
+        };
+        let (date, title, votes_each) = (Some(self.date), self.title.clone(), self.votes_each);
+        Ok(DraftChoices { kind, rule, seats, votes_each, date, title, ..DraftChoices::default() })
+    }
+
+    /// Returns the lines of all ballot papers. If constituencies have their own, each begins with the shared names.
+    pub(super) fn paper(&self) -> Vec<Candidate> {
+        let has_local = self.papers.keys().any(Option::is_some);
+        let shared = self.papers.get(&None).filter(|_| has_local);
+        let mut lines = Vec::new();
+        for (constituency, names) in self.papers.iter().filter(|(place, _)| place.is_some() == has_local) {
+            let line = |name: &String| Candidate { name: name.clone(), code: None, constituency: constituency.clone() };
+            lines.extend(shared.into_iter().flatten().chain(names).map(line));
+        }
+        lines
+    }
+
+    /// Returns the custom rule with its list settings, or `None` if the law decides.
+    pub(super) fn rule(&self) -> Result<Option<RuleFormat>, Message> {
+        let settings = &self.list_settings;
+        let thresholds: BTreeMap<_, _> =
+            settings.list_thresholds().map(|(list, threshold)| (list.to_owned(), bar(threshold))).collect();
+        let ContestKind::Custom(rule) = &self.kind else {
+            if settings.is_national() || !thresholds.is_empty() {
+                return Err(say!("the law sets the thresholds of this kind of election"));
+            }
+            return Ok(None);
+        };
+        Ok(Some(RuleFormat {
+            threshold_in: settings.is_national().then(|| unspanned(ThresholdIn::Nation)),
+            list_threshold: (!thresholds.is_empty()).then(|| unspanned(thresholds)),
+            ..rule_format(rule)?
+        }))
+    }
+
+    /// Adds the settings that the importer does not take.
+    pub(super) fn amend(&self, format: &mut ElectionFormat) -> Result<(), Message> {
+        for contest in format.contest.iter_mut().map(Spanned::get_mut) {
+            self.amend_contest(contest)?;
+            if self.expected_ballots.is_some() && contest.follows.is_none() {
+                format.expect.push(unspanned(ControlFigures {
+                    contest: OneOrMany(vec![contest.id.clone()]),
+                    contests: Vec::new(),
+                    region: None,
+                    constituency: None,
+                    station: None,
+                    ballots: self.expected_ballots,
+                    invalid: None,
+                    stations: None,
+                }));
+            }
+        }
+        Ok(())
+    }
+
+    fn amend_contest(&self, contest: &mut ContestFormat) -> Result<(), Message> {
+        let is_runoff = contest.follows.is_some();
+        if let ContestKind::Referendum { amends_constitution, .. } = self.kind {
+            contest.amends_constitution = amends_constitution.map(unspanned);
+        }
+        for name in self.list_settings.other_names() {
+            let options = contest.option.iter().chain(contest.constituency.iter().flat_map(|one| &one.option));
+            let id = options.map(|option| option.id.get_ref().as_str()).find(|id| key(id) == key(name));
+            // A runoff need not have a row for other lists.
+            let id = id.or((!is_runoff).then_some(name)).map(str::to_owned);
+            contest.others.extend(id.map(unspanned));
+        }
+        contest.entitled = self.voters.map(unspanned).or(contest.entitled.take());
+        let is_present = |name: &&String| contest.constituency.iter().any(|one| key(one.id.get_ref()) == key(name));
+        let mut named = self.local_voters.keys().chain(self.seats.keys());
+        if let Some(name) = named.find(|name| !is_runoff && !is_present(name)) {
+            return Err(say!("the files have no constituency “{name}”"));
+        }
+        for constituency in &mut contest.constituency {
+            let id = constituency.id.get_ref();
+            let find = |all: &BTreeMap<String, u64>| {
+                all.iter().find_map(|(name, figure)| (key(name) == key(id)).then_some(*figure))
+            };
+            constituency.entitled = find(&self.local_voters).or(constituency.entitled);
+            constituency.seats = find(&self.seats).or(constituency.seats);
+            if constituency.seats.is_none() && !self.seats.is_empty() {
+                return Err(say!("no seats are given for the constituency “{id}”"));
+            }
+        }
+        Ok(())
+    }
+}
+
+fn rule_format(rule: &Rule) -> Result<RuleFormat, Message> {
+    Ok(match *rule {
+        Rule::Count => RuleFormat::new(RuleName::Count),
+        Rule::Plurality { seats } => {
+            RuleFormat { seats: Some(unspanned(seats)), ..RuleFormat::new(RuleName::Plurality) }
+        }
+        Rule::Majority { bar: threshold, base, runoff } => RuleFormat {
+            bar: Some(bar(threshold)),
+            base: Some(unspanned(base)),
+            runoff: Some(unspanned(runoff)),
+            ..RuleFormat::new(RuleName::Majority)
+        },
+        Rule::Question { quorum, bar: threshold, base } => RuleFormat {
+            quorum: quorum.map(bar),
+            bar: Some(bar(threshold)),
+            base: Some(unspanned(base)),
+            ..RuleFormat::new(RuleName::Question)
+        },
+        Rule::PartyList { seats, bar: threshold, base, method } => RuleFormat {
+            seats: Some(unspanned(seats)),
+            bar: threshold.map(bar),
+            base: Some(unspanned(base)),
+            method: Some(unspanned(match method {
+                Method::LargestRemainders => MethodName::LargestRemainders,
+                Method::DHondt => MethodName::DHondt,
+                Method::SainteLague => MethodName::SainteLague,
+            })),
+            ..RuleFormat::new(RuleName::PartyList)
+        },
+        Rule::InstantRunoff { .. } | Rule::Stv { .. } => return Err(unsupported()),
+    })
+}

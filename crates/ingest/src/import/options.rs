@@ -1,0 +1,114 @@
+//! Parses the reading options by their command-line names.
+
+use std::ops::RangeInclusive;
+
+use saylau_sheets::form::Keep;
+use saylau_tally::message::{Message, say};
+
+use super::{Argument, ReadOptions, RowFilter};
+use crate::checks::Check;
+
+/// Returns the error for a value that an option does not take.
+pub fn invalid_value(option: &str, text: &str) -> Message {
+    say!("--{option} does not accept “{text}”; see `saylau certify --help` for the valid values")
+}
+
+/// Parses the value of a flag: `yes`, `true`, `no` or `false`.
+pub fn parse_flag(text: &str) -> Option<bool> {
+    match text {
+        "yes" | "true" => Some(true),
+        "no" | "false" => Some(false),
+        _ => None,
+    }
+}
+
+impl ReadOptions {
+    /// Sets an option by its command-line name, without the dashes.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if `option` is not a reading option, or does not accept `text`.
+    pub fn set(&mut self, option: &str, text: &str) -> Result<(), Message> {
+        let (owned, invalid) = (text.to_owned(), || invalid_value(option, text));
+        let pair = || text.split_once('=').filter(|(column, _)| !column.trim().is_empty()).ok_or_else(invalid);
+        match option {
+            "contest" => self.contest = Some(owned),
+            "column" => self.columns.push(owned),
+            "encoding" => self.encoding = Some(owned),
+            "member" => self.member = Some(owned),
+            "sheet" => self.sheet = Some(owned),
+            "header" => self.header = Some(parse_lines(text)?),
+            "missing" if text == "zero" => self.is_missing_zero = true,
+            "missing" => return Err(invalid()),
+            "confirm" => self.confirmed.push(parse_confirmation(text)?),
+            "reading" => {
+                return Err(say!(
+                    "--reading was removed; state the columns instead, as in --column station=1 --column option=2-5"
+                ));
+            }
+            "only" => self.filters.push(pair().map(|(column, value)| RowFilter::only(column, value))?),
+            "skip" => self.filters.push(pair().map(|(column, value)| RowFilter::skip(column, value))?),
+            "strict" => self.is_strict = parse_flag(text).ok_or_else(invalid)?,
+            "invalid" => self.invalid.push(owned),
+            "same" => self.same.push(Argument::parse_same(text).ok_or_else(invalid)?),
+            "keep" => {
+                let keep = [Keep::First, Keep::Last, Keep::Every].into_iter().find(|keep| keep.name() == text);
+                self.keep = Some(keep.ok_or_else(invalid)?);
+            }
+            _ => return Err(say!("unknown option “{option}”; see `saylau certify --help` for the list of options")),
+        }
+        Ok(())
+    }
+}
+
+/// Parses `N`, `N-M`, or `0` for no lines.
+fn parse_lines(text: &str) -> Result<RangeInclusive<u64>, Message> {
+    let (first, last) = text.split_once('-').unwrap_or((text, text));
+    match (first.trim().parse(), last.trim().parse()) {
+        (Ok(first), Ok(last)) if first <= last && (first > 0 || last == 0) => Ok(first..=last),
+        _ => Err(say!("--header takes a line such as 3, lines such as 3-4, or 0 for none, not “{}”", text)),
+    }
+}
+
+fn parse_confirmation(text: &str) -> Result<String, Message> {
+    let (key, subject) = text.split_once('=').unzip();
+    let key = key.unwrap_or(text);
+    let is_known = Check::ALL.iter().any(|check| check.code() == key)
+        || (subject.is_some() && ["name", "column", "value"].contains(&key));
+    is_known.then(|| text.to_owned()).ok_or_else(|| {
+        say!(
+            "--confirm takes the code of a question, CODE=SUBJECT, name=NAME, column=HEADER or value=VALUE, not “{}”",
+            text
+        )
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn set(option: &str, text: &str) -> Option<ReadOptions> {
+        let mut options = ReadOptions::default();
+        options.set(option, text).ok().map(|()| options)
+    }
+
+    #[test]
+    fn parses_header_lines() {
+        for (text, lines) in [("3", 3..=3), ("3-4", 3..=4), ("0", 0..=0)] {
+            assert_eq!(set("header", text).unwrap().header, Some(lines));
+        }
+        for text in ["", "4-3", "0-2", "-1", "first"] {
+            assert_eq!(set("header", text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn accepts_only_known_confirmations() {
+        for text in ["other-day", "station-is-total=7", "name=A=B", "column=Notes", "value="] {
+            assert_eq!(set("confirm", text).unwrap().confirmed, [text]);
+        }
+        for text in ["", "name", "everything", "row=3"] {
+            assert_eq!(set("confirm", text), None, "{text}");
+        }
+    }
+}
