@@ -51,7 +51,11 @@ impl Import {
         let shared = self.papers.get(&None).filter(|_| has_local);
         let mut lines = Vec::new();
         for (constituency, names) in self.papers.iter().filter(|(place, _)| place.is_some() == has_local) {
-            let line = |name: &String| Candidate { name: name.clone(), code: None, constituency: constituency.clone() };
+            let line = |name: &String| Candidate {
+                name: name.clone(),
+                constituency: constituency.clone(),
+                ..Candidate::default()
+            };
             lines.extend(shared.into_iter().flatten().chain(names).map(line));
         }
         lines
