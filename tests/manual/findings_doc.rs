@@ -16,7 +16,7 @@ A **finding** is a doubt about the inputs. A *blocking* one stops a certificatio
 [`election.toml`](election-toml.md#recorded-decisions-and-acceptances); a *warning* needs an explanation; a *note* is good to know. An **error** stops the program.
 
 Each has a code that never changes its meaning. With `--message-format json` every command writes one JSON object a line on the error stream, with the keys `code`,
-`severity`, `file`, `line`, `column`, `message`, `help`, `values` and `row`, and for findings also `accepted`, `contest`, `station` and `expected`. A question or a warning about how files are read also has `check`, the code of its [check](reading-checks.md). `findings.csv` in
+`severity`, `file`, `line`, `column`, `message`, `help`, `values` and `row`, and for findings also `accepted`, `contest`, `station` and `expected`. A question about the files also has `check`, the code of its [check](reading-checks.md). `findings.csv` in
 a result has all of its findings, and `rejected.csv` the rows that were not counted.
 
 This page is made from the words of the program.
