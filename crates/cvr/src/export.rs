@@ -99,7 +99,7 @@ fn read_head(path: &InputPath) -> io::Result<String> {
 }
 
 /// Detects a JSON or XML format whose exports may span several files, from one file's name and first bytes.
-fn detect_system(name: &str, head: &str) -> Option<System> {
+pub(crate) fn detect_system(name: &str, head: &str) -> Option<System> {
     let head = head.trim_start_matches('\u{feff}').trim_start();
     let holds = |words: &[&str]| words.iter().any(|word| head.contains(word));
     let beside = || name.ends_with("Manifest.json") || name.ends_with("Configuration.json");

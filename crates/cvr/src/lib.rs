@@ -119,34 +119,11 @@ impl System {
     }
 }
 
-/// Strings that identify a JSON or XML file as cast vote records when they occur near its start.
-pub const BEGINNINGS: [&str; 3] = ["CastVoteRecordReport", "<Cvr", "\"Sessions\""];
-
-/// Whether `beginning`, the start of a file, is a table of cast vote records or a BLT file.
-///
-/// `is_line` recognises the labels of a results protocol's lines other than votes, so that results are not mistaken for
-/// rankings. A generic ballot list does not qualify if the user has `described` it, as that description wins.
-pub fn is_table(beginning: &str, described: bool, is_line: impl Fn(&str) -> bool) -> bool {
-    if blt::is_blt(beginning) {
-        return true;
-    }
-    table::recognise(beginning.as_bytes()).is_some_and(|(system, separator)| match system {
-        System::List => !described,
-        System::Qualtrics => {
-            // A printed results protocol has its line labels in the first column.
-            let first = beginning
-                .lines()
-                .take(PROTOCOL_LABEL_LINES)
-                .filter_map(|line| table::header_row(line.as_bytes(), separator).into_iter().next());
-            let names = table::header_row(beginning.as_bytes(), separator).into_iter();
-            !names.chain(first.filter(|cell| cell.trim_end().ends_with(':'))).any(|name| is_line(&name))
-        }
-        _ => true,
-    })
+/// Returns `true` if `head`, the start of the file `name`, is BLT or in the format of a vendor of voting systems.
+pub fn is_export(name: &str, head: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(head);
+    export::detect_system(name, &text).is_some() || blt::is_blt(&text) || table::is_of_vendor(head)
 }
-
-/// How many leading lines are searched for the labels of a results protocol, which rule out ranked ballots.
-const PROTOCOL_LABEL_LINES: usize = 10;
 
 /// How many leading bytes are searched for the `{` or `<` that distinguishes JSON and XML from a table.
 const NOTATION_BYTES: usize = 64;

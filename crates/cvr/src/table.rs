@@ -55,6 +55,20 @@ pub(crate) fn recognise(head: &[u8]) -> Option<(System, u8)> {
     })
 }
 
+/// Whether a table has the headers that Dominion, Clear Ballot or ES&S write.
+pub(crate) fn is_of_vendor(head: &[u8]) -> bool {
+    SEPARATORS.into_iter().any(|separator| {
+        let header = parse_rows(head, separator, dominion_csv::MAX_HEADER_ROWS);
+        let table = &header[count_title_rows(&header)..];
+        let is_of_ess =
+            |name: &String| ["cast vote record", "ballot style"].iter().any(|own| name.eq_ignore_ascii_case(own));
+        dominion_csv::parse_header(&header).is_some()
+            || clear_ballot::detect_layout(table).is_some()
+            || (table.iter().take(1).flatten().any(is_of_ess)
+                && ess::is_ess_table(table, || parse_rows(head, separator, usize::MAX)))
+    })
+}
+
 /// Whether `rows` are the start of a generic ballot list, with one row per ballot or per mark.
 fn is_list(rows: &[Vec<String>]) -> bool {
     mark_rows::detect_layout(rows).is_some() || lists::detect_layout(rows).is_some()
@@ -70,12 +84,6 @@ fn sample_rows(text: &[u8], separator: u8) -> Vec<Vec<String>> {
         text[..most].iter().rposition(|byte| *byte == b'\n').unwrap_or(most)
     };
     parse_rows(&text[..end], separator, lists::SAMPLE_ROWS)
-}
-
-/// The header row of a table with a single-row header, skipping any title rows.
-pub(crate) fn header_row(head: &[u8], separator: u8) -> Vec<String> {
-    let first = parse_rows(head, separator, dominion_csv::MAX_HEADER_ROWS);
-    first.get(count_title_rows(&first)).cloned().unwrap_or_default()
 }
 
 /// Counts the leading title rows (election name, date), which have at most one non-empty cell.

@@ -26,11 +26,13 @@ impl ElectionFile {
         Self::named(name, content)
     }
 
-    /// What a profile says of these files. The contests are those that its sources name and `contests`, which the files name; their votes are
-    /// counted, and nobody is elected.
-    pub fn profile_settings(&self, files: &[String], contests: &[String]) -> Result<Settings, Error> {
+    /// Returns the sources of a profile, each with its contest and its share of these files.
+    pub fn profile_sources(&self, files: &[String]) -> Result<Vec<Spanned<DescribedFormat>>, Error> {
+        Ok(self.profile_format(files)?.source)
+    }
+
+    fn profile_format(&self, files: &[String]) -> Result<ProfileFormat, Error> {
         let mut format: ProfileFormat = self.parse()?;
-        let mut named: Vec<String> = Vec::new();
         let only = format.source.len() == 1;
         for source in &mut format.source {
             let span = source.span();
@@ -47,8 +49,16 @@ impl ElectionFile {
                 source.contest = Some(Spanned::new(span.clone(), "contest".to_owned()));
             }
             source.files = Some(Spanned::new(span, OneOrMany(own)));
-            named.extend(source.contest.as_ref().map(|contest| contest.get_ref().clone()));
         }
+        Ok(format)
+    }
+
+    /// What a profile says of these files. The contests are those that its sources name and `contests`, which the files name; their votes are
+    /// counted, and nobody is elected.
+    pub fn profile_settings(&self, files: &[String], contests: &[String]) -> Result<Settings, Error> {
+        let format = self.profile_format(files)?;
+        let named = format.source.iter().filter_map(|source| source.get_ref().contest.as_ref());
+        let mut named: Vec<String> = named.map(|contest| contest.get_ref().clone()).collect();
         named.extend(contests.iter().cloned());
         let in_constituencies = format.source.iter().any(|source| source.get_ref().has_constituencies());
         let constituencies = if in_constituencies { Constituencies::AsFound } else { Constituencies::Nation };

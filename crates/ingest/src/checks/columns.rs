@@ -94,6 +94,10 @@ pub(crate) fn ask_for_roles(table: &Table, asker: &mut Asker) {
             say!("each row is a ballot, and each of these columns is a contest"),
         )
     }));
+    answers.extend((repeated.len() > 1 && repeated.len() == text.len() && figures.is_empty()).then(|| {
+        let meaning = say!("each row is a ballot, and these columns are its preferences in order");
+        Answer::new([option(Role::Preference, &repeated)], meaning)
+    }));
     answers.extend((has_choice && !figures.is_empty()).then(|| {
         Answer::new([option(Role::None, &figures)], say!("each row is a ballot, and these figures are not needed"))
     }));

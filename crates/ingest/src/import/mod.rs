@@ -15,8 +15,12 @@ pub(crate) mod ballots;
 pub(crate) mod cells;
 mod choices;
 pub(crate) mod contests;
+mod exports;
 pub mod files;
+mod forms;
+mod grids;
 pub(crate) mod head;
+mod headings;
 pub(crate) mod manifest;
 mod options;
 pub(crate) mod paper;
@@ -24,6 +28,7 @@ pub(crate) mod papers;
 pub(crate) mod places;
 mod profiles;
 mod question;
+mod ranks;
 mod reading;
 mod request;
 mod role;
@@ -129,6 +134,55 @@ impl Cache {
     }
 }
 
+/// The files of a request.
+enum Input {
+    Tables(Vec<Table>),
+    Described(Box<Described>),
+}
+
+/// The draft for files whose format says how they are read: exports of voting systems, and those of a profile.
+struct Described {
+    draft: Draft,
+    files: Vec<(InputPath, String)>,
+    reading: Reading,
+    is_closed: Option<bool>,
+    /// The count, if it is at hand.
+    count: Option<Loaded>,
+}
+
+impl Described {
+    fn count(self, request: &Request, amend: &dyn Fn(&mut ElectionFormat)) -> Imported {
+        let (Self { mut draft, files, reading, is_closed, count }, cache) = (self, Cache::default());
+        amend(&mut draft.format);
+        let count =
+            count.map_or_else(|| cache.load(&draft.format.to_toml(), &files, &request.options, request.digests), Ok);
+        let (toml, open) = (draft.to_toml(), draft.open);
+        Imported {
+            toml,
+            files,
+            open,
+            count,
+            reading,
+            is_closed,
+            lacks_second_date: false,
+            weight_decimals: None,
+            cache,
+        }
+    }
+}
+
+fn open(request: &Request) -> Result<Input, ImportError> {
+    let mut described = profiles::describe(request)?;
+    if described.is_none() && exports::is_no_table(request) {
+        described = exports::describe(request)?;
+    }
+    let tables = if described.is_none() { tables::open(request)? } else { Vec::new() };
+    if exports::are_among(&tables) {
+        described = exports::describe(request)?;
+    }
+    Ok(described.map_or(Input::Tables(tables), |described| Input::Described(Box::new(described))))
+}
+
 /// Gives each column of the files a role, drafts their `election.toml`, counts by it and runs the checks.
 ///
 /// # Errors
@@ -144,10 +198,15 @@ pub(crate) fn import_with(
     amend: &dyn Fn(&mut ElectionFormat) -> Result<(), Message>,
 ) -> Result<Imported, ImportError> {
     let (paper, mut asker) = (Paper::new(request), Asker::for_options(request));
-    let (mut tables, cache) = tables::read(request, &paper, &mut asker)?;
+    let tables = match open(request)? {
+        Input::Tables(tables) => tables,
+        Input::Described(described) => return Ok(described.count(request, amend)),
+    };
+    let (mut tables, cache) = tables::read(tables, request, &paper, &mut asker)?;
     asker.finish()?;
     for table in &mut tables {
         table.votes = votes::find(table, request, &paper);
+        ranks::check(table, &mut asker);
     }
     let rows = checks::rows::Context::of_request(request);
     tables.iter().for_each(|table| checks::rows::check(table, &rows, &mut asker));
@@ -198,6 +257,12 @@ pub(crate) fn import_with(
 /// Returns an error if a file cannot be opened or an option does not fit the files.
 pub fn inspect(request: &Request) -> Result<(Reading, Vec<Question>), ImportError> {
     let mut asker = Asker::for_options(request);
-    let (tables, _) = tables::read(request, &Paper::new(request), &mut asker)?;
+    let tables = match open(request) {
+        Ok(Input::Tables(tables)) => tables,
+        Ok(Input::Described(described)) => return Ok((described.reading, Vec::new())),
+        Err(ImportError::Questions(questions)) => return Ok((Reading::default(), questions)),
+        Err(error) => return Err(error),
+    };
+    let (tables, _) = tables::read(tables, request, &Paper::new(request), &mut asker)?;
     Ok((Reading::new(&tables, &[], request), asker.into_questions()))
 }

@@ -1,3 +1,39 @@
+//! Profiles describe the files of particular publishers. The built-in ones are recognised by their columns.
+
+use std::collections::BTreeSet;
+
+use saylau_definition::ElectionFile;
+use saylau_definition::manifest::{AsFound, SourceFormat, unspanned};
+use saylau_sheets::error::Error;
+use saylau_sheets::input::InputPath;
+use saylau_tally::election::Role as OptionRole;
+use saylau_tally::finding::{Code, Finding, Severity};
+use saylau_tally::message::{Message, say};
+
+use super::contests::{BallotPaper, Contest};
+use super::manifest::{Draft, id};
+use super::{Answer, Argument, ByProfile, Described, DraftKind, ImportError, Question, Reading, Request, files, words};
+use crate::checks::Check;
+use crate::{Loaded, load_inputs_by_profile, matching_profiles};
+
+macro_rules! shipped {
+    ($($name:literal)*) => { &[$(($name, include_str!(concat!("../../profiles/", $name, ".toml")))),*] };
+}
+
+/// The built-in profiles, as pairs of name and TOML text.
+const SHIPPED: &[(&str, &str)] = shipped! {
+    "australia-house" "brazil-tse" "canada-polls" "czechia-deputies" "czechia-deputies-turnout" "denmark-folketing"
+    "france-deputies" "france-president" "france-president-summary" "georgia-president" "germany-bundestag"
+    "germany-bundestag-flat" "india-form-20" "israel-knesset" "kazakhstan-protocols" "korea-president"
+    "mecklenburg-landtag" "mexico-president-2024" "mexico-state-governor" "netherlands-eml" "openelections"
+    "poland-president" "saarland-landtag" "schleswig-landtag" "slovenia-referendum" "switzerland-st-gallen"
+    "taiwan-lists" "uk-commons"
+};
+
+/// The profiles that are never recognised. The first has only documented headers, so the importer reads and checks its
+/// files itself. The columns of the second do not show whether an election is a primary.
+const ONLY_BY_NAME: [&str; 2] = ["kazakhstan-protocols", "openelections"];
+
 /// The description of a publisher's file format, as `[[source]]` tables like those of `election.toml`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Profile {
@@ -13,11 +49,110 @@ impl Profile {
 
     /// Returns every built-in profile.
     pub fn shipped() -> impl Iterator<Item = Self> {
-        std::iter::empty()
+        SHIPPED.iter().map(|(name, text)| Self::new(*name, *text))
     }
 
     /// Returns the profile's name.
     pub fn name(&self) -> &str {
         &self.name
+    }
+
+    fn count(&self, files: &[(InputPath, String)], request: &Request) -> Result<Loaded, Error> {
+        load_inputs_by_profile((&self.name, self.text.as_bytes()), files, &request.options)
+    }
+}
+
+/// Drafts the election of files that a profile describes; `None` if none does.
+pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportError> {
+    let choices = &request.choices;
+    // No profile says which answer means yes, which vote is for lists, or which files hold a runoff.
+    let says_enough =
+        !choices.is_question() && !choices.has_both_votes(request.law()) && request.second_round.is_empty();
+    let named = match &request.reading.profile {
+        ByProfile::Named(profile) if says_enough => Some(profile),
+        ByProfile::Named(_) => {
+            return Err(say!("a profile describes no question, runoff or pair of votes; leave out --profile").into());
+        }
+        ByProfile::Recognised if says_enough && !request.reading.is_strict && request.paper.is_empty() => None,
+        _ => return Ok(None),
+    };
+    let (paths, mut taken) = (files::expand(request.files)?, BTreeSet::from(["election.toml".to_owned()]));
+    let files: Vec<_> = paths.iter().map(|path| (path.clone(), files::free(&mut taken, None, path))).collect();
+    let found = match named {
+        Some(profile) => Some((profile.clone(), profile.count(&files, request)?)),
+        None => recognise(&files, request)?,
+    };
+    let Some((profile, loaded)) = found else { return Ok(None) };
+
+    let contests: Vec<Contest> = loaded.election.contests.iter().map(|own| contest(own, request)).collect();
+    let mut draft = Draft::new(request, &contests, &files[0].1, false)?;
+    for (format, own) in draft.format.contest.iter_mut().map(|format| format.get_mut()).zip(&loaded.election.contests) {
+        let is_national = own.constituencies.iter().all(|constituency| constituency.id.as_str() == "nation");
+        format.options = request.paper.is_empty().then(|| unspanned(AsFound::AsFound));
+        format.constituencies = (!is_national).then(|| unspanned(AsFound::AsFound));
+    }
+    let names: Vec<String> = files.iter().map(|(_, name)| name.clone()).collect();
+    let sources = ElectionFile::profile(&profile.name, profile.text.as_bytes())?.profile_sources(&names)?;
+    draft.format.source = sources.into_iter().map(|source| SourceFormat::Described(source.into())).collect();
+    let name = profile.name();
+    let note = match named {
+        Some(_) => say!("Read by the profile {name}."),
+        None => say!(
+            "Read by the profile {name}, which has the same columns. To read the file without it, add --profile none."
+        ),
+    };
+    let reading = Reading { notes: vec![note], ..Reading::default() };
+    let count = (!choices.decides() && choices.votes_each.is_none() && request.paper.is_empty()).then_some(loaded);
+    Ok(Some(Described { draft, files, reading, is_closed: None, count }))
+}
+
+/// Returns the built-in profile that fits the files, with its count. It fits if the files have every column that it
+/// names, and nothing in their count contradicts it.
+fn recognise(files: &[(InputPath, String)], request: &Request) -> Result<Option<(Profile, Loaded)>, Question> {
+    let mut left: Vec<_> = SHIPPED.iter().copied().filter(|(name, _)| !ONLY_BY_NAME.contains(name)).collect();
+    for (path, _) in files {
+        if left.is_empty() || !path.is_file() {
+            return Ok(None);
+        }
+        let matching = matching_profiles(&left, path);
+        left.retain(|(name, _)| matching.contains(name));
+    }
+    // Further columns that may hold votes indicate another layout.
+    let contradicts =
+        |finding: &Finding| finding.severity == Severity::Blocking || finding.code == Code::ColumnsMayBeVotes;
+    let counted = |(name, text): (&str, &str)| {
+        let profile = Profile::new(name, text);
+        let loaded = profile.count(files, request).ok()?;
+        (!loaded.findings.iter().any(contradicts)).then_some((profile, loaded))
+    };
+    let mut fitting: Vec<_> = left.into_iter().filter_map(counted).collect();
+    if fitting.len() < 2 {
+        return Ok(fitting.pop());
+    }
+    let answer =
+        |(profile, _): &(Profile, Loaded)| Answer::new([Argument::new("profile", profile.name())], Message::default());
+    let text = say!("It has the columns of several profiles. Which one describes it?");
+    Err(Question::new(Check::Reading, files[0].0.display().to_string(), text, fitting.iter().map(answer)))
+}
+
+/// Returns a contest that lists the ballot paper if it was given, and else only the options that are no candidates.
+fn contest(found: &saylau_tally::election::Contest, request: &Request) -> Contest<'static> {
+    let options = found.constituencies.iter().flat_map(|constituency| &constituency.options);
+    let has_role = |name: &&str| match words::option_role(name) {
+        OptionRole::WriteIn => request.choices.kind == DraftKind::Custom,
+        role => role == OptionRole::AgainstAll,
+    };
+    let special = options.map(|option| option.id.as_str()).filter(has_role).filter(|name| id(name) == *name);
+    let mut names: Vec<String> = request.paper.iter().map(|line| line.name.clone()).collect();
+    for name in special {
+        names.extend(names.iter().all(|known| known != name).then(|| name.to_owned()));
+    }
+    Contest {
+        id: found.id.to_string(),
+        kind: request.choices.kind,
+        is_for_lists: request.choices.is_for_lists(),
+        papers: vec![BallotPaper { names, ..BallotPaper::default() }],
+        is_paper_given: !request.paper.is_empty(),
+        ..Contest::default()
     }
 }

@@ -16,7 +16,11 @@ use crate::checks::{Asker, columns};
 
 /// Resolves headers or positions such as `3,5-9` to column indices. A number in double quotes is a header.
 pub(crate) fn resolve(table: &Table, columns: &str) -> Result<Vec<usize>, Message> {
-    let (headers, width) = (&table.headers, table.width());
+    resolve_in(&table.headers, table.width(), columns)
+}
+
+/// Like [`resolve`], given the headers, of which the first `width` are those of the file.
+pub(super) fn resolve_in(headers: &[String], width: usize, columns: &str) -> Result<Vec<usize>, Message> {
     let by_header = |name: &str| {
         let exact = headers.iter().position(|header| !header.is_empty() && header == name.trim());
         let folded = || {

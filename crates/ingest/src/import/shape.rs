@@ -122,7 +122,8 @@ pub(crate) fn decide(table: &mut Table, request: &Request, asker: &mut Asker) {
         names_ballots(table)
             || (options.iter().all(|column| has_marks(table, *column)) && (has_signs || !is_one_row_each))
     };
-    let ranks_names = table.has(Role::Preference) || table.has(Role::Score) || (table.has(Role::Rank) && !has_choice);
+    let has_ranks = table.columns(Role::Rank).len() > usize::from(has_choice);
+    let ranks_names = table.has(Role::Preference) || table.has(Role::Score) || has_ranks;
     table.shape = match () {
         () if ranks_names && !table.has(Role::Votes) && !table.has(Role::Option) => Some(Shape::Ballots),
         () if table.has(Role::Option) => Some(if are_marks() { Shape::Ballots } else { Shape::Wide }),
@@ -163,7 +164,7 @@ fn infer_choice(table: &mut Table, asker: &mut Asker) {
     let has_candidates =
         table.columns(Role::Option).iter().any(|column| !words::has(&table.headers[*column], "against-all"));
     let has_votes = has_candidates || [Role::Choice, Role::Preference, Role::Score].iter().any(|role| table.has(*role));
-    if has_votes || (table.has(Role::Rank) && !names_ballots(table) && !table.has(Role::Votes)) {
+    if has_votes || (table.columns(Role::Rank).len() > usize::from(names_ballots(table)) && !table.has(Role::Votes)) {
         return;
     }
     let is_text = |column: &usize| !table.has_numbers(*column) && !table.filled(*column).is_empty();
@@ -224,7 +225,8 @@ fn infer_choice(table: &mut Table, asker: &mut Asker) {
 /// Finds the votes beside a column of choices, where no header of the dictionary names them.
 fn infer_votes(table: &mut Table) {
     let has_choice = table.has(Role::Choice) || table.has(Role::Party);
-    if !has_choice || table.has(Role::Votes) || table.has(Role::Option) || names_ballots(table) {
+    if !has_choice || table.has(Role::Votes) || table.has(Role::Option) || names_ballots(table) || table.form.is_some()
+    {
         return;
     }
     let figures = unknown_figures(table);

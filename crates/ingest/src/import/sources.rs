@@ -50,7 +50,7 @@ struct Source<'a> {
     decimals: u8,
 }
 
-fn many<T>(values: impl IntoIterator<Item = T>) -> Option<OneOrMany<T>> {
+pub(super) fn many<T>(values: impl IntoIterator<Item = T>) -> Option<OneOrMany<T>> {
     Some(values.into_iter().collect::<OneOrMany<T>>()).filter(|values| !values.0.is_empty())
 }
 
@@ -108,7 +108,7 @@ macro_rules! ballot_source {
 
 type Cellsets = BTreeMap<usize, Vec<String>>;
 
-fn skip_rules(cells: &Cellsets, name: &dyn Fn(usize) -> ColumnName) -> Vec<Spanned<SkipFormat>> {
+pub(super) fn skip_rules(cells: &Cellsets, name: &dyn Fn(usize) -> ColumnName) -> Vec<Spanned<SkipFormat>> {
     let rule = |column, equals, empty| {
         unspanned(SkipFormat { column: unspanned(name(column)), equals, starts_with: None, empty })
     };
@@ -122,7 +122,7 @@ fn skip_rules(cells: &Cellsets, name: &dyn Fn(usize) -> ColumnName) -> Vec<Spann
     rules
 }
 
-fn rules(cells: &Cellsets, name: &dyn Fn(usize) -> ColumnName) -> RulesFormat {
+pub(super) fn rules(cells: &Cellsets, name: &dyn Fn(usize) -> ColumnName) -> RulesFormat {
     let key = |column: usize| match name(column) {
         ColumnName::Header(header) => header,
         _ => (column + 1).to_string(),
@@ -139,6 +139,7 @@ impl Source<'_> {
             || self.request.reading.keep.is_some()
             || question.is_ranked()
             || !table.not_ballots.is_empty()
+            || question.written_in.is_some()
             || self.part.labels.values().any(|(meaning, _)| *meaning == Meaning::Absent)
             || table.head.header.len() > 1
             || self.has_row_for_each_mark();
@@ -451,13 +452,17 @@ fn in_time(table: &Table, keep: Keep) -> Keep {
     let Some(column) = table.column(Role::Time) else { return keep };
     let moment = |row: &super::head::Row| {
         let cell = row.cells.get(column)?;
-        let time: Vec<u32> = cell
+        let mut time: Vec<u32> = cell
             .split_once([' ', 'T'])
             .map_or(cell.as_str(), |(_, time)| time)
             .split(|letter: char| !letter.is_ascii_digit())
             .filter_map(|part| part.parse().ok())
             .collect();
-        (!cell.is_empty() && !cell.contains(['M', 'm'])).then(|| (days(cell).last().copied(), time))
+        let half = ["AM", "PM"].into_iter().position(|half| cell.to_uppercase().contains(half));
+        if let (Some(hour), Some(half)) = (time.first_mut(), half) {
+            *hour = *hour % 12 + if half == 0 { 0 } else { 12 };
+        }
+        (!cell.is_empty()).then(|| (days(cell).last().copied(), time))
     };
     let rows = super::head::parse_rows(&table.head.text[table.head.data.1..], table.head.opening.delimiter);
     let moments: Vec<_> = rows.filter_map(|row| moment(&row)).collect();

@@ -75,6 +75,8 @@ pub(crate) struct Table {
     pub explained: Vec<usize>,
     /// The cells that mark the previews and tests of a form.
     pub not_ballots: Vec<Marker>,
+    /// The platform that wrote the table, if it is the export of a form.
+    pub form: Option<super::forms::Form>,
     pub votes: Vec<Vote>,
     /// For each column that ballots are not grouped by, its cells without what differs from ballot to ballot.
     pub reduced: BTreeMap<usize, Vec<Value<'static>>>,
@@ -109,6 +111,7 @@ impl Table {
             numbers: Numbers::default(),
             explained: Vec::new(),
             not_ballots: Vec::new(),
+            form: None,
             votes: Vec::new(),
             reduced: BTreeMap::new(),
             lowest: Vec::new(),
@@ -196,6 +199,9 @@ impl Table {
 
     /// Leaves out the rows that `--only` and `--skip` name, and marks repeated headers for the engine.
     pub fn apply_filters(&mut self) {
+        for Marker { column, equals } in self.not_ballots.clone() {
+            self.exclude(column.0, RowKind::LeftOut, |cell| cell == equals);
+        }
         for column in self.filters.iter().map(|(column, _)| *column).collect::<Vec<_>>() {
             let values = &self.rows.columns[column].values;
             let left_out: rustc_hash::FxHashSet<String> =

@@ -12,15 +12,20 @@ use saylau_tally::message::say;
 use super::head::{self, Head};
 use super::paper::Paper;
 use super::table::Table;
-use super::{Cache, ImportError, Request, Role, RowFilter, Shape, ballots, files, roles, shape, totals};
+use super::{Cache, ImportError, Request, Role, RowFilter, Shape, ballots, files, forms, ranks, roles, shape, totals};
 use crate::checks::{self, Asker};
 
 /// More files than this go into a folder of their own.
 const MAX_LOOSE_FILES: usize = 12;
 
 /// Reads all tables, and asks about their columns.
-pub(crate) fn read(request: &Request, paper: &Paper, asker: &mut Asker) -> Result<(Vec<Table>, Cache), ImportError> {
-    let mut tables = open(request)?;
+pub(crate) fn read(
+    mut tables: Vec<Table>,
+    request: &Request,
+    paper: &Paper,
+    asker: &mut Asker,
+) -> Result<(Vec<Table>, Cache), ImportError> {
+    tables.iter_mut().try_for_each(|table| forms::prepare(table, request))?;
     asker.has_several_tables = tables.len() > 1;
     tables.retain(|table| checks::files::check_head(table, request, asker));
     if tables.is_empty() {
@@ -34,7 +39,12 @@ pub(crate) fn read(request: &Request, paper: &Paper, asker: &mut Asker) -> Resul
             asker.confirm(checks::column_subject(table, column));
         }
         let asked = asker.len();
+        ranks::assign(table, request, asker);
+        forms::assign(table, request, asker);
         roles::assign(table, request, paper, asker);
+        if asker.len() == asked {
+            ranks::complete(table, request, asker);
+        }
         if !request.reading.is_strict {
             shape::infer_labels(table);
         }
@@ -77,34 +87,50 @@ pub(crate) fn read(request: &Request, paper: &Paper, asker: &mut Asker) -> Resul
     Ok((tables, cache))
 }
 
-/// Opens each file of both rounds, and each sheet of a workbook, unless a filter leaves it out.
-fn open(request: &Request) -> Result<Vec<Table>, ImportError> {
-    let reading = request.reading;
+/// Returns the files that no filter leaves out, each with whether it belongs to the runoff.
+pub(super) fn paths(request: &Request) -> Result<Vec<(InputPath, bool)>, Error> {
     let second = if request.second_round.is_empty() { Vec::new() } else { files::expand(request.second_round)? };
     let of_runoff: BTreeSet<InputPath> = second.iter().filter_map(|path| path.canonicalize().ok()).collect();
     let mut first = files::expand(request.files)?;
     first.retain(|path| of_runoff.is_empty() || !path.canonicalize().is_ok_and(|path| of_runoff.contains(&path)));
+    let is_wanted = |(path, _): &(InputPath, bool)| {
+        let name = files::file_name(path);
+        let stem = name.rsplit_once('.').map_or(name.as_str(), |(stem, _)| stem);
+        !is_left_out(request, "file", &[&name, &path.display().to_string(), stem])
+    };
+    let second = second.into_iter().map(|path| (path, true));
+    Ok(first.into_iter().map(|path| (path, false)).chain(second).filter(is_wanted).collect())
+}
+
+/// Returns `true` if a filter on `column` leaves out the file or sheet with these `names`.
+fn is_left_out(request: &Request, column: &str, names: &[&str]) -> bool {
+    let filters = |is_only| {
+        request.reading.filters.iter().filter(move |filter| filter.column == column && filter.is_only == is_only)
+    };
+    let matches = |filter: &RowFilter| names.iter().any(|name| filter.matches(name));
+    filters(false).any(matches) || (filters(true).next().is_some() && !filters(true).any(matches))
+}
+
+/// Returns how the options say that files are opened.
+pub(super) fn wanted(request: &Request) -> Result<Wanted, Error> {
+    let reading = request.reading;
     let encoding = reading.encoding.as_deref().map(head::encoding).transpose()?;
-    let wanted = Wanted {
-        encoding,
-        guesses: true,
-        member: reading.member.clone(),
-        max_bytes: request.options.max_bytes,
-        ..Wanted::default()
-    };
-    let is_left_out = |column: &str, names: &[&str]| {
-        let filters =
-            |is_only| reading.filters.iter().filter(move |filter| filter.column == column && filter.is_only == is_only);
-        let matches = |filter: &RowFilter| names.iter().any(|name| filter.matches(name));
-        filters(false).any(matches) || (filters(true).next().is_some() && !filters(true).any(matches))
-    };
+    let (member, sheet, max_bytes) = (reading.member.clone(), reading.sheet.clone(), request.options.max_bytes);
+    Ok(Wanted { encoding, guesses: true, member, sheet, max_bytes, ..Wanted::default() })
+}
+
+/// Opens each file of both rounds, and each sheet of a workbook, unless a filter leaves it out.
+pub(crate) fn open(request: &Request) -> Result<Vec<Table>, ImportError> {
+    let reading = request.reading;
+    let wanted = wanted(request)?;
     let open_file = |(path, is_runoff): (&InputPath, bool)| {
         let sheets = Some(path.sheet_names(&wanted)).filter(|sheets| sheets.len() > 1 && reading.sheet.is_none());
         let sheets: Vec<Option<String>> =
             sheets.map_or_else(|| vec![reading.sheet.clone()], |sheets| sheets.into_iter().map(Some).collect());
         let (mut tables, has_several) = (Vec::new(), sheets.len() > 1);
-        for sheet in
-            sheets.into_iter().filter(|sheet| sheet.as_ref().is_none_or(|sheet| !is_left_out("sheet", &[sheet])))
+        for sheet in sheets
+            .into_iter()
+            .filter(|sheet| sheet.as_ref().is_none_or(|sheet| !is_left_out(request, "sheet", &[sheet])))
         {
             match Head::open(path, &Wanted { sheet, ..wanted.clone() }, reading.delimiter, reading.header.as_ref()) {
                 Err(error) if has_several && error.kind() == ErrorKind::Empty => {}
@@ -115,20 +141,8 @@ fn open(request: &Request) -> Result<Vec<Table>, ImportError> {
         tables.iter_mut().for_each(|table| (table.is_runoff, table.is_one_of_sheets) = (is_runoff, is_one_of_sheets));
         Ok(tables)
     };
-    let is_wanted = |(path, _): &(&InputPath, bool)| {
-        let name = files::file_name(path);
-        !is_left_out(
-            "file",
-            &[&name, &path.display().to_string(), name.rsplit_once('.').map_or(&name, |(stem, _)| stem)],
-        )
-    };
-    let all: Vec<_> = first
-        .iter()
-        .map(|path| (path, false))
-        .chain(second.iter().map(|path| (path, true)))
-        .filter(is_wanted)
-        .collect();
-    let tables: Vec<Result<Vec<Table>, Error>> = all.into_par_iter().map(open_file).collect();
+    let tables: Vec<Result<Vec<Table>, Error>> =
+        paths(request)?.par_iter().map(|(path, is_runoff)| open_file((path, *is_runoff))).collect();
     let tables: Vec<Table> = tables.into_iter().collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect();
     if tables.is_empty() { Err(say!("--only and --skip leave no row to count").into()) } else { Ok(tables) }
 }

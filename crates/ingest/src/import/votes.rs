@@ -7,7 +7,7 @@ use super::cells::{figure, is_nothing, mark};
 use super::paper::Paper;
 use super::rows::Column;
 use super::table::Table;
-use super::{Request, Role, Shape};
+use super::{Request, Role, Shape, forms, grids};
 
 /// One thing that the rows of a table vote on.
 pub(crate) struct Vote {
@@ -38,6 +38,7 @@ impl Vote {
         };
         let sources = match table.shape {
             Some(Shape::Long) => vec![table.joined(&columns).into_owned()],
+            _ if question.written_in.is_some() => Vec::from_iter(forms::with_written_in(table, &question)),
             _ => columns.iter().map(|column| table.rows.columns[*column].clone()).collect(),
         };
         let mut cells = Vec::new();
@@ -52,11 +53,13 @@ impl Vote {
                     vec![(
                         index,
                         u64::from(
-                            figure(question.same.get(cell).map_or(cell, String::as_str))
-                                .is_some_and(|rank| rank > 0 || question.from_zero),
+                            !question.blank.iter().any(|blank| blank == cell)
+                                && figure(question.same.get(cell).map_or(cell, String::as_str))
+                                    .is_some_and(|rank| rank > 0 || question.from_zero),
                         ),
                     )]
                 }
+                _ if question.blank.iter().any(|blank| blank == cell) => Vec::new(),
                 _ => question.names(cell).into_iter().map(|(_, name)| (label(name), 1)).collect(),
             };
             let by_code = column.values.iter().map(|cell| entries(cell)).collect();
@@ -130,49 +133,30 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Vec<Vote>
         Some(Shape::Long) => return only(of_names(&choices)),
         Some(Shape::Ballots) => {}
     }
-    let ranks = table.columns(Role::Rank);
-    match () {
-        () if !options.is_empty() => only(by_candidate(table, &options, Holds::Marks)),
-        () if table.has(Role::Score) => only(by_candidate(table, &table.columns(Role::Score), Holds::Scores)),
-        () if table.has(Role::Preference) => {
-            only(Question { holds: Holds::Preferences, ..of_names(&table.columns(Role::Preference)) })
-        }
-        () if choices.is_empty() => only(by_candidate(table, &ranks, Holds::Ranks)),
-        () if !ranks.is_empty() => only(Question { rank: Some(Position(ranks[0])), ..of_names(&choices) }),
-        () if choices.len() > 1
-            && request.choices.votes_each.is_some_and(|each| each > 1)
-            && share_names(table, &choices) =>
-        {
-            only(of_names(&choices))
-        }
-        () => {
-            // Beside a candidate, a party is a second vote only if the law has one and it does not follow from the first.
-            let is_own_vote = |party: &usize| {
-                let [choice, party] = [choices[0], *party].map(|column| &table.rows.columns[column]);
-                request.choices.has_both_votes(request.law()) && !table.determines(choice, party)
-            };
-            choices.extend(table.column(Role::Party).filter(is_own_vote));
-            let vote = |column: &usize| {
-                let title = if choices.len() > 1 { table.headers[*column].clone() } else { String::new() };
-                let separator = separator(table, *column, request, paper);
-                let whole = request.paper.iter().map(|line| line.name.clone());
-                let whole =
-                    whole.filter(|name| separator.as_ref().is_some_and(|separator| name.contains(separator))).collect();
-                Vote::new(table, title, Question { separator, whole, ..of_names(&[*column]) })
-            };
-            choices.iter().map(vote).collect()
-        }
+    if let Some(votes) = grids::find(table, request, paper) {
+        return votes;
     }
-}
-
-/// Returns `true` if the first two `columns` have a name in common.
-fn share_names(table: &Table, columns: &[usize]) -> bool {
-    let first = table.filled(columns[0]);
-    table.filled(columns[1]).iter().any(|value| first.iter().any(|other| other.text == value.text))
+    if !options.is_empty() {
+        return only(by_candidate(table, &options, Holds::Marks));
+    }
+    // Beside a candidate, a party is a second vote only if the law has one and it does not follow from the first.
+    let is_own_vote = |party: &usize| {
+        let [choice, party] = [choices[0], *party].map(|column| &table.rows.columns[column]);
+        request.choices.has_both_votes(request.law()) && !table.determines(choice, party)
+    };
+    choices.extend(table.column(Role::Party).filter(is_own_vote));
+    let vote = |column: &usize| {
+        let title = if choices.len() > 1 { table.headers[*column].clone() } else { String::new() };
+        let separator = separator(table, *column, request, paper);
+        let whole = request.paper.iter().map(|line| line.name.clone());
+        let whole = whole.filter(|name| separator.as_ref().is_some_and(|separator| name.contains(separator))).collect();
+        Vote::new(table, title, Question { separator, whole, ..of_names(&[*column]) })
+    };
+    choices.iter().map(vote).collect()
 }
 
 /// Returns what separates several names in the cells of a column, if some cell has names that also stand elsewhere.
-fn separator(table: &Table, column: usize, request: &Request, paper: &Paper) -> Option<String> {
+pub(crate) fn separator(table: &Table, column: usize, request: &Request, paper: &Paper) -> Option<String> {
     let values = table.filled(column);
     let separates = |separator: &&str| {
         let mut cells_with: FxHashMap<&str, usize> = FxHashMap::default();
@@ -184,6 +168,7 @@ fn separator(table: &Table, column: usize, request: &Request, paper: &Paper) -> 
         // Two of `Hill, Ann` and `Hill, Bo` may share a surname, so a name must stand alone unless several are allowed.
         let is_name = |name: &str| {
             is_alone(name)
+                || (table.form.is_some() && *separator == ";" && cells_with[name] > 1)
                 || (request.choices.votes_each.is_some_and(|each| each > 1)
                     && (cells_with[name] > 1 || *separator != ","))
         };
@@ -192,7 +177,11 @@ fn separator(table: &Table, column: usize, request: &Request, paper: &Paper) -> 
                 && paper.line(cell).is_none()
                 && cell.split(*separator).map(str::trim).filter(|name| is_name(name)).count() > 1
         };
-        values.iter().any(|value| is_list(&value.text) || (*separator == "|" && value.text.contains('|')))
+        // Microsoft Forms ends each ticked name with a semicolon.
+        let is_ticked = |cell: &str| table.form.is_some() && *separator == ";" && cell.ends_with(';');
+        values.iter().any(|value| {
+            is_list(&value.text) || is_ticked(&value.text) || (*separator == "|" && value.text.contains('|'))
+        })
     };
     ["|", ";", ",", "/", "+", " & ", " and ", " и "].into_iter().find(separates).map(str::to_owned)
 }

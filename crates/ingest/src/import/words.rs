@@ -191,6 +191,11 @@ pub fn option_role(name: &str) -> OptionRole {
     }
 }
 
+/// Returns `true` if a name is the answer yes or no.
+pub(crate) fn is_answer(name: &str) -> bool {
+    matches!(option_role(name), OptionRole::Yes | OptionRole::No)
+}
+
 /// Returns the kind of ballot that a choice stands for if it is no vote: invalid, blank or overvoted.
 pub(crate) fn no_vote(choice: &str) -> Option<Account> {
     DICTIONARY.meanings(&normalise(choice)).iter().find_map(|meaning| match *meaning {

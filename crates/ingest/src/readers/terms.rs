@@ -52,7 +52,8 @@ fn header_kind(folded: &str, bare: &str) -> Option<&'static str> {
     let of_all_parts = || bare.split(' ').map(kind).reduce(|first, next| first.filter(|_| first == next))?;
     let of_compound = || {
         let generic = lines().filter(|(list, _)| *list == "generic").flat_map(|(_, texts)| texts.split(", "));
-        let rests = generic.filter(|text| text.len() > 3).flat_map(|text| [bare.strip_suffix(text), bare.strip_prefix(text)]);
+        let rests =
+            generic.filter(|text| text.len() > 3).flat_map(|text| [bare.strip_suffix(text), bare.strip_prefix(text)]);
         rests.flatten().filter(|rest| rest.len() > 3 && !bare.contains(' ')).find_map(kind)
     };
     let of_phrase = || is_phrase_of_votes(folded).then_some("votes");
@@ -64,8 +65,11 @@ fn is_phrase_of_votes(folded: &str) -> bool {
     let kind = |text: &str| ["part-votes", "part-account", "part-neutral"].into_iter().find(|kind| has(kind, text));
     let kinds = |word: &str| {
         let long = |half: &str| kind(half).filter(|_| half.chars().count() > 2);
-        let mut halves = word.char_indices().filter(|_| word.len() <= MAX_COMPOUND_BYTES).map(|(at, _)| word.split_at(at));
-        kind(word).map(|kind| vec![kind]).or_else(|| halves.find_map(|(left, right)| Some(vec![long(left)?, long(right)?])))
+        let mut halves =
+            word.char_indices().filter(|_| word.len() <= MAX_COMPOUND_BYTES).map(|(at, _)| word.split_at(at));
+        kind(word)
+            .map(|kind| vec![kind])
+            .or_else(|| halves.find_map(|(left, right)| Some(vec![long(left)?, long(right)?])))
     };
     let parts = folded.split(' ').map(kinds).collect::<Option<Vec<_>>>().unwrap_or_default().concat();
     parts.len() > 1 && parts.contains(&"part-votes") && !parts.contains(&"part-account")
@@ -81,7 +85,8 @@ fn is_protocol_line(word: &str) -> bool {
         apart.push(letter);
     }
     let lower = format!(" {} ", apart.to_lowercase().replace('ё', "е"));
-    let padded = if lower.contains(|letter| "әғқңөұүһ".contains(letter)) { lower.replace('i', "і") } else { lower };
+    let padded =
+        if lower.contains(|letter| "әғқңөұүһ".contains(letter)) { lower.replace('i', "і") } else { lower };
     let fits = |(list, rule): (&str, &str)| {
         let (required, excluded) = rule.split_once(" ! ").unwrap_or((rule, ""));
         let is_found = |phrase: &str| {
@@ -99,7 +104,9 @@ fn fold(word: &str) -> String {
     let (mut folded, mut previous) = (String::new(), ' ');
     for (at, letter) in word.char_indices() {
         let begins_word = || word[at..].chars().skip(1).take(2).filter(char::is_ascii_lowercase).count() == 2;
-        if letter.is_ascii_uppercase() && (previous.is_ascii_lowercase() || (previous.is_ascii_uppercase() && begins_word())) {
+        if letter.is_ascii_uppercase()
+            && (previous.is_ascii_lowercase() || (previous.is_ascii_uppercase() && begins_word()))
+        {
             folded.push(' ');
         }
         previous = letter;

@@ -1,0 +1,283 @@
+//! The exports of Google Forms, Microsoft Forms, Qualtrics and SurveyMonkey, each known by its platform's own headers.
+//!
+//! [`prepare`] gives the platform's own columns their roles, and writes every header of a grid as `Question [Name]`.
+//! [`assign`] takes the remaining columns for questions.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_cvr::describe::WRITE_IN;
+use saylau_sheets::error::Error;
+use saylau_sheets::form::{Marker, Position, Question};
+use saylau_tally::message::say;
+
+use super::cells::{days, is_address};
+use super::head::{Row, parse_rows};
+use super::roles::has_marks;
+use super::rows::Column;
+use super::table::Table;
+use super::words::{self, Match, is_answer};
+use super::{Answer, Request, Role, grids, headings, ranks};
+use crate::checks::{Asker, Check, columns};
+
+/// What Qualtrics calls a response that is no ballot, in exports of labels and of values.
+const NOT_BALLOTS: [&str; 12] = [
+    "Survey Preview",
+    "Survey Test",
+    "Spam",
+    "Preview Spam",
+    "Imported Spam",
+    "Offline Survey Preview",
+    "1",
+    "2",
+    "8",
+    "9",
+    "12",
+    "17",
+];
+/// What Qualtrics writes for a question that was seen and not answered.
+const UNANSWERED: &str = "-99";
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Platform {
+    Google,
+    Microsoft,
+    Qualtrics,
+    SurveyMonkey,
+}
+
+/// What a platform's headers say beyond the roles.
+pub(crate) struct Form {
+    pub platform: Platform,
+    /// For the column of a question, the choice that stands for the name in another column.
+    pub written_in: BTreeMap<usize, Marker>,
+}
+
+impl Form {
+    /// Returns the cells that the platform writes for no answer.
+    pub fn blank(&self) -> Vec<String> {
+        Vec::from_iter((self.platform == Platform::Qualtrics).then(|| UNANSWERED.to_owned()))
+    }
+
+    pub fn is_written_in(&self, column: usize) -> bool {
+        self.written_in.values().any(|marker| marker.column.0 == column)
+    }
+}
+
+/// Returns the platform that wrote these first rows, and how many of them are the header.
+fn platform(rows: &[Row]) -> Option<(Platform, usize)> {
+    let has = |row: usize, meaning| rows.get(row).is_some_and(|row| row.filled().any(|cell| words::is(cell, meaning)));
+    let first = &rows.first()?.cells;
+    let has_ids = |row: usize| rows.get(row).is_some_and(|row| row.filled().any(|cell| cell.contains("ImportId")));
+    let has_choice =
+        || first.iter().any(|header| words::match_header(header) == Some((Role::Choice, Match::Documented)));
+    match () {
+        () if has_ids(2) => Some((Platform::Qualtrics, 3)),
+        () if has(0, "qualtrics-ballot") && has(1, "qualtrics-ballot") => Some((Platform::Qualtrics, 2)),
+        () if has(0, "monkey-ballot") && has(0, "monkey-collector") && rows.get(1)?.cells[0].is_empty() => {
+            Some((Platform::SurveyMonkey, 2))
+        }
+        () if has(0, "microsoft-start") && has(0, "microsoft-time") && words::is(&first[0], "microsoft-ballot") => {
+            Some((Platform::Microsoft, 1))
+        }
+        () if words::is(&first[0], "google-time") && first[0].starts_with(char::is_uppercase) && !has_choice() => {
+            Some((Platform::Google, 1))
+        }
+        () => None,
+    }
+}
+
+/// Returns the role of a column that the platform adds by itself.
+fn own_role(platform: Platform, header: &str) -> Option<Role> {
+    let prefix = match platform {
+        Platform::Google => "google",
+        Platform::Microsoft => "microsoft",
+        Platform::Qualtrics => "qualtrics",
+        Platform::SurveyMonkey => "monkey",
+    };
+    let is_of_quiz = header
+        .strip_suffix(']')
+        .map_or(header.split_once(" - ").map(|(first, _)| first), |rest| rest.rsplit('[').next());
+    let is_own = match platform {
+        Platform::Qualtrics => header.starts_with("Q_") || header.split('_').any(|part| part == "DO"),
+        Platform::SurveyMonkey => header.starts_with("Custom Data"),
+        Platform::Google | Platform::Microsoft => is_of_quiz.is_some_and(|part| words::is(part, "quiz")),
+    };
+    let mut roles = [Role::Time, Role::Ballot, Role::Voter, Role::Status, Role::None].into_iter();
+    roles.find(|role| words::is(header, &format!("{prefix}-{}", role.name()))).or(is_own.then_some(Role::None))
+}
+
+/// If a platform wrote the table, takes its header as the platform writes it, and gives the platform's columns roles.
+pub(crate) fn prepare(table: &mut Table, request: &Request) -> Result<(), Error> {
+    let rows: Vec<Row> = parse_rows(&table.head.text, table.head.opening.delimiter).take(3).collect();
+    let Some((platform, height)) = platform(&rows) else { return Ok(()) };
+    let lines = rows[0].line..=rows[height - 1].line;
+    if request.reading.header.as_ref().is_some_and(|stated| *stated != lines)
+        || (request.reading.is_strict && height == 1)
+    {
+        return Ok(());
+    }
+    if table.head.header_lines() != Some((*lines.start(), *lines.end())) {
+        let mut head = table.head.clone();
+        head.set_header(Some(&lines));
+        *table = Table { is_runoff: table.is_runoff, is_one_of_sheets: table.is_one_of_sheets, ..Table::new(head)? };
+    }
+    let mut form = Form { platform, written_in: BTreeMap::new() };
+    let cell = |row: usize, column: usize| rows[row.min(height - 1)].cells.get(column).map_or("", String::as_str);
+    for column in 0..table.width() {
+        let (upper, lower) = (cell(0, column), cell(1, column));
+        table.roles[column] = own_role(platform, upper);
+        table.headers[column] = match platform {
+            _ if table.roles[column].is_some() => upper.to_owned(),
+            Platform::Qualtrics => {
+                let question = upper.strip_suffix("_TEXT").map(|id| id.rsplit_once('_').unwrap_or((id, "")));
+                let text = lower.replace(" - Selected Choice", "");
+                let text = text.strip_suffix(" - Text").filter(|_| question.is_some()).unwrap_or(&text);
+                let parts = text.rsplit_once(" - ").filter(|_| upper.contains('_'));
+                if let Some((id, code)) = question {
+                    let asked = (0..column).find(|other| cell(0, *other) == id);
+                    // An export of values has the code of the choice in place of its label.
+                    let label =
+                        |asked| parts.map(|(_, label)| label).filter(|_| !table.has_numbers(asked)).unwrap_or(code);
+                    let marker = |asked| (asked, Marker { column: Position(column), equals: label(asked).to_owned() });
+                    form.written_in.extend(asked.map(marker));
+                    table.roles[column] = Some(Role::None).filter(|_| asked.is_none());
+                }
+                parts.map_or_else(|| text.to_owned(), |(title, name)| format!("{title} [{name}]"))
+            }
+            Platform::SurveyMonkey => {
+                let title =
+                    (0..=column).rev().map(|left| cell(0, left)).find(|title| !title.is_empty()).unwrap_or_default();
+                if upper.is_empty() && column > 0 && cell(1, column - 1) == "Response" {
+                    form.written_in.insert(column - 1, Marker { column: Position(column), equals: lower.to_owned() });
+                }
+                table.roles[column] = Some(Role::None).filter(|_| lower == "Open-Ended Response");
+                if matches!(lower, "" | "Response" | "Open-Ended Response") {
+                    title.to_owned()
+                } else {
+                    format!("{title} [{lower}]")
+                }
+            }
+            Platform::Google | Platform::Microsoft => upper.to_owned(),
+        };
+    }
+    table.columns(Role::Time).into_iter().rev().skip(1).for_each(|column| table.roles[column] = Some(Role::None));
+    for column in table.columns(Role::Voter) {
+        if table.head.is_whole && table.filled(column).iter().all(|value| words::is(&value.text, "anonymous")) {
+            table.roles[column] = Some(Role::None);
+        }
+    }
+    if let Some(column) =
+        (0..table.width()).find(|column| platform == Platform::Qualtrics && cell(0, *column) == "Status")
+    {
+        let marker = |equals: &str| Marker { column: Position(column), equals: equals.to_owned() };
+        table.not_ballots = NOT_BALLOTS.into_iter().map(marker).collect();
+    }
+    table.form = Some(form);
+    Ok(())
+}
+
+/// Returns `true` if a header or the cells say what a column is, and it is no question.
+fn is_about_voter(table: &Table, column: usize) -> bool {
+    let header = &table.headers[column];
+    let is_known = words::match_header(header)
+        .is_some_and(|(role, how)| how < Match::Part && !matches!(role, Role::Choice | Role::Party | Role::Rank));
+    // A question is a sentence, in which any word may occur.
+    let is_short = header.split(' ').count() < 4 && !header.ends_with('?');
+    is_known
+        || words::is(header, "name")
+        || (is_short && columns::is_descriptive(table, column))
+        || table.mostly(column, |cell| is_address(cell) || (cell.contains(':') && !days(cell).is_empty()))
+}
+
+/// Takes the columns of a form that have no role yet for its questions.
+pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
+    let Some(form) = table.form.as_ref().filter(|_| !request.reading.is_strict) else { return };
+    let is_qualtrics = form.platform == Platform::Qualtrics;
+    let open: Vec<usize> = table.open_columns().into_iter().filter(|column| !form.is_written_in(*column)).collect();
+    let is_picked = table.has(Role::Choice) || table.has(Role::Party);
+    let (mut plain, mut found) = (Vec::new(), Vec::new());
+    for (title, columns) in grids::by_title(table, &open) {
+        let are_marks = |column: &usize| has_marks(table, *column) && !table.mostly(*column, is_answer);
+        match title {
+            Some(_) if grids::are_boxes(table, &columns) => {
+                found.extend(columns.iter().map(|column| (*column, Role::Choice)))
+            }
+            Some(_) if columns.iter().all(are_marks) => {
+                found.extend(columns.iter().map(|column| (*column, Role::Option)))
+            }
+            // `ranks::complete` asks about a grid of numbers.
+            Some(_) if columns.iter().any(|column| table.has_numbers(*column)) => {}
+            _ => plain.extend(columns),
+        }
+    }
+    // Qualtrics repeats the name of embedded data where a question has its text.
+    let is_embedded =
+        |column: usize| is_qualtrics && table.head.header[0].cells.get(column) == Some(&table.headers[column]);
+    plain.retain(|column| {
+        let has_answers = !table.filled(*column).is_empty() && (is_qualtrics || !table.has_numbers(*column));
+        let is_ticked = !is_qualtrics
+            && has_marks(table, *column)
+            && table.filled(*column).len() == 1
+            && table.values(*column).len() == 2;
+        has_answers && !is_picked && !is_ticked && !is_embedded(*column) && !is_about_voter(table, *column)
+    });
+    for &column in &plain {
+        let values = table.filled(column);
+        let names: Vec<&str> =
+            values.iter().flat_map(|value| value.text.split_terminator([';', ',']).map(str::trim)).collect();
+        let is_free =
+            values.iter().all(|value| value.rows == 1) && names.iter().collect::<BTreeSet<_>>().len() == names.len();
+        if is_free && plain.len() + found.len() + ranks::columns(table).len() > 1 && table.counted.len() > 1 {
+            let answers = [
+                Answer::new([table.column_option(Role::Choice, &plain)], say!("it is a vote")),
+                Answer::new([table.column_option(Role::Voter, &[column])], say!("it names the voter")),
+                Answer::new([table.column_option(Role::None, &[column])], say!("not needed for the count")),
+            ];
+            let text = say!("Is {} a question of the vote? No two answers are alike.", table.label(column));
+            asker.ask(Check::Reading, table.head.name.clone(), text, answers);
+        }
+    }
+    let role = |column| if is_ranking(table, column) { Role::Preference } else { Role::Choice };
+    found.extend(plain.into_iter().map(|column| (column, role(column))));
+    let fits = |(column, role): &(usize, Role)| {
+        let is_motion = || {
+            table.filled(*column).iter().any(|value| is_answer(&value.text))
+                || headings::split(&table.headers[*column]).is_some_and(|(_, name)| is_answer(name))
+        };
+        (*role == Role::Preference || !request.choices.is_ranked()) && (!request.choices.is_question() || is_motion())
+    };
+    if found.iter().any(fits) || (request.choices.is_ranked() && !ranks::columns(table).is_empty()) {
+        let others: Vec<usize> = found.extract_if(.., |own| !fits(own)).map(|(column, _)| column).collect();
+        table.explained.extend(others);
+    }
+    found.into_iter().for_each(|(column, role)| table.infer(column, role));
+    let pairs = table.form.iter().flat_map(|form| &form.written_in).map(|(asked, marker)| (*asked, marker.column.0));
+    for (asked, column) in pairs.collect::<Vec<_>>() {
+        table.roles[column] = Some(if table.roles[asked] == Some(Role::Choice) { Role::Choice } else { Role::None });
+    }
+}
+
+/// Returns `true` for a ranking of Microsoft Forms: every answer has all the names, and their orders differ.
+fn is_ranking(table: &Table, column: usize) -> bool {
+    let values = table.filled(column);
+    let sets: BTreeSet<BTreeSet<&str>> =
+        values.iter().map(|value| value.text.split_terminator(';').collect()).collect();
+    table.form.as_ref().is_some_and(|form| form.platform == Platform::Microsoft) && values.len() > 1 && sets.len() == 1
+}
+
+/// Returns the cells of a question, with the name that was written in where a cell has the choice that stands for it.
+pub(crate) fn with_written_in(table: &Table, question: &Question) -> Option<Column> {
+    let (asked, Marker { column, equals }) = (question.columns.first()?.0, question.written_in.as_ref()?);
+    let mut cells = table.joined(&[asked, column.0]).into_owned();
+    for row in 0..table.rows.len() {
+        let written = Some(table.rows.cell(row, column.0)).filter(|name| !name.is_empty() && *name != UNANSWERED);
+        let cell =
+            Some(table.rows.cell(row, asked)).filter(|cell| !cell.is_empty()).or(written.map(|_| equals.as_str()));
+        let names = question.names(cell.unwrap_or_default()).into_iter();
+        let names: Vec<&str> =
+            names.map(|(_, name)| if name == equals { written.unwrap_or(WRITE_IN) } else { name }).collect();
+        let code = cells.code(row);
+        cells.values[code] = names.join(question.separator.as_deref().unwrap_or_default());
+    }
+    Some(cells)
+}

@@ -1,0 +1,268 @@
+//! Finds the columns of ranked ballots, and asks where numbers may be ranks or points.
+
+use saylau_sheets::form::{Holds, Question};
+use saylau_tally::count::Account;
+use saylau_tally::message::{Message, say};
+
+use super::cells::{figure, is_nothing};
+use super::headings::{self, Numbered};
+use super::roles::has_marks;
+use super::shape::unknown_figures;
+use super::table::Table;
+use super::words::{self, Match};
+use super::{Answer, Argument, Request, Role, grids};
+use crate::checks::{Asker, Check, columns, listed};
+
+/// The value of `--confirm` which says that 0 is the first rank.
+const FROM_ZERO: &str = "reading=from-zero";
+
+/// Returns `true` if a cell among ranks says that its candidate has none.
+pub(crate) fn is_unranked(cell: &str) -> bool {
+    is_nothing(cell)
+        || matches!(cell, "*" | "-1" | "-99")
+        || words::is(cell, "unranked")
+        || words::no_vote(cell) == Some(Account::Blank)
+}
+
+/// Returns the columns of ranks and preferences.
+pub(crate) fn columns(table: &Table) -> Vec<usize> {
+    table.columns_where(|role| matches!(role, Role::Rank | Role::Preference))
+}
+
+/// Returns the column with the rank of the choice in each row, if a ballot has a row for each rank.
+pub(crate) fn of_row(table: &Table) -> Option<usize> {
+    match table.columns(Role::Rank)[..] {
+        [column] if table.has(Role::Choice) => Some(column),
+        _ => None,
+    }
+}
+
+fn headers(table: &Table, columns: &[usize]) -> Message {
+    listed(columns.iter().map(|column| table.headers[*column].as_str()))
+}
+
+/// Finds ranks and numbered choices by their headers, or by their cells under a ranked rule.
+pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
+    let stated = table.columns(Role::Rank);
+    if stated.len() > 1 && table.mostly(stated[0], |cell| headings::rank(cell).is_none() && !is_unranked(cell)) {
+        stated.into_iter().for_each(|column| table.roles[column] = Some(Role::Preference));
+    }
+    let is_ranked = request.choices.is_ranked();
+    let role_of = |table: &Table, column: usize| {
+        words::match_header(&table.headers[column]).filter(|(_, how)| *how < Match::Part).map(|(role, _)| role)
+    };
+    if request.reading.is_strict || table.has(Role::Option) {
+        return;
+    }
+    let has_choice = table.has(Role::Choice)
+        || table.open_columns().into_iter().any(|column| role_of(table, column) == Some(Role::Choice));
+    for (_, series) in grids::by_series(table, &table.open_columns()).into_iter().filter(|(title, _)| title.is_some()) {
+        let numbered: Vec<Numbered> =
+            series.iter().filter_map(|column| Numbered::parse(&table.headers[*column])).collect();
+        let is_whole = numbered.len() > 1
+            && numbered[0].number < 2
+            && numbered.windows(2).all(|pair| pair[0].number + 1 == pair[1].number);
+        let says_rank = numbered.iter().any(|own| own.is_rank);
+        let role = match () {
+            () if !is_whole || series.iter().all(|column| has_marks(table, *column)) => continue,
+            () if table.has_numbers(series[0]) && (has_choice || !is_ranked) => continue,
+            () if table.has_numbers(series[0]) && !says_rank => {
+                let answers = [
+                    Answer::new(
+                        [table.column_option(Role::Preference, &series)],
+                        say!("the numbers of the candidates, in order of preference"),
+                    ),
+                    Answer::new(
+                        [table.column_option(Role::Rank, &series)],
+                        say!("the rank of each candidate, with 1 for the first"),
+                    ),
+                ];
+                asker.ask(
+                    Check::Reading,
+                    table.head.name.clone(),
+                    say!("What are the numbers under {}?", headers(table, &series)),
+                    answers,
+                );
+                return;
+            }
+            () if says_rank || is_ranked => Role::Preference,
+            () if has_choice || table.has_numbers(series[1]) => continue,
+            () => Role::Choice,
+        };
+        series.into_iter().for_each(|column| table.infer(column, role));
+    }
+    for column in table.open_columns() {
+        let is_order = |cell: &str| cell.split('>').filter(|name| name.contains(char::is_alphabetic)).count() > 1;
+        if table.mostly(column, is_order)
+            || (is_ranked && table.filled(column).iter().any(|value| is_order(&value.text)))
+        {
+            table.infer(column, Role::Preference);
+        } else if has_choice
+            && role_of(table, column) == Some(Role::Rank)
+            && !table.has_numbers(column)
+            && table.mostly(column, |cell| headings::rank(cell).is_some())
+        {
+            table.infer(column, Role::Rank);
+        }
+    }
+    let may_be_candidate = |column: &usize| {
+        let header = &table.headers[*column];
+        let is_about_row = columns::is_descriptive(table, *column) || words::is(header, "ballot-count");
+        headings::split(header).is_some()
+            || (!header.is_empty() && !has_choice && role_of(table, *column).is_none() && !is_about_row)
+    };
+    let open: Vec<usize> = table.open_columns().into_iter().filter(may_be_candidate).collect();
+    for (_, group) in grids::by_title(table, &open) {
+        let is_rank = |cell: &str| headings::rank(cell).is_some_and(|rank| rank <= group.len() as u64);
+        let has_ranks = |column: &usize| {
+            table.filled(*column).is_empty() || table.mostly(*column, |cell| is_rank(cell) || is_unranked(cell))
+        };
+        let own: Vec<usize> = group.iter().copied().filter(has_ranks).collect();
+        let cells = || own.iter().flat_map(|column| table.filled(*column)).map(|value| value.text);
+        let has_ordinals = || cells().any(|cell| is_rank(&cell) && figure(&cell).is_none());
+        if own.len() > 1 && cells().any(|cell| headings::rank(&cell) > Some(1)) && (is_ranked || has_ordinals()) {
+            own.into_iter().for_each(|column| table.infer(column, Role::Rank));
+        }
+    }
+}
+
+/// Completes the roles beside ranks, and asks about numbers on ballots that no rule or header explains.
+pub(crate) fn complete(table: &mut Table, request: &Request, asker: &mut Asker) {
+    if request.reading.is_strict {
+        return;
+    }
+    if table.has(Role::Preference) || table.columns(Role::Rank).len() > 1 {
+        let is_count = |column: &usize| match table.roles[*column] {
+            None => words::is(&table.headers[*column], "ballot-count") && table.has_numbers(*column),
+            Some(role) => matches!(role, Role::Votes | Role::Account(Account::InBoxes)),
+        };
+        if let ([column], false) =
+            (&(0..table.width()).filter(is_count).collect::<Vec<_>>()[..], table.has(Role::Weight))
+        {
+            table.infer(*column, Role::Weight);
+        }
+    }
+    let names_ballots = table.has(Role::Voter) || table.has(Role::Ballot);
+    let has_votes = !table
+        .columns_where(|role| {
+            role.is_figure() || matches!(role, Role::Choice | Role::Party | Role::Rank | Role::Preference | Role::Score)
+        })
+        .is_empty();
+    let mut figures = unknown_figures(table);
+    // The ballot paper may have named the columns of the candidates.
+    let options = table.columns(Role::Option);
+    let is_of_paper = names_ballots && !options.iter().all(|column| has_marks(table, *column));
+    figures.extend(
+        options.iter().filter(|column| is_of_paper && !is_stated(request, Role::Option) && table.has_numbers(**column)),
+    );
+    for (title, group) in grids::by_title(table, &figures) {
+        let is_ranking = |row: &usize| {
+            let numbers: Vec<u64> = group.iter().filter_map(|column| figure(table.rows.cell(*row, *column))).collect();
+            numbers.contains(&1) && numbers.iter().all(|number| *number <= group.len() as u64)
+        };
+        let look_ranked = || table.columns_where(Role::is_place).is_empty() && table.counted.iter().all(is_ranking);
+        let is_of_ballots = (title.is_some() && table.form.is_some())
+            || is_of_paper
+            || (!has_votes && (names_ballots || look_ranked()));
+        if group.len() > 1 && is_of_ballots && !group.iter().all(|column| has_marks(table, *column)) {
+            let answer = |role, meaning| Answer::new([table.column_option(role, &group)], meaning);
+            let answers = [
+                answer(Role::Rank, say!("the rank of each candidate, with 1 for the first")),
+                answer(Role::Score, say!("the points of each candidate")),
+                answer(Role::None, say!("not needed for the count")),
+            ];
+            asker.ask(
+                Check::Reading,
+                table.head.name.clone(),
+                say!("What are the numbers under {}?", headers(table, &group)),
+                answers,
+            );
+        }
+    }
+}
+
+fn is_stated(request: &Request, role: Role) -> bool {
+    request.reading.columns.iter().any(|option| Role::parse_option(option).is_ok_and(|(own, _)| own == role))
+}
+
+/// Returns the numbers that a row has in `columns`.
+fn numbers(table: &Table, row: usize, columns: &[usize], question: &Question) -> Vec<u64> {
+    let cells = columns.iter().map(|column| table.rows.cell(row, *column));
+    let cells = cells.filter(|cell| !question.blank.iter().any(|blank| blank == cell));
+    cells.filter_map(|cell| question.same.get(cell).map_or(cell, String::as_str).parse().ok()).collect()
+}
+
+/// Returns how many ballots have numbers in `columns` that satisfy `test`, and how many have any.
+fn share(table: &Table, columns: &[usize], question: &Question, test: impl Fn(&[u64]) -> bool) -> (u64, u64) {
+    let rows = table.counted.iter().map(|row| (numbers(table, *row, columns, question), table.rows.counts[*row]));
+    let filled = rows.filter(|(numbers, _)| !numbers.is_empty());
+    filled.fold((0, 0), |(some, all), (numbers, rows)| (some + u64::from(test(&numbers)) * rows, all + rows))
+}
+
+fn has_once(numbers: &[u64], wanted: u64) -> bool {
+    numbers.iter().filter(|number| **number == wanted).count() == 1
+}
+
+/// Returns `true` if the user says that 0 is the first rank, or if every ballot has one 0 and some leave ranks out.
+pub(crate) fn begin_at_zero(table: &Table, columns: &[usize], question: &Question, request: &Request) -> bool {
+    let (with_zero, all) = share(table, columns, question, |numbers| has_once(numbers, 0));
+    let (partial, _) = share(table, columns, question, |numbers| numbers.len() < columns.len());
+    let is_confirmed = request.reading.confirmed.iter().any(|entry| entry == FROM_ZERO);
+    with_zero > 0 && (is_confirmed || (with_zero == all && partial > 0))
+}
+
+/// Asks about ranks and points that may mean something else.
+pub(crate) fn check(table: &Table, asker: &mut Asker) {
+    let place = || table.head.name.clone();
+    for question in table.votes.iter().map(|vote| &vote.question) {
+        let columns: Vec<usize> = question.rank.map_or_else(|| question.positions().collect(), |rank| vec![rank.0]);
+        let count = |test: &dyn Fn(&[u64]) -> bool| share(table, &columns, question, test);
+        if question.rank.is_some() && !table.has(Role::Ballot) && !table.has(Role::Voter) {
+            let answer = |column: usize| {
+                Answer::new([table.column_option(Role::Ballot, &[column])], say!("it identifies the ballot"))
+            };
+            let text = say!("Each row has one rank. Which column says whose ballot it is?");
+            asker.ask(Check::Reading, place(), text, table.open_columns().into_iter().take(4).map(answer));
+        } else if question.holds == Holds::Ranks || question.rank.is_some() {
+            let (with_zero, all) = count(&|numbers| has_once(numbers, 0));
+            let (odd, _) = count(&|numbers| {
+                numbers.iter().any(|number| *number > 0) && !has_once(numbers, u64::from(!question.from_zero))
+            });
+            if !question.from_zero && with_zero > 0 && (question.rank.is_some() || 2 * with_zero > all) {
+                let answers = [
+                    Answer::new([Argument::new("confirm", FROM_ZERO)], say!("0 is the first rank")),
+                    Answer::new([Argument::same("0", "-")], say!("0 is no rank")),
+                ];
+                asker.ask(Check::Reading, place(), say!("Some ranks are 0. What does that mean?"), answers);
+            } else if question.rank.is_none() && 4 * odd > all {
+                let last = columns.len();
+                let reversed = (1..=last).map(|rank| Argument::same(&(last + 1 - rank).to_string(), &rank.to_string()));
+                let answers = [Answer::new(reversed, say!("the highest number is the first preference"))];
+                let text = say!("{odd} of {all} ballots have no first preference, or several. Are the numbers ranks?");
+                asker.doubt(
+                    Check::Reading,
+                    place(),
+                    text,
+                    answers,
+                    "ranks",
+                    say!("they are ranks, with 1 for the first"),
+                );
+            }
+        } else if let (Holds::Scores, Some(weight)) = (question.holds, table.column(Role::Weight)) {
+            let is_spread = |row: &usize| {
+                let points: u64 =
+                    numbers(table, *row, &columns, question).iter().fold(0, |sum, points| sum.saturating_add(*points));
+                figure(table.rows.cell(*row, weight)) == Some(points)
+            };
+            if table.counted.iter().any(is_spread) {
+                let answers = [Answer::new(
+                    [table.column_option(Role::None, &[weight])],
+                    say!("they are; count them as they stand"),
+                )];
+                let text =
+                    say!("The points of a ballot add up to its {}. Are they weighted already?", table.label(weight));
+                asker.doubt(Check::Reading, place(), text, answers, "weight", say!("multiply them by the weight"));
+            }
+        }
+    }
+}
