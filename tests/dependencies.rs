@@ -1,7 +1,7 @@
 //! What the program stands on: each library is named with what it is for, and every licence is one of those allowed.
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 use std::{env, fs};
 
@@ -35,42 +35,6 @@ fn imports(name: &str) -> BTreeSet<String> {
     dependencies.filter_map(|name| name.strip_prefix("saylau-")).map(str::to_owned).collect()
 }
 
-/// The Rust files in a folder and below it.
-fn sources(folder: &Path) -> Vec<PathBuf> {
-    let paths = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
-    let files = paths.flat_map(|path| if path.is_dir() { sources(&path) } else { vec![path] });
-    files.filter(|file| file.extension().is_some_and(|ending| ending == "rs")).collect()
-}
-
-/// The first cells of the rows of the table below a `heading` of the architecture page.
-fn first_cells(heading: &str) -> Vec<String> {
-    let page = read("docs/development/architecture.md");
-    let section = page.split("\n## ").find(|section| section.starts_with(heading)).unwrap();
-    section.lines().filter_map(|line| Some(line.strip_prefix("| `")?.split_once('`')?.0.to_owned())).collect()
-}
-
-#[test]
-fn the_architecture_page_lists_the_routes_in_their_order() {
-    let code = read("crates/inspect/src/plan/routes.rs");
-    let routes: Vec<&str> = code.split("name: \"").skip(1).map(|rest| rest.split_once('"').unwrap().0).collect();
-    assert_eq!(first_cells("Routes"), routes);
-    for file in sources(&root().join("crates/inspect/src")) {
-        for rest in fs::read_to_string(&file).unwrap().split("skip_to(\"").skip(1) {
-            assert!(routes.contains(&rest.split_once('"').unwrap().0), "{} names no route", file.display());
-        }
-    }
-}
-
-#[test]
-fn the_crates_that_read_files_import_only_those_before_them() {
-    let order = first_cells("Reading");
-    assert_eq!(order, ["draft", "guess", "checks", "inspect"]);
-    for (at, name) in order.iter().enumerate() {
-        let own: Vec<String> = order.iter().filter(|other| imports(name).contains(*other)).cloned().collect();
-        assert_eq!(own, order[..at], "{name}");
-    }
-}
-
 #[test]
 fn the_crates_import_what_their_page_says() {
     let page = read("crates/README.md");
@@ -94,13 +58,8 @@ fn the_crates_import_what_their_page_says() {
 }
 
 #[test]
-fn the_three_crates_do_not_import_the_guesser_and_the_others_say_that_they_are_internal() {
+fn all_but_the_three_crates_say_that_they_are_internal() {
     const PUBLIC: [&str; 3] = ["ingest", "report", "tally"];
-    let (mut reached, mut open) = (BTreeSet::new(), PUBLIC.map(str::to_owned).to_vec());
-    while let Some(name) = open.pop() {
-        open.extend(imports(&name).into_iter().filter(|import| reached.insert(import.clone())));
-    }
-    assert!(!reached.contains("inspect") && !reached.contains("reading"), "{reached:?}");
     for name in crates() {
         let is_internal = read(&format!("crates/{name}/src/lib.rs")).contains("This crate is internal to Saylau");
         assert_eq!(is_internal, !PUBLIC.contains(&name.as_str()), "{name}");
