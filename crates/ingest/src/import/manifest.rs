@@ -115,6 +115,11 @@ impl Draft {
         self.open.extend((!self.open.contains(&setting)).then_some(setting));
     }
 
+    /// Returns the text to count. A result has its digest, so unless a setting is open it is the one that is stored.
+    pub fn counted_toml(&self) -> String {
+        if self.open.is_empty() { self.to_toml() } else { self.format.to_toml() }
+    }
+
     /// Returns the text of `election.toml`, in which the stand-ins of open settings are comments.
     pub fn to_toml(&self) -> String {
         let line = |line: &str| match line {

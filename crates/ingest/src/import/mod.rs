@@ -151,13 +151,17 @@ struct Described {
 }
 
 impl Described {
-    fn count(self, request: &Request, amend: &dyn Fn(&mut ElectionFormat)) -> Imported {
+    fn count(
+        self,
+        request: &Request,
+        amend: &dyn Fn(&mut ElectionFormat) -> Result<(), Message>,
+    ) -> Result<Imported, ImportError> {
         let (Self { mut draft, files, reading, is_closed, count }, cache) = (self, Cache::default());
-        amend(&mut draft.format);
-        let count =
-            count.map_or_else(|| cache.load(&draft.format.to_toml(), &files, &request.options, request.digests), Ok);
+        amend(&mut draft.format)?;
+        let counted = || cache.load(&draft.counted_toml(), &files, &request.options, request.digests);
+        let count = count.map_or_else(counted, Ok);
         let (toml, open) = (draft.to_toml(), draft.open);
-        Imported {
+        Ok(Imported {
             toml,
             files,
             open,
@@ -167,7 +171,7 @@ impl Described {
             lacks_second_date: false,
             weight_decimals: None,
             cache,
-        }
+        })
     }
 }
 
@@ -200,7 +204,7 @@ pub(crate) fn import_with(
     let (paper, mut asker) = (Paper::new(request), Asker::for_options(request));
     let tables = match open(request)? {
         Input::Tables(tables) => tables,
-        Input::Described(described) => return Ok(described.count(request, amend)),
+        Input::Described(described) => return described.count(request, amend),
     };
     let (mut tables, cache) = tables::read(tables, request, &paper, &mut asker)?;
     asker.finish()?;
@@ -228,9 +232,7 @@ pub(crate) fn import_with(
     let mut files: Vec<_> = tables.iter().map(|table| (table.head.path.clone(), table.stored_name.clone())).collect();
     files.sort_by(|(_, left), (_, right)| left.cmp(right));
     files.dedup();
-    // A result has the digest of the text that is counted, so that must be the one that is stored.
-    let counted = if draft.open.is_empty() { draft.to_toml() } else { draft.format.to_toml() };
-    let count = cache.load(&counted, &files, &request.options, request.digests);
+    let count = cache.load(&draft.counted_toml(), &files, &request.options, request.digests);
     if let Ok(loaded) = &count {
         checks::check_count(loaded, &draft.format, &tables, &mut asker);
     }
