@@ -6,10 +6,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use jiff::civil::date;
-use saylau_ingest::Options;
-use saylau_inspect::{DraftChoices, DraftKind, DraftRule, Hints, InspectOptions, Purpose, Request, RowFilter, plan};
-use saylau_sheets::form::Keep;
-use saylau_sheets::input::Store;
+use saylau::{Election, Input, Kind};
+use saylau_ingest::grouped::Digests;
+use saylau_job::Purpose;
 use saylau_tally::finding::Severity;
 use saylau_tally::text::Language;
 
@@ -98,16 +97,15 @@ impl Fault {
         }
     }
 
-    /// Adds the option that settles it; whether there is one.
-    fn settle(self, said: &mut Said) -> bool {
+    /// The option that settles it, if there is one.
+    fn answer(self) -> Option<(&'static str, &'static str)> {
         match self {
-            Self::Cancelled => said.filters.push(RowFilter::skip("status", "cancelled")),
-            Self::Misspelt => said.hints.same.push(("Ann Ashwerth".to_owned(), NAMES[0].to_owned())),
-            Self::Torn => said.hints.invalid.push("torn".to_owned()),
-            Self::VoterTwice => said.hints.keep = Some(Keep::First),
-            Self::None | Self::Capitals | Self::NumberTwice => return false,
+            Self::Cancelled => Some(("skip", "status=cancelled")),
+            Self::Misspelt => Some(("same", "Ann Ashwerth=Ann Ashworth")),
+            Self::Torn => Some(("invalid", "torn")),
+            Self::VoterTwice => Some(("keep", "first")),
+            Self::None | Self::Capitals | Self::NumberTwice => None,
         }
-        true
     }
 }
 
@@ -201,42 +199,23 @@ impl Shape {
     }
 }
 
-#[derive(Clone, Default)]
-struct Said {
-    choices: DraftChoices,
-    hints: Hints,
-    filters: Vec<RowFilter>,
-}
-
 /// Each says something true of the election, so none may change what is found.
-fn options(shape: Shape, folder: &Path) -> [(&'static str, Said); 4] {
-    let paper = folder.join("paper.txt");
-    fs::write(&paper, format!("name\n{}\n", NAMES.join("\n"))).unwrap();
-    let day = DraftChoices { date: Some(date(1999, 1, 10)), ..DraftChoices::default() };
-    let plurality = DraftChoices { rule: Some(DraftRule::Plurality), seats: Some(1), ..day.clone() };
+fn elections(shape: Shape, files: &[PathBuf]) -> [(&'static str, Election); 4] {
+    let of = |kind| files.iter().map(Input::path).fold(Election::new(kind, date(1999, 1, 10)), Election::ballots);
+    let plurality = || of(Kind::Custom).option("rule", "plurality").seats(1);
     let station = if shape == Shape::Export { "Precinct" } else { "station" };
-    let said = |choices: &DraftChoices| Said { choices: choices.clone(), ..Said::default() };
     [
-        ("--rule", said(&plurality)),
-        ("--kind", said(&DraftChoices { kind: DraftKind::President, ..day })),
-        (
-            "--candidates",
-            Said {
-                hints: Hints { candidates: Some(Store::default().at(paper)), ..Hints::default() },
-                ..said(&plurality)
-            },
-        ),
-        ("--column", said(&DraftChoices { columns: vec![format!("station={station}")], ..plurality })),
+        ("--rule", plurality()),
+        ("--kind", of(Kind::President)),
+        ("--candidates", plurality().ballot_paper(NAMES)),
+        ("--column", plurality().option("column", format!("station={station}"))),
     ]
 }
 
 /// The votes of each name, or why there are none.
-fn count(files: &[PathBuf], Said { choices, hints, filters }: &Said) -> Result<BTreeMap<String, u64>, String> {
-    let files = &Store::default().all(files);
-    let request = Request::new(files, &InspectOptions::default(), choices, &Options::default());
-    let plan =
-        plan(&Request { hints, filters, purpose: Purpose::Result, ..request }).map_err(|error| error.to_string())?;
-    let loaded = plan.count.map_err(|error| error.to_string())?;
+fn count(election: &Election) -> Result<BTreeMap<String, u64>, String> {
+    let planned = election.plan(Purpose::Result, Digests::Wanted).map_err(|error| error.to_string())?;
+    let loaded = planned.plan.count.map_err(|error| error.to_string())?;
     if let Some(finding) = loaded.findings.iter().find(|finding| finding.severity == Severity::Blocking) {
         return Err(format!("{} {:?}", finding.code, finding.values));
     }
@@ -265,9 +244,9 @@ fn exceptions(shape: Shape) -> Vec<String> {
             let (folder, mut ballots) = (tempfile::tempdir().unwrap(), electorate());
             fault.apply(&mut ballots, at_end);
             let files = shape.write(&ballots, folder.path());
-            for (option, mut said) in options(shape, folder.path()) {
-                let mut expect = |cause: Option<&str>, said: &Said| {
-                    let found = count(&files, said);
+            for (option, election) in elections(shape, &files) {
+                let mut expect = |cause: Option<&str>, election: &Election| {
+                    let found = count(election);
                     let is_right = match (&found, cause) {
                         (Ok(votes), None) => *votes == right,
                         (Err(why), Some(cause)) => why.contains(cause),
@@ -277,9 +256,9 @@ fn exceptions(shape: Shape) -> Vec<String> {
                         format!("{shape:?}, {fault:?}, at the end: {at_end}, {option}, {cause:?}: {found:?}")
                     }));
                 };
-                expect(fault.cause(), &said);
-                if fault.settle(&mut said) {
-                    expect(None, &said);
+                expect(fault.cause(), &election);
+                if let Some((name, value)) = fault.answer() {
+                    expect(None, &election.option(name, value));
                 }
             }
         }

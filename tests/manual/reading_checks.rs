@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use saylau_inspect::ask::Check;
+use saylau_ingest::checks::Check;
 use serde_json::Value;
 
 use crate::program::{Run, fixtures};
@@ -66,7 +66,7 @@ fn every_check_has_its_own_code_a_description_and_a_remedy() {
     assert_eq!(codes.len(), Check::ALL.len());
     assert!(codes.len() <= MAX_CODES, "use an existing code");
     for check in Check::ALL {
-        assert!([check.description(), check.remedy()].iter().all(|text| text.ends_with('.')), "{}", check.code());
+        assert!(check.description().ends_with('.'), "{}", check.code());
     }
     let folders = fs::read_dir(fixtures().join("checks")).unwrap();
     assert_eq!(codes, folders.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect());
@@ -95,7 +95,7 @@ fn every_example_has_its_code_in_json_beside_the_released_one() {
 fn the_page_of_reading_checks_is_up_to_date() {
     let mut page = HEAD.to_owned();
     for &check in Check::ALL {
-        let _ = write!(page, "\n## {}\n\n{} {}\n\n```text\n", check.code(), check.description(), check.remedy());
+        let _ = write!(page, "\n## {}\n\n{}\n\n```text\n", check.code(), check.description());
         for file in inputs(&folder(check), Path::new("")) {
             let text = fs::read_to_string(folder(check).join(&file)).unwrap_or_default();
             if (1..=MAX_SHOWN_LINES).contains(&text.lines().count()) {
