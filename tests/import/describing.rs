@@ -1,13 +1,62 @@
 //! The example of `docs/guides/describing.md`, done as the page says.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use saylau_ingest::import::{ByProfile, DraftChoices, DraftRule, Profile, ReadOptions, Request, import};
+use saylau_sheets::input::InputPath;
+use saylau_tally::count::Account;
+
 use crate::program::saylau;
+
+/// The figures that are not 0, by contest, constituency, and choice or account.
+type Sums = BTreeMap<[String; 3], u64>;
+
+fn sums(loaded: &saylau_ingest::Loaded) -> Sums {
+    let mut all = Sums::new();
+    for (contest, counted) in loaded.election.contests.iter().zip(&loaded.counts) {
+        let sums = counted.sums().unwrap();
+        for place in &contest.constituencies {
+            let Some(count) = sums.constituencies.get(&place.id) else { continue };
+            let votes = place.options.iter().map(|option| option.id.to_string()).zip(count.votes.iter().copied());
+            let accounts =
+                Account::ALL.into_iter().filter_map(|one| Some((one.name().to_owned(), count.account(one)?)));
+            let key = |name| [contest.id.to_string(), place.id.to_string(), name];
+            all.extend(votes.chain(accounts).filter(|(_, sum)| *sum > 0).map(|(name, sum)| (key(name), sum)));
+        }
+    }
+    all
+}
+
+#[test]
+fn each_profile_gives_the_sums_of_its_sample() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    assert_eq!(fs::read_dir(root.join("crates/ingest/profiles")).unwrap().count(), Profile::shipped().count());
+    for profile in Profile::shipped() {
+        let name = profile.name().to_owned();
+        let path = |ending: &str| root.join(format!("tests/import/profiles/{name}{ending}"));
+        let sample = [".csv", ".xml", ".xlsx", ""].map(path).into_iter().find(|path| path.exists()).unwrap();
+        let rows = csv::Reader::from_path(path(".sums.csv")).unwrap().into_records().map(Result::unwrap);
+        let stated = rows.map(|row| ([0, 1, 2].map(|column| row[column].to_owned()), row[3].parse().unwrap()));
+        let stated: Sums = stated.filter(|(_, sum)| *sum > 0).collect();
+        let is_by_name = ["kazakhstan-protocols", "openelections"].contains(&name.as_str());
+        let profile = if is_by_name { ByProfile::Named(profile) } else { ByProfile::Recognised };
+        let (files, reading) = ([InputPath::on_disk(&sample)], ReadOptions { profile, ..ReadOptions::default() });
+        // With a rule, the files are counted by the drafted `election.toml`.
+        for rule in [None, Some(DraftRule::Plurality)] {
+            let choices = DraftChoices { rule, seats: rule.map(|_| 1), ..DraftChoices::default() };
+            let imported =
+                import(&Request::new(&files, choices, &reading)).unwrap_or_else(|error| panic!("{name}: {error}"));
+            assert!(imported.reading.notes[0].to_string().contains(&name), "{name}");
+            assert_eq!(sums(&imported.count.unwrap_or_else(|error| panic!("{name}: {error}"))), stated, "{name}");
+        }
+    }
+}
 
 #[test]
 fn a_publishers_files_are_known_in_their_folder() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/inspect/tests/profiles/czechia-deputies-turnout");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/import/profiles/czechia-deputies-turnout");
     let counted = saylau([Path::new("tally"), &folder]);
     assert!(counted.stderr.contains("czechia-deputies-turnout, which has the same columns"), "{}", counted.stderr);
     let named = saylau([Path::new("tally"), &folder.join("pst4.csv"), &folder.join("pst4p.csv")]);
@@ -18,18 +67,18 @@ fn a_publishers_files_are_known_in_their_folder() {
 fn a_publishers_file_is_known_by_its_columns() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let page = fs::read_to_string(root.join("docs/guides/describing.md")).unwrap();
-    for profile in fs::read_dir(root.join("crates/draft/profiles")).unwrap() {
+    for profile in fs::read_dir(root.join("crates/ingest/profiles")).unwrap() {
         let name = profile.unwrap().path().file_stem().unwrap().to_string_lossy().into_owned();
         assert!(page.contains(&format!("`{name}`")), "docs/guides/describing.md does not name {name}");
     }
     let scratch = tempfile::tempdir().unwrap();
-    let file = root.join("crates/inspect/tests/profiles/france-deputies.csv");
+    let file = root.join("tests/import/profiles/france-deputies.csv");
     let run = |arguments: &[&str]| saylau(arguments.iter().map(Path::new).chain([file.as_path()]));
     let counted = run(&["tally"]);
     assert!(
-        counted.stderr.ends_with(
-            "france-deputies, which has the same columns. To read the file without it, add --profile none.\n"
-        )
+        counted
+            .stderr
+            .contains("france-deputies, which has the same columns. To read the file without it, add --profile none.")
     );
     assert_eq!(run(&["tally", "--profile", "france-deputies"]).stdout, counted.stdout);
     assert_ne!(run(&["tally", "--profile", "none"]).stdout, counted.stdout);

@@ -1171,4 +1171,13 @@ saylau_tally::message::texts! {
     "multiply them by the weight"
         "оларды салмаққа көбейту"
         "умножить их на вес"
+    "The table seems to have a column for each voter, and such ranks cannot be counted."
+        "Кестеде әр сайлаушыға бір баған берілген сияқты, ал мұндай орындарды санау мүмкін емес."
+        "Похоже, в таблице по столбцу на каждого голосующего, а такие места посчитать нельзя."
+    "Save it with a row for each ballot, and a column for each rank or candidate."
+        "Оны әр бюллетеньге бір жол, әр орынға немесе кандидатқа бір баған етіп сақтаңыз."
+        "Сохраните её так, чтобы на каждый бюллетень была строка, а на каждое место или кандидата – столбец."
+    "the points of each candidate, weighted already"
+        "әр кандидаттың салмағы ескерілген ұпайлары"
+        "баллы каждого кандидата с уже учтённым весом"
 }

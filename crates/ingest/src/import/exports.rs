@@ -7,16 +7,19 @@ use rayon::prelude::*;
 use saylau_cvr::describe::{FileContest, Survey, WRITE_IN, survey};
 use saylau_cvr::sums::Place;
 use saylau_cvr::{ExportInput, System, is_export, sets_of};
-use saylau_definition::manifest::{Assumption, ColumnName, Cvr, SourceFormat, WithoutContest, unspanned};
+use saylau_definition::manifest::{
+    Assumption, ColumnName, Cvr, SourceFormat, WarningFormat, WithoutContest, unspanned,
+};
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{Members, Wanted};
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::message::{Message, say};
+use saylau_tally::text::Id;
 
 use super::contests::{BallotPaper, Contest};
 use super::head::{Head, parse_rows};
-use super::manifest::{Draft, id};
+use super::manifest::{self, Draft, id};
 use super::paper::{Meaning, Paper, key};
 use super::roles::resolve_in;
 use super::sources::{many, rules, skip_rules};
@@ -120,7 +123,12 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
             notes.push(say!("In “{title}”, a ballot has up to {votes} votes; --votes-each sets another limit."));
         }
     }
-    notes.extend(exports.iter().flat_map(|export| &export.surveys).flat_map(|survey| survey.doubts.iter().cloned()));
+    let doubts = exports.iter().flat_map(|export| &export.surveys).flat_map(|survey| &survey.doubts);
+    let warning = |doubt| WarningFormat { check: Id::new("export-data").ok(), text: manifest::sentence(doubt) };
+    draft.format.warning.extend(doubts.map(warning));
+    if !paper.is_given() {
+        draft.format.reading[0].ballot_paper = Some(saylau_definition::manifest::BallotPaper::AsFound);
+    }
     let mut reading = Reading::new(&[], &[], request);
     reading.exclusions.iter().chain(&notes).for_each(|note| draft.assume(note));
     let (system, names) = (exports[0].system().name(), listed(found.iter().map(|own| own.name.as_str())));
@@ -130,7 +138,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     draft.format.source = sources.collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect();
     draft.format.confirmed = asker.confirmed().to_vec();
     let files = exports.into_iter().flat_map(|export| export.files).collect();
-    Ok(Some(Described { draft, files, reading, is_closed: Some(true), count: None }))
+    Ok(Some(Described { draft, files, reading, is_closed: Some(paper.is_given()), count: None }))
 }
 
 /// Surveys all files, and asks about those that are no export.
@@ -310,8 +318,8 @@ fn contest(
             .filter(|line| line.constituency.as_ref().map_or(is_whole, |own| key(own) == key(constituency)));
         let mut names: Vec<String> = lines.filter(|_| is_listed).map(|line| line.name.clone()).collect();
         for written in own.choices.iter().filter(|name| marked.contains(name.as_str())) {
-            let Meaning::Option(name) = paper.meaning(written, true) else { continue };
-            if is_listed && paper.line(written).is_none() && written != WRITE_IN && !paper.is_others(written) {
+            let Meaning::Option(name) = paper.meaning(without_number(written, own, paper), true) else { continue };
+            if is_listed && paper.line(&name).is_none() && written != WRITE_IN && !paper.is_others(&name) {
                 let renamed = Argument { has_placeholder: true, ..Argument::same(written, "NAME") };
                 let answers = [
                     Answer::new([renamed], say!("another spelling of NAME")),
@@ -337,6 +345,17 @@ fn contest(
         seats: own.seats,
         ..Contest::default()
     }
+}
+
+/// Returns `Ann Hill` for `Ann Hill (5471)` if she is also written so, and no namesake has another number.
+fn without_number<'n>(written: &'n str, contest: &FileContest, paper: &Paper) -> &'n str {
+    fn bare(name: &str) -> Option<&str> {
+        let (name, number) = name.strip_suffix(')')?.rsplit_once(" (")?;
+        number.parse::<u64>().ok().map(|_| name)
+    }
+    let is_known = |name: &&str| contest.choices.iter().any(|other| other == name) || paper.line(name).is_some();
+    let is_alone = |name: &&str| contest.choices.iter().filter(|other| bare(other) == Some(name)).count() == 1;
+    bare(written).filter(|_| paper.renamed(written).is_none()).filter(is_known).filter(is_alone).unwrap_or(written)
 }
 
 /// Returns the cell that a group of ballots has under a header, if the survey grouped them by it.
@@ -469,7 +488,7 @@ impl Export {
         for (own, contest) in found.iter().zip(contests).filter(|(own, _)| has(own)) {
             format.contests.insert(unspanned(own.name.clone()), unspanned(contest.id.clone()));
             for written in &own.choices {
-                match paper.meaning(written, true) {
+                match paper.meaning(without_number(written, own, paper), true) {
                     Meaning::Option(name) if id(&name) == *written => {}
                     Meaning::Option(name) => {
                         drop(format.choices.insert(unspanned(written.clone()), unspanned(id(&name))))

@@ -44,6 +44,14 @@ fn name(message: &Message) -> Spanned<Name> {
     unspanned(Name(text(message)))
 }
 
+/// Returns a message as a sentence, with a capital and a full stop.
+pub(crate) fn sentence(message: &Message) -> Spanned<Name> {
+    name(&Message::in_each_language(|language| {
+        let mut letters = message.get(language).trim_end_matches('.').chars();
+        letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).chain(['.']).collect()
+    }))
+}
+
 /// Parses the value of an option as the value of a key.
 fn parse<T: DeserializeOwned>(value: &str) -> Option<Spanned<T>> {
     value.parse().unwrap_or_else(|_| toml::Value::from(value)).try_into().ok().map(unspanned)
@@ -102,10 +110,7 @@ impl Draft {
 
     /// Makes the result repeat an assumption, as a sentence.
     pub fn assume(&mut self, assumption: &Message) {
-        let sentence = name(&Message::in_each_language(|language| {
-            let mut letters = assumption.get(language).trim_end_matches('.').chars();
-            letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).chain(['.']).collect()
-        }));
+        let sentence = sentence(assumption);
         if self.format.assumption.iter().all(|known| known.text.get_ref().0 != sentence.get_ref().0) {
             self.format.assumption.push(AssumptionFormat { text: sentence });
         }

@@ -102,6 +102,9 @@ impl<'r> Paper<'r> {
         };
         match no_vote.or_else(|| if is_ballot { is_nothing(name).then_some(Account::Blank) } else { line() }) {
             Some(account) => Meaning::Account(account),
+            None if is_ballot && words::is(name, "write-in") => {
+                Meaning::Option(saylau_cvr::describe::WRITE_IN.to_owned())
+            }
             None if is_ballot && words::is(name, "absent") => Meaning::Absent,
             None => Meaning::Option(name.to_owned()),
         }

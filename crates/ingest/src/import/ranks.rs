@@ -54,8 +54,11 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
     if request.reading.is_strict || table.has(Role::Option) {
         return;
     }
-    let has_choice = table.has(Role::Choice)
-        || table.open_columns().into_iter().any(|column| role_of(table, column) == Some(Role::Choice));
+    let heads_choice = |column: &usize| {
+        words::match_header(&table.headers[*column])
+            .is_some_and(|(role, how)| role == Role::Choice && how < Match::Whole)
+    };
+    let has_choice = table.has(Role::Choice) || table.open_columns().iter().any(heads_choice);
     for (_, series) in grids::by_series(table, &table.open_columns()).into_iter().filter(|(title, _)| title.is_some()) {
         let numbered: Vec<Numbered> =
             series.iter().filter_map(|column| Numbered::parse(&table.headers[*column])).collect();
@@ -155,6 +158,17 @@ pub(crate) fn complete(table: &mut Table, request: &Request, asker: &mut Asker) 
     figures.extend(
         options.iter().filter(|column| is_of_paper && !is_stated(request, Role::Option) && table.has_numbers(**column)),
     );
+    let weights: Vec<usize> = figures.extract_if(.., |column| words::is(&table.headers[*column], "weight")).collect();
+    if request.choices.is_ranked()
+        && table.has(Role::Choice)
+        && figures.len() > 1
+        && columns(table).is_empty()
+        && !names_ballots
+    {
+        let text = say!("The table seems to have a column for each voter, and such ranks cannot be counted.");
+        let advice = say!("Save it with a row for each ballot, and a column for each rank or candidate.");
+        return asker.ask(Check::Reading, table.head.name.clone(), text, [Answer::advice(advice)]);
+    }
     for (title, group) in grids::by_title(table, &figures) {
         let is_ranking = |row: &usize| {
             let numbers: Vec<u64> = group.iter().filter_map(|column| figure(table.rows.cell(*row, *column))).collect();
@@ -169,8 +183,12 @@ pub(crate) fn complete(table: &mut Table, request: &Request, asker: &mut Asker) 
             let answers = [
                 answer(Role::Rank, say!("the rank of each candidate, with 1 for the first")),
                 answer(Role::Score, say!("the points of each candidate")),
-                answer(Role::None, say!("not needed for the count")),
             ];
+            let unweighted = || [table.column_option(Role::Score, &group), table.column_option(Role::None, &weights)];
+            let weighted = (!weights.is_empty())
+                .then(|| Answer::new(unweighted(), say!("the points of each candidate, weighted already")));
+            let answers =
+                answers.into_iter().chain(weighted).chain([answer(Role::None, say!("not needed for the count"))]);
             asker.ask(
                 Check::Reading,
                 table.head.name.clone(),

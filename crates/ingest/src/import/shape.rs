@@ -200,7 +200,11 @@ fn infer_choice(table: &mut Table, asker: &mut Asker) {
         {
             (Role::Choice, text)
         }
-        () if marked.len() > 1 && figures.iter().all(|column| marked.contains(column)) && !table.has(Role::Votes) => {
+        () if marked.len() > 1
+            && titled.is_empty()
+            && figures.iter().all(|column| marked.contains(column))
+            && !table.has(Role::Votes) =>
+        {
             (Role::Option, marked)
         }
         () => return,

@@ -168,7 +168,7 @@ pub(crate) fn separator(table: &Table, column: usize, request: &Request, paper: 
         // Two of `Hill, Ann` and `Hill, Bo` may share a surname, so a name must stand alone unless several are allowed.
         let is_name = |name: &str| {
             is_alone(name)
-                || (table.form.is_some() && *separator == ";" && cells_with[name] > 1)
+                || (table.form.is_some() && [";", ","].contains(separator) && cells_with[name] > 1)
                 || (request.choices.votes_each.is_some_and(|each| each > 1)
                     && (cells_with[name] > 1 || *separator != ","))
         };
@@ -183,5 +183,9 @@ pub(crate) fn separator(table: &Table, column: usize, request: &Request, paper: 
             is_list(&value.text) || is_ticked(&value.text) || (*separator == "|" && value.text.contains('|'))
         })
     };
-    ["|", ";", ",", "/", "+", " & ", " and ", " и "].into_iter().find(separates).map(str::to_owned)
+    ["|", ";", ",", "/", "+", " & ", " and ", " и "]
+        .into_iter()
+        .filter(separates)
+        .min_by_key(|sign| values.iter().filter(|value| !value.text.contains(sign)).count())
+        .map(str::to_owned)
 }
