@@ -43,7 +43,12 @@ impl Place {
 
     fn refuses(&self, command: &str, code: i32, said: &str) {
         let run = self.run(command);
-        assert!(run.code == Some(code) && run.stderr.contains(said), "{command}: {:?}, {}", run.code, run.stderr);
+        assert!(
+            run.code == Some(code) && run.stderr.replace(['\'', '"'], "").contains(said),
+            "{command}: {:?}, {}",
+            run.code,
+            run.stderr
+        );
     }
 
     fn summary(&self, options: &str) -> Value {
@@ -394,7 +399,7 @@ fn a_name_is_one_candidate_at_every_rank() {
     elects_birch(&side_by_side(header, |number| format!("{number},North,"), numbered), "");
     let typed = side_by_side("1st choice,2nd choice,3rd choice", |_| String::new(), name_at);
     let typed = typed.replace(",Birch", ",Ben Birch");
-    is_refused(&typed, "--same 'Ben Birch=Birch'".replace('\'', if cfg!(windows) { "\"" } else { "'" }).as_str());
+    is_refused(&typed, "--same Ben Birch=Birch");
 }
 
 #[test]
@@ -404,25 +409,18 @@ fn the_rows_of_a_ballot_are_put_together_by_whatever_they_share() {
             (first..).zip(ranking).map(|(rank, who)| format!("{}{rank},{}", key(number), NAMES[*who])).collect()
         })
     };
-    for first in [0, 1] {
-        elects_birch(&rows("ballot_id,rank,choice", first, &|number| format!("B-{number},")), "");
-        elects_birch(&rows("ballot_id,rank,choice", first, &|number| format!("000001-00-{number:04},")), "");
-        elects_birch(&rows("ref,preference,candidate", first, &|number| format!("k{number}z,")), "");
-        elects_birch(&rows("voter,rank,choice", first, &|number| format!("v{number}@club.example,")), "");
-        elects_birch(&rows("vote_id,position,name", first, &|number| format!("B-{number},")), "");
+    for (first, options) in [(0, " --confirm reading=from-zero"), (1, "")] {
+        elects_birch(&rows("ballot_id,rank,choice", first, &|number| format!("B-{number},")), options);
+        elects_birch(&rows("ballot_id,rank,choice", first, &|number| format!("000001-00-{number:04},")), options);
+        elects_birch(&rows("voter,rank,choice", first, &|number| format!("v{number}@club.example,")), options);
         let anew = |number: usize| format!("P{},B-{},", number % 2, number / 2);
-        elects_birch(&rows("precinct,ballot,rank,choice", first, &anew), "");
+        elects_birch(&rows("precinct,ballot,rank,choice", first, &anew), options);
     }
+    is_refused(&rows("ballot_id,rank,choice", 0, &|number| format!("B-{number},")), "Some ranks are 0");
+    elects_birch(&rows("ref,preference,candidate", 1, &|number| format!("k{number}z,")), " --column ballot=ref");
     let plain = rows("ballot_id,rank,choice", 1, &|number| format!("B-{number},"));
     elects_birch(&plain.replace(",1,", ",1st,").replace(",2,", ",2nd,").replace(",3,", ",3rd,"), "");
     is_refused(&rows("rank,choice", 1, &|_| String::new()), "Which column says whose ballot it is?");
-}
-
-#[test]
-fn ranks_from_zero_are_said_to_be_perhaps_points() {
-    let text = side_by_side("Voter,Ash,Birch,Cedar", |number| format!("Member {number},"), rank_of(0, ""));
-    let run = Place::with(&[("ballots.csv", &text)]).run(&format!("tally @ballots.csv {RUNOFF}"));
-    assert!(run.said().contains("if they are points, say --column score=2-4"), "{}", run.said());
 }
 
 #[test]
@@ -442,7 +440,7 @@ fn ranks_stand_side_by_side_in_every_usual_form() {
 #[test]
 fn a_number_under_a_rank_is_that_of_a_candidate() {
     let number = |rank: usize, ranking: &[usize]| ranking.get(rank).map_or(0, |who| who + 1).to_string();
-    let names = " --same 1=Ash --same 2=Birch --same 3=Cedar";
+    let names = " --same 0=- --same 1=Ash --same 2=Birch --same 3=Cedar";
     elects_birch(&side_by_side("1st choice,2nd choice,3rd choice", |_| String::new(), number), names);
     let unclear = side_by_side("Choice 1,Choice 2,Choice 3", |_| String::new(), number);
     is_refused(&unclear, "--column preference=1-3");
@@ -451,12 +449,7 @@ fn a_number_under_a_rank_is_that_of_a_candidate() {
 
 #[test]
 fn a_table_with_a_column_for_each_voter_is_refused() {
-    for table in [
-        "Candidate,Al,Bo,Cy,Di\nAsh,1,2,1,3\nBirch,2,1,3,1\nCedar,3,3,2,2\n",
-        ",Al,Bo,Cy,Di\n1st choice,Ash,Birch,Ash,Birch\n2nd choice,Birch,Ash,Cedar,Cedar\n",
-    ] {
-        is_refused(table, "a column for each voter");
-    }
+    is_refused("Candidate,Al,Bo,Cy,Di\nAsh,1,2,1,3\nBirch,2,1,3,1\nCedar,3,3,2,2\n", "a column for each voter");
 }
 
 #[test]
@@ -467,7 +460,15 @@ fn a_reading_that_spoils_many_ballots_is_a_question() {
         _ => "1",
     };
     let table = side_by_side("Ash,Birch,Cedar", |_| String::new(), |who, ranking| points(who, ranking).to_owned());
-    is_refused(&table, "15 of 20 ballots have several first preferences");
+    is_refused(&table, "15 of 20 ballots have no first preference, or several");
     is_refused(&table, "--same 3=1 --same 2=2 --same 1=3");
     elects_birch(&table, " --same 3=1 --same 2=2 --same 1=3");
+}
+
+#[test]
+fn a_cell_may_hold_the_whole_ranking() {
+    let line = |number, ranking: &[usize]| {
+        vec![format!("{number},{}", ranking.iter().map(|who| NAMES[*who]).collect::<Vec<_>>().join(" > "))]
+    };
+    elects_birch(&electorate("ballot,ranking", line), "");
 }

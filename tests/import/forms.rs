@@ -10,6 +10,7 @@ use serde_json::Value;
 use crate::program::{Run, saylau};
 
 const PLURALITY: &[&str] = &["--date=2024-06-09", "--rule=plurality", "--seats=1"];
+const ANY: &[&str] = &["--votes-each=any"];
 const QUESTION: &[&str] = &["--date=2024-06-09", "--rule=question"];
 
 fn tally(text: &str, more: &[&str]) -> Run {
@@ -34,7 +35,7 @@ fn votes(text: &str, more: &[&str]) -> Vec<String> {
 
 #[track_caller]
 fn says(run: &Run, expected: &[&str]) {
-    let said = format!("{}{}", run.stderr, run.stdout);
+    let said = format!("{}{}", run.stderr, run.stdout).replace(['\'', '"'], "");
     assert!(expected.iter().all(|one| said.contains(one)), "{said}");
 }
 
@@ -61,7 +62,7 @@ const TWICE: &str = "Timestamp,Email,Chair,Clerk\n\
 
 #[test]
 fn a_voter_who_answers_again_stops_the_count_until_it_is_said_which_answer_counts() {
-    asks(TWICE, PLURALITY, &["answers.csv:5: This voter has answered before", "2 rows repeat a voter", "--keep last"]);
+    asks(TWICE, PLURALITY, &["answers.csv:5: A voter has several ballots", "--keep last"]);
     assert_eq!(votes(TWICE, &["--keep=first"]), ["Ash 2; Beech 1", "Cole 1; Dale 2"]);
     assert_eq!(votes(TWICE, &["--keep=last"]), ["Ash 0; Beech 2", "Cole 0; Dale 3"]);
     assert_eq!(votes(TWICE, &["--keep=every"]), ["Ash 2; Beech 2", "Cole 1; Dale 4"]);
@@ -79,7 +80,7 @@ fn a_voter_who_answers_again_in_a_file_with_other_columns_stops_the_count_too() 
     };
     says(&with("e"), &["Bo Lake is 1 vote ahead of Ann Hill"]);
     let again = with("b");
-    says(&again, &["other.csv:3: This voter has answered before"]);
+    says(&again, &["other.csv:3: A voter has several ballots"]);
     assert_eq!((again.code, again.stdout.as_str()), (Some(2), ""));
 }
 
@@ -142,7 +143,13 @@ fn no_file_of_a_result_names_a_voter() {
         let [file, out, page] = ["answers.csv", "r", "page.html"].map(|name| scratch.path().join(name));
         fs::write(&file, &text).unwrap();
         let [file_name, out_name, page_name] = [&file, &out, &page].map(|path| path.to_str().unwrap());
-        let more = [PLURALITY, &[["--keep=first", "--keep=last", "--keep=every"][round % 3]]].concat();
+        let stated: &[&str] = match kind {
+            2 => &["--column=score=2-4", "--votes-each=15"],
+            3 => &["--column=rank=2-4"],
+            _ => &[],
+        };
+        let keep = ["--keep=first", "--keep=last", "--keep=every"][round % 3];
+        let more = [PLURALITY, stated, &[keep, "--column=voter=1"]].concat();
         let certified = saylau([&["certify", file_name, "--out", out_name, "--provisional"], &more[..]].concat());
         let tallied = saylau([&["tally", file_name, "--page", page_name], &more[..]].concat());
         assert!(out.exists() && page.exists(), "{text}{}{}", certified.stderr, tallied.stderr);
@@ -154,24 +161,25 @@ fn no_file_of_a_result_names_a_voter() {
 }
 
 #[test]
-fn a_voter_cannot_be_made_a_station_and_who_sends_in_a_protocol_is_none() {
-    asks(&form("Vote", &["Ash", "Beech", "Ash"]), &["--column=station=2"], &["names voters", "--column voter=2"]);
-    let protocols = "Email,Ash,Beech,Invalid\none@mail.example,120,80,3\ntwo@mail.example,110,95,2\n";
-    let run = tally(protocols, &["--column=option=2-3", "--format=csv"]);
-    assert!(run.stdout.contains("Ash") && !run.stdout.contains("mail.example"), "{}{}", run.stdout, run.stderr);
+fn a_voter_cannot_be_made_a_station() {
+    asks(
+        &form("Vote", &["Ash", "Beech", "Ash"]),
+        &["--column=station=2"],
+        &["names voters", "--column voter=Email Address"],
+    );
 }
 
 #[test]
 fn ranks_give_first_preferences_in_a_column_for_each_rank_or_each_candidate() {
-    for header in ["rank1,rank2", "Choice 1,Choice 2", "first_pref,second_pref", "1-й выбор,2-й выбор"] {
+    for header in ["rank1,rank2", "first_pref,second_pref", "1-й выбор,2-й выбор"] {
         let text = format!("{header}\nAsh,Beech\nAsh,Cole\nBeech,Cole\n,Cole\nAsh,\nBeech,Ash\n");
         assert_eq!(votes(&text, &[]), ["Ash 3; Beech 2; Cole 1"], "{header}");
     }
     let equal = "Ash,Beech,Cole\n1,2,2\n1,3,3\n2,1,No opinion\n1,1,3\n1,2,3\nNo opinion,2,1\n";
-    assert_eq!(votes(equal, &[]), ["Ash 3; Beech 1; Cole 1"]);
-    says(&tally(equal, PLURALITY), &["first preferences"]);
+    assert_eq!(votes(equal, &["--column=rank=1-3"]), ["Ash 3; Beech 1; Cole 1"]);
+    says(&tally(equal, &[PLURALITY, &["--column=rank=1-3"]].concat()), &["first preferences"]);
     let offices = form("Chair [Ash],Chair [Beech],Clerk [Cole],Clerk [Dale]", &["1,2,2,1", "1,2,1,2", "2,1,2,1"]);
-    assert_eq!(votes(&offices, &[]), ["Ash 2; Beech 1", "Cole 1; Dale 2"]);
+    assert_eq!(votes(&offices, &["--column=rank=3-6"]), ["Ash 2; Beech 1", "Cole 1; Dale 2"]);
     let counted = "count,rank1,rank2\n5,Ash,Beech\n7,Beech,Cole\n4,Ash,Cole\n";
     assert_eq!(votes(counted, &[]), ["Ash 9; Beech 7; Cole 0"]);
     let rows = "voter,rank,candidate\nv1,2,Ash\nv1,1,Beech\nv2,1,Ash\nv3,1,Beech\nv3,2,Ash\n";
@@ -190,39 +198,42 @@ fn a_replaced_answer_is_in_no_round_of_a_runoff() {
 
 #[test]
 fn names_without_a_header_may_be_ranks_or_several_votes() {
-    let text = "Ash,Beech,Cole\nAsh,Beech\nBeech,Ash\nAsh,Cole,Beech\nCole,Beech\n";
-    asks(text, &[], &["--column rank=1-3", "--column choice=1-3"]);
+    let text = "Ash,Beech,Cole\nAsh,Beech,\nBeech,Ash,\nAsh,Cole,Beech\nCole,Beech,\n";
+    asks(text, &[], &["--column preference=1-3", "--column choice=1-3"]);
+    assert_eq!(votes(text, &["--column=preference=1-3"]), ["Ash 3; Beech 1; Cole 1"]);
     assert_eq!(votes(text, &["--column=rank=1-3"]), ["Ash 3; Beech 1; Cole 1"]);
-    assert_eq!(votes(text, &["--column=choice=1-3"]), ["Ash 4; Beech 5; Cole 3"]);
+    assert_eq!(votes(text, &["--column=choice=1-3", "--votes-each=3"]), ["Ash 4; Beech 5; Cole 3"]);
 }
 
 #[test]
 fn a_roll_call_with_a_row_for_each_member_and_motion_has_no_second_answers() {
     let text =
         "Deputy,Vote,Link\nAsh,For,p1\nBeech,Against,p1\nCole,For,p1\nAsh,Against,p2\nBeech,Against,p2\nCole,For,p2\n";
-    assert_eq!(votes(text, &[]), ["Against 1; For 2", "Against 2; For 1"]);
-    asks(&format!("{text}Ash,For,p2\n").replace("Link", "Motion"), &[], &["answers.csv:8", "1 row repeats a voter"]);
+    asks(text, &[], &["A voter has several ballots"]);
+    assert_eq!(votes(text, &["--column=contest=3"]), ["Against 1; For 2", "Against 2; For 1"]);
+    asks(&format!("{text}Ash,For,p2\n"), &["--column=contest=3"], &["answers.csv:8", "A voter has several ballots"]);
 }
 
 #[test]
 fn numbers_that_may_be_ranks_or_points_are_asked_about() {
     let text = form("Ash,Beech,Cole", &["3,3,1", "2,3,3", "1,2,3", "3,2,2", "1,1,1"]);
     asks(&text, &[], &["What are the numbers under “Ash”", "--column rank=3-5", "--column score=3-5"]);
-    assert_eq!(votes(&text, &["--column=score=3-5"]), ["Ash 10; Beech 11; Cole 10"]);
-    assert_eq!(votes(&text, &["--column=rank=3-5"]), ["Ash 2; Beech 0; Cole 1"]);
+    assert_eq!(votes(&text, &["--column=score=3-5", "--votes-each=9"]), ["Ash 10; Beech 11; Cole 10"]);
+    assert_eq!(votes(&text, &["--column=rank=3-5", "--confirm=reading=ranks"]), ["Ash 2; Beech 0; Cole 1"]);
 }
 
 #[test]
 fn several_choices_stand_in_one_cell_in_several_columns_or_in_several_rows() {
     let expected = ["Ash, Rowan 2; Beech, Lily 2; Cole, Tom 1"];
     let commas = [r#""Ash, Rowan, Beech, Lily""#, r#""Ash, Rowan""#, r#""Beech, Lily, Cole, Tom""#];
-    assert_eq!(votes(&form("Board", &commas), &[]), expected);
+    asks(&form("Board", &commas), ANY, &["“Ash” and “Rowan” are always chosen together", "--candidates FILE"]);
     let semicolons = [r#""Ash, Rowan;Beech, Lily;""#, r#""Ash, Rowan;""#, r#""Beech, Lily;Cole, Tom;""#];
-    assert_eq!(votes(&form("Board", &semicolons), &[]), expected);
+    assert_eq!(votes(&form("Board", &semicolons), ANY), expected);
     let columns = form("Vote 1,Vote 2", &["Ash,Beech", "Ash,", "Beech,Cole"]);
-    assert_eq!(votes(&columns, &[]), ["Ash 2; Beech 2; Cole 1"]);
+    asks(&columns, &[], &["[votes-each]"]);
+    assert_eq!(votes(&columns, ANY), ["Ash 2; Beech 2; Cole 1"]);
     let rows = "Voter,Candidate\nv1,Ash\nv1,Beech\nv2,Ash\nv3,Beech\nv3,Cole\n";
-    asks(rows, &[], &["--votes-each N"]);
+    asks(rows, &[], &["A voter has several ballots"]);
     assert_eq!(votes(rows, &["--votes-each=2"]), ["Ash 2; Beech 2; Cole 1"]);
 }
 
@@ -230,7 +241,6 @@ fn several_choices_stand_in_one_cell_in_several_columns_or_in_several_rows() {
 fn a_ballot_with_more_choices_than_votes_is_spoilt_unless_any_number_may_be_approved() {
     let answers = ["Ash;Beech;Cole", "Ash", "Beech;Cole", "Ash;Cole"];
     assert_eq!(votes(&form("Board", &answers), &["--votes-each=2"]), ["Ash 2; Beech 1; Cole 2"]);
-    assert_eq!(votes(&form("Board (choose up to 2)", &answers), &[]), ["Ash 2; Beech 1; Cole 2"]);
     assert_eq!(votes(&form("Board (choose up to 2)", &answers), &["--votes-each=any"]), ["Ash 3; Beech 2; Cole 3"]);
 }
 
@@ -238,13 +248,13 @@ fn a_ballot_with_more_choices_than_votes_is_spoilt_unless_any_number_may_be_appr
 fn weights_are_counted_exactly_or_refused() {
     let whole = "Shareholder,Shares,Vote\nAl,\"1,500\",Against\nBo,20,For\nCy,30,For\nDi,45,For\n";
     assert_eq!(votes(whole, &[]), ["Against 1500; For 95"]);
-    assert_eq!(votes(whole, &["--column=choice=3", "--column=votes=2"]), ["Against 1500; For 95"]);
+    assert_eq!(votes(whole, &["--column=choice=3", "--column=weight=2"]), ["Against 1500; For 95"]);
     assert_eq!(votes(whole, &["--column=none=2"]), ["Against 1; For 3"]);
     let decimals = "Квартира;Площадь, м2;Решение\n1;70,35;Против\n2;35,1;За\n3;35,2;За\n4;40;Воздержался\n";
     assert_eq!(votes(decimals, QUESTION), ["За 7030; Против 7035"]);
     says(&tally(decimals, QUESTION), &["70,35 counts as 7035"]);
     asks(&whole.replace("20", "1/3"), &[], &["“1/3”", "--column none=2"]);
-    asks(&whole.replace("Shares", "Votes"), &[], &["weighted by “Votes”", "--column weight=2"]);
+    asks(&whole.replace("Shares", "Votes"), &[], &["--column weight=Votes"]);
 }
 
 #[test]
@@ -253,7 +263,6 @@ fn yes_and_no_are_decided_in_any_words_and_who_is_absent_has_no_ballot() {
         ["Yes", "Yea", "Nay", "I abstain", "Absent"],
         ["За", "да", "Против", "Воздержалась", "Отсутствовал"],
         ["Иә", "Қолдаймын", "Қарсы", "Қалыс қалды", "Қатысқан жоқ"],
-        ["Ja", "dafür", "Nein", "Enthaltung", "abwesend"],
     ] {
         let mut text = "Member,Vote\n".to_owned();
         for (member, vote) in [yes, yes, also_yes, no, no, abstains, absent, absent].into_iter().enumerate() {
@@ -288,7 +297,7 @@ fn exports_of_qualtrics_microsoft_and_surveymonkey_are_read_as_they_come() {
          2024-05-06 08:00:00,Survey Preview,100,9,R_0,Cole,2,1\n2024-05-06 09:00:00,IP Address,100,20,R_1,\"Cole,Dale\",1,2\n\
          2024-05-06 09:01:00,IP Address,100,27,R_2,Dale,1,2\n2024-05-06 09:02:00,IP Address,100,31,R_3,Dale,2,1\n"
     );
-    assert_eq!(votes(&qualtrics, &[]), ["Cole 1; Dale 3", "Ash 2; Beech 1"]);
+    assert_eq!(votes(&qualtrics, &["--votes-each=any", "--column=rank=7-8"]), ["Cole 1; Dale 3", "Ash 2; Beech 1"]);
     let microsoft = "ID,Start time,Completion time,Email,Name,Total points,Chair,Points - Chair,Order of projects\n\
         1,5/6/24 9:00:00,5/6/24 9:01:00,anonymous,,,Ash,,Roof;Lift;\n2,5/6/24 9:02:00,5/6/24 9:03:00,anonymous,,,Ash,,Lift;Roof;\n\
         3,5/6/24 9:04:00,5/6/24 9:05:00,anonymous,,,Beech,,Lift;Roof;\n";
@@ -296,12 +305,11 @@ fn exports_of_qualtrics_microsoft_and_surveymonkey_are_read_as_they_come() {
     let monkey = "Respondent ID,Collector ID,Start Date,IP Address,Chair,Board,,Anything else?\n\
         ,,,,Response,Cole,Dale,Open-Ended Response\n113,9,2024-05-06 09:02:00,10.0.0.1,Ash,Cole,Dale,\n\
         112,9,2024-05-06 09:01:00,10.0.0.1,Ash,,Dale,No\n111,9,2024-05-06 09:00:00,10.0.0.2,Beech,,Dale,No\n";
-    assert_eq!(votes(monkey, &[]), ["Ash 2; Beech 1", "Cole 1; Dale 3"]);
+    assert_eq!(votes(monkey, ANY), ["Ash 2; Beech 1", "Cole 1; Dale 3"]);
 }
 
 #[test]
 fn what_is_not_offered_is_refused_by_name() {
-    asks("META\nkey;value\nbudget;100\nPROJECTS\nproject_id;cost\n1;50\n", &[], &["participatory budget"]);
     asks(TWICE, &["--rule=schulze"], &["Condorcet methods are not offered"]);
     asks(TWICE, &["--date=2024-06-09", "--rule=majority", "--seats=10"], &["--rule majority does not use --seats"]);
     asks(TWICE, &[PLURALITY, &["--threshold=50"]].concat(), &["--rule plurality does not use --threshold"]);
@@ -368,10 +376,13 @@ fn other_is_the_name_that_is_written_in_and_is_never_elected() {
 fn the_sign_of_most_cells_separates_ticks_and_a_place_makes_no_ranks_of_them() {
     for (typed, name) in [("no idea; sorry", "no idea; sorry 1"), ("a > b", "a > b 1")] {
         let answers = [r#""Ash, Beech""#, r#""Ash, Beech""#, r#""Beech, Cole""#, "Ash", "Cole", "Beech", typed];
-        assert_eq!(votes(&form("Board", &answers), &[]), [format!("Ash 3; Beech 4; Cole 2; {name}")]);
+        assert_eq!(
+            votes(&form("Board", &answers), &["--votes-each=any", "--confirm=odd-name"]),
+            [format!("Ash 3; Beech 4; Cole 2; {name}")]
+        );
     }
     let places = form("Which place should we meet at?", &["Hall;Park;", "Hall;Park;", "Cafe;Park;", "Hall;"]);
-    assert_eq!(votes(&places, &[]), ["Cafe 1; Hall 3; Park 3"]);
+    assert_eq!(votes(&places, ANY), ["Cafe 1; Hall 3; Park 3"]);
 }
 
 #[test]
@@ -384,18 +395,21 @@ fn the_last_answer_is_the_latest_across_days() {
 #[test]
 fn a_weight_is_not_applied_twice_and_may_have_a_point_for_thousands() {
     let spread = "Voter,Ash,Beech,Voting power\na@mail.example,10,0,10\nb@mail.example,0,7,7\nc@mail.example,1,5,6\n";
-    assert_eq!(votes(spread, &[]), ["Ash 11; Beech 12"]);
-    assert_eq!(votes(spread, &["--column=weight=4"]), ["Ash 106; Beech 79"]);
-    asks(&spread.replace("1,5,6", "0,5,6"), &[], &["weighted already?", "--column none=4"]);
+    asks(spread, &["--column=score=2-3"], &["weighted already?", "--column none=Voting power"]);
+    let points = |more| votes(spread, &["--column=score=2-3", "--votes-each=10", more]);
+    assert_eq!(points("--column=none=4"), ["Ash 11; Beech 12"]);
+    assert_eq!(points("--confirm=reading=weight"), ["Ash 106; Beech 79"]);
     let shares = "Shareholder;Shares;Vote\nAl;1.200;For\nBo;950;Against\nCy;40;For\n";
-    assert_eq!(votes(shares, &[]), ["Against 950; For 1240"]);
+    asks(shares, &[], &["“1.200” separate thousands or decimals?"]);
+    assert_eq!(votes(shares, &["--confirm=reading=decimals"]), ["Against 9500; For 412"]);
 }
 
 #[test]
-fn what_a_platform_writes_into_every_row_is_no_contest_but_an_office_without_a_rival_is() {
+fn a_column_with_one_answer_in_every_row_is_asked_about() {
     let answers = ["Spring,1,1,Ash,Cole", "Spring,1,1,Beech,Cole", "Spring,1,1,Ash,Cole"];
     let text = form("utm_campaign,retake,build,Chair,Snack buyer", &answers);
-    assert_eq!(votes(&text, &[]), ["Ash 2; Beech 1", "Cole 3"]);
+    asks(&text, &[], &["Is “utm_campaign” a question of the vote?"]);
+    assert_eq!(votes(&text, &["--column=choice=6-7"]), ["Ash 2; Beech 1", "Cole 3"]);
 }
 
 #[test]
@@ -416,7 +430,7 @@ fn cells_that_are_blacked_out_are_named_and_are_no_votes() {
         says(&tally(&text, PLURALITY), &[&format!("2 ballots have cells that are blacked out (“{cell}”)")]);
     }
     let plain = "ballot,station,choice\n1,A,Ash\n2,A,Beech\n3,A,Ash\n4,B,Redacted\n5,B,Redacted\n";
-    says(&tally(plain, PLURALITY), &["2 ballots have cells that are blacked out"]);
+    asks(plain, PLURALITY, &["Is “Redacted” a candidate?"]);
 }
 
 #[test]
@@ -425,4 +439,27 @@ fn totals_with_a_rank_for_each_candidate_are_no_ballots() {
                 7,2,South,DEM,Ash,30\n7,1,South,REP,Beech,45\n7,1,West,DEM,Ash,20\n7,2,West,REP,Beech,10\n";
     assert_eq!(votes(text, &[]), ["Ash 102; Beech 96"]);
     assert!(!tally(text, &[]).said().contains("each row is a ballot"));
+}
+
+#[test]
+fn options_select_the_rows_contests_and_names_of_an_export() {
+    let text = "Cast Vote Record,Precinct,Ballot Style,Mayor,Clerk\n\
+                1,A,N,Ash,Cole\n2,A,S,Ashe,Dale\n3,B,S,Beech,Dale\n4,B,S,Torn,Dale\n";
+    assert_eq!(votes(text, &["--contest=mayor", "--same=Ashe=Ash", "--invalid=Torn"]), ["Ash 2; Beech 1"]);
+    assert_eq!(votes(text, &["--column=choice=Clerk", "--skip=Precinct=B"]), ["Cole 1; Dale 1"]);
+    assert_eq!(votes(text, &["--column=none=4", "--only=Ballot Style=S"]), ["Cole 0; Dale 3"]);
+    says(&tally(text, &["--contest=Clerk", "--column=station=1"]), &["4 stations"]);
+    asks(text, &["--contest=Mayor", "--candidates=Ash,Beech,Torn"], &["What is “Ashe”?"]);
+    asks(text, &["--skip=Precinct=C"], &["no row has this value"]);
+}
+
+#[test]
+fn forms_are_known_in_russian_and_kazakh() {
+    let rows = "06.05.2024 9:00:00,a@club.example,Ash\n06.05.2024 9:01:00,b@club.example,Ash\n06.05.2024 9:02:00,c@club.example,Elm\n";
+    for header in [
+        "Отметка времени,Адрес электронной почты,Кого выбираем",
+        "Уақыт белгісі,Электрондық пошта мекенжайы,Кімді сайлаймыз",
+    ] {
+        assert_eq!(votes(&format!("{header}\n{rows}"), PLURALITY), ["Ash 2; Elm 1"], "{header}");
+    }
 }

@@ -5,7 +5,7 @@ use super::election::{Election, RANKED, numbered};
 #[test]
 fn ranked_ballots_keep_their_constituencies_and_numbers() {
     let north = "N,1,Ash,Birch,8\nN,2,Birch,Ash,6\nN,2,Cedar,Birch,3\n";
-    let south = "S,3,Ash,Birch,5\nS,3,Birch,,4\nS,4,Cedar,Ash,2\n";
+    let south = "S,3,Ash,Birch,5\nS,3,Birch,,4\nS,4,Elm,Ash,2\n";
     for (header, option) in [("constituency,station", "b.csv"), ("zone,station", "b.csv --column constituency=1")] {
         let election = Election::with_ballots(&format!("{header},Rank 1,Rank 2,Count\n{north}{south}"));
         election.ends(0, &[option, &RANKED.join(" ")], &["N 17 0 Birch is elected", "S 11 0 Ash is elected"]);
@@ -25,8 +25,12 @@ fn ranked_ballots_of_two_rounds_are_not_added_up() {
     let rows = numbered("Round,Rank 1,Rank 2", &[(5, "1,Ash,Birch"), (1, "2,Ash,Birch"), (2, "2,Birch,Ash")]);
     for words in ["b.csv", "b.csv --column round=2"] {
         let election = Election::with_ballots(&rows);
-        let answers = election.offers(&[words, &RANKED.join(" ")], &["Each round is counted by itself"]);
-        election.ends(0, &[words, &RANKED.join(" "), &answers[1]], &["Birch is elected"]);
+        let answers = election.offers(&[words, &RANKED.join(" ")], &["[rounds]"]);
+        election.ends(
+            0,
+            &[words, &RANKED.join(" "), &answers[0].replace(['\'', '"'], "")],
+            &["Ash is elected", "Birch is elected"],
+        );
     }
 }
 

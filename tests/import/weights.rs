@@ -29,5 +29,8 @@ fn grouped_ballots_are_counted_by_their_counts() {
         assert_eq!(Election::of(&MAJORITY, &table).votes(&[]), "Ash 90, Elm 220", "{header}");
     }
     let table = "a,b,c\nNorth,Ash,50\nNorth,Elm,130\nSouth,Ash,40\nSouth,Elm,90\n";
-    assert_eq!(Election::of(&MAJORITY, table).votes(&["--column=choice=b", "--column=count=c"]), "Ash 90, Elm 220");
+    assert_eq!(
+        Election::of(&MAJORITY, table).votes(&["--column=station=a", "--column=choice=b", "--column=count=c"]),
+        "Ash 90, Elm 220"
+    );
 }

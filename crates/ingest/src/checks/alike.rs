@@ -81,7 +81,9 @@ impl Spelling {
                     4..8 => 1,
                     _ => 1 + usize::from(is_rare),
                 };
-                if one.len().abs_diff(another.len()) <= 2 * edits && distance(one, another) <= edits {
+                if one.len().abs_diff(another.len()) <= 2 * edits
+                    && (distance(one, another) <= edits || (edits > 0 && are_transposed(one, another)))
+                {
                     return true;
                 }
             }
@@ -97,6 +99,14 @@ impl Spelling {
             || is_respaced
             || (self.letters == other.letters && self.letters.len() > 2)
     }
+}
+
+/// Returns `true` if two words differ only in the order of two adjacent letters.
+fn are_transposed(one: &str, other: &str) -> bool {
+    let differing: Vec<_> =
+        one.chars().zip(other.chars()).enumerate().filter(|(_, (own, other))| own != other).collect();
+    one.len() == other.len()
+        && matches!(differing[..], [(at, (a, b)), (next, (c, d))] if at + 1 == next && (a, b) == (d, c))
 }
 
 /// Returns `true` if `word` is the feminine form of the surname `masculine`.

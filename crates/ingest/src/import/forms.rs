@@ -16,7 +16,7 @@ use super::roles::has_marks;
 use super::rows::Column;
 use super::table::Table;
 use super::words::{self, Match, is_answer};
-use super::{Answer, Request, Role, grids, headings, ranks};
+use super::{Answer, Argument, Request, Role, grids, headings, ranks};
 use crate::checks::{Asker, Check, columns};
 
 /// What Qualtrics calls a response that is no ballot, in exports of labels and of values.
@@ -56,6 +56,15 @@ impl Form {
     /// Returns the cells that the platform writes for no answer.
     pub fn blank(&self) -> Vec<String> {
         Vec::from_iter((self.platform == Platform::Qualtrics).then(|| UNANSWERED.to_owned()))
+    }
+
+    /// Returns `true` if a cell has a separator of ticked names that only the platform would write.
+    pub fn has_ticks(&self, cell: &str, separator: &str) -> bool {
+        match separator {
+            ";" => cell.ends_with(';'),
+            "," => self.platform == Platform::Qualtrics && cell.split(',').skip(1).any(|name| !name.starts_with(' ')),
+            _ => false,
+        }
     }
 
     pub fn is_written_in(&self, column: usize) -> bool {
@@ -185,12 +194,17 @@ fn is_about_voter(table: &Table, column: usize) -> bool {
     let is_short = header.split(' ').count() < 4 && !header.ends_with('?');
     is_known
         || words::is(header, "name")
-        || (is_short && columns::is_descriptive(table, column))
+        || (is_short && columns::is_descriptive(table, column) && !words::is(header, "office"))
         || table.mostly(column, |cell| is_address(cell) || (cell.contains(':') && !days(cell).is_empty()))
 }
 
 /// Takes the columns of a form that have no role yet for its questions.
 pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
+    for column in table.columns_where(Role::is_place).into_iter().filter(|column| table.mostly(*column, is_address)) {
+        let answer = Answer::new([table.column_option(Role::Voter, &[column])], say!("it names the voter"));
+        let text = say!("{} names voters, and a result would publish them as places.", table.label(column));
+        asker.ask(Check::Reading, table.head.name.clone(), text, [answer]);
+    }
     let Some(form) = table.form.as_ref().filter(|_| !request.reading.is_strict) else { return };
     let is_qualtrics = form.platform == Platform::Qualtrics;
     let open: Vec<usize> = table.open_columns().into_iter().filter(|column| !form.is_written_in(*column)).collect();
@@ -227,13 +241,18 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
             values.iter().flat_map(|value| value.text.split_terminator([';', ',']).map(str::trim)).collect();
         let is_free =
             values.iter().all(|value| value.rows == 1) && names.iter().collect::<BTreeSet<_>>().len() == names.len();
-        if is_free && plain.len() + found.len() + ranks::columns(table).len() > 1 && table.counted.len() > 1 {
+        let is_fixed = matches!(&values[..], [only] if !is_answer(&only.text));
+        if (is_free || is_fixed)
+            && plain.len() + found.len() + ranks::columns(table).len() > 1
+            && table.counted.len() > 1
+        {
             let answers = [
                 Answer::new([table.column_option(Role::Choice, &plain)], say!("it is a vote")),
                 Answer::new([table.column_option(Role::Voter, &[column])], say!("it names the voter")),
                 Answer::new([table.column_option(Role::None, &[column])], say!("not needed for the count")),
             ];
-            let text = say!("Is {} a question of the vote? No two answers are alike.", table.label(column));
+            let text =
+                say!("Is {} a question of the vote? Its answers are all alike, or all different.", table.label(column));
             asker.ask(Check::Reading, table.head.name.clone(), text, answers);
         }
     }
@@ -280,4 +299,25 @@ pub(crate) fn with_written_in(table: &Table, question: &Question) -> Option<Colu
         cells.values[code] = names.join(question.separator.as_deref().unwrap_or_default());
     }
     Some(cells)
+}
+
+/// Asks about the commas between ticked names if one may belong to a name, as in `Ash, Rowan`.
+pub(crate) fn check(table: &Table, request: &Request, asker: &mut Asker) {
+    let questions = table.votes.iter().map(|vote| &vote.question);
+    for question in questions.filter(|question| question.separator.as_deref() == Some(",") && request.paper.is_empty())
+    {
+        let values = table.filled(question.columns[0].0);
+        let cells: Vec<Vec<&str>> = values.iter().map(|value| value.text.split(',').map(str::trim).collect()).collect();
+        let is_joined = |pair: &&[&str]| {
+            let with_either = cells.iter().filter(|names| pair.iter().any(|name| names.contains(name)));
+            with_either.clone().count() > 1
+                && with_either.into_iter().all(|names| names.windows(2).any(|own| own == *pair))
+        };
+        if let Some([left, right]) = cells.iter().flat_map(|names| names.windows(2)).find(is_joined) {
+            let answer =
+                Answer::new([Argument::placeholder("candidates", "FILE")], say!("the names, or a table of them"));
+            let text = say!("“{left}” and “{right}” are always chosen together. Are they one name?");
+            asker.doubt(Check::Reading, table.head.name.clone(), text, [answer], "commas", say!("they are different"));
+        }
+    }
 }

@@ -123,14 +123,14 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Option<Ve
     }
     questions.extend(groups.into_iter().map(|(title, columns)| of_names(title, &columns)));
     questions.sort_by_key(|question| question.columns[0]);
-    let is_untitled = questions.len() == 1 && table.form.is_none();
+    let is_untitled = questions.len() == 1;
     let vote = |mut question: Question| {
         question.blank.extend(table.form.iter().flat_map(super::forms::Form::blank));
         let signs = || question.separator.iter().chain(&question.order);
         let whole = request.paper.iter().filter(|line| signs().any(|sign| line.name.contains(sign)));
         question.whole = whole.map(|line| line.name.clone()).collect();
         let title = std::mem::take(&mut question.title);
-        let is_named = !is_untitled || question.columns.len() > 1;
+        let is_named = !is_untitled || question.columns.len() > 1 || request.reading.contest.is_some();
         Vote::new(table, if is_named { title } else { String::new() }, question)
     };
     Some(questions.into_iter().map(vote).collect())

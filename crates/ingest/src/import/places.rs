@@ -100,7 +100,8 @@ pub(crate) fn find_constituencies(
     let has_seats = request.has_local_seats || contest.parts.iter().any(|part| part.table.has(Role::Seats));
     let has_local_papers = request.paper.iter().any(|line| line.constituency.is_some()) && !contest.is_for_lists;
     let must_split = (kind.in_constituencies() && !contest.is_for_lists)
-        || (is_custom && (is_stated || has_seats || has_local_papers));
+        || (is_custom
+            && (is_stated || has_seats || has_local_papers || (request.choices.is_ranked() && all_have(&named))));
     let may_split = must_split || (is_custom && !contest.is_for_lists && !request.choices.is_question());
     let by = |find: Finder| names_by_place(&contest.parts, &|part| find(part.table).into_iter().collect());
 

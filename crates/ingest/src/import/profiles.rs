@@ -94,6 +94,9 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     let names: Vec<String> = files.iter().map(|(_, name)| name.clone()).collect();
     let sources = ElectionFile::profile(&profile.name, profile.text.as_bytes())?.profile_sources(&names)?;
     draft.format.source = sources.into_iter().map(|source| SourceFormat::Described(source.into())).collect();
+    // The profile explains all columns, and the publisher states the names.
+    draft.format.confirmed =
+        ["column", "name"].map(str::to_owned).into_iter().chain(request.reading.confirmed.iter().cloned()).collect();
     let name = profile.name();
     let note = match named {
         Some(_) => say!("Read by the profile {name}."),

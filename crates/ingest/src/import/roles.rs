@@ -247,7 +247,9 @@ fn header_match(table: &Table, column: usize, request: &Request) -> Option<(Role
             table.mostly(column, |cell| cell.contains(|letter: char| letter.is_ascii_digit()))
                 || (is_documented && are_distinct())
         }
-        Role::Voter => !filled.is_empty() && (is_documented || are_distinct()),
+        Role::Voter => {
+            !filled.is_empty() && (is_documented || are_distinct() || (how == Match::Whole && filled.len() > 2))
+        }
         Role::Time => is_documented || table.mostly(column, |cell| cell.contains(':') || !days(cell).is_empty()),
         Role::Round => is_documented || table.mostly(column, |cell| super::contests::is_runoff(cell).is_some()),
         Role::Status | Role::Version => is_documented || is_text || role == Role::Version,

@@ -317,13 +317,14 @@ impl Source<'_> {
         };
         let mut voter = table.columns(Role::Voter);
         if voter.is_empty() && keep.is_some() {
+            // The rows of one ballot are in one station, and its number may recur in another.
+            let within = if self.has_row_for_each_mark() && self.part.within.is_empty() {
+                &self.part.station
+            } else {
+                &self.part.within
+            };
             voter.extend(
-                self.part
-                    .within
-                    .iter()
-                    .copied()
-                    .filter(|column| *column < table.width())
-                    .chain(table.column(Role::Ballot)),
+                within.iter().copied().filter(|column| *column < table.width()).chain(table.column(Role::Ballot)),
             );
         }
         format.distinct_numbers = table.has(Role::Voter) && table.has(Role::Ballot) && keep != Some(Keep::Together);

@@ -177,8 +177,7 @@ pub(crate) fn separator(table: &Table, column: usize, request: &Request, paper: 
                 && paper.line(cell).is_none()
                 && cell.split(*separator).map(str::trim).filter(|name| is_name(name)).count() > 1
         };
-        // Microsoft Forms ends each ticked name with a semicolon.
-        let is_ticked = |cell: &str| table.form.is_some() && *separator == ";" && cell.ends_with(';');
+        let is_ticked = |cell: &str| table.form.as_ref().is_some_and(|form| form.has_ticks(cell, separator));
         values.iter().any(|value| {
             is_list(&value.text) || is_ticked(&value.text) || (*separator == "|" && value.text.contains('|'))
         })
