@@ -1195,4 +1195,7 @@ saylau_tally::message::texts! {
     "it separates decimals"
         "ол бөлшек бөлігін бөледі"
         "она отделяет дробную часть"
+    "Each ballot counts as many times as its weight under “{name}” says: {example} counts as {units}."
+        "Әр бюллетень «{name}» бағанындағы салмағымен есептеледі: {example} – {units} дауыс."
+        "Каждый бюллетень учитывается с весом из столбца «{name}»: {example} считается как {units}."
 }

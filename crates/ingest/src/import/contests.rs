@@ -149,6 +149,7 @@ pub(crate) fn find<'t>(
         let contest = &mut rest[0];
         let first = contest.follows.map(|first| &earlier[first]);
         contest.is_ranked = contest.parts.iter().any(|part| part.vote.question.is_ranked());
+        contest.votes_each = contest.parts.iter().filter_map(super::ranks::most_points).max();
         places::find_constituencies(contest, first, request, paper, asker);
         places::find_stations(contest, paper, asker);
         super::papers::fill(contest, first, count > 1, request, paper, asker);

@@ -130,7 +130,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
         draft.format.reading[0].ballot_paper = Some(saylau_definition::manifest::BallotPaper::AsFound);
     }
     let mut reading = Reading::new(&[], &[], request);
-    reading.exclusions.iter().chain(&notes).for_each(|note| draft.assume(note));
+    reading.assumptions.iter().chain(&notes).for_each(|note| draft.assume(note));
     let (system, names) = (exports[0].system().name(), listed(found.iter().map(|own| own.name.as_str())));
     reading.notes.push(say!("Read as ballots in the format of {system}, with the votes {names}."));
     reading.tables = exports.iter().map(|export| export.reading(request)).collect();

@@ -225,7 +225,7 @@ pub(crate) fn import_with(
     let is_inferred = tables.iter().any(|table| table.is_inferred.contains(&true));
     let mut draft = Draft::new(request, &contests, &files::file_name(&tables[0].head.path), is_inferred)?;
     let reading = Reading::new(&tables, &contests, request);
-    reading.exclusions.iter().for_each(|note| draft.assume(note));
+    reading.assumptions.iter().for_each(|note| draft.assume(note));
     draft.format.source = sources::all(&contests, request);
     draft.format.names_voters = tables.iter().any(|table| table.has(Role::Voter));
     draft.format.confirmed = asker.confirmed().to_vec();

@@ -5,6 +5,7 @@ use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
 use super::cells::{figure, is_nothing};
+use super::contests::Part;
 use super::headings::{self, Numbered};
 use super::roles::has_marks;
 use super::shape::unknown_figures;
@@ -208,6 +209,13 @@ fn numbers(table: &Table, row: usize, columns: &[usize], question: &Question) ->
     let cells = columns.iter().map(|column| table.rows.cell(row, *column));
     let cells = cells.filter(|cell| !question.blank.iter().any(|blank| blank == cell));
     cells.filter_map(|cell| question.same.get(cell).map_or(cell, String::as_str).parse().ok()).collect()
+}
+
+/// Returns the most points that one ballot gives, or `None` if the ballots have no points.
+pub(super) fn most_points(part: &Part) -> Option<u64> {
+    let (question, columns) = (&part.vote.question, part.vote.columns());
+    let points = |row: &usize| numbers(part.table, *row, &columns, question).into_iter().fold(0, u64::saturating_add);
+    (question.holds == Holds::Scores).then(|| part.rows.iter().map(points).fold(1, u64::max))
 }
 
 /// Returns how many ballots have numbers in `columns` that satisfy `test`, and how many have any.

@@ -6,7 +6,7 @@ use super::contests::Contest;
 use super::paper::Meaning;
 use super::question::printable;
 use super::table::{RowKind, Table};
-use super::{Argument, Request, Role, joined};
+use super::{Argument, Request, Role, ballots, joined};
 use crate::checks::listed;
 
 /// How many distinct values of a column are shown.
@@ -21,8 +21,8 @@ pub struct Reading {
     pub tables: Vec<TableReading>,
     /// Further facts, such as which rows were left out or which profile was used.
     pub notes: Vec<Message>,
-    /// Those of the notes that say what an option left out. The result repeats them.
-    pub(crate) exclusions: Vec<Message>,
+    /// Those of the notes that say what an option left out, or how weights count. The result repeats them.
+    pub(crate) assumptions: Vec<Message>,
 }
 
 /// What a row of a table holds.
@@ -106,9 +106,10 @@ impl Reading {
             }
         }
         for filter in &request.reading.filters {
-            reading.exclusions.push(say!("Rows are left out as was asked: {}.", filter.option()));
+            reading.assumptions.push(say!("Rows are left out as was asked: {}.", filter.option()));
         }
-        reading.notes.clone_from(&reading.exclusions);
+        reading.assumptions.extend(describe_weights(tables));
+        reading.notes.clone_from(&reading.assumptions);
         let parts = || {
             contests.iter().flat_map(|contest| &contest.parts).filter(|part| part.is_of_ballots() && !part.is_spoilt)
         };
@@ -172,6 +173,16 @@ impl Reading {
         }
         lines.iter().chain(&self.notes).map(printable).collect()
     }
+}
+
+/// Says in which units weights are counted, if there are any.
+fn describe_weights(tables: &[Table]) -> Option<Message> {
+    let weighted = tables.iter().filter_map(|table| Some((table, ballots::weight(table)?)));
+    let (table, weight) = weighted.max_by_key(|(_, weight)| weight.decimals)?;
+    let (name, values) = (table.headers[weight.column.0].as_str(), table.filled(weight.column.0));
+    let example = values.iter().map(|value| value.text.as_ref()).max_by_key(|cell| cell.len())?;
+    let units = weight.of(example)?.to_string();
+    Some(say!("Each ballot counts as many times as its weight under “{name}” says: {example} counts as {units}."))
 }
 
 impl TableReading {
