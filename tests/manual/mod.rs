@@ -2,6 +2,7 @@
 
 mod examples;
 mod findings_doc;
+mod headers;
 mod help;
 mod links;
 mod reading_checks;

@@ -356,7 +356,8 @@ fn about_text(
     let rarest = values.iter().min_by_key(|value| value.rows).filter(|_| is_flag && !has_status)?;
     let mut answers = vec![Answer::new([table.skip_option(column, &rarest.text)], say!("leave these rows out"))];
     if table.shape == Some(Shape::Ballots) && !rarest.text.is_empty() {
-        answers.push(Answer::new([Argument::new("invalid", &rarest.text)], say!("they are spoilt ballots")));
+        let spoilt = [Argument::new("invalid", &rarest.text), Argument::new("confirm", column_subject(table, column))];
+        answers.push(Answer::new(spoilt, say!("they are spoilt ballots")));
         answers.push(Answer::new(
             [table.column_option(Role::Choice, &[table.columns(Role::Choice), vec![column]].concat())],
             say!("it is another contest"),
