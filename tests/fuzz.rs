@@ -48,6 +48,11 @@ fn changed_seeds(target: &Target) -> Result<(), Failed> {
     assert!(!seeds.is_empty(), "{} starts from nothing", target.name);
     for (number, seed) in seeds.iter().enumerate() {
         attempt(target, seed, &format!("seed {number}"))?;
+        if let Some(corpus) = env::var_os("SAYLAU_FUZZ_CORPUS") {
+            let folder = Path::new(&corpus).join(target.name);
+            fs::create_dir_all(&folder)?;
+            fs::write(folder.join(format!("seed-{number}")), seed)?;
+        }
     }
     seeds.extend(kept(target).iter().map(|path| fs::read(path).unwrap()));
     let times = env::var("SAYLAU_FUZZ_TRIES").ok().and_then(|times| times.parse().ok()).unwrap_or(1);

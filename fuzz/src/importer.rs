@@ -1,6 +1,7 @@
 //! Files that nobody has described.
 
 use jiff::civil::date;
+use saylau_ingest::checks::Check;
 use saylau_ingest::import::{
     Candidate, DraftChoices, DraftKind, DraftRule, ImportError, ReadOptions, Request, import, inspect,
 };
@@ -37,6 +38,24 @@ pub(crate) const IMPORTER: Target = Target {
     tries: 300,
 };
 
+macro_rules! examples {
+    ($($file:literal)*) => { &[$(include_bytes!(concat!("../../fixtures/checks/", $file))),*] };
+}
+
+/// The example of each check.
+const EXAMPLES: &[&[u8]] = examples! {
+    "ballot-odd/input.csv" "ballot-repeated/input.csv" "choice-unknown/input.csv" "column-unexplained/input.csv"
+    "cut-short/input.csv" "figure-missing/input.csv" "hidden/input.ods" "lists-or-people/input.csv"
+    "name-is-total/input.csv" "names-alike/input.csv" "not-a-number/input.ods" "note/input.csv"
+    "odd-name/input.csv" "other-day/input.csv" "parts-overlap/input.csv" "reading/input.csv"
+    "rounds/input.csv" "row-length/input.csv" "row-status/input.csv" "several-votes/input.csv"
+    "station-is-total/input.csv" "total-differs/input.csv" "unreadable/input.csv" "voters-differ/input.csv"
+    "votes-each/input.csv"
+};
+
+/// The number of sets of options.
+const KINDS: usize = 12;
+
 fn seeds() -> Vec<Vec<u8>> {
     let files: [&[u8]; 9] = [
         include_bytes!("../../fixtures/inputs/notes-and-totals/protocols.csv"),
@@ -49,14 +68,17 @@ fn seeds() -> Vec<Vec<u8>> {
         include_bytes!("../../fixtures/inputs/a-column-a-station/protocols.csv"),
         b"station,voters,issued,in_boxes,invalid,a,b\n1,100,50,50,5,30,15\n2,90,35,35,0,20,15\nTotal,190,85,85,5,50,30\n",
     ];
-    files.iter().enumerate().map(|(kind, file)| seed(kind, file)).collect()
+    assert_eq!(EXAMPLES.len(), Check::ALL.len());
+    let examples = EXAMPLES.iter().enumerate().flat_map(|(kind, file)| [seed(KINDS + 1, file), seed(kind, file)]);
+    files.iter().enumerate().map(|(kind, file)| seed(kind, file)).chain(examples).collect()
 }
 
 /// Returns one of several sets of options, with a ballot paper.
 fn options(kind: usize) -> (DraftChoices, ReadOptions, Vec<Candidate>) {
     let (mut choices, mut reading, mut paper) = <(DraftChoices, ReadOptions, Vec<Candidate>)>::default();
-    choices.date = Some(date(2004, 9, 19));
-    match kind % 8 {
+    let lines = |names: [&str; 2]| names.map(|name| Candidate { name: name.into(), ..Candidate::default() }).into();
+    choices.date = Some(date(1999, 1, 10));
+    match kind % KINDS {
         0 => choices.date = None,
         1 => choices.kind = DraftKind::President,
         2 => choices.kind = DraftKind::Majilis,
@@ -64,9 +86,18 @@ fn options(kind: usize) -> (DraftChoices, ReadOptions, Vec<Candidate>) {
         4 => choices.rule = Some(DraftRule::InstantRunoff),
         5 => (choices.kind, reading.is_missing_zero, reading.header) = (DraftKind::Senate, true, Some(1..=2)),
         6 => reading.columns = vec!["station=1".to_owned(), "option=2-3".to_owned()],
+        7 => (choices.rule, choices.seats) = (Some(DraftRule::Plurality), Some(2)),
+        8 => (choices.rule, reading.header) = (Some(DraftRule::PartyList), Some(0..=0)),
+        9 => {
+            choices.kind = DraftKind::MajilisConstituency;
+            for (option, value) in [("same", "Elm=Ash"), ("invalid", "x"), ("keep", "last"), ("column", "version=2")] {
+                reading.set(option, value).unwrap();
+            }
+        }
+        10 => (choices.kind, paper) = (DraftKind::President, lines(["Ash", "Elm"])),
         _ => {
             reading.is_strict = true;
-            paper = ["a", "b"].map(|name| Candidate { name: name.to_owned(), ..Candidate::default() }).into();
+            paper = lines(["a", "b"]);
         }
     }
     (choices, reading, paper)
@@ -78,11 +109,25 @@ fn run(bytes: &[u8]) {
         static FOLDER: Scratch = Scratch::of(&[]);
     }
     let (kind, file) = split(bytes);
-    let (choices, reading, paper) = options(kind);
+    let (choices, mut reading, paper) = options(kind);
+    let limits = |threads| Options { threads: Some(threads), max_bytes: Some(1 << 20), ..Options::default() };
     let files = [FOLDER.with(|folder| InputPath::on_disk(&folder.put("file.csv", file)))];
+    if kind / KINDS % 2 == 1 {
+        // Answer the questions, to reach what lies behind them. Options other than those of reading are left out.
+        let error =
+            import(&Request { paper: &paper, options: limits(1), ..Request::new(&files, choices.clone(), &reading) })
+                .err();
+        for question in error.iter().flat_map(ImportError::questions) {
+            let answers: Vec<_> = question.answers.iter().filter(|answer| answer.is_complete()).collect();
+            let answer = answers.get(kind / KINDS / 2 % answers.len().max(1));
+            for argument in answer.into_iter().flat_map(|answer| &answer.arguments) {
+                let _ = reading.set(argument.name, &argument.value);
+            }
+        }
+    }
     let request = |threads| Request {
         paper: &paper,
-        options: Options { threads: Some(threads), max_bytes: Some(1 << 20), ..Options::default() },
+        options: limits(threads),
         ..Request::new(&files, choices.clone(), &reading)
     };
     let describe = |error: ImportError| {
