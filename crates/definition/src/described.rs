@@ -16,13 +16,14 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use toml::Spanned;
 use toml::de::DeTable;
 
-use super::format::{DelimiterFormat, EmptyVotes, NumbersFormat, OtherContests, Purpose};
+use super::format::{DelimiterFormat, EmptyVotes, NumbersFormat, OtherContests, Purpose, VersionsFormat};
 use super::row_rules::numbers;
 use super::sources::{Layout, Reading, SourceSettings, wanted};
 use super::values::{OneOrMany, many, unspanned};
+use super::versions;
 
 /// Keys that only sources with a layout have: one with them and none of its own has a layout that is misspelt or forgotten.
-const OF_LAYOUTS: [&str; 7] = ["accounts", "options", "where", "versions", "skip", "skip_rows", "header_rows"];
+const OF_LAYOUTS: [&str; 6] = ["accounts", "options", "where", "skip", "skip_rows", "header_rows"];
 
 /// Whether a source says where its figures stand, and has no layout.
 pub(super) fn is_described(source: &DeTable) -> bool {
@@ -76,6 +77,7 @@ pub struct DescribedFormat {
     pub figures: BTreeMap<Spanned<String>, OneOrMany<ColumnName>>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub choices: BTreeMap<Spanned<String>, Spanned<String>>,
+    pub versions: Option<Spanned<VersionsFormat>>,
 }
 
 impl DescribedFormat {
@@ -109,6 +111,7 @@ impl DescribedFormat {
             columns: unspanned(ColumnsFormat::default()),
             figures: BTreeMap::new(),
             choices: BTreeMap::new(),
+            versions: None,
         }
     }
 
@@ -306,7 +309,7 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
         constituency: columns.constituency,
         only: Vec::new(),
         not_votes: many(format.not_votes),
-        versions: None,
+        versions: format.versions.map(|format| versions::read(file, format)).transpose()?,
         layout: Layout::Described(Box::new(description)),
         columns_at,
         is_result: false,

@@ -7,6 +7,7 @@ use toml::Spanned;
 use super::ElectionFile;
 use super::format::{Purpose, VersionsFormat};
 use super::sources::{ContestOf, SourceSettings};
+use super::values::unspanned;
 use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::error::Error;
 
@@ -98,6 +99,19 @@ fn moment(cell: &str) -> Option<DateTime> {
 }
 
 const LATEST: &str = "latest";
+
+impl VersionsFormat {
+    /// Creates the table that chooses the latest of the versions in `column`.
+    pub fn latest(column: ColumnName, order: &VersionOrder) -> Self {
+        let order = match order {
+            VersionOrder::Listed(values) => values.clone(),
+            VersionOrder::Number => vec!["number".to_owned()],
+            VersionOrder::Date => vec!["date".to_owned()],
+        };
+        let (column, choose) = (Some(unspanned(column)), unspanned(LATEST.to_owned()));
+        Self { column, value: None, order: order.into_iter().collect(), choose }
+    }
+}
 
 /// Reads the table.
 pub(super) fn read(file: &ElectionFile, format: Spanned<VersionsFormat>) -> Result<VersionSettings, Error> {

@@ -1,6 +1,18 @@
 //! This crate's messages in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "{} has the versions {values}, but only totals have versions. Which rows count?"
+        "{}: нұсқалары {values}, бірақ нұсқалар тек қорытындыларда болады. Қай жолдар есептеледі?"
+        "{}: версии {values}, но версии бывают только у итогов. Какие строки учитывать?"
+    "{} has the versions {values}. Which is the latest?"
+        "{}: нұсқалары {values}. Қайсысы соңғы?"
+        "{}: версии {values}. Какая из них последняя?"
+    "Or write versions of totals as numbers, as days, or as “provisional” and “final”."
+        "Немесе қорытынды нұсқаларын санмен, күнмен не «алдын ала» және «түпкілікті» деп жазыңыз."
+        "Или запишите версии итогов числами, датами либо словами «предварительный» и «окончательный»."
+    "The latest version of this station has no such row for “{name}”. Does that mean no votes?"
+        "Осы учаскенің соңғы нұсқасында «{name}» үшін мұндай жол жоқ. Бұл дауыс жоқ дегенді білдіре ме?"
+        "В последней версии этого участка нет такой строки для «{name}». Значит ли это, что голосов нет?"
     "the files have no constituency “{name}”"
         "файлдарда «{name}» округі жоқ"
         "в файлах нет округа «{name}»"

@@ -27,7 +27,7 @@ struct Station {
 
 fn stations(part: &Part) -> Vec<Station> {
     let table = part.table;
-    let (codes, mut stations) = (table.joined(&part.station), Vec::<Station>::new());
+    let (codes, mut stations) = (table.joined(&part.protocol()), Vec::<Station>::new());
     let mut index_of = vec![None; codes.values.len()];
     let figure = |row, account| table.column(Role::Account(account)).and_then(|column| table.figure(row, column));
     let meanings: FxHashMap<usize, &Meaning> =
@@ -177,7 +177,7 @@ fn check_percentages(part: &Part, asker: &mut Asker) {
     if pairs.is_empty() {
         return;
     }
-    let codes = table.joined(&part.station);
+    let codes = table.joined(&part.protocol());
     let ballots: FxHashMap<usize, u128> = stations(part)
         .iter()
         .map(|station| (codes.code(station.first_row), u128::from(station.votes) + u128::from(station.invalid)))

@@ -135,7 +135,8 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
                 say!("they are other votes; add them up"),
             );
         } else if has_places && !table.has(Role::Ballot) && !table.has(Role::Voter) {
-            let stations = table.joined(&part.station);
+            let stations =
+                table.joined(&if contest.versions.is_some() { part.protocol() } else { part.station.clone() });
             let repeated = |(station, _): (&str, usize)| {
                 let other = *by_station.entry(key(station)).or_insert(part);
                 (!std::ptr::eq(other.table, table)).then(|| (station.to_owned(), other))

@@ -76,11 +76,13 @@ pub(super) struct CodeCache {
 }
 
 impl CodeCache {
-    /// Creates an empty cache. Returns `None` if rows have several figures.
+    /// Creates an empty cache. Returns `None` if rows have several figures, or versions.
     pub fn new(columns: &DescribedColumns, dictionaries: &[Dictionary]) -> Option<Self> {
         let ([group], []) = (&columns.groups[..], &columns.sums[..]) else { return None };
         let [(votes, _)] = group.votes[..] else { return None };
-        let PlaceColumns { contest, station, region, constituency } = &columns.place;
+        let PlaceColumns { contest, station, region, constituency, version: None } = &columns.place else {
+            return None;
+        };
         let name_columns: [&[usize]; 6] =
             [contest, constituency.as_slice(), region.as_slice(), station, &group.choice, &columns.parts];
         let names =
@@ -113,6 +115,7 @@ impl CodeCache {
             constituency: constituency.get(codes)?,
             region: region.get(codes)?,
             station: station.get(codes)?,
+            version: 0,
         };
         let figure = Figure {
             choice: choice.get(codes)?,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
-use saylau_definition::{ContestOf, ElectionFile, Purpose, Rule};
+use saylau_definition::{ContestOf, ElectionFile, Purpose, Rule, VersionOf};
 use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::Sheet;
@@ -17,20 +17,21 @@ use super::interner::Interner;
 use super::rows::Context;
 use super::select::{MatchedColumn, select};
 
-/// The indices of the columns that name a row's contest, station, region and constituency.
+/// The indices of the columns that name a row's contest, station, region, constituency and version.
 #[derive(Clone, Debug)]
 pub(super) struct PlaceColumns {
     pub contest: Vec<usize>,
     pub station: Vec<usize>,
     pub region: Option<usize>,
     pub constituency: Option<usize>,
+    pub version: Option<usize>,
 }
 
 impl PlaceColumns {
     /// Returns the index of the rightmost of these columns.
     pub(super) fn last(&self) -> usize {
-        let Self { contest, station, region, constituency } = self;
-        contest.iter().chain(station).chain(region).chain(constituency).copied().max().unwrap_or(0)
+        let Self { contest, station, region, constituency, version } = self;
+        contest.iter().chain(station).chain(region).chain(constituency).chain(version).copied().max().unwrap_or(0)
     }
 }
 
@@ -68,13 +69,13 @@ pub(super) struct DescribedColumns {
 impl DescribedColumns {
     /// Returns the indices of all columns that are read, including `merged`.
     pub(super) fn used(&self, merged: &[usize]) -> Vec<usize> {
-        let PlaceColumns { contest, station, region, constituency } = &self.place;
+        let PlaceColumns { contest, station, region, constituency, version } = &self.place;
         let votes = |group: &ChoiceColumns| group.votes.iter().map(|(column, _)| *column).collect::<Vec<_>>();
         let groups: Vec<usize> =
             self.groups.iter().flat_map(|group| [group.choice.clone(), votes(group)].concat()).collect();
         let sums = self.sums.iter().flat_map(|sum| sum.columns.iter().map(|(column, _)| column));
         let rules = [&self.keep, &self.drop, &self.total].into_iter().flatten().map(|(column, _)| column);
-        let place = contest.iter().chain(station).chain(region).chain(constituency);
+        let place = contest.iter().chain(station).chain(region).chain(constituency).chain(version);
         place.chain(&groups).chain(sums).chain(rules).chain(&self.parts).chain(merged).copied().collect()
     }
 }
@@ -101,7 +102,11 @@ pub(super) fn columns(
         ContestOf::Source(_) | ContestOf::File => Vec::new(),
     };
     let (region, constituency) = (resolve_optional(&source.region)?, resolve_optional(&source.constituency)?);
-    let place = PlaceColumns { contest, station: resolve_all(&source.station)?, region, constituency };
+    let version = match source.versions.as_ref().map(|versions| &versions.of) {
+        Some(VersionOf::Column(name)) => Some(first_column(sheet, name, file)?),
+        Some(VersionOf::Source(_)) | None => None,
+    };
+    let place = PlaceColumns { contest, station: resolve_all(&source.station)?, region, constituency, version };
     let parts = resolve_all(&description.parts)?;
     let groups = resolve_groups(given, sheet)?;
     let rules = |rules: &[Rule]| {
@@ -123,6 +128,7 @@ pub(super) fn columns(
         (Meaning::Station, mapped(&mut place.station.iter().copied())),
         (Meaning::Region, mapped(&mut place.region.into_iter())),
         (Meaning::Constituency, mapped(&mut place.constituency.into_iter())),
+        (Meaning::Version, mapped(&mut place.version.into_iter())),
         (Meaning::Option, mapped(choice)),
         (Meaning::Votes, mapped(votes)),
     ] {

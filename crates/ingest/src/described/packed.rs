@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 use saylau_sheets::sheet::RowPlace;
 
-/// A row's contest, constituency, region and station, as interned string ids.
+/// A row's contest, constituency, region, station and version, as interned string ids.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct PlaceKey {
     /// The contest, or 0 if the source has a fixed contest.
@@ -11,6 +11,8 @@ pub(super) struct PlaceKey {
     pub constituency: u32,
     pub region: u32,
     pub station: u32,
+    /// The version of the protocol, or 0 if no column states it.
+    pub version: u32,
 }
 
 /// A number read from a row: the votes of a choice, or a ballot account.

@@ -25,6 +25,7 @@ use super::select::match_wildcard;
 use super::shape;
 use crate::readers::source_rows::{CellPlace, malformed, not_a_number};
 use crate::readers::unused::{UnusedColumns, UnusedTracker};
+use crate::readers::versions::parse_version;
 
 /// The settings needed to read one described source.
 pub(super) struct Context<'a> {
@@ -249,7 +250,10 @@ impl<'a> TableReader<'a> {
                 Err((None, Reason::at(Code::CellEmpty, columns.place.station[0])))
             }
             None => {
-                let result = columns.figures(row, is_total && source.is_revised(), texts, name, figures);
+                let version = source.versions.as_ref().zip(columns.place.version).filter(|_| !is_total);
+                let result = version
+                    .map_or(Ok(()), |(settings, column)| parse_version(settings, row, column).map(drop))
+                    .and_then(|()| columns.figures(row, is_total && source.is_revised(), texts, name, figures));
                 result.map_err(|reason| ((!is_total).then_some(place), reason))
             }
         };
@@ -364,7 +368,7 @@ fn matches_rule((column, texts): &(usize, Vec<String>), row: &Row) -> bool {
 impl DescribedColumns {
     /// Interns a row's contest, constituency, region and station; the station is 0 if the row names none.
     fn place(&self, row: &Row, previous: PlaceKey, texts: &mut Interner, name: &mut String) -> PlaceKey {
-        let PlaceColumns { contest, station, region, constituency } = &self.place;
+        let PlaceColumns { contest, station, region, constituency, version } = &self.place;
         let mut cell = |previous: u32, column: &Option<usize>| {
             let Some(column) = column else { return 0 };
             let cell = row.cell(*column);
@@ -373,6 +377,7 @@ impl DescribedColumns {
         PlaceKey {
             region: cell(previous.region, region),
             constituency: cell(previous.constituency, constituency),
+            version: cell(previous.version, version),
             contest: intern_cells(row, contest, previous.contest, texts, name),
             station: intern_cells(row, station, previous.station, texts, name),
         }

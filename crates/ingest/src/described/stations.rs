@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use rustc_hash::FxHashMap;
-use saylau_definition::{ContestOf, Description, Layout, Purpose, SourceSettings};
+use rustc_hash::{FxHashMap, FxHashSet};
+use saylau_definition::{ContestOf, Description, Layout, Purpose, Rank, SourceSettings, Version, VersionOf};
 use saylau_sheets::folder::ReadFile;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::RowPlace;
@@ -23,6 +23,7 @@ use crate::assemble::{StationEntry, location_conflict, place};
 use crate::inputs::Inputs;
 use crate::readers::long::ProtocolLine;
 use crate::readers::source_rows::{CellPlace, Origin, Protocol, SetAsideRow, SourceRows};
+use crate::readers::versions::select_version;
 use crate::scope::{Located, PlaceCells, Scope};
 
 /// The sources that form one count: `None` for all counted sources, or the index of one cross-check source.
@@ -50,7 +51,7 @@ pub(crate) fn readings(scope: &Scope, inputs: &Inputs, described: Described) -> 
             ContestOf::Source(contest) => Some(contest),
             ContestOf::Columns(_) | ContestOf::File => None,
         };
-        let reader = UsageReader { scope, inputs, texts: &texts, description, figures, fixed_contest };
+        let reader = UsageReader { scope, inputs, texts: &texts, source, description, figures, fixed_contest };
         let group = (source.purpose == Purpose::Check).then_some(source_index);
         let contests = groups.entry(group).or_insert_with(|| vec![Vec::new(); scope.settings.contests.len()]);
         reader.distribute(readers.len(), contests, &mut reading);
@@ -63,7 +64,7 @@ pub(crate) fn readings(scope: &Scope, inputs: &Inputs, described: Described) -> 
         scope,
         readers: &readers,
         readings: &mut readings,
-        only_described: !scope.settings.sources.iter().any(has_layout),
+        only_described: !scope.settings.sources.iter().any(|source| has_layout(source) || source.versions.is_some()),
         builder: ProtocolBuilder::new(&readers),
         figures: Vec::new(),
         location_cache: FxHashMap::default(),
@@ -88,6 +89,7 @@ pub(super) struct UsageReader<'a> {
     pub scope: &'a Scope<'a>,
     inputs: &'a Inputs,
     pub texts: &'a Interner,
+    source: &'a SourceSettings,
     pub description: &'a Description,
     figures: &'a Extract,
     /// The contest of all rows, if the source has a fixed contest.
@@ -99,12 +101,16 @@ impl UsageReader<'_> {
     fn distribute(&self, index: usize, contests: &mut [Vec<StationRun>], reading: &mut SourceRows) {
         let Extract { found, rejected, .. } = self.figures;
         let reader_id = u32::try_from(index).unwrap_or(u32::MAX);
+        let station_run = |place: PlaceKey, run| StationRun {
+            station: place.station,
+            version: self.version(place.version).map(|version| version.rank),
+            reader_index: reader_id,
+            run,
+        };
         let mut contest_cache = FxHashMap::default();
         for (run, place) in found.runs.iter().map(|run| run.place).enumerate() {
             match contest_cache.entry(place.contest).or_insert_with(|| self.contest(place)) {
-                Ok(contest) => {
-                    contests[*contest].push(StationRun { station: place.station, reader_index: reader_id, run });
-                }
+                Ok(contest) => contests[*contest].push(station_run(place, run)),
                 Err(reason) => self.reject_run(reading, run, reason),
             }
         }
@@ -113,7 +119,7 @@ impl UsageReader<'_> {
             if let Some(place) = *place
                 && let Ok(contest) = self.contest(place)
             {
-                contests[contest].push(StationRun { station: place.station, reader_index: reader_id, run });
+                contests[contest].push(station_run(place, run));
             }
         }
     }
@@ -173,11 +179,35 @@ impl UsageReader<'_> {
         format!("{}:{}", self.inputs.path(origin.usage), origin.place.line)
     }
 
+    /// Returns the version that has this interned name, or else the version of the whole source.
+    fn version(&self, name: u32) -> Option<Version> {
+        let settings = self.source.versions.as_ref()?;
+        match &settings.of {
+            VersionOf::Column(_) => settings.order.version(self.texts.text(name)),
+            VersionOf::Source(version) => Some(version.clone()),
+        }
+    }
+
+    /// Returns the places whose rows give way to another version in the same file.
+    fn superseded(&self) -> FxHashSet<PlaceKey> {
+        let Some(settings) = &self.source.versions else { return FxHashSet::default() };
+        let mut stations = FxHashMap::<(u32, u32), Vec<PlaceKey>>::default();
+        for place in self.figures.found.runs.iter().map(|run| run.place) {
+            stations.entry((place.contest, place.station)).or_default().push(place);
+        }
+        let superseded = |places: Vec<PlaceKey>| {
+            let versions: Vec<_> = places.iter().map(|place| self.version(place.version)).collect();
+            let versions: Vec<_> = versions.iter().map(Option::as_ref).collect();
+            let counted = select_version(&versions, Some(&settings.choose)).map(|index| places[index].version);
+            places.into_iter().filter(move |place| Some(place.version) != counted)
+        };
+        stations.into_values().flat_map(superseded).collect()
+    }
+
     /// Reports total rows that do not match the counted rows.
     fn compare_totals(&self, reading: &mut SourceRows) {
-        let usage = self.figures.usage;
-        let is_revised = self.scope.settings.sources[self.inputs.usages[usage].source].is_revised();
-        for total in totals::mismatches(self.figures, self.description, self.texts, is_revised) {
+        let (usage, is_revised) = (self.figures.usage, self.source.is_revised());
+        for total in totals::mismatches(self.figures, self.description, self.texts, is_revised, &self.superseded()) {
             let saturate = |number: u128| u64::try_from(number).unwrap_or(u64::MAX);
             let place = Place { file: self.inputs.path(usage).to_owned(), line: total.line, column: None };
             let mut finding = Finding::new(Code::TotalNotOfRows, Severity::Blocking)
@@ -215,6 +245,7 @@ impl UsageReader<'_> {
 #[derive(Clone, Copy)]
 struct StationRun {
     station: u32,
+    version: Option<Rank>,
     /// The index of the file's [`UsageReader`].
     reader_index: u32,
     /// The index of the run. Rejected rows are numbered after the last run.
@@ -226,8 +257,8 @@ struct StationAssembler<'a> {
     scope: &'a Scope<'a>,
     readers: &'a [UsageReader<'a>],
     readings: &'a mut [SourceRows],
-    /// Whether all counted sources are described tables. If so, no other reader can produce the same stations, so a
-    /// protocol's row locations need not be kept.
+    /// Whether all counted sources are described tables without versions. If so, each station has only one protocol,
+    /// so a protocol's row locations need not be kept.
     only_described: bool,
     builder: ProtocolBuilder<'a>,
     figures: Vec<Figure>,
@@ -243,8 +274,9 @@ impl StationAssembler<'_> {
     /// Builds the protocol of each station of a contest and stores it in the readings.
     fn build_contest(&mut self, contest: usize, mut runs: Vec<StationRun>) {
         // The runs are usually sorted already.
-        runs.sort_by_key(|run| run.station);
-        let stations = || runs.chunk_by(|previous, next| previous.station == next.station);
+        runs.sort_by_key(|run| (run.station, run.version));
+        let stations =
+            || runs.chunk_by(|previous, next| (previous.station, previous.version) == (next.station, next.version));
         let mut entries = Vec::with_capacity(stations().count());
         // For each (ballot paper, option) that lacks a figure: the first such row and the number of stations.
         let mut empty: BTreeMap<(usize, usize), (Origin, u64)> = BTreeMap::new();
@@ -273,7 +305,10 @@ impl StationAssembler<'_> {
                 entries.push(StationEntry::from_protocol(origin, count));
             } else {
                 let extra_rows = self.builder.rows[1..].to_vec();
-                let protocol = Protocol { origin, extra_rows, located, version: None, votes, accounts };
+                let reader = &self.readers[runs[0].reader_index as usize];
+                let version =
+                    reader.figures.found.runs.get(runs[0].run).and_then(|run| reader.version(run.place.version));
+                let protocol = Protocol { origin, extra_rows, located, version, votes, accounts };
                 reading_mut(self.readings, origin.usage).protocols.push(protocol);
             }
         }

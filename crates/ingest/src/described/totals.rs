@@ -78,11 +78,13 @@ struct Entry {
 }
 
 /// Returns the totals that do not match their rows. Nested subtotals are supported only if `is_revised` is set.
+/// Rows at the `superseded` places are left out.
 pub(super) fn mismatches<'t>(
     extract: &Extract,
     description: &Description,
     texts: &'t Interner,
     is_revised: bool,
+    superseded: &FxHashSet<PlaceKey>,
 ) -> Vec<Mismatch<'t>> {
     if extract.totals.runs.is_empty() {
         return Vec::new();
@@ -94,6 +96,9 @@ pub(super) fn mismatches<'t>(
     let mut rows: BTreeMap<(u32, u32), Vec<Entry>> = BTreeMap::new();
     let (mut repeated, mut constituencies) = (FxHashSet::default(), FxHashSet::default());
     extract.found.for_each_figure(|place, row, figure| {
+        if superseded.contains(&place) {
+            return;
+        }
         constituencies.insert(place.constituency);
         if !(is_revised && figure.repeats) || repeated.insert((place, figure.choice)) {
             rows.entry((place.contest, figure.choice)).or_default().push(Entry {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
+use saylau_definition::VersionOrder;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::message::{Message, say};
@@ -37,6 +38,11 @@ pub(crate) struct Part<'t> {
 impl Part<'_> {
     pub fn is_of_ballots(&self) -> bool {
         self.table.shape == Some(Shape::Ballots)
+    }
+
+    /// Returns the columns that tell the protocols apart: those of the station, and that of the version.
+    pub fn protocol(&self) -> Vec<usize> {
+        self.station.iter().copied().chain(self.table.column(Role::Version)).collect()
     }
 
     /// Returns the name of the option that a label stands for.
@@ -101,6 +107,8 @@ pub(crate) struct Contest<'t> {
     /// The other spellings of places, each with the name that it stands for.
     pub spellings: BTreeMap<String, String>,
     pub is_ranked: bool,
+    /// The order of the versions of protocols, if there are several.
+    pub versions: Option<VersionOrder>,
     /// The votes for each voter, and the seats, if the files state them.
     pub votes_each: Option<u64>,
     pub seats: Option<u64>,
@@ -152,6 +160,7 @@ pub(crate) fn find<'t>(
         contest.votes_each = contest.parts.iter().filter_map(super::ranks::most_points).max();
         places::find_constituencies(contest, first, request, paper, asker);
         places::find_stations(contest, paper, asker);
+        contest.versions = super::versions::find_order(contest, request, asker);
         super::papers::fill(contest, first, count > 1, request, paper, asker);
     }
     Ok(contests)

@@ -40,6 +40,7 @@ pub(crate) mod sources;
 pub(crate) mod table;
 mod tables;
 pub(crate) mod totals;
+mod versions;
 mod votes;
 pub mod words;
 

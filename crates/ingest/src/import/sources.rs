@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_definition::manifest::{
     Answers, Cells, Choice, ColumnName, DelimiterFormat, DescribedFormat, EmptyVotes, FileCell, Holds, Keep, Lines,
     MarkCells, Marked, NoChoice, NumbersFormat, OneOrMany, Position, Purpose, RulesFormat, SkipFormat, SourceFormat,
-    Spanned, Spellings, WithoutContest, unspanned,
+    Spanned, Spellings, VersionsFormat, WithoutContest, unspanned,
 };
 use saylau_sheets::row_rules::Numbers;
 use saylau_tally::count::Account;
@@ -393,6 +393,8 @@ impl Source<'_> {
             );
             used.extend(part.vote.columns().into_iter().chain(table.columns(Role::Votes)));
         }
+        let versions = contest.versions.as_ref().zip(table.column(Role::Version));
+        format.versions = versions.map(|(order, column)| unspanned(VersionsFormat::latest(name(column), order)));
         columns.parts = many(parts(table).into_iter().map(name));
         columns.station = many(part.station.iter().copied().map(name));
         columns.region = self.region().map(|column| unspanned(name(column)));

@@ -36,16 +36,18 @@ impl<'a> Versions<'a> {
         match self.settings {
             None | Some((VersionSettings { of: VersionOf::Column(_), .. }, None)) => Ok(None),
             Some((VersionSettings { of: VersionOf::Source(version), .. }, _)) => Ok(Some(version.clone())),
-            Some((settings, Some(column))) => {
-                let cell = text(row.cell(column));
-                if cell.is_empty() {
-                    return Err(Reason::at(Code::CellEmpty, column));
-                }
-                let version = settings.order.version(cell);
-                version.map(Some).ok_or_else(|| Reason::at(Code::VersionUnknown, column).text("version", cell))
-            }
+            Some((settings, Some(column))) => parse_version(settings, row, column).map(Some),
         }
     }
+}
+
+/// Parses the version in a column of a row.
+pub(crate) fn parse_version(settings: &VersionSettings, row: &Row, column: usize) -> Result<Version, Reason> {
+    let cell = text(row.cell(column));
+    if cell.is_empty() {
+        return Err(Reason::at(Code::CellEmpty, column));
+    }
+    settings.order.version(cell).ok_or_else(|| Reason::at(Code::VersionUnknown, column).text("version", cell))
 }
 
 /// Returns the index of the protocol to count among a station's versions, or `None` if the requested version is

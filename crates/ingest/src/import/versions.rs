@@ -1,0 +1,81 @@
+//! Finds the order of the versions of protocols, of which the latest counts.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_definition::VersionOrder;
+use saylau_tally::message::say;
+
+use super::contests::{Contest, Part};
+use super::places::distinct;
+use super::{Answer, Argument, Request, Role, sources, words};
+use crate::checks::{Asker, Check, listed};
+
+/// Returns the parts that have a column of versions, each with that column.
+fn versioned<'c>(contest: &'c Contest) -> impl Iterator<Item = (&'c Part<'c>, usize)> {
+    contest.parts.iter().filter_map(|part| Some((part, part.table.column(Role::Version)?)))
+}
+
+/// Returns the order of the versions in a contest, if it has several, or asks about it.
+pub(crate) fn find_order(contest: &Contest, request: &Request, asker: &mut Asker) -> Option<VersionOrder> {
+    let cells = versioned(contest).flat_map(|(part, column)| distinct(part, &part.table.rows.columns[column]));
+    let cells: BTreeSet<&str> = cells.map(|(cell, _)| cell).collect();
+    let (first, column) = versioned(contest).next().filter(|_| cells.len() > 1)?;
+    let stages = ["provisional", "final"].map(|stage| cells.iter().find(|cell| words::is(cell, stage)));
+    let stages = VersionOrder::Listed(stages.into_iter().flatten().map(|cell| (*cell).to_owned()).collect());
+    let order = [VersionOrder::Number, VersionOrder::Date, stages]
+        .into_iter()
+        .find(|order| cells.iter().all(|cell| order.version(cell).is_some()));
+    let (table, values) = (first.table, listed(cells.iter().copied()));
+    let text = match order {
+        _ if contest.parts.iter().any(Part::is_of_ballots) => {
+            say!("{} has the versions {values}, but only totals have versions. Which rows count?", table.label(column))
+        }
+        Some(order) => {
+            if !request.reading.is_missing_zero {
+                check_complete(contest, &order, asker);
+            }
+            return Some(order);
+        }
+        None => say!("{} has the versions {values}. Which is the latest?", table.label(column)),
+    };
+    let answers = [
+        Answer::new(
+            [Argument::placeholder("only", format_args!("{}=VALUE", table.reference(column)))],
+            say!("count only this one"),
+        ),
+        Answer::new([table.column_option(Role::None, &[column])], say!("this column is not needed")),
+        Answer::advice(say!("Or write versions of totals as numbers, as days, or as “provisional” and “final”.")),
+    ];
+    asker.ask(Check::Reading, table.head.name.clone(), text, answers);
+    None
+}
+
+/// Asks if the latest version of a station lacks a row that an earlier one has, as a list of changes would.
+fn check_complete(contest: &Contest, order: &VersionOrder, asker: &mut Asker) {
+    let mut stations = BTreeMap::<String, BTreeMap<_, BTreeMap<_, _>>>::new();
+    for (part, column) in versioned(contest) {
+        let table = part.table;
+        let (names, ways) = (table.joined(&part.station), table.joined(&sources::parts(table)));
+        for &row in &part.rows {
+            let rank = order.version(table.rows.cell(row, column)).map(|version| version.rank);
+            let rows = stations.entry(names.cell(row).to_owned()).or_default().entry(rank).or_default();
+            for (label, _) in part.vote.entries(row) {
+                let label = part.name(label).unwrap_or(&part.vote.labels[label]);
+                rows.insert((label, ways.cell(row).to_owned()), (table, row));
+            }
+        }
+    }
+    for mut versions in stations.into_values() {
+        let Some((_, latest)) = versions.pop_last() else { continue };
+        if let Some(((name, _), (table, row))) = versions.values().flatten().find(|(key, _)| !latest.contains_key(key))
+        {
+            let answers = [
+                Answer::advice(say!("If a figure is missing, add it to the file.")),
+                Answer::new([Argument::new("missing", "zero")], say!("a missing figure is 0")),
+            ];
+            let text =
+                say!("The latest version of this station has no such row for “{name}”. Does that mean no votes?");
+            return asker.ask(Check::FigureMissing, table.place(*row), text, answers);
+        }
+    }
+}
