@@ -257,22 +257,22 @@ fn a_question_comes_with_the_answers_that_settle_it() {
     let error = election.certify().unwrap_err();
     let [question] = error.questions() else { panic!("{error}") };
     let options: Vec<Vec<_>> = question.answers().iter().map(|answer| answer.options().collect()).collect();
-    assert_eq!(options, [[("skip", "status=cancelled")], [("column", "status=3")]]);
+    assert_eq!(
+        options,
+        [[("skip", "status=cancelled")], [("invalid", "cancelled")], [("only", "status=cast,cancelled")]]
+    );
     assert!(
         !error.is_undecided()
             && question.text(Russian).contains("cancelled")
             && question.text(Russian) != question.text(English)
     );
-    for (meaning, elected) in [("leave these rows out", "Ash"), ("count all rows", "Elm")] {
+    for (meaning, elected) in [("leave these rows out", "Ash"), ("count them", "Elm")] {
         assert_eq!(answered(election.clone(), &[meaning]).unwrap().outcome()[0].elected(English), [elected]);
     }
     let table = president().ballots(Input::bytes("a.csv", "place,Xq,Ash,Elm\nA,915,510,402\nB,613,400,211\n"));
-    assert!(
-        table.certify().unwrap_err().questions()[0]
-            .answers()
-            .iter()
-            .any(|answer| answer.options().eq([("reading", "1")]))
-    );
+    let error = table.certify().unwrap_err();
+    let states_column = |answer: &saylau::Answer| answer.options().all(|(name, _)| name == "column");
+    assert!(error.questions()[0].answers().iter().any(states_column), "{error}");
 }
 
 #[test]

@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
+use saylau::{Election, Input, Kind};
 use saylau_ingest::{ContestKind, CsvFile, Import};
 use saylau_record::record::Record;
 use saylau_report::{CertifyError, Language, certify};
@@ -141,4 +142,75 @@ fn nothing_doubtful_is_certified_and_nothing_is_overwritten() {
     assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 1);
     certify(&ballots.read().unwrap()).unwrap().write(&out).unwrap();
     assert!(matches!(certify(&count).unwrap().write(&out), Err(CertifyError::InputsExist(_))));
+}
+
+/// The votes of each name, or the codes of the questions.
+type Reading = Result<Vec<(String, u64)>, Vec<String>>;
+
+fn votes_in(record: &str) -> Vec<(String, u64)> {
+    let record: Record = serde_json::from_str(record).unwrap();
+    let contest = &record.election.contests[0];
+    let paper = &contest.constituencies[0];
+    let names = paper.options.iter().map(|option| option.id.as_str().to_owned());
+    names.zip(record.count_of(&contest.id, &paper.id).unwrap().votes.iter().copied()).collect()
+}
+
+fn read_by_import(file: &Path) -> Reading {
+    match president(file).read_or_ask() {
+        Ok(count) => Ok(count.outcomes().unwrap().remove(0).votes),
+        Err(error) => Err(error.questions().iter().map(|question| question.check.code().to_owned()).collect()),
+    }
+}
+
+fn read_by_election(file: &Path) -> Reading {
+    let election = Election::new(Kind::President, DAY.parse().unwrap()).ballots(Input::path(file));
+    match election.certify() {
+        Ok(result) => {
+            let out = file.with_file_name("by-election");
+            result.write_to(&out).unwrap();
+            Ok(votes_in(&fs::read_to_string(out.join("record.json")).unwrap()))
+        }
+        Err(error) => Err(error.questions().iter().map(|question| question.check().unwrap().to_owned()).collect()),
+    }
+}
+
+fn read_by_command(file: &Path) -> Reading {
+    let out = file.with_file_name("by-command");
+    let options = ["--kind=president", "--date", DAY, "--json", "--message-format=json", "--out"];
+    let run = saylau([&["certify", file.to_str().unwrap()], &options[..], &[out.to_str().unwrap()]].concat());
+    let lines = run.stderr.lines().map(|line| serde_json::from_str::<serde_json::Value>(line).unwrap());
+    let questions = lines.flat_map(|line| line["questions"].as_array().cloned().unwrap_or_default());
+    match run.code {
+        Some(0) => Ok(votes_in(&run.stdout)),
+        _ => Err(questions.map(|question| question["check"].as_str().unwrap().to_owned()).collect()),
+    }
+}
+
+#[test]
+fn import_election_and_command_read_files_alike() {
+    let counted = |ash, elm| Ok(vec![("Ash".to_owned(), ash), ("Elm".to_owned(), elm)]);
+    let asked = |codes: &str| Err(codes.split(' ').map(str::to_owned).collect());
+    let cases: [(&[u8], Reading); 14] = [
+        (b"ballot,choice\n1,Ash\n2,Elm\n3,Ash\n4,Ash\n5,invalid\n", counted(3, 1)),
+        (b"station;candidate;votes\n1;Ash;1 204\n1;Elm;311\n", counted(1204, 311)),
+        (b"Results\n\nstation\tAsh\tElm\n1\t41\t22\n2\t37\t19\nTotal\t78\t41\n", counted(78, 41)),
+        (b"\xf3\xf7\xe0\xf1\xf2\xee\xea,Ash,Elm\n1,41,22\n2,37,19\n", counted(78, 41)),
+        (b"candidate,Station 1,Station 2\nAsh,41,37\nElm,22,19\n", counted(78, 41)),
+        (b"Ash: 41\nElm: 22\n", counted(41, 22)),
+        (b"voter,choice,weight\nann,Ash,3\nbo,Elm,9\ncy,Ash,4\n", counted(7, 9)),
+        (b"ballot,choice,status\n1,Ash,cast\n2,Elm,cancelled\n3,Ash,cast\n", asked("row-status")),
+        (b"ballot,choice,flag\n1,Ash,\n2,Elm,x\n3,Ash,\n4,Elm,\n", asked("column-unexplained")),
+        (b"voter,choice\nann,Ash\nbo,Elm\nann,Ash\n", asked("ballot-repeated")),
+        (b"station,Ash,Elm\n1,310,335\n2,,341\n", asked("figure-missing")),
+        (b"station,voters,Ash,Elm\n1,900,310,335\n2,90,296,341\n", asked("voters-differ")),
+        (b"contest,candidate,votes\nA,Ash,31\nA,Elm,23\nB,Oak,29\nB,Fir,24\n", asked("several-votes")),
+        (b"choice\nAshford\nAshfrod\nAshford\n\\N\n", asked("odd-name names-alike")),
+    ];
+    for (content, expected) in cases {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("votes.csv");
+        fs::write(&file, content).unwrap();
+        let readings = [read_by_import, read_by_election, read_by_command].map(|read| read(&file));
+        assert_eq!(readings.each_ref(), [&expected; 3], "{}", String::from_utf8_lossy(content));
+    }
 }

@@ -210,7 +210,7 @@ fn reports_location_of_wrong_type() {
     assert_eq!(position("columns.station = \"station\"", "columns.station = 0"), (13, 19));
     assert_eq!(position("columns.station = \"station\"", "columns.station = []"), (13, 19));
     assert_eq!(position("columns.station = \"station\"", "columns.station = [\"station\", 1.5]"), (13, 31));
-    assert_eq!(position("layout = \"wide\"", "layout = \"wide\"\ndelimiter = \":\""), (11, 13));
+    assert_eq!(position("layout = \"wide\"", "layout = \"wide\"\ndelimiter = \"#\""), (11, 13));
 }
 
 /// Each case is a text, its faulty replacement, and the line and column of the resulting error.

@@ -1,6 +1,6 @@
 //! Tests for the `Import` API.
 
-use saylau_ingest::{Column, ContestKind, Count, CsvFile, ErrorKind, Import, Rule, Severity, Undecided, Verdict};
+use saylau_ingest::{Column, ContestKind, Count, CsvFile, ErrorKind, Import, Rule, Undecided, Verdict};
 use saylau_tally::{Base, ListSettings, Method, Threshold, ThresholdIn};
 
 fn import(kind: ContestKind, text: &str) -> Import {
@@ -178,6 +178,14 @@ fn reads_weights_encodings_and_detected_delimiters() {
     let encoded =
         Import::new(ContestKind::President, "1999-01-10".parse().unwrap()).file(CsvFile::bytes("a.txt", utf16));
     assert_eq!(votes(&encoded), ["nation: Дуб 1, Ель 2"]);
+}
+
+#[test]
+fn reads_workbook() {
+    let workbook = CsvFile::bytes("a.ods", include_bytes!("../../../fixtures/checks/hidden/input.ods"));
+    let import = Import::new(ContestKind::President, "1999-01-10".parse().unwrap()).file(workbook);
+    assert_eq!(questions(&import), ["hidden a.ods:3"]);
+    assert_eq!(votes(&import.option("confirm", "hidden")), ["nation: Ash 907, Elm 1003"]);
 }
 
 #[test]
