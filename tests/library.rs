@@ -269,7 +269,7 @@ fn a_question_comes_with_the_answers_that_settle_it() {
     for (meaning, elected) in [("leave these rows out", "Ash"), ("count them", "Elm")] {
         assert_eq!(answered(election.clone(), &[meaning]).unwrap().outcome()[0].elected(English), [elected]);
     }
-    let table = president().ballots(Input::bytes("a.csv", "place,Xq,Ash,Elm\nA,915,510,402\nB,613,400,211\n"));
+    let table = president().ballots(Input::bytes("a.csv", "place,Xq,Ash,Elm\nA,912,510,402\nB,611,400,211\n"));
     let error = table.certify().unwrap_err();
     let states_column = |answer: &saylau::Answer| answer.options().all(|(name, _)| name == "column");
     assert!(error.questions()[0].answers().iter().any(states_column), "{error}");

@@ -204,7 +204,7 @@ fn import_election_and_command_read_files_alike() {
         (b"station,Ash,Elm\n1,310,335\n2,,341\n", asked("figure-missing")),
         (b"station,voters,Ash,Elm\n1,900,310,335\n2,90,296,341\n", asked("voters-differ")),
         (b"contest,candidate,votes\nA,Ash,31\nA,Elm,23\nB,Oak,29\nB,Fir,24\n", asked("several-votes")),
-        (b"choice\nAshford\nAshfrod\nAshford\n\\N\n", asked("odd-name names-alike")),
+        (b"choice\nAshford\nAshfort\nAshford\n\\N\n", asked("odd-name names-alike")),
     ];
     for (content, expected) in cases {
         let folder = tempfile::tempdir().unwrap();

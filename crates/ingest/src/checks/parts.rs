@@ -85,6 +85,7 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
         return;
     }
     let is_stated = |table: &Table| table.roles[table.width()..].iter().any(Option::is_some);
+    let has_places = |part: &Part| part.station.iter().any(|column| *column < part.table.width());
     let mut ask = |earlier: &Part, later: &Part, text: Message, meaning: Message| {
         let skipped = [later, earlier]
             .map(|part| Answer::new([part.table.skip_table()], say!("leave out {}", part.table.head.name)));
@@ -94,7 +95,12 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
         let added = Answer::new([Argument::new("column", "station=file")], say!("each is a station; add them up"));
         let answers = skipped.into_iter().chain(apart);
         if meaning == Message::default() {
-            asker.ask(Check::PartsOverlap, later.table.head.name.clone(), text, answers.chain([added]));
+            asker.ask(
+                Check::PartsOverlap,
+                later.table.head.name.clone(),
+                text,
+                answers.chain((!has_places(later)).then_some(added)),
+            );
         } else {
             asker.doubt(Check::PartsOverlap, later.table.head.name.clone(), text, answers, &name, meaning);
         }
@@ -112,13 +118,17 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
             .into_iter()
             .chain(same_start)
             .find(|other| !std::ptr::eq(other.table, table));
-        let has_places = part.station.iter().any(|column| *column < table.width());
+        let has_places = has_places(part);
         if let Some(other) = same_rows {
+            // The engine refuses two files with the same bytes, unless each is a place.
+            let (own, earlier) = (&table.head.path, &other.table.head.path);
+            let is_copy =
+                has_places && !is_stated(table) && own != earlier && own.sha256().ok() == earlier.sha256().ok();
             ask(
                 other,
                 part,
                 say!("It has the same rows as {}. Are they the same votes?", name(other)),
-                say!("they are other votes; add them up"),
+                if is_copy { Message::default() } else { say!("they are other votes; add them up") },
             );
         } else if part.is_of_ballots() != first.is_of_ballots() {
             ask(
