@@ -69,7 +69,7 @@ pub(crate) struct InputArgs {
     /// Which sheet of a workbook to read; by default every sheet with votes is counted
     #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
     pub(crate) sheet: Option<String>,
-    /// The line of the header, such as 3; its lines, such as 3-4; or 0 if there is none
+    /// The lines of the header, such as 3 or 3-4; 0 if there is none
     #[arg(long, value_name = "N-M")]
     pub(crate) header: Option<String>,
 }
@@ -89,8 +89,8 @@ pub(crate) struct ColumnArgs {
     /// Count an empty cell or a missing row as no votes
     #[arg(long, value_name = "zero", value_parser = ["zero"], hide_possible_values = true)]
     pub(crate) missing: Option<String>,
-    /// Dismiss a question that you have looked into, as its answer says: CODE, CODE=SUBJECT, name=NAME, column=HEADER or
-    /// value=VALUE; may be repeated
+    /// Dismiss a question that you have looked into, by CODE, CODE=SUBJECT, name=NAME, column=HEADER or
+    /// value=VALUE; repeatable
     #[arg(long, value_name = "WHAT", allow_hyphen_values = true)]
     pub(crate) confirm: Vec<String>,
     /// Removed; accepted only to say what replaces it
