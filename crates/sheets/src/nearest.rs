@@ -31,7 +31,7 @@ const PART: usize = 4;
 /// How many characters must be inserted, removed or replaced to make `b` of `a`.
 #[doc(hidden)]
 pub fn distance(a: &str, b: &str) -> usize {
-    strsim::levenshtein(a, b)
+    strsim::osa_distance(a, b)
 }
 
 #[cfg(test)]

@@ -5,8 +5,9 @@ use saylau_tally::message::{Message, say};
 
 use super::{Asker, Check, column_subject, listed};
 use crate::import::cells::{figure, is_nothing, mark};
+use crate::import::roles::has_marks;
 use crate::import::rows::Column;
-use crate::import::shape::unknown_figures;
+use crate::import::shape::{are_rows_distinct, unknown_figures};
 use crate::import::table::Table;
 use crate::import::totals::{figures, sums};
 use crate::import::words::{self, Match};
@@ -188,7 +189,10 @@ pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
             Some((role, how)) if how < Match::Part || role.is_place() => {
                 (say!("Is {} a candidate?", table.label(column)), None)
             }
-            _ if !header.contains(char::is_alphanumeric) || words::is(header, "way") => {
+            _ if !header.contains(char::is_alphanumeric)
+                || words::is(header, "way")
+                || words::has_any(header, &["part-of", "uncounted"]) =>
+            {
                 (say!("Is {} a candidate?", table.label(column)), None)
             }
             _ if table.headers[..column].contains(header) => {
@@ -204,6 +208,85 @@ pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
             text,
             stated.into_iter().chain([as_candidates.clone(), ignore(table, &[column])]),
         );
+    }
+}
+
+/// Asks about candidates whose headers fall into groups, such as contests, rounds or ways of voting.
+pub(crate) fn check_groups(table: &Table, is_proven: bool, asker: &mut Asker) {
+    let options = table.columns(Role::Option);
+    let is_series = |part: &str| part.chars().count() < 2 || figure(part).is_some();
+    let parts = |column: &usize| {
+        let header = table.headers[*column].as_str();
+        let (first, rest) = header.split_once(" - ").or_else(|| header.split_once(['/', '(', '_', ':']))?;
+        Some((first.trim(), rest.trim()))
+    };
+    let are_grouped = |one: &usize, other: &usize| {
+        let extends = || {
+            let rest = table.headers[*other].strip_prefix(&table.headers[*one]);
+            !is_proven && rest.is_some_and(|rest| rest.starts_with([' ', '_']))
+        };
+        let share_a_part = parts(one)
+            .zip(parts(other))
+            .is_some_and(|(one, other)| one.0 == other.0 && !is_series(one.1) || one.1 == other.1 && !is_proven);
+        one != other && (share_a_part || extends())
+    };
+    let above = table.head.header.iter().rev().nth(1).map(|row| &row.cells[..]).unwrap_or_default();
+    let is_heading = |column: &&usize| above.get(**column).is_some_and(|cell| !cell.is_empty());
+    let headings = options.iter().filter(is_heading).filter(|column| above[**column] != table.headers[**column]);
+    let headings: Vec<&str> = headings.map(|column| above[*column].as_str()).collect();
+    let grouped: Vec<&str> = if headings.len() > 1 && headings.len() < options.len() {
+        headings
+    } else {
+        let pair = options.iter().find_map(|one| Some([one, options.iter().find(|other| are_grouped(one, other))?]));
+        pair.into_iter().flatten().map(|column| table.headers[*column].as_str()).collect()
+    };
+    if !grouped.is_empty() {
+        let answers = [
+            Answer::new([table.column_option(Role::Option, &options)], say!("all are candidates")),
+            Answer::advice(say!("If not, save one contest and round, with one column for each candidate.")),
+        ];
+        let text =
+            say!("The headers fall into groups, such as {}. Is each column a candidate of one vote?", listed(grouped));
+        asker.ask(Check::Reading, table.head.name.clone(), text, answers);
+    }
+}
+
+/// Asks about ballots that may be totals, and about marks that may be answers or may lack a candidate.
+pub(crate) fn check_ballots(table: &Table, asker: &mut Asker) {
+    let answer = |role, columns: &[usize], meaning| Answer::new([table.column_option(role, columns)], meaning);
+    let options = table.columns(Role::Option);
+    let figures = table.columns_where(|role| matches!(role, Role::Account(_)));
+    if let Some(&column) =
+        figures.first().filter(|_| !table.has(Role::Ballot) && options.is_empty() && are_rows_distinct(table))
+    {
+        let text = say!("Each row has another choice. Are the figures under {} their votes?", table.label(column));
+        let answers = [answer(Role::Votes, &[column], say!("yes")), ignore(table, &[column])];
+        asker.ask(Check::Reading, table.head.name.clone(), text, answers);
+    }
+    if !options.iter().any(|column| table.is_inferred[*column]) {
+        return;
+    }
+    let is_marked = |row: usize, column: usize| mark(table.rows.cell(row, column)) == Some(true);
+    let marks_other_rows = |column: &usize| {
+        let mut marked = table.counted.iter().filter(|row| is_marked(**row, *column)).peekable();
+        table.roles[*column].is_none_or(|role| role == Role::Place && table.is_inferred[*column])
+            && has_marks(table, *column)
+            && marked.peek().is_some()
+            && marked.all(|row| !options.iter().any(|option| is_marked(*row, *option)))
+    };
+    let is_answer = |cell: &str| cell.chars().count() > 1 && words::is(cell, "no") && !words::is(cell, "false");
+    if let Some(column) = (0..table.width()).find(marks_other_rows) {
+        let mut all = [&options[..], &[column]].concat();
+        all.sort_unstable();
+        let answers = [answer(Role::Option, &all, say!("all are candidates")), ignore(table, &[column])];
+        asker.ask(Check::Reading, table.head.name.clone(), say!("Is {} a candidate?", table.label(column)), answers);
+    } else if options.iter().any(|column| table.values(*column).iter().any(|value| is_answer(&value.text))) {
+        let headers = listed(options.iter().map(|column| table.headers[*column].as_str()));
+        let answers = [
+            answer(Role::Option, &options, say!("all are candidates")),
+            answer(Role::Choice, &options, say!("they are separate votes")),
+        ];
+        asker.ask(Check::Reading, table.head.name.clone(), say!("{headers} have yes and no. What are they?"), answers);
     }
 }
 
@@ -240,6 +323,13 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
     for column in table.open_columns() {
         let values = table.values(column);
         let is_figure = table.has_numbers(column);
+        if let Some(answer) = likely_votes(table, column) {
+            let text =
+                say!("{} has no role, and may hold votes: {}. Does it?", table.label(column), samples(table, column));
+            let (place, answers) = (table.head.name.clone(), [answer, ignore(table, &[column])]);
+            asker.ask_unless(column_subject(table, column), Check::ColumnUnexplained, place, text, answers);
+            continue;
+        }
         if values.len() < 2 && (!is_figure || table.counted.len() > 1 || table.shape == Some(Shape::Ballots))
             || table.explained.contains(&column)
             || is_descriptive(table, column)
@@ -272,6 +362,31 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
                 .map_or_else(|| table.head.name.clone(), |row| table.place(row));
             asker.ask_unless(column_subject(table, column), Check::ColumnUnexplained, place, text, answers);
         }
+    }
+}
+
+/// Returns how to count an unused column whose header or place suggests votes, whatever the pattern of its cells.
+fn likely_votes(table: &Table, column: usize) -> Option<Answer> {
+    let (header, choices) = (&table.headers[column], table.columns(Role::Choice));
+    let answer = |role, columns: &[usize], meaning| Some(Answer::new([table.column_option(role, columns)], meaning));
+    if table.shape != Some(Shape::Ballots) {
+        let has_years = words::is(header, "year") && table.filled(column).len() > 1;
+        return answer(Role::Contest, &[column], say!("they are separate votes")).filter(|_| has_years);
+    }
+    let continues = |choice: &usize| {
+        let own = &table.headers[*choice];
+        choice + 1 == column
+            && (header.is_empty()
+                || header.starts_with("Unnamed")
+                || header.strip_prefix(own).is_some_and(|rest| rest.starts_with('.')))
+    };
+    match words::match_header(header) {
+        _ if table.filled(column).is_empty() || table.explained.contains(&column) => None,
+        Some((Role::Votes, Match::Documented)) => Some(Answer::advice(say!("If so, write them as plain figures."))),
+        _ if !table.has_numbers(column) && (words::is(header, "office") || choices.iter().any(continues)) => {
+            answer(Role::Choice, &[choices, vec![column]].concat(), say!("it is another contest"))
+        }
+        _ => None,
     }
 }
 

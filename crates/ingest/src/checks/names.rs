@@ -61,6 +61,7 @@ fn oddity(name: &str, is_large: bool, are_others_words: bool) -> Option<Message>
     let is_short = name.split(' ').count() < 4;
     let has_letters = name.contains(char::is_alphabetic);
     let has_signs = name.starts_with(['#', '=', '<', '\\'])
+        || name.contains(": ")
         || (!has_letters && (are_others_words || !name.contains(char::is_numeric)));
     Some(match () {
         () if name.contains(['?', '\u{fffd}']) => say!("It has lost letters"),
@@ -72,7 +73,8 @@ fn oddity(name: &str, is_large: bool, are_others_words: bool) -> Option<Message>
                 || words::is_share(name)
                 || words::has_any(name, &["doubtful", "descriptive-figure", "way", "write-in"])
                 || words::says_total(name))
-            || is_line =>
+            || is_line
+            || words::has(name, "protocol") =>
         {
             say!("It is a word of protocols")
         }
@@ -123,8 +125,13 @@ impl Names<'_> {
 
     fn check_odd(&self, option: usize, open: &[usize], asker: &mut Asker) {
         let name = self.name(option);
-        let words = || open.iter().filter(|other| self.name(**other).contains(char::is_alphabetic)).count();
-        let are_others_words = !name.contains(char::is_alphabetic) && 2 * words() >= open.len();
+        let (words, others): (Vec<usize>, Vec<usize>) = if name.contains(char::is_alphabetic) {
+            Default::default()
+        } else {
+            open.iter().partition(|other| self.name(**other).contains(char::is_alphabetic))
+        };
+        let votes = |options: &[usize]| options.iter().map(|option| self.votes[*option]).sum::<u128>();
+        let are_others_words = words.len() >= others.len() || votes(&words) >= votes(&others);
         let is_large = 20 * self.votes[option] >= self.votes.iter().sum();
         let is_answer = matches!(words::option_role(name), OptionRole::Yes | OptionRole::No)
             && open

@@ -5,12 +5,14 @@ use std::hash::{BuildHasher, Hash, Hasher};
 
 use rustc_hash::{FxBuildHasher, FxHashMap};
 use saylau_sheets::form::Holds;
+use saylau_tally::count::Account;
+use saylau_tally::election::Role as OptionRole;
 use saylau_tally::message::{Message, say};
 
 use super::{Asker, Check, gaps};
 use crate::import::contests::{Contest, Part};
 use crate::import::files::file_name;
-use crate::import::paper::key;
+use crate::import::paper::{Meaning, key};
 use crate::import::places::distinct;
 use crate::import::table::Table;
 use crate::import::{Answer, Argument, DraftKind, Request, Role, Shape, words};
@@ -18,6 +20,7 @@ use crate::import::{Answer, Argument, DraftKind, Request, Role, Shape, words};
 pub(crate) fn check(contest: &Contest, request: &Request, asker: &mut Asker) {
     check_overlaps(contest, request, asker);
     for part in &contest.parts {
+        check_rejected(part, request, asker);
         if !part.is_of_ballots() {
             gaps::check(contest, part, request, asker);
         } else if contest.kind == DraftKind::Custom
@@ -27,6 +30,36 @@ pub(crate) fn check(contest: &Contest, request: &Request, asker: &mut Asker) {
         {
             check_one_choice(part, request, asker);
         }
+    }
+}
+
+/// Asks about a word such as `Rejected`, which is the answer no beside `Approved` and a spoilt ballot elsewhere.
+fn check_rejected(part: &Part, request: &Request, asker: &mut Asker) {
+    let has =
+        |role| part.labels.keys().any(|label| part.name(*label).is_some_and(|name| words::option_role(name) == role));
+    let is_ambiguous = |(label, (meaning, _)): &(&usize, &(Meaning, u64))| {
+        let written = &part.vote.labels[**label];
+        *meaning == Meaning::Account(Account::Invalid)
+            && words::is(written, "no")
+            && !request.reading.invalid.iter().any(|word| key(word) == key(written))
+    };
+    if let Some((&label, _)) = part
+        .labels
+        .iter()
+        .find(is_ambiguous)
+        .filter(|_| !part.is_spoilt && has(OptionRole::Yes) && !has(OptionRole::No))
+    {
+        let written = &part.vote.labels[label];
+        let answers = [
+            Answer::new([Argument::same(written, "No")], say!("votes against")),
+            Answer::new([Argument::new("invalid", written)], say!("spoilt ballots")),
+        ];
+        asker.ask(
+            Check::ChoiceUnknown,
+            part.place_of(label),
+            say!("Is “{written}” an answer, or a spoilt ballot?"),
+            answers,
+        );
     }
 }
 
@@ -168,6 +201,13 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
                     other,
                     part,
                     say!("Its name suggests another count of the votes in {}. Is it one?", name(other)),
+                    Message::default(),
+                );
+            } else if words::is(&table.rows.columns[table.width()].values[1], "office") {
+                ask(
+                    other,
+                    part,
+                    say!("It is named after an office. Is it the same vote as {}?", name(other)),
                     Message::default(),
                 );
             } else if request.choices.is_question() && !std::ptr::eq(part, first) {

@@ -41,7 +41,11 @@ pub(crate) fn check(table: &Table, context: &Context, asker: &mut Asker) {
     files::check(table, asker);
     (0..table.width()).for_each(|column| check_status(table, column, context, asker));
     table.columns(Role::Time).into_iter().for_each(|column| check_days(table, column, context, asker));
+    if table.shape == Some(Shape::Wide) && !table.is_turned {
+        table.columns(Role::Station).into_iter().for_each(|column| check_stations(table, column, asker));
+    }
     if table.shape == Some(Shape::Ballots) {
+        table.columns(Role::Weight).into_iter().for_each(|column| check_weights(table, column, asker));
         table.columns(Role::Ballot).into_iter().for_each(|column| check_numbers(table, column, asker));
         context.roll.into_iter().for_each(|roll| check_roll(table, roll, asker));
     }
@@ -129,6 +133,42 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
     }
 }
 
+/// Asks about a station that is named like a line of the protocol, since the stations may then be the columns.
+fn check_stations(table: &Table, column: usize, asker: &mut Asker) {
+    let is_line = |cell: &str| {
+        cell.contains(char::is_alphabetic)
+            && matches!(words::match_header(cell), Some((Role::Account(_), how)) if how < words::Match::Part)
+    };
+    let values = table.values(column);
+    let Some(line) = values.iter().map(|value| value.text.as_ref()).find(|cell| is_line(cell)) else { return };
+    let turned = [
+        table.column_option(Role::Choice, &[column]),
+        table.column_option(Role::Station, &table.columns(Role::Option)),
+    ];
+    let answers = [
+        Answer::new(turned, say!("each row is a candidate, and these columns are the places")),
+        Answer::new([table.skip_option(column, line)], say!("leave these rows out")),
+    ];
+    let place = table.place_of(column, |cell| cell == line);
+    asker.doubt(Check::Reading, place, say!("Is “{line}” a station?"), answers, line, say!("yes"));
+}
+
+/// Asks about weights such as `1.200` among whole numbers, where the point may separate thousands.
+fn check_weights(table: &Table, column: usize, asker: &mut Asker) {
+    let values = table.filled(column);
+    let (pointed, whole): (Vec<&Value>, Vec<&Value>) = values.iter().partition(|value| value.text.contains('.'));
+    let may_be_thousands = |value: &&Value| {
+        !value.text.starts_with('0')
+            && value.text.rsplit('.').next().is_some_and(|end| end.len() == 3 && !end.contains(','))
+    };
+    if let Some(value) = pointed.first().filter(|_| !whole.is_empty() && pointed.iter().all(may_be_thousands)) {
+        let cell = value.text.as_ref();
+        let advice = [Answer::advice(say!("If it separates thousands, remove it from the weights."))];
+        let text = say!("Is the point in the weight “{cell}” a decimal point?");
+        asker.doubt(Check::NotANumber, table.place_of(column, |own| own == cell), text, advice, "weight", say!("yes"));
+    }
+}
+
 /// Asks about ballots that are dated too late or too early.
 fn check_days(table: &Table, column: usize, context: &Context, asker: &mut Asker) {
     let Some((first, last)) = context.days else { return };
@@ -171,7 +211,11 @@ fn check_numbers(table: &Table, column: usize, asker: &mut Asker) {
     let mut patterns: BTreeMap<Vec<u8>, u64> = BTreeMap::new();
     values.iter().for_each(|value| *patterns.entry(shape(&value.text)).or_default() += value.rows);
     let all: u64 = patterns.values().sum();
-    let Some((usual, _)) = patterns.iter().find(|(_, rows)| 5 * **rows > 4 * all) else { return };
+    let has_tests = values.iter().any(|value| words::has(&value.text, "uncounted"));
+    let is_usual = |(pattern, rows): &(&Vec<u8>, &u64)| {
+        5 * **rows > 4 * all || (has_tests && !words::has(&String::from_utf8_lossy(pattern), "uncounted"))
+    };
+    let Some((usual, _)) = patterns.iter().find(is_usual) else { return };
     // The scan stops telling patterns apart once there are very many, as with random identifiers.
     let Some(odd) = values.iter().find(|value| shape(&value.text) != *usual).filter(|_| patterns.len() < 32) else {
         return;

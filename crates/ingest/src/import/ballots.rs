@@ -10,7 +10,7 @@ use saylau_sheets::form::{self, Weight};
 use saylau_sheets::records::Record;
 use saylau_tally::message::say;
 
-use super::cells::day_part;
+use super::cells::{day_part, mark};
 use super::head::clean;
 use super::rows::Rows;
 use super::table::{RowKind, Table, Value};
@@ -84,9 +84,10 @@ fn ballot_file(table: &Table) -> BallotFile {
     BallotFile { path: head.path.clone(), opening: head.opening.clone(), head: start, grouping }
 }
 
-/// Returns how many cells a row needs: it may end before columns that nothing is read from.
+/// Returns how many cells a row needs: it may end before columns that have no header or are not needed.
 pub(crate) fn min_cells(table: &Table) -> usize {
-    let is_read = |column: &usize| table.roles[*column].is_some_and(|role| role != Role::None);
+    let is_read =
+        |column: &usize| table.roles[*column].map_or(!table.headers[*column].is_empty(), |role| role != Role::None);
     (0..table.width()).rfind(is_read).map_or(table.width(), |last| last + 1)
 }
 
@@ -98,7 +99,7 @@ fn mark_notes(table: &mut Table, apart: &[usize]) {
     if let (Some(&column), Some(header), true) = (votes.first(), table.head.header.last(), table.width() > 1) {
         let header = header.cells.get(column).cloned().unwrap_or_default();
         let has_other = |row: &usize| table.rows.cell(*row, column) == header;
-        if !header.is_empty()
+        if mark(&header).is_none()
             && !table.dropped.values().flatten().any(|cell| *cell == header)
             && table.counted.iter().any(has_other)
         {

@@ -198,6 +198,7 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
                     asker.ask(Check::Rounds, table.place(row), say!("Which round is “{cell}”?"), answers);
                     false
                 });
+            contest.iter().for_each(|column| check_title(table, row, *column, asker));
             let title = paper
                 .renamed(titles.cell(row))
                 .filter(|_| titles.cell(row).parse::<u64>().is_err())
@@ -266,6 +267,20 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
         }
     }
     parts
+}
+
+/// Asks about a row whose contest is empty or a ditto mark, while other rows name theirs.
+fn check_title(table: &Table, row: usize, column: usize, asker: &mut Asker) {
+    let is_title = |cell: &str| cell.contains(char::is_alphanumeric) && !words::is(cell, "ditto");
+    let cell = table.rows.cell(row, column);
+    if !is_title(cell) && table.values(column).iter().any(|value| is_title(&value.text)) {
+        let answers = [
+            Answer::advice(say!("Write the contest in every row.")),
+            Answer::new([table.skip_option(column, cell)], say!("leave these rows out")),
+        ];
+        let text = say!("This row names no contest under {}. Where do its votes belong?", table.label(column));
+        asker.ask(Check::Reading, table.place(row), text, answers);
+    }
 }
 
 /// Keeps the parts of the contest that `--contest` names.

@@ -269,7 +269,8 @@ fn find_header(rows: &[Row], width: usize) -> std::ops::Range<usize> {
     let known = |row: &Row| {
         let is_known = |cell: &&str| {
             words::match_header(cell).is_some_and(|(_, how)| how < Match::Part || width == 1)
-                || words::has_any(cell, &["name", "office", "row-number"])
+                || words::has_any(cell, &["name", "office"])
+                || (width > 1 && words::has(cell, "row-number"))
                 || cell.ends_with('?')
         };
         row.filled().filter(is_known).count()

@@ -32,7 +32,7 @@ mod ranks;
 mod reading;
 mod request;
 mod role;
-mod roles;
+pub(crate) mod roles;
 pub(crate) mod rows;
 pub(crate) mod shape;
 mod side_table;

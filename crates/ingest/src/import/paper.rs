@@ -73,7 +73,7 @@ impl<'r> Paper<'r> {
     }
 
     pub fn is_invalid(&self, label: &str) -> bool {
-        self.request.reading.invalid.iter().any(|word| word == label || key(word) == key(label))
+        self.request.reading.invalid.iter().any(|word| word.to_lowercase() == label.to_lowercase())
     }
 
     pub fn is_others(&self, name: &str) -> bool {

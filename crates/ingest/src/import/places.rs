@@ -8,6 +8,7 @@ use saylau_tally::message::say;
 use super::contests::{Contest, Part};
 use super::paper::{Paper, key};
 use super::table::Table;
+use super::words::are_alike;
 use super::{Answer, DraftKind, Request, Role, Shape};
 use crate::checks::{Asker, Check, listed};
 
@@ -92,11 +93,7 @@ pub(crate) fn find_constituencies(
     if let Some(first) = first {
         return follow(contest, first, &named);
     }
-    let is_stated = request
-        .reading
-        .columns
-        .iter()
-        .any(|option| Role::parse_option(option).is_ok_and(|(role, _)| role == Role::Constituency));
+    let is_stated = request.reading.states(Role::Constituency);
     let has_seats = request.has_local_seats || contest.parts.iter().any(|part| part.table.has(Role::Seats));
     let has_local_papers = request.paper.iter().any(|line| line.constituency.is_some()) && !contest.is_for_lists;
     let must_split = (kind.in_constituencies() && !contest.is_for_lists)
@@ -110,7 +107,7 @@ pub(crate) fn find_constituencies(
         let are_local = are_names_local(&places);
         let are_same = places.len() > 1 && places.values().all(|names| Some(names) == places.values().next());
         if are_same
-            && must_split
+            && (must_split || !paper.is_given())
             && !(is_stated || contest.is_for_lists || has_local_papers || request.choices.is_question())
         {
             let (part, column) = (&contest.parts[0], named(contest.parts[0].table).unwrap_or(0));
@@ -176,7 +173,10 @@ pub(crate) fn find_constituencies(
         let places = by(find);
         places.len() == groups.len() && separate_groups(&places).len() == groups.len()
     };
-    if let Some(find) = finders.iter().filter(|_| is_split && may_split && contested > 0).find(separates) {
+    let are_respelt = is_split && groups[1].iter().all(|name| groups[0].iter().any(|other| are_alike(name, other)));
+    let is_place_stated = request.reading.states(Role::Place);
+    let splits_itself = is_split && may_split && contested > 0 && !are_respelt && !is_place_stated;
+    if let Some(find) = finders.iter().filter(|_| splits_itself).find(separates) {
         return set_constituency(contest, find);
     }
     // Namesakes may connect the constituencies.
@@ -270,7 +270,10 @@ pub(crate) fn find_stations(contest: &mut Contest, paper: &Paper, asker: &mut As
             }
         }
     }
-    contest.parts.iter().for_each(|part| ask_about_empty(part, asker));
+    for part in &contest.parts {
+        ask_about_empty(part, asker);
+        ask_about_renamed(part, paper, asker);
+    }
     find_restarts(&mut contest.parts);
     contest.spellings = spellings(&contest.parts, paper);
 }
@@ -300,6 +303,22 @@ fn ask_about_empty(part: &Part, asker: &mut Asker) {
         let advice = Answer::advice(say!("Or fill in the place in every row."));
         let text = say!("This row has votes, and nothing under {}. Where do they belong?", table.label(column));
         return asker.ask(Check::Reading, table.place(row), text, counted.into_iter().chain([skipped, advice]));
+    }
+}
+
+/// Asks about a constituency of totals that `--same` names, since only those of ballots are renamed.
+fn ask_about_renamed(part: &Part, paper: &Paper, asker: &mut Asker) {
+    let Some(column) = part.constituency.filter(|_| !part.is_of_ballots()) else { return };
+    for (cell, row) in distinct(part, &part.table.rows.columns[column]) {
+        if let Some(name) = paper.renamed(cell).filter(|name| *name != cell && cell.parse::<u64>().is_err()) {
+            let text = say!("--same does not rename a constituency in a table of totals.");
+            asker.ask(
+                Check::Reading,
+                part.table.place(row),
+                text,
+                [Answer::advice(say!("Write “{name}” for “{cell}” in the file."))],
+            );
+        }
     }
 }
 

@@ -179,3 +179,10 @@ impl fmt::Display for RowFilter {
         self.option().fmt(formatter)
     }
 }
+
+impl ReadOptions {
+    /// Returns `true` if `--column` gives this role to some column.
+    pub(crate) fn states(&self, role: super::Role) -> bool {
+        self.columns.iter().any(|option| super::Role::parse_option(option).is_ok_and(|(own, _)| own == role))
+    }
+}

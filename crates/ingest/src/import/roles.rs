@@ -253,8 +253,8 @@ fn header_match(table: &Table, column: usize, request: &Request) -> Option<(Role
         Role::Time => is_documented || table.mostly(column, |cell| cell.contains(':') || !days(cell).is_empty()),
         Role::Round => is_documented || table.mostly(column, |cell| super::contests::is_runoff(cell).is_some()),
         Role::Status | Role::Version => is_documented || is_text || role == Role::Version,
-        // `Station 12` heads the votes of one station.
-        _ => !filled.is_empty() && (is_text || !header.contains(char::is_numeric)),
+        // `Station 12` heads the votes of one station, and `Area` may head square metres.
+        _ => !filled.is_empty() && (is_text || !(header.contains(char::is_numeric) || words::is(header, "size"))),
     };
     fits.then_some((role, how))
 }

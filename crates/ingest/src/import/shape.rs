@@ -32,7 +32,7 @@ fn names_ballots(table: &Table) -> bool {
 }
 
 /// Returns `true` if no two rows agree in their place, contest, round and choice.
-fn are_rows_distinct(table: &Table) -> bool {
+pub(crate) fn are_rows_distinct(table: &Table) -> bool {
     let keys = table.columns_where(|role| {
         role.is_place() || matches!(role, Role::Contest | Role::Round | Role::Choice | Role::Party)
     });
@@ -100,14 +100,11 @@ pub(crate) fn decide(table: &mut Table, request: &Request, asker: &mut Asker) {
         table.roles[..2].copy_from_slice(&[Some(Role::Choice), Some(Role::Votes)]);
     }
     if !request.reading.is_strict {
-        infer_choice(table, asker);
+        infer_choice(table);
         infer_votes(table);
     }
     // Under a rule for lists the party is the choice, and a candidate only says for whom on its list.
-    let is_stated = |role| {
-        request.reading.columns.iter().any(|option| Role::parse_option(option).is_ok_and(|(own, _)| own == role))
-    };
-    if request.choices.is_for_lists() && table.has(Role::Party) && !is_stated(Role::Choice) {
+    if request.choices.is_for_lists() && table.has(Role::Party) && !request.reading.states(Role::Choice) {
         table.explained.extend(table.columns(Role::Choice));
         table.columns(Role::Choice).into_iter().for_each(|column| table.roles[column] = None);
     }
@@ -142,6 +139,10 @@ pub(crate) fn decide(table: &mut Table, request: &Request, asker: &mut Asker) {
         }
         () => None,
     };
+    if table.shape == Some(Shape::Ballots) {
+        check_first_row(table, asker);
+        columns::check_ballots(table, asker);
+    }
     match table.shape {
         None => columns::ask_for_roles(table, asker),
         Some(Shape::Ballots) if !request.reading.is_strict => infer_identity(table),
@@ -151,7 +152,7 @@ pub(crate) fn decide(table: &mut Table, request: &Request, asker: &mut Asker) {
 }
 
 /// Finds the choice, or the columns of marks, where no header of the dictionary names them.
-fn infer_choice(table: &mut Table, asker: &mut Asker) {
+fn infer_choice(table: &mut Table) {
     if let Some(column) =
         table.column(Role::Choice).filter(|column| table.has(Role::Votes) && words::is(&table.headers[*column], "name"))
     {
@@ -210,19 +211,21 @@ fn infer_choice(table: &mut Table, asker: &mut Asker) {
         () => return,
     };
     found.into_iter().for_each(|column| table.infer(column, role));
-    if table.width() == 1 && table.head.header.is_empty() && table.head.titles.is_empty() && asker.finds_header {
-        if let Some(first) = table.values(0).first().filter(|first| first.rows == 1) {
-            let answers = [
-                Answer::new([Argument::new("header", 0)], say!("a ballot")),
-                Answer::new([Argument::new("header", table.head.data.0)], say!("the header")),
-            ];
-            asker.ask(
-                Check::Reading,
-                table.head.at(table.head.data.0),
-                say!("Is “{}” a ballot, or the header?", first.text.as_ref()),
-                answers,
-            );
-        }
+}
+
+/// Asks whether the first cell of a single column is its header, if no other row has it.
+fn check_first_row(table: &Table, asker: &mut Asker) {
+    if table.width() > 1 || !table.head.header.is_empty() || !table.head.titles.is_empty() || !asker.finds_header {
+        return;
+    }
+    if let Some(first) = table.values(0).first().filter(|first| first.rows == 1) {
+        let line = table.head.data.0;
+        let answers = [
+            Answer::new([Argument::new("header", 0)], say!("a ballot")),
+            Answer::new([Argument::new("header", line)], say!("the header")),
+        ];
+        let text = say!("Is “{}” a ballot, or the header?", first.text.as_ref());
+        asker.ask(Check::Reading, table.head.at(line), text, answers);
     }
 }
 

@@ -108,7 +108,10 @@ fn mark_notes(table: &mut Table, figures: &[usize]) {
             *row > 0 && (rows.lines[*row] > rows.lines[row - 1] + 1 || table.kinds[row - 1] == RowKind::Note);
         let is_prose =
             |cell: &str| cell.contains([':', '_']) || cell.split(' ').count() > 4 || words::has(cell, "signer");
-        table.kinds[*row] == RowKind::Counted && (is_apart || is_stated(*row) || row_at(*row).filled().any(is_prose))
+        let is_broken_json = rows.cell(*row, 0).starts_with('{');
+        table.kinds[*row] == RowKind::Counted
+            && !is_broken_json
+            && (is_apart || is_stated(*row) || row_at(*row).filled().any(is_prose))
     };
     let Some(first) = (end..rows.len()).find(is_note).filter(|first| *first > 0) else { return };
     table.notes = (first..rows.len()).map(row_at).collect();
@@ -235,6 +238,9 @@ pub(crate) fn find_candidates(table: &mut Table, is_paper_given: bool, asker: &m
     find_place(table, is_stated || is_proven, asker);
     if !is_stated && !is_proven {
         columns::check_candidates(table, asker);
+    }
+    if !is_stated && !asker.has_asked_about(table) {
+        columns::check_groups(table, is_proven, asker);
     }
 }
 

@@ -2,12 +2,13 @@
 
 use rustc_hash::FxHashMap;
 use saylau_sheets::form::{Holds, Position, Question};
+use saylau_tally::election::Role as OptionRole;
 
 use super::cells::{figure, is_nothing, mark};
 use super::paper::Paper;
 use super::rows::Column;
 use super::table::Table;
-use super::{Request, Role, Shape, forms, grids};
+use super::{Request, Role, Shape, forms, grids, words};
 
 /// One thing that the rows of a table vote on.
 pub(crate) struct Vote {
@@ -173,7 +174,10 @@ pub(crate) fn separator(table: &Table, column: usize, request: &Request, paper: 
                     && (cells_with[name] > 1 || *separator != ","))
         };
         let is_list = |cell: &str| {
+            let has = |role| cell.split(*separator).any(|name| words::option_role(name.trim()) == role);
+            // `Иә / Да` is one answer.
             cell.contains(*separator)
+                && (!request.choices.is_question() || (has(OptionRole::Yes) && has(OptionRole::No)))
                 && paper.line(cell).is_none()
                 && cell.split(*separator).map(str::trim).filter(|name| is_name(name)).count() > 1
         };

@@ -175,7 +175,7 @@ pub fn header_role(header: &str) -> Option<Role> {
 
 /// Returns `true` if a header or label is that of a percentage.
 pub(crate) fn is_share(header: &str) -> bool {
-    header.contains('%') || has(header, "share")
+    header.contains('%') || (has(header, "share") && !has(header, "weight"))
 }
 
 /// Returns the role that a name has on a ballot paper: against all, write-in, yes, no, or a contender.
