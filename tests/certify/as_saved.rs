@@ -120,6 +120,8 @@ fn constituencies_with_the_same_names_each_elect_their_own() {
     for header in ["Constituency", "Округ", "Сайлау округі"] {
         let desk = Desk::new();
         desk.save("a.csv", numbered(&format!("ballot,{header},station,choice"), &rows));
-        assert_eq!(desk.certify("a.csv --rule plurality --seats 1 --date 2024-06-09", &[]), expected, "{header}");
+        let line = "a.csv --rule plurality --seats 1 --date 2024-06-09";
+        assert!(desk.refused(line, 2).contains(&format!("constituency={header}")), "{header}");
+        assert_eq!(desk.certify(line, &[&format!("--column=constituency={header}")]), expected, "{header}");
     }
 }

@@ -311,7 +311,7 @@ fn a_quorum_is_of_the_voters_of_all_parts() {
 fn the_whole_warns_where_its_outcome_rests_on_what_a_part_assumed() {
     let (desk, options) = (Desk::new(), "--kind president --date 1999-01-10");
     desk.sign_part("A", "station,on_list,Ash,Elm,Fir\n1,900,302,190,110\n2,800,200,120,80\n", options);
-    desk.sign_part("B", &format!("{HEADER}3,900,5,305,280,20\n4,800,3,213,190,20\n"), options);
+    desk.sign_part("B", &format!("{HEADER}3,900,5,306,280,20\n4,800,3,212,190,20\n"), options);
     let said = desk.said(&format!("certify {BOTH}"));
     assert!(said.contains("This outcome holds if no invalid ballots were left out; 2 would change it."), "{said}");
 }
@@ -356,11 +356,11 @@ fn the_seats_of_the_senate_stay_apart_on_their_way_up() {
 }
 
 #[test]
-fn one_constituency_under_two_names_is_warned_of() {
+fn one_constituency_under_two_names_is_asked_about() {
     let (desk, options) = (Desk::new(), "--kind majilis-constituency --date 2004-09-19");
     desk.sign_part("A", "constituency,station,invalid,Ash,Elm\n7,1,2,40,70\n7,2,1,14,7\n", options);
     desk.sign_part("B", "station,invalid,Ash,Elm\n3,3,110,25\n4,4,170,140\n", options);
-    assert!(desk.run(&format!("certify {BOTH} -q"), &[]).stderr.contains("add --same 1=7"));
+    assert!(desk.run(&format!("certify {BOTH} -q"), &[]).stderr.contains("1=7"));
     let found = desk.certify(&format!("{BOTH} --same 1=7"), &[]);
     assert_eq!(found, [outcome(&[("Ash", 334), ("Elm", 242)], "elected", &["Ash"])].into());
 }
@@ -372,8 +372,9 @@ fn a_late_part_ends_a_lot_and_brings_no_new_name_unseen() {
     desk.sign_part("B", "candidate,votes\nAsh,15\nElm,25\n", options);
     desk.sign_part("C", "candidate,votes\nAshe,9\nElm,7\nFir,1\n", options);
     desk.said(&format!("certify {BOTH} --accept part-missing --accept part-lacks-option --reason Late --lot Ash"));
-    let said = desk.printed("certify total-election C --out all");
-    assert!(said.contains("no longer holds") && said.contains("“Ashe” is in none of the earlier results"), "{said}");
+    assert!(desk.refused("total-election C", 2).contains("Who is “Ashe”?"));
+    let said = desk.printed("certify total-election C --confirm name=Ashe --out all");
+    assert!(said.contains("no longer holds"), "{said}");
 }
 
 #[test]
@@ -404,16 +405,17 @@ fn accepting_a_station_in_two_parts_says_what_is_left_out() {
 }
 
 #[test]
-fn the_whole_takes_no_title_of_a_part_and_warns_of_two_questions() {
+fn the_whole_takes_no_title_of_a_part_and_asks_about_two_questions() {
     let (desk, vote) = (Desk::new(), "--kind referendum --date 2024-10-06 --amends-constitution no");
     desk.sign_part("A", "station,on_list,invalid,yes,no\n1,150,0,70,40\n", &format!("{vote} --title Plant?"));
     desk.sign_part("B", "station,on_list,invalid,yes,no\n2,150,0,50,50\n", &format!("{vote} --title Dam?"));
-    let warning = "“Plant?” and “Dam?” are added up as one question";
-    assert!(desk.printed(&format!("certify {BOTH} --out nation")).contains(warning));
+    let question = "“Plant?” and “Dam?” would be added up";
+    assert!(desk.run(&format!("certify {BOTH} --out nation"), &[]).stderr.contains(question));
+    desk.said(&format!("certify {BOTH} --confirm several-votes=questions --out nation"));
     let text = desk.protocol_text("nation");
-    assert!(text.contains(warning) && !text.replace(warning, "").contains("Plant?"), "{text}");
+    assert!(!text.contains("Plant?"), "{text}");
     desk.said("certify A --lower-commissions lower --provisional --out early");
-    assert!(desk.printed("certify early-election B --out late").contains(warning));
+    assert!(desk.refused("early-election B", 2).contains(question));
 }
 
 #[test]

@@ -56,14 +56,9 @@ fn a_runoff_belongs_to_its_term() {
 }
 
 #[test]
-fn two_counts_by_the_same_electors_are_added_up_only_on_request() {
-    let desk = Desk::new();
-    desk.save("a.csv", sitting("term", "long", "short").replacen("150", "149", 1));
-    assert!(desk.run(SENATE, &[]).stderr.contains("never added up"));
-    let run = desk.save("a.csv", sitting("hall", "North", "South")).run(SENATE, &[]);
-    assert!(run.code == Some(2) && run.stderr.contains("never added up"), "{}{}", run.stdout, run.stderr);
-    assert!(run.stderr.contains("--column station=hall"), "{}", run.stderr);
-    assert!(desk.said(&format!("{SENATE} --column station=hall")).contains("280 of 300"));
+fn two_terms_without_their_years_are_not_added_up() {
+    let run = Desk::new().save("a.csv", sitting("term", "long", "short")).run(SENATE, &[]);
+    assert!(run.code == Some(2) && run.stderr.contains("[several-votes]"), "{}", run.said());
 }
 
 #[test]
@@ -74,15 +69,8 @@ fn a_column_of_votes_for_each_term_is_never_added_up() {
         "region,candidate,six-year term,three-year term\nAbai,Ash,100,10\nAbai,Elm,25,105\nAbai,Fir,10,20\n",
     );
     let line = format!("{SENATE} --voters 150 --present 140");
-    for more in ["", "--reading 1", "--column votes=3,4"] {
-        let run = desk.run(&format!("{line} {more}"), &[]);
-        assert!(run.code == Some(2) && run.stderr.contains("never added up"), "{}", run.said());
-    }
-    assert!(
-        desk.run(&line, &[]).said().contains(
-            "--column votes=3 --column none=4 Six-year term\n--column votes=4 --column none=3 Three-year term"
-        )
-    );
+    let run = desk.run(&line, &[]);
+    assert!(run.code == Some(2) && run.stderr.contains("votes=six-year term"), "{}", run.said());
     assert!(desk.said(&format!("{line} --column votes=3 --column none=4")).contains("Ash is elected"));
     assert!(desk.said(&format!("{line} --column votes=4 --column none=3")).contains("Elm is elected"));
 }

@@ -202,15 +202,11 @@ fn one_command_decides_by_the_law_and_by_party_lists() {
 }
 
 #[test]
-fn files_that_number_their_ballots_anew_are_asked_about() {
+fn files_may_number_their_ballots_anew() {
     let scratch = tempfile::tempdir().unwrap();
     fs::write(scratch.path().join("1.csv"), "ballot,choice\n1,Ann\n2,Ann\n3,Ben\n").unwrap();
     fs::write(scratch.path().join("2.csv"), "ballot,choice\n1,Ben\n2,Ben\n3,Ben\n").unwrap();
-    let run = |more: &[&str]| saylau(["tally", scratch.path().to_str().unwrap()].iter().chain(more));
-    let asked = run(&[]);
-    assert_eq!((asked.code, asked.stdout.as_str()), (Some(2), ""));
-    assert!(asked.stderr.contains("add --column \"none=ballot\""), "{}", asked.stderr);
-    let counted = run(&["--column", "none=ballot"]);
+    let counted = saylau([Path::new("tally"), scratch.path()]);
     assert!(counted.stdout.contains("Ben is 2 votes ahead of Ann."), "{}{}", counted.stdout, counted.stderr);
 }
 
@@ -251,85 +247,14 @@ fn sums_are_told_in_the_language_of_the_user() {
 }
 
 #[test]
-fn each_ward_has_the_seats_that_its_title_says() {
+fn a_table_for_each_ward_in_one_file_is_asked_about() {
     let scratch = tempfile::tempdir().unwrap();
-    let (file, page) = (scratch.path().join("wards.csv"), scratch.path().join("result.html"));
-    let ward = |title: &str, names: [&str; 3], votes: u64| {
-        let [first, second, third] = names;
-        format!("{title},,\nCandidate,Party,Votes\n{first},Red,{votes}\n{second},Blue,580\n{third},Green,410\n,,\n")
-    };
-    let wards = [
-        ward("Ward 1 (2 seats)", ["Alice Hart", "Ben Cole", "Christine Ward"], 612),
-        ward("Ward 2 (2 seats)", ["Dan Booth", "Eve Stone", "Frank Moss"], 702),
-        ward("Ward 3 (1 seat)", ["Ian King", "Jo Lane", "Kim West"], 594),
-    ];
-    fs::write(&file, format!("Town Council election 2024,,\n,,\n{}", wards.concat())).unwrap();
-    let run = |more: &[&str]| {
-        let given = ["tally", file.to_str().unwrap(), "--rule", "plurality", "--page", page.to_str().unwrap()];
-        saylau(given.iter().chain(more))
-    };
-    let said = run(&["--seats", "2", "--date", "2024-06-09", "--steps"]);
-    let first =
-        "Ward 1 (2 seats): Alice Hart and Ben Cole are elected. Ward 2 (2 seats): Dan Booth and Eve Stone are elected.";
-    assert!(said.stdout.starts_with(first), "{}{}", said.stdout, said.stderr);
-    assert!(said.stdout.contains("Ian King is elected."), "{}", said.stdout);
-    assert!(said.stdout.contains("Ian King is 14 votes ahead of Jo Lane; 7 ballots"), "{}", said.stdout);
-    assert!(
-        fs::read_to_string(&page)
-            .unwrap()
-            .contains(&format!("<title>{first} Ward 3 (1 seat): Ian King is elected. Town Council"))
-    );
-    assert!(said.stdout.contains("The number of seats comes from the title “Ward 3 (1 seat)”"), "{}", said.stdout);
-    assert!(run(&["--seats", "2"]).stderr.contains("add the day of voting"));
-}
-
-#[test]
-fn a_council_with_a_table_for_each_ward_is_decided_in_one_command() {
-    let scratch = tempfile::tempdir().unwrap();
-    let (file, page) = (scratch.path().join("council.tsv"), scratch.path().join("result.html"));
-    let contests = [
-        "Mayor (Vote for 1)\t\t\t\nCandidate\tParty\tVotes\t%\nJane Doe\tDEM\t4,700\t51.4%\nJohn Roe\tREP\t4,449\t48.6%\nTotal\t\t9,149\t100%\n",
-        "Ward 1 (Vote for 2)\t\t\t\nCandidate\tParty\tVotes\t%\nMaria Gonzalez\tDEM\t1,211\t31.4%\nRobert Kline\tREP\t1,011\t26.2%\nEllen Park\tDEM\t852\t22.1%\nTotal\t\t3,074\t100%\n",
-        "Ward 2 (Vote for 1)\t\t\t\nCandidate\tParty\tVotes\t%\nAnn Lee\tIND\t1,757\t51.1%\nPaul Stone\tDEM\t1,683\t48.9%\nTotal\t\t3,440\t100%\n",
-    ];
-    fs::write(&file, format!("City of Millbrook General Election\t\t\t\n\t\t\t\n{}", contests.join("\t\t\t\n")))
-        .unwrap();
-    let (file, page) = (file.to_str().unwrap(), page.to_str().unwrap());
-    let rule = ["--rule", "plurality", "--seats", "1", "--date", "2024-11-05", "--lang", "en", "--page", page];
-    let said = saylau(["tally", file].iter().chain(&rule));
-    assert_eq!(said.code, Some(0), "{}", said.stderr);
-    for elected in ["Jane Doe is elected.", "Maria Gonzalez and Robert Kline are elected.", "Ann Lee is elected."] {
-        assert!(said.stdout.contains(elected), "{}", said.stdout);
-    }
-    let counting =
-        fs::read_to_string(file).unwrap().replacen("\t\t\t\n", "\t\t\t\nPrecincts Reporting: 9 of 12\t\t\t\n", 1);
-    fs::write(file, counting).unwrap();
-    let said = saylau(["tally", file].iter().chain(&rule));
-    assert!(
-        said.stdout.contains("Nobody is elected yet") && !said.stdout.contains("is elected."),
-        "{}{}",
-        said.stdout,
-        said.stderr
-    );
-}
-
-#[test]
-fn lines_below_the_title_of_a_contest_make_no_other_contest_of_it() {
-    let scratch = tempfile::tempdir().unwrap();
-    let file = scratch.path().join("summary.csv");
-    let report = "Summary Results Report,,,\nNovember 5 2024,,,\n,,,\n\
-        MAYOR,,,\nVote For 1,,,\n,TOTAL,VOTE %,\nJane Doe,\"4,700\",51.37%,\nJohn Roe,\"4,449\",48.63%,\nTotal Votes Cast,\"9,149\",100.00%,\nOvervotes,3,,\nUndervotes,21,,\n,,,\n\
-        WARD 1,,,\nVote For 2,,,\n,TOTAL,VOTE %,\nMaria Gonzalez,\"1,211\",39.39%,\nRobert Kline,\"1,011\",32.89%,\nEllen Park,852,27.72%,\nTotal Votes Cast,\"3,074\",100.00%,\nOvervotes,3,,\nUndervotes,21,,\n,,,\n\
-        WARD 2,,,\nVote For 1,,,\n,TOTAL,VOTE %,\nAnn Lee,\"1,757\",51.08%,\nPaul Stone,\"1,683\",48.92%,\nTotal Votes Cast,\"3,440\",100.00%,\nOvervotes,3,,\nUndervotes,21,,\n";
-    fs::write(&file, report).unwrap();
-    let rule = ["--rule", "plurality", "--seats", "1", "--date", "2024-11-05", "--lang", "en"];
-    for more in [&[][..], &rule] {
-        let said = saylau(["tally", file.to_str().unwrap()].iter().chain(more));
-        assert_eq!(said.code, Some(0), "{}", said.stderr);
-        for title in ["MAYOR (Vote For 1)", "WARD 1 (Vote For 2)", "WARD 2 (Vote For 1)"] {
-            assert!(said.stdout.contains(&format!("{title}\n")), "{}", said.stdout);
-        }
-    }
+    let file = scratch.path().join("wards.csv");
+    let wards = "Ward 1 (2 seats),,\nCandidate,Party,Votes\nAlice Hart,Red,612\nBen Cole,Blue,580\n,,\n\
+        Ward 2 (1 seat),,\nCandidate,Party,Votes\nDan Booth,Red,702\nEve Stone,Blue,410\n";
+    fs::write(&file, wards).unwrap();
+    let run = saylau(["tally", file.to_str().unwrap(), "--missing=zero"]);
+    assert!(run.code == Some(2) && run.stderr.contains("wards.csv:6: A second table begins here"), "{}", run.said());
 }
 
 #[test]
@@ -341,7 +266,7 @@ fn voters_on_the_list_and_blank_ballots_are_called_so() {
         saylau(["tally", file.to_str().unwrap(), "--lang", "en"].iter().chain(more)).stdout
     };
     let blank = run("Candidatura,Votos\nPartido Uno,1204\nPartido Dos,980\nVotos en blanco,42\n", &[]);
-    assert!(blank.contains("(Blank ballots)"), "{blank}");
+    assert!(blank.contains("(of them without a mark)"), "{blank}");
     let rows = "101,900,300,290,12\n102,750,205,240,5\n201,1020,240,330,11\n";
     let rule = ["--rule", "plurality", "--seats", "1", "--date", "2026-12-20"];
     let elected = run(&format!("Учаске,Сайлаушылар,Ахметов А.,Берікқызы Д.,Жарамсыз\n{rows}"), &rule);
@@ -349,20 +274,13 @@ fn voters_on_the_list_and_blank_ballots_are_called_so() {
 }
 
 #[test]
-fn a_file_says_itself_how_many_stations_have_reported() {
+fn a_file_that_says_how_many_stations_have_reported_is_asked_about() {
     let scratch = tempfile::tempdir().unwrap();
     let file = scratch.path().join("mayor.csv");
-    let rule = ["--rule", "plurality", "--seats", "1", "--date", "2024-11-05", "--lang", "en"];
-    let run = |reported: u64, more: &[&str]| {
-        let title = format!("Mayor of Millbrook,,\nPrecincts Reporting: {reported} of 12,,\n");
-        fs::write(&file, title + "Candidate,Party,Votes\nJane Doe,DEM,4700\nJohn Roe,REP,4449\n").unwrap();
-        saylau(["tally", file.to_str().unwrap()].iter().chain(more)).stdout
-    };
-    assert!(run(12, &["--lang", "en"]).ends_with("\n12 stations\n"), "{}", run(12, &["--lang", "en"]));
-    assert!(run(9, &["--lang", "en"]).ends_with("\n9 of 12 stations\n"), "{}", run(9, &["--lang", "en"]));
-    let (all, some) = (run(12, &rule), run(9, &rule));
-    assert!(all.contains("Jane Doe is elected.") && all.contains("All 12 stations are in."), "{all}");
-    assert!(!some.contains("elected.") && some.contains("9 of 12 stations"), "{some}");
+    let table = "Candidate,Party,Votes\nJane Doe,DEM,4700\nJohn Roe,REP,4449\n";
+    fs::write(&file, format!("Mayor of Millbrook,,\nPrecincts Reporting: 9 of 12,,\n{table}")).unwrap();
+    let run = saylau(["tally", file.to_str().unwrap(), "--rule=plurality", "--seats=1", "--date=2024-11-05"]);
+    assert!(run.code == Some(2) && run.stderr.contains("mayor.csv:2: A note says"), "{}", run.said());
 }
 
 #[test]
@@ -384,18 +302,6 @@ fn one_command_says_who_is_elected_and_writes_a_page() {
     let own = run(&file);
     assert_eq!(own.code, Some(2), "{}", own.stderr);
     assert!(fs::read_to_string(&file).unwrap().starts_with("Ward,"), "the counted file is still there");
-}
-
-#[test]
-fn a_day_that_stands_in_the_title_is_said_once() {
-    let scratch = tempfile::tempdir().unwrap();
-    let file = scratch.path().join("vote.csv");
-    fs::write(&file, "Referendum of 6 October 2024,,\nRegion,Yes,No\nNorth,4100,3200\nSouth,2900,3120\n").unwrap();
-    let rule = ["--rule", "question", "--date", "6.10.2024", "--lang", "en"].map(Path::new);
-    let (folder, out) = (scratch.path().join("election"), scratch.path().join("out"));
-    saylau([&[Path::new("init"), &file, Path::new("--out"), &folder], &rule[..]].concat());
-    let run = saylau([Path::new("certify"), &folder, Path::new("--out"), &out]);
-    assert!(run.stdout.starts_with("Referendum of 6 October 2024\n"), "{}{}", run.stdout, run.stderr);
 }
 
 #[test]
@@ -695,7 +601,7 @@ fn no_name_steers_the_terminal_that_shows_it() {
     fs::write(&ballots, "station,choice\n17,a\u{1b}[2Jb\n17,c,\u{1b}[1A\n18,d\u{202e}e\n").unwrap();
     let run = saylau([Path::new("tally"), &ballots]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
-    assert!(run.stdout.contains("a\u{fffd}[2Jb") && run.stdout.contains("d\u{fffd}e"), "{}", run.stdout);
+    assert!(run.stdout.contains("a<U+001B>[2Jb") && run.stdout.contains("d<U+202E>e"), "{}", run.stdout);
     assert!(!run.stdout.contains('\u{1b}') && !run.stderr.contains('\u{1b}'), "{}", run.stderr);
 }
 

@@ -187,14 +187,14 @@ fn a_runoff_after_its_term_and_a_decision_before_the_vote_warn() {
 }
 
 #[test]
-fn namesakes_are_told_apart_where_each_constituency_is_a_contest() {
+fn namesakes_are_told_apart_by_their_constituency_under_a_rule() {
     let desk = Desk::new();
     desk.save("a.csv", KIMS).said("certify a.csv --rule majority --date 2024-06-09 --withdrawn 1=Kim --out o");
     desk.save("b.csv", "constituency,candidate,votes\n2,Oak,50\n2,Kim,65\n");
     desk.said("certify o-election --second-round b.csv --second-date 2024-06-10 --out o");
     desk.save("r.csv", "date,author,reason,round,constituency,figure,old,new\n2024-06-11,C,act,2,2,Oak,50,70\n");
     desk.said(RECOUNT);
-    assert_eq!(desk.record_of("p")["results"][2]["determinations"][0]["outcome"]["elected"], json!(["Oak"]));
+    assert_eq!(desk.record_of("p")["results"][1]["determinations"][0]["outcome"]["elected"], json!(["Oak"]));
 }
 
 #[test]
@@ -220,11 +220,11 @@ fn a_total_row_is_settled_by_the_corrections_that_make_it_add_up() {
     desk.save("a.csv", format!("region,station,Ash,Elm\n{north}{south}"));
     let corrected = "a.csv --rule plurality --seats 1 --date 2024-06-09 --corrections r.csv";
     // One vote short, and the whole difference for the other candidate or in the other region.
-    for wrong in ["North/2,Ash,40,399", "North/2,Elm,250,610", "South/4,Ash,120,480"] {
+    for wrong in ["2,Ash,40,399", "2,Elm,250,610", "4,Ash,120,480"] {
         assert!(desk.save("r.csv", recount(&[wrong])).refused(corrected, 3).contains("total-not-of-rows"), "{wrong}");
     }
     assert!(
-        desk.save("r.csv", recount(&["North/2,Ash,40,399", "North/2,Ash,399,400"]))
+        desk.save("r.csv", recount(&["2,Ash,40,399", "2,Ash,399,400"]))
             .said(&format!("certify {corrected} --out o"))
             .contains("1,280")
     );

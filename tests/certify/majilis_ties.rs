@@ -41,7 +41,7 @@ fn last_remaining_leader_is_elected_without_vote() {
 #[test]
 fn runoff_can_follow_where_another_constituency_needs_none() {
     let desk = Desk::new();
-    desk.save("a.csv", "constituency,candidate,votes\n1,Ash,40\n1,Elm,40\n1,Oak,9\n2,Fir,30\n2,Yew,30\n2,Box,8\n");
+    desk.save("a.csv", "constituency,candidate,votes\n1,Ash,40\n1,Elm,40\n1,Oak,9\n2,Fir,30\n2,Yew,30\n2,Ivy,8\n");
     desk.certify(&format!("{FIRST} --withdrawn Ash"), &[]);
     desk.save("b.csv", "constituency,candidate,votes\n2,Fir,31\n2,Yew,35\n");
     let printed = desk.said("certify out-election --second-round b.csv --second-date 2023-04-09 --out out");

@@ -162,10 +162,10 @@ fn candidates_who_go_by_their_parties_are_not_taken_for_the_lists() {
     assert_eq!(desk.run("certify --out out", &[folder.to_str().unwrap()]).code, Some(0));
     for contest in ["constituencies", "lists"] {
         let table = std::fs::read_to_string(folder.join(format!("{contest}.csv"))).unwrap();
-        assert_eq!(diff(&desk, &table, &[], 0)["contests"], json!([contest]));
+        assert_eq!(diff(&desk, &table, &["--missing=zero"], 0)["contests"], json!([contest]));
     }
     // The same parties stand in both rounds, so nothing tells which is meant.
     let runoff = std::fs::read_to_string(folder.join("constituencies-2.csv")).unwrap();
-    assert_eq!(diff(&desk, &runoff, &[], 2)["differences"], json!([]));
-    diff(&desk, &runoff, &["--against", "constituencies-2"], 0);
+    assert_eq!(diff(&desk, &runoff, &["--missing=zero"], 2)["differences"], json!([]));
+    diff(&desk, &runoff, &["--missing=zero", "--against", "constituencies-2"], 0);
 }

@@ -100,7 +100,7 @@ fn mistakes_are_named() {
     let refused = |text: &str, options: &str| with(text).refused(&format!("votes.csv {LISTS} {options}"), 2);
     for (text, options, expected) in [
         (&*DISTRICTS.replace("North,5,Marsh", "North,4,Marsh"), "", "votes.csv:4"),
-        (&DISTRICTS.replace("South,3", "South,"), "--others Others", "no row states the seats of “South”"),
+        (&DISTRICTS.replace("South,3", "South,"), "--others Others", "No row states the seats of “South”"),
         (DISTRICTS, "", "--others Others"),
         (DISTRICTS, "--others Others --others Lake", "`--others Lake`: no candidate or list has this name"),
         (DISTRICTS, "--others Others --list-threshold Mrsh=3", "did you mean `Marsh`?"),

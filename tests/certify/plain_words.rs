@@ -141,7 +141,8 @@ fn a_lot_is_named_that_only_helped_the_winner() {
 fn yes_is_an_answer_and_is_not_elected() {
     let desk = Desk::new();
     desk.save("a.csv", "Chair,Budget\nAnn,Yes\nAnn,Yes\nBob,No\n");
-    let lines = printed(&desk, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --steps"));
+    let lines =
+        printed(&desk, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --column choice=1,2 --steps"));
     has_once(&lines, &["Chair: Ann is elected. The answer to “Budget” is “Yes”."]);
     for text in [lines.join("\n"), page(&desk)] {
         assert!(
@@ -248,8 +249,8 @@ fn one_problem_gives_one_message_and_it_comes_first() {
     assert!(counted.matches("error[").count() == 1 && counted.contains("Found 1 error."), "{counted}");
 
     desk.save("b.csv", "Precinct,Ash,Elm\n1,,950\n2,1240,1130\n3,1402,777\n");
-    let warned = desk.printed("certify b.csv --rule plurality --seats 1 --date 2024-06-09");
-    assert_eq!(warned.matches("An empty cell for Ash").count(), 1, "{warned}");
+    let asked = desk.refused("b.csv --rule plurality --seats 1 --date 2024-06-09", 2);
+    assert_eq!(asked.matches("“Ash”").count(), 1, "{asked}");
 }
 
 #[test]
@@ -257,7 +258,7 @@ fn guessed_columns_unused_columns_and_another_law_are_each_said_once() {
     let desk = Desk::new();
     desk.save("a.csv", "ballot,Voted for,scanner\n1,Ash,a\n2,Elm,a\n3,Ash,a\n4,Ash,a\n5,Elm,a\n");
     let said = desk.printed("certify a.csv --kind president --date 2024-01-10 --law 1998");
-    for once in ["“Voted for”", "uessed", "“scanner”", "day of voting"] {
+    for once in ["“Voted for”", "Read by header", "“scanner”", "day of voting"] {
         assert_eq!(said.matches(once).count(), 1, "{once}\n{said}");
     }
 }

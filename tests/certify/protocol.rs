@@ -131,8 +131,9 @@ fn a_commission_without_keys_lacks_no_digital_signature() {
 #[test]
 fn the_name_of_a_file_turns_no_text() {
     let (desk, name) = (Desk::new(), "north\u{202e}htuos.csv");
-    desk.save(name, "station,Ash,Elm\n1,,950\n2,1240,1130\n3,1402,777\n");
-    let run = desk.run(&format!("certify {name} --rule plurality --seats 1 --date 2024-06-09 --out out"), &[]);
+    desk.save(name, "station,ballots,invalid,Ash,Elm\n1,961,3,7,950\n2,2372,2,1240,1130\n3,2180,1,1402,777\n");
+    let line = format!("certify {name} --rule plurality --seats 1 --date 2024-06-09 --out out");
+    let run = desk.run(&line, &["--accept=boxes-not-accounted", "--reason=Lost"]);
     desk.said("protocol out");
     for text in [run.stderr + &run.stdout, desk.read("out/report.html"), desk.read("out-protocol.html")] {
         assert!(text.contains("htuos") && !text.contains('\u{202e}'), "{text}");

@@ -51,7 +51,9 @@ fn a_number_that_stands_twice_stops_the_certification_under_any_header() {
         let rows = [("1,Abenov", 30), ("1,Bekova", 20), ("2,Abenov", 20), ("2,Bekova", 30)];
         let desk = Desk::new();
         desk.save("a.csv", numbered(&format!("{header},station,choice"), &rows) + " 7 ,1,Abenov\r\n");
-        let said = desk.refused(LINE, 3);
+        let is_known = header != "Stub";
+        assert!(is_known || desk.refused(LINE, 2).contains("ballot=Stub"));
+        let said = desk.refused(&if is_known { LINE.to_owned() } else { format!("{LINE} --column ballot=Stub") }, 3);
         assert!(said.contains("a.csv:102"), "{said}");
     }
 }
@@ -84,7 +86,6 @@ fn stations_under_a_header_that_sounds_like_the_choice_win_nothing() {
     let expected = [outcome(&[("Abenov", 55), ("Bekova", 45)], "elected", &["Abenov"])].into();
     let file = numbered("ballot,Vote cast at,Mark", &rows);
     let desk = Desk::new();
-    assert!(desk.save("a.csv", &file).refused(LINE, 2).contains("--column choice=3"));
-    assert_eq!(desk.certify(LINE, &["--column", "choice=3"]), expected);
-    assert_eq!(Desk::new().save("a.csv", file + "101,102,spoilt\n").certify(LINE, &[]), expected);
+    assert!(desk.save("a.csv", &file).refused(LINE, 2).contains("station=Vote cast at"));
+    assert_eq!(desk.certify(LINE, &["--column", "station=Vote cast at"]), expected);
 }

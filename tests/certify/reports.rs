@@ -138,23 +138,17 @@ fn a_title_that_is_only_an_identifier_gives_way_to_what_is_elected() {
 #[test]
 fn what_was_assumed_stands_in_the_result_until_it_is_taken_out() {
     let desk = Desk::new();
-    desk.save("votes.csv", "Polling place,Ann Alder,Ben Birch\nTown hall,,950\nSchool,1240,1130\nLibrary,1402,777\n");
-    let said = ["An empty cell for Ann Alder", "Each row is a place"];
-    for text in desk.shown("votes.csv --rule plurality --seats 1 --date 2024-06-09") {
-        assert!(said.iter().all(|part| text.contains(part)), "{text}");
+    desk.save("votes.csv", "Polling place,Ann Alder,Ben Birch\nTown hall,0,950\nSchool,1240,1130\nLibrary,1402,777\n");
+    let assumed = "Percentages are of the valid ballots";
+    for text in desk.shown("votes.csv --rule majority --date 2024-06-09") {
+        assert!(text.contains(assumed), "{text}");
         assert!(text.contains("Totals were not checked") || text.contains("add --candidates and --expect"), "{text}");
-        assert!(!text.contains("Nothing was found"), "{text}");
     }
-    let findings = desk.read("out/findings.csv");
-    in_this_order(
-        &findings,
-        &["empty-taken-for-zero,warning,no,votes.csv,2,", said[0], said[1], "stations-not-stated"],
-    );
-    assert!(desk.read("out/report.html").contains("Каждая строка"));
+    in_this_order(&desk.read("out/findings.csv"), &[assumed, "stations-not-stated"]);
+    assert!(desk.read("out/report.html").contains("Доли считаются от действительных"));
 
     let toml = desk.read("out-election/election.toml");
     desk.save("out-election/election.toml", format!("stations = 3\n{}", toml.split("[[assumption]]").next().unwrap()));
-    desk.save("out-election/votes.csv", desk.read("votes.csv").replace(",,", ",0,"));
     let checked = desk.said("certify out-election --out checked");
     assert!(
         !checked.contains("Assumed") && !checked.contains("Found") && checked.contains("All 3 stations are in."),

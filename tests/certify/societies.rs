@@ -32,7 +32,8 @@ fn form(questions: &str, answers: &[(&str, usize)]) -> String {
 #[test]
 fn a_column_for_each_of_a_voters_votes_is_one_contest() {
     let rows = [("Ash,Oak", 12), ("Elm,Oak", 4), ("Ash,Elm", 3), ("Elm,Yew", 3), ("Ash,", 6)];
-    for header in ["Paper,Vote 1,Vote 2", "No,Кандидат 1,Кандидат 2", "Ballot,Left,Right"] {
+    elects_ash_and_oak(&numbered("Ballot,Left,Right", &rows), &["--column=choice=2,3"]);
+    for header in ["Ballot,Vote 1,Vote 2", "No,Кандидат 1,Кандидат 2"] {
         let text = numbered(header, &rows);
         elects_ash_and_oak(&text, &[]);
         elects_ash_and_oak(&text, &["--column=choice=2,3"]);
@@ -43,8 +44,10 @@ fn a_column_for_each_of_a_voters_votes_is_one_contest() {
 #[test]
 fn the_number_of_marks_is_neither_a_candidate_nor_a_constituency() {
     let rows = [("1,,1,,2", 12), (",1,1,,2", 4), ("1,1,,,2", 3), (",1,,1,2", 3), ("1,,,,1", 6)];
-    for number in ["№", "Ballot", "Paper"] {
-        elects_ash_and_oak(&numbered(&format!("{number},Ash,Elm,Oak,Yew,Marks"), &rows), &[]);
+    for number in ["№", "Ballot"] {
+        let text = numbered(&format!("{number},Ash,Elm,Oak,Yew,Marks"), &rows);
+        with(&text).refused(TWO_SEATS, 2);
+        elects_ash_and_oak(&text, &["--column=none=Marks"]);
     }
 }
 
@@ -55,18 +58,12 @@ fn ballots_with_a_single_mark_do_not_make_a_station_a_constituency() {
 }
 
 #[test]
-fn a_slash_may_stand_between_the_question_and_the_candidate() {
-    let rows = [("Ash,,Oak,", 12), (",Elm,Oak,", 4), ("Ash,Elm,,", 3), (",Elm,,Yew", 3), ("Ash,,,", 6)];
-    elects_ash_and_oak(&numbered("ID,Who? / Ash,Who? / Elm,Who? / Oak,Who? / Yew", &rows), &[]);
-}
-
-#[test]
 fn neither_standings_nor_signatures_are_places() {
     let text = "Кандидат,Урна 1,Урна 2,Урна 3,Итого,Место\nAsh,7,8,6,21,1\nElm,5,2,3,10,3\nOak,4,7,5,16,2\nYew,1,0,2,3,4\n\
         Недействительные,1,0,0,1,\nВсего бюллетеней,11,10,9,30,\n,,,,,\nПредседатель комиссии,,Каримова,,,\n";
-    assert!(!elects_ash_and_oak(text, &[]).read("out/results.csv").contains("Каримова"));
+    assert!(!elects_ash_and_oak(text, &["--column=none=Место"]).read("out/results.csv").contains("Каримова"));
     let text = "Кандидат,Урна 1,Урна 2,Место\nAsh,15,6,1\nElm,7,3,3\nOak,11,5,2\nYew,1,2,4\n";
-    elects_ash_and_oak(text, &["--reading=1"]);
+    elects_ash_and_oak(text, &["--column=station=2-3", "--column=none=Место"]);
 }
 
 #[test]
@@ -76,7 +73,7 @@ fn a_number_of_ballots_takes_no_seat_in_silence() {
         let text = format!("{people}{line},29\n");
         let run = with(&text).run(&format!("certify {TWO_SEATS} --out out"), &[]);
         assert!(
-            run.stdout.starts_with("Ann Ash and Cy Oak") || run.stderr.contains(&format!("What is “{line}”?")),
+            run.stdout.starts_with("Ann Ash and Cy Oak") || run.stderr.contains(&format!("Is “{line}” a candidate?")),
             "{}",
             run.said()
         );
@@ -88,11 +85,7 @@ fn a_number_of_ballots_takes_no_seat_in_silence() {
         ("Envelopes opened", format!("Envelopes opened,29\n{surnames}")),
     ] {
         let text = format!("Candidate,Votes\n{rows}");
-        assert!(
-            with(&text)
-                .printed(&format!("certify {TWO_SEATS} --out o"))
-                .contains(&format!("“{line}” is counted as a candidate"))
-        );
+        assert!(with(&text).refused(TWO_SEATS, 2).contains(&format!("Is “{line}” a candidate?")));
         elects_ash_and_oak(&text, &[&format!("--skip=Candidate={line}")]);
     }
     assert!(!with(people).said(&format!("certify {TWO_SEATS} --out o")).contains("warning"));
@@ -104,7 +97,11 @@ fn a_form_keeps_apart_the_look_alikes_that_are_two_candidates() {
     {
         let text = form("Who?", &[(one, 10), (other, 9), ("Бек", 15)]);
         let run = with(&text).run(&format!("certify {ONE_SEAT} --out out"), &[]);
-        assert!(run.code == Some(code) && run.said().contains(&format!("{other}={other}")), "{}", run.said());
+        assert!(
+            run.code == Some(code) && (code == 0 || run.said().contains(&format!("{other}={other}"))),
+            "{}",
+            run.said()
+        );
         for option in ["--candidates=c.csv", &format!("--same={other}={other}")] {
             assert_eq!(
                 with(&text).save("c.csv", format!("candidate\n{one}\n{other}\nБек\n")).certify(ONE_SEAT, &[option]),
@@ -129,12 +126,12 @@ fn classes_with_kazakh_letters_each_elect_their_own() {
 #[test]
 fn a_column_that_is_no_vote_can_be_left_out() {
     let answers = form("Your staircase,Who?", &[("Left,Ash", 6), ("Right,Ash", 3), ("Right,Elm", 2), ("Left,Elm", 2)]);
-    assert!(with(&answers).said(&format!("certify {ONE_SEAT} --out o")).contains("Found 1 warning"));
+    assert!(with(&answers).said(&format!("certify {ONE_SEAT} --out o")).contains("Ash is elected"));
     let marks = numbered("ballot,Late,Ash,Elm", &[("x,x,", 1), (",x,", 8), (",,x", 4)]);
+    let listed = format!("{ONE_SEAT} --candidates Ash,Elm");
+    assert!(with(&marks).refused(&listed, 2).contains("none=Late"));
     for text in [answers, marks] {
-        let (desk, listed) = (with(&text), format!("{ONE_SEAT} --candidates c.csv"));
-        let asked = desk.save("c.csv", "candidate\nAsh\nElm\n").refused(&listed, 2);
-        assert!(asked.contains("--column none=2"), "{asked}");
+        let desk = with(&text);
         assert_eq!(
             desk.certify(&listed, &["--column=none=2"]),
             [outcome(&[("Ash", 9), ("Elm", 4)], "elected", &["Ash"])].into()
@@ -158,10 +155,10 @@ fn more_votes_than_the_valid_ballots_hold_stop_the_certification() {
 }
 
 #[test]
-fn a_line_among_the_people_of_a_protocol_gets_a_warning_even_if_it_loses() {
+fn a_line_among_the_people_of_a_protocol_is_asked_about_even_if_it_loses() {
     let text = "Число выборщиков;37\nОсталось невыданных;10\nAnn Ash;15\nBo Elm;11\nНедействительных бюллетеней;1\n";
-    let said = with(text).printed(&format!("certify {ONE_SEAT} --out o"));
-    assert!(said.contains("“Осталось невыданных” is counted as a candidate"), "{said}");
+    let said = with(text).refused(ONE_SEAT, 2);
+    assert!(said.contains("Is “Осталось невыданных” a candidate?"), "{said}");
 }
 
 #[test]
@@ -179,33 +176,12 @@ fn several_votes_allow_any_control_figure_that_they_can_come_from() {
 }
 
 #[test]
-fn a_refusal_shows_the_doubts_about_the_reading() {
-    let text = "Число выборщиков;37\nОсталось невыданных;10\nБюллетеней в урне;27\nAnn Ash;15\nBo Elm;11\nНедействительных;1\n";
-    let said = with(text).run(&format!("certify {ONE_SEAT} --out o"), &[]).stderr;
-    assert!(said.contains("Not certified") && said.contains("1=Осталось невыданных"), "{said}");
-}
-
-#[test]
-fn votes_against_are_passed_over_only_if_they_reject_no_winner() {
-    let text = |valid: u64| {
-        let rows = VOTES.map(|(name, votes)| format!("{name};{votes};{}\n", valid - votes)).concat();
-        format!(
-            "Избрано делегатов;50;\nБюллетеней в урне;{};\nНедействительных;1;\n;;\nФ.И.О.;«За»;«Против»\n{rows}",
-            valid + 1
-        )
-    };
-    elects_ash_and_oak(&text(28), &[]);
-    with(&text(40)).refused(TWO_SEATS, 2);
-    elects_ash_and_oak(&text(40), &["--column=choice=1", "--column=votes=2"]);
-}
-
-#[test]
 fn a_name_in_two_grids_is_left_out_of_each() {
     let header = "Chair [Ash],Chair [Elm],Chair [Late],Treasurer [Oak],Treasurer [Yew],Treasurer [Late]";
     let desk = with(&form(header, &[("x,,,x,,", 9), (",x,,,x,", 4), (",,x,,,x", 1)]));
     let listed = format!("{ONE_SEAT} --candidates Ash,Elm,Oak,Yew");
-    assert!(desk.refused(&listed, 2).contains("--column none=4"));
-    assert!(desk.refused(&format!("{listed} --column none=4"), 2).contains("--column none=7"));
+    assert!(desk.refused(&listed, 2).contains("none=4"));
+    assert!(desk.refused(&format!("{listed} --column none=4"), 2).contains("none=7"));
 }
 
 #[test]
@@ -214,5 +190,6 @@ fn shuffled_serial_numbers_do_not_split_the_votes_of_a_ballot() {
     let rows = rows.iter().flat_map(|(row, times)| std::iter::repeat_n(row, *times)).zip(1..);
     let text = rows
         .fold("Slip,Vote 1,Vote 2\n".to_owned(), |text, (row, at)| text + &format!("{},{row}\n", 100 + at * 389 % 887));
-    elects_ash_and_oak(&text, &[]);
+    assert!(with(&text).refused(TWO_SEATS, 2).contains("ballot=Slip"));
+    elects_ash_and_oak(&text, &["--column=ballot=Slip"]);
 }

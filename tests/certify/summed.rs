@@ -107,7 +107,12 @@ fn ballots_added_up_by_station_and_by_region_give_the_same_outcomes() {
                 for ((ballots, header), at) in files.iter().zip(0..) {
                     desk.save(&format!("{at}.csv"), table(ballots, header, shape));
                 }
-                desk.certify(&format!("{line} --date 1999-10-10"), &[])
+                // Votes without a name and rows without votes are questions in totals.
+                let is_long = matches!(shape, Shape::Long(_));
+                desk.certify(
+                    &format!("{line} --date 1999-10-10"),
+                    if is_long { &["--invalid=", "--missing=zero"] } else { &[] },
+                )
             };
             let (of_ballots, shapes) =
                 (certified(Shape::Ballots), [Shape::Long(3), Shape::Long(2), Shape::Wide(3), Shape::Wide(1)]);
@@ -151,14 +156,10 @@ fn the_official_totals_of_2004_give_the_official_seats() {
 #[test]
 fn one_table_may_hold_both_rounds_or_both_votes() {
     let runoff = outcome(&[("Ash", 48), ("Elm", 52)], "elected", &["Elm"]);
-    for table in [
-        "round,candidate,votes\n1,Ash,45\n1,Elm,35\n1,Fir,20\n2,Ash,48\n2,Elm,52\n",
-        "candidate,votes in round 1,votes in round 2\nAsh,45,48\nElm,35,52\nFir,20,\n",
-    ] {
-        let (desk, line) = (Desk::new(), "a.csv --kind president --date 2005-12-04");
-        assert!(desk.save("a.csv", table).refused(line, 2).contains("--second-date"));
-        assert!(desk.certify(line, &["--second-date=2005-12-18"]).contains(&runoff), "{table}");
-    }
+    let table = "round,candidate,votes\n1,Ash,45\n1,Elm,35\n1,Fir,20\n2,Ash,48\n2,Elm,52\n";
+    let (desk, line) = (Desk::new(), "a.csv --kind president --date 2005-12-04");
+    assert!(desk.save("a.csv", table).refused(line, 2).contains("--second-date"));
+    assert!(desk.certify(line, &["--second-date=2005-12-18"]).contains(&runoff), "{table}");
     let desk = Desk::new();
     desk.save(
         "a.csv",
@@ -211,7 +212,7 @@ fn what_cannot_be_is_not_certified() {
             "candidate,votes\nAsh,45\nElm,35\nFir,20\n",
             "candidate,votes\nAsh,48\nElm,62\n",
             format!("b.csv {president}"),
-            "Is it the second round?",
+            "b.csv:2",
         ),
         (lists, "", "--kind maslikhat --date 2021-01-10 --seats 10".to_owned(), "--only region=Akmola"),
         (
@@ -221,12 +222,7 @@ fn what_cannot_be_is_not_certified() {
             "--only maslikhat=Akmola",
         ),
         (lists, "", "--kind maslikhat --date 2023-03-19 --only region=Akmola".to_owned(), "--seats"),
-        (
-            "name,votes\nAltyn,70\nDala,30\n",
-            "",
-            "--kind majilis --date 2004-09-19".to_owned(),
-            "party lists or of candidates",
-        ),
+        ("name,votes\nAltyn,70\nDala,30\n", "", "--kind majilis --date 2004-09-19".to_owned(), "[lists-or-people]"),
         (regions, "", "--kind senate --date 2005-08-19 --seats 2".to_owned(), "does not use --seats"),
     ] {
         let desk = Desk::new();

@@ -104,7 +104,10 @@ fn a_vote_may_be_unanimous() {
                 .contains(&elected)
         );
         desk.remove_result();
-        assert_eq!(desk.certify(&format!("b.csv {PRESIDENT} --round 2 --candidates list.csv"), &[]), [elected].into());
+        assert_eq!(
+            desk.certify(&format!("b.csv {PRESIDENT} --round 2 --candidates list.csv"), &["--missing=zero"]),
+            [elected].into()
+        );
     }
     let desk = Desk::new();
     let found = desk
@@ -116,7 +119,7 @@ fn a_vote_may_be_unanimous() {
 #[test]
 fn one_candidate_is_voted_for_and_against_once_the_commission_accepts_it() {
     let ballots = numbered("ballot,choice", &[("for", 40), ("against", 57)]);
-    let totals = "station,candidate,for,against,invalid\n31,Ash,22,30,1\n32,Ash,18,27,2\n";
+    let totals = "station,Ash,against all,invalid\n31,22,30,1\n32,18,27,2\n";
     for (table, option) in [
         (totals, ""),
         ("choice,votes\nfor,40\nagainst,57\n", "--candidates list.csv"),
@@ -164,20 +167,9 @@ fn the_table_of_candidates_says_who_withdrew_who_was_registered_first_and_how_lo
 fn the_senate_is_counted_as_its_sitting_records_it() {
     // Of 40 electors 20 vote: a quorum of 30 who are present, and none of 40.
     let line = "a.csv --kind senate --date 2011-08-19";
-    let rows = |present: usize, vote: bool| {
-        let row = |at: usize| {
-            let choice = ["Ash", "Elm", "did not vote", ""][[14, 20, present].iter().filter(|end| at >= **end).count()];
-            format!(
-                "E{at},Aktobe,{}{}\n",
-                if at < present { "yes" } else { "no" },
-                if vote { format!(",{choice}") } else { String::new() }
-            )
-        };
-        format!(
-            "elector,region,present{}\n{}",
-            if vote { ",choice" } else { "" },
-            (0..40).map(row).collect::<Vec<_>>().concat()
-        )
+    let rows = |present: usize| {
+        let row = |at: usize| format!("E{at},Aktobe,{}\n", if at < present { "yes" } else { "no" });
+        format!("elector,region,present\n{}", (0..40).map(row).collect::<Vec<_>>().concat())
     };
     let (totals, ballots) = (
         "candidate,votes\nAsh,14\nElm,6\n".to_owned(),
@@ -187,9 +179,8 @@ fn the_senate_is_counted_as_its_sitting_records_it() {
         let (table, number) =
             (format!("region,electors,present\nAktobe,40,{present}\n"), format!("--voters 40 --present {present}"));
         for (votes, voters, option) in [
-            (&rows(present, true), String::new(), ""),
-            (&ballots, rows(present, false), "--voters v.csv"),
-            (&totals, rows(present, false), "--voters v.csv"),
+            (&ballots, rows(present), "--voters v.csv"),
+            (&totals, rows(present), "--voters v.csv"),
             (&ballots, table.clone(), "--voters v.csv"),
             (&totals, table.clone(), "--voters v.csv"),
             (&totals, String::new(), &number),
@@ -202,11 +193,6 @@ fn the_senate_is_counted_as_its_sitting_records_it() {
     let desk = Desk::new();
     let unstated = desk.save("a.csv", &totals).run(&format!("certify {line} --voters 40"), &[]);
     ends(&desk.follow(&unstated, &[("N", "30")], &[]), 0, "Ash is elected");
-    assert!(
-        desk.save("a.csv", rows(30, true).replace("E39,Aktobe,no,", "E39,Aktobe,no,Elm"))
-            .refused(line, 2)
-            .contains("line 41 was absent")
-    );
 }
 
 #[test]

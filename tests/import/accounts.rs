@@ -29,8 +29,9 @@ fn blank_ballots_that_exceed_the_invalid_ones_count_beside_them() {
     // A folder of an earlier release is counted as it was.
     let toml = election.folder.path().join("o-election/election.toml");
     let text = fs::read_to_string(&toml).unwrap();
-    fs::write(&toml, text.replacen("revision = 2\n", "", 1)).unwrap();
+    let earlier = ["revision = 3\n", "revision = 2\n", "blank = \"invalid\"\n"];
+    fs::write(&toml, earlier.iter().fold(text.clone(), |text, line| text.replacen(line, "", 1))).unwrap();
     assert!(election.run("certify o-election --out=p").stderr.contains("more-blank-and-overvoted-than-invalid"));
-    fs::write(&toml, text.replacen("revision = 2\n", "revision = 4\n", 1)).unwrap();
-    assert!(election.run("certify o-election --out=p").stderr.contains("knows the revisions 1 to 3"));
+    fs::write(&toml, text.replacen("revision = 2\n", "revision = 9\n", 1)).unwrap();
+    assert!(election.run("certify o-election --out=p").stderr.contains("knows the revisions 1 to "));
 }

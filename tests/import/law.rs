@@ -75,11 +75,11 @@ fn every_rule_takes_a_quorum_to_which_spoilt_ballots_count() {
 
 #[test]
 fn a_rule_has_runoffs_in_several_constituencies() {
-    let first = "constituency,candidate,votes\nNorth,Ash,41\nNorth,Elm,35\nNorth,Fir,24\nSouth,Oak,62\nSouth,Yew,38\nWest,Box,30\nWest,Ivy,42\nWest,Rue,28\n";
-    let second = "constituency,candidate,votes\nNorth,Ash,44\nNorth,Elm,47\nWest,Box,39\nWest,Ivy,51\n";
+    let first = "constituency,candidate,votes\nNorth,Ash,41\nNorth,Elm,35\nNorth,Fir,24\nSouth,Oak,62\nSouth,Yew,38\nWest,Bay,30\nWest,Ivy,42\nWest,Rue,28\n";
+    let second = "constituency,candidate,votes\nNorth,Ash,44\nNorth,Elm,47\nWest,Bay,39\nWest,Ivy,51\n";
     let election = |second: &str| Election::of(&MAJORITY, first).and("--second-round=b.csv", second);
     let options = ["--second-date=1999-01-24", "--expect=ballots=300"];
-    assert_eq!(election(second).votes(&options), "Ash 85, Box 69, Elm 82, Fir 24, Ivy 93, Oak 62, Rue 28, Yew 38");
+    assert_eq!(election(second).votes(&options), "Ash 85, Bay 69, Elm 82, Fir 24, Ivy 93, Oak 62, Rue 28, Yew 38");
     election(&second.replace("47", "4?")).stops(&options, "b.csv");
 }
 
@@ -90,7 +90,10 @@ fn a_runoff_may_keep_zeros_for_those_who_are_out() {
         "constituency,station,Red,Blue,Green\n1,11,220,240,0\n2,21,190,0,260\n",
         "constituency,station,candidate,votes\n1,11,Red,220\n1,11,Blue,240\n1,11,Green,0\n2,21,Red,190\n2,21,Blue,0\n2,21,Green,260\n",
     ] {
-        let election = |second: &str| Election::of(&DEPUTIES, first).and("--second-round=b.csv", second);
+        let election = |second: &str| {
+            Election::of(&[DEPUTIES[0], DEPUTIES[1], "--column=constituency=1"], first)
+                .and("--second-round=b.csv", second)
+        };
         assert_eq!(election(second).votes(&["--second-date=1999-10-24"]), "Blue 560, Green 590, Red 760");
         election(&second.replace(",0", ",1")).asks(&["--second-date=1999-10-24"], "Who withdrew?");
     }

@@ -18,7 +18,7 @@ fn tally(text: &str, more: &[&str]) -> Run {
 fn one_very_long_word_among_ballots_is_asked_about() {
     let mut text = "ballot,station,choice\n".to_owned();
     (1..=60).for_each(|ballot| writeln!(text, "{ballot},North,{}", ["Ben", "Ann", "Ann"][ballot % 3]).unwrap());
-    let run = tally(&format!("{text}61,North,{}\n", "x".repeat(200_000)), &[]);
+    let run = tally(&format!("{text}61,North,{}\n", "x".repeat(200_000)), &["--candidates=Ann,Ben"]);
     assert!(run.code == Some(2) && run.stderr.contains("votes.csv:62: What is “xxx"), "{:.300}", run.stderr);
 }
 

@@ -32,10 +32,10 @@ fn options_about_names_work_on_rows_and_on_columns() {
     for table in [long, "station,Ash,Elm,Torn,invalid\n1,310,335,4,3\n2,301,327,6,1\n"] {
         let election = Election::of(&PRESIDENT, table);
         assert_eq!(election.votes(&["--invalid=Torn", "--same=Ash=Ann Ash"]), "Ann Ash 611, Elm 662");
-        election.asks(&["--invalid=Tron"], "no row and no column");
-        election.asks(&["--same=Oak=Ash"], "no row and no column");
+        election.asks(&["--invalid=Torn", "--invalid=Tron"], "no row and no column");
+        election.asks(&["--invalid=Torn", "--same=Oak=Ash"], "no row and no column");
         let closed = election.and("--candidates=list.csv", "candidate\nAsh\nElm\n");
-        assert_eq!(closed.answered("not in the list of candidates", &["--invalid", "Torn"]), "Ash 611, Elm 662");
+        assert_eq!(closed.answered("not on the ballot paper", &["--invalid", "Torn"]), "Ash 611, Elm 662");
     }
     Election::of(&PRESIDENT, long).asks(&["--invalid=Torn", "--keep=last"], "--keep needs a column");
 }
@@ -52,7 +52,7 @@ fn a_loser_keeps_the_votes_of_the_first_round() {
 #[test]
 fn a_filter_that_meets_no_row_is_an_error_and_one_ballot_can_be_left_out_by_its_number() {
     let election = Election::with_ballots(&numbered("choice,box", &[(4, "Ash,a"), (5, "Beech,b")]));
-    election.offers(&["b.csv", &PRESIDENT.join(" "), "--skip=box=c"], &["no row has this value", "“b” (5)"]);
+    election.offers(&["b.csv", &PRESIDENT.join(" "), "--skip=box=c"], &["no row has this value", "“b”"]);
     election.offers(&["b.csv", &PRESIDENT.join(" "), "--only=urn=a"], &["no such column"]);
     election.ends(0, &["b.csv", &PRESIDENT.join(" "), "--skip=ballot=8 --skip=ballot=9"], &["Ash is elected"]);
 }
@@ -60,12 +60,13 @@ fn a_filter_that_meets_no_row_is_an_error_and_one_ballot_can_be_left_out_by_its_
 #[test]
 fn ballots_of_exports_that_overlap_count_once_when_that_is_said() {
     let election = Election::with_ballots("ballot,choice\n1,Ash\n2,Ash\n3,Ash\n4,Beech\n5,Beech\n4,Beech\n5,Beech\n");
-    election.ends(3, &["b.csv", &PRESIDENT.join(" ")], &["--keep first"]);
+    election.ends(3, &["b.csv", &PRESIDENT.join(" ")], &["ballot-repeated"]);
     election.ends(0, &["b.csv --keep first", &PRESIDENT.join(" ")], &["Ash is elected"]);
 }
 
 #[test]
 fn the_last_ballot_of_a_voter_is_not_guessed_from_a_sheet_in_another_order() {
     let rows = "Timestamp,Email,Chair\n2024-06-09 09:00,a@x.org,Ash\n2024-06-09 10:00,a@x.org,Beech\n2024-06-09 11:00,b@x.org,Ash\n2024-06-09 09:30,b@x.org,Beech\n";
-    Election::with_ballots(rows).offers(&["b.csv --keep=last", &CLUB.join(" ")], &["not in the order of their times"]);
+    Election::with_ballots(rows)
+        .offers(&["b.csv --keep=last --confirm=other-day", &CLUB.join(" ")], &["not in the order of their times"]);
 }

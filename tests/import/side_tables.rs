@@ -14,12 +14,12 @@ fn names_can_be_typed_and_against_all_need_not_be() {
 }
 
 #[test]
-fn all_unknown_names_are_asked_about_at_once() {
-    let names = ["Ash", "Elm", "Box", "Fir", "Ivy", "Oak", "Rue", "Yew", "Pine", "Teak", "Lime", "Palm"];
+fn several_unknown_names_are_asked_about_at_once() {
+    let names = ["Ash", "Elm", "Box", "Fir", "Ivy", "Oak", "Rue", "Yew", "Pine", "Teak"];
     let totals: Vec<String> = names.iter().zip(20..).map(|(name, votes)| format!("{name},{votes}\n")).collect();
     for table in [ballots(&names.map(|name| (name, 5))), format!("candidate,votes\n{}", totals.concat())] {
-        let asked = Election::of(&PRESIDENT, &table).asks(&["--candidates=Ash,Elm"], "not in the list");
-        assert_eq!(asked.matches("What is").count(), 10, "{asked}");
+        let asked = Election::of(&PRESIDENT, &table).asks(&["--candidates=Ash,Elm"], "not on the ballot paper");
+        assert_eq!(asked.matches("What is").count(), 8, "{asked}");
     }
 }
 
@@ -88,13 +88,12 @@ fn codes_are_joined_to_their_names_and_two_codes_are_two_people() {
         "candidate_id,candidate",
         &[(3, "41,Ann Ash"), (2, "42,Ann Ash"), (4, "43,Ben Beech")],
     ));
-    election.ends(0, &["b.csv", &PRESIDENT.join(" ")], &["Ben Beech and Ann Ash (41) go to a runoff."]);
-    let election = Election::with_ballots(&numbered(
-        "candidate_id,candidate",
-        &[(1, "41,Ann Ash"), (1, "42,Ann Ash"), (30, "43,Ben Beech")],
-    ));
-    let answers = election.offers(&["b.csv", &PRESIDENT.join(" ")], &["two codes"]);
-    election.ends(0, &["b.csv", &PRESIDENT.join(" "), &answers[0]], &["Ann Ash (42) 1 "]);
+    election.offers(&["b.csv", &PRESIDENT.join(" ")], &["“candidate_id”"]);
+    let by_codes = "b.csv --column=choice=candidate_id --column=none=candidate";
+    election.ends(0, &[by_codes, &PRESIDENT.join(" ")], &["43 and 41 go to a runoff."]);
+    let election =
+        Election::with_ballots(&numbered("candidate_id,candidate", &[(3, "41,Ann Ash"), (4, "43,Ben Beech")]));
+    election.ends(0, &["b.csv", &PRESIDENT.join(" ")], &["Ben Beech is elected President"]);
 }
 
 #[test]
@@ -113,7 +112,7 @@ fn a_place_in_other_letters_is_the_same_and_a_table_of_voters_is_used_whole() {
         Election::with_files(&[("b.csv", &rows), ("v.csv", &format!("region,electors\nMangystau,8\n{more}"))])
     };
     let senate = ["b.csv --voters v.csv --kind=senate --date=1999-09-17"];
-    table("Kostanay,10\n").ends_without_warning(&senate, &["Ash is elected", "“KOSTANAY” counts as “Kostanay”"]);
+    table("Kostanay,10\n").ends_without_warning(&senate, &["Kostanay 10 7 0 70.00% Ash is elected"]);
     table("Kostanay,10\nPavlodar,9\n").offers(&senate, &["voters and no ballots for “Pavlodar”"]);
     table("Kostanay,10\nkostanay,10\n").offers(&senate, &["two rows for"]);
     table("Kostanay,6\n").offers(&senate, &["7 ballots but only 6 voters"]);
@@ -139,8 +138,8 @@ fn a_roll_gives_the_number_of_voters_and_shows_who_may_not_vote() {
         ("roll.csv", "voter_id\n11\n12\n13\n14\n15\n"),
     ]);
     let referendum = "b.csv --voters roll.csv --kind=referendum --date=2003-06-01";
-    let answers = election.offers(&[referendum], &["2 of the 5 who voted are not"]);
-    election.ends(0, &[referendum, &answers[0]], &["is not adopted", "3 of 5"]);
+    let answers = election.offers(&[referendum], &["2 ballots are of voters who are not on the roll"]);
+    election.ends(0, &[referendum, &answers[0].replace('\'', "")], &["is not adopted", "3 of 5"]);
     assert!(!election.read("o/report.html").contains("“77”"));
 }
 

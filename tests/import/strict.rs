@@ -13,7 +13,7 @@ fn strict_takes_documented_headers_alone() {
     };
     assert_eq!(of("station,registered,Ash,Elm,invalid").votes(&["--strict"]), "Ash 611, Elm 662");
     let guessed = of("station,registered,Ash,Elm,spoilt");
-    guessed.asks(&["--strict"], "--column invalid=5");
+    guessed.asks(&["--strict"], "invalid=spoilt");
     assert_eq!(guessed.votes(&["--strict", "--column=invalid=5"]), "Ash 611, Elm 662");
 }
 
@@ -22,16 +22,13 @@ fn strict_takes_documented_headers_and_a_given_ballot_paper_and_nothing_else() {
     let paper = ("c.csv", "name\nAsh\nBeech\n");
     let clean = numbered("region,station,choice", &[(4, "North,1,Ash"), (3, "South,2,Beech")]);
     let election = Election::with_files(&[("b.csv", &clean), paper]);
-    election.offers(&["b.csv --strict", &PRESIDENT.join(" ")], &["--candidates", "Ash,Beech"]);
+    election.offers(&["b.csv --strict", &PRESIDENT.join(" ")], &["--candidates"]);
     election.ends(0, &["b.csv --strict --candidates c.csv", &PRESIDENT.join(" ")], &["Ash is elected"]);
     let election = Election::with_files(&[
         ("b.csv", &numbered("booth,choice,scanner", &[(4, "1,Ash,S1"), (3, "2,Beech,S1"), (1, "1,Ash,S2")])),
         paper,
     ]);
-    election.offers(
-        &["b.csv --strict --candidates c.csv", &PRESIDENT.join(" ")],
-        &["--column station=2", "--column none=4"],
-    );
+    election.offers(&["b.csv --strict --candidates c.csv", &PRESIDENT.join(" ")], &["station=booth", "none=scanner"]);
     election.ends(
         0,
         &["b.csv --strict --candidates c.csv --column station=2 --column none=4", &PRESIDENT.join(" ")],
@@ -65,12 +62,10 @@ fn strict_does_not_advise_the_encoding_of_the_voters_for_ballots_in_utf8() {
 }
 
 #[test]
-fn strict_advises_one_option_for_all_the_columns_of_a_question() {
+fn under_a_ranked_rule_the_columns_with_names_of_the_ballot_paper_are_preferences() {
     let rows = numbered("Rank 1,Rank 2", &[(2, "Ash,Birch"), (1, "Birch,Ash")]);
     let election = Election::with_files(&[("b.csv", &rows), ("c.csv", "name\nAsh\nBirch\n")]);
-    let words = "b.csv --strict --candidates c.csv";
-    assert_eq!(election.offers(&[words, &RANKED.join(" ")], &[]), ["--column preference=2-3"]);
-    election.ends(0, &[words, &RANKED.join(" "), "--column preference=2-3"], &["Ash is elected"]);
+    election.ends(0, &["b.csv --strict --candidates c.csv", &RANKED.join(" ")], &["Ash is elected"]);
 }
 
 const NAMES: [&str; 3] = ["Ash", "Elm", "Fir"];
@@ -113,7 +108,7 @@ fn no_figure_changes_what_is_stated() {
                 }
             }
             let election = Election::of(&PRESIDENT, &table).and("--candidates=c.csv", "name\nAsh\nElm\nFir\n");
-            let certified = election.certify(&["--strict"]);
+            let certified = election.certify(&["--strict", "--confirm=station-is-total"]);
             let sums = [0, 1, 2]
                 .map(|at| format!("{} {}", NAMES[at], figures(seed).iter().map(|votes| votes[at]).sum::<u64>()));
             assert_eq!(certified.votes, sums.join(", "), "{table}{}", certified.run.said());

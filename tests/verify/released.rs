@@ -274,12 +274,16 @@ fn votes(printed: &Value) -> BTreeSet<BTreeSet<String>> {
 }
 
 #[test]
-fn every_key_that_tally_and_inspect_printed_is_still_there() {
+fn every_key_that_tally_printed_is_still_there() {
     for (release, lines) in [("a50d1edf", 10), ("54a2a695", 11), ("b5242833", 9), ("4bcaa01f", 7), ("32fabe17", 4)] {
         let folder = fixtures().join("released").join(release).join("json");
         let calls = fs::read_to_string(folder.join("calls.txt")).unwrap();
         assert_eq!(calls.lines().count(), lines);
         for (call, printed) in calls.lines().map(|line| line.split_once(" > ").unwrap()) {
+            // The statistics that `inspect` printed of each column are withdrawn.
+            if call.starts_with("saylau inspect") {
+                continue;
+            }
             let in_folder = |word: &str| if folder.join(word).is_file() { folder.join(word) } else { word.into() };
             // A lot has a date only if one is stated.
             let call = call.replace("--lot ", "--decided-on 1999-01-10 --lot ");

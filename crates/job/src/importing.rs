@@ -116,9 +116,11 @@ impl Request<'_> {
         Ok(SideTable::read(path, self)?.candidates(self)?.into_iter().map(Candidate::from).collect())
     }
 
-    /// Removes the tables that options name from `paths` and from the folders among them, unless no file would be left.
+    /// Removes the tables that options name and `election.toml` from `paths` and from the folders among them, unless no
+    /// file would be left.
     pub(crate) fn without_side_tables(&self, paths: Vec<InputPath>) -> Result<Vec<InputPath>, Error> {
-        let tables: Vec<InputPath> = self.side_tables().collect();
+        let manifests = paths.iter().map(|path| path.join(TOML)).filter(InputPath::is_file);
+        let tables: Vec<InputPath> = self.side_tables().chain(manifests).collect();
         if tables.is_empty() || paths.is_empty() {
             return Ok(paths);
         }

@@ -697,4 +697,7 @@ saylau_tally::message::texts! {
     "write yes or no in line {}"
         "{}-жолға «иә» немесе «жоқ» деп жазыңыз"
         "напишите «да» или «нет» в строке {}"
+    "--strict guesses no encoding; save {} as UTF-8"
+        "--strict кодтауды болжамайды; {} файлын UTF-8 кодтауында сақтаңыз"
+        "--strict не угадывает кодировку; сохраните {} в UTF-8"
 }

@@ -27,7 +27,11 @@ pub(crate) fn is_descriptive(table: &Table, column: usize) -> bool {
             "" => true,
             _ => words::is(header, "row-number"),
         };
-        has_percentages || numbers_rows || words::is_share(header) || words::is(header, "descriptive-figure")
+        // `pct` also stands for a precinct.
+        let is_share = words::is_share(header)
+            && (header.contains('%')
+                || table.values(column).iter().all(|value| !value.text.parse().is_ok_and(|whole: u64| whole > 100)));
+        has_percentages || numbers_rows || is_share || words::is(header, "descriptive-figure")
     } else {
         words::has_any(header, &["notes", "method", "descriptive", "descriptive-figure"])
     }
@@ -330,7 +334,9 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
             asker.ask_unless(column_subject(table, column), Check::ColumnUnexplained, place, text, answers);
             continue;
         }
-        if values.len() < 2 && (!is_figure || table.counted.len() > 1 || table.shape == Some(Shape::Ballots))
+        // All figures of a reduced column are one value.
+        let is_constant = values.len() < 2 && !(is_figure && table.reduced.contains_key(&column));
+        if is_constant && (!is_figure || table.counted.len() > 1 || table.shape == Some(Shape::Ballots))
             || table.explained.contains(&column)
             || is_descriptive(table, column)
             || (is_figure && !with_figures)

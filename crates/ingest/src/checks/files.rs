@@ -101,6 +101,22 @@ pub(crate) fn check_head(table: &Table, request: &Request, asker: &mut Asker) ->
     false
 }
 
+/// Asks about a title that the header follows again.
+pub(crate) fn check_second_table(table: &Table, asker: &mut Asker) {
+    let Some(header) = table.head.header.last().filter(|_| !table.is_turned) else { return };
+    let cells = |row: usize| (0..table.width()).map(move |column| table.rows.cell(row, column));
+    let is_title = |row: &usize| {
+        table.kinds.get(row + 1) == Some(&RowKind::Note)
+            && cells(*row).filter(|cell| !cell.is_empty()).count() == 1
+            && cells(row + 1).eq(header.cells.iter().map(String::as_str))
+    };
+    if let Some(row) = table.counted.iter().copied().find(is_title) {
+        let text = say!("A second table begins here, with a title of its own.");
+        let advice = Answer::advice(say!("Save each table as a file or sheet of its own."));
+        asker.ask(Check::Unreadable, table.place(row), text, [advice]);
+    }
+}
+
 /// Runs the checks that need the roles and all rows.
 pub(crate) fn check(table: &Table, asker: &mut Asker) {
     check_unseen(table, asker);

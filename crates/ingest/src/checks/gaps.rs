@@ -95,6 +95,14 @@ pub(crate) fn exist(contest: &Contest, part: &Part) -> bool {
 pub(crate) fn check(contest: &Contest, part: &Part, request: &Request, asker: &mut Asker) {
     let table = part.table;
     check_percentages(part, asker);
+    let nameless = part.labels.iter().find(|(label, (_, votes))| part.name(**label) == Some("") && *votes > 0);
+    if let Some((label, _)) = nameless {
+        let answers = [
+            Answer::new([Argument::new("invalid", "")], say!("spoilt ballots")),
+            Answer::new([table.skip_option(part.vote.column_of(*label), "")], say!("no votes; leave it out")),
+        ];
+        asker.ask(Check::OddName, part.place_of(*label), say!("These votes have no name. What are they?"), answers);
+    }
     if request.reading.is_missing_zero {
         return;
     }

@@ -4,23 +4,25 @@ use std::collections::BTreeMap;
 use std::hash::{BuildHasher, Hash, Hasher};
 
 use rustc_hash::{FxBuildHasher, FxHashMap};
-use saylau_sheets::form::Holds;
+use saylau_sheets::form::{Holds, Keep};
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::message::{Message, say};
 
 use super::{Asker, Check, gaps};
+use crate::import::ballots::pattern;
 use crate::import::contests::{Contest, Part};
 use crate::import::files::file_name;
 use crate::import::paper::{Meaning, key};
 use crate::import::places::distinct;
 use crate::import::table::Table;
-use crate::import::{Answer, Argument, DraftKind, Request, Role, Shape, words};
+use crate::import::{Answer, Argument, DraftKind, Request, Role, Shape, sources, words};
 
 pub(crate) fn check(contest: &Contest, request: &Request, asker: &mut Asker) {
     check_overlaps(contest, request, asker);
     for part in &contest.parts {
         check_rejected(part, request, asker);
+        check_order(part.table, request, asker);
         if !part.is_of_ballots() {
             gaps::check(contest, part, request, asker);
         } else if contest.kind == DraftKind::Custom
@@ -60,6 +62,16 @@ fn check_rejected(part: &Part, request: &Request, asker: &mut Asker) {
             say!("Is “{written}” an answer, or a spoilt ballot?"),
             answers,
         );
+    }
+}
+
+/// Asks if `--keep` has to choose among the ballots of a voter, and their rows are in no order of time.
+fn check_order(table: &Table, request: &Request, asker: &mut Asker) {
+    let goes_by_time = matches!(request.reading.keep, Some(Keep::First | Keep::Last));
+    if goes_by_time && table.has(Role::Voter) && sources::is_oldest_first(table).is_none() {
+        let text = say!("The rows are not in the order of their times. Does --keep go by the order of the rows?");
+        let advice = Answer::advice(say!("If not, sort the file by time."));
+        asker.doubt(Check::BallotRepeated, table.head.name.clone(), text, [advice], "order", say!("yes"));
     }
 }
 
@@ -145,8 +157,15 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
         let name = |part: &Part| part.table.head.name.clone();
         // An export may have grown since an earlier one was saved.
         let start: Vec<&[u8]> = table.head.text[table.head.data.1..].split(|byte| *byte == b'\n').take(8).collect();
+        // Files that are sorted by choice begin alike anyway.
+        let is_varied = start.iter().any(|row| pattern(row).ne(pattern(start[0])));
+        let has_grown = |other: &&Part| {
+            let (one, other) = (&table.head.text, &other.table.head.text);
+            is_varied || one.starts_with(other.trim_ascii_end()) || other.starts_with(one.trim_ascii_end())
+        };
         let same_start = (start.len() == 8 && (table.has(Role::Ballot) || table.has(Role::Voter)))
-            .then(|| *by_start.entry(start).or_insert(part));
+            .then(|| *by_start.entry(start).or_insert(part))
+            .filter(has_grown);
         let same_rows = [*by_rows.entry(fingerprint(part)).or_insert(part)]
             .into_iter()
             .chain(same_start)

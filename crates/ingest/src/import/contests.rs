@@ -8,7 +8,7 @@ use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::message::{Message, say};
 
-use super::paper::{Meaning, Paper, key};
+use super::paper::{Meaning, Paper, is_mixed_case, kazakh_letters, key};
 use super::table::Table;
 use super::votes::Vote;
 use super::{Answer, Argument, DraftKind, DraftRule, ImportError, Request, Role, Shape, places, words};
@@ -301,9 +301,13 @@ fn select(parts: &mut Vec<Part>, wanted: &str) -> Result<(), Message> {
 
 /// Gives all spellings of a name, or of an answer, the one that has the most votes.
 fn unify_names(parts: &mut [Part], request: &Request, paper: &Paper) {
+    let confirmed = request.reading.same.iter().filter(|(written, name)| written == name);
+    let confirmed: Vec<String> = confirmed.map(|(_, name)| key(name)).collect();
     let group = |name: &str| match words::option_role(name) {
         role @ (OptionRole::Yes | OptionRole::No) if request.choices.is_question() => format!("\0{role:?}"),
         role @ (OptionRole::AgainstAll | OptionRole::WriteIn) => format!("\0{role:?}"),
+        _ if paper.line(name).is_some_and(|line| line.name == name) => format!("\0\0{name}"),
+        _ if confirmed.contains(&key(name)) => key(name).chars().chain(kazakh_letters(name)).collect(),
         _ => key(name),
     };
     let mut votes: BTreeMap<String, u64> = BTreeMap::new();
@@ -314,7 +318,7 @@ fn unify_names(parts: &mut [Part], request: &Request, paper: &Paper) {
         }
     }
     let mut by_votes: Vec<(&String, String)> = votes.keys().rev().map(|name| (name, group(name))).collect();
-    by_votes.sort_by_key(|(name, _)| votes[*name]);
+    by_votes.sort_by_key(|(name, _)| (votes[*name] == u64::MAX, is_mixed_case(name), votes[*name]));
     let usual: FxHashMap<&String, &String> = by_votes.iter().map(|(name, group)| (group, *name)).collect();
     let usual: FxHashMap<&String, &String> = by_votes.iter().map(|(name, group)| (*name, usual[group])).collect();
     for (meaning, _) in parts.iter_mut().flat_map(|part| part.labels.values_mut()) {

@@ -410,7 +410,11 @@ impl Export {
                 let numbered = self.sample.iter().filter(|row| row.get(*column).is_some_and(|cell| !cell.is_empty()));
                 numbered.map(|row| row.get(columns.clone())).collect::<BTreeSet<_>>().len()
             });
-            10 * numbers >= 9 * rows || (squeezed(&self.headers[*column]) == "imprintedid" && 3 * numbers > rows)
+            let is_unique = match squeezed(&self.headers[*column]).as_str() {
+                "ballotid" => self.headers.iter().any(|header| squeezed(header) == "boxposition"),
+                header => header == "imprintedid",
+            };
+            10 * numbers >= 9 * rows || (is_unique && 3 * numbers > rows)
         };
         let number = headed(NUMBERS).filter(identifies).min_by_key(|column| !is_full(column));
         for (column, role) in [(number, Role::Ballot), (headed(STATIONS).find(is_full), Role::Station)] {

@@ -24,15 +24,33 @@ pub(crate) struct Paper<'r> {
     request: &'r Request<'r>,
     /// The first line with each name or code, by its [`key`].
     lines: FxHashMap<String, &'r Candidate>,
+    /// The lines whose name has the key of another.
+    look_alikes: FxHashMap<&'r str, &'r Candidate>,
     /// The lines by code and constituency, if some code stands for several.
     local_codes: FxHashMap<[String; 2], &'r Candidate>,
 }
 
 /// Returns what is equal in names that differ only in case, punctuation and look-alike letters.
 pub(crate) fn key(name: &str) -> String {
-    Some(fold(name))
-        .filter(|key| !key.is_empty() && !name.contains(['%', '\\', '?']))
-        .unwrap_or_else(|| name.to_owned())
+    let mut key = fold(name);
+    if key.is_empty() || name.contains(['%', '\\', '?']) {
+        return name.to_owned();
+    }
+    // These are all that tells `5Ә` from `5А`, and `C++` from `C`.
+    let single = name.split(|letter: char| !letter.is_alphabetic()).filter(|word| word.chars().count() == 1);
+    key.extend(single.flat_map(kazakh_letters));
+    key.push_str(&name[name.trim_end_matches(['+', '#']).len()..]);
+    key
+}
+
+/// Returns, in upper case, the letters of a name that [`key`] takes for Russian ones.
+pub(crate) fn kazakh_letters(name: &str) -> impl Iterator<Item = char> {
+    name.chars().flat_map(char::to_uppercase).filter(|letter| "ӘҒҚҢӨҰҮҺ".contains(*letter))
+}
+
+/// Returns `true` if a name has both capital and small letters.
+pub(crate) fn is_mixed_case(name: &str) -> bool {
+    name.contains(char::is_lowercase) && name.contains(char::is_uppercase)
 }
 
 impl<'r> Paper<'r> {
@@ -44,7 +62,9 @@ impl<'r> Paper<'r> {
         let local = codes
             .filter(|_| are_local)
             .filter_map(|(code, line)| Some(([code, key(line.constituency.as_ref()?)], line)));
-        Self { request, local_codes: local.collect(), lines }
+        let look_alikes = request.paper.iter().rev().filter(|line| lines[&key(&line.name)].name != line.name);
+        let look_alikes = look_alikes.map(|line| (line.name.as_str(), line)).collect();
+        Self { request, local_codes: local.collect(), look_alikes, lines }
     }
 
     pub fn has_local_codes(&self) -> bool {
@@ -62,14 +82,20 @@ impl<'r> Paper<'r> {
 
     /// Returns the line that has this name or code, after `--same`.
     pub fn line(&self, name: &str) -> Option<&'r Candidate> {
-        self.is_given().then(|| self.lines.get(&key(self.renamed(name).unwrap_or(name))).copied())?
+        let name = self.is_given().then(|| self.renamed(name).unwrap_or(name))?;
+        // A code may have been saved as a decimal number.
+        let by_code = || self.lines.get(&key(name.strip_suffix(".0")?));
+        self.look_alikes.get(name).or_else(|| self.lines.get(&key(name))).or_else(by_code).copied()
     }
 
     /// Returns the name that `--same` gives to a spelling.
     pub fn renamed(&self, spelling: &str) -> Option<&'r str> {
         let same = &self.request.reading.same;
         let exact = same.iter().find(|(written, _)| written == spelling);
-        exact.or_else(|| same.iter().find(|(written, _)| key(written) == key(spelling))).map(|(_, name)| name.as_str())
+        let is_alike = |(written, name): &&(String, String)| {
+            key(written) == key(spelling) && (written != name || kazakh_letters(written).eq(kazakh_letters(spelling)))
+        };
+        exact.or_else(|| same.iter().find(is_alike)).map(|(_, name)| name.as_str())
     }
 
     pub fn is_invalid(&self, label: &str) -> bool {

@@ -310,4 +310,10 @@ fn add_figures(contest: &mut Contest, asker: &mut Asker) {
             *sum = Some(sum.unwrap_or(0).saturating_add(figure));
         }
     }
+    let has_seats = contest.papers.iter().any(|paper| paper.seats.is_some());
+    if let Some(paper) = contest.papers.iter().find(|paper| has_seats && paper.seats.is_none()) {
+        let text = say!("No row states the seats of “{}”.", paper.constituency);
+        let place = contest.parts[0].table.head.name.clone();
+        asker.ask(Check::FigureMissing, place, text, [Answer::advice(say!("Correct the file."))]);
+    }
 }

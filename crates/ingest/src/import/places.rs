@@ -6,7 +6,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_tally::message::say;
 
 use super::contests::{Contest, Part};
-use super::paper::{Paper, key};
+use super::paper::{Paper, is_mixed_case, key};
 use super::table::Table;
 use super::words::are_alike;
 use super::{Answer, DraftKind, Request, Role, Shape};
@@ -106,8 +106,12 @@ pub(crate) fn find_constituencies(
         let places = by(&named);
         let are_local = are_names_local(&places);
         let are_same = places.len() > 1 && places.values().all(|names| Some(names) == places.values().next());
-        if are_same
-            && (must_split || !paper.is_given())
+        let is_documented = |part: &Part| named(part.table).is_some_and(|column| !part.table.is_inferred[column]);
+        let would_be_added = !must_split
+            && are_local == Some(false)
+            && request.choices.decides()
+            && contest.parts.iter().all(is_documented);
+        if (are_same && (must_split || !paper.is_given()) || would_be_added)
             && !(is_stated || contest.is_for_lists || has_local_papers || request.choices.is_question())
         {
             let (part, column) = (&contest.parts[0], named(contest.parts[0].table).unwrap_or(0));
@@ -367,6 +371,8 @@ fn spellings(parts: &[Part], paper: &Paper) -> BTreeMap<String, String> {
     }
     let mut usual: FxHashMap<(usize, String), &str> = FxHashMap::default();
     let mut found = BTreeMap::new();
+    let mut all = Vec::from_iter(all);
+    all.sort_by_key(|(_, cell)| !is_mixed_case(cell));
     for (level, cell) in all {
         // A number may be the code of a candidate too.
         let name = paper.renamed(cell).filter(|_| cell.parse::<u64>().is_err()).unwrap_or(cell);

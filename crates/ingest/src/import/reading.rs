@@ -152,11 +152,11 @@ impl Reading {
         for table in &self.tables {
             let inferred: Vec<&ColumnReading> = table.columns.iter().filter(|column| column.is_inferred).collect();
             let role = |columns: &[&ColumnReading]| {
-                say!(
-                    "{} ({})",
-                    listed(columns.iter().map(|column| column.header.as_str())),
-                    columns[0].role.map_or("", Role::name)
-                )
+                let name = |column: &&ColumnReading| {
+                    if column.header.is_empty() { column.position.to_string() } else { column.header.clone() }
+                };
+                let names: Vec<String> = columns.iter().map(name).collect();
+                say!("{} ({})", listed(names.iter().map(String::as_str)), columns[0].role.map_or("", Role::name))
             };
             let inferred = inferred.chunk_by(|left, right| left.role == right.role).map(role).collect::<Vec<_>>();
             let unused: Vec<&str> = table

@@ -109,13 +109,17 @@ pub(crate) fn assign(table: &mut Table, request: &Request, paper: &Paper, asker:
         let is_listed = |column: &usize| table.mostly(*column, |cell| paper.line(cell).is_some());
         let listed: Vec<usize> = table.open_columns().into_iter().filter(is_listed).collect();
         let has_text = listed.iter().any(|column| !table.has_numbers(*column));
+        let role = if request.choices.is_ranked() && listed.len() > 1 { Role::Preference } else { Role::Choice };
         for column in listed
             .iter()
             .filter(|column| if has_text { !table.has_numbers(**column) } else { listed.len() == 1 })
             .collect::<Vec<_>>()
         {
-            table.roles[*column] = Some(Role::Choice);
+            table.roles[*column] = Some(role);
         }
+    }
+    if request.choices.is_question() && !request.reading.is_strict {
+        by_answers(table);
     }
     for column in table.open_columns().into_iter().filter(|_| !request.reading.is_strict) {
         if table.mostly(column, is_address) && !table.has(Role::Voter) {
@@ -124,6 +128,19 @@ pub(crate) fn assign(table: &mut Table, request: &Request, paper: &Paper, asker:
             && !words::has(&table.headers[column], "descriptive")
         {
             table.infer(column, Role::Time);
+        }
+    }
+}
+
+/// Takes each column of yes and no for a question, unless a header names the choice or asks one.
+fn by_answers(table: &mut Table) {
+    if table.has(Role::Choice) || table.has(Role::Option) || table.headers.iter().any(|header| header.ends_with('?')) {
+        return;
+    }
+    for column in 0..table.width() {
+        let is_open = table.roles[column].is_none_or(|role| role == Role::Contest && table.is_inferred[column]);
+        if is_open && !columns::is_descriptive(table, column) && table.mostly(column, words::is_answer) {
+            table.infer(column, Role::Choice);
         }
     }
 }
@@ -213,21 +230,31 @@ fn by_headers(table: &mut Table, request: &Request, asker: &mut Asker) {
     }
 }
 
+fn has_header_of_votes(table: &Table) -> bool {
+    table.has(Role::Votes) || table.headers.iter().any(|header| words::header_role(header) == Some(Role::Votes))
+}
+
 /// Returns the role that a column's header suggests, if its cells fit that role.
 fn header_match(table: &Table, column: usize, request: &Request) -> Option<(Role, Match)> {
     let header = &table.headers[column];
-    if request.choices.kind == DraftKind::Senate && words::has(header, "term") {
+    let is_term = || !table.has_numbers(column) || table.mostly(column, |cell| words::has_any(cell, &["six", "three"]));
+    if request.choices.kind == DraftKind::Senate && words::has(header, "term") && is_term() {
         return Some((Role::Contest, Match::Documented));
     }
     let (has_numbers, filled) = (table.has_numbers(column), table.filled(column));
     let (role, how) = match words::match_header(header)? {
         (Role::Choice, _) if words::normalise(header) == "vote" && !has_numbers => (Role::Choice, Match::Code),
         (Role::Choice, _) if words::normalise(header) == "vote" => (Role::Votes, Match::Whole),
+        // Beside the names, their codes are no second contest.
+        (Role::Choice, _) if words::normalise(header) == "candidate id" && !has_header_of_votes(table) => {
+            (Role::Choice, Match::Code)
+        }
         found => found,
     };
     let is_documented = how < Match::Whole;
     let is_text = !has_numbers && !filled.is_empty();
     let are_distinct = || 2 * filled.len() as u64 > filled.iter().map(|value| value.rows).sum();
+    let is_marked = || how == Match::Part && has_marks(table, column);
     let fits = match role {
         Role::Choice | Role::Votes if table.has(Role::Option) => {
             role == Role::Votes && has_numbers && how < Match::Part
@@ -240,9 +267,7 @@ fn header_match(table: &Table, column: usize, request: &Request) -> Option<(Role
         Role::Seats => {
             has_numbers && request.choices.rule == Some(DraftRule::PartyList) && request.choices.seats.is_none()
         }
-        Role::Choice | Role::Party | Role::Contest => {
-            is_documented || (is_text && !(how == Match::Part && has_marks(table, column)))
-        }
+        Role::Choice | Role::Party | Role::Contest => is_documented || (is_text && !is_marked()),
         Role::Ballot => {
             table.mostly(column, |cell| cell.contains(|letter: char| letter.is_ascii_digit()))
                 || (is_documented && are_distinct())
@@ -254,7 +279,8 @@ fn header_match(table: &Table, column: usize, request: &Request) -> Option<(Role
         Role::Round => is_documented || table.mostly(column, |cell| super::contests::is_runoff(cell).is_some()),
         Role::Status | Role::Version => is_documented || is_text || role == Role::Version,
         // `Station 12` heads the votes of one station, and `Area` may head square metres.
-        _ => !filled.is_empty() && (is_text || !(header.contains(char::is_numeric) || words::is(header, "size"))),
+        _ if is_text => !is_marked(),
+        _ => !filled.is_empty() && !(header.contains(char::is_numeric) || words::is(header, "size")),
     };
     fits.then_some((role, how))
 }

@@ -450,9 +450,9 @@ fn add_blank_to_invalid(table: &Table, figures: &mut BTreeMap<String, Vec<usize>
     }
 }
 
-/// Returns which row of a voter to keep, given that `keep` goes by time and a file may have its newest row first.
-fn in_time(table: &Table, keep: Keep) -> Keep {
-    let Some(column) = table.column(Role::Time) else { return keep };
+/// Returns whether the oldest row of the sample comes first, or `None` if its rows are in no order of time.
+pub(crate) fn is_oldest_first(table: &Table) -> Option<bool> {
+    let Some(column) = table.column(Role::Time) else { return Some(true) };
     let moment = |row: &super::head::Row| {
         let cell = row.cells.get(column)?;
         let mut time: Vec<u32> = cell
@@ -469,8 +469,13 @@ fn in_time(table: &Table, keep: Keep) -> Keep {
     };
     let rows = super::head::parse_rows(&table.head.text[table.head.data.1..], table.head.opening.delimiter);
     let moments: Vec<_> = rows.filter_map(|row| moment(&row)).collect();
+    if moments.is_sorted() { Some(true) } else { moments.iter().rev().is_sorted().then_some(false) }
+}
+
+/// Returns which row of a voter to keep, given that `keep` goes by time and a file may have its newest row first.
+fn in_time(table: &Table, keep: Keep) -> Keep {
     match keep {
-        _ if moments.is_sorted() || !moments.iter().rev().is_sorted() => keep,
+        _ if is_oldest_first(table) != Some(false) => keep,
         Keep::First => Keep::Last,
         Keep::Last => Keep::First,
         _ => keep,

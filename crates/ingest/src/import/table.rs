@@ -397,7 +397,9 @@ impl Table {
             let (mut state, mut record) = (T::default(), Record::default());
             let mut records = Records::new(&block, opening.delimiter, first);
             while let Some(place) = records.next(&mut record) {
-                if place.line >= data.0 {
+                // The header of JSON lines has the line of the first row.
+                let is_header = (first, place.start) == (1, 0) && !self.head.header.is_empty();
+                if place.line >= data.0 && !is_header {
                     visit(&mut state, &record, place.line);
                 }
             }

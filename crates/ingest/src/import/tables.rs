@@ -64,6 +64,7 @@ pub(crate) fn read(
                 cache.coded.push(coded);
             }
             totals::sort_rows(table, asker);
+            checks::files::check_second_table(table, asker);
         }
         if table.shape == Some(Shape::Wide) {
             totals::find_candidates(table, paper.is_given(), asker);

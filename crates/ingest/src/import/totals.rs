@@ -109,9 +109,12 @@ fn mark_notes(table: &mut Table, figures: &[usize]) {
         let is_prose =
             |cell: &str| cell.contains([':', '_']) || cell.split(' ').count() > 4 || words::has(cell, "signer");
         let is_broken_json = rows.cell(*row, 0).starts_with('{');
-        table.kinds[*row] == RowKind::Counted
-            && !is_broken_json
-            && (is_apart || is_stated(*row) || row_at(*row).filled().any(is_prose))
+        // `Secretary` may be an office in the rows above.
+        let has_prose = (0..table.width()).any(|column| {
+            let cell = rows.cell(*row, column);
+            is_prose(cell) && (0..end).all(|above| rows.cell(above, column) != cell)
+        });
+        table.kinds[*row] == RowKind::Counted && !is_broken_json && (is_apart || is_stated(*row) || has_prose)
     };
     let Some(first) = (end..rows.len()).find(is_note).filter(|first| *first > 0) else { return };
     table.notes = (first..rows.len()).map(row_at).collect();

@@ -56,7 +56,11 @@ impl SideTable {
             str::from_utf8(&bytes).is_err() && !starts.iter().any(|start| bytes.starts_with(start))
         };
         let encoding = request.reading.encoding.as_deref().filter(|name| !name.to_lowercase().starts_with("utf"));
-        Self::read_as(path, encoding.filter(|_| path.read().is_ok_and(is_legacy_text)))
+        let is_legacy = path.read().is_ok_and(is_legacy_text);
+        if is_legacy && encoding.is_none() && request.reading.is_strict {
+            return Err(say!("--strict guesses no encoding; save {} as UTF-8", path.display()).into());
+        }
+        Self::read_as(path, encoding.filter(|_| is_legacy))
     }
 
     pub(crate) fn read_as(path: &InputPath, encoding: Option<&str>) -> Result<Self, ImportError> {

@@ -373,7 +373,9 @@ fn question(election: &Election) -> Option<&str> {
 fn twin_question(known: &Constituency, new: &Constituency, of_part: &Contest, received: &Received) -> Option<Question> {
     let is_known =
         |one: &&BallotOption| !is_unnamed(one) && known.options.iter().any(|other| is_alike(name(one), name(other)));
-    (of_part.constituency(&known.id).is_none() && new.options.iter().filter(is_known).count() > 1).then(|| {
+    // The same lists stand in every constituency.
+    let is_new = !of_part.is_of_lists() && of_part.constituency(&known.id).is_none();
+    (is_new && new.options.iter().filter(is_known).count() > 1).then(|| {
         let same = Argument::same(new.id.as_str(), known.id.as_str());
         let text = say!("The same names stand in “{}” and “{}”. Are they one constituency?", known.id, new.id);
         let answer = Answer::new([same], say!("another spelling of this name"));
