@@ -400,8 +400,8 @@ fn a_weight_is_not_applied_twice_and_may_have_a_point_for_thousands() {
     assert_eq!(points("--column=none=4"), ["Ash 11; Beech 12"]);
     assert_eq!(points("--confirm=reading=weight"), ["Ash 106; Beech 79"]);
     let shares = "Shareholder;Shares;Vote\nAl;1.200;For\nBo;950;Against\nCy;40;For\n";
-    asks(shares, &[], &["“1.200” separate thousands or decimals?"]);
-    assert_eq!(votes(shares, &["--confirm=reading=decimals"]), ["Against 9500; For 412"]);
+    asks(shares, &[], &["“1.200” a decimal point?"]);
+    assert_eq!(votes(shares, &["--confirm=not-a-number=weight"]), ["Against 9500; For 412"]);
 }
 
 #[test]

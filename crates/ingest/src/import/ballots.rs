@@ -8,15 +8,13 @@ use saylau_sheets::error::Error;
 use saylau_sheets::folder::Bytes;
 use saylau_sheets::form::{self, Weight};
 use saylau_sheets::records::Record;
-use saylau_tally::message::say;
 
 use super::cells::{day_part, mark};
 use super::head::clean;
 use super::rows::Rows;
 use super::table::{RowKind, Table, Value};
-use super::{Answer, Role, words};
+use super::{Role, words};
 use crate::Options;
-use crate::checks::{Asker, Check};
 use crate::grouped::{BallotFile, Digests, Grouped};
 
 /// The most distinct cells that a column of the sample may have to be sure of a place in the groups.
@@ -208,21 +206,4 @@ pub(crate) fn weight(table: &Table) -> Option<Weight> {
         decimals: values.iter().filter_map(decimals).max().unwrap_or(0),
         decimal_comma,
     })
-}
-
-/// Asks about weights such as `1.200` beside whole ones, since the point may separate thousands.
-pub(crate) fn check_weights(table: &Table, asker: &mut Asker) {
-    let Some(Weight { column, decimal_comma: false, .. }) = weight(table) else { return };
-    let (pointed, whole): (Vec<_>, Vec<_>) =
-        table.filled(column.0).into_iter().partition(|value| value.text.contains('.'));
-    let may_be_grouped =
-        |cell: &str| cell.split_once('.').is_some_and(|(head, tail)| head != "0" && head.len() < 4 && tail.len() == 3);
-    if let Some(first) =
-        pointed.first().filter(|_| !whole.is_empty() && pointed.iter().all(|value| may_be_grouped(&value.text)))
-    {
-        let (cell, advice) =
-            (first.text.as_ref(), Answer::advice(say!("If it separates thousands, remove the points.")));
-        let text = say!("Does the point in the weight “{cell}” separate thousands or decimals?");
-        asker.doubt(Check::Reading, table.head.name.clone(), text, [advice], "decimals", say!("it separates decimals"));
-    }
 }

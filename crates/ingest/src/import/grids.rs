@@ -104,7 +104,12 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Option<Ve
         by_title(table, &choices).into_iter().filter(|(title, columns)| title.is_some() && are_boxes(table, columns));
     let has_several = request.choices.votes_each.is_some_and(|each| each > 1);
     let series = by_series(table, &choices).into_iter().filter(|(title, columns)| {
-        columns.len() > 1 && (title.is_some() || has_several) && share_names(table, columns)
+        columns.len() > 1
+            && if title.is_some() {
+                has_several || share_names(table, columns)
+            } else {
+                has_several && share_names(table, columns)
+            }
     });
     let groups: Groups = boxes.chain(series).collect();
     let is_plain = questions.iter().all(|question| question.holds == Holds::Marks && question.title.is_empty());

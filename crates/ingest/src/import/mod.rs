@@ -211,7 +211,6 @@ pub(crate) fn import_with(
     asker.finish()?;
     for table in &mut tables {
         table.votes = votes::find(table, request, &paper);
-        ballots::check_weights(table, &mut asker);
         forms::check(table, request, &mut asker);
         ranks::check(table, &mut asker);
     }

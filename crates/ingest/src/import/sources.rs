@@ -136,6 +136,7 @@ impl Source<'_> {
         let has_one_vote = self.request.choices.votes_each.is_none_or(|each| each == 1);
         let needs_form = table.has(Role::Voter)
             || table.has(Role::Weight)
+            || self.part.is_spoilt
             || self.request.reading.keep.is_some()
             || question.is_ranked()
             || !table.not_ballots.is_empty()
@@ -215,11 +216,11 @@ impl Source<'_> {
         let column = question.columns[0].0;
         let [mut blank, mut invalid, mut overvoted] = [Account::Blank, Account::Invalid, Account::Overvoted]
             .map(|account| self.labels_of(&Meaning::Account(account)));
-        let is_empty_invalid = self.part.is_spoilt || self.request.reading.invalid.iter().any(String::is_empty);
+        let is_empty_invalid = self.request.reading.invalid.iter().any(String::is_empty);
         if is_empty_invalid { &mut invalid } else { &mut blank }.insert(0, String::new());
         let cells = table.values(column).into_iter().map(|value| value.text.into_owned());
         let several = cells.filter(|cell| !cell.is_empty() && question.names(cell) != [(0, cell.as_str())]);
-        if self.part.is_spoilt { &mut invalid } else { &mut overvoted }.extend(several);
+        overvoted.extend(several);
         // Rows that are added to the file later may have the documented word.
         if [&blank, &invalid, &overvoted].iter().all(|cells| !cells.iter().any(|cell| cell == "invalid"))
             && !self.part.vote.labels.iter().any(|label| label == "invalid")
