@@ -172,7 +172,7 @@ fn what_is_assumed_is_said_in_words() {
     assert!(!run.stderr.contains(" = "), "{}", run.stderr);
     says(&tally(table, &["--rule=first-past-the-post"]), &["plurality: the most votes win"]);
     let by_law = tally(table, &["--date=2022-11-20", "--kind=president"]);
-    says(&by_law, &["the votes of Write-in are not counted", "Ann 1,130 "]);
+    says(&by_law, &["Is “Write-in” a candidate?", "--others Write-in"]);
 }
 
 #[test]
@@ -211,16 +211,16 @@ fn a_place_whose_rows_are_all_empty_has_not_reported() {
 #[test]
 fn a_ballot_with_two_marks_is_a_vote_for_neither() {
     let ballots = "ballot,station,Ann,Ben,Cy\n1,1,1,0,0\n2,1,1,0,0\n3,1,0,1,0\n4,1,0,1,1\n5,1,0,0,0\n6,1,0,1,1\n7,1,0,0,0\n8,1,x,,\n9,1,?,0,0\n";
-    says(
-        &tally(ballots, &["--column=option=3-5", "--votes-each=1"]),
-        &["Ann is 2 votes ahead of Ben", "1 not counted"],
-    );
+    let options = ["--column=option=3-5", "--votes-each=1", "--skip=ballot=9"];
+    says(&tally(ballots, &options), &["Ann is 2 votes ahead of Ben"]);
+    says(&tally(ballots, &options[..2]), &["error[mark-unknown]: results.csv:10"]);
 }
 
 #[test]
 fn a_row_that_stands_twice_elects_nobody() {
     let table = "station,candidate,votes\n1,Ann,400\n1,Ben,350\n2,Ann,300\n2,Ben,280\n2,Ben,280\n";
-    says(&tally(table, &[]), &["Ann is 70 votes ahead", "results.csv:6"]);
+    let run = tally(table, &[]);
+    assert!(run.code == Some(3) && run.stdout.is_empty() && run.stderr.contains("results.csv:6"), "{}", run.said());
     assert_eq!(certified(table, PRESIDENT, |toml| toml).code, Some(3));
     says(&tally(table.replace("station", "town"), &[]), &["figure-repeated"]);
 }

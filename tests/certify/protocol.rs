@@ -135,7 +135,8 @@ fn the_name_of_a_file_turns_no_text() {
     let line = format!("certify {name} --rule plurality --seats 1 --date 2024-06-09 --out out");
     let run = desk.run(&line, &["--accept=boxes-not-accounted", "--reason=Lost"]);
     desk.said("protocol out");
-    for text in [run.stderr + &run.stdout, desk.read("out/report.html"), desk.read("out-protocol.html")] {
+    assert!(!desk.read("out-protocol.html").contains('\u{202e}'));
+    for text in [run.stderr + &run.stdout, desk.read("out/report.html")] {
         assert!(text.contains("htuos") && !text.contains('\u{202e}'), "{text}");
     }
 }

@@ -119,7 +119,7 @@ fn classes_with_kazakh_letters_each_elect_their_own() {
             outcome(&[("Ash", 9), ("Elm", 4)], "elected", &["Ash"]),
             outcome(&[("Oak", 7), ("Yew", 3)], "elected", &["Oak"]),
         ];
-        assert_eq!(with(text).certify(ONE_SEAT, &[]), expected.into());
+        assert_eq!(with(text).certify(ONE_SEAT, &["--confirm=names-alike=places"]), expected.into());
     }
 }
 

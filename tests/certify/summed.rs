@@ -154,7 +154,7 @@ fn the_official_totals_of_2004_give_the_official_seats() {
 }
 
 #[test]
-fn one_table_may_hold_both_rounds_or_both_votes() {
+fn one_table_may_hold_both_rounds_but_lists_are_no_constituency() {
     let runoff = outcome(&[("Ash", 48), ("Elm", 52)], "elected", &["Elm"]);
     let table = "round,candidate,votes\n1,Ash,45\n1,Elm,35\n1,Fir,20\n2,Ash,48\n2,Elm,52\n";
     let (desk, line) = (Desk::new(), "a.csv --kind president --date 2005-12-04");
@@ -165,10 +165,7 @@ fn one_table_may_hold_both_rounds_or_both_votes() {
         "a.csv",
         "constituency,name,votes\n1,Ash,70\n1,Elm,30\n2,Fir,25\n2,Oak,75\nParty lists,Altyn,140\nParty lists,Dala,60\n",
     );
-    let found = desk.certify("a.csv --kind majilis --date 2004-09-19", &[]);
-    let named: Vec<_> =
-        found.iter().flat_map(|(.., named)| named).map(|(name, seats)| format!("{name} {seats}")).collect();
-    assert_eq!(named, ["Altyn 7", "Dala 3", "Ash 1", "Oak 1"]);
+    assert!(desk.refused("a.csv --kind majilis --date 2004-09-19", 2).contains("Is “Party lists” a constituency?"));
 }
 
 #[test]
@@ -214,12 +211,12 @@ fn what_cannot_be_is_not_certified() {
             format!("b.csv {president}"),
             "b.csv:2",
         ),
-        (lists, "", "--kind maslikhat --date 2021-01-10 --seats 10".to_owned(), "--only region=Akmola"),
+        (lists, "", "--kind maslikhat --date 2021-01-10 --seats 10".to_owned(), "region=Akmola"),
         (
             &lists.replace("region", "maslikhat"),
             "",
             "--kind maslikhat --date 2021-01-10 --seats 10".to_owned(),
-            "--only maslikhat=Akmola",
+            "maslikhat=Akmola",
         ),
         (lists, "", "--kind maslikhat --date 2023-03-19 --only region=Akmola".to_owned(), "--seats"),
         ("name,votes\nAltyn,70\nDala,30\n", "", "--kind majilis --date 2004-09-19".to_owned(), "[lists-or-people]"),

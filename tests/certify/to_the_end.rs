@@ -118,16 +118,15 @@ fn a_vote_may_be_unanimous() {
 
 #[test]
 fn one_candidate_is_voted_for_and_against_once_the_commission_accepts_it() {
-    let ballots = numbered("ballot,choice", &[("for", 40), ("against", 57)]);
-    let totals = "station,Ash,against all,invalid\n31,22,30,1\n32,18,27,2\n";
-    for (table, option) in [
-        (totals, ""),
-        ("choice,votes\nfor,40\nagainst,57\n", "--candidates list.csv"),
-        (&ballots, "--candidates list.csv"),
+    let ballots = numbered("ballot,choice", &[("Ash", 40), ("against all", 57)]);
+    for table in [
+        "station,Ash,against all,invalid\n31,22,30,1\n32,18,27,2\n",
+        "choice,votes\nAsh,40\nagainst all,57\n",
+        &ballots,
     ] {
         let desk = Desk::new();
-        desk.save("a.csv", table).save("list.csv", "name\nAsh\n");
-        let alone = desk.run(&format!("certify a.csv --kind president --date 1999-01-10 --out out {option}"), &[]);
+        desk.save("a.csv", table);
+        let alone = desk.run("certify a.csv --kind president --date 1999-01-10 --out out", &[]);
         ends(&alone, 3, "--accept one-candidate");
         ends(&desk.follow(&alone, &[("TEXT", "held")], &[]), 0, "Ash 40 ");
         assert!(desk.read("out/record.json").contains("\"kind\":\"not-elected\""));

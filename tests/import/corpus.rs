@@ -11,7 +11,7 @@ use super::election::workbook;
 use crate::program::fixtures;
 
 /// At least this many cases are counted, so that stopping on every input does not pass.
-const MIN_COUNTED: usize = 100;
+const MIN_COUNTED: usize = 1_000;
 
 /// The votes of each contest in each constituency, in descending order and without zeros.
 type Votes = Vec<Vec<u64>>;

@@ -41,7 +41,7 @@ fn damage_stops_with_its_line() {
         (format!("{long}2,Fir,30\n2,Elm,795\n"), "a.csv:8"),
         (format!("{long}2,,30\n"), "a.csv:7"),
         ("station,Ash,,Fir,ballots\n1,300,200,30,530\n2,280,190,41,511\n".to_owned(), "a.csv:1"),
-        ("station,Ash,Elm,invalid,note\n1,300,200,3,\n2,280,190,4,\n3,1,120,480,6,\n".to_owned(), "a.csv:4"),
+        ("station,Ash,Elm,invalid,note\n1,300,200,3,\n2,280,190,4,\n3,1,120,480,6,\n".to_owned(), "“note”"),
         ("station,Ash,Elm\n1,300,200\n2,280,190\n02,281,190\n".to_owned(), "a.csv:4"),
         (format!("{long}2,Total,30\n2,invalid,4\n2,Fir,9\n"), "a.csv:7"),
         ("station,Ash,,Fir\n1,300,200,30\n2,280,190,41\n".to_owned(), "a.csv:1"),

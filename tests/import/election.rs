@@ -134,16 +134,6 @@ impl Election {
         assert!(matches!(run.code, Some(2 | 3)) && votes.is_empty() && run.stderr.contains(text), "{}", run.said());
     }
 
-    /// The votes once its question is answered by these options, which it offers.
-    #[track_caller]
-    pub(super) fn answered(&self, question: &str, answer: &[&str]) -> String {
-        let asked = self.asks(&[], question).replace(['\'', '"'], "");
-        assert!(asked.contains(&answer.join(" ")), "{asked}");
-        let Certified { run, votes, .. } = self.certify(answer);
-        assert_eq!(run.code, Some(0), "{}", run.stderr);
-        votes
-    }
-
     /// It is certified with this outcome and these votes.
     #[track_caller]
     pub(super) fn ends_in(&self, more: &[&str], outcome: &str, votes: &str) {

@@ -93,7 +93,7 @@ impl Fault {
             Self::Misspelt => Some("Ashwerth"),
             Self::Torn => Some("torn"),
             Self::NumberTwice => Some("ballot-repeated"),
-            Self::VoterTwice => Some("answered before"),
+            Self::VoterTwice => Some("ballot-repeated"),
         }
     }
 
@@ -223,7 +223,7 @@ fn count(election: &Election) -> Result<BTreeMap<String, u64>, String> {
     for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
         let sums = count.sums().unwrap().constituencies;
         for paper in &contest.constituencies {
-            let names = paper.options.iter().map(|option| option.name.get(Language::English).to_owned());
+            let names = paper.options.iter().map(|option| option.name.get(Language::English).to_lowercase());
             votes.extend(names.zip(sums[&paper.id].votes.iter().copied()));
         }
     }
@@ -234,7 +234,7 @@ fn count(election: &Election) -> Result<BTreeMap<String, u64>, String> {
 fn exceptions(shape: Shape) -> Vec<String> {
     let mut right: BTreeMap<String, u64> = BTreeMap::new();
     for ballot in electorate() {
-        *right.entry(ballot.choice).or_default() += 1;
+        *right.entry(ballot.choice.to_lowercase()).or_default() += 1;
     }
     let mut exceptions = Vec::new();
     for fault in Fault::ALL {

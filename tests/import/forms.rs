@@ -253,7 +253,8 @@ fn weights_are_counted_exactly_or_refused() {
     let decimals = "Квартира;Площадь, м2;Решение\n1;70,35;Против\n2;35,1;За\n3;35,2;За\n4;40;Воздержался\n";
     assert_eq!(votes(decimals, QUESTION), ["За 7030; Против 7035"]);
     says(&tally(decimals, QUESTION), &["70,35 counts as 7035"]);
-    asks(&whole.replace("20", "1/3"), &[], &["“1/3”", "--column none=2"]);
+    let fraction = tally(&whole.replace("20", "1/3"), &[]);
+    assert!(fraction.code == Some(3) && fraction.stderr.contains("1/3 is not a whole number"), "{}", fraction.stderr);
     asks(&whole.replace("Shares", "Votes"), &[], &["--column weight=Votes"]);
 }
 

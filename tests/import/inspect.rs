@@ -133,7 +133,8 @@ fn the_votes_of_a_fixture_come_out_whoever_describes_it() {
     ] {
         let (folder, out) = (scratch.path().join(name), scratch.path().join(format!("{name}-out")));
         let file = fixture(name).join(file);
-        let more: &[&str] = if name.contains("nist") { &["--contest=Majilis lists"] } else { &[] };
+        let more: &[&str] =
+            if name.contains("nist") { &["--contest=Majilis lists", "--invalid=Write-in"] } else { &[] };
         let run = init(&file, &folder, &[&["--kind=majilis-list", "--date=2004-09-19"], more].concat());
         assert_eq!(run.code, Some(0), "{name}: {}", run.stderr);
         let votes = |folder: &Path, out: &Path| {

@@ -26,7 +26,7 @@ fn one_very_long_word_among_ballots_is_asked_about() {
 fn a_stray_word_in_the_last_column_changes_no_vote() {
     let mut text = String::new();
     STATIONS.lines().for_each(|line| writeln!(text, "{line}{}", ",".repeat(16_380)).unwrap());
-    let run = tally(&format!("{text}{}checked\n", ",".repeat(16_383)), &[]);
+    let run = tally(&format!("{text}{}checked\n", ",".repeat(16_383)), &["--skip=16384=checked"]);
     assert!(run.stdout.contains("Ben Birch is 131 votes ahead of Ann Alder"), "{}{:.300}", run.stdout, run.stderr);
 }
 
@@ -57,5 +57,5 @@ fn a_late_ballot_that_is_repeated_or_broken_is_found_in_its_line() {
     let run = tally(&format!("{}2,Precinct 0,Ben Birch,\n60001,Precinct 0,Ben Birch,,\n", ranked(60_000)), &[]);
     let said = ["votes.csv:60002", "the first time is at votes.csv:3", "votes.csv:60003"];
     assert!(said.iter().all(|one| run.stderr.contains(one)), "{}", run.stderr);
-    assert!(run.stdout.contains("40,000") && run.stdout.contains("20,000"), "{}", run.stdout);
+    assert!(run.code == Some(3) && run.stdout.is_empty(), "{}", run.stdout);
 }

@@ -35,7 +35,8 @@ fn options_about_names_work_on_rows_and_on_columns() {
         election.asks(&["--invalid=Torn", "--invalid=Tron"], "no row and no column");
         election.asks(&["--invalid=Torn", "--same=Oak=Ash"], "no row and no column");
         let closed = election.and("--candidates=list.csv", "candidate\nAsh\nElm\n");
-        assert_eq!(closed.answered("not on the ballot paper", &["--invalid", "Torn"]), "Ash 611, Elm 662");
+        assert_eq!(closed.votes(&["--invalid=Torn"]), "Ash 611, Elm 662");
+        closed.asks(&[], "“Torn”");
     }
     Election::of(&PRESIDENT, long).asks(&["--invalid=Torn", "--keep=last"], "--keep needs a column");
 }
@@ -53,7 +54,7 @@ fn a_loser_keeps_the_votes_of_the_first_round() {
 fn a_filter_that_meets_no_row_is_an_error_and_one_ballot_can_be_left_out_by_its_number() {
     let election = Election::with_ballots(&numbered("choice,box", &[(4, "Ash,a"), (5, "Beech,b")]));
     election.offers(&["b.csv", &PRESIDENT.join(" "), "--skip=box=c"], &["no row has this value", "“b”"]);
-    election.offers(&["b.csv", &PRESIDENT.join(" "), "--only=urn=a"], &["no such column"]);
+    election.offers(&["b.csv", &PRESIDENT.join(" "), "--only=urn=a"], &["no column `urn`"]);
     election.ends(0, &["b.csv", &PRESIDENT.join(" "), "--skip=ballot=8 --skip=ballot=9"], &["Ash is elected"]);
 }
 

@@ -76,8 +76,13 @@ fn every_complete_answer_settles_its_question() {
             let arguments: Vec<&str> = arguments.collect();
             let run = run(check, &arguments);
             let asks = |check: &Check| run.stderr.contains(&format!("[{}]", check.code()));
-            let goes_on = run.code == Some(0) || Check::ALL.iter().any(asks);
-            assert!(goes_on && !asks(&check), "{} {arguments:?}: {}", check.code(), run.stderr);
+            let goes_on = matches!(run.code, Some(0 | 3)) || Check::ALL.iter().any(asks);
+            assert!(
+                goes_on && !run.stderr.contains(questions[0]["message"].as_str().unwrap()),
+                "{} {arguments:?}: {}",
+                check.code(),
+                run.stderr
+            );
         }
     }
 }

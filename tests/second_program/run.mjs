@@ -402,7 +402,7 @@ function smallStations(folder, bound, below, each) {
   const source = '[[source]]\nkind = "protocols"\nlayout = "wide"\ncontest = "c"\nfiles = ["p.csv"]\n[source.columns]\nstation = "station"\nregion = "region"\nconstituency = "okrug"\n';
   const kind = each > 1 ? `"custom"\nvotes_each = ${each}\nrule = { rule = "plurality", seats = 1 }` : '"majilis-constituency"';
   const options = ["a", "b"].map(id => `[[contest.option]]\nid = "${id}"\n`).join("");
-  writeFileSync(join(folder, "election.toml"), `id = "small"\ndate = 2023-03-19\ntitle = "Small"\n[secrecy]\nmin_ballots = ${bound}\n[[contest]]\nid = "c"\nkind = ${kind}\nconstituencies = "as-found"\n${options}${source}`);
+  writeFileSync(join(folder, "election.toml"), `id = "small"\ndate = 2023-03-19\ntitle = "Small"\nconfirmed = ["total-differs"]\n[secrecy]\nmin_ballots = ${bound}\n[[contest]]\nid = "c"\nkind = ${kind}\nconstituencies = "as-found"\n${options}${source}`);
 }
 
 /** An election with small stations, certified with and without merging them. */

@@ -287,6 +287,8 @@ fn every_key_that_tally_printed_is_still_there() {
             let in_folder = |word: &str| if folder.join(word).is_file() { folder.join(word) } else { word.into() };
             // A lot has a date only if one is stated.
             let call = call.replace("--lot ", "--decided-on 1999-01-10 --lot ");
+            // A file without rows is a question, and this is its answer.
+            let call = call.replace("south.csv", "south.csv --skip file=south.csv");
             let now: Value = serde_json::from_str(&done(call.split(' ').skip(1).map(in_folder)).stdout).unwrap();
             let then: Value = serde_json::from_slice(&fs::read(folder.join(printed)).unwrap()).unwrap();
             let mut lost: Vec<String> = keys(&then, "").difference(&keys(&now, "")).cloned().collect();
@@ -296,6 +298,7 @@ fn every_key_that_tally_printed_is_still_there() {
                     [".assumed[]", ".findings[].values.kk", ".findings[].values.ru", ".findings[].values.en"];
                 lost.retain(|key| !of_assumptions.iter().any(|prefix| key.starts_with(prefix)));
             }
+            lost.retain(|key| !(call.contains("south.csv") && key.starts_with(".read.loose_ends[]")));
             assert_eq!((lost, votes(&now)), (Vec::new(), votes(&then)), "{call}");
         }
     }

@@ -115,6 +115,10 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         MessageFormat::Json => print_row_findings(&loaded.findings, &loaded.set_aside, words.language(), format)?,
     }
     let decided = decided?;
+    // With a rule, the outcome says that nothing is decided.
+    if decided.is_none() && has_unread_rows(&loaded) {
+        return Ok(Exit::Undecided);
+    }
     let (mut out, mut exit) = (stdout(), Exit::Success);
     match (output_format, &decided) {
         // The outcome summary already includes the totals.
@@ -151,6 +155,18 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     // The process is about to exit, and freeing the counts station by station is slow.
     std::mem::forget(loaded);
     Ok(exit)
+}
+
+/// Returns `true` if a row could not be counted and nobody has accepted that, so the sums may be wrong.
+fn has_unread_rows(loaded: &Loaded) -> bool {
+    let uncounted: BTreeSet<_> = loaded.set_aside.iter().map(|row| (&row.place.file, row.place.line)).collect();
+    loaded.findings.iter().any(|finding| {
+        // A station that has not reported is shown as that.
+        finding.severity == Severity::Blocking
+            && finding.code != Code::ProtocolWithoutFigures
+            && finding.place.as_ref().is_some_and(|place| uncounted.contains(&(&place.file, place.line)))
+            && !loaded.acceptances.iter().any(|acceptance| acceptance.covers(finding))
+    })
 }
 
 /// Replaces control characters, so that text from a file cannot manipulate the terminal and overwrite the real figures.
@@ -193,6 +209,7 @@ pub(crate) fn print_input_report(plan: &Plan, loaded: &Loaded, decided: bool, wo
     };
     let warnings: Vec<_> = messages.iter().filter(|message| is_warning(message.finding)).collect();
     let uncounted: BTreeSet<&Place> = set_aside.iter().map(|row| &row.place).collect();
+    let is_stopped = decided || has_unread_rows(loaded);
     for FindingMessage { finding, message, .. } in warnings.iter().take(MAX_LISTED) {
         let place = finding.place.as_ref();
         let message = match place.filter(|place| uncounted.contains(place)) {
@@ -200,7 +217,7 @@ pub(crate) fn print_input_report(plan: &Plan, loaded: &Loaded, decided: bool, wo
             None => message.clone(),
         };
         let place = place.map(|place| format!("{}:{}: ", place.file, place.line));
-        let is_error = finding.severity == Severity::Blocking && decided;
+        let is_error = finding.severity == Severity::Blocking && is_stopped;
         let severity = words.plain(if is_error { "severity-error" } else { "severity-warning" });
         let code = finding.check().unwrap_or(&finding.code);
         writeln!(err, "{severity}[{code}]: {}{}", sanitise(&place.unwrap_or_default()), sanitise(&message))?;

@@ -22,6 +22,8 @@ pub(crate) struct Asker {
     pub finds_header: bool,
     /// Whether leaving a table out is an answer.
     pub has_several_tables: bool,
+    /// The place of a question that has none.
+    pub default_place: String,
 }
 
 /// Quotes the first few distinct values.
@@ -87,7 +89,10 @@ impl Asker {
     }
 
     /// Asks a question, unless the same was asked about another place or the check has asked enough.
-    pub fn push(&mut self, question: Question) {
+    pub fn push(&mut self, mut question: Question) {
+        if question.place.is_empty() {
+            question.place.clone_from(&self.default_place);
+        }
         let is_dismissed = question
             .confirmation
             .as_ref()

@@ -4,7 +4,8 @@ use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
 use super::{Asker, Check, column_subject, listed};
-use crate::import::cells::{figure, is_nothing, mark};
+use crate::import::cells::{days, figure, is_nothing, mark};
+use crate::import::contests::is_contender;
 use crate::import::roles::has_marks;
 use crate::import::rows::Column;
 use crate::import::shape::{are_rows_distinct, unknown_figures};
@@ -56,10 +57,18 @@ pub(crate) fn ask_for_roles(table: &Table, asker: &mut Asker) {
     let text: Vec<usize> = table.open_columns().into_iter().filter(is_text).collect();
     let option = |role, columns: &[usize]| table.column_option(role, columns);
     let has_choice = table.has(Role::Choice) || table.has(Role::Party);
-    let names = if has_choice { None } else { text.first().map(|column| option(Role::Choice, &[*column])) };
+    let has_place = !table.columns_where(Role::is_place).is_empty();
+    let are_distinct = |columns: &[usize]| table.joined(columns).values.len() >= table.counted.len();
+    let names = match text[..] {
+        _ if has_choice => Some(Vec::new()),
+        [name, ..] if has_place || are_distinct(&[name]) => Some(vec![option(Role::Choice, &[name])]),
+        [place, name, ..] if are_distinct(&[place, name]) => {
+            Some(vec![option(Role::Station, &[place]), option(Role::Choice, &[name])])
+        }
+        _ => None,
+    };
     let mut answers = Vec::new();
     if figures.len() > 1 && !has_choice {
-        let has_place = !table.columns_where(Role::is_place).is_empty();
         let (place, votes) = text.first().map_or((figures[0], &figures[1..]), |place| (*place, &figures[..]));
         let stated = if has_place {
             vec![option(Role::Option, &figures)]
@@ -68,7 +77,7 @@ pub(crate) fn ask_for_roles(table: &Table, asker: &mut Asker) {
         };
         answers.push(Answer::new(stated, say!("each row is a place, and these columns are the candidates")));
     }
-    if has_choice || !text.is_empty() {
+    if let Some(names) = names {
         let votes: Vec<usize> = table.column(Role::Votes).map_or_else(|| figures.clone(), |column| vec![column]);
         for column in votes.iter().take(3) {
             let stated = names.clone().into_iter().chain([option(Role::Votes, &[*column])]);
@@ -171,26 +180,45 @@ pub(crate) fn ask_about_total(table: &Table, column: usize, (votes, ballots): (&
     asker.ask(Check::TotalDiffers, table.place(table.counted[row]), text, answers);
 }
 
+/// Returns `true` if the first two or more of `parts` add up to `total` in every row.
+fn is_sum_of_first<'f>(total: &[u128], parts: impl IntoIterator<Item = &'f Vec<u128>>) -> bool {
+    let mut sums = vec![0; total.len()];
+    for (index, part) in parts.into_iter().filter(|part| part.iter().any(|figure| *figure > 0)).enumerate() {
+        sums.iter_mut().zip(part).for_each(|(sum, figure)| *sum += figure);
+        if sums[..] >= *total {
+            return index > 0 && sums == total;
+        }
+    }
+    false
+}
+
 /// Asks about columns that were taken for candidates only because nothing else explains their figures.
 pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
     let options = table.columns(Role::Option);
     let as_candidates = Answer::new([table.column_option(Role::Option, &options)], say!("all are candidates"));
     let all = sums(table, &options);
-    for &column in &options {
-        let (header, own) = (&table.headers[column], figures(table, column));
+    let columns: Vec<Vec<u128>> = options.iter().map(|column| figures(table, *column)).collect();
+    for (index, &column) in options.iter().enumerate() {
+        let (header, own) = (&table.headers[column], &columns[index]);
+        let sums_neighbours =
+            || is_sum_of_first(own, columns[..index].iter().rev()) || is_sum_of_first(own, &columns[index + 1..]);
         let is_sum = options.len() > 2
-            && own.iter().zip(&all).all(|(own, all)| 2 * own == *all)
+            && (own.iter().zip(&all).all(|(own, all)| 2 * own == *all) || (own.len() > 1 && sums_neighbours()))
             && own.iter().any(|figure| figure % 10 != 0);
         let (text, role) = match words::match_header(header) {
             _ if !table.is_inferred[column] || asker.is_confirmed_name(header) => continue,
             _ if is_sum => (
-                say!("{} is the sum of the other candidates. Is it one of them?", table.label(column)),
+                say!("{} is the sum of other candidates. Is it one of them?", table.label(column)),
                 Some(Role::Account(Account::Valid)),
             ),
             Some((role @ Role::Account(_), _)) => {
                 (say!("Is {} a candidate, or a line of the protocol?", table.label(column)), Some(role))
             }
-            Some((role, how)) if how < Match::Part || role.is_place() => {
+            Some((role, how))
+                if how < Match::Part
+                    || role.is_place()
+                    || (role == Role::Votes && header.ends_with(char::is_numeric)) =>
+            {
                 (say!("Is {} a candidate?", table.label(column)), None)
             }
             _ if !header.contains(char::is_alphanumeric)
@@ -280,9 +308,17 @@ pub(crate) fn check_ballots(table: &Table, asker: &mut Asker) {
             && marked.all(|row| !options.iter().any(|option| is_marked(*row, *option)))
     };
     let is_answer = |cell: &str| cell.chars().count() > 1 && words::is(cell, "no") && !words::is(cell, "false");
-    if let Some(column) = (0..table.width()).find(marks_other_rows) {
+    let marked_rows = |column: &usize| table.counted.iter().filter(|row| is_marked(**row, *column)).count();
+    let marks_all_rows = |column: &usize| {
+        marked_rows(column) == table.counted.len()
+            && options.iter().any(|other| other != column && marked_rows(other) > 0)
+    };
+    if let Some(column) =
+        (0..table.width()).find(marks_other_rows).or_else(|| options.iter().copied().find(marks_all_rows))
+    {
         let mut all = [&options[..], &[column]].concat();
         all.sort_unstable();
+        all.dedup();
         let answers = [answer(Role::Option, &all, say!("all are candidates")), ignore(table, &[column])];
         asker.ask(Check::Reading, table.head.name.clone(), say!("Is {} a candidate?", table.label(column)), answers);
     } else if options.iter().any(|column| table.values(*column).iter().any(|value| is_answer(&value.text))) {
@@ -372,11 +408,22 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
     }
 }
 
+/// Returns `true` if a column has no plain figures, but cells such as `1.2E+03`, `120 (45%)` or `#REF!`.
+fn has_odd_figures(table: &Table, column: usize) -> bool {
+    let is_odd =
+        |cell: &str| cell.starts_with(|first: char| first.is_numeric() || first == '#') && days(cell).is_empty();
+    !table.has_numbers(column) && !is_descriptive(table, column) && table.mostly(column, is_odd)
+}
+
 /// Returns how to count an unused column whose header or place suggests votes, whatever the pattern of its cells.
 fn likely_votes(table: &Table, column: usize) -> Option<Answer> {
     let (header, choices) = (&table.headers[column], table.columns(Role::Choice));
     let answer = |role, columns: &[usize], meaning| Some(Answer::new([table.column_option(role, columns)], meaning));
-    if table.shape != Some(Shape::Ballots) {
+    if table.shape == Some(Shape::Wide) && has_odd_figures(table, column) {
+        let mut options = [table.columns(Role::Option), vec![column]].concat();
+        options.sort_unstable();
+        return answer(Role::Option, &options, say!("further votes"));
+    } else if table.shape != Some(Shape::Ballots) {
         let has_years = words::is(header, "year") && table.filled(column).len() > 1;
         return answer(Role::Contest, &[column], say!("they are separate votes")).filter(|_| has_years);
     }
@@ -389,7 +436,10 @@ fn likely_votes(table: &Table, column: usize) -> Option<Answer> {
     };
     match words::match_header(header) {
         _ if table.filled(column).is_empty() || table.explained.contains(&column) => None,
-        Some((Role::Votes, Match::Documented)) => Some(Answer::advice(say!("If so, write them as plain figures."))),
+        Some((Role::Votes, how)) if how == Match::Documented || has_odd_figures(table, column) => {
+            Some(Answer::advice(say!("If so, write them as plain figures.")))
+        }
+        _ if words::is(header, "size") => answer(Role::Weight, &[column], say!("how many times each ballot counts")),
         _ if !table.has_numbers(column) && (words::is(header, "office") || choices.iter().any(continues)) => {
             answer(Role::Choice, &[choices, vec![column]].concat(), say!("it is another contest"))
         }
@@ -467,7 +517,15 @@ fn about_text(
     // `row-status` asks about these words with better answers.
     let has_status = values.iter().any(|value| words::has(&value.text, "uncounted"));
     let divides = beside_choice.is_some_and(|(cells, choice)| {
-        table.determines(choice, cells) && (values.len() as u64) < all && table.filled(column).len() > 1
+        // Every group may have spoilt ballots, and votes against all.
+        let is_name = |name: &String| !is_nothing(name) && words::no_vote(name).is_none() && is_contender(name);
+        let (is_name, mut groups): (Vec<bool>, _) =
+            (choice.values.iter().map(is_name).collect(), vec![None; choice.values.len()]);
+        let mut named = table.counted.iter().filter(|row| is_name[choice.code(**row)]);
+        named.all(|row| *groups[choice.code(*row)].get_or_insert(cells.code(*row)) == cells.code(*row))
+            && groups.iter().flatten().min() != groups.iter().flatten().max()
+            && (values.len() as u64) < all
+            && table.filled(column).len() > 1
     });
     let (label, samples) = (table.label(column), samples(table, column));
     if divides && table.shape == Some(Shape::Long) || divides && !is_flag {

@@ -7,7 +7,7 @@ use saylau_tally::message::say;
 use super::{Asker, Check};
 use crate::import::files::file_name;
 use crate::import::table::Table;
-use crate::import::{Answer, Argument, ImportError, Role, Shape, totals};
+use crate::import::{Answer, Argument, ImportError, Role, Shape, totals, words};
 use crate::{Loaded, ballots_cast};
 
 pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
@@ -36,7 +36,7 @@ pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
             );
         } else if let Some(names) = finding.text("names").filter(|_| finding.code == Code::NamesAlike) {
             let advice = Answer::advice(say!("If they are one, write it alike in all rows."));
-            let place = tables.first().map(|table| table.head.name.clone()).unwrap_or_default();
+            let place = place_of_station(names.split(['“', '”']).nth(1).unwrap_or(names), tables);
             asker.doubt(
                 Check::NamesAlike,
                 place,
@@ -47,7 +47,7 @@ pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
             );
         } else if finding.code == Code::StationSumOfOthers
             && finding.severity != Severity::Blocking
-            && !is_round(loaded, finding)
+            && (words::is(station, "country") || !is_round(loaded, finding))
         {
             ask_about_station(
                 station,
@@ -72,12 +72,20 @@ fn place(finding: &Finding, tables: &[Table]) -> String {
     table.map_or_else(|| format!("{}:{}", place.file, place.line), |table| table.head.at(place.line))
 }
 
-/// Returns `true` if all votes at the station of a finding are multiples of ten.
+/// Returns `true` if all figures at the station of a finding are multiples of ten.
 fn is_round(loaded: &Loaded, finding: &Finding) -> bool {
     let counts = loaded.counts.iter().filter(|count| Some(&count.contest) == finding.contest.as_ref());
     let mut stations =
         counts.flat_map(|count| &count.stations).filter(|station| Some(&station.station) == finding.station.as_ref());
-    stations.all(|station| station.count.votes.iter().all(|votes| votes % 10 == 0))
+    stations.all(|station| {
+        station
+            .count
+            .votes
+            .iter()
+            .copied()
+            .chain(station.count.accounts.values().map(|figure| figure.sum))
+            .all(|figure| figure % 10 == 0)
+    })
 }
 
 /// Returns the table, the column and the place where a station of a table of totals is named.

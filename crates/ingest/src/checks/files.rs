@@ -110,7 +110,7 @@ pub(crate) fn check_second_table(table: &Table, asker: &mut Asker) {
             && cells(*row).filter(|cell| !cell.is_empty()).count() == 1
             && cells(row + 1).eq(header.cells.iter().map(String::as_str))
     };
-    if let Some(row) = table.counted.iter().copied().find(is_title) {
+    if let Some(row) = (0..table.kinds.len()).filter(|row| table.kinds[*row] != RowKind::LeftOut).find(is_title) {
         let text = say!("A second table begins here, with a title of its own.");
         let advice = Answer::advice(say!("Save each table as a file or sheet of its own."));
         asker.ask(Check::Unreadable, table.place(row), text, [advice]);

@@ -196,7 +196,10 @@ fn open(
         match &rule.fits {
             Fits::Equals(cells) => table.filters.extend(cells.iter().map(|cell| (column, RowFilter::skip("", cell)))),
             Fits::Empty => table.filters.push((column, RowFilter::skip("", ""))),
-            Fits::StartsWith(_) => table.roles[column] = table.roles[column].or(Some(Role::None)),
+            Fits::StartsWith(starts) => {
+                table.roles[column] = table.roles[column].or(Some(Role::None));
+                table.exclude(column, RowKind::LeftOut, |cell| starts.iter().any(|start| cell.starts_with(start)));
+            }
         }
     }
     for marker in source

@@ -54,14 +54,14 @@ pub(super) fn check(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], 
 }
 
 /// Returns why a name may be no candidate's, if there is a reason.
-fn oddity(name: &str, is_large: bool, are_others_words: bool) -> Option<Message> {
+fn oddity(name: &str, is_large: bool, are_others_words: bool, is_on_ballots: bool) -> Option<Message> {
     let is_term = words::match_header(name)
         .is_some_and(|(role, how)| how < Match::Part && !role.is_place() && role != Role::Party);
     let is_line = matches!(words::match_header(name), Some((Role::Account(_), how)) if how < Match::Part);
     let is_short = name.split(' ').count() < 4;
     let has_letters = name.contains(char::is_alphabetic);
     let has_signs = name.starts_with(['#', '=', '<', '\\'])
-        || name.contains(": ")
+        || (is_on_ballots && name.contains(": "))
         || (!has_letters && (are_others_words || !name.contains(char::is_numeric)));
     Some(match () {
         () if name.contains(['?', '\u{fffd}']) => say!("It has lost letters"),
@@ -95,8 +95,11 @@ impl Names<'_> {
             for column in table.columns_where(|role| {
                 matches!(role, Role::Option | Role::Choice | Role::Party | Role::Preference | Role::Rank)
             }) {
-                if table.roles[column] == Some(Role::Option) && key(&table.headers[column]) == wanted {
-                    return (Some((table, column)), table.head.name.clone());
+                let header = Some(table.headers[column].clone()).filter(|header| !header.is_empty());
+                if table.roles[column] == Some(Role::Option)
+                    && key(&header.unwrap_or_else(|| (column + 1).to_string())) == wanted
+                {
+                    return (Some((table, column)), table.header_place());
                 }
                 if let Some(value) = table.values(column).iter().find(|value| key(&value.text) == wanted) {
                     return (Some((table, column)), table.place_of(column, |cell| cell == value.text));
@@ -137,8 +140,8 @@ impl Names<'_> {
             && open
                 .iter()
                 .any(|other| *other != option && words::option_role(self.name(*other)) != OptionRole::Contender);
-        let Some(why) =
-            oddity(name, is_large, are_others_words).filter(|_| !is_answer && !asker.is_confirmed_name(name))
+        let Some(why) = oddity(name, is_large, are_others_words, !self.are_totals)
+            .filter(|_| !is_answer && !asker.is_confirmed_name(name))
         else {
             return;
         };
@@ -230,7 +233,9 @@ impl Names<'_> {
             } else if self.is_written_apart(option, open)
                 && stations.iter().all(|station| {
                     let rest = sum(station, &others);
-                    !station.count.accounts.contains_key(&Account::OnList)
+                    [Account::OnList, Account::InBoxes]
+                        .iter()
+                        .all(|stated| !station.count.accounts.contains_key(stated))
                         && own(station) >= rest
                         && own(station) <= 4 * rest
                 })

@@ -16,12 +16,16 @@ use crate::import::files::file_name;
 use crate::import::paper::{Meaning, key};
 use crate::import::places::distinct;
 use crate::import::table::Table;
-use crate::import::{Answer, Argument, DraftKind, Request, Role, Shape, sources, words};
+use crate::import::{Answer, Argument, DraftKind, Request, Role, RowFilter, Shape, sources, words};
 
 pub(crate) fn check(contest: &Contest, request: &Request, asker: &mut Asker) {
     check_overlaps(contest, request, asker);
     for part in &contest.parts {
         check_rejected(part, request, asker);
+        check_namesakes(part, asker);
+        if contest.kind == DraftKind::Maslikhat && contest.is_for_lists {
+            check_one_region(part, asker);
+        }
         check_order(part.table, request, asker);
         if !part.is_of_ballots() {
             gaps::check(contest, part, request, asker);
@@ -31,6 +35,48 @@ pub(crate) fn check(contest: &Contest, request: &Request, asker: &mut Asker) {
             && !request.choices.is_question()
         {
             check_one_choice(part, request, asker);
+        }
+    }
+}
+
+/// Asks about the lists of a maslikhat in several regions, since each has its own maslikhat.
+fn check_one_region(part: &Part, asker: &mut Asker) {
+    let Some(column) = part.table.column(Role::Region) else { return };
+    let regions = distinct(part, &part.table.rows.columns[column]);
+    if let Some((_, row)) = regions.get(1) {
+        let only = |(region, _): &(&str, usize)| {
+            Answer::new([RowFilter::only(&part.table.reference(column), region).option()], say!("count only this one"))
+        };
+        let (text, answers) =
+            (say!("The rows are of several regions. Do they elect one maslikhat?"), regions.iter().take(5).map(only));
+        asker.doubt(
+            Check::SeveralVotes,
+            part.table.place(*row),
+            text,
+            answers,
+            "regions",
+            say!("it is one vote; add them up"),
+        );
+    }
+}
+
+/// Asks about a name that stands for two parties on the ballots of one constituency.
+fn check_namesakes(part: &Part, asker: &mut Asker) {
+    let (table, is_one_vote) = (part.table, part.is_of_ballots() && part.table.votes.len() == 1);
+    let (Some(party), [choice], true) = (table.column(Role::Party), &part.vote.columns()[..], is_one_vote) else {
+        return;
+    };
+    let names = table.joined(&[part.constituency.as_slice(), &[*choice]].concat());
+    let mut parties = FxHashMap::default();
+    for (_, row) in distinct(part, &names.joined(&table.rows.columns[party])) {
+        let (name, own) = (table.rows.cell(row, *choice), key(table.rows.cell(row, party)));
+        if !own.is_empty()
+            && part.contenders().any(|other| other == name)
+            && *parties.entry(names.code(row)).or_insert(own.clone()) != own
+        {
+            let advice = Answer::advice(say!("If not, write their names differently."));
+            let text = say!("“{name}” stands for two parties. Is it one candidate?");
+            asker.doubt(Check::NamesAlike, table.place(row), text, [advice], name, say!("yes"));
         }
     }
 }

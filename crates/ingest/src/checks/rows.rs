@@ -66,13 +66,16 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
             !is_nothing(table.rows.cell(row, choice)) && words::no_vote(table.rows.cell(row, choice)).is_none()
         })
     };
+    let is_invalid = |cell: &str| context.invalid.iter().any(|word| word.eq_ignore_ascii_case(cell));
+    let is_status = role == Some(Role::Status)
+        || (!is_label && values.iter().any(|value| !value.text.is_empty() && is_invalid(&value.text)));
     let has_counted = values.iter().any(|value| words::is(&value.text, "counted"));
     let is_doubtful = |value: &&Value| {
         let cell = value.text.as_ref();
         let is_spoilt = || words::no_vote(cell).is_some();
         let says_so =
             cell.contains(char::is_alphabetic) && (words::has(cell, "uncounted") || (!is_label && is_spoilt()));
-        let is_other_status = role == Some(Role::Status)
+        let is_other_status = is_status
             && (values.len() > 1 || words::is(cell, "unmarked"))
             && !words::is(cell, "counted")
             && (has_counted || !cell.is_empty());
@@ -82,10 +85,7 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
                 || choice.is_none()
                 || table.counted.iter().any(|row| table.rows.cell(*row, column) == cell && has_vote(*row))
         };
-        (says_so || is_other_status)
-            && !context.invalid.iter().any(|word| word.eq_ignore_ascii_case(cell))
-            && !asker.is_confirmed(&format!("value={cell}"))
-            && matters()
+        (says_so || is_other_status) && !is_invalid(cell) && !asker.is_confirmed(&format!("value={cell}")) && matters()
     };
     let mut doubtful: Vec<&Value> = values.iter().filter(is_doubtful).collect();
     if doubtful.is_empty()

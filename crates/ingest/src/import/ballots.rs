@@ -98,6 +98,7 @@ fn mark_notes(table: &mut Table, apart: &[usize]) {
         let header = header.cells.get(column).cloned().unwrap_or_default();
         let has_other = |row: &usize| table.rows.cell(*row, column) == header;
         if mark(&header).is_none()
+            && !words::is_answer(&header)
             && !table.dropped.values().flatten().any(|cell| *cell == header)
             && table.counted.iter().any(has_other)
         {

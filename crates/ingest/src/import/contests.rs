@@ -62,12 +62,7 @@ impl Part<'_> {
     /// Returns the file and line where a label first occurs.
     pub fn place_of(&self, label: usize) -> String {
         if label < self.vote.question.candidates.len() {
-            return self
-                .table
-                .head
-                .header_lines()
-                .filter(|_| !self.table.is_turned)
-                .map_or_else(|| self.table.head.name.clone(), |(_, line)| self.table.head.at(line));
+            return self.table.header_place();
         }
         let row = self.rows.iter().find(|row| self.vote.entries(**row).any(|(own, _)| own == label));
         row.map_or_else(|| self.table.head.name.clone(), |row| self.table.place(*row))
@@ -415,6 +410,7 @@ fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &m
     );
     for (part, shown) in parts.into_iter().zip(shown) {
         let has_column = part.table.has(Role::Constituency);
+        check_lists_as_place(&part, asker);
         let is_for_lists = shown.unwrap_or_else(|| match () {
             () if part.contenders().any(|name| lists.contains(name)) => true,
             () if part.contenders().any(|name| people.contains(name)) => false,
@@ -434,6 +430,17 @@ fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &m
         (only.id, only.title) = ("contest".to_owned(), None);
     }
     contests
+}
+
+/// Asks about a constituency that is called "Party lists" or the like, beside others.
+fn check_lists_as_place(part: &Part, asker: &mut Asker) {
+    let Some(column) = part.table.column(Role::Constituency) else { return };
+    let cells = places::distinct(part, &part.table.rows.columns[column]);
+    if let Some((cell, row)) = cells.iter().find(|(cell, _)| cells.len() > 1 && words::has(cell, "lists")) {
+        let advice = Answer::advice(say!("If these are the votes for party lists, save them as a file of their own."));
+        let text = say!("Is “{cell}” a constituency?", cell = *cell);
+        asker.doubt(Check::ListsOrPeople, part.table.place(*row), text, [advice], cell, say!("yes"));
+    }
 }
 
 fn ask_which_vote(part: &Part, is_local: bool, asker: &mut Asker) {

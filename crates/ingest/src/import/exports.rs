@@ -334,12 +334,15 @@ fn contest(
         BallotPaper { constituency: constituency.to_owned(), names, ..BallotPaper::default() }
     };
     let kind = if request.choices.kind == DraftKind::Majilis { DraftKind::MajilisList } else { request.choices.kind };
+    // ES&S lists no candidates, and the law knows no write-ins.
+    let is_open = exports[0].system() == System::Ess
+        || (kind != DraftKind::Custom && own.choices.iter().any(|name| name == WRITE_IN));
     Contest {
         id: id(&own.name),
         kind,
         is_for_lists: request.choices.is_for_lists() || kind == DraftKind::MajilisList,
         papers: places.into_iter().map(ballot_paper).collect(),
-        is_paper_given: true,
+        is_paper_given: is_listed || !is_open,
         is_ranked: own.ranked,
         votes_each: Some(own.votes_each).filter(|votes| *votes > 1),
         seats: own.seats,

@@ -150,6 +150,8 @@ fn read_numbers(question: &mut Question, columns: &[usize], table: &Table, reque
         match headings::rank(meant).map(|number| number.to_string()) {
             _ if paper.is_invalid(&cell) => question.invalid.push(cell.to_string()),
             Some(number) => question.same.extend((number != cell).then(|| (cell.to_string(), number))),
+            // -1 marks no rank, but may be negative points.
+            None if question.holds == Holds::Scores && meant.contains(char::is_numeric) => {}
             None if is_nothing(meant) || ranks::is_unranked(meant) => question.blank.push(cell.to_string()),
             None => {}
         }

@@ -9,7 +9,7 @@ use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{Encoding, Opened, Unseen, Wanted, explain, is_workbook};
 use saylau_sheets::records::{Record, Records, mend_line_ends};
 use saylau_sheets::sheet::{BYTE_ORDER_MARK, one_line};
-use saylau_sheets::width::LONGEST_HEADER;
+use saylau_sheets::width::{LONGEST_HEADER, refuse_wide};
 use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{Message, say};
 
@@ -102,6 +102,7 @@ impl Head {
                 (&mut stream).take(SAMPLE_BYTES).read_to_end(&mut text).map_err(|error| explain(&file, error))?;
             is_whole = (read as u64) < SAMPLE_BYTES;
         }
+        refuse_wide(&file, &text)?;
         let has_byte_order_mark = text.starts_with(BYTE_ORDER_MARK);
         text.drain(..if has_byte_order_mark { BYTE_ORDER_MARK.len() } else { 0 });
         mend_line_ends(&mut text);
@@ -256,7 +257,10 @@ fn separator(text: &[u8]) -> u8 {
 
 /// Returns the indices of the header's rows; empty at the first row of data if there is no header.
 fn find_header(rows: &[Row], width: usize) -> std::ops::Range<usize> {
-    let is_filled = |row: &Row| row.filled().count() >= width.div_ceil(2).max(width.min(2));
+    // A spreadsheet may save any number of empty columns.
+    let is_used = |column: &usize| rows.iter().any(|row| row.cells.get(*column).is_some_and(|cell| !cell.is_empty()));
+    let used = (0..width).filter(is_used).count();
+    let is_filled = |row: &Row| row.filled().count() >= used.div_ceil(2).max(width.min(2));
     let has_number = |row: &Row| row.filled().any(is_numeric);
     let recurs = |at: usize| {
         // A header that is repeated in full does not make its cells values.

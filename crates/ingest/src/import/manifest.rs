@@ -159,6 +159,9 @@ impl Draft {
             DraftKind::Custom => KindFormat::Custom,
         };
         match choices.seats {
+            Some(seats) if contest.papers.iter().any(|paper| paper.seats.is_some()) => {
+                return Err(say!("`--seats {seats}`: a column states the seats; run this without --seats"));
+            }
             None if is_local_list => {
                 return Err(say!("say how many seats of the maslikhat the lists share, such as --seats 15"));
             }

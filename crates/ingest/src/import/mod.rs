@@ -161,6 +161,12 @@ impl Described {
         amend(&mut draft.format)?;
         let counted = || cache.load(&draft.counted_toml(), &files, &request.options, request.digests);
         let count = count.map_or_else(counted, Ok);
+        if let Ok(loaded) = &count {
+            let mut asker = Asker::for_options(request);
+            asker.default_place = files.first().map(|(path, _)| path.display().to_string()).unwrap_or_default();
+            checks::check_count(loaded, &draft.format, &[], &mut asker);
+            asker.finish()?;
+        }
         let (toml, open) = (draft.to_toml(), draft.open);
         Ok(Imported {
             toml,

@@ -111,7 +111,7 @@ pub(crate) fn find_constituencies(
             && are_local == Some(false)
             && request.choices.decides()
             && contest.parts.iter().all(is_documented);
-        if (are_same && (must_split || !paper.is_given()) || would_be_added)
+        if (are_same && (must_split || (request.choices.decides() && !paper.is_given())) || would_be_added)
             && !(is_stated || contest.is_for_lists || has_local_papers || request.choices.is_question())
         {
             let (part, column) = (&contest.parts[0], named(contest.parts[0].table).unwrap_or(0));

@@ -9,6 +9,7 @@ use saylau_tally::message::{Message, say};
 
 use super::cells::{days, is_address, mark};
 use super::paper::Paper;
+use super::shape::unknown_figures;
 use super::table::Table;
 use super::words::{self, Match};
 use super::{DraftKind, DraftRule, Request, Role};
@@ -132,14 +133,22 @@ pub(crate) fn assign(table: &mut Table, request: &Request, paper: &Paper, asker:
     }
 }
 
-/// Takes each column of yes and no for a question, unless a header names the choice or asks one.
+/// Takes each column of answers for a question, unless a header names the choice or asks one. Yes and no may also be a
+/// flag, so their header must name a question.
 fn by_answers(table: &mut Table) {
-    if table.has(Role::Choice) || table.has(Role::Option) || table.headers.iter().any(|header| header.ends_with('?')) {
+    let is_titled = table.headers.iter().any(|header| header.ends_with('?'));
+    if table.has(Role::Choice) || table.has(Role::Option) || is_titled || !unknown_figures(table).is_empty() {
         return;
     }
     for column in 0..table.width() {
-        let is_open = table.roles[column].is_none_or(|role| role == Role::Contest && table.is_inferred[column]);
-        if is_open && !columns::is_descriptive(table, column) && table.mostly(column, words::is_answer) {
+        let is_open = table.roles[column].is_none() || table.is_inferred[column];
+        let is_question = || {
+            !has_marks(table, column)
+                || table.has(Role::Votes)
+                || words::header_role(&table.headers[column]) == Some(Role::Contest)
+        };
+        if is_open && !columns::is_descriptive(table, column) && table.mostly(column, words::is_answer) && is_question()
+        {
             table.infer(column, Role::Choice);
         }
     }
@@ -161,7 +170,8 @@ fn by_names(table: &mut Table, request: &Request, paper: &Paper) {
             OptionRole::AgainstAll => !table.has(Role::Option) || table.has_numbers(column),
             _ => {
                 paper.line(&table.headers[column]).is_some()
-                    || (paper.is_given() && paper.is_others(&table.headers[column]))
+                    || (paper.is_given()
+                        && (paper.is_others(&table.headers[column]) || paper.is_invalid(&table.headers[column])))
             }
         };
         if is_option {

@@ -140,6 +140,12 @@ pub(crate) fn decide(table: &mut Table, request: &Request, asker: &mut Asker) {
         () => None,
     };
     if table.shape == Some(Shape::Ballots) {
+        // Once ballots are grouped, nothing shows that a column numbers their rows.
+        let numbering = table
+            .open_columns()
+            .into_iter()
+            .filter(|column| table.headers[*column].is_empty() && columns::is_descriptive(table, *column));
+        table.explained.extend(numbering.collect::<Vec<_>>());
         check_first_row(table, asker);
         columns::check_ballots(table, asker);
     }

@@ -349,6 +349,12 @@ impl Table {
         }
     }
 
+    /// Returns the file and line of the header.
+    pub fn header_place(&self) -> String {
+        let lines = self.head.header_lines().filter(|_| !self.is_turned);
+        lines.map_or_else(|| self.head.name.clone(), |(_, line)| self.head.at(line))
+    }
+
     /// Returns the file and line of a row.
     pub fn place(&self, row: usize) -> String {
         match self.rows.lines.get(row) {

@@ -7,12 +7,14 @@ use rayon::prelude::*;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::Wanted;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use super::head::{self, Head};
-use super::paper::Paper;
+use super::paper::{Paper, key};
 use super::table::Table;
-use super::{Cache, ImportError, Request, Role, RowFilter, Shape, ballots, files, forms, ranks, roles, shape, totals};
+use super::{
+    Argument, Cache, ImportError, Request, Role, RowFilter, Shape, ballots, files, forms, ranks, roles, shape, totals,
+};
 use crate::checks::{self, Asker};
 
 /// More files than this go into a folder of their own.
@@ -77,6 +79,7 @@ pub(crate) fn read(
     }
     if asker.len() == 0 {
         check_filters(&tables, request)?;
+        check_names(&tables, request)?;
     }
     for table in tables.iter().filter(|table| table.shape.is_some()) {
         if request.reading.is_strict {
@@ -207,4 +210,35 @@ fn check_filters(tables: &[Table], request: &Request) -> Result<(), ImportError>
         true => Err(checks::files::no_rows(&tables[0]).into()),
         false => Ok(()),
     }
+}
+
+/// Fails if `--invalid` or `--same` names nothing in tables of totals, since it is then probably misspelt.
+fn check_names(tables: &[Table], request: &Request) -> Result<(), Message> {
+    let reading = request.reading;
+    if tables.iter().any(|table| table.shape == Some(Shape::Ballots)) {
+        return Ok(());
+    } else if reading.keep.is_some() {
+        return Err(say!("--keep needs a column that names the voter."));
+    }
+    let invalid = reading.invalid.iter().map(|name| (name, Argument::new("invalid", name)));
+    for (name, option) in
+        invalid.chain(reading.same.iter().map(|(written, name)| (written, Argument::same(written, name))))
+    {
+        let wanted = key(name);
+        let has = |table: &Table| {
+            let labels = (0..table.width()).filter(|column| !table.roles[*column].is_some_and(Role::is_figure));
+            let (cells, choices) = (
+                labels.flat_map(|column| &table.rows.columns[column].values),
+                table.joined(&table.columns(Role::Choice)),
+            );
+            table.headers.iter().chain(&choices.values).chain(cells).any(|text| key(text) == wanted)
+        };
+        if !name.is_empty() && name.parse::<usize>().is_err() && !tables.iter().any(has) {
+            return Err(say!(
+                "`{option}`: no row and no column of these tables has this name",
+                option = option.to_string()
+            ));
+        }
+    }
+    Ok(())
 }

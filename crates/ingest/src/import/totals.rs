@@ -47,6 +47,16 @@ pub(crate) fn sort_rows(table: &mut Table, asker: &mut Asker) {
     let figures: Vec<usize> = table.columns_where(Role::is_figure).into_iter().chain(unknown_figures(table)).collect();
     mark_notes(table, &figures);
     mark_numbering(table, asker);
+    // A row is empty if it only has cells in columns that are not read.
+    if let Some(choice) = table.column(Role::Choice) {
+        let read = table.columns_where(|role| role != Role::None);
+        let is_empty = |row: &usize| {
+            read.iter().all(|column| *column >= table.width() || table.rows.cell(*row, *column).is_empty())
+        };
+        if table.counted.iter().filter(|row| table.rows.cell(**row, choice).is_empty()).all(is_empty) {
+            table.exclude(choice, RowKind::Note, str::is_empty);
+        }
+    }
     let is_label = |column: &usize| match table.roles[*column] {
         Some(role) => role.is_place() || matches!(role, Role::Choice | Role::Party | Role::Contest),
         None => Some(*column) == table.open_columns().first().copied() && !figures.contains(column),
@@ -206,11 +216,13 @@ pub(crate) fn find_candidates(table: &mut Table, is_paper_given: bool, asker: &m
         unknown.sort_unstable();
         let totals = table.columns_where(|role| matches!(role, Role::Account(Account::Valid | Account::InBoxes)));
         let with_invalid = [&known[..], &no_votes].concat();
-        let runs = totals
-            .iter()
-            .chain(&unnamed)
-            .flat_map(|total| [&known, &with_invalid].map(|beside| longest_run(table, &unknown, beside, *total)));
-        let run = runs.flatten().filter(|run| run.len() > 1).max_by_key(Vec::len);
+        let run_of = |total: &usize| {
+            let runs = [&known, &with_invalid].map(|beside| longest_run(table, &unknown, beside, *total));
+            runs.into_iter().flatten().filter(|run| run.len() > 1).max_by_key(Vec::len)
+        };
+        // A longer run that adds up to the ballots has the invalid ones too.
+        let of_valid = table.column(Role::Account(Account::Valid)).as_ref().and_then(run_of);
+        let run = of_valid.or_else(|| totals.iter().chain(&unnamed).filter_map(run_of).max_by_key(Vec::len));
         is_proven = run.is_some();
         table.explained.extend(unknown.iter().filter(|_| is_proven));
         for column in run.unwrap_or(unknown) {
