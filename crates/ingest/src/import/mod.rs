@@ -161,7 +161,8 @@ impl Described {
         amend(&mut draft.format)?;
         let counted = || cache.load(&draft.counted_toml(), &files, &request.options, request.digests);
         let count = count.map_or_else(counted, Ok);
-        if let Ok(loaded) = &count {
+        // A profile states what its names are.
+        if let (Ok(loaded), Some(_)) = (&count, is_closed) {
             let mut asker = Asker::for_options(request);
             asker.default_place = files.first().map(|(path, _)| path.display().to_string()).unwrap_or_default();
             checks::check_count(loaded, &draft.format, &[], &mut asker);

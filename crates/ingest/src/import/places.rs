@@ -285,11 +285,10 @@ pub(crate) fn find_stations(contest: &mut Contest, paper: &Paper, asker: &mut As
 /// Asks about rows that have votes and no station or constituency.
 fn ask_about_empty(part: &Part, asker: &mut Asker) {
     let table = part.table;
-    let stations = table.joined(&part.station);
     let is_uneven = |row: usize| table.rows.uneven.binary_search_by_key(&row, |(row, _)| *row).is_ok();
     let lacks = |row: usize, column: usize| {
         table.rows.cell(row, column).is_empty()
-            && (part.is_of_ballots() || Some(column) == part.constituency || stations.cell(row).is_empty())
+            && (part.is_of_ballots() || Some(column) == part.constituency || Some(&column) == part.station.last())
     };
     for &column in part.station.iter().rev().chain(&part.constituency) {
         let Some(&row) = part.rows.iter().find(|row| lacks(**row, column) && !is_uneven(**row)) else { continue };
