@@ -1288,4 +1288,10 @@ saylau_tally::message::texts! {
     "“{name}” stands for two parties. Is it one candidate?"
         "«{name}» екі партиядан түсіп тұр. Бұл бір кандидат па?"
         "«{name}» выдвинут от двух партий. Это один кандидат?"
+    "If so, write “blank” in each."
+        "Солай болса, әрқайсысына «blank» деп жазыңыз."
+        "Если да, напишите в каждой «blank»."
+    "There are empty lines between the ballots. Are they blank ballots?"
+        "Бюллетеньдердің арасында бос жолдар бар. Олар толтырылмаған бюллетеньдер ме?"
+        "Между бюллетенями есть пустые строки. Это незаполненные бюллетени?"
 }

@@ -125,24 +125,32 @@ fn votes(station: &StationCount) -> u128 {
     station.count.votes.iter().copied().map(u128::from).sum()
 }
 
-/// Asks about a station without a number that is much larger than all numbered ones.
+/// Asks about a station without a number that sums those named after it, or is much larger than all numbered ones.
 fn check_unnumbered(count: &ContestCount, tables: &[Table], asker: &mut Asker) {
     let is_numbered = |station: &&StationCount| {
         station.station.as_str().rsplit('/').next().is_some_and(|name| name.contains(char::is_numeric))
     };
-    let (numbered, others): (Vec<_>, Vec<_>) = count.stations.iter().partition(is_numbered);
+    let (mut numbered, others): (Vec<_>, Vec<_>) = count.stations.iter().partition(is_numbered);
+    numbered.sort_by_key(|station| station.station.as_str());
     let largest = numbered.iter().copied().map(votes).max().filter(|_| numbered.len() > others.len());
-    for station in
-        others.into_iter().filter(|station| largest.is_some_and(|largest| 2 * votes(station) >= 3 * largest.max(1)))
-    {
+    for station in others.into_iter().filter(|_| !numbered.is_empty()) {
         let name = station.station.as_str();
+        // `Oakton` may sum `Oakton 1` and `Oakton 2`.
+        let after = &numbered[numbered.partition_point(|other| other.station.as_str() < name)..];
+        let parts: Vec<u128> = after
+            .iter()
+            .take_while(|other| other.station.as_str().starts_with(name))
+            .map(|other| votes(other))
+            .collect();
+        let text = if parts.len() > 1 && votes(station) == parts.iter().sum() {
+            say!("The figures of “{station}” are the sums of other stations. Is it one?", station = name)
+        } else if largest.is_some_and(|largest| 2 * votes(station) >= 3 * largest.max(1)) {
+            say!("“{name}” has no number, and far more votes than any station. Is it one?")
+        } else {
+            continue;
+        };
         if find(name, tables).is_some() {
-            ask_about_station(
-                name,
-                say!("“{name}” has no number, and far more votes than any station. Is it one?"),
-                tables,
-                asker,
-            );
+            ask_about_station(name, text, tables, asker);
         }
     }
 }

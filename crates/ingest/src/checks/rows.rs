@@ -47,6 +47,7 @@ pub(crate) fn check(table: &Table, context: &Context, asker: &mut Asker) {
     if table.shape == Some(Shape::Ballots) {
         table.columns(Role::Weight).into_iter().for_each(|column| check_weights(table, column, asker));
         table.columns(Role::Ballot).into_iter().for_each(|column| check_numbers(table, column, asker));
+        check_empty_lines(table, asker);
         context.roll.into_iter().for_each(|roll| check_roll(table, roll, asker));
     }
 }
@@ -72,7 +73,7 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
     let has_counted = values.iter().any(|value| words::is(&value.text, "counted"));
     let is_doubtful = |value: &&Value| {
         let cell = value.text.as_ref();
-        let is_spoilt = || words::no_vote(cell).is_some();
+        let is_spoilt = || words::no_vote(cell).is_some() || words::has(cell, "invalid");
         let says_so =
             cell.contains(char::is_alphabetic) && (words::has(cell, "uncounted") || (!is_label && is_spoilt()));
         let is_other_status = is_status
@@ -88,21 +89,20 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
         (says_so || is_other_status) && !is_invalid(cell) && !asker.is_confirmed(&format!("value={cell}")) && matters()
     };
     let mut doubtful: Vec<&Value> = values.iter().filter(is_doubtful).collect();
-    if doubtful.is_empty()
-        && role.is_none()
-        && table.shape == Some(Shape::Ballots)
-        && choice.is_some()
-        && values.len() == 2
+    if let Some(choice) =
+        choice.filter(|_| doubtful.is_empty() && role.is_none() && table.shape == Some(Shape::Ballots))
     {
-        // Rows without a choice that a column sets apart may be voters who did not come.
-        let is_empty = |row: &usize| choice.is_some_and(|choice| table.rows.cell(*row, choice).is_empty());
-        let sets_apart = |value: &&Value| {
-            value.rows > 1
-                && table.counted.iter().all(|row| is_empty(row) == (table.rows.cell(*row, column) == value.text))
-        };
-        doubtful.extend(values.iter().filter(sets_apart).filter(|value| {
-            words::no_vote(&value.text).is_none() && !asker.is_confirmed(&format!("value={}", value.text))
-        }));
+        // Rows without a choice that a column sets apart may be voters who did not come, or events of a log.
+        let is_empty = |row: &&usize| table.rows.cell(**row, choice).is_empty();
+        let cast = table.counted.iter().find(|row| !is_empty(row)).map(|row| table.rows.cell(*row, column));
+        if table.counted.iter().all(|row| is_empty(&row) != (Some(table.rows.cell(*row, column)) == cast)) {
+            doubtful.extend(values.iter().filter(|value| {
+                value.rows > 1
+                    && Some(value.text.as_ref()) != cast
+                    && words::no_vote(&value.text).is_none()
+                    && !asker.is_confirmed(&format!("value={}", value.text))
+            }));
+        }
     }
     let all: u64 = values.iter().map(|value| value.rows).sum();
     for value in doubtful {
@@ -166,6 +166,19 @@ fn check_weights(table: &Table, column: usize, asker: &mut Asker) {
         let advice = [Answer::advice(say!("If it separates thousands, remove it from the weights."))];
         let text = say!("Is the point in the weight “{cell}” a decimal point?");
         asker.doubt(Check::NotANumber, table.place_of(column, |own| own == cell), text, advice, "weight", say!("yes"));
+    }
+}
+
+/// Asks about empty lines in a single column, since a blank ballot looks the same there.
+fn check_empty_lines(table: &Table, asker: &mut Asker) {
+    if table.width() > 1 {
+        return;
+    }
+    let lines = table.scan(|lines: &mut Vec<u64>, _, line| lines.push(line)).unwrap_or_default().concat();
+    if let Some(pair) = lines.windows(2).find(|pair| pair[1] > pair[0] + 1) {
+        let advice = Answer::advice(say!("If so, write “blank” in each."));
+        let text = say!("There are empty lines between the ballots. Are they blank ballots?");
+        asker.doubt(Check::RowStatus, table.head.at(pair[0] + 1), text, [advice], "empty", say!("they do not count"));
     }
 }
 
