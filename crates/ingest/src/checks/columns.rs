@@ -361,7 +361,7 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
         .filter(|choices| !choices.is_empty())
         .unwrap_or_else(|| table.columns(Role::Party));
     let choice = (!choices.is_empty()).then(|| table.joined(&choices));
-    for column in table.open_columns() {
+    for column in table.open_columns().into_iter().filter(|column| !table.filled(*column).is_empty()) {
         let values = table.values(column);
         let is_figure = table.has_numbers(column);
         if let Some(answer) = likely_votes(table, column) {
@@ -435,7 +435,7 @@ fn likely_votes(table: &Table, column: usize) -> Option<Answer> {
                 || header.strip_prefix(own).is_some_and(|rest| rest.starts_with('.')))
     };
     match words::match_header(header) {
-        _ if table.filled(column).is_empty() || table.explained.contains(&column) => None,
+        _ if table.explained.contains(&column) => None,
         Some((Role::Votes, how)) if how == Match::Documented || has_odd_figures(table, column) => {
             Some(Answer::advice(say!("If so, write them as plain figures.")))
         }

@@ -60,6 +60,9 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
         return;
     }
     let values = table.values(column);
+    if role.is_none() && values.iter().all(|value| value.text.is_empty()) {
+        return;
+    }
     let choice =
         table.column(Role::Choice).or(table.column(Role::Party)).filter(|_| !table.reduced.contains_key(&column));
     let has_vote = |row: usize| {

@@ -15,7 +15,8 @@ use crate::checks::{Asker, Check, listed};
 /// Finds in each table the column that plays one part, such as its region.
 type Finder<'f> = &'f dyn Fn(&Table) -> Option<usize>;
 
-/// Returns the contenders who have votes in each place that `place_of` names.
+/// Returns the contenders who have votes in each place that `place_of` names. Of the places of a single part that have
+/// the same names, two stand for all.
 fn names_by_place<'p>(
     parts: &'p [Part],
     place_of: &dyn Fn(&Part) -> Vec<usize>,
@@ -30,7 +31,13 @@ fn names_by_place<'p>(
         }
         pairs.sort_unstable();
         pairs.dedup();
+        let mut copies: FxHashMap<Vec<usize>, usize> = FxHashMap::default();
         for pairs in pairs.chunk_by(|left, right| left.0 == right.0) {
+            let copies = copies.entry(pairs.iter().map(|(_, label)| *label).collect()).or_default();
+            *copies += 1;
+            if *copies > 2 && parts.len() == 1 {
+                continue;
+            }
             let names =
                 pairs.iter().filter_map(|(_, label)| part.name(*label)).filter(|name| contenders.contains(name));
             all.entry(places.values[pairs[0].0].clone()).or_default().extend(names);
@@ -165,8 +172,10 @@ pub(crate) fn find_constituencies(
             return set_constituency(contest, find);
         }
     }
-    let all_places =
-        |part: &Part| part.table.columns_where(Role::is_place).into_iter().chain([part.table.width()]).collect();
+    let all_places = |part: &Part| {
+        let file = Some(part.table.width()).filter(|_| contest.parts.len() > 1);
+        part.table.columns_where(Role::is_place).into_iter().chain(file).collect()
+    };
     let places = names_by_place(&contest.parts, &all_places);
     let groups = separate_groups(&places);
     // A few ballots may all be for one candidate.

@@ -57,9 +57,10 @@ pub(crate) fn sort_rows(table: &mut Table, asker: &mut Asker) {
             table.exclude(choice, RowKind::Note, str::is_empty);
         }
     }
+    let first_open = table.open_columns().first().copied();
     let is_label = |column: &usize| match table.roles[*column] {
         Some(role) => role.is_place() || matches!(role, Role::Choice | Role::Party | Role::Contest),
-        None => Some(*column) == table.open_columns().first().copied() && !figures.contains(column),
+        None => Some(*column) == first_open && !figures.contains(column),
     };
     for column in (0..table.width()).filter(is_label).collect::<Vec<_>>() {
         // `Total votes cast` is a line of the protocol, and a party may be called `Total Change`.

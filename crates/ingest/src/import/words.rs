@@ -126,7 +126,7 @@ pub(crate) enum Match {
 
 /// Returns the role that a header suggests, and how surely.
 pub(crate) fn match_header(header: &str) -> Option<(Role, Match)> {
-    if is_share(header) {
+    if header.is_empty() || is_share(header) {
         return None;
     }
     let (dictionary, words) = (&*DICTIONARY, normalise(header));
