@@ -91,7 +91,7 @@ impl Grouper<'_, '_> {
                     return at;
                 }
                 self.marker.mark_cell(0, number);
-                self.record_affixes(number.text(), values.rank);
+                self.record_form(number.text());
             }
         }
         rows.len()

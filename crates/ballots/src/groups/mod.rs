@@ -7,16 +7,20 @@
 
 mod columnar;
 mod days;
+mod patterns;
 mod table;
 #[cfg(test)]
 mod tests;
 mod walk;
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use self::columnar::{RowValues, Rows};
+use self::patterns::Patterns;
+pub use self::patterns::{MAX_PATTERNS, pattern};
 use self::table::{Sums, Table};
 use self::walk::{KeyBuilder, Number, Row, Visitor, Walker};
 use crate::blocks::{Block, count_lines};
@@ -92,12 +96,8 @@ pub struct Groups {
     has_repeats: bool,
     initials: FirstBytes,
     days: days::Counts,
-    has_long_rows: bool,
-    endings: SuffixFlags,
+    patterns: Vec<Patterns>,
 }
-
-/// Two flags: whether any ballot number lacks the suffix `.0`, and whether any has it.
-type SuffixFlags = [bool; 2];
 
 /// The set of first bytes of ballot numbers, indexed by byte.
 type FirstBytes = [bool; 256];
@@ -124,9 +124,11 @@ pub fn group(
     let key_builders: Vec<KeyBuilder> = groupings.into_iter().map(KeyBuilder::new).collect();
     let (number_set, shared) = (NumberSet::new(settings), Mutex::new(Table::default()));
     let merge = |local: &mut Table| shared.lock().unwrap_or_else(PoisonError::into_inner).append(local);
-    let init =
-        |_| (Walker::new(pass.instructions), Table::default(), Marker::new(&number_set), [false; 256], [false; 2]);
-    let (stats, threads) = pass.run(false, progress, init, |(walker, local, marker, initials, endings), block| {
+    let mut patterns = vec![Patterns::default(); key_builders.len()];
+    let init = |_| {
+        (Walker::new(pass.instructions), Table::default(), Marker::new(&number_set), [false; 256], patterns.clone())
+    };
+    let (stats, threads) = pass.run(false, progress, init, |(walker, local, marker, initials, patterns), block| {
         copy(block.input, block.offset, &block.data[block.read.clone()]);
 
         let grouper = Grouper {
@@ -136,7 +138,7 @@ pub fn group(
             table: local,
             marker,
             initials,
-            endings,
+            patterns: &mut patterns[block.input],
         };
         let block_stats = walker.walk(block, &key_builders[block.input], grouper);
         local.flush();
@@ -148,20 +150,19 @@ pub fn group(
         Ok(block_stats)
     })?;
     let mut initials = [false; 256];
-    let (mut days, mut has_long_rows, mut endings) = (days::Counts::new(), false, [false; 2]);
-    for (walker, mut local, mut marker, seen, local_endings) in threads {
+    let mut days = days::Counts::new();
+    for (walker, mut local, mut marker, seen, local_patterns) in threads {
         for (day, rows) in walker.days {
             *days.entry(day).or_default() += rows;
         }
-        has_long_rows |= walker.has_long_rows;
-        endings = [0, 1].map(|at| endings[at] || local_endings[at]);
+        patterns.iter_mut().zip(local_patterns).for_each(|(patterns, local)| patterns.all.extend(local.all));
         initials.iter_mut().zip(seen).for_each(|(initial, seen)| *initial |= seen);
         marker.finish()?;
         merge(&mut local)?;
     }
     let table = shared.into_inner().unwrap_or_else(PoisonError::into_inner);
     let (order, has_repeats) = (table.sorted_indices(), !number_set.into_duplicates()?.is_empty());
-    Ok(Groups { pass, stats, key_builders, table, order, has_repeats, initials, days, has_long_rows, endings })
+    Ok(Groups { pass, stats, key_builders, table, order, has_repeats, initials, days, patterns })
 }
 
 /// A visitor that adds the rows of a block to their groups.
@@ -172,7 +173,7 @@ struct Grouper<'g, 'l> {
     table: &'g mut Table,
     marker: &'g mut Marker<'l>,
     initials: &'g mut FirstBytes,
-    endings: &'g mut SuffixFlags,
+    patterns: &'g mut Patterns,
 }
 
 impl Visitor for Grouper<'_, '_> {
@@ -183,9 +184,8 @@ impl Visitor for Grouper<'_, '_> {
         let first = (self.block as u64) << 32 | row.bytes.start as u64;
         self.table.add(row.key, Sums { rows: 1, weight: row.weight, first, lowest: rank });
         mark(self.marker, 0, row);
-        match &row.number {
-            Some(number) => self.record_affixes(number.text(), rank),
-            None => self.endings[0] = true,
+        if let Some(number) = &row.number {
+            self.record_form(number.text());
         }
     }
 
@@ -195,11 +195,11 @@ impl Visitor for Grouper<'_, '_> {
 }
 
 impl Grouper<'_, '_> {
-    /// Records the first byte of a number and whether it ends in `.0`.
+    /// Records the first byte of a number and its pattern.
     #[inline]
-    fn record_affixes(&mut self, number: &[u8], rank: u64) {
+    fn record_form(&mut self, number: &[u8]) {
         self.initials[usize::from(number.first().copied().unwrap_or(b' '))] = true;
-        self.endings[usize::from(rank & 0xffff == u64::from(u16::from_be_bytes(*b".0")))] = true;
+        self.patterns.add(number);
     }
 }
 
@@ -229,28 +229,15 @@ impl Groups {
         self.has_repeats
     }
 
-    /// Returns `true` if any row contains a quoted line ending.
-    #[doc(hidden)]
-    pub fn has_long_rows(&self) -> bool {
-        self.has_long_rows
-    }
-
-    /// Returns `true` if some ballot numbers end in `.0` and others do not.
-    #[doc(hidden)]
-    pub fn has_mixed_numbers(&self) -> bool {
-        self.endings == [true; 2]
+    /// Returns the [patterns](pattern) of an input's ballot numbers. One that the previous input has too may be missing.
+    pub fn patterns(&self, input: usize) -> &BTreeSet<Vec<u8>> {
+        &self.patterns[input].all
     }
 
     /// Returns the days of the timestamps in an ignored column, each with its number of rows.
-    #[doc(hidden)]
     pub fn days(&self, input: usize, column: usize) -> impl Iterator<Item = (&str, u64)> {
         let days = self.days.range((input, column, String::new())..(input, column + 1, String::new()));
         days.map(|((.., day), rows)| (day.as_str(), *rows))
-    }
-
-    /// Returns the number of line feeds in an input.
-    pub fn line_ends(&self, input: usize) -> u64 {
-        self.stats[input].lines.iter().sum()
     }
 
     /// Returns the distinct first bytes of the ballot numbers.

@@ -183,8 +183,6 @@ pub(super) struct Walker {
     /// The day counts of each ignored column in the current block.
     block_days: Vec<Days>,
     pub days: Counts,
-    /// Whether any row contains a quoted line ending.
-    pub has_long_rows: bool,
 }
 
 impl Walker {
@@ -196,7 +194,6 @@ impl Walker {
             buffer: Vec::new(),
             block_days: Vec::new(),
             days: Counts::new(),
-            has_long_rows: false,
         }
     }
 
@@ -221,7 +218,6 @@ impl Walker {
                 at = view.at(rows[rows.len() - 1]) + 1;
                 let line_feeds =
                     if found.lines == found.rows { found.rows as u64 } else { count_lines(&data[from..at]) };
-                self.has_long_rows |= line_feeds > found.rows as u64;
                 lines += line_feeds;
             } else {
                 while at < span.to {
@@ -315,7 +311,6 @@ impl Walker {
             self.cells.resize(*width, record.end..record.end);
         }
         let (bytes, cell) = (record.start..record.end, |column: usize| self.cells[column].clone());
-        self.has_long_rows |= data[bytes.clone()].contains(&b'\n');
         let is_readable =
             |column: usize| key_builder.in_key[column] || key_builder.is_weight(column) || is_utf8(&data[cell(column)]);
         if record.unclosed || self.cells.len() != *width || !(0..*width).all(is_readable) {

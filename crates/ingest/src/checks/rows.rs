@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
+use saylau_ballots::groups::{MAX_PATTERNS, pattern};
 use saylau_sheets::form;
 use saylau_tally::message::say;
 
 use super::{Asker, Check, files, listed};
-use crate::import::ballots::pattern;
 use crate::import::cells::{day_part, days, is_nothing};
 use crate::import::head::clean;
 use crate::import::table::{Table, Value};
@@ -222,18 +222,22 @@ fn check_days(table: &Table, column: usize, context: &Context, asker: &mut Asker
 
 /// Asks about ballot numbers whose pattern, digits aside, differs from that of over 80% of them.
 fn check_numbers(table: &Table, column: usize, asker: &mut Asker) {
-    let shape = |cell: &str| pattern(cell.trim_end_matches(".0").as_bytes()).collect::<Vec<u8>>();
+    let shape = |cell: &str| pattern(cell.as_bytes()).collect::<Vec<u8>>();
     let values = table.filled(column);
     let mut patterns: BTreeMap<Vec<u8>, u64> = BTreeMap::new();
     values.iter().for_each(|value| *patterns.entry(shape(&value.text)).or_default() += value.rows);
     let all: u64 = patterns.values().sum();
     let has_tests = values.iter().any(|value| words::has(&value.text, "uncounted"));
     let is_usual = |(pattern, rows): &(&Vec<u8>, &u64)| {
-        5 * **rows > 4 * all || (has_tests && !words::has(&String::from_utf8_lossy(pattern), "uncounted"))
+        // 17 and 17.0 may be one ballot.
+        patterns.contains_key(&[pattern, &b".0"[..]].concat())
+            || 5 * **rows > 4 * all
+            || (has_tests && !words::has(&String::from_utf8_lossy(pattern), "uncounted"))
     };
     let Some((usual, _)) = patterns.iter().find(is_usual) else { return };
     // The scan stops telling patterns apart once there are very many, as with random identifiers.
-    let Some(odd) = values.iter().find(|value| shape(&value.text) != *usual).filter(|_| patterns.len() < 32) else {
+    let Some(odd) = values.iter().find(|value| shape(&value.text) != *usual).filter(|_| patterns.len() < MAX_PATTERNS)
+    else {
         return;
     };
     let own = shape(&odd.text);

@@ -1,9 +1,10 @@
 //! Reads files of ballots, in one pass that groups equal rows.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
-use saylau_ballots::groups::Grouping;
+use saylau_ballots::groups::{Grouping, Groups, MAX_PATTERNS, pattern};
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::Bytes;
 use saylau_sheets::form::{self, Weight};
@@ -19,13 +20,11 @@ use crate::grouped::{BallotFile, Digests, Grouped};
 
 /// The most distinct cells that a column of the sample may have to be sure of a place in the groups.
 const FEW_VALUES: usize = 64;
-/// The most patterns of ballot numbers that are told apart in a block of rows.
-const MAX_PATTERNS: usize = 64;
-
 /// Reads all rows of `tables`. Returns the groups, which the engine counts too.
 pub(crate) fn read(tables: &mut [&mut Table], options: &Options, digests: Digests) -> Result<Grouped, Error> {
     let files = tables.iter().map(|table| ballot_file(table)).collect();
     let grouped = Grouped::of(files, options, digests)?;
+    let patterns: BTreeSet<_> = (0..tables.len()).flat_map(|input| grouped.groups.patterns(input)).collect();
     for (input, table) in tables.iter_mut().enumerate() {
         let (groups, text) = grouped.groups.of(input);
         let coded = table.parse(&text[..])?;
@@ -41,7 +40,12 @@ pub(crate) fn read(tables: &mut [&mut Table], options: &Options, digests: Digest
         table.lowest = lowest;
         table.apply_filters();
         mark_notes(table, &apart);
-        reduce(table, &apart)?;
+        let is_regular = patterns.len() < 2 || grouped.groups.patterns(input).len() >= MAX_PATTERNS;
+        let unknown: Vec<usize> = apart
+            .into_iter()
+            .filter(|column| !take_reduced(table, *column, (&grouped.groups, input), is_regular))
+            .collect();
+        reduce(table, &unknown)?;
     }
     Ok(grouped)
 }
@@ -130,6 +134,25 @@ fn mark_notes(table: &mut Table, apart: &[usize]) {
     }
 }
 
+/// Takes what the checks need of a column from the pass that grouped the rows, and returns `false` if it is not there.
+/// `is_regular` says that the ballot numbers are all written alike, or are random.
+fn take_reduced(table: &mut Table, column: usize, (groups, input): (&Groups, usize), is_regular: bool) -> bool {
+    let owned = |text: &str, rows| Value { text: Cow::Owned(text.to_owned()), rows };
+    let values: Vec<Value<'static>> = match table.roles[column] {
+        Some(Role::Ballot) if is_regular && table.filled(column).len() < 2 => {
+            table.values(column).iter().map(|value| owned(&value.text, value.rows)).collect()
+        }
+        Some(Role::Time) if table.dropped.is_empty() => {
+            groups.days(input, column).map(|(day, rows)| owned(day, rows)).collect()
+        }
+        _ => return false,
+    };
+    let rows: u64 = table.counted.iter().map(|row| table.rows.counts[*row]).sum();
+    let is_complete = values.iter().map(|value| value.rows).sum::<u64>() == rows;
+    table.reduced.extend(is_complete.then_some((column, values)));
+    is_complete
+}
+
 /// What is kept of the cells of one column in a block of rows: for each key, the first such cell and their number.
 type Reduced = FxHashMap<Vec<u8>, (String, u64)>;
 
@@ -180,12 +203,6 @@ fn reduce(table: &mut Table, columns: &[usize]) -> Result<(), Error> {
         table.reduced.insert(*column, known.into_values().map(value).collect());
     }
     Ok(())
-}
-
-/// Returns the bytes of a cell with a single `0` for each run of digits.
-pub(crate) fn pattern(cell: &[u8]) -> impl Iterator<Item = u8> {
-    cell.chunk_by(|left, right| left.is_ascii_digit() && right.is_ascii_digit())
-        .map(|run| if run[0].is_ascii_digit() { b'0' } else { run[0] })
 }
 
 /// Returns how the weights of a table are written, if it has any.
