@@ -92,8 +92,7 @@ impl Fault {
             Self::Cancelled => Some("cancelled"),
             Self::Misspelt => Some("Ashwerth"),
             Self::Torn => Some("torn"),
-            Self::NumberTwice => Some("ballot-repeated"),
-            Self::VoterTwice => Some("ballot-repeated"),
+            Self::NumberTwice | Self::VoterTwice => Some("ballot-repeated"),
         }
     }
 

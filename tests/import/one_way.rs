@@ -85,7 +85,8 @@ fn tally_inspect_and_certify_show_the_same_roles_votes_and_accounts() {
         // The rule does not fit a referendum, and a provisional result may lack rows.
         if tally.code == Some(3) || (tally.code, certify.code) == (Some(0), Some(2)) {
             continue;
-        } else if tally.code != Some(0) {
+        }
+        if tally.code != Some(0) {
             assert_eq!((certify.code, &certify.stderr), (tally.code, &tally.stderr), "{file}");
             continue;
         }

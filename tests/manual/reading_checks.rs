@@ -29,7 +29,7 @@ fn folder(check: Check) -> PathBuf {
 }
 
 fn command(check: Check) -> String {
-    fs::read_to_string(folder(check).join("command")).expect(check.code())
+    fs::read_to_string(folder(check).join("command")).unwrap()
 }
 
 fn names_in(folder: &Path) -> BTreeSet<String> {

@@ -129,12 +129,13 @@ pub(crate) fn ask_for_roles(table: &Table, asker: &mut Asker) {
     );
     answers
         .push(Answer::advice(say!("Or save it as one plain table, with a row for each ballot, place or candidate.")));
-    let text = match table.head.header.is_empty() {
-        true => say!("The table has no header. How is it read?"),
-        false => say!(
+    let text = if table.head.header.is_empty() {
+        say!("The table has no header. How is it read?")
+    } else {
+        say!(
             "Nothing shows where the votes are among {}. How is this table read?",
             listed(table.headers[..table.width()].iter().map(String::as_str))
-        ),
+        )
     };
     let details = [say!("Its columns:")].into_iter().chain(TableReading::new(table).column_lines()).collect();
     asker.push(Question { details, ..Question::new(Check::Reading, &table.head.name, text, answers) });
@@ -528,7 +529,7 @@ fn about_text(
             && table.filled(column).len() > 1
     });
     let (label, samples) = (table.label(column), samples(table, column));
-    if divides && table.shape == Some(Shape::Long) || divides && !is_flag {
+    if (!is_flag || table.shape == Some(Shape::Long)) && divides {
         let answers = [(Role::Contest, say!("they are separate votes")), (Role::Party, say!("they are parties"))];
         let answers = answers.map(|(role, meaning)| Answer::new([table.column_option(role, &[column])], meaning));
         return Some((say!("{label} divides the candidates into groups: {samples}. What are they?"), answers.into()));

@@ -222,15 +222,15 @@ pub fn check_voters(loaded: &Loaded) -> Result<(), ImportError> {
         let blocked: std::collections::BTreeSet<_> = blocking.map(|finding| finding.station.as_ref()).collect();
         for station in count.stations.iter().filter(|station| !blocked.contains(&Some(&station.station))) {
             let Some(voters) = station.count.account(Account::OnList).filter(|voters| *voters > 0) else { continue };
-            let (name, votes) = (station.station.as_str(), votes(station));
-            if 100 * votes > 105 * u128::from(voters) * u128::from(contest.votes_each) {
+            let (name, cast) = (station.station.as_str(), votes(station));
+            if 100 * cast > 105 * u128::from(voters) * u128::from(contest.votes_each) {
                 let finding = loaded
                     .findings
                     .iter()
                     .find(|finding| finding.station.as_ref() == Some(&station.station) && finding.place.is_some());
                 let text = say!(
                     "The station “{name}” has {} votes and only {voters} voters. Is that right?",
-                    votes.to_string()
+                    cast.to_string()
                 );
                 let advice = Answer::advice(say!("If not, correct the figure."));
                 asker.doubt(

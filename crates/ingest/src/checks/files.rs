@@ -44,7 +44,9 @@ fn unclosed_quote(head: &Head, rows: &CodedRows) -> Option<Question> {
 }
 
 pub(crate) fn check_quotes(head: &Head, rows: &CodedRows, asker: &mut Asker) {
-    unclosed_quote(head, rows).into_iter().for_each(|question| asker.push(question));
+    if let Some(question) = unclosed_quote(head, rows) {
+        asker.push(question);
+    }
 }
 
 /// Fails unless `text`, which starts with `head`, is a table.

@@ -180,6 +180,14 @@ fn open(
     if table.shape != Some(Shape::Ballots) {
         table.read_all()?;
     }
+    select_rows(&mut table, sources);
+    Ok(Some(table))
+}
+
+/// Leaves out the rows that `sources` do not count, and gives the columns that select them a role.
+fn select_rows(table: &mut Table, sources: &[&SourceSettings]) {
+    let source = sources[0];
+    let description = if let Layout::Described(description) = &source.layout { Some(description) } else { None };
     let find = |table: &Table, name: &ColumnName| {
         match name {
             ColumnName::Header(header) => table.headers[..table.width()]
@@ -192,7 +200,7 @@ fn open(
         .filter(|column| *column < table.width())
     };
     for rule in &source.rules.skip {
-        let Some(column) = find(&table, rule.column.get_ref()) else { continue };
+        let Some(column) = find(table, rule.column.get_ref()) else { continue };
         match &rule.fits {
             Fits::Equals(cells) => table.filters.extend(cells.iter().map(|cell| (column, RowFilter::skip("", cell)))),
             Fits::Empty => table.filters.push((column, RowFilter::skip("", ""))),
@@ -219,7 +227,7 @@ fn open(
         .flat_map(|description| description.keep.iter().map(|(column, _)| column).chain(&description.parts));
     for column in selecting
         .chain(described.chain(&source.not_votes).map(|column| column.get_ref().clone()))
-        .filter_map(|name| find(&table, &name))
+        .filter_map(|name| find(table, &name))
         .collect::<Vec<_>>()
     {
         table.roles[column] = table.roles[column].filter(|role| *role != Role::Status).or(Some(Role::None));
@@ -228,7 +236,7 @@ fn open(
         for (rules, kind) in [(&description.drop, RowKind::LeftOut), (&description.total, RowKind::Total)] {
             for (column, patterns) in rules
                 .iter()
-                .filter_map(|(column, patterns)| Some((find(&table, column.get_ref())?, patterns)))
+                .filter_map(|(column, patterns)| Some((find(table, column.get_ref())?, patterns)))
                 .collect::<Vec<_>>()
             {
                 table.exclude(column, kind, |cell| {
@@ -248,7 +256,6 @@ fn open(
             table.update_counted();
         }
     }
-    Ok(Some(table))
 }
 
 /// Gives each column the role that it had in the count, and finds the columns of statuses and times.

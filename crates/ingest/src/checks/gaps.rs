@@ -50,7 +50,7 @@ fn stations(part: &Part) -> Vec<Station> {
                 }
                 (Meaning::Account(Account::Valid), _) => station.stated = figure,
                 (Meaning::Account(Account::Invalid | Account::Blank | Account::Overvoted), Some(ballots)) => {
-                    station.invalid = station.invalid.saturating_add(ballots)
+                    station.invalid = station.invalid.saturating_add(ballots);
                 }
                 _ => {}
             }

@@ -43,10 +43,12 @@ pub(super) fn check(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], 
                     && !format.others.iter().any(|others| others.get_ref() == names.name(*option))
             };
             let open: Vec<usize> = (0..paper.options.len()).filter(is_open).collect();
-            let asked = asker.len();
-            open.iter().for_each(|option| names.check_odd(*option, &open, asker));
+            let before = asker.len();
+            for option in &open {
+                names.check_odd(*option, &open, asker);
+            }
             names.check_alike(&open, asker);
-            if names.are_totals && asker.len() == asked && contest.votes_each == 1 {
+            if names.are_totals && asker.len() == before && contest.votes_each == 1 {
                 names.check_totals(&open, asker);
             }
         }
@@ -152,20 +154,20 @@ impl Names<'_> {
                 answers = vec![Answer::new(
                     [Argument::placeholder("encoding", "NAME")],
                     say!("the file has another encoding"),
-                )]
+                )];
             }
             _ if words::has(name, "withdrawn") => {
-                answers = vec![Answer::new([Argument::new("others", name)], say!("valid votes that elect nobody"))]
+                answers = vec![Answer::new([Argument::new("others", name)], say!("valid votes that elect nobody"))];
             }
             _ if words::has_any(name, &["others", "write-in"]) => {
-                answers.insert(0, Answer::new([Argument::new("others", name)], say!("valid votes that elect nobody")))
+                answers.insert(0, Answer::new([Argument::new("others", name)], say!("valid votes that elect nobody")));
             }
             Some(Role::Account(account)) if self.are_totals && account != Account::Invalid => answers.insert(
                 0,
                 Answer::new([Argument::same(name, account.name())], say!("it is the figure {}", account.name())),
             ),
             _ if words::is(name, "doubtful") && name.contains(' ') => {
-                answers.push(Answer::new([Argument::same(name, "Against all")], say!("votes against all")))
+                answers.push(Answer::new([Argument::same(name, "Against all")], say!("votes against all")));
             }
             _ => {}
         }
@@ -174,7 +176,7 @@ impl Names<'_> {
 
     fn check_alike(&self, open: &[usize], asker: &mut Asker) {
         let spellings: Vec<Spelling> = open.iter().map(|option| Spelling::new(self.name(*option))).collect();
-        let asked = asker.len();
+        let before = asker.len();
         for (index, other) in (0..open.len()).flat_map(|index| (0..index).map(move |other| (index, other))) {
             let mut pair = [open[index], open[other]];
             pair.sort_by_key(|option| self.votes[*option]);
@@ -183,7 +185,7 @@ impl Names<'_> {
                 self.are_totals
                     && self.stations.iter().any(|station| pair.iter().all(|option| station.count.votes[*option] > 0))
             };
-            if asker.len() > asked + 4 {
+            if asker.len() > before + 4 {
                 return;
             } else if spellings[index].is_like(&spellings[other], 10 * self.votes[rare] <= self.votes[usual])
                 && !are_together()

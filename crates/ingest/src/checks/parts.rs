@@ -261,28 +261,17 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
             }
         } else if !has_places && !is_stated(table) && part.constituency.is_none() {
             let other = if std::ptr::eq(part, first) { parts[1] } else { first };
-            if words::has(&table.rows.columns[table.width()].values[1], "recount") {
-                ask(
-                    other,
-                    part,
-                    say!("Its name suggests another count of the votes in {}. Is it one?", name(other)),
-                    Message::default(),
-                );
-            } else if words::is(&table.rows.columns[table.width()].values[1], "office") {
-                ask(
-                    other,
-                    part,
-                    say!("It is named after an office. Is it the same vote as {}?", name(other)),
-                    Message::default(),
-                );
+            let own = &table.rows.columns[table.width()].values[1];
+            let text = if words::has(own, "recount") {
+                say!("Its name suggests another count of the votes in {}. Is it one?", name(other))
+            } else if words::is(own, "office") {
+                say!("It is named after an office. Is it the same vote as {}?", name(other))
             } else if request.choices.is_question() && !std::ptr::eq(part, first) {
-                ask(
-                    other,
-                    part,
-                    say!("This file and {} have only yes and no. Are they votes on one question?", name(other)),
-                    Message::default(),
-                );
-            }
+                say!("This file and {} have only yes and no. Are they votes on one question?", name(other))
+            } else {
+                continue;
+            };
+            ask(other, part, text, Message::default());
         }
     }
 }

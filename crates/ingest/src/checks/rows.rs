@@ -192,7 +192,7 @@ fn check_days(table: &Table, column: usize, context: &Context, asker: &mut Asker
     let is_in_time = |day: &Date| {
         let is_late = day.yesterday().is_ok_and(|before| before > if has_runoff { last } else { first })
             && !(has_runoff && first == last);
-        !is_late && !(context.is_one_day && *day < first)
+        !(is_late || context.is_one_day && *day < first)
     };
     let mut others: BTreeMap<String, u64> = BTreeMap::new();
     for value in table.values(column) {
@@ -225,7 +225,9 @@ fn check_numbers(table: &Table, column: usize, asker: &mut Asker) {
     let shape = |cell: &str| pattern(cell.as_bytes()).collect::<Vec<u8>>();
     let values = table.filled(column);
     let mut patterns: BTreeMap<Vec<u8>, u64> = BTreeMap::new();
-    values.iter().for_each(|value| *patterns.entry(shape(&value.text)).or_default() += value.rows);
+    for value in &values {
+        *patterns.entry(shape(&value.text)).or_default() += value.rows;
+    }
     let all: u64 = patterns.values().sum();
     let has_tests = values.iter().any(|value| words::has(&value.text, "uncounted"));
     let is_usual = |(pattern, rows): &(&Vec<u8>, &u64)| {

@@ -1,9 +1,8 @@
 //! Reads files of ballots, in one pass that groups equal rows.
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use rustc_hash::FxHashMap;
 use saylau_ballots::groups::{Grouping, Groups, MAX_PATTERNS, pattern};
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::Bytes;
@@ -128,7 +127,9 @@ fn mark_notes(table: &mut Table, apart: &[usize]) {
         _ if empty.is_empty() => {}
         Some(column) => table.dropped.entry(column).or_default().push(String::new()),
         None => {
-            empty.into_iter().for_each(|row| table.kinds[row] = RowKind::Counted);
+            for row in empty {
+                table.kinds[row] = RowKind::Counted;
+            }
             table.update_counted();
         }
     }
@@ -154,7 +155,7 @@ fn take_reduced(table: &mut Table, column: usize, (groups, input): (&Groups, usi
 }
 
 /// What is kept of the cells of one column in a block of rows: for each key, the first such cell and their number.
-type Reduced = FxHashMap<Vec<u8>, (String, u64)>;
+type Reduced = BTreeMap<Vec<u8>, (String, u64)>;
 
 /// Collects what the checks need from the columns that the groups lack: the patterns of ballot numbers, the days of
 /// timestamps, and any other cell that is a mere word.
@@ -187,11 +188,12 @@ fn reduce(table: &mut Table, columns: &[usize]) -> Result<(), Error> {
             }
         }
     })?;
-    let mut all: Vec<std::collections::BTreeMap<Vec<u8>, (String, u64)>> =
-        vec![std::collections::BTreeMap::new(); columns.len()];
+    let mut all = vec![Reduced::new(); columns.len()];
     for (block, _) in blocks {
         for (known, found) in all.iter_mut().zip(block) {
-            found.into_iter().for_each(|(key, (cell, rows))| known.entry(key).or_insert((cell, 0)).1 += rows);
+            for (key, (cell, rows)) in found {
+                known.entry(key).or_insert((cell, 0)).1 += rows;
+            }
         }
     }
     for (column, known) in columns.iter().zip(all) {

@@ -86,6 +86,7 @@ pub(crate) struct BallotPaper {
 
 /// One round of one contest.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct Contest<'t> {
     pub id: String,
     pub title: Option<Message>,
@@ -136,9 +137,10 @@ pub(crate) fn find<'t>(
     let (runoffs, firsts): (Vec<Part>, Vec<Part>) = parts.into_iter().partition(|part| part.is_runoff);
     let is_lone_runoff = firsts.is_empty();
     let (firsts, runoffs) = if is_lone_runoff { (runoffs, firsts) } else { (firsts, runoffs) };
-    let mut contests = match request.choices.has_both_votes(request.law()) {
-        true => by_vote(firsts, request, paper, asker),
-        false => by_title(firsts, request, asker),
+    let mut contests = if request.choices.has_both_votes(request.law()) {
+        by_vote(firsts, request, paper, asker)
+    } else {
+        by_title(firsts, request, asker)
     };
     for contest in &mut contests {
         contest.is_runoff = is_lone_runoff;
@@ -193,7 +195,9 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
                     asker.ask(Check::Rounds, table.place(row), say!("Which round is “{cell}”?"), answers);
                     false
                 });
-            contest.iter().for_each(|column| check_title(table, row, *column, asker));
+            for column in &contest {
+                check_title(table, row, *column, asker);
+            }
             let title = paper
                 .renamed(titles.cell(row))
                 .filter(|_| titles.cell(row).parse::<u64>().is_err())
@@ -231,12 +235,21 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
         });
         parts[index].rows.push(row);
     }
+    add_labels(&mut parts, constituency, paper);
+    parts
+}
+
+/// Fills in the labels of the parts of one vote. `constituency` is the column in which codes have their meaning.
+fn add_labels(parts: &mut [Part], constituency: Option<usize>, paper: &Paper) {
+    let Some(&Part { table, vote, .. }) = parts.first() else { return };
     let is_whole = parts.len() == 1;
     let mut votes: Vec<Option<u64>> = vec![None; vote.labels.len()];
     let mut meanings: Vec<Option<Meaning>> = vec![None; vote.labels.len()];
-    for part in &mut parts {
-        let mut found = Vec::from_iter(0..if is_whole { vote.question.candidates.len() } else { 0 });
-        found.iter().for_each(|label| votes[*label] = Some(0));
+    for part in parts {
+        let mut found = (0..if is_whole { vote.question.candidates.len() } else { 0 }).collect::<Vec<_>>();
+        for label in &found {
+            votes[*label] = Some(0);
+        }
         for (label, figure) in part.rows.iter().flat_map(|row| vote.entries(*row)) {
             found.extend(votes[label].is_none().then_some(label));
             votes[label] = Some(votes[label].unwrap_or(0).saturating_add(figure.unwrap_or(0)));
@@ -261,7 +274,6 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
             part.labels.insert(label, (meaning, votes[label].take().unwrap_or(0)));
         }
     }
-    parts
 }
 
 /// Asks about a row whose contest is empty or a ditto mark, while other rows name theirs.
@@ -478,11 +490,12 @@ fn add_runoffs<'t>(contests: &mut Vec<Contest<'t>>, parts: Vec<Part<'t>>, reques
         let only = firsts.first().filter(|_| firsts.len() == 1);
         let Some(&first) = only.or_else(|| firsts.iter().find(has_title)).or_else(|| firsts.iter().find(has_names))
         else {
-            let text = match firsts.is_empty() {
-                true => say!(
+            let text = if firsts.is_empty() {
+                say!(
                     "This is a second round, but only one seat that takes a majority has one: a President, a constituency, the Senate or --rule majority."
-                ),
-                false => say!("These candidates stood together nowhere in the first round."),
+                )
+            } else {
+                say!("These candidates stood together nowhere in the first round.")
             };
             let answer = part.table.column(Role::Round).map(|column| {
                 Answer::new(
@@ -509,12 +522,8 @@ fn add_runoffs<'t>(contests: &mut Vec<Contest<'t>>, parts: Vec<Part<'t>>, reques
             contests[first].title = one;
             contests.push(runoff);
         }
-        contests
-            .iter_mut()
-            .filter(|contest| contest.follows == Some(first))
-            .next_back()
-            .into_iter()
-            .zip([part])
-            .for_each(|(runoff, part)| runoff.parts.push(part));
+        if let Some(runoff) = contests.iter_mut().find(|contest| contest.follows == Some(first)) {
+            runoff.parts.push(part);
+        }
     }
 }

@@ -93,7 +93,9 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     }
     asker.finish()?;
     let (mut found, mut notes) = (Vec::<FileContest>::new(), Vec::new());
-    exports.iter().for_each(|export| export.add_contests(&mut found, request));
+    for export in &exports {
+        export.add_contests(&mut found, request);
+    }
     let stated = apply_options(&mut exports, &found, request)?;
     select(&mut found, &stated, request, &mut notes)?;
     let place = exports[0].files[0].0.display().to_string();
@@ -103,13 +105,15 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
         let text = say!("The files hold several votes, {}, and --kind {} decides one. Which counts?", names, kind);
         asker.ask(Check::SeveralVotes, place.clone(), text, found.iter().take(5).map(only));
     }
-    exports.iter().for_each(|export| export.check_status(request, &mut asker));
+    for export in &exports {
+        export.check_status(request, &mut asker);
+    }
     let contest = |own| contest(own, found.len() > 1, &exports, request, &paper, &mut asker);
     let contests: Vec<Contest> = found.iter().map(contest).collect();
     asker.finish()?;
 
     let mut draft = Draft::new(request, &contests, &files::file_name(&exports[0].files[0].0), false)?;
-    for (format, own) in draft.format.contest.iter_mut().map(|format| format.get_mut()).zip(&found) {
+    for (format, own) in draft.format.contest.iter_mut().map(toml::Spanned::get_mut).zip(&found) {
         let options = format.option.iter_mut().chain(format.constituency.iter_mut().flat_map(|own| &mut own.option));
         let name = |written: &String| paper.line(written).map_or_else(|| id(written), |line| id(&line.name));
         let withdrawn: Vec<String> = own.withdrawn.iter().filter(|_| request.choices.is_ranked()).map(name).collect();
@@ -415,13 +419,15 @@ impl Export {
             });
             let is_unique = match squeezed(&self.headers[*column]).as_str() {
                 "ballotid" => self.headers.iter().any(|header| squeezed(header) == "boxposition"),
-                header => header == "imprintedid",
+                other => other == "imprintedid",
             };
             10 * numbers >= 9 * rows || (is_unique && 3 * numbers > rows)
         };
         let number = headed(NUMBERS).filter(identifies).min_by_key(|column| !is_full(column));
         for (column, role) in [(number, Role::Ballot), (headed(STATIONS).find(is_full), Role::Station)] {
-            column.into_iter().for_each(|column| self.roles[column] = Some(role));
+            if let Some(column) = column {
+                self.roles[column] = Some(role);
+            }
         }
     }
 
@@ -498,7 +504,7 @@ impl Export {
                 match paper.meaning(without_number(written, own, paper), true) {
                     Meaning::Option(name) if id(&name) == *written => {}
                     Meaning::Option(name) => {
-                        drop(format.choices.insert(unspanned(written.clone()), unspanned(id(&name))))
+                        drop(format.choices.insert(unspanned(written.clone()), unspanned(id(&name))));
                     }
                     Meaning::Account(Account::Blank) | Meaning::Absent => format.marks.blank.push(written.clone()),
                     Meaning::Account(_) => format.marks.invalid.push(written.clone()),

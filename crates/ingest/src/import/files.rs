@@ -19,6 +19,10 @@ const MAX_DEPTH: usize = 16;
 
 /// Expands folders into their files, sorted by name, and removes duplicates. Skips dot files and the lock files that a
 /// spreadsheet program leaves beside an open workbook.
+///
+/// # Errors
+///
+/// Returns an error if a folder cannot be read.
 pub fn expand(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
     let mut found = Vec::new();
     for path in paths {

@@ -208,16 +208,16 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
     let Some(form) = table.form.as_ref().filter(|_| !request.reading.is_strict) else { return };
     let is_qualtrics = form.platform == Platform::Qualtrics;
     let open: Vec<usize> = table.open_columns().into_iter().filter(|column| !form.is_written_in(*column)).collect();
-    let is_picked = table.has(Role::Choice) || table.has(Role::Party);
+    let has_choice = table.has(Role::Choice) || table.has(Role::Party);
     let (mut plain, mut found) = (Vec::new(), Vec::new());
     for (title, columns) in grids::by_title(table, &open) {
         let are_marks = |column: &usize| has_marks(table, *column) && !table.mostly(*column, is_answer);
         match title {
             Some(_) if grids::are_boxes(table, &columns) => {
-                found.extend(columns.iter().map(|column| (*column, Role::Choice)))
+                found.extend(columns.iter().map(|column| (*column, Role::Choice)));
             }
             Some(_) if columns.iter().all(are_marks) => {
-                found.extend(columns.iter().map(|column| (*column, Role::Option)))
+                found.extend(columns.iter().map(|column| (*column, Role::Option)));
             }
             // `ranks::complete` asks about a grid of numbers.
             Some(_) if columns.iter().any(|column| table.has_numbers(*column)) => {}
@@ -233,7 +233,7 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
             && has_marks(table, *column)
             && table.filled(*column).len() == 1
             && table.values(*column).len() == 2;
-        has_answers && !is_picked && !is_ticked && !is_embedded(*column) && !is_about_voter(table, *column)
+        has_answers && !has_choice && !is_ticked && !is_embedded(*column) && !is_about_voter(table, *column)
     });
     for &column in &plain {
         let values = table.filled(column);
@@ -269,7 +269,9 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
         let others: Vec<usize> = found.extract_if(.., |own| !fits(own)).map(|(column, _)| column).collect();
         table.explained.extend(others);
     }
-    found.into_iter().for_each(|(column, role)| table.infer(column, role));
+    for (column, role) in found {
+        table.infer(column, role);
+    }
     let pairs = table.form.iter().flat_map(|form| &form.written_in).map(|(asked, marker)| (*asked, marker.column.0));
     for (asked, column) in pairs.collect::<Vec<_>>() {
         table.roles[column] = Some(if table.roles[asked] == Some(Role::Choice) { Role::Choice } else { Role::None });

@@ -35,7 +35,9 @@ pub(crate) fn by_title(table: &Table, columns: &[usize]) -> Groups {
 pub(crate) fn by_series(table: &Table, columns: &[usize]) -> Groups {
     let mut groups = group(columns, |column| Some(Numbered::parse(&table.headers[column])?.title));
     let number = |column: &usize| Numbered::parse(&table.headers[*column]).map(|numbered| numbered.number);
-    groups.iter_mut().for_each(|(_, columns)| columns.sort_by_key(number));
+    for (_, columns) in &mut groups {
+        columns.sort_by_key(number);
+    }
     groups
 }
 

@@ -274,7 +274,7 @@ impl Draft {
                 self.assume(&say!("exactly {bar} is enough; if more is needed, say --threshold \">{bar}\""));
             }
             None if rule != DraftRule::PartyList => {
-                self.assume(&say!("it takes more than half of the votes; --threshold sets another share"))
+                self.assume(&say!("it takes more than half of the votes; --threshold sets another share"));
             }
             _ => {}
         }

@@ -9,7 +9,7 @@
 //! 5. `manifest` and `sources` write `election.toml`, by which the engine counts the original files.
 //!
 //! Every doubt is a [`Question`]. Those about columns are asked together after step 3, and those about rows and names
-//! after step 5. See [`checks`](crate::checks).
+//! after step 5. See [`checks`].
 
 pub(crate) mod ballots;
 pub(crate) mod cells;
@@ -222,9 +222,13 @@ pub(crate) fn import_with(
         ranks::check(table, &mut asker);
     }
     let rows = checks::rows::Context::of_request(request);
-    tables.iter().for_each(|table| checks::rows::check(table, &rows, &mut asker));
+    for table in &tables {
+        checks::rows::check(table, &rows, &mut asker);
+    }
     let contests = contests::find(&tables, request, &paper, &mut asker)?;
-    contests.iter().for_each(|contest| checks::parts::check(contest, request, &mut asker));
+    for contest in &contests {
+        checks::parts::check(contest, request, &mut asker);
+    }
     if asker.has_asked(&[checks::Check::ChoiceUnknown, checks::Check::Reading, checks::Check::Rounds]) {
         asker.finish()?;
     }

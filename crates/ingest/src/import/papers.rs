@@ -12,7 +12,7 @@ use saylau_tally::message::{Message, say};
 use super::contests::{BallotPaper, Contest, Part, is_contender};
 use super::paper::{Paper, key};
 use super::places::distinct;
-use super::{Answer, Argument, Request, Role, words};
+use super::{Answer, Argument, Candidate, Request, Role, words};
 use crate::checks::{Asker, Check, listed};
 
 /// The constituency of a contest that needs one, if nothing names it.
@@ -40,23 +40,7 @@ pub(crate) fn fill(
     let is_given = paper.is_given() && (is_listed || !is_one_of_several);
     let has_local_lines = (!contest.is_for_lists || request.has_local_seats)
         && request.paper.iter().any(|line| line.constituency.is_some());
-    let mut lines: Vec<(String, Vec<&str>)> = Vec::new();
-    if let Some(first) = first {
-        lines.extend(
-            first
-                .papers
-                .iter()
-                .map(|paper| (paper.constituency.clone(), paper.names.iter().map(String::as_str).collect())),
-        );
-    } else if is_given {
-        let mut known = FxHashMap::default();
-        for line in request.paper.iter().filter(|line| line.constituency.is_some() == has_local_lines) {
-            let constituency = line.constituency.clone().unwrap_or_default();
-            let index = *known.entry(key(&constituency)).or_insert(lines.len());
-            lines.extend((index == lines.len()).then(|| (constituency, Vec::new())));
-            lines[index].1.push(&line.name);
-        }
-    }
+    let lines = known_lines(first, if is_given { request.paper } else { &[] }, has_local_lines);
     let is_runoff = first.is_some() || request.is_paper_of_first_round;
     let by_place: FxHashMap<String, usize> =
         lines.iter().enumerate().map(|(index, (place, _))| (key(place), index)).collect();
@@ -102,9 +86,10 @@ pub(crate) fn fill(
         };
         for found in names.iter().filter(|found| own.is_none_or(|(_, own)| !own.contains(&found.name))) {
             let role = words::option_role(found.name);
-            let is_allowed = match request.choices.is_question() {
-                true => matches!(role, OptionRole::Yes | OptionRole::No) && own.is_none(),
-                false => own.is_none() || role == OptionRole::AgainstAll || paper.is_others(found.name),
+            let is_allowed = if request.choices.is_question() {
+                matches!(role, OptionRole::Yes | OptionRole::No) && own.is_none()
+            } else {
+                own.is_none() || role == OptionRole::AgainstAll || paper.is_others(found.name)
             };
             // A table may keep a column of zeros for a candidate of the first round.
             if is_allowed || (!found.has_votes && !is_runoff && paper.line(found.name).is_some()) {
@@ -141,6 +126,18 @@ pub(crate) fn fill(
             ..BallotPaper::default()
         }));
     }
+    check_unplaced(contest, &found, asker);
+    if let ([only], true) = (&mut papers[..], contest.kind.in_constituencies()) {
+        only.constituency = Some(std::mem::take(&mut only.constituency))
+            .filter(|place| !place.is_empty())
+            .unwrap_or_else(|| UNNAMED.to_owned());
+    }
+    (contest.papers, contest.is_paper_given) = (papers, is_given || request.choices.is_question());
+    add_figures(contest, asker);
+}
+
+/// Asks about votes without a constituency, beside others that have one.
+fn check_unplaced(contest: &Contest, found: &[(String, Vec<Found>)], asker: &mut Asker) {
     if found.len() > 1 && found.iter().any(|(place, _)| place.is_empty()) {
         let part = contest.parts.iter().find(|part| part.constituency.is_none()).unwrap_or(&contest.parts[0]);
         let answer = Answer::new([Argument::placeholder("column", "constituency=N")], say!("column N names it"));
@@ -151,13 +148,32 @@ pub(crate) fn fill(
             [answer],
         );
     }
-    if let ([only], true) = (&mut papers[..], contest.kind.in_constituencies()) {
-        only.constituency = Some(std::mem::take(&mut only.constituency))
-            .filter(|place| !place.is_empty())
-            .unwrap_or_else(|| UNNAMED.to_owned());
+}
+
+/// Returns the names in each constituency that the first round has, or else the `given` ballot paper.
+fn known_lines<'a>(
+    first: Option<&'a Contest>,
+    given: &'a [Candidate],
+    has_local_lines: bool,
+) -> Vec<(String, Vec<&'a str>)> {
+    let mut lines: Vec<(String, Vec<&str>)> = Vec::new();
+    if let Some(first) = first {
+        lines.extend(
+            first
+                .papers
+                .iter()
+                .map(|paper| (paper.constituency.clone(), paper.names.iter().map(String::as_str).collect())),
+        );
+    } else {
+        let mut known = FxHashMap::default();
+        for line in given.iter().filter(|line| line.constituency.is_some() == has_local_lines) {
+            let constituency = line.constituency.clone().unwrap_or_default();
+            let index = *known.entry(key(&constituency)).or_insert(lines.len());
+            lines.extend((index == lines.len()).then(|| (constituency, Vec::new())));
+            lines[index].1.push(&line.name);
+        }
     }
-    (contest.papers, contest.is_paper_given) = (papers, is_given || request.choices.is_question());
-    add_figures(contest, asker);
+    lines
 }
 
 /// Returns the constituency of a row, in its usual spelling.
@@ -234,9 +250,10 @@ fn ask_about_name(found: &Found, paper: &[&str], is_runoff: bool, asker: &mut As
     };
     answers.extend((!table.is_turned).then(|| Answer::new([ignored], say!("no votes; leave it out"))));
     let paper = listed(paper.iter().copied());
-    let text: Message = match is_runoff {
-        true => say!("What is “{written}”? It did not stand in the first round, which has {paper}."),
-        false => say!("What is “{written}”? It is not on the ballot paper, which has {paper}."),
+    let text: Message = if is_runoff {
+        say!("What is “{written}”? It did not stand in the first round, which has {paper}.")
+    } else {
+        say!("What is “{written}”? It is not on the ballot paper, which has {paper}.")
     };
     asker.ask(Check::ChoiceUnknown, found.part.place_of(found.label), text, answers);
 }

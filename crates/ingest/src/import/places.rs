@@ -15,12 +15,14 @@ use crate::checks::{Asker, Check, listed};
 /// Finds in each table the column that plays one part, such as its region.
 type Finder<'f> = &'f dyn Fn(&Table) -> Option<usize>;
 
+type BoxedFinder = Box<dyn Fn(&Table) -> Option<usize>>;
+
+/// Returns the columns that together name a place in a part.
+type Unit<'f> = &'f dyn Fn(&Part) -> Vec<usize>;
+
 /// Returns the contenders who have votes in each place that `place_of` names. Of the places of a single part that have
 /// the same names, two stand for all.
-fn names_by_place<'p>(
-    parts: &'p [Part],
-    place_of: &dyn Fn(&Part) -> Vec<usize>,
-) -> BTreeMap<String, BTreeSet<&'p str>> {
+fn names_by_place<'p>(parts: &'p [Part], place_of: Unit) -> BTreeMap<String, BTreeSet<&'p str>> {
     let mut all: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
     for part in parts {
         let contenders: FxHashSet<&str> = part.contenders().collect();
@@ -121,16 +123,7 @@ pub(crate) fn find_constituencies(
         if (are_same && (must_split || (request.choices.decides() && !paper.is_given())) || would_be_added)
             && !(is_stated || contest.is_for_lists || has_local_papers || request.choices.is_question())
         {
-            let (part, column) = (&contest.parts[0], named(contest.parts[0].table).unwrap_or(0));
-            let text = say!(
-                "All constituencies have the same names: {}. Does each elect its own?",
-                listed(places.values().flatten().copied())
-            );
-            let answers = [
-                Answer::new([part.table.column_option(Role::Constituency, &[column])], say!("yes")),
-                Answer::new([part.table.column_option(Role::Place, &[column])], say!("no, add them up")),
-            ];
-            asker.ask(Check::SeveralVotes, part.table.head.name.clone(), text, answers);
+            ask_about_same_names(&contest.parts[0], &named, &places, asker);
         }
         let is_filled = |part: &Part| {
             named(part.table)
@@ -144,27 +137,12 @@ pub(crate) fn find_constituencies(
         return;
     }
 
-    let headers: BTreeSet<&String> = contest
-        .parts
-        .iter()
-        .flat_map(|part| part.table.columns(Role::Place).into_iter().map(|column| &part.table.headers[column]))
-        .collect();
-    let by_header = |header: &String| {
-        let header = header.clone();
-        Box::new(move |table: &Table| table.headers.iter().position(|own| *own == header))
-            as Box<dyn Fn(&Table) -> Option<usize>>
-    };
-    let by_role = |role| Box::new(move |table: &Table| table.column(role)) as Box<dyn Fn(&Table) -> Option<usize>>;
-    let mut finders = vec![by_role(Role::Constituency)];
-    finders.extend(headers.into_iter().map(by_header));
-    finders.extend([by_role(Role::Region), Box::new(|table: &Table| Some(table.width())), by_role(Role::Station)]);
-    finders.retain(|find| all_have(find));
-
+    let finders = finders(contest);
     if has_seats || has_local_papers {
         let is_listed = |place: &String| {
             request.paper.iter().any(|line| line.constituency.as_deref().is_some_and(|own| key(own) == key(place)))
         };
-        let fits = |find: &&Box<dyn Fn(&Table) -> Option<usize>>| {
+        let fits = |find: &&BoxedFinder| {
             let places = by(find);
             if has_seats { places.len() > 1 } else { places.keys().all(is_listed) }
         };
@@ -172,17 +150,15 @@ pub(crate) fn find_constituencies(
             return set_constituency(contest, find);
         }
     }
-    let all_places = |part: &Part| {
-        let file = Some(part.table.width()).filter(|_| contest.parts.len() > 1);
-        part.table.columns_where(Role::is_place).into_iter().chain(file).collect()
-    };
+    let file = |part: &Part| if contest.parts.len() > 1 { vec![part.table.width()] } else { Vec::new() };
+    let all_places = |part: &Part| [part.table.columns_where(Role::is_place), file(part)].concat();
     let places = names_by_place(&contest.parts, &all_places);
     let groups = separate_groups(&places);
     // A few ballots may all be for one candidate.
     let are_ballots = contest.parts.iter().all(Part::is_of_ballots);
     let contested = groups.iter().filter(|names| names.len() > 1).count();
     let is_split = groups.len() > 1 && (contested > 1 || !are_ballots);
-    let separates = |find: &&Box<dyn Fn(&Table) -> Option<usize>>| {
+    let separates = |find: &&BoxedFinder| {
         let places = by(find);
         places.len() == groups.len() && separate_groups(&places).len() == groups.len()
     };
@@ -221,6 +197,40 @@ pub(crate) fn find_constituencies(
             say!("it is one vote; add them up"),
         );
     }
+}
+
+/// Asks whether constituencies that all have the same names are separate.
+fn ask_about_same_names(part: &Part, named: Finder, places: &BTreeMap<String, BTreeSet<&str>>, asker: &mut Asker) {
+    let column = named(part.table).unwrap_or(0);
+    let text = say!(
+        "All constituencies have the same names: {}. Does each elect its own?",
+        listed(places.values().flatten().copied())
+    );
+    let answers = [
+        Answer::new([part.table.column_option(Role::Constituency, &[column])], say!("yes")),
+        Answer::new([part.table.column_option(Role::Place, &[column])], say!("no, add them up")),
+    ];
+    asker.ask(Check::SeveralVotes, part.table.head.name.clone(), text, answers);
+}
+
+/// Returns the columns that all parts have and that may name a constituency, the likeliest first.
+fn finders(contest: &Contest) -> Vec<BoxedFinder> {
+    let headers: BTreeSet<&String> = contest
+        .parts
+        .iter()
+        .flat_map(|part| part.table.columns(Role::Place).into_iter().map(|column| &part.table.headers[column]))
+        .collect();
+    let by_header = |header: &String| {
+        let header = header.clone();
+        Box::new(move |table: &Table| table.headers.iter().position(|own| *own == header)) as BoxedFinder
+    };
+    let by_role = |role| Box::new(move |table: &Table| table.column(role)) as BoxedFinder;
+    let mut finders = vec![by_role(Role::Constituency)];
+    finders.extend(headers.into_iter().map(by_header));
+    finders.extend([by_role(Role::Region), Box::new(|table: &Table| Some(table.width())), by_role(Role::Station)]);
+    finders.retain(|find| contest.parts.iter().all(|part| find(part.table).is_some()));
+
+    finders
 }
 
 /// Gives a runoff the constituencies of its first round.
@@ -336,13 +346,13 @@ fn ask_about_renamed(part: &Part, paper: &Paper, asker: &mut Asker) {
 
 /// Finds the stations, areas or files in which ballot numbers restart: most of them begin with the same number.
 fn find_restarts(parts: &mut [Part]) {
-    let units: [&dyn Fn(&Part) -> Vec<usize>; 4] = [
+    let units: [Unit; 4] = [
         &|part| part.station.clone(),
         &|part| part.constituency.into_iter().collect(),
         &|part| part.table.column(Role::Region).into_iter().collect(),
         &|part| vec![part.table.width()],
     ];
-    let restarts = |unit: &&&dyn Fn(&Part) -> Vec<usize>| {
+    let restarts = |unit: &&Unit| {
         let mut lowest: BTreeMap<String, u64> = BTreeMap::new();
         for part in parts.iter().filter(|part| part.is_of_ballots() && part.table.has(Role::Ballot)) {
             let places = part.table.joined(&unit(part));

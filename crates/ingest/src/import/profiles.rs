@@ -68,7 +68,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     // No profile says which answer means yes, which vote is for lists, or which files hold a runoff.
     let says_enough =
         !choices.is_question() && !choices.has_both_votes(request.law()) && request.second_round.is_empty();
-    let named = match &request.reading.profile {
+    let chosen = match &request.reading.profile {
         ByProfile::Named(profile) if says_enough => Some(profile),
         ByProfile::Named(_) => {
             return Err(say!("a profile describes no question, runoff or pair of votes; leave out --profile").into());
@@ -78,7 +78,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     };
     let (paths, mut taken) = (files::expand(request.files)?, BTreeSet::from(["election.toml".to_owned()]));
     let files: Vec<_> = paths.iter().map(|path| (path.clone(), files::free(&mut taken, None, path))).collect();
-    let found = match named {
+    let found = match chosen {
         Some(profile) => Some((profile.clone(), profile.count(&files, request)?)),
         None => recognise(&files, request)?,
     };
@@ -86,7 +86,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
 
     let contests: Vec<Contest> = loaded.election.contests.iter().map(|own| contest(own, request)).collect();
     let mut draft = Draft::new(request, &contests, &files[0].1, false)?;
-    for (format, own) in draft.format.contest.iter_mut().map(|format| format.get_mut()).zip(&loaded.election.contests) {
+    for (format, own) in draft.format.contest.iter_mut().map(toml::Spanned::get_mut).zip(&loaded.election.contests) {
         let is_national = own.constituencies.iter().all(|constituency| constituency.id.as_str() == "nation");
         format.options = request.paper.is_empty().then(|| unspanned(AsFound::AsFound));
         format.constituencies = (!is_national).then(|| unspanned(AsFound::AsFound));
@@ -98,7 +98,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     draft.format.confirmed =
         ["column", "name"].map(str::to_owned).into_iter().chain(request.reading.confirmed.iter().cloned()).collect();
     let name = profile.name();
-    let note = match named {
+    let note = match chosen {
         Some(_) => say!("Read by the profile {name}."),
         None => say!(
             "Read by the profile {name}, which has the same columns. To read the file without it, add --profile none."

@@ -46,7 +46,9 @@ fn headers(table: &Table, columns: &[usize]) -> Message {
 pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
     let stated = table.columns(Role::Rank);
     if stated.len() > 1 && table.mostly(stated[0], |cell| headings::rank(cell).is_none() && !is_unranked(cell)) {
-        stated.into_iter().for_each(|column| table.roles[column] = Some(Role::Preference));
+        for column in stated {
+            table.roles[column] = Some(Role::Preference);
+        }
     }
     let is_ranked = request.choices.is_ranked();
     let role_of = |table: &Table, column: usize| {
@@ -93,7 +95,9 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
             () if has_choice || table.has_numbers(series[1]) => continue,
             () => Role::Choice,
         };
-        series.into_iter().for_each(|column| table.infer(column, role));
+        for column in series {
+            table.infer(column, role);
+        }
     }
     for column in table.open_columns() {
         let is_order = |cell: &str| cell.split('>').filter(|name| name.contains(char::is_alphabetic)).count() > 1;
@@ -125,7 +129,9 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
         let cells = || own.iter().flat_map(|column| table.filled(*column)).map(|value| value.text);
         let has_ordinals = || cells().any(|cell| is_rank(&cell) && figure(&cell).is_none());
         if own.len() > 1 && cells().any(|cell| headings::rank(&cell) > Some(1)) && (is_ranked || has_ordinals()) {
-            own.into_iter().for_each(|column| table.infer(column, Role::Rank));
+            for column in own {
+                table.infer(column, Role::Rank);
+            }
         }
     }
 }

@@ -290,7 +290,7 @@ fn header_match(table: &Table, column: usize, request: &Request) -> Option<(Role
         Role::Status | Role::Version => is_documented || is_text || role == Role::Version,
         // `Station 12` heads the votes of one station, and `Area` may head square metres.
         _ if is_text => !is_marked(),
-        _ => !filled.is_empty() && !(header.contains(char::is_numeric) || words::is(header, "size")),
+        _ => !(filled.is_empty() || header.contains(char::is_numeric) || words::is(header, "size")),
     };
     fits.then_some((role, how))
 }

@@ -216,7 +216,9 @@ fn infer_choice(table: &mut Table) {
         }
         () => return,
     };
-    found.into_iter().for_each(|column| table.infer(column, role));
+    for column in found {
+        table.infer(column, role);
+    }
 }
 
 /// Asks whether the first cell of a single column is its header, if no other row has it.
@@ -250,7 +252,9 @@ fn infer_votes(table: &mut Table) {
         () if (figures.len() == 1 || are_ways) && are_rows_distinct(table) => figures,
         () => Vec::new(),
     };
-    found.into_iter().for_each(|column| table.infer(column, Role::Votes));
+    for column in found {
+        table.infer(column, Role::Votes);
+    }
 }
 
 /// Finds the number or the voter of a ballot under a general header, such as `id` or `name`.

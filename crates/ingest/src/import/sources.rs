@@ -356,10 +356,12 @@ impl Source<'_> {
             || (last == 0 && !head.titles.is_empty());
         format.lines = (starts_later || table.last_line.is_some())
             .then(|| Lines { first: head.data.0, last: table.last_line.unwrap_or(u64::MAX) });
-        let (dropped, mut selected) = self.selection();
+        let (dropped, selected) = self.selection();
         let mut totals = table.totals.clone();
         // A total of several contests or rounds is that of no source.
-        selected.iter_mut().for_each(|(column, _)| drop(totals.remove(column)));
+        for column in selected.keys() {
+            totals.remove(column);
+        }
         (format.drop, format.keep, format.total) =
             (rules(&dropped, &name), rules(&selected, &name), rules(&totals, &name));
         let Numbers { thousands, decimal, .. } = table.numbers;

@@ -40,11 +40,11 @@ pub(crate) fn read(
         for column in table.columns(Role::None).into_iter().filter(|column| *column < table.width()) {
             asker.confirm(checks::column_subject(table, column));
         }
-        let asked = asker.len();
+        let before = asker.len();
         ranks::assign(table, request, asker);
         forms::assign(table, request, asker);
         roles::assign(table, request, paper, asker);
-        if asker.len() == asked {
+        if asker.len() == before {
             ranks::complete(table, request, asker);
         }
         if !request.reading.is_strict {
@@ -55,7 +55,7 @@ pub(crate) fn read(
             *table = totals::turned(table, &stations)?;
             roles::assign(table, request, paper, asker);
         }
-        if asker.len() == asked {
+        if asker.len() == before {
             shape::decide(table, request, asker);
         }
         if matches!(table.shape, Some(Shape::Long | Shape::Wide)) {
@@ -142,7 +142,9 @@ pub(crate) fn open(request: &Request) -> Result<Vec<Table>, ImportError> {
             }
         }
         let is_one_of_sheets = tables.len() > 1;
-        tables.iter_mut().for_each(|table| (table.is_runoff, table.is_one_of_sheets) = (is_runoff, is_one_of_sheets));
+        for table in &mut tables {
+            (table.is_runoff, table.is_one_of_sheets) = (is_runoff, is_one_of_sheets);
+        }
         Ok(tables)
     };
     let tables: Vec<Result<Vec<Table>, Error>> =

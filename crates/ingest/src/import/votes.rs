@@ -10,6 +10,9 @@ use super::rows::Column;
 use super::table::Table;
 use super::{Request, Role, Shape, forms, grids, words};
 
+/// The labels that a cell stands for, each with its figure.
+type Entries = Vec<(usize, u64)>;
+
 /// One thing that the rows of a table vote on.
 pub(crate) struct Vote {
     /// What the table calls it; empty if it has only one.
@@ -21,7 +24,7 @@ pub(crate) struct Vote {
     /// The choices as they are written: cells, parts of cells, or headers.
     pub labels: Vec<String>,
     /// For each column, the labels and figures that each of its values stands for.
-    cells: Vec<(Column, Vec<Vec<(usize, u64)>>)>,
+    cells: Vec<(Column, Vec<Entries>)>,
     /// What the figures of each row are multiplied by; `None` if its cell of votes is empty.
     factors: Vec<Option<u64>>,
 }

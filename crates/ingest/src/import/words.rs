@@ -154,8 +154,8 @@ pub(crate) fn match_header(header: &str) -> Option<(Role, Match)> {
     };
     let part = || {
         let padded = format!(" {words} ");
-        let rule = |rule: &Rule| Role::from_name(rule.meaning).filter(|_| rule.matches(&padded));
-        let role = dictionary.rules.iter().find_map(rule)?;
+        let role_of = |rule: &Rule| Role::from_name(rule.meaning).filter(|_| rule.matches(&padded));
+        let role = dictionary.rules.iter().find_map(role_of)?;
         let is_term = |word: &str| {
             let stems = word.char_indices().map(|(at, _)| &word[..at]).skip(5);
             figure(word).is_some() || stems.chain([word]).any(|stem| dictionary.terms.contains(stem))
