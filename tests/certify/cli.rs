@@ -600,6 +600,9 @@ fn no_name_steers_the_terminal_that_shows_it() {
     let ballots = scratch.path().join("ballots.csv");
     fs::write(&ballots, "station,choice\n17,a\u{1b}[2Jb\n17,c,\u{1b}[1A\n18,d\u{202e}e\n").unwrap();
     let run = saylau([Path::new("tally"), &ballots]);
+    assert!(run.code == Some(3) && !run.stderr.contains('\u{1b}'), "{}", run.stderr);
+    fs::write(&ballots, "station,choice\n17,a\u{1b}[2Jb\n18,d\u{202e}e\n").unwrap();
+    let run = saylau([Path::new("tally"), &ballots]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     assert!(run.stdout.contains("a<U+001B>[2Jb") && run.stdout.contains("d<U+202E>e"), "{}", run.stdout);
     assert!(!run.stdout.contains('\u{1b}') && !run.stderr.contains('\u{1b}'), "{}", run.stderr);

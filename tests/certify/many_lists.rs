@@ -15,7 +15,7 @@ fn a_column_for_each_of_1500_lists_gives_the_seats_and_the_closest_change() {
     let file = scratch.path().join("totals.csv");
     fs::write(&file, format!("station,Ash,Elm,{names}\nA,600,250,{one}\nB,400,350,{other}\n")).unwrap();
     let rule = "--rule=party-list --method=d-hondt --seats=2 --date=2024-06-09 --confirm=name-is-total --json";
-    let run = saylau(["certify", file.to_str().unwrap()].into_iter().chain(rule.split(' ')));
+    let run = saylau(["certify", file.to_str().unwrap(), "--column=option=2-1501"].into_iter().chain(rule.split(' ')));
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     let record: Value = serde_json::from_str(&run.stdout).unwrap();
     // Ash takes the second seat too once (1000 + n) / 2 reaches 600 - n.

@@ -156,7 +156,7 @@ fn yes_is_an_answer_and_is_not_elected() {
 fn each_of_a_few_questions_is_named_below_the_headline() {
     let desk = Desk::new();
     desk.save("a.csv", "Budget,Statute\nYes,No\nYes,No\nNo,Yes\n");
-    let lines = printed(&desk, &format!("certify a.csv --rule question {OWN_RULE} -q"));
+    let lines = printed(&desk, &format!("certify a.csv --column choice=1-2 --rule question {OWN_RULE} -q"));
     assert_eq!(lines, ["Adopted: 1 of 2 questions.", "“Budget” is adopted.", "“Statute” is not adopted."]);
 }
 

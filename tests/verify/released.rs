@@ -289,6 +289,7 @@ fn every_key_that_tally_printed_is_still_there() {
             let call = call.replace("--lot ", "--decided-on 1999-01-10 --lot ");
             // A file without rows is a question, and this is its answer.
             let call = call.replace("south.csv", "south.csv --skip file=south.csv");
+            let call = call.replace(" --reading 1", "");
             let now: Value = serde_json::from_str(&done(call.split(' ').skip(1).map(in_folder)).stdout).unwrap();
             let then: Value = serde_json::from_slice(&fs::read(folder.join(printed)).unwrap()).unwrap();
             let mut lost: Vec<String> = keys(&then, "").difference(&keys(&now, "")).cloned().collect();

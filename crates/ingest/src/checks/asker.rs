@@ -148,7 +148,9 @@ impl Asker {
 
     /// Returns `true` if it is a question how to read this table.
     pub fn has_asked_about(&self, table: &Table) -> bool {
-        self.questions.iter().any(|question| question.check == Check::Reading && question.place == table.head.name)
+        self.questions.iter().any(|question| {
+            question.check == Check::Reading && [&table.head.name, &table.header_place()].contains(&&question.place)
+        })
     }
 
     pub fn into_questions(self) -> Vec<Question> {

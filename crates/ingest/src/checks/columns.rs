@@ -156,7 +156,7 @@ pub(crate) fn ask_which(table: &Table, role: Role, rivals: &[usize], asker: &mut
         listed(rivals.iter().map(|column| table.headers[*column].as_str())),
         role.name()
     );
-    asker.ask(Check::Reading, table.head.name.clone(), text, rivals.iter().take(4).map(only).chain(all));
+    asker.ask(Check::Reading, table.header_place(), text, rivals.iter().take(4).map(only).chain(all));
 }
 
 /// Asks about a column of totals that is neither the sum of the `votes` nor of the `ballots`.
@@ -237,7 +237,7 @@ pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
             .map(|role| Answer::new([table.column_option(role, &[column])], say!("it is the figure {}", role.name())));
         asker.ask(
             Check::Reading,
-            table.head.name.clone(),
+            table.header_place(),
             text,
             stated.into_iter().chain([as_candidates.clone(), ignore(table, &[column])]),
         );
@@ -281,7 +281,7 @@ pub(crate) fn check_groups(table: &Table, is_proven: bool, asker: &mut Asker) {
         ];
         let text =
             say!("The headers fall into groups, such as {}. Is each column a candidate of one vote?", listed(grouped));
-        asker.ask(Check::Reading, table.head.name.clone(), text, answers);
+        asker.ask(Check::Reading, table.header_place(), text, answers);
     }
 }
 
@@ -321,14 +321,14 @@ pub(crate) fn check_ballots(table: &Table, asker: &mut Asker) {
         all.sort_unstable();
         all.dedup();
         let answers = [answer(Role::Option, &all, say!("all are candidates")), ignore(table, &[column])];
-        asker.ask(Check::Reading, table.head.name.clone(), say!("Is {} a candidate?", table.label(column)), answers);
+        asker.ask(Check::Reading, table.header_place(), say!("Is {} a candidate?", table.label(column)), answers);
     } else if options.iter().any(|column| table.values(*column).iter().any(|value| is_answer(&value.text))) {
         let headers = listed(options.iter().map(|column| table.headers[*column].as_str()));
         let answers = [
             answer(Role::Option, &options, say!("all are candidates")),
             answer(Role::Choice, &options, say!("they are separate votes")),
         ];
-        asker.ask(Check::Reading, table.head.name.clone(), say!("{headers} have yes and no. What are they?"), answers);
+        asker.ask(Check::Reading, table.header_place(), say!("{headers} have yes and no. What are they?"), answers);
     }
 }
 
@@ -368,7 +368,8 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
         if let Some(answer) = likely_votes(table, column) {
             let text =
                 say!("{} has no role, and may hold votes: {}. Does it?", table.label(column), samples(table, column));
-            let (place, answers) = (table.head.name.clone(), [answer, ignore(table, &[column])]);
+            let (place, answers) =
+                (table.place_of(column, |cell| !cell.is_empty()), [answer, ignore(table, &[column])]);
             asker.ask_unless(column_subject(table, column), Check::ColumnUnexplained, place, text, answers);
             continue;
         }

@@ -76,7 +76,7 @@ fn oddity(name: &str, is_large: bool, are_others_words: bool, is_on_ballots: boo
                 || words::has_any(name, &["doubtful", "descriptive-figure", "way", "write-in"])
                 || words::says_total(name))
             || is_line
-            || words::is_answer(name)
+            || words::option_role(name) == OptionRole::No
             || words::has(name, "protocol") =>
         {
             say!("It is a word of protocols")

@@ -14,6 +14,9 @@ use super::votes::Vote;
 use super::{Answer, Argument, DraftKind, DraftRule, ImportError, Request, Role, Shape, places, words};
 use crate::checks::{Asker, Check, listed};
 
+/// What `--confirm` takes for a table whose columns are party lists.
+const ARE_LISTS: &str = "lists-or-people=lists";
+
 /// The rows of one table that belong to one round of one contest. Each becomes a `[[source]]`.
 pub(crate) struct Part<'t> {
     pub table: &'t Table,
@@ -430,6 +433,7 @@ fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &m
             () if !people.is_empty() && (!has_column || places::has_own_names(&part).is_some()) => true,
             () if has_column && places::has_own_names(&part).is_none() => false,
             () if is_local && request.choices.seats.is_some_and(|seats| seats > 1) => true,
+            () if request.reading.confirmed.iter().any(|entry| entry == ARE_LISTS) => true,
             () => {
                 ask_which_vote(&part, is_local, asker);
                 false
@@ -463,7 +467,7 @@ fn ask_which_vote(part: &Part, is_local: bool, asker: &mut Asker) {
         Some(Shape::Ballots | Shape::Long) if part.vote.question.candidates.is_empty() => {
             part.table.column_option(Role::Party, &part.vote.columns())
         }
-        _ => Argument::new("kind", DraftKind::MajilisList.name()),
+        _ => Argument::new("confirm", ARE_LISTS),
     };
     let answers = [Answer::new([as_lists], say!("they are party lists"))];
     asker.doubt(Check::ListsOrPeople, place, text, answers, "", say!("they are candidates"));
