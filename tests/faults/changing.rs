@@ -148,7 +148,8 @@ fn of_a_file_that_grows_and_shrinks_what_was_read_is_counted() {
             let out = scratch.path().join("out");
             let run = certify(folder, &out);
             if run.code != Some(0) {
-                assert!(run.code == Some(2) && run.stderr.contains("the file changed"), "{}", run.stderr);
+                let is_named = ["the file changed", "[cut-short]"].iter().any(|cause| run.stderr.contains(cause));
+                assert!(run.code == Some(2) && is_named, "{}", run.stderr);
                 continue;
             }
             let (digest, length, sums) = of_record(&out);

@@ -15,6 +15,7 @@ mod one_way;
 mod options;
 mod privacy;
 mod ranked;
+mod saved;
 mod side_tables;
 mod strict;
 mod weights;

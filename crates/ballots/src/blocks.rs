@@ -6,6 +6,8 @@
 
 use std::ops::Range;
 
+use saylau_sheets::cells::row_endings;
+
 use super::error::Error;
 use super::records::next_record;
 use super::scanner::{Carry, Instructions, Span, WORD, index};
@@ -206,37 +208,9 @@ fn last_line_end(data: &[u8], from: usize, end: usize) -> Option<usize> {
     found.map(|at| from + at + 1)
 }
 
-/// Finds the end of the last complete row by tracking each quote. A quote opens a quoted cell only at the start of a
-/// cell.
+/// Finds the end of the last complete row with `csv-core`. A carriage return is never the last byte, because a line feed
+/// may follow it.
 fn find_rows_end_scalar(data: &[u8], from: usize, end: usize, delimiter: u8) -> usize {
-    let mut rows_end = from;
-    let mut at = from;
-    loop {
-        let quote = memchr::memchr(b'"', &data[at..end]).map(|offset| at + offset);
-        let outside = at..quote.unwrap_or(end);
-        rows_end = last_line_end(data, outside.start, outside.end).unwrap_or(rows_end);
-        let Some(quote) = quote else { return rows_end };
-        let opens = quote == from || matches!(data[quote - 1], b'\n' | b'\r') || data[quote - 1] == delimiter;
-        at = quote + 1;
-        if opens {
-            // A carriage return followed by a quote is known to be a line ending.
-            if quote > from && data[quote - 1] == b'\r' {
-                rows_end = quote;
-            }
-            loop {
-                let Some(close) = memchr::memchr(b'"', &data[at..end]).map(|offset| at + offset) else {
-                    return rows_end;
-                };
-                at = close + 1;
-                if data[..end].get(at) != Some(&b'"') {
-                    break;
-                }
-                at += 1;
-            }
-            if at == end {
-                // The next block may start with the second half of a doubled quote. Either way, the row is incomplete.
-                return rows_end;
-            }
-        }
-    }
+    let endings = row_endings(&data[from..end], delimiter).map(|at| from + at);
+    endings.filter(|at| data[*at] == b'\n' || at + 1 < end).last().map_or(from, |at| at + 1)
 }

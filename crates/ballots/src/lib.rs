@@ -103,8 +103,6 @@ mod source;
 mod sums;
 mod texts;
 mod view;
-#[doc(hidden)]
-pub mod weight;
 
 use std::fs::File;
 use std::sync::{Mutex, PoisonError};

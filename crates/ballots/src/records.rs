@@ -1,9 +1,10 @@
-//! A simple record parser that behaves exactly like the `csv` crate.
+//! Parses single records with `csv-core`.
 //!
 //! The slow path uses it for rows with escaped quotes, a wrong number of cells or lone carriage returns, and for all
 //! rejected rows. The fast path therefore only has to be correct for the rows that it accepts.
 
-use std::borrow::Cow;
+use saylau_sheets::cells::parse_row;
+pub(super) use saylau_sheets::cells::unquote;
 
 /// The position of a record in a block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,67 +33,14 @@ pub(super) fn next_record(
 ) -> Option<Record> {
     cells.clear();
     let start = (from..end).find(|at| !matches!(data[*at], b'\n' | b'\r'))?;
-    let mut cell_start = start;
-    let mut at = start;
-    let mut unclosed = false;
-    loop {
-        if data[cell_start..end].first() == Some(&b'"') {
-            (at, unclosed) = skip_quoted(data, cell_start, end);
-        }
-        while at < end && data[at] != delimiter && !matches!(data[at], b'\n' | b'\r') {
-            at += 1;
-        }
-        cells.push(cell_start..at);
-        if at == end || data[at] != delimiter {
-            break;
-        }
-        at += 1;
-        cell_start = at;
-    }
+    let row = parse_row(&data[start..end], delimiter, |cell, _| cells.push(start + cell.start..start + cell.end));
+    let (at, unclosed) = (start + row.length, row.is_open);
     let next = match data[at..end] {
         [b'\r', b'\n', ..] => at + 2,
         [] => at,
         _ => at + 1,
     };
     Some(Record { start, end: at, next, unclosed })
-}
-
-/// Returns the offset after the closing quote of the cell at `start`, and whether the cell is unclosed.
-fn skip_quoted(data: &[u8], start: usize, end: usize) -> (usize, bool) {
-    let mut at = start + 1;
-    loop {
-        match memchr::memchr(b'"', &data[at..end]) {
-            None => return (end, true),
-            Some(offset) if data[..end].get(at + offset + 1) == Some(&b'"') => at += offset + 2,
-            Some(offset) => return (at + offset + 1, false),
-        }
-    }
-}
-
-/// Removes the quotes around a cell and unescapes doubled quotes. As in the `csv` crate, any text after the closing
-/// quote is kept verbatim.
-pub(super) fn unquote(cell: &[u8]) -> Cow<'_, [u8]> {
-    let [b'"', inner @ ..] = cell else { return Cow::Borrowed(cell) };
-    match memchr::memchr(b'"', inner) {
-        None => Cow::Borrowed(inner),
-        Some(close) if close + 1 == inner.len() => Cow::Borrowed(&inner[..close]),
-        Some(_) => {
-            let mut text = Vec::with_capacity(inner.len());
-            let mut rest = inner;
-            while let Some(close) = memchr::memchr(b'"', rest) {
-                text.extend_from_slice(&rest[..close]);
-                rest = &rest[close + 1..];
-                if let [b'"', tail @ ..] = rest {
-                    text.push(b'"');
-                    rest = tail;
-                } else {
-                    break;
-                }
-            }
-            text.extend_from_slice(rest);
-            Cow::Owned(text)
-        }
-    }
 }
 
 #[cfg(test)]

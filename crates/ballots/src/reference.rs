@@ -6,9 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::Read;
 
+use saylau_sheets::cells::parse_row;
 use saylau_tally::digest::{hexadecimal, sha256};
 use saylau_tally::text::is_control;
 
+use super::blocks::count_lines;
 use super::error::Error;
 use super::layout::validate_plan;
 use super::output::{ContestTally, Reason, SetAsideRow, SourceFigures, StationTally, Tallied};
@@ -27,14 +29,23 @@ enum Vote {
 /// A row of a file.
 struct Row<'f> {
     /// The unquoted cells.
-    cells: csv::ByteRecord,
+    cells: &'f csv::ByteRecord,
     /// The offset of each cell in the file.
     starts: Vec<usize>,
     /// The raw row, without its line ending.
     text: &'f [u8],
     /// The offset of the row in the file.
     start: usize,
+    /// The 1-based line on which the row starts.
+    line: u64,
     unclosed: bool,
+}
+
+impl Row<'_> {
+    /// Returns the line of the byte at this offset in the file.
+    fn line_at(&self, at: usize) -> u64 {
+        self.line + count_lines(&self.text[..at - self.start])
+    }
 }
 
 /// The reason why a row is rejected, and the column of the offending cell.
@@ -98,12 +109,12 @@ pub(super) fn count(inputs: Vec<Input>, plan: &Plan, progress: &(dyn Fn(u64) + S
         };
         for_each_row(&bytes, plan, |row| {
             source.rows_read += 1;
-            match reference.count_row(number, &bytes, row) {
+            match reference.count_row(number, row) {
                 Ok(()) => source.rows_counted += 1,
                 Err((reason, cell)) => {
                     source.rows_set_aside += 1;
                     let at = cell.map_or(row.start, |cell| row.starts[cell]);
-                    let (lines, row_text) = (line_number(&bytes, at) - 1, row_text(row.text));
+                    let (lines, row_text) = (row.line_at(at) - 1, row_text(row.text));
                     let column = cell.map(|_| column(strip_bom(&bytes), at - (bytes.len() - strip_bom(&bytes).len())));
                     rejected.push(RejectedRow {
                         input: number,
@@ -124,11 +135,6 @@ pub(super) fn count(inputs: Vec<Input>, plan: &Plan, progress: &(dyn Fn(u64) + S
     Ok(reference.into_tallied(sources, rejected))
 }
 
-/// Returns the 1-based line number of the byte at `at`.
-fn line_number(bytes: &[u8], at: usize) -> u64 {
-    1 + memchr::memchr_iter(b'\n', &bytes[..at]).count() as u64
-}
-
 fn strip_bom(bytes: &[u8]) -> &[u8] {
     bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes)
 }
@@ -138,7 +144,7 @@ fn for_each_row(bytes: &[u8], plan: &Plan, mut visit: impl FnMut(&Row)) -> std::
     let mut reader =
         csv::ReaderBuilder::new().has_headers(false).flexible(true).delimiter(plan.delimiter).from_reader(bytes);
     let mut cells = csv::ByteRecord::new();
-    let mut number = 0;
+    let (mut number, mut line, mut counted) = (0, 1, 0);
     let bom_len = bytes.len() - strip_bom(bytes).len();
     let offset = |position: &csv::Position| usize::try_from(position.byte()).unwrap_or(usize::MAX).min(bytes.len());
     loop {
@@ -153,40 +159,16 @@ fn for_each_row(bytes: &[u8], plan: &Plan, mut visit: impl FnMut(&Row)) -> std::
         // The reader's position is before any empty lines that it will skip, and before the LF of a CRLF.
         let skipped = bytes[before..].iter().take_while(|byte| matches!(byte, b'\n' | b'\r')).count();
         let start = before + skipped;
-        let (starts, end, unclosed) = locate_cells(bytes, start, plan.delimiter);
-        visit(&Row { cells: std::mem::take(&mut cells), starts, text: &bytes[start..end], start, unclosed });
+        (line, counted) = (line + count_lines(&bytes[counted..start]), start);
+        let mut starts = Vec::new();
+        let end = parse_row(&bytes[start..], plan.delimiter, |cell, _| starts.push(start + cell.start));
+        let text = &bytes[start..start + end.length];
+        visit(&Row { cells: &cells, starts, text, start, line, unclosed: end.is_open });
     }
-}
-
-/// Returns the cell offsets of the row at `start`, the end of the row, and whether it ends inside quotes.
-fn locate_cells(bytes: &[u8], start: usize, delimiter: u8) -> (Vec<usize>, usize, bool) {
-    #[derive(PartialEq)]
-    enum State {
-        CellStart,
-        Plain,
-        Quoted,
-        AfterQuote,
-    }
-    let (mut state, mut starts) = (State::CellStart, vec![start]);
-    for (index, byte) in bytes.iter().enumerate().skip(start) {
-        let ends_row = matches!(byte, b'\n' | b'\r');
-        state = match state {
-            State::Quoted if *byte == b'"' => State::AfterQuote,
-            State::Quoted => State::Quoted,
-            State::CellStart | State::AfterQuote if *byte == b'"' => State::Quoted,
-            _ if *byte == delimiter => {
-                starts.push(index + 1);
-                State::CellStart
-            }
-            _ if ends_row => return (starts, index, false),
-            _ => State::Plain,
-        };
-    }
-    (starts, bytes.len(), state == State::Quoted)
 }
 
 impl Reference<'_> {
-    fn count_row(&mut self, input: usize, bytes: &[u8], row: &Row) -> Result<(), Rejection> {
+    fn count_row(&mut self, input: usize, row: &Row) -> Result<(), Rejection> {
         let plan = self.plan;
         let columns = &plan.columns;
         if row.unclosed {
@@ -219,7 +201,7 @@ impl Reference<'_> {
             if let Some(first) = self.numbers.get(&(contest, number.clone())) {
                 return Err((Reason::BallotRepeated { ballot: number, first: Some(*first) }, Some(column)));
             }
-            self.numbers.insert((contest, number), (input, line_number(bytes, row.starts[column])));
+            self.numbers.insert((contest, number), (input, row.line_at(row.starts[column])));
         }
         let options = plan.contests[contest].ballots[ballot].options;
         let tally = self.tallies.entry((station, contest)).or_insert_with(|| empty_tally(ballot, options));

@@ -8,6 +8,7 @@ use jiff::civil::Date;
 use saylau_job::paths::{nameless, result_beside};
 use saylau_parliament::calendar::Office;
 use saylau_report::shell_word;
+use saylau_sheets::values;
 use saylau_tally::text::Language;
 
 use crate::exit::Failure;
@@ -156,17 +157,12 @@ impl From<Lang> for Language {
 
 /// Parses a date such as `2004-09-19` or `19.09.2004`.
 pub(crate) fn parse_date(text: &str) -> Result<Date, String> {
-    // Dates with dots always start with the day, so they are unambiguous.
-    let iso = match text.split('.').collect::<Vec<_>>()[..] {
-        [day, month, year] if year.len() == 4 => format!("{year}-{month:0>2}-{day:0>2}"),
-        _ => text.to_owned(),
-    };
-    iso.parse().map_err(|_| "expected a date as year-month-day, such as 2004-09-19".to_owned())
+    values::day(text).ok_or_else(|| "expected a date as year-month-day, such as 2004-09-19".to_owned())
 }
 
 /// Parses a positive integer.
 pub(crate) fn parse_positive(text: &str) -> Result<u64, &'static str> {
-    text.parse().ok().filter(|number| *number > 0).ok_or("expected a whole number, such as 3")
+    values::figure(text).filter(|number| *number > 0).ok_or("expected a whole number, such as 3")
 }
 
 /// Parses the name of an office.

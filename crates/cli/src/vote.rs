@@ -4,7 +4,6 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
-use jiff::civil::Date;
 use saylau_parliament::term::{When, WhenError};
 use saylau_parliament::votes::chamber::{Decision, decide};
 use saylau_proceedings::{LoadedVote, VoteList, load_vote};
@@ -91,8 +90,8 @@ struct ListArgs {
 }
 
 pub(crate) fn parse_when(text: &str) -> Result<When, String> {
-    let day = || Date::strptime("%d.%m.%Y", text).map(When::from);
-    text.parse().or_else(|error: WhenError| day().map_err(|_| error.to_string()))
+    let day = || saylau_sheets::values::day(text).filter(|_| !text.contains(':')).map(When::from);
+    text.parse().or_else(|error: WhenError| day().ok_or_else(|| error.to_string()))
 }
 
 fn parse_fact(text: &str) -> Result<(String, String), &'static str> {

@@ -161,10 +161,6 @@ pub trait Take {
         None
     }
 
-    /// Says that the last ballot stands for so many further rows, whose weights are in its own.
-    #[doc(hidden)]
-    fn further_rows(&mut self, _rows: u64) {}
-
     /// Counts a ballot from the cache. Returns `false` if the row must be parsed in full instead.
     #[doc(hidden)]
     fn again(&mut self, _row: &CachedRow) -> Result<bool, Error> {

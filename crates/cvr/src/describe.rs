@@ -1,13 +1,12 @@
 //! Summarises an export (system, contests, ballot origins) so that an election can be drafted from it.
 
 use csv::{Writer, WriterBuilder};
-use saylau_ballots::groups::{Grouping, Groups};
 
 use super::ballot::{Ballot, CachedRow, Contest, Needs, Take};
 use super::sums::{Beside, Sums, SumsBuilder};
 use super::{ExportFile, ExportInput, System, read_by};
 use saylau_sheets::error::Error;
-use saylau_sheets::folder::{Bytes, ReadFile};
+use saylau_sheets::folder::ReadFile;
 use saylau_sheets::form::Form;
 use saylau_sheets::natural::natural;
 use saylau_sheets::opening::Wanted;
@@ -82,21 +81,6 @@ pub fn survey(
     beside: Beside,
 ) -> Result<Option<Survey>, Error> {
     run_survey(|take| read_by(form, files, wanted, None, take), (most, false), beside)
-}
-
-/// Like [`survey`], from the scanner's groups of the weighted rows of a `file`. `None` if it has to be read row by row.
-#[doc(hidden)]
-pub fn survey_groups(
-    form: &Form,
-    groups: (&Groups, usize),
-    head: (&Bytes, &Grouping),
-    file: ReadFile,
-    most: u64,
-    beside: Beside,
-) -> Result<Option<Survey>, Error> {
-    let read =
-        |take: &mut dyn Take| Ok(super::read_groups(groups, head, form, take)?.map(|_| (System::List, vec![file])));
-    run_survey(read, (most, false), beside)
 }
 
 /// Implements [`describe`] and [`survey`]: reads all ballots and builds the summary.
@@ -249,11 +233,6 @@ impl Take for Surveyor<'_> {
         self.ballots += 1;
         self.summing.again(row);
         Ok(true)
-    }
-
-    fn further_rows(&mut self, rows: u64) {
-        self.ballots += rows;
-        self.summing.further_rows(rows);
     }
 
     fn doubt(&mut self, doubt: Message) {

@@ -1,11 +1,9 @@
 //! Reads the responses to an online form as ballots, following a [`Form`] description.
 
 use rustc_hash::FxHashMap;
-use saylau_ballots::groups::{Group, Grouping, Groups};
-use saylau_ballots::weight::PlainWeight;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::folder::{Bytes, ReadFile};
-use saylau_sheets::form::{Form, Holds, Keep, Question, Weight};
+use saylau_sheets::form::{Form, Holds, Keep, Question};
 use saylau_sheets::opening::{Opened, Wanted};
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{Row, Sheet, text};
@@ -14,10 +12,10 @@ use saylau_tally::message::say;
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
 use super::describe::WRITE_IN;
-use super::lists::{begins_ballot, is_ballot_row};
+use super::lists::is_ballot_row;
 use super::own_cells::OwnCells;
 use super::rows::{AnswerCache, Rows};
-use super::words::{is_total, may_label_total};
+use super::words::is_total;
 use super::{ExportInput, table};
 
 /// The highest score or rank accepted in a cell. No real ballot has more.
@@ -61,60 +59,6 @@ pub(crate) fn read(file: &ExportInput, wanted: &Wanted, form: &Form, take: &mut 
     }
     let digest = stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?;
     Ok(ReadFile { sha256: digest.sha256, length: digest.length, read_as, bytes: None })
-}
-
-/// Passes each of the scanner's groups of weighted rows to `take` as one ballot with the sum of their weights. `head` is
-/// the text above the rows of the input `input`.
-///
-/// Returns the groups, or `None` if reading the rows one by one might give another count.
-pub fn read_groups(
-    (all, input): (&Groups, usize),
-    (head, grouping): (&Bytes, &Grouping),
-    form: &Form,
-    take: &mut dyn Take,
-) -> Result<Option<Vec<Group>>, Error> {
-    let Some(Weight { column, decimals, decimal_comma }) = form.weight else { return Ok(None) };
-    let is_lost = |column: usize| grouping.left_out.contains(&column) || grouping.number == Some(column);
-    let fits = grouping.weight == Some(PlainWeight { column: column.0, decimals, decimal_comma })
-        && (grouping.delimiter, usize::try_from(grouping.header_rows).ok())
-            == (form.delimiter, form.skip_rows.checked_add(form.header_rows))
-        && form.voter.is_empty()
-        && form.not_ballots.is_empty()
-        && !form.questions.iter().flat_map(Question::positions).any(is_lost)
-        // The first cell tells a ballot from a total.
-        && !grouping.left_out.contains(&0)
-        && all.initials().all(begins_ballot);
-    if !fits {
-        return Ok(None);
-    }
-    let (groups, rows) = all.of(input);
-    let (header, mut reader) = FormReader::open(head, form, take.has_all_contests())?;
-    let mut sheet = header.with_rows(&rows);
-    let mut cache = AnswerCache::new(form.questions.iter().flat_map(Question::positions));
-    take.begin(&sheet, &[])?;
-    if take.needs().is_none_or(|needs| {
-        needs.number.is_some_and(|number| grouping.number != Some(number))
-            || needs.columns.iter().any(|needed| is_lost(*needed) || *needed == column.0)
-    }) {
-        return Ok(None);
-    }
-    for group in &groups {
-        let Some(row) = sheet.next_row()? else { return Ok(None) };
-        let first = text(row.cell(0)).trim();
-        let is_plain = row.malformed.is_none()
-            && grouping.number.iter().chain([&column.0]).all(|stand_in| row.cell(*stand_in) == b"0")
-            && !(first.is_empty() || may_label_total(first))
-            && !form.questions.iter().any(|question| has_numbers_for_names(question, &row));
-        if !(is_plain && reader.is_ballot(&row)) {
-            return Ok(None);
-        }
-        let answers = Ok(cache.answers(&row, |answers| reader.answers(&row, answers)));
-        let ballot = Ballot { file: 0, row: &row, column: None, times: group.weight, answers };
-        take.ballot(&reader.registry.contests, &ballot)?;
-        take.further_rows(group.rows - 1);
-    }
-    take.end(&sheet, &reader.registry.contests)?;
-    Ok(Some(groups))
 }
 
 /// Passes a row's ballot to `take`, weighted by the form's weight column if it has one.

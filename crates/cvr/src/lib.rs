@@ -63,7 +63,6 @@ pub use self::export::{ExportFile, sets};
 pub use self::export::{ExportInput, sets_of};
 use self::export::{Parts, is_archive, is_lookup_table};
 #[doc(hidden)]
-pub use self::form::read_groups;
 use self::position::Position;
 use self::rows::Rows;
 pub use saylau_tally::titles::votes_in;
@@ -93,12 +92,6 @@ pub enum System {
 }
 
 impl System {
-    /// Whether, in this system's tables, `header` names the column with the number of ballots that a row represents.
-    #[doc(hidden)]
-    pub fn counts_ballots_in(self, header: &str) -> bool {
-        self == Self::Ess && ess::is_count(header)
-    }
-
     /// The system's display name.
     pub fn name(self) -> &'static str {
         match self {

@@ -3,7 +3,7 @@
 //! They are read from every row and left out of its cache keys. If one is unusual, its row is parsed in full.
 
 use saylau_ballots::lines::Line;
-use saylau_ballots::weight::PlainWeight;
+use saylau_sheets::cells::unquote;
 use saylau_sheets::form::{self, Form, Weight};
 use saylau_sheets::sheet::{BYTE_ORDER_MARK, text};
 
@@ -134,36 +134,5 @@ fn voter_text(cell: &[u8]) -> Option<&str> {
 /// The weight in a cell as it stands in its file.
 #[inline]
 fn weigh(weight: Weight, cell: &[u8]) -> Option<u64> {
-    let Weight { column, decimals, decimal_comma } = weight;
-    PlainWeight { column: column.0, decimals, decimal_comma }.of(cell).or_else(|| {
-        let inner = if let [b'"', inner @ .., b'"'] = cell { inner } else { cell };
-        weight.of(std::str::from_utf8(inner.trim_ascii()).ok()?)
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use saylau_sheets::form::Position;
-
-    use super::*;
-
-    #[test]
-    fn a_plain_weight_is_the_one_that_a_full_reading_gives() {
-        const SIGNS: &[u8] = b"019., ";
-        let spelled = |number: usize, length: u32| -> String {
-            (0..length).map(|at| char::from(SIGNS[number / SIGNS.len().pow(at) % SIGNS.len()])).collect()
-        };
-        let short = (0..5).flat_map(|length| (0..SIGNS.len().pow(length)).map(move |number| spelled(number, length)));
-        let long = (8..15).flat_map(|length| ["9".repeat(length), format!("{}.5", "9".repeat(length))]);
-        let mut plain = 0;
-        for cell in short.chain(long) {
-            for (decimals, decimal_comma) in [(0, false), (1, true), (2, false), (6, false)] {
-                let full = Weight { column: Position(0), decimals, decimal_comma }.of(&cell);
-                let quick = PlainWeight { column: 0, decimals, decimal_comma }.of(cell.as_bytes());
-                assert!(quick.is_none() || quick == full, "{cell:?} with {decimals} decimals");
-                plain += usize::from(quick.is_some());
-            }
-        }
-        assert!(plain > 500);
-    }
+    weight.of(std::str::from_utf8(unquote(cell).trim_ascii()).ok()?)
 }

@@ -110,16 +110,6 @@ impl SumsBuilder {
         self.sums.places[place].add_ballot(paper, ballot.times);
     }
 
-    /// Adds records like the last one, without any weight.
-    pub(crate) fn further_rows(&mut self, rows: u64) {
-        let ((place, _), paper) = &self.last;
-        let place = &mut self.sums.places[*place];
-        place.rows += rows;
-        for (choice, _) in paper {
-            place.marked[*choice].0 += rows;
-        }
-    }
-
     /// Caches the last ballot under its `place` and `paper` ids, each either known or the next unused one. Returns the
     /// size of its marks in bytes.
     pub(crate) fn remember(&mut self, place: usize, paper: usize) -> usize {

@@ -215,13 +215,6 @@ pub fn is_abstention(cell: &str) -> bool {
     list_words("abstention").any(|word| word == letters)
 }
 
-/// Whether `headers` are those of a ballot index, which accompanies an export and has CVR numbers and metadata but no
-/// votes.
-pub fn list_ballots_alone<'h>(headers: impl Iterator<Item = &'h str> + Clone) -> bool {
-    let numbers = |header: &str| ["cvr", "castvoterecord"].iter().any(|name| normalised(header).contains(name));
-    headers.clone().any(numbers) && headers.filter(|header| !header.is_empty()).all(is_ballot_metadata)
-}
-
 /// Normalises `text` to its letters, digits and slashes, in lower case.
 fn normalised(text: &str) -> String {
     normalised_chars(text).collect()

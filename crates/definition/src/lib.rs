@@ -287,7 +287,15 @@ impl ElectionFile {
         let stations = self.stations(&format)?;
         let reported = self.reported(&format, stations)?;
 
-        let (register, sources) = sources::read(self, format.register, format.source, &election, &contest_settings)?;
+        let (mut register, mut sources) =
+            sources::read(self, format.register, format.source, &election, &contest_settings)?;
+        for opening in sources
+            .iter_mut()
+            .map(|source| &mut source.opening)
+            .chain(register.as_mut().map(|register| &mut register.opening))
+        {
+            opening.counts_unseen = self.premises().warns_about_reading();
+        }
         let decisions = decisions::decisions(self, &format.decision, &election, &contest_settings)?;
         let acceptances = decisions::acceptances(self, &format.acceptance, &election)?;
         let assumptions = format.assumption.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;

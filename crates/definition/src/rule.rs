@@ -1,6 +1,5 @@
 //! A rule written out in `[contest.rule]`: each rule has its own keys, and a key of another rule is a mistake.
 
-use rust_decimal::Decimal;
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::rules::ranked::{Reading, StvMethod, Ties};
 use saylau_tally::rules::{Method, Rule};
@@ -132,7 +131,9 @@ fn read_share(file: &ElectionFile, share: &Spanned<String>) -> Result<Ratio, Err
     let ratio = if text.contains('/') {
         text.parse::<Ratio>().map_err(|error| wrong(error.to_message()))?
     } else {
-        let percent = Decimal::from_str_exact(text).map_err(|_| wrong(say!("`{text}` is not a share")))?;
+        let percent = saylau_sheets::values::percentage(text)
+            .or_else(|| text.parse().ok())
+            .ok_or_else(|| wrong(say!("`{text}` is not a share")))?;
         Ratio::from_percent(percent).map_err(|error| wrong(error.to_message()))?
     };
     if ratio.numerator() > ratio.denominator() {

@@ -1,6 +1,6 @@
 //! `[source.versions]`: which of several protocols of one station is counted.
 
-use jiff::civil::{Date, DateTime};
+use jiff::civil::DateTime;
 use saylau_tally::message::say;
 use toml::Spanned;
 
@@ -86,12 +86,7 @@ impl VersionOrder {
 /// A day, with or without a time, as `2004-09-19T21:30` or `19.09.2004 21:30`; a day alone is its first moment.
 fn moment(cell: &str) -> Option<DateTime> {
     let (day, time) = cell.split_once([' ', 'T']).map_or((cell, None), |(day, time)| (day, Some(time.trim_start())));
-    let parts: Vec<&str> = day.split('.').collect();
-    let day: Date = match parts.as_slice() {
-        [day, month, year] if year.len() == 4 => format!("{year}-{month:0>2}-{day:0>2}").parse().ok()?,
-        [day] => day.parse().ok()?,
-        _ => return None,
-    };
+    let day = saylau_sheets::values::day(day)?;
     match time {
         None => Some(day.to_datetime(jiff::civil::Time::midnight())),
         Some(time) => Some(day.to_datetime(format!("{time:0>5}").parse().ok()?)),
@@ -209,7 +204,7 @@ mod tests {
         assert_eq!(date("19.09.2004 21:30"), date("2004-09-19T21:30:00"));
         assert_eq!(date("9.9.2004 9:05"), date("2004-09-09 09:05"));
         assert!(date("19.09.2004") < date("19.09.2004 00:01") && date("30.09.2004") < date("01.10.2004"));
-        for wrong in ["", "09/19/2004", "31.02.2004", "19.09.04", "2004-09-19T21:30Z", "yesterday", "2004-09-19T25:00"]
+        for wrong in ["", "09/10/2004", "31.02.2004", "19.09.04", "2004-09-19T21:30Z", "yesterday", "2004-09-19T25:00"]
         {
             assert_eq!(date(wrong), None, "{wrong}");
         }

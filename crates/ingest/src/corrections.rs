@@ -18,7 +18,7 @@ use saylau_definition::Constituencies;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::folder::Bytes;
 use saylau_sheets::nearest::nearest;
-use saylau_sheets::sheet::{RowPlace, Shape, Sheet, whole_number};
+use saylau_sheets::sheet::{RowPlace, Shape, Sheet};
 
 /// The headers of the corrections file. The last column is optional.
 const COLUMNS: [&str; 9] = ["date", "author", "reason", "contest", "station", "figure", "old", "new", "constituency"];
@@ -252,7 +252,7 @@ fn parse_figure(column: usize, cell: &str, figure: &Corrected) -> Result<Option<
     match (cell, figure) {
         ("", Corrected::Account(_)) => Ok(None),
         ("", Corrected::Option(_)) => Err(InvalidCorrection::at(column, say!("the number of votes cannot be empty"))),
-        _ => whole_number(cell.as_bytes())
+        _ => saylau_sheets::values::figure(cell)
             .map(Some)
             .ok_or_else(|| InvalidCorrection::at(column, say!("`{cell}` is not a whole number"))),
     }

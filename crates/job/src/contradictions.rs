@@ -151,7 +151,7 @@ fn can_share_column(a: Role, b: Role) -> bool {
 /// Parses a share such as `8`, `7.5%` or `>2/25`.
 fn parse_threshold(text: &str) -> Option<Threshold> {
     let share = text.trim_matches(['>', '=', '%', ' ']);
-    let ratio = share.parse().ok().or_else(|| Ratio::from_percent(share.replace(',', ".").parse().ok()?).ok())?;
+    let ratio = share.parse().ok().or_else(|| Ratio::from_percent(saylau_sheets::values::percentage(share)?).ok())?;
     let is_strict = text.starts_with('>') && !text.starts_with(">=");
     Some(if is_strict { Threshold::MoreThan(ratio) } else { Threshold::NotLessThan(ratio) })
 }

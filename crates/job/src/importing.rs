@@ -4,24 +4,22 @@ use saylau_definition::manifest::ElectionFormat;
 use saylau_ingest::checks::{check_folder, check_voters};
 use saylau_ingest::import::{self, Candidate, ImportError, Question, Reading, files};
 use saylau_ingest::{Loaded, Options, load_folder};
+use saylau_record::signers::read_usable;
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::cannot_read;
 use saylau_sheets::input::InputPath;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 use tempfile::TempDir;
 
 use crate::amend::{Editor, is_same_file, lower_commissions};
 use crate::election_folder::TOML;
-use crate::pipes::{is_pipe, rereadable};
+use crate::pipes::rereadable;
 use crate::plan::Plan;
-use crate::request::{Purpose, Request};
+use crate::request::Request;
 use crate::side_tables::{SideTable, roll};
 
 /// Drafts the election of the request's files, and counts it.
 pub(crate) fn plan_files(request: &Request) -> Result<Plan, ImportError> {
-    if matches!(request.purpose, Purpose::Draft | Purpose::Result) && request.paths.iter().any(is_pipe) {
-        return Err(say!("standard input cannot be copied into an election's folder; save it to a file first").into());
-    }
     if lower_commissions::are_given(request) {
         return lower_commissions::plan(request);
     }
@@ -70,6 +68,7 @@ pub(crate) fn plan_folder(folder: &InputPath, request: &Request) -> Result<Plan,
     if let Ok(loaded) = &plan.count {
         let file = |name: &str| plan.files.iter().find(|(_, other)| other == name).map(|(path, _)| path.clone());
         check_folder(&plan.toml, &file, loaded, &request.options)?;
+        check_keys(loaded)?;
         check_voters(loaded)?;
     }
     Ok(plan)
@@ -79,7 +78,19 @@ pub(crate) fn plan_folder(folder: &InputPath, request: &Request) -> Result<Plan,
 pub(crate) fn check_stored(folder: &InputPath, loaded: &Loaded, options: &Options) -> Result<(), ImportError> {
     let file = |name: &str| Some(folder.join(name)).filter(InputPath::is_file);
     check_folder(&read_manifest(folder)?, &file, loaded, options)?;
+    check_keys(loaded)?;
     check_voters(loaded)
+}
+
+/// Fails if a member has a key that nobody can sign with. A stored result may have one.
+fn check_keys(loaded: &Loaded) -> Result<(), Message> {
+    let mut members = loaded.commission.iter().flat_map(|commission| &commission.members);
+    match members.find(|member| member.key.as_deref().is_some_and(|key| read_usable(key).is_err())) {
+        Some(member) => {
+            Err(say!("election.toml: the key of `{}` is damaged; ask the member for the file `….pub` again", member.id))
+        }
+        None => Ok(()),
+    }
 }
 
 fn read_manifest(folder: &InputPath) -> Result<String, Error> {

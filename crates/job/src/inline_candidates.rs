@@ -18,6 +18,6 @@ pub(crate) fn resolve_table(value: &str, store: &Store) -> InputPath {
     if file.exists() || is_path || names.is_empty() {
         return file;
     }
-    let rows: Vec<String> = names.iter().map(|name| format!("\"{}\"\n", name.replace('"', "\"\""))).collect();
+    let rows: Vec<String> = names.iter().map(|name| saylau_sheets::cells::quote(name) + "\n").collect();
     store.with(INLINE_FILE_NAME.as_ref(), format!("name\n{}", rows.concat()).into_bytes()).at(INLINE_FILE_NAME)
 }

@@ -12,7 +12,7 @@ use tempfile::TempDir;
 
 /// Whether a path can be read only once, like standard input or a pipe. A metadata error gives `false`, and is reported
 /// when the file is opened.
-pub(crate) fn is_pipe(path: &InputPath) -> bool {
+fn is_pipe(path: &InputPath) -> bool {
     (path.as_os_str() == "-" && path.is_on_disk()) || path.metadata().is_ok_and(|(entry, _)| entry == Entry::Other)
 }
 

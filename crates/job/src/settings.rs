@@ -2,8 +2,10 @@
 
 use std::str::FromStr;
 
+use jiff::civil::Date;
 use saylau_ballots::Scanner;
 use saylau_ingest::import::{DraftChoices, DraftKind, DraftRule, ReadOptions, invalid_value, parse_flag, words};
+use saylau_sheets::values;
 use saylau_tally::ThresholdIn;
 use saylau_tally::message::{Message, say};
 
@@ -60,7 +62,11 @@ impl Value<'_> {
     }
 
     fn parse_positive(self) -> Result<u64, Message> {
-        self.parse().ok().filter(|number| *number > 0).ok_or_else(|| self.invalid())
+        values::figure(self.text).filter(|number| *number > 0).ok_or_else(|| self.invalid())
+    }
+
+    fn parse_day(self) -> Result<Date, Message> {
+        values::day(self.text).ok_or_else(|| self.invalid())
     }
 
     fn parse_choice<T: Copy>(self, choices: &[T], name: fn(T) -> &'static str) -> Result<T, Message> {
@@ -112,14 +118,14 @@ impl Settings {
                     "portland",
                 ])?);
             }
-            "date" => choices.date = Some(value.parse()?),
+            "date" => choices.date = Some(value.parse_day()?),
             "id" => choices.id = Some(owned),
             "title" => choices.title = Some(owned),
             "votes-each" => choices.votes_each = Some(DraftChoices::parse_votes_each(text)?),
             "profile" => self.profile = Some(owned),
 
             "second-round" => self.named_files.push((InputKind::SecondRound, owned)),
-            "second-date" => hints.second_date = Some(value.parse()?),
+            "second-date" => hints.second_date = Some(value.parse_day()?),
             "round" => hints.is_runoff = value.parse_keyword(&["1", "2"])? == "2",
             "withdrawn" => hints.withdrawn.push(owned),
             "voters" => match words::figure(text) {
@@ -149,7 +155,7 @@ impl Settings {
             "ruling" => decisions.rulings.push(owned),
             "accept" => decisions.accepted.push(owned),
             "reason" => decisions.reason = Some(value.non_empty()?),
-            "decided-on" => decisions.day = Some(value.parse()?),
+            "decided-on" => decisions.day = Some(value.parse_day()?),
             "decided-by" => decisions.author = Some(value.non_empty()?),
             "corrections" => self.named_files.push((InputKind::Corrections, owned)),
             "commission" => self.named_files.push((InputKind::Commission, owned)),

@@ -580,9 +580,6 @@ saylau_tally::message::texts! {
     "Several candidates are called “{}”. In which constituency did one withdraw?"
         "«{}» есімді бірнеше кандидат бар. Қай округтегісі шығып қалды?"
         "Есть несколько кандидатов «{}». В каком округе снята кандидатура?"
-    "standard input cannot be copied into an election's folder; save it to a file first"
-        "стандартты кірісті сайлау қалтасына көшіруге болмайды; алдымен оны файлға сақтаңыз"
-        "стандартный ввод нельзя скопировать в папку выборов; сначала сохраните его в файл"
     "it cannot be copied to a temporary file: {error}"
         "оны уақытша файлға көшіру мүмкін болмады: {error}"
         "его не удалось скопировать во временный файл: {error}"
@@ -700,4 +697,7 @@ saylau_tally::message::texts! {
     "--strict guesses no encoding; save {} as UTF-8"
         "--strict кодтауды болжамайды; {} файлын UTF-8 кодтауында сақтаңыз"
         "--strict не угадывает кодировку; сохраните {} в UTF-8"
+    "election.toml: the key of `{}` is damaged; ask the member for the file `….pub` again"
+        "election.toml: `{}` кілті бүлінген; комиссия мүшесінен `….pub` файлын қайта сұраңыз"
+        "election.toml: ключ `{}` повреждён; снова попросите у члена комиссии файл `….pub`"
 }

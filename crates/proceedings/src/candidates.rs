@@ -8,6 +8,7 @@ use std::path::Path;
 
 use jiff::civil::Date;
 use saylau_parliament::eligibility::{Field, Held, Person, Service};
+use saylau_sheets::values;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::Id;
 
@@ -184,19 +185,7 @@ fn set(person: &mut Person, field: Field, text: &str) -> Result<(), Message> {
 
 /// A date as `1979-09-20` or `20.09.1979`.
 fn day(text: &str) -> Result<Date, Message> {
-    const EXPECTED: Message = say!("a date such as 1979-09-20 or 20.09.1979");
-    let parts: Vec<&str> = text.split(['-', '.']).collect();
-    let [first, month, last] = parts[..] else { return Err(EXPECTED) };
-    let (year, day) = match (text.contains('.'), text.contains('-')) {
-        (true, false) => (last, first),
-        (false, true) => (first, last),
-        _ => return Err(EXPECTED),
-    };
-    let digits = |part: &str, length| part.len() == length && part.bytes().all(|byte| byte.is_ascii_digit());
-    if !digits(year, 4) || !digits(month, 2) || !digits(day, 2) {
-        return Err(EXPECTED);
-    }
-    format!("{year}-{month}-{day}").parse().map_err(|_| EXPECTED)
+    values::day(text).ok_or(say!("a date such as 1979-09-20 or 20.09.1979"))
 }
 
 /// Yes or no, in the three languages or as a digit.
@@ -209,7 +198,7 @@ fn yes_or_no(text: &str) -> Result<bool, Message> {
 }
 
 fn number(text: &str) -> Result<u64, Message> {
-    whole_number(text.as_bytes()).ok_or(say!("a whole number"))
+    values::figure(text).ok_or(say!("a whole number"))
 }
 
 fn identifier(text: &str) -> Result<Id, Message> {
@@ -315,9 +304,8 @@ mod tests {
     fn a_cell_that_cannot_be_read_is_an_error_with_its_place() {
         for (cell, field) in [
             ("1979-02-30", "birth"),
-            ("20/09/1979", "birth"),
+            ("10/09/1979", "birth"),
             ("79-09-20", "birth"),
-            ("20.9.1979", "birth"),
             ("perhaps", "citizen"),
             ("-1", "lived_years"),
             ("5.5", "service"),

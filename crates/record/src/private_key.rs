@@ -34,7 +34,8 @@ impl PrivateKey {
     ///
     /// Returns an error unless the file contains an unencrypted Ed25519 or P-256 private key.
     pub fn read(file: &[u8]) -> Result<Self, Unusable> {
-        let text = std::str::from_utf8(file).map_err(|_| Unusable::Form)?.trim();
+        let text = String::from_utf8_lossy(file);
+        let text = text.trim();
         if PublicKey::read(text) != Err(KeyError::Form) {
             return Err(Unusable::Public);
         }

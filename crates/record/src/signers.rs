@@ -3,13 +3,27 @@
 use saylau_tally::base64;
 use saylau_tally::commission::{Commission, Member};
 use saylau_tally::message::{Message, ToMessage, say};
-use saylau_tally::public_key::{KeyError, PublicKey};
+use saylau_tally::public_key::{Curve, KeyError, PublicKey};
 use saylau_tally::text::{Text, is_control};
 
 use crate::canonical;
 use crate::difference::{Difference, difference};
 use crate::digest;
 use crate::error::Error;
+
+/// Parses the key of a member for a new result. Unlike [`PublicKey::read`], it rejects a point that is not on its curve.
+///
+/// # Errors
+///
+/// Returns an error if nobody, or anybody, could sign with the key.
+pub fn read_usable(line: &str) -> Result<PublicKey, KeyError> {
+    let key = PublicKey::read(line)?;
+    let is_on_curve = match key.curve() {
+        Curve::Ed25519 => ed25519_dalek::VerifyingKey::try_from(key.point()).is_ok(),
+        Curve::P256 => p256::PublicKey::from_sec1_bytes(key.point()).is_ok(),
+    };
+    if is_on_curve { Ok(key) } else { Err(KeyError::Form) }
+}
 
 /// The members of a commission who can sign, with their keys.
 pub struct Signers<'a>(Vec<(&'a Member, PublicKey)>);

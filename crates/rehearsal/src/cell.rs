@@ -1,5 +1,7 @@
 //! Text as it stands in a CSV file, made once and copied millions of times.
 
+use saylau_sheets::cells::{quote_bytes, quote_if_needed};
+
 /// A cell, with quotes only where it needs them and with quotes in any case.
 pub(super) struct Cell {
     /// As a program writes it that quotes only what it must.
@@ -11,17 +13,8 @@ pub(super) struct Cell {
 impl Cell {
     /// The cell that holds a text.
     pub(super) fn new(text: &[u8]) -> Self {
-        let mut quoted = Vec::with_capacity(text.len() + 2);
-        quoted.push(b'"');
-        for &byte in text {
-            if byte == b'"' {
-                quoted.push(b'"');
-            }
-            quoted.push(byte);
-        }
-        quoted.push(b'"');
-        let special = text.iter().any(|byte| matches!(byte, b'"' | b',' | b'\r' | b'\n'));
-        Self { plain: if special { quoted.clone() } else { text.to_vec() }, quoted }
+        let (quoted, lossy) = (quote_bytes(text), String::from_utf8_lossy(text));
+        Self { plain: if quote_if_needed(&lossy, b',') == lossy { text.to_vec() } else { quoted.clone() }, quoted }
     }
 
     /// The one of the two spellings.

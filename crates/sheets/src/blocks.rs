@@ -2,6 +2,7 @@
 
 use std::io::{self, Read};
 
+use crate::cells::row_endings;
 use crate::opening::{MOST_TEXT, outgrown};
 use crate::sheet::BYTE_ORDER_MARK;
 
@@ -50,16 +51,9 @@ impl<R: Read> Blocks<R> {
 /// The byte behind the last line end that stands in no quoted cell.
 fn end_of_rows(text: &[u8], delimiter: u8) -> Option<usize> {
     let first = if text.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK.len() } else { 0 };
-    let last_end = |from: usize, to: usize| memchr::memrchr(b'\n', &text[from..to]).map(|at| from + at + 1);
-    let (mut end, mut outside) = (None, first);
-    let mut quotes = memchr::memchr_iter(b'"', text);
-    while let Some(quote) = quotes.next() {
-        // A quote opens a cell only at its beginning, and opens it again right behind the one that closed it.
-        if quote == outside || [delimiter, b'\n', b'\r'].contains(&text[quote - 1]) {
-            end = last_end(outside, quote).or(end);
-            let Some(closing) = quotes.next() else { return end };
-            outside = closing + 1;
-        }
-    }
-    last_end(outside, text.len()).or(end)
+    let last = match memchr::memchr(b'"', text) {
+        None => memchr::memrchr(b'\n', text),
+        Some(_) => row_endings(&text[first..], delimiter).map(|at| first + at).filter(|at| text[*at] == b'\n').last(),
+    };
+    last.map(|at| at + 1)
 }

@@ -1,44 +1,123 @@
-//! Where in the text of a row its cells stand, by the rules of the `csv` crate, which forgets it.
+//! Splits a row into cells and quotes cells, both with `csv-core`.
+
+use std::borrow::Cow;
+use std::cell::Cell;
+use std::ops::Range;
+
+use csv_core::{ReadFieldResult, Reader, ReaderBuilder};
 
 use crate::sheet::line_ends;
 
-/// Where the reading of a row stands; the rules are those of the `csv` crate.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Inside {
-    /// At the first byte of a cell.
-    Start,
-    /// In a cell, where a quote is a character like any other.
-    Plain,
-    /// Behind an opening quote.
-    Quoted,
-    /// Behind a quote that closes the cell, unless another one follows.
-    Closing,
+/// A reader for each delimiter, and a buffer for a cell. Building a reader takes far longer than reading a row.
+#[derive(Default)]
+struct Readers(Vec<(u8, Reader)>, Vec<u8>);
+
+thread_local!(static READERS: Cell<Readers> = Cell::default());
+
+/// The end of a row.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct RowEnd {
+    /// The length of the row without its line ending.
+    pub length: usize,
+    /// Whether the text ends within a quoted cell.
+    pub is_open: bool,
 }
 
-impl Inside {
-    pub(crate) fn next(self, byte: u8, delimiter: u8) -> Self {
-        match (self, byte) {
-            (Self::Quoted, b'"') => Self::Closing,
-            (Self::Quoted, _) | (Self::Start | Self::Closing, b'"') => Self::Quoted,
-            (_, byte) if byte == delimiter => Self::Start,
-            _ => Self::Plain,
-        }
+/// Puts a reader at the start of a row, where it does not strip a byte order mark.
+fn restart(reader: &mut Reader) {
+    reader.reset();
+    reader.read_field(b"\n", &mut [0]);
+}
+
+/// Parses the row at the start of `text`. Passes each cell to `visit`, as its range with quotes and its text without.
+#[inline]
+pub fn parse_row(text: &[u8], delimiter: u8, mut visit: impl FnMut(Range<usize>, &[u8])) -> RowEnd {
+    if matches!(text.first(), None | Some(b'\r' | b'\n')) {
+        visit(0..0, &[]);
+        return RowEnd::default();
     }
-}
-
-/// Where in a row a cell begins and ends, its quotes included.
-pub fn cell_span(raw: &[u8], delimiter: u8, column: usize) -> Option<std::ops::Range<usize>> {
-    let (mut start, mut cell, mut inside) = (0, 0, Inside::Start);
-    for (at, &byte) in raw.iter().enumerate() {
-        inside = inside.next(byte, delimiter);
-        if inside == Inside::Start {
-            if cell == column {
-                return Some(start..at);
+    let Readers(mut readers, mut cell) = READERS.take();
+    let index = readers.iter().position(|(own, _)| *own == delimiter).unwrap_or_else(|| {
+        let mut reader = ReaderBuilder::new().delimiter(delimiter).build();
+        restart(&mut reader);
+        readers.push((delimiter, reader));
+        readers.len() - 1
+    });
+    let (reader, mut start, mut at, mut length) = (&mut readers[index].1, 0, 0, 0);
+    let end = loop {
+        if at == text.len() {
+            let is_open = reader.read_field(b"\n", &mut [0]).0 == ReadFieldResult::InputEmpty;
+            restart(reader);
+            visit(start..at, &cell[..length]);
+            break RowEnd { length: at, is_open };
+        }
+        let (result, read, written) = reader.read_field(&text[at..], &mut cell[length..]);
+        (at, length) = (at + read, length + written);
+        match result {
+            ReadFieldResult::OutputFull => cell.resize(2 * cell.len() + 256, 0),
+            ReadFieldResult::Field { record_end } => {
+                visit(start..at - 1, &cell[..length]);
+                if record_end {
+                    break RowEnd { length: at - 1, is_open: false };
+                }
+                (start, length) = (at, 0);
             }
-            (start, cell) = (at + 1, cell + 1);
+            ReadFieldResult::InputEmpty | ReadFieldResult::End => {}
         }
+    };
+    READERS.set(Readers(readers, cell));
+    end
+}
+
+/// Returns the offset of each line ending in `text` that is outside quotes. `text` starts with a row.
+pub fn row_endings(text: &[u8], delimiter: u8) -> impl Iterator<Item = usize> {
+    let mut at = 0;
+    std::iter::from_fn(move || {
+        at += parse_row(text.get(at..)?, delimiter, |_, _| {}).length + 1;
+        (at <= text.len()).then_some(at - 1)
+    })
+}
+
+/// Returns the text of a cell that may be in quotes.
+pub fn unquote(cell: &[u8]) -> Cow<'_, [u8]> {
+    if cell.first() != Some(&b'"') {
+        return cell.into();
     }
-    (cell == column).then_some(start..raw.len())
+    let mut text = Vec::new();
+    // A cell has no line feed outside its quotes.
+    parse_row(cell, b'\n', |_, unquoted| text.extend_from_slice(unquoted));
+    text.into()
+}
+
+/// Returns `text` as a cell in quotes.
+pub fn quote(text: &str) -> String {
+    String::from_utf8_lossy(&quote_bytes(text.as_bytes())).into_owned()
+}
+
+/// Like [`quote`], for bytes that may be no text.
+pub fn quote_bytes(bytes: &[u8]) -> Vec<u8> {
+    let mut cell = vec![b'"'; 2 * bytes.len() + 2];
+    let (.., length) = csv_core::quote(bytes, &mut cell[1..], b'"', b'"', true);
+    cell.truncate(length + 2);
+    cell
+}
+
+/// Returns `text` as a cell, in quotes only if it needs them.
+pub fn quote_if_needed(text: &str, delimiter: u8) -> Cow<'_, str> {
+    let is_special = |byte: u8| byte == delimiter || matches!(byte, b'"' | b'\r' | b'\n');
+    if text.bytes().any(is_special) { quote(text).into() } else { text.into() }
+}
+
+/// Returns the range of a cell in its row, with its quotes.
+pub fn cell_span(raw: &[u8], delimiter: u8, column: usize) -> Option<Range<usize>> {
+    let (mut index, mut span) = (0, None);
+    parse_row(raw, delimiter, |range, _| {
+        if index == column {
+            span = Some(range);
+        }
+        index += 1;
+    });
+    span
 }
 
 /// The line ends before a cell of a row, and its column in characters from the start of its line, 1 for the first.

@@ -88,16 +88,9 @@ pub struct Weight {
 impl Weight {
     /// The weight in a cell; nothing where it is no number, or has more decimals.
     pub fn of(self, cell: &str) -> Option<u64> {
-        let (point, thousands) = if self.decimal_comma { (',', '.') } else { ('.', ',') };
-        let cell = cell.trim_end_matches('%').trim();
-        let (whole, fraction) = cell.split_once(point).unwrap_or((cell, ""));
-        let groups: Vec<&str> = whole.split([thousands, ' ', '\u{a0}', '\u{202f}']).collect();
-        let zeros = usize::from(self.decimals).checked_sub(fraction.trim_end_matches('0').len())?;
-        let digits = [groups.concat(), fraction.trim_end_matches('0').to_owned(), "0".repeat(zeros)].concat();
-        let is_number = cell.contains(|digit: char| digit.is_ascii_digit())
-            && groups[1..].iter().all(|group| group.len() == 3)
-            && digits.bytes().all(|byte| byte.is_ascii_digit());
-        digits.parse().ok().filter(|weight| is_number && *weight < HEAVIEST)
+        let number = crate::values::decimal(cell, self.decimal_comma)?.normalize();
+        let scale = 10_u64.checked_pow(u32::from(self.decimals).checked_sub(number.scale())?)?;
+        u64::try_from(number.mantissa()).ok()?.checked_mul(scale).filter(|weight| *weight < HEAVIEST)
     }
 }
 

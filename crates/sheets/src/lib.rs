@@ -46,6 +46,7 @@ pub mod sheet;
 mod texts;
 pub mod toml_error;
 pub mod toml_text;
+pub mod values;
 pub mod width;
 
 pub use saylau_tally::natural;

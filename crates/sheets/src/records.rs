@@ -1,9 +1,6 @@
-//! Takes a text apart into rows and their cells, as the `csv` crate does it, and keeps where each row stands.
-//!
-//! A row without a quote, as nearly all are, ends with its line: its separators are looked for in eight bytes at once. The others are followed byte by
-//! byte.
+//! Reads the rows of a text, each with its line and its bytes.
 
-use crate::cells::Inside;
+use crate::cells::parse_row;
 use crate::sheet::{BYTE_ORDER_MARK, RowPlace, line_ends};
 
 /// The cells of a row, without their quotes.
@@ -14,8 +11,8 @@ pub struct Record {
     cells: Vec<(usize, usize)>,
     /// How many of the first cells are those of the row that stood here before.
     repeated: usize,
-    /// Whether the text is the row as its file has it, so that the next row can be compared with it.
-    is_as_written: bool,
+    /// Whether the next row may be compared with this one.
+    is_comparable: bool,
     is_open: bool,
 }
 
@@ -57,7 +54,7 @@ impl Record {
         let start = self.text.len();
         self.text.extend_from_slice(cell);
         self.cells.push((start, self.text.len()));
-        self.is_as_written = false;
+        self.is_comparable = false;
     }
 
     /// How many of the first cells are the same as in the row that was read before; there may be more.
@@ -87,31 +84,57 @@ impl Record {
 
     /// Lets no cell of the next row count as one of this row.
     pub(crate) fn forget(&mut self) {
-        self.is_as_written = false;
+        self.is_comparable = false;
     }
 
     pub(crate) fn clear(&mut self) {
         self.text.clear();
         self.cells.clear();
-        (self.repeated, self.is_as_written, self.is_open) = (0, false, false);
+        (self.repeated, self.is_comparable, self.is_open) = (0, false, false);
     }
 
-    /// Takes a row without quotes. What it begins with stands here already where rows are sorted.
-    fn take(&mut self, row: &[u8], delimiter: u8) {
-        let common = if self.is_as_written { common(&self.text, row) } else { 0 };
-        self.repeated = self.cells.iter().take_while(|(_, end)| *end < common).count();
-        self.cells.truncate(self.repeated);
-        self.text.truncate(common);
-        self.text.extend_from_slice(&row[common..]);
-        let rest = self.cells.last().map_or(0, |(_, end)| end + 1);
-        let mut cell = rest;
-        each_place(&row[rest..], delimiter, |at| {
-            self.cells.push((cell, rest + at));
-            cell = rest + at + 1;
+    /// Takes the row at the start of `text`, and returns its length and its number of line feeds.
+    fn read(&mut self, text: &[u8], delimiter: u8) -> (usize, u64) {
+        if !self.is_comparable {
+            self.clear();
+        }
+        let (mut column, mut repeated, mut lines, mut lost_quote) = (0, 0, 0, None);
+        let end = parse_row(text, delimiter, |range, cell| {
+            if repeated == column && self.get(column) == Some(cell) {
+                repeated += 1;
+            } else {
+                self.truncate(column);
+                self.push(cell);
+            }
+            column += 1;
+            let raw = &text[range.clone()];
+            if let Some(end) = (raw.len() > cell.len()).then(|| memchr::memchr2(b'\n', b'\r', raw)).flatten() {
+                lines += line_ends(raw);
+                lost_quote = lost_quote.or(goes_on_after_quote(raw).then_some(range.start + end));
+            }
         });
-        self.cells.push((cell, row.len()));
-        (self.is_as_written, self.is_open) = (true, false);
+        // Such a cell has lost its own closing quote, and would swallow the rows up to the next one.
+        if let Some(end) = lost_quote {
+            self.clear();
+            return self.read(&text[..end], delimiter);
+        }
+        self.truncate(column);
+        (self.repeated, self.is_comparable, self.is_open) = (repeated, true, end.is_open);
+        (end.length, lines)
     }
+
+    #[inline]
+    fn truncate(&mut self, cells: usize) {
+        self.cells.truncate(cells);
+        self.text.truncate(self.cells.last().map_or(0, |(_, end)| *end));
+    }
+}
+
+/// Returns `true` if something other than a space follows the closing quote of a cell.
+fn goes_on_after_quote(raw: &[u8]) -> bool {
+    // Quotes within the cell come in pairs.
+    let mut runs = raw[1..].chunk_by(|left, right| (*left == b'"') == (*right == b'"'));
+    runs.any(|run| run[0] == b'"' && run.len() % 2 == 1) && runs.next().is_some_and(|run| !run[0].is_ascii_whitespace())
 }
 
 impl<C: AsRef<[u8]>> FromIterator<C> for Record {
@@ -131,14 +154,12 @@ pub struct Records<'a> {
     at: usize,
     /// The line it is in, 1 for the first.
     line: u64,
-    /// Room for a cell with quotes.
-    cell: Vec<u8>,
 }
 
 impl<'a> Records<'a> {
     /// The rows of a text whose first line has this number.
     pub fn new(content: &'a [u8], delimiter: u8, line: u64) -> Self {
-        Self { content, delimiter, at: 0, line, cell: Vec::new() }
+        Self { content, delimiter, at: 0, line }
     }
 
     /// Puts the cells of the next row into `record`, without their quotes, and says where it stands; nothing at the end.
@@ -154,15 +175,8 @@ impl<'a> Records<'a> {
         }
         let rest = &self.content[start..];
         let mark = if start == 0 && rest.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK.len() } else { 0 };
-        let rest = &rest[mark..];
-        let length = match memchr::memchr3(b'\n', b'\r', b'"', rest) {
-            Some(quote) if rest[quote] == b'"' => self.quoted(rest, record),
-            end => {
-                let row = &rest[..end.unwrap_or(rest.len())];
-                record.take(row, self.delimiter);
-                row.len()
-            }
-        };
+        let (length, lines) = record.read(&rest[mark..], self.delimiter);
+        self.line += lines;
         self.at = start + mark + length;
         let raw = &self.content[start..self.at];
         let end = start + raw.iter().rposition(|byte| !matches!(byte, b'\r' | b'\n')).map_or(0, |last| last + 1);
@@ -182,81 +196,6 @@ impl<'a> Records<'a> {
     /// The line that reading has come to.
     pub fn line(&self) -> u64 {
         self.line
-    }
-
-    /// Takes a row with quotes apart, and gives its length.
-    fn quoted(&mut self, text: &[u8], record: &mut Record) -> usize {
-        record.clear();
-        let mut inside = Inside::Start;
-        let (mut length, mut opened) = (text.len(), 0);
-        for (at, &byte) in text.iter().enumerate() {
-            if inside != Inside::Quoted && matches!(byte, b'\r' | b'\n') {
-                length = at;
-                break;
-            }
-            let before = inside;
-            inside = before.next(byte, self.delimiter);
-            if inside == Inside::Quoted && before == Inside::Start {
-                opened = at;
-            }
-            // A cell of several lines that goes on behind its closing quote has lost its own, and would swallow the rows up to the next one.
-            if (before, inside) == (Inside::Closing, Inside::Plain)
-                && !byte.is_ascii_whitespace()
-                && let Some(end) = memchr::memchr2(b'\n', b'\r', &text[opened..at])
-            {
-                self.cell.clear();
-                return self.quoted(&text[..opened + end], record);
-            }
-            match inside {
-                Inside::Start => {
-                    record.push(&self.cell);
-                    self.cell.clear();
-                }
-                // The quote that opens a cell and the one that closes it are no part of it; of two within it one is.
-                Inside::Closing => {}
-                Inside::Quoted if before == Inside::Start => {}
-                Inside::Plain | Inside::Quoted => self.cell.push(byte),
-            }
-        }
-        record.push(&self.cell);
-        record.is_open = inside == Inside::Quoted;
-        self.cell.clear();
-        self.line += line_ends(&text[..length]);
-        length
-    }
-}
-
-/// How many bytes two texts begin with alike.
-fn common(one: &[u8], other: &[u8]) -> usize {
-    let (words, others) = (one.as_chunks::<8>().0, other.as_chunks::<8>().0);
-    let same = words.iter().zip(others).take_while(|(word, other)| word == other).count();
-    if let Some((word, other)) = words.get(same).zip(others.get(same)) {
-        return 8 * same + ((u64::from_le_bytes(*word) ^ u64::from_le_bytes(*other)).trailing_zeros() / 8) as usize;
-    }
-    8 * same + one[8 * same..].iter().zip(&other[8 * same..]).take_while(|(byte, other)| byte == other).count()
-}
-
-/// Calls `found` with every place of a byte in a text.
-fn each_place(text: &[u8], byte: u8, mut found: impl FnMut(usize)) {
-    const ONES: u64 = u64::from_le_bytes([1; 8]);
-    const LOW: u64 = ONES * 0x7f;
-    let (words, rest) = text.as_chunks::<8>();
-    // The bytes behind the whole words, and others in the place of those that are missing.
-    let others = ONES * u64::from(!byte);
-    let last = match text.last_chunk() {
-        Some(last) if !rest.is_empty() => {
-            u64::from_le_bytes(*last) >> (64 - 8 * rest.len()) | others << (8 * rest.len())
-        }
-        _ => rest.iter().rev().fold(others, |word, byte| word << 8 | u64::from(*byte)),
-    };
-    for at in 0..=words.len() {
-        let differs = words.get(at).map_or(last, |word| u64::from_le_bytes(*word)) ^ (ONES * u64::from(byte));
-        // The highest bit of each byte that does not differ.
-        let mut same = !(((differs & LOW) + LOW) | differs | LOW);
-        while same != 0 {
-            found(8 * at + (same.trailing_zeros() / 8) as usize);
-            same &= same - 1;
-        }
     }
 }
 
@@ -339,7 +278,7 @@ mod tests {
         let (mut records, mut record) = (Records::new(text, b';', 1), Record::default());
         let repeated: Vec<usize> =
             std::iter::from_fn(|| records.next(&mut record).map(|_| record.repeated())).collect();
-        assert_eq!(repeated, [0, 2, 1, 0, 0]);
+        assert_eq!(repeated, [0, 2, 1, 3, 2]);
     }
 
     #[test]

@@ -109,7 +109,7 @@ pub struct Numbers {
 }
 
 /// The spaces that stand between groups of digits: the usual one, and those that do not break.
-const SPACES: [char; 4] = [' ', '\u{a0}', '\u{202f}', '\u{2009}'];
+pub(crate) const SPACES: [char; 4] = [' ', '\u{a0}', '\u{202f}', '\u{2009}'];
 
 impl Numbers {
     /// The whole number that a cell writes.
@@ -144,14 +144,9 @@ impl Numbers {
         if formula_text(cell).is_some_and(|inner| whole_number(inner).is_some()) {
             return Some("cells = \"formula-text\"".to_owned());
         }
-        let marks = [None, Some(' '), Some(','), Some('.'), Some('\'')];
-        // A mark that could be either is more often the one between groups: `1.234` has no fraction of zeros.
         let share = std::str::from_utf8(cell).is_ok_and(|text| without_share(text) != text);
-        let all = marks
-            .into_iter()
-            .flat_map(|thousands| [None, Some('.'), Some(',')].map(|decimal| Self { thousands, decimal, share }));
-        let mut fits = all.filter(|numbers| numbers.thousands.is_none() || numbers.thousands != numbers.decimal);
-        let found = fits.find(|numbers| numbers.whole_number(cell).is_some())?;
+        let mut formats = crate::values::formats().map(|format| Self { share, ..format });
+        let found = formats.find(|format| format.whole_number(cell).is_some())?;
         let key = |name: &str, mark: Option<char>| mark.map(|mark| format!("{name} = \"{mark}\""));
         let share = found.share.then(|| "share = true".to_owned());
         let keys: Vec<String> =

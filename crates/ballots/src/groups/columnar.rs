@@ -1,4 +1,4 @@
-//! Groups the regular rows of a window column by column: first all weights, then all numbers, then all keys.
+//! Groups the regular rows of a window column by column: first all numbers, then all keys.
 //!
 //! Unlike a single loop over whole rows, each of these loops keeps its state in registers. The loops stop at the first
 //! irregular row, and [`super::walk`] continues from there.
@@ -12,7 +12,6 @@ use super::walk::Number;
 use super::{Grouper, Grouping};
 use crate::number_check::NumberCheck;
 use crate::view::{Bounds, Cell, View};
-use crate::weight::PlainWeight;
 
 /// A run of rows that all have `width` cells, where `width` is at least two.
 #[derive(Clone, Copy)]
@@ -57,63 +56,42 @@ impl<'w> Rows<'w> {
     }
 }
 
-/// The weight of a row and the rank of its ballot number.
-#[derive(Clone, Copy)]
-pub(super) struct RowValues {
-    weight: u64,
-    rank: u64,
-}
-
 impl Grouper<'_, '_> {
     /// Adds rows up to the first irregular one and returns how many were added. `key` is the range of key columns.
     pub(super) fn add_regular_rows(&mut self, mut rows: Rows, grouping: &Grouping, key: Range<usize>) -> usize {
-        let mut values = std::mem::take(&mut self.row_values);
-        values.resize(rows.len(), RowValues { weight: 0, rank: u64::MAX });
-        if let Some(weight) = grouping.weight {
-            rows = rows.first(read_weights(rows, weight, &mut values));
-        }
+        let mut ranks = std::mem::take(&mut self.ranks);
+        ranks.resize(rows.len(), u64::MAX);
         if let Some(number) = grouping.number {
-            rows = rows.first(self.mark_numbers(rows, number, &mut values));
+            rows = rows.first(self.mark_numbers(rows, number, &mut ranks));
         }
-        self.add_keys(rows, key, &values);
-        self.row_values = values;
+        self.add_keys(rows, key, &ranks);
+        self.ranks = ranks;
         rows.len()
     }
 
     #[inline(never)]
-    fn mark_numbers(&mut self, rows: Rows, column: usize, values: &mut [RowValues]) -> usize {
-        for (at, (cell, values)) in rows.column(column).zip(values).enumerate() {
+    fn mark_numbers(&mut self, rows: Rows, column: usize, ranks: &mut [u64]) -> usize {
+        for (at, (cell, rank)) in rows.column(column).zip(ranks).enumerate() {
             let number = cell.unquoted();
-            values.rank = Number::Cell(number).rank();
+            *rank = Number::Cell(number).rank();
             // A number that differs from a regular number only in its last two digits is also regular.
             if !(number.length() > 2 && self.marker.try_mark_near(0, number)) {
                 if !number.is_simple_id() {
                     return at;
                 }
                 self.marker.mark_cell(0, number);
-                self.record_form(number.text());
+                self.patterns.add(number.text());
             }
         }
         rows.len()
     }
 
     #[inline(never)]
-    fn add_keys(&mut self, rows: Rows, key: Range<usize>, values: &[RowValues]) {
+    fn add_keys(&mut self, rows: Rows, key: Range<usize>, ranks: &[u64]) {
         let (block, input, table) = ((self.block as u64) << 32, self.input, &mut *self.table);
-        for (cell, &RowValues { weight, rank }) in rows.cells(key).zip(values) {
-            let sums = Sums { rows: 1, weight, first: block | cell.start() as u64, lowest: rank };
+        for (cell, &lowest) in rows.cells(key).zip(ranks) {
+            let sums = Sums { rows: 1, first: block | cell.start() as u64, lowest };
             table.add(Key::new(input, false, cell.text()), sums);
         }
     }
-}
-
-#[inline(never)]
-fn read_weights(rows: Rows, weight: PlainWeight, values: &mut [RowValues]) -> usize {
-    for (at, (cell, values)) in rows.column(weight.column).zip(values).enumerate() {
-        let is_short = weight.decimals == 0 && (1..=8).contains(&cell.length());
-        let integer = if is_short { crate::bitmap::parse_trailing_digits(cell, cell.length()) } else { None };
-        let Some(parsed) = integer.or_else(|| weight.of(cell.text())) else { return at };
-        values.weight = parsed;
-    }
-    rows.len()
 }

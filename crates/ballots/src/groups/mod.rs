@@ -18,7 +18,7 @@ use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
-use self::columnar::{RowValues, Rows};
+use self::columnar::Rows;
 use self::patterns::Patterns;
 pub use self::patterns::{MAX_PATTERNS, pattern};
 use self::table::{Sums, Table};
@@ -29,7 +29,6 @@ use crate::number_check::{Location, NumberCheck};
 use crate::numbers::{Marker, NumberSet};
 use crate::pass::{Pass, first_line_numbers};
 use crate::schedule::InputStats;
-use crate::weight::PlainWeight;
 use crate::{Error, Input, Settings};
 
 /// The number of markers per thread. Rows may alternate between series, and a marker is fast only while it stays on one
@@ -54,8 +53,6 @@ pub struct Grouping {
     pub keeps_words: bool,
     /// The columns to ignore. They are empty in a group's representative row.
     pub left_out: Vec<usize>,
-    /// The column of weights to sum. In a group's representative row, a plain weight is replaced by `0`.
-    pub weight: Option<PlainWeight>,
 }
 
 /// A set of equivalent rows.
@@ -66,8 +63,6 @@ pub struct Group {
     pub start: usize,
     /// The number of rows.
     pub rows: u64,
-    /// The sum of the rows' plain weights.
-    pub weight: u64,
     /// A sort key for the lowest ballot number in the group. Only the order of these values is meaningful.
     pub lowest: u64,
 }
@@ -94,13 +89,9 @@ pub struct Groups {
     /// The group indices, sorted by input and first row.
     order: Vec<u32>,
     has_repeats: bool,
-    initials: FirstBytes,
     days: days::Counts,
     patterns: Vec<Patterns>,
 }
-
-/// The set of first bytes of ballot numbers, indexed by byte.
-type FirstBytes = [bool; 256];
 
 /// Groups the rows of each input, and checks for duplicate ballot numbers across all inputs.
 ///
@@ -125,19 +116,16 @@ pub fn group(
     let (number_set, shared) = (NumberSet::new(settings), Mutex::new(Table::default()));
     let merge = |local: &mut Table| shared.lock().unwrap_or_else(PoisonError::into_inner).append(local);
     let mut patterns = vec![Patterns::default(); key_builders.len()];
-    let init = |_| {
-        (Walker::new(pass.instructions), Table::default(), Marker::new(&number_set), [false; 256], patterns.clone())
-    };
-    let (stats, threads) = pass.run(false, progress, init, |(walker, local, marker, initials, patterns), block| {
+    let init = |_| (Walker::new(pass.instructions), Table::default(), Marker::new(&number_set), patterns.clone());
+    let (stats, threads) = pass.run(false, progress, init, |(walker, local, marker, patterns), block| {
         copy(block.input, block.offset, &block.data[block.read.clone()]);
 
         let grouper = Grouper {
             input: block.input,
             block: block.index,
-            row_values: Vec::new(),
+            ranks: Vec::new(),
             table: local,
             marker,
-            initials,
             patterns: &mut patterns[block.input],
         };
         let block_stats = walker.walk(block, &key_builders[block.input], grouper);
@@ -149,30 +137,28 @@ pub fn group(
         }
         Ok(block_stats)
     })?;
-    let mut initials = [false; 256];
     let mut days = days::Counts::new();
-    for (walker, mut local, mut marker, seen, local_patterns) in threads {
+    for (walker, mut local, mut marker, local_patterns) in threads {
         for (day, rows) in walker.days {
             *days.entry(day).or_default() += rows;
         }
         patterns.iter_mut().zip(local_patterns).for_each(|(patterns, local)| patterns.all.extend(local.all));
-        initials.iter_mut().zip(seen).for_each(|(initial, seen)| *initial |= seen);
         marker.finish()?;
         merge(&mut local)?;
     }
     let table = shared.into_inner().unwrap_or_else(PoisonError::into_inner);
     let (order, has_repeats) = (table.sorted_indices(), !number_set.into_duplicates()?.is_empty());
-    Ok(Groups { pass, stats, key_builders, table, order, has_repeats, initials, days, patterns })
+    Ok(Groups { pass, stats, key_builders, table, order, has_repeats, days, patterns })
 }
 
 /// A visitor that adds the rows of a block to their groups.
 struct Grouper<'g, 'l> {
     input: usize,
     block: usize,
-    row_values: Vec<RowValues>,
+    /// The rank of the ballot number in each row of a window.
+    ranks: Vec<u64>,
     table: &'g mut Table,
     marker: &'g mut Marker<'l>,
-    initials: &'g mut FirstBytes,
     patterns: &'g mut Patterns,
 }
 
@@ -182,24 +168,15 @@ impl Visitor for Grouper<'_, '_> {
     fn visit(&mut self, row: &Row) {
         let rank = row.number.as_ref().map_or(u64::MAX, Number::rank);
         let first = (self.block as u64) << 32 | row.bytes.start as u64;
-        self.table.add(row.key, Sums { rows: 1, weight: row.weight, first, lowest: rank });
+        self.table.add(row.key, Sums { rows: 1, first, lowest: rank });
         mark(self.marker, 0, row);
         if let Some(number) = &row.number {
-            self.record_form(number.text());
+            self.patterns.add(number.text());
         }
     }
 
     fn visit_regular(&mut self, rows: Rows, grouping: &Grouping, key: Range<usize>) -> usize {
         self.add_regular_rows(rows, grouping, key)
-    }
-}
-
-impl Grouper<'_, '_> {
-    /// Records the first byte of a number and its pattern.
-    #[inline]
-    fn record_form(&mut self, number: &[u8]) {
-        self.initials[usize::from(number.first().copied().unwrap_or(b' '))] = true;
-        self.patterns.add(number);
     }
 }
 
@@ -238,11 +215,6 @@ impl Groups {
     pub fn days(&self, input: usize, column: usize) -> impl Iterator<Item = (&str, u64)> {
         let days = self.days.range((input, column, String::new())..(input, column + 1, String::new()));
         days.map(|((.., day), rows)| (day.as_str(), *rows))
-    }
-
-    /// Returns the distinct first bytes of the ballot numbers.
-    pub fn initials(&self) -> impl Iterator<Item = u8> {
-        (0..=u8::MAX).filter(|byte| self.initials[usize::from(*byte)])
     }
 
     /// Returns the SHA-256 digest of an input, if computed, and the input's length in bytes.

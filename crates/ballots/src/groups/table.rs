@@ -115,7 +115,6 @@ struct Entry {
 #[derive(Clone, Copy)]
 pub(super) struct Sums {
     pub rows: u64,
-    pub weight: u64,
     /// The position of the first row: the block index in the high 32 bits, and an offset within the row's block in the
     /// low 32 bits.
     pub first: u64,
@@ -133,8 +132,8 @@ impl Entry {
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of a hot loop")]
     fn add(&mut self, other: Sums) {
-        let Sums { rows, weight, first, lowest } = &mut self.sums;
-        (*rows, *weight) = (*rows + other.rows, weight.saturating_add(other.weight));
+        let Sums { rows, first, lowest } = &mut self.sums;
+        *rows += other.rows;
         (*first, *lowest) = (other.first.min(*first), other.lowest.min(*lowest));
     }
 }
@@ -183,8 +182,8 @@ impl Table {
     }
 
     pub(super) fn group(&self, index: usize, start: usize) -> Group {
-        let Sums { rows, weight, lowest, .. } = self.entries[index].sums;
-        Group { index, start, rows, weight, lowest }
+        let Sums { rows, lowest, .. } = self.entries[index].sums;
+        Group { index, start, rows, lowest }
     }
 
     pub(super) fn find(&self, key: Key) -> Option<usize> {
@@ -278,7 +277,7 @@ impl Table {
         let (start, at) = (self.text.len() as u32, self.entries.len());
         self.text.extend_from_slice(bytes);
         let end = self.text.len() as u32;
-        let sums = Sums { rows: 0, weight: 0, first: u64::MAX, lowest: u64::MAX };
+        let sums = Sums { rows: 0, first: u64::MAX, lowest: u64::MAX };
         self.entries.push(Entry { hash, tag, start, end, sums });
         self.slots[slot] = Slot { hash, at: at as u32 };
         if 2 * self.entries.len() > self.slots.len() {

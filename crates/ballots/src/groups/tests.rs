@@ -29,7 +29,6 @@ fn numbered_grouping(number: usize, left_out: Vec<usize>) -> Grouping {
         number: Some(number),
         keeps_words: true,
         left_out,
-        weight: None,
     }
 }
 
@@ -99,21 +98,6 @@ fn picks_wanted_groups_and_duplicates_within_series() {
 }
 
 #[test]
-fn sums_plain_weights_and_preserves_others() {
-    let text =
-        "no,station,choice,weight\n1,A,x,2\n2,A,x,\"3.5\"\r\n3,A,x,1%\n4,A,y,7\nTotal,A,x,9\n5,A,x,0.25\n6,A,x,1\n";
-    let weight = Some(PlainWeight { column: 3, decimals: 1, decimal_comma: false });
-    for block_size in [7, 40, 1 << 16] {
-        let settings = Settings { block_size, ..Settings::default() };
-        let (counted, rows) =
-            group_text(text, &Grouping { weight, ..numbered_grouping(0, Vec::new()) }, &settings).of(0);
-        assert_eq!(String::from_utf8(rows).unwrap(), "0,A,x,0\n0,A,x,1%\n0,A,y,0\nTotal,A,x,9\n0,A,x,0.25\n");
-        let sums: Vec<_> = counted.iter().map(|group| (group.rows, group.weight)).collect();
-        assert_eq!(sums, [(3, 65), (1, 0), (1, 70), (1, 0), (1, 0)]);
-    }
-}
-
-#[test]
 fn pick_fails_over_memory_limit() {
     let text = format!("a,b,c,d\n{}", "1,A,x,\n".repeat(100));
     let groups = group_text(
@@ -126,7 +110,7 @@ fn pick_fails_over_memory_limit() {
 
 #[test]
 fn groups_and_copies_long_regular_runs() {
-    let (mut text, mut expected) = ("no,station,choice,weight\n".to_owned(), Vec::<(String, u64, u64)>::new());
+    let (mut text, mut expected) = ("no,station,choice,time\n".to_owned(), Vec::<(String, u64)>::new());
     for row in 0..6000_u64 {
         let number = match row {
             4321 => "KZ-004320".to_owned(),
@@ -137,20 +121,17 @@ fn groups_and_copies_long_regular_runs() {
         // Generate keys of every length that differ in a single byte at varying positions.
         let mut choice = vec![b'x'; usize::try_from(row / 80).unwrap()];
         choice.iter_mut().skip(usize::try_from(row * 7 % 40 * 2).unwrap()).take(1).for_each(|byte| *byte = 0);
-        let (key, weight) = (
+        let (key, time) = (
             format!("A,{}", String::from_utf8(choice).unwrap()),
             row.pow(3) % 10_u64.pow(u32::try_from(row % 11).unwrap()),
         );
-        text.extend([number.as_str(), ",", &key, ",", &weight.to_string(), if row % 3 == 0 { "\r\n" } else { "\n" }]);
+        text.extend([number.as_str(), ",", &key, ",", &time.to_string(), if row % 3 == 0 { "\r\n" } else { "\n" }]);
         match expected.iter_mut().rev().take(80).find(|(known, ..)| *known == key) {
-            Some((_, rows, sum)) => (*rows, *sum) = (*rows + 1, *sum + weight),
-            None => expected.push((key, 1, weight)),
+            Some((_, rows)) => *rows += 1,
+            None => expected.push((key, 1)),
         }
     }
-    let grouping = Grouping {
-        weight: Some(PlainWeight { column: 3, decimals: 0, decimal_comma: false }),
-        ..numbered_grouping(0, Vec::new())
-    };
+    let grouping = numbered_grouping(0, vec![3]);
     for (threads, block_size) in [(1, 1 << 18), (3, 5000)] {
         let input =
             Input { name: "ballots.csv".to_owned(), content: Content::Stream(Box::new(Cursor::new(text.clone()))) };
@@ -166,14 +147,12 @@ fn groups_and_copies_long_regular_runs() {
         )
         .unwrap();
         let (counted, representatives) = groups.of(0);
-        let found = parse_rows(&representatives)
-            .into_iter()
-            .zip(counted)
-            .map(|(row, group)| (row[1..3].join(","), group.rows, group.weight));
+        let found =
+            parse_rows(&representatives).into_iter().zip(counted).map(|(row, group)| (row[1..3].join(","), group.rows));
         assert_eq!(found.collect::<Vec<_>>(), expected);
         let duplicates = groups.pick(&vec![false; groups.len()], &vec![Some(0); groups.len()]).unwrap();
         assert_eq!(duplicates.iter().map(|row| row.line).collect::<Vec<_>>(), [4322, 4323]);
-        assert_eq!(groups.initials().collect::<Vec<_>>(), b"K");
+        assert_eq!(Vec::from_iter(groups.patterns(0)), [b"KZ-0"]);
         assert!(copied.into_inner().unwrap() == text.as_bytes());
     }
 }

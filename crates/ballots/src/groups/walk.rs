@@ -18,7 +18,7 @@ use crate::view::{Bounds, Cell, View};
 /// The number of bytes indexed at a time, chosen so that the bytes and their positions fit in the L1 cache.
 const WINDOW: usize = 16 * 1024;
 
-/// The text that replaces the ballot number and the weight in a group's representative row.
+/// The text that replaces the ballot number in a group's representative row.
 const PLACEHOLDER: &[u8] = b"0";
 
 /// A row of a block.
@@ -26,8 +26,6 @@ pub(super) struct Row<'r> {
     pub key: Key<'r>,
     /// The ballot number, or `None` if the row has no usable number.
     pub number: Option<Number<'r>>,
-    /// The weight if it is summed rather than part of the key, or 0 otherwise.
-    pub weight: u64,
     /// The range of the row in the block, without the line ending.
     pub bytes: Range<usize>,
 }
@@ -90,9 +88,6 @@ impl KeyBuilder {
         for column in grouping.left_out.iter().chain(&grouping.number) {
             in_key[*column] = false;
         }
-        if let Some(weight) = grouping.weight {
-            in_key[weight.column] = false;
-        }
         let (first, last) = (in_key.iter().position(|in_key| *in_key), in_key.iter().rposition(|in_key| *in_key));
         let key_columns = first
             .zip(last)
@@ -106,8 +101,7 @@ impl KeyBuilder {
         let Some(key_columns) = self.key_columns.clone().filter(|_| !key.is_whole()) else {
             return text.extend_from_slice(key.bytes);
         };
-        let placeholder =
-            |column| if Some(column) == self.grouping.number || self.is_weight(column) { PLACEHOLDER } else { &[] };
+        let placeholder = |column| if Some(column) == self.grouping.number { PLACEHOLDER } else { &[] };
         for column in 0..key_columns.start {
             text.extend_from_slice(placeholder(column));
             text.push(self.grouping.delimiter);
@@ -119,27 +113,21 @@ impl KeyBuilder {
         }
     }
 
-    fn is_weight(&self, column: usize) -> bool {
-        self.grouping.weight.is_some_and(|weight| weight.column == column)
-    }
-
     /// Builds a group's representative row from the cells of one of its rows.
-    fn join(&self, data: &[u8], cell: impl Fn(usize) -> CellRange, [number, weight]: [&[u8]; 2], row: &mut Vec<u8>) {
+    fn join(&self, data: &[u8], cell: impl Fn(usize) -> CellRange, number: &[u8], row: &mut Vec<u8>) {
         row.clear();
         for (column, in_key) in self.in_key.iter().enumerate() {
             if *in_key {
                 row.extend_from_slice(&data[cell(column)]);
             } else if Some(column) == self.grouping.number {
                 row.extend_from_slice(number);
-            } else if self.is_weight(column) {
-                row.extend_from_slice(weight);
             }
             row.push(self.grouping.delimiter);
         }
         row.pop();
     }
 
-    /// Returns the key of a row with a regular ballot number and weight.
+    /// Returns the key of a row with a regular ballot number.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of a hot loop")]
     fn key<'k>(&self, block: &'k Block, cell: impl Fn(usize) -> CellRange, buffer: &'k mut Vec<u8>) -> Key<'k> {
@@ -150,7 +138,7 @@ impl KeyBuilder {
                 &block.data[cell(key_columns.start).start..cell(key_columns.end - 1).end],
             );
         }
-        self.join(&block.data, cell, [PLACEHOLDER; 2], buffer);
+        self.join(&block.data, cell, PLACEHOLDER, buffer);
         Key::new(block.input, true, buffer)
     }
 
@@ -262,7 +250,7 @@ impl Walker {
         all: &[u16],
         visitor: &mut impl Visitor,
     ) {
-        let (data, Grouping { width, number, left_out, weight, .. }) = (block.data.as_slice(), &key_builder.grouping);
+        let (data, Grouping { width, number, left_out, .. }) = (block.data.as_slice(), &key_builder.grouping);
         for separators in all.windows(width + 1).step_by(*width) {
             let last = separators[*width];
             let last = last - u16::from(last - 1 > separators[0] && data[view.at(last) - 1] == b'\r');
@@ -276,14 +264,12 @@ impl Walker {
                 let code = Some(view.cell(bounds(column)).unquoted()).filter(|cell| cell.is_simple_id());
                 code.or_else(|| key_builder.regular_number(view, bounds(column)))
             });
-            let weight = weight.map_or(Some(0), |weight| weight.of(&data[cell(weight.column)]));
-            if let Some(weight) = weight
-                && number.is_none_or(|number| number.is_some())
+            if number.is_none_or(|number| number.is_some())
                 && left_out.iter().all(|column| is_utf8(&data[cell(*column)]))
             {
                 self.block_days.iter_mut().zip(left_out).for_each(|(days, column)| days.add(&data[cell(*column)]));
                 let number = number.flatten().map(Number::Cell);
-                visitor.visit(&Row { key: key_builder.key(block, cell, &mut self.buffer), number, weight, bytes });
+                visitor.visit(&Row { key: key_builder.key(block, cell, &mut self.buffer), number, bytes });
             } else {
                 self.visit_record(block, key_builder, bytes.start, visitor);
             }
@@ -299,7 +285,7 @@ impl Walker {
         from: usize,
         visitor: &mut dyn Visitor,
     ) -> usize {
-        let (data, Grouping { delimiter, width, min_cells, number, weight, .. }) =
+        let (data, Grouping { delimiter, width, min_cells, number, .. }) =
             (block.data.as_slice(), &key_builder.grouping);
         let Some(record) = next_record(data, from, block.rows.end, *delimiter, &mut self.cells) else {
             return block.rows.end;
@@ -311,15 +297,9 @@ impl Walker {
             self.cells.resize(*width, record.end..record.end);
         }
         let (bytes, cell) = (record.start..record.end, |column: usize| self.cells[column].clone());
-        let is_readable =
-            |column: usize| key_builder.in_key[column] || key_builder.is_weight(column) || is_utf8(&data[cell(column)]);
+        let is_readable = |column: usize| key_builder.in_key[column] || is_utf8(&data[cell(column)]);
         if record.unclosed || self.cells.len() != *width || !(0..*width).all(is_readable) {
-            visitor.visit(&Row {
-                key: Key::new(block.input, true, &data[bytes.clone()]),
-                number: None,
-                weight: 0,
-                bytes,
-            });
+            visitor.visit(&Row { key: Key::new(block.input, true, &data[bytes.clone()]), number: None, bytes });
             return record.next;
         }
         self.block_days
@@ -330,17 +310,8 @@ impl Walker {
         let text = raw.map(unquote);
         let text = text.as_deref().map(<[u8]>::trim_ascii);
         let irregular_number = raw.filter(|_| text.is_some_and(|text| !key_builder.is_regular(text)));
-        // If the ballot number is irregular, the weight may be the value of a total row.
-        let plain_weight =
-            weight.and_then(|weight| weight.of(&data[cell(weight.column)])).filter(|_| irregular_number.is_none());
-        let irregular_weight = weight.filter(|_| plain_weight.is_none()).map(|weight| &data[cell(weight.column)]);
-        let key = if is_short || irregular_number.or(irregular_weight).is_some() {
-            key_builder.join(
-                data,
-                cell,
-                [irregular_number, irregular_weight].map(|cell_text| cell_text.unwrap_or(PLACEHOLDER)),
-                &mut self.buffer,
-            );
+        let key = if is_short || irregular_number.is_some() {
+            key_builder.join(data, cell, irregular_number.unwrap_or(PLACEHOLDER), &mut self.buffer);
             Key::new(block.input, true, &self.buffer)
         } else {
             key_builder.key(block, cell, &mut self.buffer)
@@ -348,12 +319,7 @@ impl Walker {
         // A reader that does not trim whitespace treats a blank cell as a ballot number, so check it for duplicates
         // too.
         let number = text.zip(raw).filter(|(_, raw)| !unquote(raw).is_empty());
-        visitor.visit(&Row {
-            key,
-            number: number.map(|(text, _)| Number::Text(text)),
-            weight: plain_weight.unwrap_or(0),
-            bytes,
-        });
+        visitor.visit(&Row { key, number: number.map(|(text, _)| Number::Text(text)), bytes });
         record.next
     }
 }

@@ -3,7 +3,7 @@
 use std::io::{Read, Seek, SeekFrom};
 
 use saylau_sheets::coded::CodedRows;
-use saylau_sheets::opening::is_workbook;
+use saylau_sheets::opening::{Encoding, is_workbook};
 use saylau_tally::message::{Message, say};
 
 use super::{Asker, Check, listed};
@@ -49,6 +49,26 @@ pub(crate) fn check_quotes(head: &Head, rows: &CodedRows, asker: &mut Asker) {
     }
 }
 
+/// Returns a cell as it reads in windows-1251 and in each Kazakh encoding, which no detection tells apart.
+fn readings(cell: &str) -> impl Iterator<Item = (&'static str, String)> {
+    ["kz-1048", "pt154", "windows-1251"]
+        .into_iter()
+        .filter_map(|name| Some((name, Encoding::from_name(name)?.reread(cell))))
+}
+
+fn reads_differently(cell: &str) -> bool {
+    let is_russian =
+        |letter: char| letter.is_ascii() || matches!(letter, 'А'..='я' | 'Ё' | 'ё' | '№' | '«' | '»' | '\u{a0}');
+    !cell.chars().all(is_russian) && readings(cell).any(|(_, reading)| reading != cell)
+}
+
+fn which_encoding(place: String, cell: &str) -> Question {
+    let answer =
+        |(name, reading): (&str, String)| Answer::new([Argument::new("encoding", name)], listed([reading.as_str()]));
+    let text = say!("{} may have Kazakh letters that are misread. How does it read?", listed([cell]));
+    Question::new(Check::OddName, place, text, readings(cell).map(answer))
+}
+
 /// Fails unless `text`, which starts with `head`, is a table.
 pub(crate) fn check_text(head: &Head, text: &[u8]) -> Result<(), ImportError> {
     if head.is_markup() {
@@ -61,6 +81,24 @@ pub(crate) fn check_text(head: &Head, text: &[u8]) -> Result<(), ImportError> {
             [advice],
         )
         .into());
+    }
+    let ask = |text, answer| Err(Question::new(Check::Unreadable, head.at(1), text, [answer]).into());
+    if let [b's', b'e', b'p', b'=', stated, b'\r' | b'\n', ..] = head.text[..]
+        && stated != head.opening.delimiter
+    {
+        let advice = Answer::advice(say!("Save the file with commas, semicolons or tabs."));
+        return ask(say!("The separator “{}” is not supported.", char::from(stated).to_string()), advice);
+    } else if head.text.iter().take(4).any(|byte| *byte == 0) {
+        let answer = Answer::new([Argument::new("encoding", "utf-16")], say!("the file has another encoding"));
+        return ask(say!("The text has zero bytes. Is it UTF-16 without a byte order mark?"), answer);
+    }
+    let cells = || {
+        parse_rows(&head.text, head.opening.delimiter)
+            .flat_map(|row| row.cells.into_iter().map(move |cell| (row.line, cell)))
+    };
+    if let Some((line, cell)) = head.may_be_kazakh.then(|| cells().find(|(_, cell)| reads_differently(cell))).flatten()
+    {
+        return Err(which_encoding(head.at(line), &cell).into());
     }
     let rows = CodedRows::read(text, head.opening.delimiter, |block| block.into()).ok();
     rows.and_then(|rows| unclosed_quote(head, &rows)).map_or(Ok(()), |question| Err(question.into()))
@@ -121,12 +159,25 @@ pub(crate) fn check_second_table(table: &Table, asker: &mut Asker) {
 
 /// Runs the checks that need the roles and all rows.
 pub(crate) fn check(table: &Table, asker: &mut Asker) {
+    for column in (0..table.width()).filter(|_| table.head.may_be_kazakh && !table.head.is_whole) {
+        if let Some(value) = table.values(column).iter().find(|value| reads_differently(&value.text)) {
+            asker.push(which_encoding(table.place_of(column, |cell| cell == value.text), &value.text));
+        }
+    }
     check_unseen(table, asker);
     check_notes(table, asker);
     check_last_line(table, asker);
 }
 
-/// Asks about hidden rows and columns with figures, and about formulas that were never calculated.
+/// Returns the question about the first cell that `matters` and has something struck out.
+pub(crate) fn struck(head: &Head, matters: impl Fn(u32, u32) -> bool) -> Option<Question> {
+    let (row, cell) = head.unseen.struck(matters)?;
+    let (text, advice) =
+        (say!("Something is struck out in {cell}. Does it count?"), Answer::advice(say!("If not, delete it.")));
+    Some(Question::new(Check::NotANumber, head.at(u64::from(row) + 1), text, [advice]))
+}
+
+/// Asks about what is hidden or struck out, and about formulas that were never calculated.
 fn check_unseen(table: &Table, asker: &mut Asker) {
     let (head, subject) = (&table.head, file_name(&table.head.path));
     let is_read = |column: u32| {
@@ -158,10 +209,23 @@ fn check_unseen(table: &Table, asker: &mut Asker) {
         let text = say!("Column {} is hidden. Does it count?", column + 1);
         asker.doubt(Check::Hidden, head.name.clone(), text, advice(), &subject, say!("count what is hidden"));
     }
-    let uncalculated = head
-        .unseen
-        .saved_as_zero(|row, column| is_counted(row) && is_read(column))
-        .or_else(|| head.unseen.without_values());
+    let matters = |row, column| is_counted(row) && is_read(column);
+    if let Some(question) = struck(head, matters) {
+        asker.doubt(
+            question.check,
+            question.place,
+            question.text,
+            question.answers,
+            &format!("{subject}/struck"),
+            say!("count what is struck out too"),
+        );
+    }
+    if let Some((row, cell)) = head.unseen.counted(matters) {
+        let text = say!("{cell} has a text box, or lies under merged cells. Does its content count?");
+        let advice = Answer::advice(say!("If not, delete it, or set revision = 3 in election.toml."));
+        asker.doubt(Check::Hidden, head.at(u64::from(row) + 1), text, [advice], &subject, say!("count what is hidden"));
+    }
+    let uncalculated = head.unseen.saved_as_zero(matters).or_else(|| head.unseen.without_values());
     if let Some(why) = uncalculated {
         let advice = Answer::advice(say!("Open the workbook in a spreadsheet program, recalculate it and save it."));
         asker.doubt(

@@ -155,11 +155,9 @@ pub(crate) fn check(contest: &Contest, part: &Part, request: &Request, asker: &m
 
 /// Returns the most that a percentage can be before it was rounded, as a fraction of 1.
 fn upper_share(cell: &str) -> Option<(u128, u128)> {
-    let number = cell.trim_end_matches(['%', ' ']).replace(',', ".");
-    let (whole, fraction) = number.split_once('.').unwrap_or((&number, ""));
-    let scale =
-        10_u128.checked_pow(u32::try_from(fraction.len()).ok()?).filter(|_| fraction.len() < 18 && whole.len() < 4)?;
-    Some((format!("{whole}{fraction}").parse::<u128>().ok()? + 1, 100 * scale))
+    let number =
+        saylau_sheets::values::percentage(cell).filter(|number| number.scale() < 18 && *number < 1000.into())?;
+    Some((number.mantissa().unsigned_abs() + 1, 100 * 10_u128.pow(number.scale())))
 }
 
 /// Asks if the percentages beside the votes are of more votes than the table has.

@@ -70,7 +70,6 @@ fn ballot_file(table: &Table) -> BallotFile {
             .column(Role::Ballot)
             .is_some_and(|column| table.mostly(column, |cell| cell.contains(char::is_numeric))),
         left_out: (0..table.width()).filter(|column| is_free(column) && differs_by_ballot(column)).collect(),
-        weight: None,
     };
     // The engine takes the width of a table without a header from its first row.
     let end = memchr::memchr(b'\n', &head.text[head.data.1..]).filter(|_| head.header.is_empty());
@@ -80,7 +79,7 @@ fn ballot_file(table: &Table) -> BallotFile {
     if head.read_as.is_none() && head.has_byte_order_mark {
         content.extend(saylau_sheets::sheet::BYTE_ORDER_MARK);
     }
-    content.extend(&head.text[..end]);
+    content.extend(head.text[..end].iter().map(|byte| if *byte == b'\n' { head.line_end } else { *byte }));
     let start = Bytes { path: table.stored_name.clone(), content, read_as: head.read_as.clone(), ..Bytes::default() };
     BallotFile { path: head.path.clone(), opening: head.opening.clone(), head: start, grouping }
 }

@@ -163,7 +163,7 @@ impl DraftChoices {
     ///
     /// Returns an error unless `text` is a positive number or `any`.
     pub fn parse_votes_each(text: &str) -> Result<u64, Message> {
-        let number = if text == "any" { Some(Self::ANY_NUMBER) } else { text.parse().ok() };
+        let number = if text == "any" { Some(Self::ANY_NUMBER) } else { super::cells::figure(text) };
         number.filter(|number| *number > 0).ok_or_else(|| super::invalid_value("votes-each", text))
     }
 

@@ -61,11 +61,15 @@ pub(crate) struct Head {
     /// How the file is opened, with the separator and the encoding that were found.
     pub opening: Wanted,
     pub read_as: Option<ReadAs>,
+    /// Whether the text was detected as windows-1251.
+    pub may_be_kazakh: bool,
     /// What a sheet hides.
     pub unseen: Unseen,
     /// The first lines of the text, without a byte order mark.
     pub text: Vec<u8>,
     pub has_byte_order_mark: bool,
+    /// What the file has in place of each line feed of `text`.
+    pub line_end: u8,
     /// Whether `text` is the whole text.
     pub is_whole: bool,
     /// The rows above the header.
@@ -105,6 +109,7 @@ impl Head {
         refuse_wide(&file, &text)?;
         let has_byte_order_mark = text.starts_with(BYTE_ORDER_MARK);
         text.drain(..if has_byte_order_mark { BYTE_ORDER_MARK.len() } else { 0 });
+        let line_end = if text.contains(&b'\n') { b'\n' } else { b'\r' };
         mend_line_ends(&mut text);
         text.truncate(memchr::memrchr(b'\n', &text).filter(|_| !is_whole).map_or(text.len(), |end| end + 1));
 
@@ -118,11 +123,18 @@ impl Head {
         let mut head = Self {
             path: path.clone(),
             name: wanted.sheet.as_ref().map_or_else(|| file.clone(), |sheet| format!("{file} ({sheet})")),
-            opening: Wanted { delimiter, encoding: wanted.encoding.or(found), guesses: false, ..wanted.clone() },
+            opening: Wanted {
+                delimiter,
+                encoding: found.or(wanted.encoding.filter(|stated| stated.is_utf8() && sheet.is_none())),
+                guesses: false,
+                ..wanted.clone()
+            },
             read_as,
+            may_be_kazakh: wanted.encoding.is_none() && found == Encoding::from_name("windows-1251"),
             unseen,
             text,
             has_byte_order_mark,
+            line_end,
             is_whole,
             titles: Vec::new(),
             header: Vec::new(),

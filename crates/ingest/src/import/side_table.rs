@@ -34,8 +34,11 @@ pub fn side_table(path: &InputPath, encoding: Option<&str>) -> Result<SideTable,
     let mut text = read_whole(&head.name, head.stream()?.text, &wanted)?;
     mend_line_ends(&mut text);
     files::check_text(&head, &text)?;
+    if let Some(question) = files::struck(&head, |_, _| true) {
+        return Err(question.into());
+    }
     let mut rows: Vec<_> = head.header.last().map(|header| (header.line, head.headers())).into_iter().collect();
-    for mut row in parse_rows(&text, head.opening.delimiter).filter(|row| row.line >= head.data.0) {
+    for mut row in parse_rows(&text, head.opening.delimiter).filter(|row| row.start >= head.data.1) {
         if row.cells.iter().skip(head.width).any(|cell| !cell.is_empty()) {
             return Err(files::row_length(head.at(row.line), row.cells.len(), head.width).into());
         }

@@ -9,7 +9,7 @@ use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
 use super::Role;
-pub use super::cells::{days, figure};
+pub use super::cells::{days, figure, number_format};
 pub use crate::checks::alike::are_alike;
 
 const WORDS: [&str; 2] = [include_str!("words.txt"), include_str!("side_words.txt")];

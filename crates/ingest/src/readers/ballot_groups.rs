@@ -132,7 +132,7 @@ fn grouping<'s>(
         return Ok(None);
     };
     let left_out = (0..width).filter(|column| !needed.contains(column) && Some(*column) != number).collect();
-    let grouping = Grouping { delimiter, header_rows, width, min_cells, number, keeps_words, left_out, weight: None };
+    let grouping = Grouping { delimiter, header_rows, width, min_cells, number, keeps_words, left_out };
     Ok(number.is_none_or(|number| !needed.contains(&number)).then_some((grouping, length)))
 }
 
@@ -142,7 +142,6 @@ fn is_reusable(existing: &Grouping, needed: &Grouping) -> bool {
     (existing.delimiter, existing.header_rows, existing.width) == (needed.delimiter, needed.header_rows, needed.width)
         && (needed.number.is_none() || existing.number == needed.number)
         && existing.min_cells == needed.min_cells
-        && existing.weight.is_none()
         && (existing.keeps_words || !needed.keeps_words)
         && dropped.all(|column| needed.left_out.contains(column))
 }

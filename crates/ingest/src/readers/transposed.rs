@@ -16,6 +16,7 @@ use crate::readers::unused::UnusedTracker;
 use crate::readers::wide::{WideColumns, parse_protocol};
 use crate::scope::Scope;
 use saylau_definition::{Layout, SourceSettings};
+use saylau_sheets::cells::{quote, quote_if_needed};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::folder::Bytes;
 use saylau_sheets::reason::Reason;
@@ -135,16 +136,8 @@ fn synthesise_header(table: &TransposedTable, line: usize, bytes: &Bytes) -> Res
         return Err(Error::new(ErrorKind::ColumnMissing, bytes.path.as_str(), message)
             .help(say!("set `line` in `[source.columns]` to the position of the column with the row names")));
     }
-    let mut content = Vec::new();
-    for name in names {
-        if !content.is_empty() {
-            content.push(b',');
-        }
-        content.push(b'"');
-        content.extend(text(name).replace('"', "\"\"").into_bytes());
-        content.push(b'"');
-    }
-    content.push(b'\n');
+    let quoted: Vec<String> = names.into_iter().map(|name| quote(text(name))).collect();
+    let content = (quoted.join(",") + "\n").into_bytes();
     Ok(Bytes { path: bytes.path.clone(), content, sha256: String::new(), length: 0, read_as: None })
 }
 
@@ -204,10 +197,5 @@ impl TransposedTable {
 
 /// Formats a column's cells as one CSV row.
 fn to_csv_row(cells: &Record) -> String {
-    let cell = |cell: &[u8]| {
-        let text = text(cell);
-        let plain = !text.contains([',', '"', '\n', '\r']);
-        if plain { text.to_owned() } else { format!("\"{}\"", text.replace('"', "\"\"")) }
-    };
-    cells.iter().map(cell).collect::<Vec<_>>().join(",")
+    cells.iter().map(|cell| quote_if_needed(text(cell), b',')).collect::<Vec<_>>().join(",")
 }

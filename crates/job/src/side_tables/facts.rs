@@ -96,9 +96,8 @@ impl FactColumns {
     }
 }
 
-/// The earliest day that a cell can mean. Only dates with slashes may have the month first.
 fn earliest_day(cell: &str) -> Option<Date> {
-    if cell.contains('/') { days(cell).into_iter().min() } else { days(cell).into_iter().next() }
+    days(cell).into_iter().min()
 }
 
 fn is_denied(cell: &str) -> bool {

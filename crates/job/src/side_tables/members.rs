@@ -7,6 +7,7 @@ use saylau_ingest::import::{ImportError, words};
 use saylau_tally::text::{Language, Text};
 use std::collections::BTreeSet;
 
+use saylau_record::signers::read_usable;
 use saylau_sheets::error::{Error, Spot};
 use saylau_sheets::input::InputPath;
 use saylau_tally::commission::{Commission, Role};
@@ -194,10 +195,14 @@ fn is_key(cell: &str) -> bool {
 fn public_key(cell: &str, table: &InputPath) -> Result<PublicKey, Message> {
     let is_line = cell.contains(" AAAA") || cell.starts_with("-----");
     let file = table.store().at(table.with_file_name("")).join(cell);
-    let read = || file.read_to_string().map_err(|error| say!("cannot read the key {}: {error}", file.display()));
+    let read = || {
+        file.read()
+            .map(|bytes| String::from_utf8_lossy(&bytes).into_owned())
+            .map_err(|error| say!("cannot read the key {}: {error}", file.display()))
+    };
     let line = if is_line { cell.to_owned() } else { read()? };
     if line.contains("PRIVATE KEY") {
         return Err(say!("this is a private key, which belongs to its owner alone"));
     }
-    PublicKey::read(line.trim()).map_err(|error| error.to_message())
+    read_usable(line.trim_start_matches('\u{feff}')).map_err(|error| error.to_message())
 }

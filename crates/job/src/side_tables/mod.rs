@@ -51,16 +51,14 @@ pub(crate) fn is_second_round(text: &str) -> Option<bool> {
 impl SideTable {
     /// Reads a table. `--encoding` applies unless the table is in Unicode, as it may be beside ballots that are not.
     pub(crate) fn read(path: &InputPath, request: &Request) -> Result<Self, ImportError> {
-        let is_legacy_text = |bytes: Vec<u8>| {
-            let starts = [&b"\xff\xfe"[..], b"\xfe\xff", b"PK", b"\xd0\xcf\x11"];
-            str::from_utf8(&bytes).is_err() && !starts.iter().any(|start| bytes.starts_with(start))
-        };
         let encoding = request.reading.encoding.as_deref().filter(|name| !name.to_lowercase().starts_with("utf"));
-        let is_legacy = path.read().is_ok_and(is_legacy_text);
-        if is_legacy && encoding.is_none() && request.reading.is_strict {
+        let table = Self::read_as(path, encoding)?;
+        let is_detected =
+            encoding.is_none() && table.opening.encoding.is_some_and(|found| !found.name().starts_with("utf"));
+        if is_detected && request.reading.is_strict {
             return Err(say!("--strict guesses no encoding; save {} as UTF-8", path.display()).into());
         }
-        Self::read_as(path, encoding.filter(|_| is_legacy))
+        Ok(table)
     }
 
     pub(crate) fn read_as(path: &InputPath, encoding: Option<&str>) -> Result<Self, ImportError> {

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::io::{self, Read};
 
-use crate::error::{Error, ErrorKind, Spot};
+use crate::error::{Error, ErrorKind};
 use crate::folder::cannot_read;
 use saylau_tally::message::{Message, say};
 
@@ -12,20 +12,13 @@ use saylau_tally::message::{Message, say};
 pub(super) struct Failure {
     kind: ErrorKind,
     message: Message,
-    spot: Option<Spot>,
     help: Option<Message>,
 }
 
 impl Failure {
     /// A failure without a place.
     pub(super) fn new(kind: ErrorKind, message: Message) -> Self {
-        Self { kind, message, spot: None, help: None }
-    }
-
-    /// The same at a place of the text.
-    pub(super) fn at(mut self, spot: Spot) -> Self {
-        self.spot = Some(spot);
-        self
+        Self { kind, message, help: None }
     }
 
     /// The same with what to do about it.
@@ -59,10 +52,6 @@ pub fn explain(name: &str, error: io::Error) -> Error {
         Err(error) => return cannot_read(name, &error),
     };
     let error = Error::new(failure.kind, name, failure.message);
-    let error = match failure.spot {
-        Some(spot) => error.spot(spot),
-        None => error,
-    };
     match failure.help {
         Some(help) => error.help(help),
         None => error,

@@ -1,12 +1,15 @@
-//! A flat JSON object in each line is a table: the keys are its header, and each object is a row.
+//! Flat JSON objects, one in each line or all in an array, are a table: the keys are its header, and each is a row.
 
 use std::fmt;
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 
+use saylau_tally::message::say;
 use serde::de::{Deserialize, Deserializer, MapAccess, Visitor};
 use serde_json::Value;
 use serde_json::value::RawValue;
 
+use crate::cells::{quote, quote_if_needed};
+use crate::error::{Error, ErrorKind};
 use crate::sheet::BYTE_ORDER_MARK;
 use crate::width::{LONGEST_HEADER, MOST_COLUMNS};
 
@@ -50,13 +53,32 @@ fn object(line: &[u8]) -> Option<Vec<(String, Value)>> {
     members.into_iter().map(|(key, written)| Some((key, value(written.get())?))).collect()
 }
 
+fn is_flat(text: &[u8]) -> bool {
+    let is_cell = |(_, value): &(String, Value)| !value.is_object() && !value.is_array();
+    object(text).is_some_and(|members| !members.is_empty() && members.iter().all(is_cell))
+}
+
+/// Returns `true` if `head` starts with an array whose first element is a flat object.
+pub(super) fn is_array(head: &[u8]) -> bool {
+    let rest = head.strip_prefix(BYTE_ORDER_MARK).unwrap_or(head).trim_ascii_start().strip_prefix(b"[");
+    let first = serde_json::Deserializer::from_slice(rest.unwrap_or_default()).into_iter::<&RawValue>().next();
+    first.is_some_and(|first| first.is_ok_and(|first| is_flat(first.get().as_bytes())))
+}
+
+/// Returns the elements of an array, one in each line.
+pub(super) fn of_array(name: &str, array: &[u8]) -> Result<Vec<u8>, Error> {
+    let elements: Vec<&RawValue> = serde_json::from_slice(array.strip_prefix(BYTE_ORDER_MARK).unwrap_or(array))
+        .map_err(|error| {
+            Error::new(ErrorKind::Syntax, name, say!("the JSON is broken: {}", error.to_string()))
+                .help(say!("get the file again from its source"))
+        })?;
+    Ok(elements.iter().map(|element| element.get().replace(['\r', '\n'], " ") + "\n").collect::<String>().into_bytes())
+}
+
 /// The keys in the beginning of a text, as they first come; nothing where it is no flat JSON lines.
-pub(super) fn keys(head: &[u8]) -> Option<Vec<String>> {
+pub(super) fn keys(head: &[u8], is_array: bool) -> Option<Vec<String>> {
     let lines = || head.split(|byte| *byte == b'\n').filter(|line| !line.trim_ascii().is_empty());
-    let is_flat = |members: Vec<(String, Value)>| {
-        !members.is_empty() && members.iter().all(|(_, value)| !value.is_object() && !value.is_array())
-    };
-    if lines().take(TELLING).take_while(|line| object(line).is_some_and(is_flat)).count() < TELLING {
+    if !is_array && lines().take(TELLING).take_while(|line| is_flat(line)).count() < TELLING {
         return None;
     }
     let mut keys = Vec::new();
@@ -73,14 +95,13 @@ pub(super) fn keys(head: &[u8]) -> Option<Vec<String>> {
 pub(super) struct Table<R> {
     lines: BufReader<R>,
     keys: Vec<String>,
-    delimiter: char,
+    delimiter: u8,
     line: Vec<u8>,
     row: Cursor<Vec<u8>>,
 }
 
 impl<R: Read> Table<R> {
     pub(super) fn new(lines: R, keys: Vec<String>, delimiter: u8) -> Self {
-        let delimiter = char::from(delimiter);
         let row = row(&keys, delimiter, '\r');
         Self { lines: BufReader::new(lines), keys, delimiter, line: Vec::new(), row }
     }
@@ -111,14 +132,11 @@ impl<R: Read> Table<R> {
     }
 }
 
-fn row(cells: &[String], delimiter: char, end: char) -> Cursor<Vec<u8>> {
-    let written = |cell: &String| {
-        let cell = cell.replace(['\r', '\n'], " ");
-        if cell.contains([delimiter, '"']) { format!("\"{}\"", cell.replace('"', "\"\"")) } else { cell }
-    };
+fn row(cells: &[String], delimiter: u8, end: char) -> Cursor<Vec<u8>> {
+    let written = |cell: &String| quote_if_needed(&cell.replace(['\r', '\n'], " "), delimiter).into_owned();
     let cells: Vec<String> = cells.iter().map(written).collect();
     // The only cell of a row would be an empty line, which is no row.
-    let text = if cells == [""] { "\"\"".to_owned() } else { cells.join(&delimiter.to_string()) };
+    let text = if cells == [""] { quote("") } else { cells.join(&char::from(delimiter).to_string()) };
     Cursor::new(format!("{text}{end}").into_bytes())
 }
 

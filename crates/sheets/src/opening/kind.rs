@@ -60,7 +60,7 @@ pub(super) fn of(head: &[u8]) -> Kind {
 
 /// Whether a text begins like a web page; some programs write one and call it a workbook.
 fn is_page(head: &[u8]) -> bool {
-    let text = head.strip_prefix(super::MARK).unwrap_or(head).trim_ascii_start();
+    let text = head.strip_prefix(crate::sheet::BYTE_ORDER_MARK).unwrap_or(head).trim_ascii_start();
     let starts = |word: &[u8]| text.get(..word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word));
     starts(b"<!doctype html") || starts(b"<html") || starts(b"<table")
 }

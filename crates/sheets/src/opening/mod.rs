@@ -3,7 +3,7 @@
 //! A file may be a bare text, a text packed by `gzip`, `zstd` or `zip`, or a workbook. What it is shows in its first bytes; its
 //! name says nothing that could be trusted. Bare and packed texts are given as a stream of UTF-8 bytes, in bounded memory; a
 //! sheet of a workbook is given as the same text a spreadsheet program would save it as, a line a row, so that everything
-//! behind this floor knows rows of text and nothing else. So are flat JSON lines.
+//! behind this floor knows rows of text and nothing else. So are flat JSON records.
 //!
 //! The digest is the one of the file as it lies there, taken from the very bytes that were unpacked, whatever is done to them
 //! afterwards: a reader hashes below, the decoders stand above.
@@ -16,7 +16,7 @@ mod failure;
 mod gzip;
 mod json_lines;
 mod kind;
-mod transcode;
+mod unstated;
 mod workbook;
 mod zstd;
 
@@ -33,12 +33,10 @@ pub(crate) use self::bounded::{outgrown, too_large};
 use self::digested::Digested;
 pub use self::digested::{Digest, Stamp};
 pub use self::encoding::Encoding;
-use self::encoding::{MARK, detect, guess};
 use self::failure::Unpacking;
 pub use self::failure::explain;
 use self::gzip::Gzip;
 use self::kind::Kind;
-use self::transcode::Transcoder;
 pub(crate) use self::workbook::Workbooks;
 #[doc(hidden)]
 pub use self::workbook::unseen::Unseen;
@@ -68,8 +66,10 @@ type ShortText = (Arc<[u8]>, Option<ReadAs>, Digest);
 pub struct Wanted {
     /// The encoding of the text; detected where absent.
     pub encoding: Option<Encoding>,
-    /// Whether a text is read by the encoding that its letters seem to have, where it shows none. It is a guess: whoever asks for it says so.
+    /// Whether an absent encoding is detected by `chardetng`, rather than by the rules for `election.toml`.
     pub guesses: bool,
+    /// Whether text boxes and values under merged cells are cell content, as before revision 3 of `election.toml`.
+    pub counts_unseen: bool,
     /// Which member of an archive is meant, `*` standing for any characters; needed where it holds several files.
     pub member: Option<String>,
     /// Which sheet of a workbook is meant; the first that is not empty where absent.
@@ -82,7 +82,15 @@ pub struct Wanted {
 
 impl Default for Wanted {
     fn default() -> Self {
-        Self { encoding: None, guesses: false, member: None, sheet: None, delimiter: b',', max_bytes: None }
+        Self {
+            encoding: None,
+            guesses: false,
+            counts_unseen: false,
+            member: None,
+            sheet: None,
+            delimiter: b',',
+            max_bytes: None,
+        }
     }
 }
 
@@ -124,8 +132,8 @@ pub(crate) fn whole(name: &str, raw: Vec<u8>, wanted: &Wanted, books: &Workbooks
         if length > most {
             return Err(too_large(name, most));
         }
-        let encoding = encoding_of(name, &raw, wanted)?;
-        if encoding == Encoding::Utf8 && json_lines::keys(&raw[..raw.len().min(HEAD)]).is_none() {
+        let (encoding, head) = (encoding_of(name, &raw, wanted)?, &raw[..raw.len().min(HEAD)]);
+        if encoding.is_utf8() && json_lines::keys(head, false).is_none() && !json_lines::is_array(head) {
             return Ok(Text { content: raw, read_as: None });
         }
         return read_all(name, Box::new(Cursor::new(raw)), length, wanted, books);
@@ -324,19 +332,24 @@ fn decoded(
     stamp: Stamp,
     wanted: &Wanted,
 ) -> Result<Opened, Error> {
-    let head = read_head(name, &mut text, HEAD)?;
+    let mut head = read_head(name, &mut text, HEAD)?;
     if read_as.container.is_some() && kind::of(&head) != Kind::Text {
         return Err(Error::new(ErrorKind::NotText, name, say!("what is packed in this file is no text"))
             .help(say!("unpack the file, and name what is in it")));
     }
     let encoding = encoding_of(name, &head, wanted)?;
-    read_as.encoding = (encoding != Encoding::Utf8).then(|| encoding.name().to_ascii_lowercase());
-    let keys = json_lines::keys(&head);
-    let all = Cursor::new(head).chain(text);
-    let mut text: Box<dyn Read + Send> = match encoding {
-        Encoding::Utf8 => Box::new(all),
-        encoding => Box::new(Transcoder::new(all, encoding)),
-    };
+    if !encoding.is_utf8() {
+        read_as.encoding = Some(encoding.name());
+        text = encoding.decode(Cursor::new(head).chain(text));
+        head = read_head(name, &mut text, HEAD)?;
+    }
+    let is_array = json_lines::is_array(&head);
+    if is_array {
+        let array = read_whole(name, Cursor::new(head).chain(text), wanted)?;
+        (head, text) = (json_lines::of_array(name, &array)?, Box::new(io::empty()));
+    }
+    let keys = json_lines::keys(&head, is_array);
+    let mut text: Box<dyn Read + Send> = Box::new(Cursor::new(head).chain(text));
     if let Some(keys) = keys {
         read_as.container.get_or_insert_with(|| "jsonl".to_owned());
         let table = json_lines::Table::new(text, keys, wanted.delimiter);
@@ -347,24 +360,12 @@ fn decoded(
 
 /// The encoding that was asked for, or the one the text shows.
 fn encoding_of(name: &str, head: &[u8], wanted: &Wanted) -> Result<Encoding, Error> {
-    if let Some(asked) = wanted.encoding {
-        return asked.check(name, head);
-    }
-    let found = detect(head);
-    // An election that names no encoding keeps the one that it has always been read in.
-    if found == Encoding::Windows1251 && wanted.guesses {
-        return Ok(encoding::instead_of_cyrillic(head).unwrap_or(found));
-    }
-    match (found == Encoding::Utf8).then(|| guess(head, wanted.guesses)).flatten() {
-        None => Ok(found),
-        Some(guess) if wanted.guesses => Ok(guess),
-        Some(guess) => {
-            let guess = guess.name().to_ascii_lowercase();
-            let message = say!("this file is not in UTF-8 but, as it seems, in {guess}");
-            Err(Error::new(ErrorKind::NotUtf8, name, message).help(say!(
-                "look at the names in it, and say which encoding it has: `encoding = \"{guess}\"` in election.toml, or --encoding {guess}"
-            )))
-        }
+    match wanted.encoding {
+        // The option is for all files of a count, of which some may be in Unicode.
+        Some(asked) if wanted.guesses => Ok(asked.check(name, head).unwrap_or_else(|_| Encoding::detect(head))),
+        Some(asked) => asked.check(name, head),
+        None if wanted.guesses => Ok(Encoding::detect(head)),
+        None => Ok(unstated::encoding(head)),
     }
 }
 

@@ -3,7 +3,6 @@
 mod cache;
 mod classify;
 mod counter;
-mod groups;
 mod numbers;
 mod places;
 mod ranking;
@@ -49,11 +48,6 @@ pub(crate) fn count(
         |source: &SourceSettings| source.layout.is_of_ballots() && !matches!(source.layout, Layout::Cvr { .. });
     if sources.is_empty() || scope.settings.sources.iter().any(is_non_cvr) {
         return all(NumberRetention::All, options);
-    }
-    if let Some(counted) =
-        hints.grouped.and_then(|all| groups::count(scope, folder, inputs, sources, all, options.scanner))
-    {
-        return Ok(counted);
     }
     let seen = Seen::new(&Settings { memory_limit: NUMBERS_IN_MEMORY, ..Settings::default() });
     let counted = all(NumberRetention::None(&seen), options)?;

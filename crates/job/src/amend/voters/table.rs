@@ -282,13 +282,9 @@ impl VoterTable {
             InlineTable::from_iter([("column", Value::from(position)), ("equals", cell.into())])
         };
         let skip: Array = totals.collect::<BTreeSet<_>>().into_iter().map(skip).collect();
-        let has = |fits: fn(&String) -> bool| self.rows().any(|row| fits(&row[self.column]));
-        let marks = [
-            ("thousands", " ", has(|cell| cell.contains(char::is_whitespace))),
-            ("thousands", ",", has(|cell| cell.contains(','))),
-            ("decimal", ".", has(|cell| cell.ends_with(".0"))),
-        ];
-        let marks: InlineTable = marks.into_iter().filter_map(|(key, mark, has)| has.then_some((key, mark))).collect();
+        let numbers = words::number_format(self.rows().map(|row| row[self.column].as_str()));
+        let marks = [("thousands", numbers.thousands), ("decimal", numbers.decimal)];
+        let marks: InlineTable = marks.into_iter().filter_map(|(key, mark)| Some((key, mark?.to_string()))).collect();
         let delimiter =
             if dialect.delimiter == b'\t' { "tab".to_owned() } else { char::from(dialect.delimiter).to_string() };
         let keys = [

@@ -37,8 +37,8 @@ pub(super) struct Book {
     pub content: Vec<u8>,
     pub digest: Digest,
     pub format: Format,
-    /// The delimiter of its texts, and how long they may be.
-    how: (u8, u64),
+    /// The delimiter of its texts, how long they may be, and whether they have what is not shown.
+    how: (u8, u64, bool),
     pub taken: Mutex<Taken>,
     unseen: Arc<UnseenSheets>,
 }
@@ -57,8 +57,8 @@ pub(super) struct Taken {
     bytes: usize,
 }
 
-fn how(wanted: &Wanted) -> (u8, u64) {
-    (wanted.delimiter, wanted.max_bytes.unwrap_or(MOST_TEXT))
+fn how(wanted: &Wanted) -> (u8, u64, bool) {
+    (wanted.delimiter, wanted.max_bytes.unwrap_or(MOST_TEXT), wanted.counts_unseen)
 }
 
 impl Book {

@@ -134,7 +134,7 @@ fn refuse_settings(name: &str, wanted: &Wanted) -> Result<(), Error> {
         return Err(Error::new(ErrorKind::Setting, name, message)
             .help(say!("name its sheet instead, with --sheet or `sheet = \"…\"`")));
     }
-    if wanted.encoding.is_some() {
+    if wanted.encoding.is_some() && !wanted.guesses {
         return Err(Error::new(ErrorKind::Setting, name, say!("a workbook says itself what encoding it has"))
             .help(say!("name no encoding")));
     }
@@ -179,7 +179,7 @@ fn library<'l>(
     name: &'l str,
     format: Format,
     content: &'l [u8],
-    wanted: &Wanted,
+    wanted: &'l Wanted,
 ) -> Result<Option<Library<'l>>, Error> {
     let read = match format {
         Format::Xlsx => of_xlsx,
@@ -187,7 +187,7 @@ fn library<'l>(
         Format::Xls => xls::read,
         Format::Ods => return Ok(None),
     };
-    read(name, content, wanted.delimiter, wanted.max_bytes.unwrap_or(MOST_TEXT)).map(Some)
+    read(name, content, wanted).map(Some)
 }
 
 /// The name and the text of the sheet that is wanted.
@@ -217,25 +217,21 @@ pub(super) fn broken(name: &str, format: Format, why: &dyn ToMessage) -> Error {
         .help(say!("save it again in a spreadsheet program, or as CSV"))
 }
 
-fn of_xlsx<'l>(name: &'l str, content: &'l [u8], delimiter: u8, most: u64) -> Result<Library<'l>, Error> {
+fn of_xlsx<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> Result<Library<'l>, Error> {
     let failed = move |error: XlsxError| broken(name, Format::Xlsx, &error.to_string());
     let (mut book, mut parts) = (Xlsx::new(Cursor::new(content)).map_err(failed)?, xlsx::Parts::of(content));
     let all = book.sheets_metadata().to_vec();
     let read = move |sheet: &str| {
         let marks = parts.as_mut().and_then(|parts| parts.marks(sheet)).unwrap_or_default();
-        let commented = parts.as_mut().and_then(|parts| parts.commented(sheet)).unwrap_or_default();
         let (mut text, mut cells) =
-            (SheetText::new(delimiter, most), book.worksheet_cells_reader(sheet).map_err(failed)?);
+            (SheetText::new(wanted, marks.layout), book.worksheet_cells_reader(sheet).map_err(failed)?);
         while let Some(cell) = cells.next_cell().map_err(failed)? {
             let (row, column) = cell.get_position();
-            if commented.contains(&(row, column)) {
-                text.unseen.add_comment(row, column, &self::text(cell.get_value()));
-            }
             let footnoted = marks.footnoted.get(&(row, column)).map(Into::into);
             text.put(name, row, column, &footnoted.unwrap_or_else(|| self::text(cell.get_value())))?;
         }
         marks.formulas.into_iter().for_each(|(row, column)| text.unseen.add_formula(row, column));
-        (text.hidden, text.unseen.zeros) = (marks.hidden, marks.zeros);
+        text.unseen.zeros = marks.zeros;
         Ok(text)
     };
     Ok((all, Box::new(read)))

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 use std::io::{BufRead, BufReader, Cursor};
+use std::ops::Range;
 
 use quick_xml::Reader;
 use quick_xml::escape::resolve_xml_entity;
@@ -13,11 +14,11 @@ use saylau_tally::message::{ToMessage, say};
 use zip::ZipArchive;
 
 use crate::error::{Error, ErrorKind};
+use crate::opening::Wanted;
 use crate::opening::workbook::cell::{number, truth};
 use crate::opening::workbook::one_of;
-use crate::opening::workbook::text::SheetText;
+use crate::opening::workbook::text::{Layout, SheetText};
 use crate::opening::workbook::unseen::{Unseen, with_footnotes};
-use crate::opening::{MOST_TEXT, Wanted};
 
 /// Reads the sheet that is asked for, or the first that is not empty: its name and text.
 pub(super) fn read(name: &str, content: &[u8], wanted: &Wanted) -> Result<(String, SheetText), Error> {
@@ -56,13 +57,20 @@ impl Found {
 
 /// Reads the first sheet that `is_meant` by its name and by whether it is hidden.
 fn search(name: &str, content: &[u8], wanted: &Wanted, is_meant: &dyn Fn(&str, bool) -> bool) -> Result<Found, Error> {
-    let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
     let mut zip = ZipArchive::new(Cursor::new(content)).map_err(|error| broken(name, &error.to_string()))?;
     let file = zip.by_name("content.xml").map_err(|error| broken(name, &error.to_string()))?;
     let mut xml = Reader::from_reader(BufReader::new(file));
     xml.config_mut().expand_empty_elements = true;
-    Sheets { name, xml, buffer: Vec::new(), wanted, most, hidden: BTreeSet::new(), raised: BTreeSet::new() }
-        .search(is_meant)
+    Sheets {
+        name,
+        xml,
+        buffer: Vec::new(),
+        wanted,
+        hidden: BTreeSet::new(),
+        raised: BTreeSet::new(),
+        struck: BTreeSet::new(),
+    }
+    .search(is_meant)
 }
 
 fn broken(name: &str, why: &dyn ToMessage) -> Error {
@@ -72,6 +80,7 @@ fn broken(name: &str, why: &dyn ToMessage) -> Error {
 
 /// A cell while it is read.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 struct Cell {
     kind: String,
     value: String,
@@ -79,7 +88,8 @@ struct Cell {
     is_error: bool,
     /// Whether it has a formula, and no value.
     lacks_value: bool,
-    has_comment: bool,
+    has_drawing: bool,
+    is_struck: bool,
     /// Where the raised runs of its text begin and end.
     raised: Vec<(usize, usize)>,
 }
@@ -123,11 +133,12 @@ struct Sheets<'a, R> {
     xml: Reader<R>,
     buffer: Vec<u8>,
     wanted: &'a Wanted,
-    most: u64,
     /// The styles of sheets that are not shown.
     hidden: BTreeSet<String>,
     /// The styles of text that is raised.
     raised: BTreeSet<String>,
+    /// The styles of cells and text that are struck out.
+    struck: BTreeSet<String>,
 }
 
 impl<R: BufRead> Sheets<'_, R> {
@@ -144,6 +155,9 @@ impl<R: BufRead> Sheets<'_, R> {
                         self.hidden.insert(style.clone());
                     }
                     "style:text-properties" => {
+                        if self.attribute(&start, "style:text-line-through-style")?.is_some_and(|line| line != "none") {
+                            self.struck.insert(style.clone());
+                        }
                         let position = self.attribute(&start, "style:text-position")?.unwrap_or_default();
                         if position.starts_with("super") || position.starts_with(|first| ('1'..='9').contains(&first)) {
                             self.raised.insert(style.clone());
@@ -194,6 +208,11 @@ impl<R: BufRead> Sheets<'_, R> {
         }
     }
 
+    /// Returns whether the style that an attribute names is struck out, or `None` if there is no such attribute.
+    fn is_struck(&self, start: &BytesStart, key: &str) -> Result<Option<bool>, Error> {
+        Ok(self.attribute(start, key)?.map(|style| self.struck.contains(&style)))
+    }
+
     /// Whether a row or column is folded away, or hidden by a filter.
     fn is_hidden(&self, start: &BytesStart) -> Result<bool, Error> {
         Ok(matches!(self.attribute(start, "table:visibility")?.as_deref(), Some("collapse" | "filter")))
@@ -201,19 +220,25 @@ impl<R: BufRead> Sheets<'_, R> {
 
     /// Reads a sheet to its end; its text only if it is meant.
     fn sheet(&mut self, meant: bool) -> Result<SheetText, Error> {
-        let mut text = SheetText::new(self.wanted.delimiter, self.most);
+        let mut text = SheetText::new(self.wanted, Layout::default());
+        // The columns whose cells are struck out, unless they have a style of their own.
+        let mut struck = Vec::new();
         let (mut row, mut column) = (0_u32, 0_u32);
         loop {
             match self.next()? {
                 Event::Start(start) if start.name().as_ref() == "table:table-column" => {
                     let next = column.saturating_add(self.repeated(&start, "table:number-columns-repeated")?);
-                    text.hidden.columns.extend(self.is_hidden(&start)?.then_some(column..next));
+                    text.layout.columns.extend(self.is_hidden(&start)?.then_some(column..next));
+                    struck.extend(
+                        (self.is_struck(&start, "table:default-cell-style-name")? == Some(true))
+                            .then_some(column..next),
+                    );
                     column = next;
                 }
                 Event::Start(start) if start.name().as_ref() == "table:table-row" => {
                     let repeated = self.repeated(&start, "table:number-rows-repeated")?;
-                    text.hidden.rows.extend(self.is_hidden(&start)?.then_some(row..row.saturating_add(repeated)));
-                    let cells = self.row(row, &mut text.unseen)?;
+                    text.layout.rows.extend(self.is_hidden(&start)?.then_some(row..row.saturating_add(repeated)));
+                    let cells = self.row(row, &struck, &mut text.unseen)?;
                     // An empty row may be repeated to the end of the sheet.
                     for again in 0..if cells.is_empty() || !meant { 0 } else { repeated } {
                         self.put(&mut text, row.saturating_add(again), &cells)?;
@@ -237,7 +262,7 @@ impl<R: BufRead> Sheets<'_, R> {
     }
 
     /// The cells of a row that hold something: column, how often, and what they show.
-    fn row(&mut self, row: u32, unseen: &mut Unseen) -> Result<Vec<(u32, u32, String)>, Error> {
+    fn row(&mut self, row: u32, struck: &[Range<u32>], unseen: &mut Unseen) -> Result<Vec<(u32, u32, String)>, Error> {
         let mut cells = Vec::new();
         let mut column = 0_u32;
         loop {
@@ -251,11 +276,16 @@ impl<R: BufRead> Sheets<'_, R> {
                     if cell.lacks_value {
                         unseen.add_formula(row, column);
                     }
-                    let (has_comment, shown) = (cell.has_comment, cell.shown());
-                    if has_comment {
-                        unseen.add_comment(row, column, &shown);
-                    }
-                    if !shown.trim().is_empty() {
+                    let is_covered = start.name().as_ref() == "table:covered-table-cell";
+                    let is_unseen =
+                        is_covered || (cell.has_drawing && cell.value.is_empty() && self.wanted.counts_unseen);
+                    let by_column = || struck.iter().any(|columns| columns.contains(&column));
+                    let is_struck =
+                        cell.is_struck || self.is_struck(&start, "table:style-name")?.unwrap_or_else(by_column);
+                    let shown = cell.shown();
+                    if !shown.trim().is_empty() && (self.wanted.counts_unseen || !is_covered) {
+                        unseen.counted.extend(is_unseen.then_some((row, column)));
+                        unseen.struck.extend(is_struck.then_some((row, column)));
                         cells.push((column, repeated, shown));
                     }
                     column = column.saturating_add(repeated);
@@ -267,7 +297,7 @@ impl<R: BufRead> Sheets<'_, R> {
         }
     }
 
-    /// Reads what stands in a cell to its end: its paragraphs, without the remarks pinned to it.
+    /// Reads what stands in a cell to its end: its paragraphs, without comments and drawings.
     fn cell(&mut self, mut cell: Cell) -> Result<Cell, Error> {
         let (mut depth, mut remark, mut raised, mut paragraphs) = (1_u32, None, None, 0_u32);
         loop {
@@ -275,8 +305,11 @@ impl<R: BufRead> Sheets<'_, R> {
                 Event::Start(start) => {
                     depth += 1;
                     match start.name().as_ref() {
-                        "office:annotation" if remark.is_none() => (remark, cell.has_comment) = (Some(depth), true),
                         _ if remark.is_some() => {}
+                        "office:annotation" => remark = Some(depth),
+                        name if name.starts_with("draw:") => {
+                            (remark, cell.has_drawing) = ((!self.wanted.counts_unseen).then_some(depth), true);
+                        }
                         "text:p" => {
                             if paragraphs > 0 {
                                 cell.text.push('\n');
@@ -285,12 +318,12 @@ impl<R: BufRead> Sheets<'_, R> {
                             // A formula may give an empty text, which is saved as an empty paragraph.
                             cell.lacks_value = false;
                         }
-                        "text:span"
-                            if self
-                                .raised
-                                .contains(&self.attribute(&start, "text:style-name")?.unwrap_or_default()) =>
-                        {
-                            raised = Some((depth, cell.text.len()));
+                        "text:span" => {
+                            let style = self.attribute(&start, "text:style-name")?.unwrap_or_default();
+                            cell.is_struck |= self.struck.contains(&style);
+                            if self.raised.contains(&style) {
+                                raised = Some((depth, cell.text.len()));
+                            }
                         }
                         "text:s" => {
                             // Spaces do not matter around a cell, and within it nobody means more than a line of them.

@@ -7,20 +7,29 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use super::unseen::Unseen;
+use crate::cells::quote_if_needed;
 use crate::error::{Error, ErrorKind};
 use crate::opening::bounded::too_large;
+use crate::opening::{MOST_TEXT, Wanted};
 use saylau_tally::message::say;
 
 /// The most rows and columns of a sheet, as the formats have them.
 const MOST_ROWS: u32 = 1 << 20;
 const MOST_COLUMNS: u32 = 1 << 14;
 
-/// The rows and columns that a sheet does not show, counted from 0.
+/// How a sheet is shown. Rows and columns are counted from 0.
 #[derive(Default)]
-pub(super) struct Hidden {
+pub(super) struct Layout {
+    /// The hidden rows and columns.
     pub rows: Vec<Range<u32>>,
     pub columns: Vec<Range<u32>>,
+    pub merged: Vec<Area>,
+    /// The cells in which something is struck out.
+    pub struck: BTreeSet<(u32, u32)>,
 }
+
+/// The first and last row, and the first and last column, of merged cells.
+pub(super) type Area = [u32; 4];
 
 /// Puts cells together, row after row.
 pub(super) struct SheetText {
@@ -33,23 +42,38 @@ pub(super) struct SheetText {
     open: Option<(u32, u32)>,
     /// For each column whether it holds anything.
     filled: Vec<bool>,
-    pub hidden: Hidden,
+    counts_unseen: bool,
+    pub layout: Layout,
+    /// The merged cells that reach into the open row. Those of later rows are in the layout, the last first.
+    merged: Vec<Area>,
     pub unseen: Unseen,
 }
 
 impl SheetText {
-    /// A sheet without cells, whose text may be `most` bytes long.
-    pub(super) fn new(delimiter: u8, most: u64) -> Self {
+    /// Creates a sheet without cells.
+    pub(super) fn new(wanted: &Wanted, mut layout: Layout) -> Self {
+        layout.merged.sort_unstable_by(|left, right| right.cmp(left));
         Self {
-            delimiter: char::from(delimiter),
-            most,
+            delimiter: char::from(wanted.delimiter),
+            most: wanted.max_bytes.unwrap_or(MOST_TEXT),
             text: String::new(),
             rows: Vec::new(),
             open: None,
             filled: Vec::new(),
-            hidden: Hidden::default(),
+            counts_unseen: wanted.counts_unseen,
+            layout,
+            merged: Vec::new(),
             unseen: Unseen::default(),
         }
+    }
+
+    /// Returns `true` if merged cells cover a cell that is not their first. Cells are asked for in order.
+    fn is_covered(&mut self, row: u32, column: u32) -> bool {
+        self.merged.extend(std::iter::from_fn(|| self.layout.merged.pop_if(|[top, ..]| *top <= row)));
+        self.merged.retain(|[_, bottom, ..]| *bottom >= row);
+        self.merged
+            .iter()
+            .any(|&[top, _, left, right]| (left..=right).contains(&column) && (top, left) != (row, column))
     }
 
     /// Whether there is no cell yet.
@@ -79,6 +103,13 @@ impl SheetText {
         if cell.trim().is_empty() {
             return Ok(());
         }
+        if self.is_covered(row, column) {
+            if !self.counts_unseen {
+                return Ok(());
+            }
+            self.unseen.counted.push((row, column));
+        }
+        self.unseen.struck.extend(self.layout.struck.get(&(row, column)));
         if row >= MOST_ROWS || column >= MOST_COLUMNS {
             let message = say!("a cell is beyond row {MOST_ROWS} or column {MOST_COLUMNS}, the last of a sheet");
             return Err(Error::new(ErrorKind::Broken, name, message));
@@ -113,24 +144,10 @@ impl SheetText {
 
     /// Writes a cell, in quotes where it needs them. A line end in it becomes a space, for a line is a row.
     fn cell(&mut self, cell: &str) {
-        // Most cells need nothing, which one look at their bytes tells; the delimiter is one of ASCII.
+        let has_line_end = memchr::memchr2(b'\r', b'\n', cell.as_bytes()).is_some();
+        let in_one_line = has_line_end.then(|| cell.replace("\r\n", " ").replace(['\r', '\n'], " "));
         let delimiter = u8::try_from(self.delimiter).unwrap_or(b',');
-        let quoted = cell.bytes().any(|byte| byte == delimiter || byte == b'"');
-        if !quoted && !cell.bytes().any(|byte| byte == b'\r' || byte == b'\n') {
-            return self.text.push_str(cell);
-        }
-        let mark = if quoted { "\"" } else { "" };
-        self.text.push_str(mark);
-        let mut letters = cell.chars().peekable();
-        while let Some(letter) = letters.next() {
-            match letter {
-                '\r' if letters.peek() == Some(&'\n') => {}
-                '\r' | '\n' => self.text.push(' '),
-                '"' => self.text.push_str("\"\""),
-                letter => self.text.push(letter),
-            }
-        }
-        self.text.push_str(mark);
+        self.text.push_str(&quote_if_needed(in_one_line.as_deref().unwrap_or(cell), delimiter));
     }
 
     fn check(&self, name: &str, length: usize) -> Result<(), Error> {
@@ -143,9 +160,9 @@ impl SheetText {
         let last = self.open.map_or(0, |(row, _)| row + 1);
         let has_cells = |row: &u32| self.rows.get(*row as usize).is_none_or(|(_, cells)| *cells > 0);
         let rows: BTreeSet<u32> =
-            self.hidden.rows.iter().flat_map(|rows| rows.start..rows.end.min(last)).filter(has_cells).collect();
+            self.layout.rows.iter().flat_map(|rows| rows.start..rows.end.min(last)).filter(has_cells).collect();
         let is_hidden = |column: &u32| {
-            self.filled[*column as usize] && self.hidden.columns.iter().any(|hidden| hidden.contains(column))
+            self.filled[*column as usize] && self.layout.columns.iter().any(|hidden| hidden.contains(column))
         };
         let columns = (0..).take(self.filled.len()).filter(is_hidden).collect();
         Unseen { rows: rows.into_iter().collect(), columns, ..std::mem::take(&mut self.unseen) }
@@ -195,9 +212,13 @@ pub(crate) fn reference(row: u64, column: u64) -> String {
 mod tests {
     use super::*;
 
+    fn empty(delimiter: u8, most: u64) -> SheetText {
+        SheetText::new(&Wanted { delimiter, max_bytes: Some(most), ..Wanted::default() }, Layout::default())
+    }
+
     #[test]
     fn a_row_of_the_sheet_is_a_line_of_the_text() {
-        let mut sheet = SheetText::new(b';', 1000);
+        let mut sheet = empty(b';', 1000);
         let cells =
             [(1, 1, "Итого\nпо району"), (1, 2, "a;b"), (3, 0, "say \"x\""), (3, 4, "7"), (4, 0, "  "), (5, 0, "1")];
         for (row, column, cell) in cells {
@@ -209,12 +230,12 @@ mod tests {
 
     #[test]
     fn cells_come_in_order_and_within_the_sheet() {
-        let mut sheet = SheetText::new(b',', 1000);
+        let mut sheet = empty(b',', 1000);
         sheet.put("a.xlsx", 2, 2, "x").unwrap();
         for (row, column) in [(2, 2), (2, 0), (1, 7), (1 << 20, 0), (3, 1 << 14), (u32::MAX, u32::MAX)] {
             assert_eq!(sheet.put("a.xlsx", row, column, "y").unwrap_err().kind(), ErrorKind::Broken, "{row} {column}");
         }
-        let mut wide = SheetText::new(b',', 50_000);
+        let mut wide = empty(b',', 50_000);
         for row in 0..3 {
             wide.put("a.xlsx", row, 0, "x").unwrap();
         }
@@ -232,7 +253,7 @@ mod tests {
     #[test]
     fn notes_are_a_column_that_is_shorter_than_the_table() {
         let sheet = |rows: u32, columns: u32| {
-            let mut text = SheetText::new(b',', 1000);
+            let mut text = empty(b',', 1000);
             for (row, column) in (0..rows).flat_map(|row| (0..columns).map(move |column| (row, column))) {
                 text.put("book", row, column, "x").unwrap();
             }

@@ -3,6 +3,7 @@
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::visible;
 
+use super::text::reference;
 use crate::input::InputPath;
 
 /// So many rows or columns are named.
@@ -19,8 +20,10 @@ pub struct Unseen {
     pub(super) formulas: Option<(u64, (u32, u32))>,
     /// The row and column of each formula that was never calculated, and is saved as 0.
     pub(super) zeros: Vec<(u32, u32)>,
-    /// That of the first figure with a comment.
-    pub(super) comment: Option<(u32, u32)>,
+    /// Those of each cell in which something is struck out.
+    pub(super) struck: Vec<(u32, u32)>,
+    /// Those of each cell that has the text of a drawing, or lies under merged cells, and was read all the same.
+    pub(super) counted: Vec<(u32, u32)>,
 }
 
 impl Unseen {
@@ -31,10 +34,6 @@ impl Unseen {
 
     pub(super) fn add_formula(&mut self, row: u32, column: u32) {
         self.formulas.get_or_insert((0, (row, column))).0 += 1;
-    }
-
-    pub(super) fn add_comment(&mut self, row: u32, column: u32, cell: &str) {
-        self.comment = self.comment.or(cell.parse::<u64>().is_ok().then_some((row, column)));
     }
 
     /// Returns the hidden rows that hold anything.
@@ -52,16 +51,20 @@ impl Unseen {
         &self.sheets
     }
 
-    /// The first cell, such as `G7`, whose figure has a comment attached.
-    #[doc(hidden)]
-    pub fn commented(&self) -> Option<String> {
-        self.comment.map(|(row, column)| format!("{}{}", letters(column), u64::from(row) + 1))
+    /// Returns the row and the name, such as `G7`, of the first cell that `matters` and has something struck out.
+    pub fn struck(&self, matters: impl Fn(u32, u32) -> bool) -> Option<(u32, String)> {
+        first(&self.struck, matters)
+    }
+
+    /// Like [`struck`](Self::struck), for a cell that was read although a person does not see its content there.
+    pub fn counted(&self, matters: impl Fn(u32, u32) -> bool) -> Option<(u32, String)> {
+        first(&self.counted, matters)
     }
 
     /// What is said of formulas without a value. A program that only writes workbooks calculates none.
     pub fn without_values(&self) -> Option<Message> {
         let (count, (row, column)) = self.formulas?;
-        let cell = format!("{}{}", letters(column), u64::from(row) + 1);
+        let cell = reference(row.into(), column.into());
         Some(say!("formulas without a saved value are read as empty cells ({count}, the first in {cell})"))
     }
 
@@ -69,7 +72,7 @@ impl Unseen {
     pub fn saved_as_zero(&self, matter: impl Fn(u32, u32) -> bool) -> Option<Message> {
         let mut cells = self.zeros.iter().filter(|(row, column)| matter(*row, *column));
         let (row, column) = cells.next()?;
-        let (cell, count) = (format!("{}{}", letters(*column), u64::from(*row) + 1), 1 + cells.count());
+        let (cell, count) = (reference((*row).into(), (*column).into()), 1 + cells.count());
         Some(say!("formulas that were never calculated are saved as 0 ({count}, the first in {cell})"))
     }
 
@@ -90,6 +93,11 @@ impl Unseen {
         ];
         all.into_iter().flatten().collect()
     }
+}
+
+fn first(cells: &[(u32, u32)], matters: impl Fn(u32, u32) -> bool) -> Option<(u32, String)> {
+    let &(row, column) = cells.iter().find(|(row, column)| matters(*row, *column))?;
+    Some((row, reference(row.into(), column.into())))
 }
 
 /// A column as spreadsheets call it.

@@ -12,11 +12,12 @@ use saylau_tally::message::say;
 use super::cell::text_of_owned;
 use super::compound::Refusal::{self, Broken, TooLarge};
 use super::compound::{CUT, four, size, two, workbook};
-use super::text::{Hidden, SheetText};
+use super::text::{Layout, SheetText};
 use super::xls_texts::shared_texts;
 use super::{Format, Library, broken};
 use crate::error::Error;
 use crate::opening::bounded::too_large;
+use crate::opening::{MOST_TEXT, Wanted};
 
 /// The bytes that the library takes for a cell, whether or not anything is in it.
 const CELL: u64 = 32;
@@ -36,45 +37,81 @@ pub(super) fn sanitise(name: &str, content: &mut [u8], most: u64) -> Result<(), 
 }
 
 /// Reads a workbook that was sanitised. The library holds its sheets as a whole.
-pub(super) fn read<'l>(name: &'l str, content: &'l [u8], delimiter: u8, most: u64) -> Result<Library<'l>, Error> {
+pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> Result<Library<'l>, Error> {
     let failed = move |error: calamine::XlsError| broken(name, Format::Xls, &error.to_string());
     let mut options = XlsOptions::default();
-    options.max_cells = usize::try_from(most / CELL).unwrap_or(usize::MAX);
+    options.max_cells = usize::try_from(wanted.max_bytes.unwrap_or(MOST_TEXT) / CELL).unwrap_or(usize::MAX);
     let mut book = Xls::new_with_options(Cursor::new(content), options).map_err(failed)?;
     let (names, all, stream) = (book.sheet_names(), book.sheets_metadata().to_vec(), workbook(content).ok());
+    let struck = stream.as_ref().map(|stream| Struck::of(&stream.bytes)).unwrap_or_default();
     let read = move |sheet: &str| {
         let range = book.worksheet_range(sheet).map_err(failed)?;
-        let mut text = SheetText::new(delimiter, most);
-        let (top, left) = range.start().unwrap_or_default();
         let number = names.iter().position(|other| other == sheet);
-        let (hidden, commented) = number.and_then(|number| unseen(&stream.as_ref()?.bytes, number)).unwrap_or_default();
+        let layout = number.and_then(|number| layout(&stream.as_ref()?.bytes, number, &struck)).unwrap_or_default();
+        let (mut text, (top, left)) = (SheetText::new(wanted, layout), range.start().unwrap_or_default());
         for (row, column, cell) in range.used_cells() {
             let at = |from: u32, more: usize| from.saturating_add(u32::try_from(more).unwrap_or(u32::MAX));
-            let (place @ (row, column), cell) = ((at(top, row), at(left, column)), text_of_owned(cell));
-            if commented.contains(&place) {
-                text.unseen.add_comment(row, column, &cell);
-            }
-            text.put(name, row, column, &cell)?;
+            text.put(name, at(top, row), at(left, column), &text_of_owned(cell))?;
         }
-        text.hidden = hidden;
         Ok(text)
     };
     Ok((all, Box::new(read)))
 }
 
-/// The hidden rows and columns of the sheet with this number, and its cells that have a comment.
-fn unseen(stream: &[u8], number: usize) -> Option<(Hidden, BTreeSet<(u32, u32)>)> {
-    let (mut hidden, mut commented) = (Hidden::default(), BTreeSet::new());
+/// The numbers of the cell formats and of the shared texts that have a font which is struck out.
+#[derive(Default)]
+struct Struck {
+    formats: BTreeSet<u32>,
+    texts: BTreeSet<u32>,
+}
+
+impl Struck {
+    fn of(stream: &[u8]) -> Self {
+        let all = |wanted| {
+            cells(stream, 0).map_while(Result::ok).filter(move |(sort, ..)| *sort == wanted).map(|(_, data, _)| data)
+        };
+        // No font has the number 4.
+        let fonts =
+            (0..4).chain(5..=u16::MAX).zip(all(FONT)).filter(|(_, font)| two(font, 2).is_ok_and(|flags| flags & 8 > 0));
+        let fonts: BTreeSet<u16> = fonts.map(|(number, _)| number).collect();
+        let is_struck = |data: &[u8], at| two(data, at).is_ok_and(|font| fonts.contains(&font));
+        let formats = (0..).zip(all(FORMAT)).filter(|(_, format)| is_struck(format, 0));
+        let texts = (0..)
+            .zip(shared_texts(stream).unwrap_or_default())
+            .filter(|(_, (_, runs))| runs.chunks(4).any(|run| is_struck(run, 2)));
+        Self { formats: formats.map(|(number, _)| number).collect(), texts: texts.map(|(number, _)| number).collect() }
+    }
+}
+
+/// Returns the layout of the sheet with this number.
+fn layout(stream: &[u8], number: usize, struck: &Struck) -> Option<Layout> {
+    let mut layout = Layout::default();
     for (sort, data, _) in cells(stream, *places(stream).ok()?.get(number)?).map_while(Result::ok) {
         let field = |offset| two(data, offset).map_or(0, u32::from);
         match sort {
-            ROW if field(12) & 0x20 > 0 => hidden.rows.push(field(0)..field(0) + 1),
-            COLUMNS if field(8) & 1 > 0 => hidden.columns.push(field(0)..field(2) + 1),
-            COMMENT => _ = commented.insert((field(0), field(2))),
+            ROW if field(12) & 0x20 > 0 => layout.rows.push(field(0)..field(0) + 1),
+            COLUMNS if field(8) & 1 > 0 => layout.columns.push(field(0)..field(2) + 1),
+            MERGED => {
+                layout
+                    .merged
+                    .extend((2..data.len()).step_by(8).map(|at| [0, 2, 4, 6].map(|offset| field(at + offset))));
+            }
+            NUMBERS => {
+                let cells = (field(2)..).zip((4..data.len().saturating_sub(2)).step_by(6));
+                layout.struck.extend(
+                    cells.filter(|(_, at)| struck.formats.contains(&field(*at))).map(|(column, _)| (field(0), column)),
+                );
+            }
+            SHARED_LABEL if four(data, 6).is_ok_and(|text| struck.texts.contains(&text)) => {
+                _ = layout.struck.insert((field(0), field(2)));
+            }
+            SHARED_LABEL | FORMULA | NUMBER | SHORT_NUMBER if struck.formats.contains(&field(4)) => {
+                _ = layout.struck.insert((field(0), field(2)));
+            }
             _ => {}
         }
     }
-    Some((hidden, commented))
+    Some(layout)
 }
 
 /// Says of every formula that it is empty.
@@ -126,7 +163,12 @@ pub(super) const FINISH: u16 = 0x000A;
 const SHEET: u16 = 0x0085;
 const ROW: u16 = 0x0208;
 const COLUMNS: u16 = 0x007D;
-const COMMENT: u16 = 0x001C;
+const FONT: u16 = 0x0031;
+const FORMAT: u16 = 0x00E0;
+const MERGED: u16 = 0x00E5;
+const NUMBER: u16 = 0x0203;
+const SHORT_NUMBER: u16 = 0x027E;
+const NUMBERS: u16 = 0x00BD;
 const SHARED_LABEL: u16 = 0x00FD;
 const FORMULA: u16 = 0x0006;
 /// Where a formula says how long it is.
@@ -166,7 +208,7 @@ fn cells(stream: &[u8], place: usize) -> impl Iterator<Item = Result<(u16, &[u8]
 
 /// Whether the sheets of a workbook stand apart, and the copies of their texts fit into so many bytes.
 fn layable(stream: &[u8], most: u64) -> Result<(), Refusal> {
-    let texts = shared_texts(stream)?;
+    let texts: Vec<u64> = shared_texts(stream)?.into_iter().map(|(length, _)| length).collect();
     let (mut read, mut taken) = (0, 0_u64);
     for place in places(stream)? {
         let (bytes, end) = sheet(stream, place, &texts)?;
@@ -255,20 +297,24 @@ mod tests {
 
     #[test]
     fn the_cells_that_the_library_lays_out_are_bounded() {
-        let read = |most| read("book.xls", BOOK, b',', most).map(drop).map_err(|error| error.kind());
+        let read = |most| {
+            read("book.xls", BOOK, &Wanted { max_bytes: Some(most), ..Wanted::default() })
+                .map(drop)
+                .map_err(|error| error.kind())
+        };
         assert_eq!((read(1 << 20), read(10 * CELL)), (Ok(()), Err(ErrorKind::Broken)));
     }
 
     #[test]
-    fn hidden_rows_and_columns_and_comments_are_found() {
+    fn hidden_rows_and_columns_and_merged_cells_are_found() {
         let row = |row: u8, flags: u8| [row, 0, 0, 0, 3, 0, 0xFF, 0, 0, 0, 0, 0, flags, 1, 0x0F, 0];
         let columns = [2, 0, 3, 0, 0, 9, 0x0F, 0, 1, 0, 0, 0];
         let stream = stream(
             1,
-            &[(COLUMNS, &columns), (ROW, &row(3, 0)), (ROW, &row(4, 0x20)), (COMMENT, &[6, 0, 2, 0, 0, 0, 1, 0])],
+            &[(COLUMNS, &columns), (ROW, &row(3, 0)), (ROW, &row(4, 0x20)), (MERGED, &[1, 0, 6, 0, 7, 0, 2, 0, 2, 0])],
         );
-        let (Hidden { rows, columns }, commented) = unseen(&stream, 0).unwrap();
-        assert_eq!(commented, [(6, 2)].into());
+        let Layout { rows, columns, merged, .. } = layout(&stream, 0, &Struck::default()).unwrap();
+        assert_eq!(merged, [[6, 7, 2, 2]]);
         assert_eq!([rows, columns].concat(), [4..5, 2..4]);
     }
 

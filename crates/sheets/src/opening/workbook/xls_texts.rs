@@ -8,8 +8,8 @@ use saylau_tally::message::say;
 const TEXTS: u16 = 0x00FC;
 const GOES_ON: u16 = 0x003C;
 
-/// For each shared text the most bytes that it takes as UTF-8.
-pub(super) fn shared_texts(stream: &[u8]) -> Result<Vec<u64>, Refusal> {
+/// For each shared text the most bytes that it takes as UTF-8, and its runs: four bytes each, of which two are the font.
+pub(super) fn shared_texts(stream: &[u8]) -> Result<Vec<(u64, Vec<u8>)>, Refusal> {
     let mut pieces: Vec<&[u8]> = Vec::new();
     let mut within = false;
     for record in records(stream, 0) {
@@ -59,10 +59,10 @@ impl Texts<'_> {
         Ok(())
     }
 
-    /// Passes a text, and tells how long it may be.
-    fn length_of_next(&mut self) -> Result<u64, Refusal> {
+    /// Passes a text, and returns how long it may be and its runs.
+    fn length_of_next(&mut self) -> Result<(u64, Vec<u8>), Refusal> {
         if self.rest.is_empty() {
-            return Ok(0);
+            return Ok((0, Vec::new()));
         }
         let (letters, mut flags) = (two(self.rest, 0)?, *self.rest.get(2).ok_or(CUT)?);
         self.take(3)?;
@@ -71,6 +71,7 @@ impl Texts<'_> {
             beside += usize::from(two(self.rest, 0)?) * 4;
             self.take(2)?;
         }
+        let (mut runs, runs_length) = (Vec::new(), beside);
         if flags & 4 != 0 {
             beside += size(four(self.rest, 0)?);
             self.take(4)?;
@@ -95,10 +96,11 @@ impl Texts<'_> {
                 return Err(CUT);
             }
             let here = beside.min(self.rest.len());
+            runs.extend(self.rest[..here].iter().take(runs_length - runs.len()));
             self.take(here)?;
             beside -= here;
         }
-        Ok(3 * u64::from(letters))
+        Ok((3 * u64::from(letters), runs))
     }
 }
 
@@ -122,7 +124,10 @@ mod tests {
     fn a_text_may_go_on_in_another_piece_and_with_other_letters() {
         // Five letters, of which the last three stand in another piece as two bytes each; then one with a run of formats.
         let pieces = [&[5, 0, 0, b'a', b'b'][..], &[1, b'c', 4, b'd', 4, b'e', 4, 1, 0, 8, 1, 0, b'f', 9, 9], &[9, 9]];
-        assert_eq!(shared_texts(&table(&pieces)), Ok(vec![15, 3]));
+        assert_eq!(
+            shared_texts(&table(&pieces)).map(|texts| texts.iter().map(|(length, _)| *length).collect()),
+            Ok(vec![15, 3])
+        );
         assert_eq!(shared_texts(&table(&pieces[..1])), Err(CUT));
         assert_eq!(shared_texts(&table(&pieces[..2])), Err(CUT));
         assert_eq!(shared_texts(&[]), Ok(vec![]));

@@ -3,7 +3,7 @@
 //! The library writes out the formula of every name that the workbook gives to cells, and for each of its signs moves all that stands
 //! behind it. Excel allows a formula 16 kilobytes; one of megabytes, which packs into a few kilobytes, would keep it busy for days.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::io::{Cursor, Read};
 
 use calamine::{Reader, Xlsb, XlsbError};
@@ -11,10 +11,11 @@ use saylau_tally::message::say;
 use zip::ZipArchive;
 
 use super::compound::{four, size};
-use super::text::{Hidden, SheetText};
+use super::text::{Layout, SheetText};
 use super::xlsx::Parts;
 use super::{Format, Library, broken, cell};
 use crate::error::Error;
+use crate::opening::Wanted;
 
 /// How many bytes may be moved for all formulas together: some seconds of work.
 const MOST_MOVED: u64 = 1 << 36;
@@ -23,7 +24,7 @@ const ROW: u16 = 0x0000;
 const NAME: u16 = 0x0027;
 const COLUMNS: u16 = 0x003C;
 const SHEET: u16 = 0x009C;
-const COMMENT: u16 = 0x027B;
+const MERGED: u16 = 0x00B0;
 
 /// Refuses a workbook whose names would keep the library busy for long.
 pub(super) fn refuse_busy(name: &str, content: &[u8]) -> Result<(), Error> {
@@ -49,22 +50,18 @@ fn moved(member: &[u8]) -> u64 {
 }
 
 /// Reads a workbook that was looked through.
-pub(super) fn read<'l>(name: &'l str, content: &'l [u8], delimiter: u8, most: u64) -> Result<Library<'l>, Error> {
+pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> Result<Library<'l>, Error> {
     let failed = move |error: XlsbError| broken(name, Format::Xlsb, &error.to_string());
     let (mut book, mut parts) = (Xlsb::new(Cursor::new(content)).map_err(failed)?, Parts::of_binary(content, sheets));
     let all = book.sheets_metadata().to_vec();
     let read = move |sheet: &str| {
-        let commented = parts.as_mut().and_then(|parts| Some(commented(&parts.comments(sheet)?))).unwrap_or_default();
+        let layout = parts.as_mut().and_then(|parts| Some(layout(&parts.cells(sheet)?))).unwrap_or_default();
         let (mut text, mut cells) =
-            (SheetText::new(delimiter, most), book.worksheet_cells_reader(sheet).map_err(failed)?);
+            (SheetText::new(wanted, layout), book.worksheet_cells_reader(sheet).map_err(failed)?);
         while let Some(cell) = cells.next_cell().map_err(failed)? {
-            let (place @ (row, column), cell) = (cell.get_position(), cell::text(cell.get_value()));
-            if commented.contains(&place) {
-                text.unseen.add_comment(row, column, &cell);
-            }
-            text.put(name, row, column, &cell)?;
+            let (row, column) = cell.get_position();
+            text.put(name, row, column, &cell::text(cell.get_value()))?;
         }
-        text.hidden = parts.as_mut().and_then(|parts| Some(hidden(&parts.cells(sheet)?))).unwrap_or_default();
         Ok(text)
     };
     Ok((all, Box::new(read)))
@@ -85,17 +82,14 @@ fn wide_text(bytes: &[u8]) -> Option<(String, &[u8])> {
     Some((encoding_rs::UTF_16LE.decode_without_bom_handling(text).0.into_owned(), rest))
 }
 
-fn hidden(cells: &[u8]) -> Hidden {
+fn layout(cells: &[u8]) -> Layout {
     let range = |record: &[u8], last| Some(four(record, 0).ok()?..four(record, last).ok()?.checked_add(1)?);
     let all = |sort, (at, flag): (usize, u8), last| {
         let hidden = records(cells, sort).filter(|record| record.get(at).is_some_and(|flags| flags & flag > 0));
         hidden.filter_map(|record| range(record, last)).collect()
     };
-    Hidden { rows: all(ROW, (11, 0x10), 0), columns: all(COLUMNS, (16, 1), 4) }
-}
-
-fn commented(comments: &[u8]) -> BTreeSet<(u32, u32)> {
-    records(comments, COMMENT).filter_map(|record| four(record, 4).ok().zip(four(record, 12).ok())).collect()
+    let merged = records(cells, MERGED).map(|record| [0, 4, 8, 12].map(|at| four(record, at).unwrap_or(0))).collect();
+    Layout { rows: all(ROW, (11, 0x10), 0), columns: all(COLUMNS, (16, 1), 4), merged, ..Layout::default() }
 }
 
 /// The records of one `sort` in a member of the archive.
@@ -145,11 +139,11 @@ mod tests {
     }
 
     #[test]
-    fn hidden_rows_and_columns_and_comments_are_found() {
+    fn hidden_rows_and_columns_and_merged_cells_are_found() {
         let rows = [record(&[0], &[3, 0, 0x012C]), record(&[0], &[4, 0, 0x1000_012C])];
-        let Hidden { rows, columns } = hidden(&[record(&[0x3C], &[2, 3, 9, 0, 1]), rows.concat()].concat());
+        let Layout { rows, columns, .. } = layout(&[record(&[0x3C], &[2, 3, 9, 0, 1]), rows.concat()].concat());
         assert_eq!([rows, columns].concat(), [4..5, 2..4]);
-        assert_eq!(commented(&record(&[0xFB, 0x04], &[0, 6, 6, 2, 2])), [(6, 2)].into());
+        assert_eq!(layout(&record(&[0xB0, 0x01], &[6, 7, 2, 2])).merged, [[6, 7, 2, 2]]);
         let sheet = record(&[0x9C, 0x01], &[0, 1, 2, 0x0031_0072, 2, 0x0042_0041]);
         assert_eq!(sheets(&sheet), [("AB".to_owned(), "r1".to_owned())].into());
     }

@@ -1,4 +1,5 @@
-//! What the library does not tell of an `.xlsx` sheet: what is hidden, which cells have comments, which formulas have no value, and which digits are raised.
+//! What the library does not tell of an `.xlsx` sheet: what is hidden, merged, struck out or raised, and which formulas
+//! have no value.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Read};
@@ -8,13 +9,13 @@ use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
 use zip::ZipArchive;
 
-use super::text::Hidden;
+use super::text::{Area, Layout};
 use super::unseen::with_footnotes;
 
 /// What stands in the XML of a sheet beside the values of its cells. Rows and columns are counted from 0.
 #[derive(Default)]
 pub(super) struct Marks {
-    pub hidden: Hidden,
+    pub layout: Layout,
     /// The cells with a formula and no value.
     pub formulas: Vec<(u32, u32)>,
     /// Those with a formula and the value 0, where the workbook says that nothing is calculated yet.
@@ -25,14 +26,30 @@ pub(super) struct Marks {
 
 type Book<'c> = ZipArchive<Cursor<&'c [u8]>>;
 
+/// What is raised or struck out, by the numbers that cells refer to.
+#[derive(Default)]
+struct Styled {
+    /// The shared texts in which something is.
+    texts: BTreeMap<usize, Rich>,
+    /// The formats of cells whose font is struck out.
+    formats: BTreeSet<usize>,
+}
+
+/// A text of several runs.
+#[derive(Clone)]
+struct Rich {
+    /// The text, if it is a figure with a footnote.
+    footnoted: Option<String>,
+    is_struck: bool,
+}
+
 /// Where the sheets of a workbook lie, and what they share. What is broken in it is told by the library.
 pub(super) struct Parts<'c> {
     book: Book<'c>,
     /// The relationship of each sheet, and the member of each relationship.
     sheets: BTreeMap<String, String>,
     targets: BTreeMap<String, String>,
-    /// The shared texts with footnotes, where anything is raised.
-    shared: Option<BTreeMap<usize, String>>,
+    styled: Styled,
     /// Whether all formulas are to be calculated when it is opened: a script that writes a workbook saves 0 for each.
     is_uncalculated: bool,
 }
@@ -46,8 +63,14 @@ impl<'c> Parts<'c> {
             matches!(event, Event::Start(start) if matches!(attribute(&start, "fullCalcOnLoad").as_deref(), Some("1" | "true")))
         });
         let targets = pairs(&member(&mut book, "xl/_rels/workbook.xml.rels")?, "Relationship", ("Id", "Target"));
-        let shared = member(&mut book, "xl/sharedStrings.xml").filter(|xml| has(xml, "superscript"));
-        Some(Self { book, sheets, targets, shared: shared.as_deref().map(self::shared), is_uncalculated })
+        let mut styled = |name| {
+            member(&mut book, name).filter(|xml| has(xml, "superscript") || has(xml, "strike")).unwrap_or_default()
+        };
+        let styled = Styled {
+            texts: shared(&styled("xl/sharedStrings.xml")),
+            formats: struck_formats(&styled("xl/styles.xml")),
+        };
+        Some(Self { book, sheets, targets, styled, is_uncalculated })
     }
 
     /// Those of an `.xlsb` workbook, which has the same members in bytes. `sheets` reads the relationship of each.
@@ -55,7 +78,7 @@ impl<'c> Parts<'c> {
         let mut book = ZipArchive::new(Cursor::new(content)).ok()?;
         let sheets = sheets(&member(&mut book, "xl/workbook.bin")?);
         let targets = pairs(&member(&mut book, "xl/_rels/workbook.bin.rels")?, "Relationship", ("Id", "Target"));
-        Some(Self { book, sheets, targets, shared: None, is_uncalculated: false })
+        Some(Self { book, sheets, targets, styled: Styled::default(), is_uncalculated: false })
     }
 
     /// The member with the cells of a sheet.
@@ -63,33 +86,19 @@ impl<'c> Parts<'c> {
         member(&mut self.book, &in_book(self.targets.get(self.sheets.get(sheet)?)?))
     }
 
-    /// The member with its comments.
-    pub(super) fn comments(&mut self, sheet: &str) -> Option<Vec<u8>> {
-        let path = in_book(self.targets.get(self.sheets.get(sheet)?)?);
-        let (folder, name) = path.rsplit_once('/')?;
-        let related = member(&mut self.book, &format!("{folder}/_rels/{name}.rels"))?;
-        let targets = pairs(&related, "Relationship", ("Type", "Target"));
-        let (_, target) = targets.iter().find(|(kind, _)| kind.ends_with("/comments"))?;
-        member(&mut self.book, &in_book(target.trim_start_matches("../")))
-    }
-
-    /// The cells of a sheet that have a comment.
-    pub(super) fn commented(&mut self, sheet: &str) -> Option<BTreeSet<(u32, u32)>> {
-        let comments = self.comments(sheet)?;
-        let position = |cell: String| {
-            let row: u32 = cell.trim_start_matches(char::is_alphabetic).parse().ok()?;
-            row.checked_sub(1).zip(column_of(&cell).checked_sub(1))
-        };
-        Some(pairs(&comments, "comment", ("ref", "ref")).into_keys().filter_map(position).collect())
-    }
-
     /// Those of a sheet.
     pub(super) fn marks(&mut self, sheet: &str) -> Option<Marks> {
         let xml = self.cells(sheet)?;
         // Most sheets have none of all this, and are not taken apart twice.
-        let has_any = ["hidden=\"1", "hidden=\"t", "hidden='", "superscript", "f>"].iter().any(|word| has(&xml, word));
-        let mut marks = (has_any || self.shared.is_some())
-            .then(|| of_sheet(&xml, self.shared.as_ref().unwrap_or(&BTreeMap::new())))?;
+        let has_any =
+            ["hidden=\"1", "hidden=\"t", "hidden='", "superscript", "strike", "f>"].iter().any(|word| has(&xml, word));
+        let is_styled = !self.styled.texts.is_empty() || !self.styled.formats.is_empty();
+        let mut marks = if has_any || is_styled { of_sheet(&xml, &self.styled) } else { Marks::default() };
+        let merged = memmem::find(&xml, b"mergeCell ").and_then(|at| memchr::memrchr(b'<', &xml[..at]));
+        marks.layout.merged = pairs(&xml[merged.unwrap_or(xml.len())..], "mergeCell", ("ref", "ref"))
+            .keys()
+            .filter_map(|cells| area(cells))
+            .collect();
         marks.zeros.retain(|_| self.is_uncalculated);
         Some(marks)
     }
@@ -138,9 +147,12 @@ fn pairs(xml: &[u8], element: &str, (key, value): (&str, &str)) -> BTreeMap<Stri
 
 /// The runs of a text while they come, each with whether it is raised.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 struct Runs {
     texts: Vec<(String, bool)>,
     is_raised: bool,
+    is_struck: bool,
+    has_struck: bool,
     in_text: bool,
 }
 
@@ -148,25 +160,59 @@ impl Runs {
     fn take(&mut self, event: &Event) {
         match event {
             Event::Start(start) => match start.local_name().as_ref() {
-                "r" => self.is_raised = false,
+                "r" => (self.is_raised, self.is_struck) = (false, false),
+                "strike" => self.is_struck = is_on(start),
                 "vertAlign" => self.is_raised = attribute(start, "val").as_deref() == Some("superscript"),
                 "t" => self.in_text = true,
                 _ => {}
             },
-            Event::Text(text) if self.in_text => self.texts.push((text.xml10_content().into_owned(), self.is_raised)),
+            Event::Text(text) if self.in_text => {
+                let text = text.xml10_content().into_owned();
+                self.has_struck |= self.is_struck && !text.trim().is_empty();
+                self.texts.push((text, self.is_raised));
+            }
             Event::End(_) => self.in_text = false,
             _ => {}
         }
     }
 
-    /// The text so far, where it is a figure with a footnote. The next one begins.
-    fn finish(&mut self) -> Option<String> {
-        with_footnotes(&std::mem::take(self).texts)
+    /// Ends the text, and returns it if something in it is raised or struck out.
+    fn finish(&mut self) -> Option<Rich> {
+        let Self { texts, has_struck, .. } = std::mem::take(self);
+        let footnoted = with_footnotes(&texts);
+        (footnoted.is_some() || has_struck).then_some(Rich { footnoted, is_struck: has_struck })
     }
 }
 
-/// The shared texts that are figures with a footnote, by their numbers.
-fn shared(xml: &[u8]) -> BTreeMap<usize, String> {
+fn is_on(flag: &BytesStart) -> bool {
+    !matches!(attribute(flag, "val").as_deref(), Some("0" | "false"))
+}
+
+/// Returns the numbers of the cell formats whose font is struck out.
+fn struck_formats(styles: &[u8]) -> BTreeSet<usize> {
+    let (mut fonts, mut formats, mut list) = (Vec::new(), Vec::new(), String::new());
+    for event in events(styles) {
+        let Event::Start(start) = event else { continue };
+        match (list.as_str(), start.local_name().as_ref()) {
+            (_, name @ ("fonts" | "fills" | "cellStyleXfs" | "cellXfs" | "dxfs")) => name.clone_into(&mut list),
+            ("fonts", "font") => fonts.push(false),
+            ("fonts", "strike") => fonts.last_mut().into_iter().for_each(|font| *font = is_on(&start)),
+            ("cellXfs", "xf") => formats.push(attribute(&start, "fontId").and_then(|font| font.parse::<usize>().ok())),
+            _ => {}
+        }
+    }
+    (0..formats.len()).filter(|format| formats[*format].and_then(|font| fonts.get(font)) == Some(&true)).collect()
+}
+
+/// Parses a range of cells such as `A2:A5`.
+fn area(cells: &str) -> Option<Area> {
+    let row = |cell: &str| cell.trim_start_matches(char::is_alphabetic).parse::<u32>().ok()?.checked_sub(1);
+    let (first, last) = cells.split_once(':')?;
+    Some([row(first)?, row(last)?, column_of(first).checked_sub(1)?, column_of(last).checked_sub(1)?])
+}
+
+/// Returns the shared texts in which something is raised or struck out, by their numbers.
+fn shared(xml: &[u8]) -> BTreeMap<usize, Rich> {
     let (mut runs, mut number, mut found) = (Runs::default(), 0, BTreeMap::new());
     for event in events(xml) {
         runs.take(&event);
@@ -189,7 +235,7 @@ struct Cell {
     runs: Runs,
 }
 
-fn of_sheet(xml: &[u8], shared: &BTreeMap<usize, String>) -> Marks {
+fn of_sheet(xml: &[u8], styled: &Styled) -> Marks {
     let (mut marks, mut cell) = (Marks::default(), Cell::default());
     // Of the row and the cell that are read, 1 for the first.
     let (mut row, mut column) = (0_u32, 0_u32);
@@ -201,14 +247,16 @@ fn of_sheet(xml: &[u8], shared: &BTreeMap<usize, String>) -> Marks {
             Event::Start(start) => match start.local_name().as_ref() {
                 "col" if is_hidden(&start) => {
                     let range = number(&start, "min").zip(number(&start, "max"));
-                    marks.hidden.columns.extend(range.map(|(first, last)| first.saturating_sub(1)..last));
+                    marks.layout.columns.extend(range.map(|(first, last)| first.saturating_sub(1)..last));
                 }
                 "row" => {
                     (row, column) = (number(&start, "r").unwrap_or(row.saturating_add(1)), 0);
-                    marks.hidden.rows.extend(is_hidden(&start).then(|| row.saturating_sub(1)..row));
+                    marks.layout.rows.extend(is_hidden(&start).then(|| row.saturating_sub(1)..row));
                 }
                 "c" => {
                     column = attribute(&start, "r").map_or(column.saturating_add(1), |name| column_of(&name));
+                    let is_struck = styled.formats.contains(&(number(&start, "s").unwrap_or(0) as usize));
+                    marks.layout.struck.extend(is_struck.then(|| (row.saturating_sub(1), column.saturating_sub(1))));
                     cell = Cell { kind: attribute(&start, "t"), ..Cell::default() };
                 }
                 "f" => cell.has_formula = true,
@@ -226,8 +274,10 @@ fn of_sheet(xml: &[u8], shared: &BTreeMap<usize, String>) -> Marks {
                     .as_ref()
                     .filter(|_| cell.kind.as_deref() == Some("s"))
                     .and_then(|value| value.trim().parse().ok());
-                let text = cell.runs.finish().or_else(|| shared.get(&number?).cloned());
-                marks.footnoted.extend(text.map(|text| (place, text)));
+                if let Some(rich) = cell.runs.finish().or_else(|| styled.texts.get(&number?).cloned()) {
+                    marks.footnoted.extend(rich.footnoted.map(|text| (place, text)));
+                    marks.layout.struck.extend(rich.is_struck.then_some(place));
+                }
             }
             Event::End(_) => cell.in_value = false,
             _ => {}

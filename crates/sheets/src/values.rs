@@ -1,0 +1,101 @@
+//! Parses figures, decimals and dates as people write them, in tables and in options.
+
+use jiff::civil::Date;
+use rust_decimal::Decimal;
+
+use crate::row_rules::{Numbers, SPACES};
+
+/// Returns the ways of writing whole numbers, the plainest first.
+pub fn formats() -> impl Iterator<Item = Numbers> {
+    let with_decimals =
+        |thousands| [None, Some('.'), Some(',')].map(|decimal| Numbers { thousands, decimal, share: false });
+    // `1.000` is a thousand, and not one with three decimals.
+    let all = [None, Some(' '), Some(','), Some('.'), Some('\'')].map(with_decimals);
+    let by_decimal = (0..3).flat_map(move |decimal| all.map(|formats| formats[decimal]));
+    by_decimal.filter(|format| format.decimal.is_none() || format.decimal != format.thousands)
+}
+
+/// Parses a whole number, which may have thousands separators and decimals that are zero.
+pub fn figure(text: &str) -> Option<u64> {
+    let text = text.trim().as_bytes();
+    text.first().filter(|first| first.is_ascii_digit())?;
+    formats().find_map(|format| format.whole_number(text))
+}
+
+/// Parses a number that is not negative and may have decimals, thousands separators and a percent sign.
+pub fn decimal(text: &str, has_decimal_comma: bool) -> Option<Decimal> {
+    if let Some(whole) = Numbers::default().whole_number(text.as_bytes()) {
+        return Some(whole.into());
+    }
+    let (point, thousands) = if has_decimal_comma { (',', '.') } else { ('.', ',') };
+    let text = text.trim_end_matches('%').trim();
+    let (whole, fraction) = text.split_once(point).unwrap_or((text, ""));
+    let groups = || whole.split(|letter| letter == thousands || SPACES.contains(&letter));
+    let is_number = groups().skip(1).all(|group| group.len() == 3)
+        && groups().chain([fraction]).flat_map(str::bytes).all(|byte| byte.is_ascii_digit());
+    is_number.then(|| Decimal::from_str_exact(&groups().chain([".", fraction]).collect::<String>()).ok())?
+}
+
+/// Parses a percentage such as `7`, `7.5` or `7,5 %`.
+pub fn percentage(text: &str) -> Option<Decimal> {
+    decimal(text, text.contains(','))
+}
+
+/// Returns the part of a timestamp before its time of day.
+pub fn day_part(text: &str) -> &str {
+    text.split([' ', 'T']).next().unwrap_or(text).trim_end_matches(',')
+}
+
+/// Returns the days that a date or timestamp can mean: two if the month may come first.
+pub fn days(text: &str) -> Vec<Date> {
+    let day = day_part(text.trim());
+    let parts: Vec<&str> = day.split(['-', '.', '/']).collect();
+    let orders = match parts[..] {
+        [year, month, day] if year.len() == 4 => vec![(year, month, day)],
+        [first, second, year] if year.len() == 4 && day.contains('/') => {
+            vec![(year, second, first), (year, first, second)]
+        }
+        [day, month, year] if year.len() == 4 => vec![(year, month, day)],
+        _ => Vec::new(),
+    };
+    let date = |(year, month, day): (&str, &str, &str)| {
+        Date::new(year.parse().ok()?, month.parse().ok()?, day.parse().ok()?).ok()
+    };
+    let mut days: Vec<Date> = orders.into_iter().filter_map(date).collect();
+    days.dedup();
+    days
+}
+
+/// Parses a date such as `2004-09-19` or `19.09.2004`, unless it can mean two days.
+pub fn day(text: &str) -> Option<Date> {
+    if let [day] = days(text)[..] { Some(day) } else { text.parse().ok() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn figures_may_have_separators_and_zero_decimals() {
+        let figures = ["1 234", "1,234", "1.234", "1 885,00", "12.0", "12.5", "4O", "-3"].map(figure);
+        assert_eq!(figures, [Some(1234), Some(1234), Some(1234), Some(1885), Some(12), None, None, None]);
+    }
+
+    #[test]
+    fn decimals_are_exact() {
+        let parse = |text, comma| decimal(text, comma).map(|number| number.to_string());
+        assert_eq!(parse("1.200,35", true).unwrap(), "1200.35");
+        assert_eq!(parse("1,200", false).unwrap(), "1200");
+        assert_eq!(percentage("7,5 %"), percentage("7.5"));
+        for wrong in ["", ".", "%", "-1", "1_0", "1e3", "1,20", "1.2.3"] {
+            assert_eq!(parse(wrong, false), None, "{wrong}");
+        }
+    }
+
+    #[test]
+    fn ambiguous_date_is_no_day() {
+        let days = ["2004-09-19", "19.9.2004", "9/19/2004", "3/4/2004", "31.02.2004", "19.09.04"].map(day);
+        let right = Some(Date::constant(2004, 9, 19));
+        assert_eq!(days, [right, right, right, None, None, None]);
+    }
+}

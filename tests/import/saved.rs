@@ -1,0 +1,195 @@
+//! Files as people and their programs save them.
+
+use std::fs;
+use std::io::{Cursor, Write};
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+use tempfile::TempDir;
+use zip::write::SimpleFileOptions;
+
+use crate::program::Run;
+
+const PLURALITY: &str = "--rule=plurality --seats=1 --date=2024-06-09";
+
+struct Folder(TempDir);
+
+impl Folder {
+    fn with(name: &str, bytes: impl AsRef<[u8]>) -> Self {
+        Self(tempfile::tempdir().unwrap()).and(name, bytes)
+    }
+
+    fn and(self, name: &str, bytes: impl AsRef<[u8]>) -> Self {
+        fs::write(self.0.path().join(name), bytes).unwrap();
+        self
+    }
+
+    fn run(&self, line: &str, input: &[u8]) -> Run {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
+        command.current_dir(&self.0).env("LC_ALL", "C").args(line.split(' '));
+        let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+        child.stdin.take().unwrap().write_all(input).unwrap();
+        Run::from(child.wait_with_output().unwrap())
+    }
+
+    #[track_caller]
+    fn ends(&self, line: &str, code: i32, text: &str) {
+        let run = self.run(line, b"");
+        assert!(run.code == Some(code) && run.said().contains(text), "{:?}: {}", run.code, run.said());
+    }
+
+    fn edit(&self, file: impl AsRef<Path>, from: &str, to: &str) {
+        let path = self.0.path().join(file);
+        fs::write(&path, fs::read_to_string(&path).unwrap().replacen(from, to, 1)).unwrap();
+    }
+}
+
+fn zip(members: &[(&str, &str)]) -> Vec<u8> {
+    let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, text) in members {
+        zip.start_file(*name, SimpleFileOptions::default().compression_method(zip::CompressionMethod::Stored)).unwrap();
+        zip.write_all(text.as_bytes()).unwrap();
+    }
+    zip.finish().unwrap().into_inner()
+}
+
+/// Returns an OpenDocument table in which Ash has 276 votes and Elm 120 and `last`. The style `S` is struck out.
+fn ods(last: &str) -> Vec<u8> {
+    let cell = |text: &str| format!("<table:table-cell><text:p>{text}</text:p></table:table-cell>");
+    let row = |cells: &str, last: &str| {
+        format!("<table:table-row>{}{last}</table:table-row>", cells.split(',').map(cell).collect::<String>())
+    };
+    let style =
+        r#"<style:style style:name="S"><style:text-properties style:text-line-through-style="solid"/></style:style>"#;
+    let rows = [row("station,Ash,Elm", ""), row("1,176,120", ""), row("2,100", last)].concat();
+    let content = format!(
+        r#"<office:document-content>{style}<table:table table:name="Votes">{rows}</table:table></office:document-content>"#
+    );
+    zip(&[("mimetype", "application/vnd.oasis.opendocument.spreadsheet"), ("content.xml", &content)])
+}
+
+/// Like [`ods`], with the elements `after` the rows. The format 1 is struck out.
+fn xlsx(last: &str, after: &str) -> Vec<u8> {
+    let cell = |text: &str| format!(r#"<c t="inlineStr"><is><t>{text}</t></is></c>"#);
+    let row = |cells: &str, last: &str| format!("<row>{}{last}</row>", cells.split(',').map(cell).collect::<String>());
+    let rows = [row("station,Ash,Elm", ""), row("1,176,120", ""), row("2,100", last)].concat();
+    let related = |kind: &str, target: &str| {
+        let kind = format!("http://schemas.openxmlformats.org/officeDocument/2006/relationships/{kind}");
+        format!(r#"<Relationships><Relationship Id="r1" Type="{kind}" Target="{target}"/></Relationships>"#)
+    };
+    zip(&[
+        ("[Content_Types].xml", "<Types/>"),
+        ("_rels/.rels", &related("officeDocument", "xl/workbook.xml")),
+        ("xl/workbook.xml", r#"<workbook><sheets><sheet name="Votes" r:id="r1"/></sheets></workbook>"#),
+        ("xl/_rels/workbook.xml.rels", &related("worksheet", "worksheets/sheet1.xml")),
+        (
+            "xl/styles.xml",
+            r#"<styleSheet><fonts><font/><font><strike/></font></fonts><cellXfs><xf fontId="0"/><xf fontId="1"/></cellXfs></styleSheet>"#,
+        ),
+        ("xl/worksheets/sheet1.xml", &format!("<worksheet><sheetData>{rows}</sheetData>{after}</worksheet>")),
+    ])
+}
+
+fn unseen_votes() -> [Vec<u8>; 3] {
+    [
+        ods(
+            "<table:table-cell><draw:frame><draw:text-box><text:p>2024</text:p></draw:text-box></draw:frame></table:table-cell>",
+        ),
+        ods("<table:covered-table-cell><text:p>2024</text:p></table:covered-table-cell>"),
+        xlsx("<c><v>2024</v></c>", r#"<mergeCells><mergeCell ref="C2:C3"/></mergeCells>"#),
+    ]
+}
+
+#[test]
+fn text_box_and_value_under_merged_cells_are_no_votes() {
+    for book in unseen_votes() {
+        Folder::with("book", book).ends("tally book --missing=zero", 0, "Ash is 156 votes ahead");
+    }
+}
+
+#[test]
+fn earlier_revision_asks_about_unseen_votes_and_still_verifies() {
+    for book in unseen_votes() {
+        let folder = Folder::with("book", book);
+        folder.ends(&format!("init book --missing=zero --out=e {PLURALITY}"), 0, "");
+        folder.edit("e/election.toml", "revision = 3", "revision = 2");
+        folder.ends("certify e --out=out", 2, "C3 has a text box, or lies under merged cells");
+        folder.ends("certify e --out=out --confirm=hidden=book", 0, "2,144");
+        folder.ends("verify out --inputs=e", 0, "");
+    }
+}
+
+#[test]
+fn struck_out_digits_are_a_question() {
+    for book in [
+        ods(r#"<table:table-cell><text:p><text:span text:style-name="S">52</text:span>57</text:p></table:table-cell>"#),
+        ods(r#"<table:table-cell table:style-name="S"><text:p>52</text:p></table:table-cell>"#),
+        xlsx(r#"<c t="inlineStr"><is><r><rPr><strike/></rPr><t>52</t></r><r><t>57</t></r></is></c>"#, ""),
+        xlsx(r#"<c s="1"><v>52</v></c>"#, ""),
+    ] {
+        Folder::with("book", book).ends("tally book", 2, "Something is struck out in C3");
+    }
+    Folder::with("book", xlsx("<c><v>57</v></c>", "")).ends("tally book", 0, "Ash is 99 votes ahead");
+}
+
+#[test]
+fn kazakh_letters_ask_for_the_encoding() {
+    let table = |name: &[u8]| [b"candidate,votes\n", name, b",30\n\xc8\xe2\xe0\xed\xee\xe2,20\n"].concat();
+    for (name, encoding) in [(b"\xcd\xa2\xf0\xeb\xe0\xed", "kz-1048"), (b"\xcd\xb1\xf0\xeb\xe0\xed", "pt154")] {
+        let folder = Folder::with("a.csv", table(name));
+        folder.ends("tally a.csv", 2, &format!("--encoding {encoding} “Нұрлан”"));
+        folder.ends(&format!("tally a.csv --encoding={encoding}"), 0, "Нұрлан is 10 votes ahead");
+    }
+    Folder::with("a.csv", table(b"\xd1\xe5\xf0\xb3\xea")).ends("tally a.csv", 0, "Серік is 10 votes ahead");
+}
+
+#[test]
+fn unknown_separator_and_unmarked_utf16_are_named() {
+    Folder::with("a.csv", "sep=~\nballot~choice\n1~Ash\n").ends("tally a.csv", 2, "The separator “~”");
+    let folder =
+        Folder::with("a.csv", "choice\nAsh\nAsh\nElm\n".encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>());
+    folder.ends("tally a.csv", 2, "--encoding utf-16");
+    folder.ends("tally a.csv --encoding=utf-16", 0, "Ash is 1 vote ahead");
+}
+
+#[test]
+fn array_of_records_is_a_table() {
+    let array = "[\n  {\"candidate\": \"Ash\",\n   \"votes\": 30},\n  {\"votes\": 20, \"candidate\": \"Elm\"}\n]\n";
+    let wide: Vec<u8> = format!("\u{feff}{array}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for bytes in [array.into(), array.replace('\n', "").into(), wide] {
+        let folder = Folder::with("a.json", bytes);
+        folder.ends(&format!("certify a.json --out=out {PLURALITY}"), 0, "Ash is elected");
+        folder.ends("verify out --inputs=out-election", 0, "");
+    }
+    Folder::with("a.json", array.replace(']', "")).ends("tally a.json", 2, "the JSON is broken");
+}
+
+#[test]
+fn certify_stores_what_it_reads_from_a_pipe() {
+    let folder = Folder(tempfile::tempdir().unwrap());
+    let run = folder.run(&format!("certify - --out=out {PLURALITY}"), b"candidate,votes\nAsh,30\nElm,20\n");
+    assert!(run.code == Some(0) && run.stdout.contains("Ash is elected"), "{}", run.said());
+    folder.ends("verify out --inputs=out-election", 0, "");
+}
+
+#[test]
+fn options_take_figures_and_dates_as_tables_do() {
+    let folder = Folder::with("a.csv", "party;votes\nAsh;1 850,00\nElm;149\nOak;1\n");
+    let line = "tally a.csv --rule=party-list --seats=100 --date=09.06.2024 --voters=2.500 --expect=ballots=2.000";
+    folder.ends(&format!("{line} --threshold=7,5"), 0, "100 of 100");
+    folder.ends(&format!("{line} --threshold=7,4"), 0, "93 of 100");
+}
+
+#[test]
+fn key_may_have_any_comment_but_must_be_on_its_curve() {
+    // The y-coordinates 3 and 2: only the first has a point on Ed25519.
+    let key = |y: char| format!("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIA{y}{} chair@", "A".repeat(41));
+    let folder = Folder::with("a.csv", "candidate,votes\nAsh,30\nElm,20\n")
+        .and("members.csv", "name,role,key\nA. Abenova,chairperson,chair.pub\n")
+        .and("chair.pub", [key('M').as_bytes(), b"\xcf\xca"].concat());
+    let line = format!("certify a.csv --commission=members.csv --out=out {PLURALITY}");
+    folder.ends(&line, 0, "Ash is elected");
+    folder.edit("out-election/election.toml", "AAAAIAM", "AAAAIAI");
+    folder.ends("certify out-election --out=again", 2, "is damaged");
+    folder.and("chair.pub", key('I')).ends(&line, 2, "not an OpenSSH public key");
+}
