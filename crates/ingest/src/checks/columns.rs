@@ -438,7 +438,10 @@ fn likely_votes(table: &Table, column: usize) -> Option<Answer> {
     };
     match words::match_header(header) {
         _ if table.explained.contains(&column) => None,
-        Some((Role::Votes, how)) if how == Match::Documented || has_odd_figures(table, column) => {
+        found
+            if found == Some((Role::Votes, Match::Documented))
+                || (words::has(header, "votes") && has_odd_figures(table, column)) =>
+        {
             Some(Answer::advice(say!("If so, write them as plain figures.")))
         }
         _ if words::is(header, "size") => answer(Role::Weight, &[column], say!("how many times each ballot counts")),
