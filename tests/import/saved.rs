@@ -176,8 +176,8 @@ fn certify_stores_what_it_reads_from_a_pipe() {
 fn options_take_figures_and_dates_as_tables_do() {
     let folder = Folder::with("a.csv", "party;votes\nAsh;1 850,00\nElm;149\nOak;1\n");
     let line = "tally a.csv --rule=party-list --seats=100 --date=09.06.2024 --voters=2.500 --expect=ballots=2.000";
-    folder.ends(&format!("{line} --threshold=7,5"), 0, "100 of 100");
-    folder.ends(&format!("{line} --threshold=7,4"), 0, "93 of 100");
+    folder.ends(&format!("{line} --threshold=7,5"), 0, "Elm misses the threshold by 1 vote");
+    folder.ends(&format!("{line} --threshold=7,4"), 0, "93 of the 100 seats");
 }
 
 #[test]
