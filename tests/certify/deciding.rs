@@ -81,7 +81,8 @@ fn a_column_that_may_count_voters_is_left_out_as_advised() {
 #[test]
 fn kazakh_letters_of_one_byte_are_read() {
     let text = b"Candidate;Votes\n\xa3\xe1\xe5\xed\xee\xe2;70\n\x8d\xe0\xf1\xfb\xec\xee\xe2;50\n";
-    says(&tally(text, &[]), &["Әбенов is 20 votes ahead of Қасымов"]);
+    says(&tally(text, &[]), &["--encoding kz-1048"]);
+    says(&tally(text, &["--encoding=kz-1048"]), &["Әбенов is 20 votes ahead of Қасымов"]);
 }
 
 #[test]
