@@ -11,7 +11,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::error::{Error, ErrorKind};
 
-/// An encoding of the Encoding Standard, or one of the [code pages](CODE_PAGES) that it lacks.
+/// An encoding of the Encoding Standard, or one of the code pages that it lacks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Encoding(&'static str);
 

@@ -158,7 +158,7 @@ mod tests {
     use super::*;
 
     fn table(text: &str) -> Option<String> {
-        io::read_to_string(Table::new(text.as_bytes(), keys(text.as_bytes())?, b',')).ok()
+        io::read_to_string(Table::new(text.as_bytes(), keys(text.as_bytes(), false)?, b',')).ok()
     }
 
     #[test]
