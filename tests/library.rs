@@ -181,7 +181,7 @@ fn elections_at_once_with_files_of_one_name_keep_their_own_results() {
     assert!(alone[0] != alone[1] && alone[2] != alone[3]);
     thread::scope(|scope| {
         for (election, alone) in all.iter().zip(&alone) {
-            scope.spawn(move || (0..5).for_each(|_| assert!(election.certify().unwrap().files() == *alone)));
+            scope.spawn(move || (0..5).for_each(|_| assert_eq!(election.certify().unwrap().files(), *alone)));
         }
     });
 }

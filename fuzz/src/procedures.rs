@@ -181,7 +181,7 @@ fn persons(bytes: &[u8]) {
                 for candidate in &candidates {
                     for office in Right::ALL {
                         let examination = office.examine(&candidate.person, date(2004, 9, 19));
-                        assert!(!examination.checks.is_empty());
+                        assert_ne!(examination.checks, [] as [saylau_parliament::eligibility::Check; 0]);
                     }
                 }
             }

@@ -5,7 +5,7 @@
 //
 //   cargo build -p saylau-desk --features desk && node tests/browser/desk.mjs
 //
-// It needs Node 20 and Chromium, and no package. CHROMIUM names the browser and DESK the program; PICTURES names a folder that gets pictures
+// It needs Node.js 26 and Chromium, and no package. CHROMIUM names the browser and DESK the program; PICTURES names a folder that gets pictures
 // of the screens.
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";

@@ -4,7 +4,7 @@
 //
 //   cargo build && node tests/browser/run.mjs [first|small|nation|names|accessible|kinds|verified]...
 //
-// It needs Node 20 and Chromium, and no package. CHROMIUM names the browser and SAYLAU the program; PICTURES names a folder that gets
+// It needs Node.js 26 and Chromium, and no package. CHROMIUM names the browser and SAYLAU the program; PICTURES names a folder that gets
 // pictures of the pages, to be looked at. With AXE=path/to/axe.min.js (npm install axe-core, anywhere) the pages are also held to
 // WCAG 2.2 AA by axe-core.
 import { spawnSync } from "node:child_process";

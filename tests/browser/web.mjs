@@ -2,7 +2,7 @@
 //
 //   cargo build && crates/web/build && node tests/browser/web.mjs
 //
-// It needs Node 20, Chromium, zip and unzip, and no package. SAYLAU names the program, PAGE the page and CHROMIUM the browser.
+// It needs Node.js 26, Chromium, zip and unzip, and no package. SAYLAU names the program, PAGE the page and CHROMIUM the browser.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { appendFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";

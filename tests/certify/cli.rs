@@ -325,7 +325,7 @@ fn a_result_does_not_take_the_place_of_the_folder_that_the_run_stands_in() {
     let run = Run::from(command.current_dir(scratch.path()).output().unwrap());
     assert_eq!(run.code, Some(2));
     assert!(run.stderr.starts_with("error: . is not a valid name for a new folder"), "{}", run.stderr);
-    assert!(files(scratch.path()).is_empty());
+    assert_eq!(files(scratch.path()), [] as [std::path::PathBuf; 0]);
 }
 
 #[test]

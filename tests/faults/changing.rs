@@ -161,5 +161,5 @@ fn of_a_file_that_grows_and_shrinks_what_was_read_is_counted() {
             lengths.push(length);
         }
     });
-    assert!(!lengths.is_empty());
+    assert_ne!(lengths, [] as [usize; 0]);
 }

@@ -88,7 +88,7 @@ fn every_vote_of_the_fixtures_is_written_and_verified_alone_and_with_its_folder(
 #[test]
 fn an_open_vote_is_not_written_unless_it_is_asked_for_as_provisional() {
     let open: Vec<_> = votes().into_iter().filter(|(_, exit)| *exit == 3).collect();
-    assert!(!open.is_empty());
+    assert_ne!(open, [] as [(std::path::PathBuf, i64); 0]);
     for (folder, _) in open {
         let scratch = tempfile::tempdir().unwrap();
         let run = vote(&folder, &scratch.path().join("out"), &[]);

@@ -350,7 +350,7 @@ mod tests {
 
     #[test]
     fn byte_classes_exclude_special_bytes() {
-        for delimiter in [b',', b';', b'\t'] {
+        for delimiter in *b",;\t" {
             let ByteClasses(classes) = ByteClasses::new(delimiter);
             let special = |byte: u8| byte == delimiter || matches!(byte, b'\n' | b'\r' | b'"');
             for byte in 0..=u8::MAX {

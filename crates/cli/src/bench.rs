@@ -172,7 +172,7 @@ pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, F
             "quoted_percent": generated.map(|sample| sample.quoted),
             "threads": threads,
             "job": job.json(),
-            "stages": stages.as_ref().map(Stages::json).unwrap_or_default(),
+            "stages": stages.as_ref().map_or_default(Stages::json),
         });
         serde_json::to_writer_pretty(&mut out, &report).map_err(io::Error::from)?;
         writeln!(out)?;

@@ -206,7 +206,7 @@ fn render_summary(
     let protocol = can_sign.then(|| protocol_command(&written.folder, lang));
 
     let path = |path: PathBuf| visible(&path.to_string_lossy()).into_owned();
-    let signing = summary.signing.as_ref().map(|signing| format!(" ({signing})")).unwrap_or_default();
+    let signing = summary.signing.as_ref().map_or_default(|signing| format!(" ({signing})"));
     let merged: usize = record.secrecy.merged.iter().map(|row| row.stations.len()).sum();
     let merged = (merged > 0).then(|| say!("{merged} stations share rows so that no vote is revealed."));
     summary.rows.push(say!("Secrecy").get(lang), merged.map(|merged| merged.get(lang).to_owned()));

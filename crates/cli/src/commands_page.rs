@@ -134,7 +134,7 @@ fn write_json_rows(page: &mut String, command: &Command, parent: &str) {
 }
 
 fn write_row(page: &mut String, argument: &Arg) {
-    let mut help = argument.get_long_help().or(argument.get_help()).map(ToString::to_string).unwrap_or_default();
+    let mut help = argument.get_long_help().or(argument.get_help()).map_or_default(ToString::to_string);
     let values: Vec<String> = argument
         .get_possible_values()
         .iter()
@@ -151,6 +151,6 @@ fn write_row(page: &mut String, argument: &Arg) {
         let defaults: Vec<_> = argument.get_default_values().iter().map(|value| value.to_string_lossy()).collect();
         let _ = write!(help, " (default `{}`)", defaults.join(" "));
     }
-    let short = argument.get_short().map(|short| format!("`-{short}`, ")).unwrap_or_default();
+    let short = argument.get_short().map_or_default(|short| format!("`-{short}`, "));
     let _ = writeln!(page, "| {short}`{}` | {} |", argument.to_string().replace('|', "\\|"), help.replace('|', "\\|"));
 }

@@ -136,7 +136,7 @@ fn render_command_list(program: &Command, described: usize) -> String {
     for (group, names) in &GROUPS[..described] {
         let _ = writeln!(text, "{group}:");
         for command in names.iter().filter_map(|name| program.find_subcommand(name)) {
-            let about = command.get_about().map(ToString::to_string).unwrap_or_default();
+            let about = command.get_about().map_or_default(ToString::to_string);
             let _ = writeln!(text, "  {:12} {about}", command.get_name());
         }
     }
@@ -172,7 +172,7 @@ fn shorten(option: Arg) -> Arg {
 
 /// Limits `-h` to the command's first example and its setup lines.
 fn with_first_example(command: Command) -> Command {
-    let all = command.get_after_help().map(ToString::to_string).unwrap_or_default();
+    let all = command.get_after_help().map_or_default(ToString::to_string);
     let lines: Vec<&str> = all.lines().skip(1).collect();
     let prefix = format!("  saylau {}", command.get_name());
     let first = lines.iter().position(|line| line.starts_with(&prefix)).unwrap_or(0);

@@ -59,7 +59,7 @@ impl<'a> FileLines<'a> {
 
     /// Returns the lines of an election that was counted from input files or from its folder.
     pub(crate) fn from_counted(counted: &'a Counted, folder: &'a Path) -> Self {
-        let originals = counted.drafted().map(|planned| &planned.plan.files[..]).unwrap_or_default();
+        let originals = counted.drafted().map_or_default(|planned| &planned.plan.files[..]);
         Self { originals, ..Self::new(&counted.decided, folder) }
     }
 

@@ -45,7 +45,7 @@ pub(crate) fn quiet() -> bool {
 
 /// Returns `true` if output to `stream` should be coloured.
 pub(crate) fn use_colour(stream: &impl IsTerminal) -> bool {
-    match SETTINGS.get().map(|(_, colour)| *colour).unwrap_or_default() {
+    match SETTINGS.get().map_or_default(|(_, colour)| *colour) {
         Colour::Auto => stream.is_terminal() && std::env::var_os("NO_COLOR").is_none_or(|value| value.is_empty()),
         Colour::Always => true,
         Colour::Never => false,

@@ -23,7 +23,7 @@ The page prints from any browser: the figures, corrections, accepted findings an
 member to sign on, and annexes. If members also sign with keys (`saylau sign`), print after that. A result that does \
 not verify is not printed.
 
---pdf writes the same text (docs/guides/protocol.md). It needs a program installed with `--features full` and Rust 1.92 or later.";
+--pdf writes the same text (docs/guides/protocol.md). It needs a program installed with `--features full`.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -82,5 +82,5 @@ fn render_pdf(arguments: &Arguments) -> Result<Vec<u8>, Failure> {
 #[cfg(not(feature = "pdf"))]
 fn render_pdf(_arguments: &Arguments) -> Result<Vec<u8>, Failure> {
     Err(say!("this program was built without PDF support, and nothing was written; omit --pdf to write a page that any browser can print. For PDF output, \
-         build it with `cargo install --git URL --locked --features full saylau`, which needs Rust 1.92 or later").into())
+         build it with `cargo install --git URL --locked --features full saylau`").into())
 }

@@ -71,8 +71,8 @@ fn paper_lines(is_closed: bool, all: &[BallotPaper], language: Language) -> Vec<
     let mut lines = vec![heading.get(language).to_owned()];
     for contest in all.chunk_by(|left, right| left.contest() == right.contest()) {
         for paper in contest.iter().take(MAX_PAPERS) {
-            let title = Some(paper.title(language)).filter(|_| contest.len() < all.len());
-            let place = Some(paper.place(language)).filter(|_| contest.len() > 1);
+            let title = (contest.len() < all.len()).then(|| paper.title(language));
+            let place = (contest.len() > 1).then(|| paper.place(language));
             let mut line = title.into_iter().chain(place).collect::<Vec<_>>().join(", ");
             for (index, (name, votes)) in paper.votes(language).into_iter().enumerate() {
                 let separator = match index {

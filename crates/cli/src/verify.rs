@@ -161,7 +161,7 @@ fn print_verification(
     changed_since: &[String],
 ) -> io::Result<()> {
     let mut out = stdout();
-    let ignored = arguments.result.as_deref().map(left_behind).unwrap_or_default();
+    let ignored = arguments.result.as_deref().map_or_default(left_behind);
     if arguments.json {
         return writeln!(out, "{}", to_json(verification, &ignored, changed_since));
     }

@@ -191,12 +191,12 @@ impl Take for Surveyor<'_> {
 
     fn ballot(&mut self, _: &[Contest], ballot: &Ballot) -> Result<(), Error> {
         self.was_read = ballot.answers.is_ok();
-        for answer in ballot.answers.as_ref().map(|answers| *answers).unwrap_or_default() {
+        for answer in ballot.answers.as_ref().map_or_default(|answers| *answers) {
             if self.seen_contests.len() <= answer.contest {
                 self.seen_contests.resize(answer.contest + 1, None);
             }
             let is_ranked = self.seen_contests[answer.contest].get_or_insert(false);
-            let votes = answer.marks.as_ref().map(|marks| marks.votes.as_slice()).unwrap_or_default();
+            let votes = answer.marks.as_ref().map_or_default(|marks| marks.votes.as_slice());
             *is_ranked = *is_ranked || votes.iter().any(|vote| vote.rank != 1);
         }
         if ballot.row.malformed.is_some() {

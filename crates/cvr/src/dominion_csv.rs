@@ -70,7 +70,7 @@ pub(crate) fn layout_from_rows(titles: &[String], choices: Option<&Vec<String>>,
     let mut title = String::new();
     let width = names.len().max(titles.len());
     for column in 0..width {
-        let cell = |row: &[String]| row.get(column).map(|cell| folded(cell)).unwrap_or_default();
+        let cell = |row: &[String]| row.get(column).map_or_default(|cell| folded(cell));
         let own = cell(titles);
         let choice = match choices {
             Some(choices) => cell(choices),

@@ -123,8 +123,6 @@ fn read_value(reader: &mut impl BufRead, first: u8, text: &mut Vec<u8>) -> Resul
 
 #[cfg(test)]
 mod tests {
-    use std::io::Read;
-
     use serde_json::Value;
 
     use super::super::position::TrackingReader;
@@ -137,7 +135,7 @@ mod tests {
             found.push((value, at.offset));
             Ok(())
         };
-        let read = for_each_element(&mut reader.by_ref(), &watch, "CVR", &mut take);
+        let read = for_each_element(&mut reader, &watch, "CVR", &mut take);
         read.is_ok().then_some(found)
     }
 

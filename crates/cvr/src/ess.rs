@@ -170,7 +170,7 @@ const SAMPLE_ROWS: usize = 1000;
 /// Streams the ballots of an ES&S table to `take`. The first rows are sampled beforehand to learn single names, so that
 /// cells with several names can be split.
 pub(crate) fn read(header: &[Vec<String>], mut sheet: Sheet, rest: Rows, take: &mut dyn Take) -> Result<(), Error> {
-    let header = header.first().map(Vec::as_slice).unwrap_or_default();
+    let header = header.first().map_or_default(Vec::as_slice);
     let of_contests = contest_columns(header);
     let titles = if take.is_revised() { without_column_counters(header) } else { header.to_vec() };
     let (mut contests, mut cells) = group_contests(&titles, &of_contests);

@@ -77,7 +77,7 @@ impl LongLayout {
 
     /// The key that groups rows into a ballot: its number (or else the row index `at`) and its station.
     fn ballot_key(&self, row: &Row, at: usize) -> (Vec<u8>, Vec<u8>) {
-        let cell = |column: Option<usize>| column.map(|column| row.cell(column).to_vec()).unwrap_or_default();
+        let cell = |column: Option<usize>| column.map_or_default(|column| row.cell(column).to_vec());
         (
             self.number.map_or_else(|| at.to_string().into_bytes(), |column| row.cell(column).to_vec()),
             cell(self.station),

@@ -96,8 +96,8 @@ impl SumsBuilder {
         let (origin, paper) = &mut self.last;
         *origin = (place, ballot.times);
         paper.clear();
-        for answer in ballot.answers.as_ref().map(|answers| *answers).unwrap_or_default() {
-            let votes = answer.marks.as_ref().map(|marks| marks.votes.as_slice()).unwrap_or_default();
+        for answer in ballot.answers.as_ref().map_or_default(|answers| *answers) {
+            let votes = answer.marks.as_ref().map_or_default(|marks| marks.votes.as_slice());
             let marked = votes.iter().map(|vote| (Some(vote.choice), if vote.rank == 1 { vote.number } else { 0 }));
             for (choice, number) in marked.chain(votes.is_empty().then_some((None, 1))) {
                 let at = *self.choices.entry((answer.contest, choice)).or_insert_with(|| {

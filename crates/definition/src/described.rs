@@ -283,7 +283,7 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
         votes: many(columns.votes),
         parts: many(columns.parts),
         merged: many(columns.merged),
-        empty: format.empty.map(|texts| texts.0.into_iter().map(Spanned::into_inner).collect()).unwrap_or_default(),
+        empty: format.empty.map_or_default(|texts| texts.0.into_iter().map(Spanned::into_inner).collect()),
         empty_is_zero: format.empty_votes == Some(EmptyVotes::Zero),
         figures: format.figures.into_iter().map(|(name, columns)| (name, columns.0)).collect(),
         choices,

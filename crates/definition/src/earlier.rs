@@ -25,7 +25,7 @@ impl Earlier {
             let line = |item| Some(format!("  {},\n", toml::Value::try_from(item).ok()?));
             format!("{key} = [\n{}]\n", items.iter().filter_map(line).collect::<String>())
         }
-        let outcomes = self.outcomes.as_ref().map(|outcomes| list("outcomes", outcomes)).unwrap_or_default();
+        let outcomes = self.outcomes.as_ref().map_or_default(|outcomes| list("outcomes", outcomes));
         let comparison = self.comparison.as_ref().map(|Comparison { corrections, totals, protocols }| {
             let (totals, protocols) = (list("totals", totals), list("protocols", protocols));
             format!("\n[earlier.comparison]\ncorrections = {corrections}\n{totals}{protocols}")

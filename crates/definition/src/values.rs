@@ -99,7 +99,7 @@ impl<T: Serialize> Serialize for OneOrMany<T> {
 
 /// The values of a key that may be left out.
 pub(super) fn many<T>(values: Option<OneOrMany<T>>) -> Vec<Spanned<T>> {
-    values.map(|values| values.0).unwrap_or_default()
+    values.map_or_default(|values| values.0)
 }
 
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for OneOrMany<T> {

@@ -223,8 +223,8 @@ fn register(path: &Path, definition: &Definition, evening: &Evening) -> Result<S
         let cell = |name: &str| match name {
             "station" => station.id.to_string(),
             "name" => station.name.clone(),
-            "voters" => station.on_list.map(|voters| voters.to_string()).unwrap_or_default(),
-            "constituency" => own.map(ToString::to_string).unwrap_or_default(),
+            "voters" => station.on_list.map_or_default(|voters| voters.to_string()),
+            "constituency" => own.map_or_default(ToString::to_string),
             "lists" => Id::nation().to_string(),
             _ => String::new(),
         };
@@ -246,7 +246,7 @@ fn table(contest: &Contest, definition: &Definition, evening: &Evening) -> Strin
     let counted = evening.sheets().iter().filter(|(sheet, _)| sheet.contest == contest.id);
     let rows = counted.filter_map(|(sheet, state)| Some((sheet, state.counted()?)));
     let row = |(sheet, figures): (&SheetId, Figures)| {
-        let figures = columns.iter().map(|line| figures.get(*line).map(ToString::to_string).unwrap_or_default());
+        let figures = columns.iter().map(|line| figures.get(*line).map_or_default(ToString::to_string));
         [sheet.station.to_string()].into_iter().chain(figures).collect::<Vec<_>>()
     };
     csv_text([&["station"], columns.as_slice()].concat(), rows.map(row))
@@ -259,7 +259,7 @@ fn corrections(definition: &Definition, evening: &Evening) -> String {
         evening.corrections().iter().filter_map(|found| Some((&found.correction, found.confirmed.as_ref()?)));
     let rows = confirmed.map(|(correction, (by, date))| {
         let SheetId { station, contest } = &correction.sheet;
-        let figure = |figure: Option<u64>| figure.map(|figure| figure.to_string()).unwrap_or_default();
+        let figure = |figure: Option<u64>| figure.map_or_default(|figure| figure.to_string());
         let constituency = definition.station(station).and_then(|station| station.constituencies.get(contest));
         vec![
             date.to_string(),
@@ -270,7 +270,7 @@ fn corrections(definition: &Definition, evening: &Evening) -> String {
             correction.line.clone(),
             figure(correction.old),
             figure(correction.new),
-            constituency.map(ToString::to_string).unwrap_or_default(),
+            constituency.map_or_default(ToString::to_string),
         ]
     });
     csv_text(header.to_vec(), rows)

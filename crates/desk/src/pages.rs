@@ -180,7 +180,7 @@ fn only_where_several(evening: &Evening, contest: &Id, words: &Words) -> String 
 /// A contest's title.
 fn title(evening: &Evening, contest: &Id, words: &Words) -> String {
     let contest = evening.definition().and_then(|definition| definition.election.contest(contest));
-    contest.map(|contest| contest.title.get(words.language()).to_owned()).unwrap_or_default()
+    contest.map_or_default(|contest| contest.title.get(words.language()).to_owned())
 }
 
 /// A sheet as an address names it.
@@ -199,7 +199,7 @@ fn in_address(text: &str) -> String {
 
 /// A figure as a form shows it; empty where nothing is reported.
 fn figure(figure: Option<u64>) -> String {
-    figure.map(|figure| figure.to_string()).unwrap_or_default()
+    figure.map_or_default(|figure| figure.to_string())
 }
 
 /// What a page needs of a station that it may not have.

@@ -128,7 +128,7 @@ fn apply_row(
         .help(say!("correct the ballots, and certify again with `replaces` in election.toml")));
     }
     let entries = assembled.stations.get_mut(&(SourceGroup::Count, contest_index));
-    let entry = find_station(entries.map(Vec::as_mut_slice).unwrap_or_default(), station, constituency)?;
+    let entry = find_station(entries.map_or_default(Vec::as_mut_slice), station, constituency)?;
     let options = ballot_options(scope, contest_index, &entry.count.constituency);
     let figure = parse_figure_name(figure, options)?;
     let (old, new) = (parse_figure(6, old, &figure)?, parse_figure(7, new, &figure)?);

@@ -197,7 +197,7 @@ pub fn load_inputs_by_profile(
             let inputs = Inputs::new(&folder, &file, &settings, options)?;
             let described = described::read(&folder, &file, &settings, &inputs, DraftHints::NONE, options)?;
             settings = file.profile_settings(&names, &described.contest_names())?;
-            read = Some(described).filter(|_| settings.sources.iter().all(described::can_read_without_contests));
+            read = settings.sources.iter().all(described::can_read_without_contests).then_some(described);
         }
         let toml = Bytes { path: FILE.to_owned(), content: profile.to_vec(), ..Bytes::default() };
         run_pipeline(&folder, &toml, &file, settings, read, DraftHints::NONE, options)

@@ -90,7 +90,7 @@ impl Loaded {
     /// Returns the list settings of a contest.
     #[doc(hidden)]
     pub fn list_settings(&self, contest: &Contest) -> ListSettings {
-        Edition::all().first().map(|edition| self.law(edition).list_settings(contest).clone()).unwrap_or_default()
+        Edition::all().first().map_or_default(|edition| self.law(edition).list_settings(contest).clone())
     }
 
     /// Returns the quorum set in `election.toml`, such as `> 1/2`.

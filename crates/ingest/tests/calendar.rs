@@ -30,7 +30,7 @@ fn date_finding_points_at_election_date() {
 #[test]
 fn date_is_unchecked_without_calendar() {
     let loaded = loaded(&[("election.toml", &toml_with("")), ("p.csv", ROWS)]);
-    assert!(findings(&loaded).is_empty());
+    assert_eq!(findings(&loaded), [] as [(&str, u64, u64); 0]);
 }
 
 #[test]

@@ -38,7 +38,7 @@ impl Copies {
     /// `planned`.
     pub(crate) fn new(files: Vec<(InputPath, String)>, planned: Option<&Planned>) -> Self {
         let is_private = planned.is_some_and(|planned| planned.plan.names_voters);
-        let inputs = planned.map(Planned::inputs).unwrap_or_default();
+        let inputs = planned.map_or_default(Planned::inputs);
         let originals = inputs.iter().filter(|(path, _)| path.is_on_disk());
         let modes = originals.filter_map(|(path, _)| fs::metadata(&**path).ok()).map(|original| mode(&original));
         let mode = modes.fold(0o666, |shared, file_mode| shared & file_mode);

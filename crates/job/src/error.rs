@@ -198,7 +198,7 @@ impl<E: ToMessage + std::error::Error + Send + Sync + 'static> From<E> for Error
             Ok(questions) => Box::new(questions),
             Err(other) => other,
         };
-        let asked = cause.downcast_ref().map(ImportError::questions).unwrap_or_default();
+        let asked = cause.downcast_ref().map_or_default(ImportError::questions);
         let questions = asked.iter().map(Question::from).collect();
         let needs_toml = cause.downcast_ref::<InputError>().is_some_and(|error| {
             error.file() == TOML

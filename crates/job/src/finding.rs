@@ -80,13 +80,13 @@ impl Finding {
     pub fn text(&self, language: Language) -> String {
         match &self.0 {
             Repr::LooseEnd(line) => line.get(language).to_owned(),
-            Repr::Count { .. } => self.localise(language).map(|localised| localised.message).unwrap_or_default(),
+            Repr::Count { .. } => self.localise(language).map_or_default(|localised| localised.message),
         }
     }
 
     /// Returns advice on resolving the finding, or an empty string if no action is needed.
     pub fn help(&self, language: Language) -> String {
-        self.localise(language).map(|localised| localised.help).unwrap_or_default()
+        self.localise(language).map_or_default(|localised| localised.help)
     }
 
     fn localise(&self, language: Language) -> Option<FindingMessage<'_>> {

@@ -53,7 +53,7 @@ pub(crate) fn update_with_result<T>(
         make_private(dir).map_err(|error| staging::failed(dir, error))?;
     }
     let history = counted.extend_history(History::load(&InputPath::on_disk(dir))?)?;
-    let mut new_files = missing_files(dir, amendment.map(|(planned, _)| planned.files()).unwrap_or_default());
+    let mut new_files = missing_files(dir, amendment.map_or_default(|(planned, _)| planned.files()));
     let amendable: Vec<&str> = counted.amendable_files().collect();
     if let Some((_, name)) =
         new_files.iter().find(|(_, name)| !amendable.contains(&name.as_str()) && dir.join(name).exists())

@@ -98,7 +98,7 @@ impl Reading {
         let privacy_note = say!(
             "The election folder shows how each person voted, so do not publish it. The result does not name any voter."
         );
-        let counted = plan.count.as_ref().map(Self::from_loaded).unwrap_or_default();
+        let counted = plan.count.as_ref().map_or_default(Self::from_loaded);
         let described = Self::from(&plan.reading);
         Self {
             notes: plan.names_voters.then_some(privacy_note).into_iter().collect(),

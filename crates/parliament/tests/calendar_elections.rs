@@ -350,7 +350,7 @@ fn the_count_at_a_station_takes_twelve_hours_from_eight_in_the_evening() {
     let shifted = Facts::default().at(Fact::PollsClosed, date(2004, 9, 19).at(22, 0, 0, 0));
     let count = ask(Matter::StationCount, &shifted);
     assert_eq!(count.check_moment(date(2004, 9, 20).at(10, 0, 0, 0)), Verdict::Lawful);
-    assert!(count.flags.is_empty());
+    assert_eq!(count.flags, [] as [saylau_tally::outcome::Step; 0]);
     assert_eq!(ask(Matter::StationCount, &Facts::default()).missing, [Fact::VotingDay]);
 }
 

@@ -98,7 +98,13 @@ fn a_maslikhat_and_a_referendum_have_no_day_in_the_constitution() {
         ContestKind::Maslikhat { level: None, by: None },
         ContestKind::Referendum { amends_constitution: None, announced_regions: None },
     ] {
-        assert!(found(kind, date(2004, 9, 19), Occasion::Regular, &Facts::default()).is_empty());
+        assert_eq!(
+            found(kind, date(2004, 9, 19), Occasion::Regular, &Facts::default()),
+            [] as [saylau_tally::finding::Finding; 0]
+        );
     }
-    assert!(found(ContestKind::President, date(1999, 1, 10), Occasion::Extraordinary, &Facts::default()).is_empty());
+    assert_eq!(
+        found(ContestKind::President, date(1999, 1, 10), Occasion::Extraordinary, &Facts::default()),
+        [] as [saylau_tally::finding::Finding; 0]
+    );
 }

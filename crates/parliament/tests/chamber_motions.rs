@@ -635,7 +635,7 @@ fn equal_votes_in_the_constitutional_council_are_decided_by_its_chairperson() {
         decide(Motion::CouncilDecision, &[count])
     };
     assert_eq!(tied(Some(Choice::For)).outcome, VoteOutcome::Adopted);
-    assert!(tied(Some(Choice::For)).reasons.is_empty());
+    assert_eq!(tied(Some(Choice::For)).reasons, [] as [saylau_tally::outcome::Step; 0]);
     assert_eq!(tied(Some(Choice::Against)).outcome, VoteOutcome::NotAdopted);
     assert_eq!(tied(None).outcome, VoteOutcome::Unresolved);
     assert_eq!(tied(Some(Choice::Abstained)).outcome, VoteOutcome::Unresolved);

@@ -84,7 +84,7 @@ fn the_majilis_of_2004_has_77_deputies_from_67_constituencies_and_the_lists() {
     let lists = lists(&[("otan", 7, 0), ("ak-zhol", 1, 0), ("asar", 1, 0), ("aist", 1, 0), ("auyl", 0, 0)]);
     let chamber = checked(majilis(edition("2004"), &[&constituencies], Some(&lists), &affiliations));
     assert_eq!((chamber.total, chamber.filled()), (77, 77));
-    assert!(chamber.flags.is_empty());
+    assert_eq!(chamber.flags, [] as [saylau_tally::outcome::Step; 0]);
     let parties = chamber.parties.iter().map(|(party, seats)| (party.as_ref().map_or("", Id::as_str), *seats));
     let expected = [("", 18), ("aist", 11), ("ak-zhol", 1), ("asar", 4), ("democratic", 1), ("otan", 42)];
     assert_eq!(parties.collect::<Vec<_>>(), expected, "a list without a seat is no party of the Chamber");

@@ -108,7 +108,7 @@ fn somebody_born_on_29_february_reaches_an_age_on_28_february_of_a_common_year()
     assert_eq!(on(date(2005, 2, 28)).verdict, Verdict::Eligible);
     assert_eq!(on(date(2005, 2, 28)).flags[0].key, "leap-day-birthday");
     assert_eq!(on(date(2005, 3, 1)).verdict, Verdict::Eligible);
-    assert!(on(date(2005, 3, 1)).flags.is_empty());
+    assert_eq!(on(date(2005, 3, 1)).flags, [] as [saylau_tally::outcome::Step; 0]);
     let maslikhat = |day| listed(examine(&person, Office::Maslikhat, day));
     assert_eq!(maslikhat(date(2000, 2, 28)).verdict, Verdict::NotEligible);
     assert_eq!(maslikhat(date(2000, 2, 29)).verdict, Verdict::Eligible);
@@ -308,8 +308,8 @@ fn flagged(office: Office, offices: &[Held]) -> Vec<String> {
 fn nobody_sits_in_both_chambers() {
     assert_eq!(flagged(Office::Senate, &[Held::MajilisDeputy]), ["50(4)"]);
     assert_eq!(flagged(Office::Majilis, &[Held::Senator]), ["50(4)"]);
-    assert!(flagged(Office::Majilis, &[Held::MajilisDeputy]).is_empty());
-    assert!(flagged(Office::Senate, &[Held::Senator]).is_empty());
+    assert_eq!(flagged(Office::Majilis, &[Held::MajilisDeputy]), [] as [std::string::String; 0]);
+    assert_eq!(flagged(Office::Senate, &[Held::Senator]), [] as [std::string::String; 0]);
 }
 
 #[test]
@@ -317,7 +317,7 @@ fn nobody_sits_in_two_maslikhats() {
     assert_eq!(flagged(Office::Maslikhat, &[Held::MaslikhatDeputy]), ["86(3)"]);
     // Art. 52(3): a deputy of Parliament is in no other representative body.
     assert_eq!(flagged(Office::Maslikhat, &[Held::Senator, Held::MajilisDeputy]), ["52(3)", "52(3)"]);
-    assert!(flagged(Office::Maslikhat, &[Held::PaidOffice, Held::Entrepreneur]).is_empty());
+    assert_eq!(flagged(Office::Maslikhat, &[Held::PaidOffice, Held::Entrepreneur]), [] as [std::string::String; 0]);
 }
 
 #[test]
@@ -326,7 +326,7 @@ fn a_deputy_of_parliament_gives_up_other_offices_but_may_teach() {
         assert_eq!(flagged(Office::Majilis, &[held]), ["52(3)"], "{held:?}");
         assert_eq!(flagged(Office::Senate, &[held]), ["52(3)"], "{held:?}");
     }
-    assert!(flagged(Office::Majilis, &[Held::TeachingOrCreative]).is_empty());
+    assert_eq!(flagged(Office::Majilis, &[Held::TeachingOrCreative]), [] as [std::string::String; 0]);
 }
 
 #[test]
@@ -347,7 +347,7 @@ fn the_president_gives_up_every_paid_office_even_teaching_and_suspends_work_in_a
         assert_eq!(flagged(Office::President, &[held]), ["43(1)"], "{held:?}");
     }
     assert_eq!(flagged(Office::President, &[Held::PartyMember]), ["43(2)"]);
-    assert!(flagged(Office::President, &[Held::President]).is_empty());
+    assert_eq!(flagged(Office::President, &[Held::President]), [] as [std::string::String; 0]);
 }
 
 #[test]
@@ -357,5 +357,5 @@ fn the_military_security_law_enforcement_and_judges_stay_out_of_parties() {
         assert!(articles.contains(&"23(2)".to_owned()), "{held:?}");
         assert!(!flagged(Office::Majilis, &[held]).contains(&"23(2)".to_owned()), "{held:?}");
     }
-    assert!(flagged(Office::Majilis, &[Held::PaidOffice, Held::PartyMember]) == ["52(3)"]);
+    assert_eq!(flagged(Office::Majilis, &[Held::PaidOffice, Held::PartyMember]), ["52(3)"]);
 }

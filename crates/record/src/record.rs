@@ -293,7 +293,7 @@ impl Record {
     /// Returns the list settings of a contest.
     #[doc(hidden)]
     pub fn list_settings(&self, contest: &Contest) -> ListSettings {
-        self.edition_with_list_settings().map(|law| law.list_settings(contest).clone()).unwrap_or_default()
+        self.edition_with_list_settings().map_or_default(|law| law.list_settings(contest).clone())
     }
 
     /// Returns `true` if the seats in each constituency of `contest` depend on the votes in the others.

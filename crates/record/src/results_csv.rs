@@ -89,7 +89,7 @@ pub fn read(bytes: &[u8], record: &Record) -> Result<Vec<ContestCount>, String> 
             continue;
         }
         let line = row.position().map_or(0, csv::Position::line);
-        let contest = row.get(0).map(cell::undo).unwrap_or_default();
+        let contest = row.get(0).map_or_default(cell::undo);
         // A contest's rows are contiguous, so try the previous row's contest first.
         if counts.get(current).is_none_or(|count| count.contest.as_str() != contest) {
             current = counts
@@ -365,7 +365,7 @@ impl RowWriter<'_> {
 
     /// Writes a text cell followed by a comma.
     fn write_text(&mut self, id: Option<&Id>) -> Result<(), Error> {
-        let text = id.map(|id| cell::defuse(id.as_str())).unwrap_or_default();
+        let text = id.map_or_default(|id| cell::defuse(id.as_str()));
         if !text.bytes().any(|byte| byte == b'"' || byte == b',' || byte.is_ascii_control()) {
             self.bytes.extend_from_slice(text.as_bytes());
             self.bytes.push(b',');
@@ -389,10 +389,7 @@ pub fn heading(option: &Id) -> String {
 }
 
 fn mismatch_error(contest: &Id, constituency: Option<&Id>) -> Error {
-    Error::DoesNotFit {
-        contest: contest.to_string(),
-        constituency: constituency.map(Id::to_string).unwrap_or_default(),
-    }
+    Error::DoesNotFit { contest: contest.to_string(), constituency: constituency.map_or_default(Id::to_string) }
 }
 
 fn csv_error(error: &dyn std::fmt::Display) -> Error {

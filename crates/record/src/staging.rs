@@ -133,7 +133,7 @@ fn remove_stale_folders(parent: &Path) {
 }
 
 /// The age at which a folder that cannot be locked is considered stale. No run takes this long.
-const STALE_AGE: Duration = Duration::from_secs(24 * 60 * 60);
+const STALE_AGE: Duration = Duration::from_hours(24);
 
 fn is_stale(lock: &LockState, folder: &Path) -> bool {
     let age = || fs::metadata(folder).ok()?.modified().ok()?.elapsed().ok();

@@ -31,8 +31,8 @@ pub fn write(members: &[CountedMember]) -> Result<Vec<u8>, Error> {
             Counted::NoRow => NO_ROW,
             Counted::NotKnown => UNKNOWN_VOTE,
         };
-        let file = place.as_ref().map(|place| place.file.as_str()).unwrap_or_default();
-        let line = place.as_ref().map(|place| place.line.to_string()).unwrap_or_default();
+        let file = place.as_ref().map_or_default(|place| place.file.as_str());
+        let line = place.as_ref().map_or_default(|place| place.line.to_string());
         let cells =
             [body.name().into(), cell::defuse(member.as_str()), vote.into(), cell::defuse(file), line.as_str().into()];
         writer.write_record(cells.iter().map(|cell| cell.as_bytes())).map_err(|error| csv_error(&error))?;
@@ -72,7 +72,7 @@ pub fn counts(bytes: &[u8], recorded: &[BodyCount]) -> Result<Vec<BodyCount>, St
 /// Returns a body's count before any rows are added.
 fn initial_count(body: Body, recorded: &[BodyCount]) -> BodyCount {
     let recorded = recorded.iter().find(|count| count.body == body);
-    let doubt = recorded.map(|count| count.doubt).unwrap_or_default();
+    let doubt = recorded.map_or_default(|count| count.doubt);
     BodyCount {
         // The rows do not include the number of seats or the Chairperson.
         seats: recorded.and_then(|count| count.seats),

@@ -179,8 +179,7 @@ fn is_replaceable(out: &Path, form: &Form) -> Result<bool, Error> {
         let name = entry.file_name();
         empty = false;
         if form.signed && name.to_str() == Some(signatures::FOLDER) {
-            let sha256 =
-                result_file(&out.join("record.json")).map(|record| digest::sha256(&record)).unwrap_or_default();
+            let sha256 = result_file(&out.join("record.json")).map_or_default(|record| digest::sha256(&record));
             return Err(Error::Signed { path: out.to_owned(), sha256 });
         }
         if name.to_str().and_then(|name| form.file(name)).is_none() {

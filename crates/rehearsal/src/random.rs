@@ -56,7 +56,7 @@ pub(crate) struct Shuffle {
 impl Shuffle {
     /// The shuffle of `0..length` that a stream of numbers gives.
     pub(crate) fn new(length: u64, random: &mut Random) -> Self {
-        let bits = (u64::BITS - length.saturating_sub(1).leading_zeros()).max(2);
+        let bits = length.saturating_sub(1).bit_width().max(2);
         let low_bits = bits / 2;
         let mask = |bits: u32| (1_u64 << bits) - 1;
         Self {
@@ -73,7 +73,7 @@ impl Shuffle {
         let mut place = place;
         loop {
             let (mut high, mut low) = (place >> self.low_bits, place & self.low_mask);
-            for pair in self.keys.chunks_exact(2) {
+            for pair in self.keys.as_chunks::<2>().0 {
                 high ^= scramble(low ^ pair[0]) & self.high_mask;
                 low ^= scramble(high ^ pair[1]) & self.low_mask;
             }

@@ -104,8 +104,7 @@ impl Sample {
             let [station, contest, own] = usize::try_from(place)
                 .ok()
                 .and_then(|place| stations.get(place))
-                .map(|cells| cells.each_ref().map(String::as_bytes))
-                .unwrap_or_default();
+                .map_or_default(|cells| cells.each_ref().map(String::as_bytes));
             let point = usize::try_from(random.below(10_000)).unwrap_or(0);
             let choice = choices.get(point).copied().unwrap_or_default();
             let quote = if self.quoted > 0 && random.below(100) < self.quoted { b"\"".as_slice() } else { b"" };

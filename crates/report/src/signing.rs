@@ -388,7 +388,7 @@ pub fn write_page(out: &Path) -> Result<PathBuf, Error> {
         let stored: StoredResult<Record> = StoredResult::read(out, &ELECTION)?;
         let verification = verify_stored(&stored, None)?;
         require_verified(&verification, out)?;
-        let signed = verification.signatures.as_ref().map(signer_ids).unwrap_or_default();
+        let signed = verification.signatures.as_ref().map_or_default(signer_ids);
         let results = stored.file("results.csv").unwrap_or_default();
         stored.with_page(|record| documents::render_page(record, results, &signed))?
     };
@@ -466,7 +466,7 @@ pub(crate) fn first_failure(verification: &Verification, out: &Path) -> Option<M
         let file = check.difference.as_ref().map_or("", |difference| difference.file.as_str());
         !(check.kind == CheckKind::Signatures || check.kind == CheckKind::Files && is_pending(file))
     });
-    let message = failed.next()?.difference.as_ref().map(Difference::to_message).unwrap_or_default();
+    let message = failed.next()?.difference.as_ref().map_or_default(Difference::to_message);
     Some(Message::in_each_language(|language| visible(message.get(language)).into_owned()))
 }
 

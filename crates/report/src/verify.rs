@@ -187,7 +187,7 @@ impl Verification {
                 return Ok(());
             }
             if let Some(failed) = earlier.first_failure() {
-                let found = failed.difference.as_ref().map(Difference::to_string).unwrap_or_default();
+                let found = failed.difference.as_ref().map_or_default(Difference::to_string);
                 self.fail(CheckKind::Former, difference(&file, "", say!("a result that verifies"), &found));
                 return Ok(());
             }
@@ -441,7 +441,7 @@ pub(crate) fn verify_stored(
     recomputed: Option<&Certification>,
 ) -> Result<Verification, Error> {
     let signatures = stored.signatures(stored.record().and_then(|record| record.commission.as_ref()));
-    let signed = signatures.as_ref().map(signer_ids).unwrap_or_default();
+    let signed = signatures.as_ref().map_or_default(signer_ids);
     let rebuilt = match recomputed {
         None => None,
         Some(certification) => {
@@ -774,12 +774,12 @@ impl<R: Verifiable> StoredResult<R> {
             provisional: record.is_some_and(Verifiable::is_provisional),
             other_edition: record.and_then(Verifiable::other_edition).map(str::to_owned),
             replaces: record.and_then(Verifiable::replaces).map(str::to_owned),
-            own_rules: record.map(Verifiable::own_rules).unwrap_or_default(),
+            own_rules: record.map_or_default(Verifiable::own_rules),
             state: None,
             signatures: None,
             backing: None,
             election: record.and_then(Verifiable::election).cloned(),
-            outcome: record.map(translated_outcome).unwrap_or_default(),
+            outcome: record.map_or_default(translated_outcome),
             other_release: other_release.map(str::to_owned),
             counts_copy: record.is_some_and(Verifiable::counts_copy),
         })
@@ -880,11 +880,10 @@ fn run_record_check(stored: &StoredResult<Record>, kind: CheckKind, record: &Rec
         }
         CheckKind::Roots => stored.check_counts(record, |counts| check_roots(counts, record))?,
         CheckKind::Edition => check_edition(&record.edition).into(),
-        CheckKind::Outcomes => match &record.edition.law() {
-            Some(edition) => check_outcomes(record, edition).into(),
-            // An unknown edition already fails the edition check.
-            None => return None,
-        },
+        CheckKind::Outcomes => {
+            let edition = &record.edition.law()?;
+            check_outcomes(record, edition).into()
+        }
         CheckKind::Corrections => stored.check_counts(record, |counts| corrections::check(record, counts))?,
         CheckKind::Findings => {
             let election = Some(&record.election);

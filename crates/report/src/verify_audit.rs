@@ -57,7 +57,7 @@ pub fn load_for_audit(result: &Path) -> Result<Audited, Error> {
     }
     let stored: StoredResult<Record> = StoredResult::read(result, &ELECTION)?;
     if let Some(failed) = verify_stored(&stored, None)?.first_failure() {
-        let failed = failed.difference.as_ref().map(Difference::to_string).unwrap_or_default();
+        let failed = failed.difference.as_ref().map_or_default(Difference::to_string);
         return Err(reject(say!("it does not verify ({failed}); run `saylau verify` for details")));
     }
     let missing = || reject(say!("it is incomplete"));
@@ -141,7 +141,7 @@ fn find_result(out: &Path, sha256: &str, named: Option<&Path>) -> Result<PathBuf
         return Ok(named.to_owned());
     }
     let unreadable = |source| Error::Read { path: out.to_owned(), source };
-    let parent_folder = out.canonicalize().map_err(unreadable)?.parent().map(Path::to_owned).unwrap_or_default();
+    let parent_folder = out.canonicalize().map_err(unreadable)?.parent().map_or_default(Path::to_owned);
     let mut siblings = Vec::new();
     for entry in fs::read_dir(&parent_folder).map_err(unreadable)? {
         siblings.push(entry.map_err(unreadable)?.path());

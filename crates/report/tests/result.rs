@@ -512,7 +512,7 @@ fn page_stations_match_results_csv() {
             })
             .collect();
         in_the_file.sort();
-        assert!(!in_the_file.is_empty());
+        assert_ne!(in_the_file, [] as [std::vec::Vec<std::string::String>; 0]);
         assert_eq!(on_the_page, in_the_file);
     }
 }

@@ -21,7 +21,7 @@ pub fn rows(page: &str) -> Vec<Vec<String>> {
         let accounts = contest["accounts"].as_array().unwrap().len();
         let text = |value: &Value| value.as_str().unwrap().to_owned();
         let entry = |list: &Value, number: i64, format_entry: &dyn Fn(&Value) -> String| {
-            usize::try_from(number - 1).map(|number| format_entry(&list[number])).unwrap_or_default()
+            usize::try_from(number - 1).map_or_default(|number| format_entry(&list[number]))
         };
         for (row, id) in ids.into_iter().enumerate() {
             assert_eq!(columns[2][row], 1, "every sample station has a protocol");

@@ -109,7 +109,7 @@ fn cell_at(text: &str, characters: usize) -> Range<usize> {
 
 /// The bytes of a cell by its position, 0 for the first. Text of a sheet has one of the separators between all cells.
 fn cell_number(text: &str, position: usize) -> Range<usize> {
-    let separators = [b',', b';', b'\t', b'|'];
+    let separators = *b",;\t|";
     let count = |separator: &u8| text.bytes().filter(|byte| byte == separator).count();
     let separator = separators.into_iter().rev().max_by_key(count).unwrap_or(b',');
     cell_span(text.as_bytes(), separator, position).unwrap_or(0..text.len())

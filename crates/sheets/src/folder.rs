@@ -84,7 +84,7 @@ impl Folder {
 
     #[doc(hidden)]
     pub fn of_inputs(files: &[(InputPath, String)]) -> Self {
-        let root = files.first().map(|(path, _)| path.store().clone()).unwrap_or_default().at("");
+        let root = files.first().map_or_default(|(path, _)| path.store().clone()).at("");
         Self { root, named: files.iter().map(|(path, name)| (name.clone(), path.clone())).collect() }
     }
 

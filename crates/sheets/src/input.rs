@@ -68,7 +68,7 @@ impl Store {
 
     /// Hands over the whole copies, by the paths of their originals.
     pub fn take_copies(&self) -> BTreeMap<PathBuf, Arc<EarlyCopy>> {
-        self.copies.as_deref().map(EarlyCopies::take).unwrap_or_default()
+        self.copies.as_deref().map_or_default(EarlyCopies::take)
     }
 
     /// Opens each short input only once, until the returned guard is dropped.

@@ -22,7 +22,7 @@ pub fn nearest<'a>(wanted: &str, names: impl IntoIterator<Item = &'a str>) -> Op
 
 /// The question whether the nearest name was meant, with a space behind it; nothing where none is near.
 pub fn did_you_mean<'a>(wanted: &str, names: impl IntoIterator<Item = &'a str>) -> Message {
-    nearest(wanted, names).map(|meant| say!("did you mean `{meant}`? ")).unwrap_or_default()
+    nearest(wanted, names).map_or_default(|meant| say!("did you mean `{meant}`? "))
 }
 
 /// A part of a name is meant where it is as long as this.

@@ -176,7 +176,7 @@ impl Row<'_> {
     #[inline]
     pub fn cell(&self, column: usize) -> &[u8] {
         if let Some(named) = named_cell(column) {
-            return self.named_cells[named].get().map(|(_, text)| text.as_bytes()).unwrap_or_default();
+            return self.named_cells[named].get().map_or_default(|(_, text)| text.as_bytes());
         }
         let cell = self.cells.get(column).unwrap_or_default();
         if self.exact {

@@ -86,7 +86,7 @@ fn missing(text: &str, span: &Range<usize>, said: &str) -> Option<Explained> {
         let commented =
             line.trim_start().strip_prefix('#').map(str::trim_start).and_then(|line| line.strip_prefix(key));
         if commented.is_some_and(|rest| rest.trim_start().starts_with('=')) {
-            let help = example.map(|example| say!(": {example}")).unwrap_or_default();
+            let help = example.map_or_default(|example| say!(": {example}"));
             return Some(Explained {
                 message: say!("`{key}` is still open"),
                 help: Some(say!("remove the # and write the value{help}")),

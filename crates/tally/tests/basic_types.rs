@@ -40,8 +40,8 @@ fn shares_compare_as_fractions() {
     assert_eq!(order(5, 0, 1, 7), Ordering::Less);
     assert_eq!(order(1, 7, 5, 0), Ordering::Greater);
     assert_eq!(order(u64::MAX, 3, u64::MAX - 1, 3), Ordering::Greater);
-    assert!(Share::new(1, 2) == Share::new(2, 4));
-    assert!(Share::new(1, 2) != Share::new(2, 5));
+    assert_eq!(Share::new(1, 2), Share::new(2, 4));
+    assert_ne!(Share::new(1, 2), Share::new(2, 5));
 }
 
 #[test]

@@ -165,7 +165,7 @@ fn unresolved_tie_stops_count() {
     let open = counted(Ties::Lot, None);
     let tie = &open.ties[0];
     assert_eq!((tie.round, tie.kind, &tie.among[..], tie.chosen), (2, QuestionKind::Winner, &[0, 1][..], None));
-    assert!(open.elected.is_empty());
+    assert_eq!(open.elected, [] as [usize; 0]);
     assert_eq!(counted(Ties::Lot, Some(2)), open, "a lot for a candidate outside the tie is ignored");
     assert_eq!(counted(Ties::Lot, Some(1)).elected, [1]);
     assert_eq!(counted(Ties::EarlierRounds, Some(1)).elected, [0]);

@@ -89,7 +89,7 @@ pub(crate) fn result(result: &ElectionResult) -> Value {
 
 pub(crate) fn error(error: &Error) -> Value {
     let answer = |one: &Answer| json!({ "options": one.options().collect::<Vec<_>>(), "meaning": worded(|language| one.meaning(language)), "complete": one.is_complete() });
-    let asked = error.cause().downcast_ref().map(ImportError::questions).unwrap_or_default();
+    let asked = error.cause().downcast_ref().map_or_default(ImportError::questions);
     let advice = asked.iter().flat_map(|question| &question.answers).filter(|answer| answer.arguments.is_empty());
     let further: Vec<_> = advice.map(|answer| &answer.meaning).collect();
     let question = |one: &Question| json!({ "text": worded(|language| one.text(language)), "choose": one.choose(), "answers": one.answers().iter().map(answer).collect::<Value>() });

@@ -72,13 +72,13 @@ fn article(text: &str, language: Language) -> String {
     match language {
         Language::English => format!("Art. {text}"),
         Language::Russian => {
-            let paragraph = paragraph.map(|number| format!(", п. {number}")).unwrap_or_default();
-            let subparagraph = subparagraph.map(|number| format!(", подп. {number}")).unwrap_or_default();
+            let paragraph = paragraph.map_or_default(|number| format!(", п. {number}"));
+            let subparagraph = subparagraph.map_or_default(|number| format!(", подп. {number}"));
             format!("ст. {article}{paragraph}{subparagraph}")
         }
         Language::Kazakh => {
-            let paragraph = paragraph.map(|number| format!(" {number}-тармақ")).unwrap_or_default();
-            let subparagraph = subparagraph.map(|number| format!(" {number}-тармақша")).unwrap_or_default();
+            let paragraph = paragraph.map_or_default(|number| format!(" {number}-тармақ"));
+            let subparagraph = subparagraph.map_or_default(|number| format!(" {number}-тармақша"));
             format!("{article}-бап{paragraph}{subparagraph}")
         }
     }

@@ -155,7 +155,7 @@ impl Job {
             JobOutput::Provisional => "provisional result",
             JobOutput::Certified => "certified result",
         };
-        let memory_note = memory.map(|bytes| format!(", {} MiB", bytes >> 20)).unwrap_or_default();
+        let memory_note = memory.map_or_default(|bytes| format!(", {} MiB", bytes >> 20));
         writeln!(out, "{}, from file to {goal}: {} seconds{memory_note}.", size.describe(), format_seconds(total))?;
         for (_, description, rounds) in self.parts(*kind) {
             writeln!(out, "{:>10} s  {description}", format_seconds(rounds.median()))?;
@@ -197,7 +197,7 @@ impl Job {
             "memory_bytes": memory,
             "read_nanoseconds": saturating_u64(self.read.median()),
             "parts": parts,
-            "import": self.stages.as_ref().map(|stages| stages.json(&self.import, &self.read)).unwrap_or_default(),
+            "import": self.stages.as_ref().map_or_default(|stages| stages.json(&self.import, &self.read)),
         }))
     }
 }

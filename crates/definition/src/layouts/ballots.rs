@@ -49,7 +49,7 @@ pub struct NoChoice {
 }
 
 pub(super) fn choice((reading, span): Within, mut format: Choice) -> Result<SourceSettings, Error> {
-    let (at, written) = format.marks.take().map(|marks| (marks.span(), marks.into_inner())).unwrap_or_default();
+    let (at, written) = format.marks.take().map_or_default(|marks| (marks.span(), marks.into_inner()));
     let usual = MarkSpellings::default();
     let marks = MarkSpellings {
         blank: written.blank.unwrap_or(usual.blank),
@@ -100,7 +100,7 @@ pub struct MarkCells {
 }
 
 pub(super) fn marks((reading, span): Within, mut format: Marked) -> Result<SourceSettings, Error> {
-    let (at, written) = format.marks.take().map(|marks| (marks.span(), marks.into_inner())).unwrap_or_default();
+    let (at, written) = format.marks.take().map_or_default(|marks| (marks.span(), marks.into_inner()));
     let marked = written.marked.unwrap_or_else(|| ["1", "x", "X"].map(str::to_owned).into());
     let unmarked = written.unmarked.unwrap_or_else(|| ["0", ""].map(str::to_owned).into());
     refuse_two_meanings((reading, at), &[&marked, &unmarked])?;

@@ -104,7 +104,7 @@ impl Evening {
         let mut papers = BTreeMap::new();
         let Some(definition) = &self.definition else { return Papers(papers) };
         for (id, station, form) in definition.forms() {
-            for figures in self.sheets.get(&id).map(read).unwrap_or_default() {
+            for figures in self.sheets.get(&id).map_or_default(read) {
                 let alike: &mut Vec<&Id> = papers.entry((id.contest.clone(), in_order(form, &figures))).or_default();
                 alike.push(&station.id);
             }

@@ -110,6 +110,6 @@ impl<'a> Review<'a> {
     #[allow(clippy::unused_self, reason = "templates call methods")]
     fn place(&self, station: &Station) -> String {
         let own = station.constituencies.values().find(|id| **id != saylau_tally::text::Id::nation());
-        own.map(ToString::to_string).unwrap_or_default()
+        own.map_or_default(ToString::to_string)
     }
 }

@@ -137,7 +137,7 @@ fn decided(decision: &RecordedDecision, evening: &Evening, words: &Words) -> (St
     };
     let by = words.say(if decision.by == DecisionKind::Lot { "decide-lot" } else { "decide-ruling" });
     let (place, chosen) = (asked.place(evening, words).unwrap_or_default(), names(&decision.chosen).join(", "));
-    let date = decision.date.map(|date| format!(", {date}")).unwrap_or_default();
+    let date = decision.date.map_or_default(|date| format!(", {date}"));
     (format!("{place}. {by}{date}: {chosen}"), (evening.is_closed() && !evening.is_settled(decision)).then_some(asked))
 }
 
@@ -239,10 +239,10 @@ impl<'a> Close<'a> {
         let accepted = evening.acceptances().into_iter().map(|accepted| {
             let language = words.language();
             let finding = findings.iter().find(|finding| finding.code != MISSING && accepted.covers(finding));
-            let what = finding.map(|finding| format!("{} ", message(finding))).unwrap_or_default();
+            let what = finding.map_or_default(|finding| format!("{} ", message(finding)));
             let about = match (&accepted.station, &accepted.contest) {
                 (Some(station), _) => station.to_string(),
-                (None, contest) => contest.as_ref().map(|contest| title(evening, contest, words)).unwrap_or_default(),
+                (None, contest) => contest.as_ref().map_or_default(|contest| title(evening, contest, words)),
             };
             let author = accepted.author.as_ref().map_or("", |author| author.get(language));
             format!("{about}: {what}{} ({author})", accepted.reason.get(language))

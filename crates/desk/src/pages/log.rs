@@ -52,7 +52,7 @@ fn what(event: &Event, evening: &Evening, frame: &Frame) -> String {
             with(words.about("did-go-without", &stations.join(", ")), reason)
         }
         Deed::AcceptFound { contest, reason, .. } => {
-            let contest = contest.as_ref().map(|contest| title(evening, contest, words)).unwrap_or_default();
+            let contest = contest.as_ref().map_or_default(|contest| title(evening, contest, words));
             with(words.about("did-accept", &contest), reason)
         }
         Deed::Enlist { stations } => {

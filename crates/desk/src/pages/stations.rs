@@ -73,7 +73,7 @@ impl<'a> Blank<'a> {
             let form = definition.form(&sheet)?;
             Some(BlankSheet {
                 contest: definition.election.contest(&sheet.contest)?.title.get(words.language()).to_owned(),
-                voters: station.on_list.map(|voters| words.number("voters", voters)).unwrap_or_default(),
+                voters: station.on_list.map_or_default(|voters| words.number("voters", voters)),
                 accounts: form.accounts.iter().map(|account| words.account(*account)).collect(),
                 options: form.options.iter().map(|option| option.name.get(words.language()).to_owned()).collect(),
                 station,

@@ -48,7 +48,7 @@ impl<'a> Receive<'a> {
         Self {
             request,
             station,
-            voters: voters.map(|voters| words.number("voters", voters)).unwrap_or_default(),
+            voters: voters.map_or_default(|voters| words.number("voters", voters)),
             any_here: sheets.iter().any(|sheet| !sheet.waits),
             sheets,
             frame,

@@ -54,7 +54,7 @@ impl Desk {
             return Vec::new();
         }
         let Ok(counted) = Election::stored(Input::path(&self.folder)).count() else { return Vec::new() };
-        let mut all = counted.certification().map(|certification| stops(&certification, language)).unwrap_or_default();
+        let mut all = counted.certification().map_or_default(|certification| stops(&certification, language));
         all.retain(|stop| stop.question.is_some());
         all
     }
@@ -150,8 +150,7 @@ fn stops(certification: &Certification, language: Language) -> Vec<Stop> {
         finding_messages(certification.findings, certification.acceptances, Some(certification.election), language);
     let found =
         found.into_iter().filter(|one| one.finding.severity == Severity::Blocking && !one.accepted).map(|one| {
-            let (finding, name) =
-                (one.finding, |id: &Option<Id>| id.as_ref().map(ToString::to_string).unwrap_or_default());
+            let (finding, name) = (one.finding, |id: &Option<Id>| id.as_ref().map_or_default(ToString::to_string));
             let finding = Some([finding.code.clone(), name(&finding.contest), name(&finding.station)]);
             Stop { message: one.message, help: one.help, question: None, finding }
         });
@@ -171,7 +170,7 @@ fn stops(certification: &Certification, language: Language) -> Vec<Stop> {
 /// An error, after the findings that may be its cause.
 fn failed(error: &Error, language: Language) -> Vec<Stop> {
     let certification = error.undecidable().and_then(|(decided, _)| decided.certification(false).ok());
-    let mut all = certification.map(|certification| stops(&certification, language)).unwrap_or_default();
+    let mut all = certification.map_or_default(|certification| stops(&certification, language));
     let of_input = error.cause().downcast_ref::<saylau_sheets::error::Error>();
     let message = of_input.map_or_else(|| error.message().get(language), |error| error.message_in(language));
     let help = of_input.and_then(|error| error.help_in(language)).unwrap_or_default();

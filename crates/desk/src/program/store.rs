@@ -426,7 +426,7 @@ mod tests {
         add(&store.db, &entry, &unknown, &digest).unwrap();
         let log = format!("{}{unknown}\n", store.text);
         drop(store);
-        let said = |folder: &Path| Store::open(folder).err().map(|error| error.to_string()).unwrap_or_default();
+        let said = |folder: &Path| Store::open(folder).err().map_or_default(|error| error.to_string());
         assert!(said(folder.path()).starts_with("saylau-desk 7.1.0 used this folder"), "{}", said(folder.path()));
 
         let elsewhere = tempfile::tempdir().unwrap();

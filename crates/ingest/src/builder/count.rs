@@ -48,7 +48,7 @@ pub enum Undecided {
 }
 
 fn location_prefix(finding: &Finding) -> String {
-    finding.place.as_ref().map(|place| format!("{}:{}: ", place.file, place.line)).unwrap_or_default()
+    finding.place.as_ref().map_or_default(|place| format!("{}:{}: ", place.file, place.line))
 }
 
 impl Count {

@@ -264,7 +264,7 @@ pub(crate) fn check_groups(table: &Table, is_proven: bool, asker: &mut Asker) {
         one != other && (share_a_part || extends())
     };
     let above = table.head.titles.iter().chain(&table.head.header).rev().nth(1);
-    let above = above.map(|row| &row.cells[..]).unwrap_or_default();
+    let above = above.map_or_default(|row| &row.cells[..]);
     let is_heading = |column: &&usize| above.get(**column).is_some_and(|cell| !cell.is_empty());
     let headings = options.iter().filter(is_heading).filter(|column| above[**column] != table.headers[**column]);
     let headings: Vec<&str> = headings.map(|column| above[*column].as_str()).collect();

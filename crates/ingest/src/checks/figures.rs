@@ -235,7 +235,7 @@ pub fn check_voters(loaded: &Loaded) -> Result<(), ImportError> {
                 let advice = Answer::advice(say!("If not, correct the figure."));
                 asker.doubt(
                     Check::VotersDiffer,
-                    finding.map(|finding| place(finding, &[])).unwrap_or_default(),
+                    finding.map_or_default(|finding| place(finding, &[])),
                     text,
                     [advice],
                     name,

@@ -109,7 +109,7 @@ impl Names<'_> {
                 }
             }
         }
-        (None, self.tables.first().map(|table| table.head.name.clone()).unwrap_or_default())
+        (None, self.tables.first().map_or_default(|table| table.head.name.clone()))
     }
 
     /// Asks whether a name is a candidate's, after these `answers`.

@@ -58,7 +58,7 @@ pub(crate) fn for_findings(
     for (file, read) in inputs.files.iter().zip(files) {
         // If several sheets of a workbook are in use, use the first.
         let Some(lines) = wanted.remove(file.path.as_str()) else { continue };
-        let text = read.bytes.as_ref().map(|bytes| bytes.content.as_slice()).unwrap_or_default();
+        let text = read.bytes.as_ref().map_or_default(|bytes| bytes.content.as_slice());
         for (number, text) in read_lines(text, &lines).unwrap_or_default() {
             found.insert((file.path.clone(), number), text);
         }

@@ -149,7 +149,7 @@ pub(crate) fn prepare(table: &mut Table, request: &Request) -> Result<(), Error>
                         |asked| parts.map(|(_, label)| label).filter(|_| !table.has_numbers(asked)).unwrap_or(code);
                     let marker = |asked| (asked, Marker { column: Position(column), equals: label(asked).to_owned() });
                     form.written_in.extend(asked.map(marker));
-                    table.roles[column] = Some(Role::None).filter(|_| asked.is_none());
+                    table.roles[column] = asked.is_none().then_some(Role::None);
                 }
                 parts.map_or_else(|| text.to_owned(), |(title, name)| format!("{title} [{name}]"))
             }
@@ -159,7 +159,7 @@ pub(crate) fn prepare(table: &mut Table, request: &Request) -> Result<(), Error>
                 if upper.is_empty() && column > 0 && cell(1, column - 1) == "Response" {
                     form.written_in.insert(column - 1, Marker { column: Position(column), equals: lower.to_owned() });
                 }
-                table.roles[column] = Some(Role::None).filter(|_| lower == "Open-Ended Response");
+                table.roles[column] = (lower == "Open-Ended Response").then_some(Role::None);
                 if matches!(lower, "" | "Response" | "Open-Ended Response") {
                     title.to_owned()
                 } else {

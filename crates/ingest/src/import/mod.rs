@@ -164,7 +164,7 @@ impl Described {
         // A profile states what its names are.
         if let (Ok(loaded), Some(_)) = (&count, is_closed) {
             let mut asker = Asker::for_options(request);
-            asker.default_place = files.first().map(|(path, _)| path.display().to_string()).unwrap_or_default();
+            asker.default_place = files.first().map_or_default(|(path, _)| path.display().to_string());
             checks::check_count(loaded, &draft.format, &[], &mut asker);
             asker.finish()?;
         }

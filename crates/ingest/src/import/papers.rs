@@ -110,11 +110,8 @@ pub(crate) fn fill(
                 [answer],
             );
         }
-        let constituency = if constituency.is_empty() {
-            own.map(|(place, _)| place.clone()).unwrap_or_default()
-        } else {
-            constituency.clone()
-        };
+        let constituency =
+            if constituency.is_empty() { own.map_or_default(|(place, _)| place.clone()) } else { constituency.clone() };
         papers.push(BallotPaper { constituency, names: options, ..BallotPaper::default() });
     }
     if !is_runoff && has_local_lines && contest.parts.iter().all(|part| part.constituency.is_some()) {

@@ -371,7 +371,7 @@ fn find_restarts(parts: &mut [Part]) {
     let unit = units.iter().position(|unit| restarts(&unit)).map(|unit| units[unit % 3]);
     for part in parts {
         part.within = if part.table.within.is_empty() {
-            unit.map(|unit| unit(part)).unwrap_or_default()
+            unit.map_or_default(|unit| unit(part))
         } else {
             part.table.within.clone()
         };

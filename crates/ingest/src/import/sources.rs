@@ -350,7 +350,7 @@ impl Source<'_> {
             format.revision = Some(unspanned(4));
         }
         let (first, last) = head.header_lines().unwrap_or((0, 0));
-        format.header = Some(Lines { first, last }).filter(|_| (first, last) != (1, 1));
+        format.header = ((first, last) != (1, 1)).then_some(Lines { first, last });
         let starts_later = table.kinds.first() != Some(&super::table::RowKind::Counted)
             && table.rows.lines.first() < Some(&head.data.0)
             || (last == 0 && !head.titles.is_empty());

@@ -160,7 +160,7 @@ impl Table {
         let sheet =
             self.head.opening.sheet.as_ref().filter(|_| self.is_one_of_sheets).map(|sheet| sheet.trim().to_owned());
         let name = sheet.or_else(|| FileCell::NAME.of(&self.stored_name).ok()).unwrap_or_default();
-        let folder = self.head.path.parent().map(super::files::file_name).unwrap_or_default();
+        let folder = self.head.path.parent().map_or_default(super::files::file_name);
         self.rows.columns.truncate(self.width());
         self.rows.columns.extend([name, folder].map(|value| Column::constant(value, self.rows.counts.len())));
     }
@@ -208,7 +208,7 @@ impl Table {
                 values.iter().filter(|cell| self.leaves_out(column, cell)).cloned().collect();
             self.exclude(column, RowKind::LeftOut, |cell| left_out.contains(cell));
         }
-        let header = self.head.header.last().map(|header| header.cells.clone()).unwrap_or_default();
+        let header = self.head.header.last().map_or_default(|header| header.cells.clone());
         let is_marker = |column: &usize| {
             let has_it = |row: usize| {
                 header.get(*column).is_some_and(|cell| !cell.is_empty() && cell == self.rows.cell(row, *column))

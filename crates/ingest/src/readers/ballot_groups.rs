@@ -51,7 +51,7 @@ pub(crate) fn count(
         return Ok(Vec::new());
     }
     let existing = hints.grouped;
-    let known = existing.map(Grouped::by_name).unwrap_or_default();
+    let known = existing.map_or_default(Grouped::by_name);
     let (mut files, mut found) = (Vec::new(), Vec::new());
     for uses in &all {
         let file = inputs.file(uses.start);

@@ -181,7 +181,7 @@ impl TransposedTable {
     /// Returns the location of a station's column: the cell with its name, so that columns sort left to right.
     fn column_location(&self, sheet: &Sheet, column: usize, columns: &WideColumns) -> RowPlace {
         let line = columns.station_column().unwrap_or(0);
-        self.places.get(line).map(|place| sheet.cell_bytes(*place, column)).unwrap_or_default()
+        self.places.get(line).map_or_default(|place| sheet.cell_bytes(*place, column))
     }
 
     fn cell_place(&self, sheet: &Sheet, names: &Sheet, column: usize, reason: &Reason) -> CellPlace {

@@ -113,7 +113,7 @@ fn rows(list: &SideTable, election: &Model) -> Result<Vec<Row>, Error> {
     let columns = columns(list)?;
     let are_rounds = columns[CONTEST].is_some_and(|at| words::has(&list.rows[0][at], "round-word"));
     let row = |(at, written): (usize, &Vec<String>)| {
-        let mut cells = columns.map(|column| column.map(|column| written[column].clone()).unwrap_or_default());
+        let mut cells = columns.map(|column| column.map_or_default(|column| written[column].clone()));
         // With slashes, the month may come first.
         let day = words::days(&cells[DATE]).first().copied().filter(|_| !cells[DATE].contains('/'));
         if let Some(day) = day {

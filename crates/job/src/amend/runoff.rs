@@ -110,7 +110,7 @@ impl Editor<'_> {
     /// Merges the plan `second` into this election as its second round.
     fn enter_runoff(&mut self, mut second: Plan) -> Result<(), ImportError> {
         let (contests, loaded) = (self.contests()?, second.take_count()?);
-        let file = second.files.first().map(|(path, _)| path.display().to_string()).unwrap_or_default();
+        let file = second.files.first().map_or_default(|(path, _)| path.display().to_string());
         let mut text = ElectionText::parse(&second.toml)?;
         // The first round settles the ballot paper.
         tables(text.root(), "reading").iter_mut().for_each(|reading| _ = reading.remove("ballot_paper"));
@@ -371,7 +371,7 @@ fn first_round_of<'f>(second: &Contest, firsts: &[&'f Contest], seconds: usize) 
     let mut with_all = firsts.iter().filter(|first| first.constituencies.iter().any(has_all));
     let with_all = with_all.next().filter(|_| with_all.next().is_none());
     match (firsts, &firsts.iter().filter(has_names).collect::<Vec<_>>()[..]) {
-        ([only], _) => Some(*only).filter(|_| seconds == 1),
+        ([only], _) => (seconds == 1).then_some(*only),
         (_, [only]) => Some(**only),
         _ => firsts
             .iter()

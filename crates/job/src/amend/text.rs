@@ -202,7 +202,7 @@ pub(super) fn number(number: u64) -> Item {
 }
 
 pub(crate) fn day(day: Date) -> Item {
-    day.to_string().parse::<Value>().map(Item::Value).unwrap_or_default()
+    day.to_string().parse::<Value>().map_or_default(Item::Value)
 }
 
 /// A TOML value for a translated name: a string if all languages agree, else an inline table by language.

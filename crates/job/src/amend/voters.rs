@@ -152,7 +152,7 @@ impl Editor<'_> {
         let (contests, counts) = (self.contests()?, &self.loaded.counts);
         let mut all = Vec::new();
         for ((contest, count), entitled) in contests.iter().zip(counts).zip(entitled) {
-            let sums = count.sums().map(|sums| sums.constituencies).unwrap_or_default();
+            let sums = count.sums().map_or_default(|sums| sums.constituencies);
             for (id, VoterCounts { voters, present }) in entitled {
                 let voters = voters.map(|voters| voters.saturating_mul(unit));
                 let cast = sums.get(&id).map_or(0, |sum| ballots_cast(sum, contest.votes_each));

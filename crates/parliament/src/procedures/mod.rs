@@ -110,7 +110,7 @@ impl Table {
             states: names::<P::State>,
             events: names::<P::Event>,
             counted_from: |state| {
-                let states = by_name(state).map(procedure::counted_from::<P>).unwrap_or_default();
+                let states = by_name(state).map_or_default(procedure::counted_from::<P>);
                 states.into_iter().map(Named::name).collect()
             },
             diagram: diagram::<P>,
@@ -185,7 +185,7 @@ fn draw_edge<S: Named, E: Named>(text: &mut String, edge: &Edge<S, E>) {
         Some((term, _)) => format!(", not before {term} have passed"),
         None => String::new(),
     };
-    let bar = edge.vote.map(bar_in_words).unwrap_or_default();
+    let bar = edge.vote.map_or_default(bar_in_words);
     line(text, &format!("{from} --> {}: {event}{bar}{early}, Art. {}", node(edge.to), edge.article));
     if let Some(state) = edge.otherwise {
         line(text, &format!("{from} --> {}: {event} does not carry, Art. {}", node(state), edge.article));

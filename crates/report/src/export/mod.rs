@@ -88,7 +88,7 @@ pub fn export_at(out: &Path, to: &Path, generated: Timestamp) -> Result<Written,
     let stored: StoredResult<Record> = StoredResult::read(out, &ELECTION)?;
     let verification = verify_stored(&stored, None)?;
     if let Some(failed) = verification.first_failure() {
-        let failed = failed.difference.as_ref().map(ToString::to_string).unwrap_or_default();
+        let failed = failed.difference.as_ref().map_or_default(ToString::to_string);
         return Err(reject(say!("it does not verify ({failed}); run `saylau verify` for details")));
     }
     let (Some(record), Some(results)) = (stored.record(), stored.file("results.csv")) else {

@@ -242,7 +242,7 @@ impl TableWriter {
     fn station_key(&mut self, election: &Id, contest: &Contest, station: &StationCount) -> Result<(), Error> {
         self.text(election.as_str())?;
         self.text(contest.id.as_str())?;
-        self.text(station.region.as_ref().map(Id::as_str).unwrap_or_default())?;
+        self.text(station.region.as_ref().map_or_default(Id::as_str))?;
         self.text(station.constituency.as_str())?;
         self.text(station.station.as_str())
     }

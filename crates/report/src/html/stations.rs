@@ -175,7 +175,7 @@ fn pack_contest(
     let expectations = record.expected.iter().filter(|expected| expected.contest == contest.id);
     let mut missing: Vec<&MissingStation> = expectations.flat_map(|expected| &expected.missing).collect();
     // Include the stations that the commission left out, so that a search shows that they have no protocol.
-    let omitted = OmittedStations::new(record, contest).map(|omitted| omitted.named).unwrap_or_default();
+    let omitted = OmittedStations::new(record, contest).map_or_default(|omitted| omitted.named);
     if !omitted.is_empty() {
         let present =
             count.stations.iter().map(|entry| &entry.station).chain(missing.iter().map(|entry| &entry.station));

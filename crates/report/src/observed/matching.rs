@@ -52,7 +52,7 @@ pub(super) fn rows<'e>(
         let Some(contest) = election.contest(&count.contest) else { continue };
         let option_keys = |option: &BallotOption| {
             let party = election.party_of(option).filter(|_| contest.is_of_lists());
-            &keys(&option.id, &option.name) | &party.map(|party| keys(&party.id, &party.name)).unwrap_or_default()
+            &keys(&option.id, &option.name) | &party.map_or_default(|party| keys(&party.id, &party.name))
         };
         let describe = |paper: &'e Constituency| {
             // A table's only contest has a default title, which could match a first round by accident.

@@ -161,7 +161,7 @@ fn covered_findings(record: &Record, acceptance: &Acceptance, words: &Words) -> 
     let row = |contest: Option<&Id>, station: Option<&Id>, message_text: String| {
         let contest = contest.and_then(|id| election.contest(id)).filter(|_| election.contests.len() > 1);
         let contest = contest.map(|contest| titles::contest(election, contest, words));
-        [contest.unwrap_or_default(), station.map(Id::to_string).unwrap_or_default(), message_text]
+        [contest.unwrap_or_default(), station.map_or_default(Id::to_string), message_text]
     };
     let heading = words.heading(&format!("finding-{}", acceptance.code));
     let finding_row = |finding: &Finding| {

@@ -67,8 +67,7 @@ impl<'a> AuditFormatter<'a> {
         visible(
             &election
                 .contest(id)
-                .map(|contest| titles::contest(election, contest, &Words::of(self.language)))
-                .unwrap_or_default(),
+                .map_or_default(|contest| titles::contest(election, contest, &Words::of(self.language))),
         )
         .into_owned()
     }

@@ -83,8 +83,7 @@ fn write_contest(text: &mut String, comparison: &Comparison, contest: &ComparedC
     if contest.stations.is_empty() {
         return;
     }
-    let title =
-        election.contest(&contest.contest).map(|contest| titles::contest(election, contest, words)).unwrap_or_default();
+    let title = election.contest(&contest.contest).map_or_default(|contest| titles::contest(election, contest, words));
     let values = Values::default().number("stations", to_u64(contest.stations.len()), words).text("place", title);
     let _ = writeln!(text, "\n{}", words.say("comparison-stations", &values));
     for station in contest.stations.iter().take(MAX_LISTED) {

@@ -131,7 +131,7 @@ fn findings_summary(record: &Record, words: &Words) -> Option<String> {
     let blocking = blocking.saturating_sub(
         listed_findings(record).filter(|finding| finding.is_caused_by(listed_findings(record))).count() as u64,
     );
-    let accepted = describe("found-accepted", accepted).map(|accepted| format!(" ({accepted})")).unwrap_or_default();
+    let accepted = describe("found-accepted", accepted).map_or_default(|accepted| format!(" ({accepted})"));
     let found = [
         describe("found-blocking", blocking).map(|problems| problems + &accepted),
         describe("found-warning", record.findings.of_severity(Severity::Warning).0),

@@ -233,8 +233,7 @@ fn write_by_code<'f>(
             let _ = writeln!(text, "{snippet}\n");
             continue;
         }
-        let place =
-            finding.place.as_ref().map(|place| format!("{}: ", findings_csv::format_place(place))).unwrap_or_default();
+        let place = finding.place.as_ref().map_or_default(|place| format!("{}: ", findings_csv::format_place(place)));
         let severity =
             words.plain(if finding.severity == Severity::Blocking { "severity-error" } else { "severity-warning" });
         let code = finding.check().unwrap_or(&finding.code);

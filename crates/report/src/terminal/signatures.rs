@@ -115,7 +115,7 @@ pub(crate) fn write_signatures(text: &mut String, signatures: &Signatures, words
             for member in &commission.members {
                 let (mark, standing) = member_status(signatures, member);
                 let (name, role) = (member.name.get(language), role_name(member, words));
-                let key = fingerprint_of(member).map(|key| format!(", {key}")).unwrap_or_default();
+                let key = fingerprint_of(member).map_or_default(|key| format!(", {key}"));
                 let _ = writeln!(text, "  {mark} {name}, {role}: {}{key}", words.plain(standing));
             }
         }

@@ -66,7 +66,7 @@ impl Summary {
         let (title, date) = (titles::election(&record.election, words), rounds::format_dates(record, words));
         let chamber = Chamber::new(record, words);
         let Headline { first, then, stand } = Headline::new(record, chamber.as_ref(), words);
-        let then = then.map(|(_, name, rest)| format!(" {name} {rest}")).unwrap_or_default();
+        let then = then.map_or_default(|(_, name, rest)| format!(" {name} {rest}"));
         let mut headline: Vec<String> = [first + &then].into_iter().chain(stand).collect();
         let mut figures: Vec<Vec<String>> =
             chamber.iter().filter_map(|chamber| seats_table(record, chamber, steps, words)).collect();
@@ -195,8 +195,7 @@ fn contest_tables(record: &Record, all: bool, words: &Words) -> Vec<Vec<String>>
     for &(_, contest, result) in &in_order {
         let mut title = titles::contest(election, contest, words);
         if contest::is_in_constituencies(election, contest) {
-            title +=
-                &rounds::format_round_date(record, contest, words).map(|day| format!(", {day}")).unwrap_or_default();
+            title += &rounds::format_round_date(record, contest, words).map_or_default(|day| format!(", {day}"));
             let title = if in_order.len() > 1 { title } else { String::new() };
             let mut lines = constituencies::lines(record, (contest, result), title, all, words);
             let listed = result.determinations.iter().filter(|_| constituencies::are_listed(result, all));

@@ -87,7 +87,7 @@ impl<'r> Round<'r> {
     }
 
     fn number(&self, number: Option<u64>) -> String {
-        number.map(|number| numbers::whole(number, self.words.language())).unwrap_or_default()
+        number.map_or_default(|number| numbers::whole(number, self.words.language()))
     }
 
     fn share_of(&self, id: &Id) -> String {
@@ -99,15 +99,13 @@ impl<'r> Round<'r> {
                 self.words,
             )
         };
-        self.votes(id).map(share).unwrap_or_default()
+        self.votes(id).map_or_default(share)
     }
 
     fn share(&self, votes: Option<u64>) -> String {
-        votes
-            .map(|votes| {
-                contest::format_share(votes, self.share_base(), contest::threshold(self.determination), self.words)
-            })
-            .unwrap_or_default()
+        votes.map_or_default(|votes| {
+            contest::format_share(votes, self.share_base(), contest::threshold(self.determination), self.words)
+        })
     }
 
     fn order(&self) -> impl Iterator<Item = &'r Id> {
@@ -204,7 +202,7 @@ pub(super) fn lines(rounds: &[Round], is_single: bool, all: bool) -> Vec<String>
     let mut options: Vec<&Id> =
         ranked_order.chain(rounds.iter().flat_map(Round::order)).filter(|id| seen.insert(*id)).collect();
     let mark = |id: &Id| match &ranked {
-        Some(ranked) => ranked.bars.iter().find(|bar| bar.id == *id).map(|bar| bar.mark.clone()).unwrap_or_default(),
+        Some(ranked) => ranked.bars.iter().find(|bar| bar.id == *id).map_or_default(|bar| bar.mark.clone()),
         None => last.mark(id, is_single),
     };
     let winners = options.iter().rposition(|id| !last.mark(id, false).is_empty()).map_or(0, |place| place + 1);

@@ -218,7 +218,7 @@ impl ConstituencyView {
             let colour = option_colour(record, contest, constituency, count, &near.option);
             Some((names.short().option(&near.option), colour, near.lens(words)?))
         });
-        let region = constituency.region.as_ref().map(|id| region_name(election, id, words)).unwrap_or_default();
+        let region = constituency.region.as_ref().map_or_default(|id| region_name(election, id, words));
         // A runoff has no threshold, and its base may differ from that of the first round, so state it.
         let base = stated
             .or((contest.round != Round::First && reported).then_some(base_number))
@@ -487,7 +487,7 @@ fn option_rows(
                 0
             },
             below_bar: below == Some(place),
-            seats: seats.map(|list| numbers::whole(list.taken(), language)).unwrap_or_default(),
+            seats: seats.map_or_default(|list| numbers::whole(list.taken(), language)),
             mark,
             won,
         }

@@ -91,7 +91,7 @@ impl CorrectionsView {
         });
         let lower_rows =
             lower_rows.chain(lower_withheld.iter().map(|(part, entry)| withheld_row(part, entry, record, words)));
-        let mut made = local.map(|local| own_rows(local, record, words)).unwrap_or_default().into_iter();
+        let mut made = local.map_or_default(|local| own_rows(local, record, words)).into_iter();
         let has_withheld = !lower_withheld.is_empty() || local.is_some_and(|local| !local.withheld.is_empty());
         let compares_figures = replacement.is_some();
         let (earlier, protocols, totals, totals_remark) = match replacement {
@@ -297,7 +297,7 @@ pub(super) fn format_value(number: Option<u64>, words: &Words) -> String {
 
 /// Returns the display name of a contest and constituency.
 pub(crate) fn place_name(election: &Election, contest: &Id, constituency: &Id, words: &Words) -> String {
-    election.contest(contest).map(|contest| place(election, contest, constituency, words)).unwrap_or_default()
+    election.contest(contest).map_or_default(|contest| place(election, contest, constituency, words))
 }
 
 /// Describes an outcome, or states that there is none or that stations are missing.

@@ -202,7 +202,7 @@ fn contest_sentence(
         _ => return None,
     };
     let place = contest.constituency(&determination.constituency).filter(|_| contest.constituencies.len() > 1);
-    let place = place.map(|place| format!(", {}", titles::constituency(place, words))).unwrap_or_default();
+    let place = place.map_or_default(|place| format!(", {}", titles::constituency(place, words)));
     let title = titles::contest(&record.election, contest, words) + &place;
     Some(words.say(key, &values.text("title", title)))
 }

@@ -188,8 +188,8 @@ fn listed_rows(findings: &FindingsRecord, election: Option<&Election>, words: &W
         ListedRow {
             class,
             severity,
-            place: listed.finding.place.as_ref().map(findings_csv::format_place).unwrap_or_default(),
-            station: listed.finding.station.as_ref().map(Id::to_string).unwrap_or_default(),
+            place: listed.finding.place.as_ref().map_or_default(findings_csv::format_place),
+            station: listed.finding.station.as_ref().map_or_default(Id::to_string),
             message: findings_csv::message(&listed.finding, election, words),
             accepted: listed.accepted,
         }
@@ -204,12 +204,12 @@ fn listed_rows(findings: &FindingsRecord, election: Option<&Election>, words: &W
 
 /// Returns the author of a decision, or an empty string if nobody stated one.
 pub(crate) fn stated_author(author: Option<&Text>, words: &Words) -> String {
-    author.map(|author| author.get(words.language()).to_owned()).unwrap_or_default()
+    author.map_or_default(|author| author.get(words.language()).to_owned())
 }
 
 /// Returns the date of a decision, or an empty string if nobody stated one.
 pub(crate) fn stated_date(date: Option<Date>, words: &Words) -> String {
-    date.map(|date| numbers::date(date, words.language())).unwrap_or_default()
+    date.map_or_default(|date| numbers::date(date, words.language()))
 }
 
 fn acceptance_rows(record: &Record, words: &Words) -> Vec<AcceptanceRow> {
@@ -237,7 +237,7 @@ pub(crate) fn decision_row(election: &Election, decision: &RecordedDecision, wor
     };
     let contest = election.contest(&decision.contest);
     DecisionRow {
-        place: contest.map(|contest| place(election, contest, &decision.constituency, words)).unwrap_or_default(),
+        place: contest.map_or_default(|contest| place(election, contest, &decision.constituency, words)),
         kind: words.plain(kind),
         among: names.choices(&decision.among),
         chosen: names.choices(&decision.chosen),

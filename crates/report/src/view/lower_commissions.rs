@@ -43,8 +43,8 @@ pub(crate) fn accepted_rows(record: &Record, words: &Words) -> Vec<AcceptedRow> 
         AcceptedRow {
             part: visible(&acceptance.part).into_owned(),
             date: inputs::stated_date(acceptance.date, words),
-            contest: contest.map(|contest| titles::contest(election, contest, words)).unwrap_or_default(),
-            station: acceptance.finding.station.as_ref().map(Id::to_string).unwrap_or_default(),
+            contest: contest.map_or_default(|contest| titles::contest(election, contest, words)),
+            station: acceptance.finding.station.as_ref().map_or_default(Id::to_string),
             finding: format!("{heading}. {details}"),
             author: inputs::stated_author(acceptance.author.as_ref(), words),
             reason: acceptance.reason.get(words.language()).to_owned(),

@@ -105,7 +105,7 @@ impl Ranked {
             Bar {
                 name: names.option(id),
                 id: (*id).clone(),
-                mark: mark.map(|key| words.say(key, &values)).unwrap_or_default(),
+                mark: mark.map_or_default(|key| words.say(key, &values)),
                 won,
                 colour: option.map_or(0, |option| palette::colour(&record.election, option, place)),
                 votes: formatter.votes(firsts),

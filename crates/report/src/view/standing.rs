@@ -31,12 +31,10 @@ pub(crate) fn outcome(record: &Record, contest: &Contest, determination: &Determ
         }
         (Some(_), None) => words.plain("leads-not-reported"),
         (Some(progress), Some(count)) => {
-            let lead = contest
-                .constituency(id)
-                .map(|constituency| describe_lead(constituency, count, words))
-                .unwrap_or_default();
+            let lead =
+                contest.constituency(id).map_or_default(|constituency| describe_lead(constituency, count, words));
             let ranked_note =
-                contest.ranked_reading().map(|_| format!(" {}", words.plain("ranked-first-only"))).unwrap_or_default();
+                contest.ranked_reading().map_or_default(|_| format!(" {}", words.plain("ranked-first-only")));
             format!("{}. {lead}{ranked_note}", status::progress(progress, words))
         }
     }

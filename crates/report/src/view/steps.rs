@@ -158,7 +158,7 @@ fn comparisons(run: &[Step], names: &Names, words: &Words) -> Table<ComparisonRo
     let regions = run.iter().any(|step| step.values.contains_key("region"));
     let list_caption = if run[0].key.starts_with("nation-") { "caption-nation-bar" } else { "caption-bar" };
     let (of, caption) = if regions { ("column-region", "caption-regions") } else { ("column-list", list_caption) };
-    let caption = bar.map(|bar| words.say(caption, &Values::default().text("bar", bar))).unwrap_or_default();
+    let caption = bar.map_or_default(|bar| words.say(caption, &Values::default().text("bar", bar)));
     Table { citation: format_citation(run, words), of, caption, rows: rows.collect() }
 }
 
@@ -205,7 +205,7 @@ fn averages(run: &[Step], names: &Names, words: &Words) -> Table<AverageRow> {
 }
 
 fn format_citation(run: &[Step], words: &Words) -> String {
-    run.first().map(|step| citation::say(&step.citation, words)).unwrap_or_default()
+    run.first().map_or_default(|step| citation::say(&step.citation, words))
 }
 
 fn format_value(step: &Step, name: &str, names: &Names, words: &Words) -> String {

@@ -99,7 +99,7 @@ pub(crate) fn kind(record: &Record, contest: &Contest, words: &Words) -> String 
         }
         ContestKind::MajilisList => words.plain("kind-majilis-list"),
         ContestKind::Custom(rule) => super::law::describe_rule(record, contest, rule, words).join(". "),
-        _ => kind_key(election, contest).map(|key| words.plain(key)).unwrap_or_default(),
+        _ => kind_key(election, contest).map_or_default(|key| words.plain(key)),
     }
 }
 

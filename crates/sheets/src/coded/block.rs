@@ -57,7 +57,7 @@ impl Block {
 
     /// The codes of a column, down to its last filled cell.
     pub fn codes(&self, column: usize) -> Vec<u32> {
-        self.columns.get(column).map(Narrow::to_vec).unwrap_or_default()
+        self.columns.get(column).map_or_default(Narrow::to_vec)
     }
 }
 

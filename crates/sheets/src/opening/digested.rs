@@ -64,12 +64,8 @@ impl Read for Digested {
             }
             self.length += u64::try_from(read).unwrap_or(u64::MAX);
             if read == 0 && !buffer.is_empty() {
-                let sha256 = self
-                    .hasher
-                    .take()
-                    .filter(|_| is_wanted)
-                    .map(|hasher| hexadecimal(&hasher.finish()))
-                    .unwrap_or_default();
+                let sha256 =
+                    self.hasher.take().filter(|_| is_wanted).map_or_default(|hasher| hexadecimal(&hasher.finish()));
                 let digest = Digest { sha256, length: self.length };
                 *self.stamp.0.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(digest);
             }

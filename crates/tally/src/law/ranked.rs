@@ -153,7 +153,7 @@ fn record_steps(
 }
 
 fn to_ranked_round(tally: &ConstituencyCount, round: &Round) -> RankedRound {
-    let name = |to: Option<usize>| to.map(|index| tally.id(index)).as_ref().map(Id::to_string).unwrap_or_default();
+    let name = |to: Option<usize>| to.map(|index| tally.id(index)).as_ref().map_or_default(Id::to_string);
     let transfers = round
         .transfers
         .iter()

@@ -35,7 +35,7 @@ pub fn render_calendar(answers: &[(Answer, Option<Verdict>)], language: Language
 fn heading(answer: &Answer, verdict: Option<Verdict>, words: &Words) -> String {
     let matter = words.plain(&format!("word-matter-{}", answer.matter));
     let verdict = verdict.map(|verdict| words.plain(&format!("verdict-{}", verdict.name())));
-    let verdict = verdict.map(|verdict| format!(": {verdict}")).unwrap_or_default();
+    let verdict = verdict.map_or_default(|verdict| format!(": {verdict}"));
     format!("{matter}{verdict} [{}]", citation::say(&answer.citation, words))
 }
 

@@ -238,7 +238,7 @@ fn happened(text: &mut String, entry: &Entry, words: &Words) {
         }
     };
     let by = entry.steps.iter().find(|step| step.key == "event-happened");
-    let by = by.map(|step| format!(" [{}]", citation::say(&step.citation, words))).unwrap_or_default();
+    let by = by.map_or_default(|step| format!(" [{}]", citation::say(&step.citation, words)));
     put(text, 0, &format!("{said}{by}"));
     if let Some(decision) = &entry.decision {
         vote(text, 1, decision, words);
@@ -311,7 +311,7 @@ fn said_finding(finding: &Finding, words: &Words) -> String {
         Severity::Note => "severity-note",
     };
     let place = finding.place.as_ref().map(|place| {
-        let column = place.column.map(|column| format!(":{column}")).unwrap_or_default();
+        let column = place.column.map_or_default(|column| format!(":{column}"));
         format!("{}:{}{column}: ", place.file, place.line)
     });
     format!("{}{}: {said}", place.unwrap_or_default(), words.plain(severity))

@@ -18,7 +18,7 @@ fn message(error: &Error, words: &Words) -> String {
     // The whole nation has one runoff, which needs no name.
     let runoff = |contest: &Id, constituency: &Id| {
         let place = (*constituency != Id::nation()).then(|| words.say("law-error-place", &at(contest, constituency)));
-        Values::default().text("place", place.map(|place| format!(" ({place})")).unwrap_or_default())
+        Values::default().text("place", place.map_or_default(|place| format!(" ({place})")))
     };
     let list = |ids: &[Id]| match ids {
         [] => words.plain("law-error-nobody"),

@@ -129,7 +129,7 @@ mod tests {
                        семьсот сорок тысяч девятьсот девяносто один";
         assert_eq!(in_words(largest, Language::Russian), russian);
         for language in Language::ALL {
-            assert!(!in_words(u64::MAX, language).is_empty());
+            assert_ne!(in_words(u64::MAX, language), "");
         }
         assert!(in_words(u64::MAX, Language::English).starts_with("eighteen quintillion"));
     }

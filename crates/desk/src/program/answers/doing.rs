@@ -155,7 +155,7 @@ fn correction(desk: &Desk, form: &Typed) -> Result<Correction, Refusal> {
 fn listed_correction(desk: &Desk, form: &Typed) -> Result<Correction, Refusal> {
     let found = form.get("number").parse().ok().and_then(|at: usize| desk.evening.corrections().get(at));
     // The list may have changed since the page was made, and the chair decides only on what was shown.
-    let new = |found: &Correction| found.new.map(|new| new.to_string()).unwrap_or_default();
+    let new = |found: &Correction| found.new.map_or_default(|new| new.to_string());
     let found = found.map(|found| &found.correction).filter(|found| new(found) == form.get("new"));
     found.cloned().ok_or(Refusal::NotCorrected)
 }

@@ -365,7 +365,7 @@ impl<'a> CvrCounter<'a> {
             _ => reason,
         };
         let (place, column) = (ballot.row.place, ballot.column);
-        let station = self.columns.as_ref().map(|columns| columns.places.station.clone()).unwrap_or_default();
+        let station = self.columns.as_ref().map_or_default(|columns| columns.places.station.clone());
         self.rejected.push(RejectedBallot { file: ballot.file, place, column, contest, station, reason });
     }
 
@@ -460,7 +460,7 @@ impl Take for CvrCounter<'_> {
             return Ok(());
         }
         let error = malformed(ballot.row).or_else(|| ballot.answers.as_ref().err().cloned());
-        let answers = ballot.answers.as_ref().map(|answers| *answers).unwrap_or_default();
+        let answers = ballot.answers.as_ref().map_or_default(|answers| *answers);
         let is_known = |answer: &Answer| self.contests[answer.contest].is_some();
         let is_selected = columns.selection.matches(ballot.row) && (error.is_some() || answers.iter().any(is_known));
         let reading = &mut self.readings[ballot.file];
@@ -500,7 +500,7 @@ impl Take for CvrCounter<'_> {
         }
         let reading = &mut self.readings[ballot.file];
         reading.rows_counted = reading.rows_counted.map(|counted| counted + u64::from(is_fully_counted));
-        self.cache.last = Some(origin).filter(|_| is_fully_counted && is_distinguishable);
+        self.cache.last = (is_fully_counted && is_distinguishable).then_some(origin);
         self.record_keys(ballot, number.map(|(_, number)| number), is_fully_counted)
     }
 

@@ -75,5 +75,5 @@ pub(super) fn stored(toml: &str) -> Vec<LowerCommission> {
     struct File {
         lower_commission: Vec<LowerCommission>,
     }
-    toml::from_str(toml).map(|file: File| file.lower_commission).unwrap_or_default()
+    toml::from_str(toml).map_or_default(|file: File| file.lower_commission)
 }

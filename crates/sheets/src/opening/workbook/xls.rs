@@ -43,7 +43,7 @@ pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> 
     options.max_cells = usize::try_from(wanted.max_bytes.unwrap_or(MOST_TEXT) / CELL).unwrap_or(usize::MAX);
     let mut book = Xls::new_with_options(Cursor::new(content), options).map_err(failed)?;
     let (names, all, stream) = (book.sheet_names(), book.sheets_metadata().to_vec(), workbook(content).ok());
-    let struck = stream.as_ref().map(|stream| Struck::of(&stream.bytes)).unwrap_or_default();
+    let struck = stream.as_ref().map_or_default(|stream| Struck::of(&stream.bytes));
     let read = move |sheet: &str| {
         let range = book.worksheet_range(sheet).map_err(failed)?;
         let number = names.iter().position(|other| other == sheet);
