@@ -22,7 +22,7 @@ const { Suspending, promising } = /** @type {object} */ (WebAssembly);
 /** Chromium collects a stream that nothing refers to even while it is read, and then the read never ends. @type {Set<object>} */
 const inUse = new Set();
 
-/** @param {Blob} blob @param {ArrayBufferLike} buffer It is used up; the bytes that come back lie in its memory. */
+/** @param {Blob} blob @param {ArrayBuffer} buffer It is used up; the bytes that come back lie in its memory. */
 async function streamed(blob, buffer) {
   const reader = blob.stream().getReader({ mode: "byob" });
   inUse.add(reader);
