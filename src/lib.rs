@@ -42,7 +42,7 @@ pub use saylau_job::{
     Answer, BallotPaper, Column, ControlFigure, Election, ElectionResult, Error, ErrorKind, Files, Finding, Input,
     Outcome, Question, Reading, Verification, verify, verify_with_inputs,
 };
-pub use saylau_sheets::input::ReadAt;
+pub use saylau_sources::input::ReadAt;
 pub use saylau_tally::share::Ratio;
 pub use saylau_tally::text::Language;
 pub use saylau_tally::{Base, Method, Threshold, ThresholdIn, Verdict};

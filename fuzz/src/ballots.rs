@@ -2,7 +2,7 @@
 
 use std::io::Cursor;
 
-use saylau_ballots::{
+use saylau_sources::ballots::{
     BallotPlan, Columns, Content, ContestPlan, Input, KnownStation, Marks, Plan, Scanner, Settings, Stations, Tallied,
     count,
 };

@@ -6,7 +6,7 @@ use saylau_ingest::import::{
     Candidate, DraftChoices, DraftKind, DraftRule, ImportError, ReadOptions, Request, import, inspect,
 };
 use saylau_ingest::{ErrorKind, Options};
-use saylau_sheets::input::InputPath;
+use saylau_sources::input::InputPath;
 
 use super::scratch::Scratch;
 use super::{Target, seed, split};

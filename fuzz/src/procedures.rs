@@ -2,10 +2,10 @@
 
 use jiff::civil::date;
 use saylau_parliament::eligibility::Right;
+use saylau_parliament::files::{CandidateColumns, load_case, load_vote, read_affiliations, read_candidates};
 use saylau_parliament::votes::chamber::decide;
-use saylau_proceedings::{CandidateColumns, load_case, load_vote, read_affiliations, read_candidates};
 use saylau_report::{Vote, VoteDocuments, verify_vote};
-use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sources::error::{Error, ErrorKind};
 
 use super::scratch::Scratch;
 use super::{Target, seed, split};

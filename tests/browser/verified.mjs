@@ -10,7 +10,7 @@ import { makeKey, makeSignature } from "../second_program/sshsig.mjs";
 const { Saylau, html } = load();
 const ROLES = ["chairperson", "deputy", "secretary", "member", "member", "member", "member"];
 /** Which check of saylau a change breaks, by its title in English. */
-const TITLES = Object.fromEntries([...readFileSync(join(ROOT, "crates/words/en/checks.ftl"), "utf8").matchAll(/^failed-([a-z-]+) = (.*)$/gm)].map(m => [m[1], m[2]]));
+const TITLES = Object.fromEntries([...readFileSync(join(ROOT, "crates/i18n/en/checks.ftl"), "utf8").matchAll(/^failed-([a-z-]+) = (.*)$/gm)].map(m => [m[1], m[2]]));
 const MOVED = ["a vote moved in the row of a station", "a vote moved in the row of a station and in every sum", "a station dropped", "a seat moved", "a figure of a step altered"];
 
 const write = (folder, files) => {

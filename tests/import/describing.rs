@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use saylau_ingest::import::{ByProfile, DraftChoices, DraftRule, Profile, ReadOptions, Request, import};
-use saylau_sheets::input::InputPath;
+use saylau_sources::input::InputPath;
 use saylau_tally::count::Account;
 
 use crate::program::saylau;

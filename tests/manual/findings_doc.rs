@@ -44,7 +44,7 @@ fn page() -> String {
         let _ = writeln!(page, "| `{code}` | {severity} | {} | {} |", words["heading"], help.replace('|', "\\|"));
     }
     page.push_str("\n## Errors in the inputs\n\n| Code | Meaning |\n|---|---|\n");
-    for kind in saylau_sheets::error::ErrorKind::ALL {
+    for kind in saylau_sources::error::ErrorKind::ALL {
         let _ = writeln!(page, "| `{}` | {} |", kind.code(), kind.meaning());
     }
     page.push_str("\n## Other errors\n\n| Code | Meaning |\n|---|---|\n");
@@ -94,7 +94,7 @@ const OTHERS: &[(&str, &str)] = &[
 
 /// Every finding that has words, with its heading and what to do, by code.
 fn words() -> BTreeMap<String, BTreeMap<String, String>> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/words/en");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/i18n/en");
     let mut all: BTreeMap<String, BTreeMap<String, String>> = BTreeMap::new();
     for file in sorted(&folder) {
         let mut code = None;

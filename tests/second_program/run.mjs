@@ -29,7 +29,7 @@ function mine(files, more = {}) {
 }
 
 /** What saylau says of each check that fails, by its name, from its own words. */
-const TITLES = Object.fromEntries([...readFileSync(join(ROOT, "crates/words/en/checks.ftl"), "utf8").matchAll(/^failed-([a-z-]+) = (.*)$/gm)].map(m => [m[1], m[2]]));
+const TITLES = Object.fromEntries([...readFileSync(join(ROOT, "crates/i18n/en/checks.ftl"), "utf8").matchAll(/^failed-([a-z-]+) = (.*)$/gm)].map(m => [m[1], m[2]]));
 
 /** What saylau says of the files: the names of the checks that failed. */
 function theirs(files) {

@@ -2,11 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
+use saylau_i18n::message::{Message, say};
+use saylau_parliament::answers::render_absences;
+use saylau_parliament::files::{LoadedVote, VoteList, load_vote};
 use saylau_parliament::votes::absences::absences;
 use saylau_parliament::votes::motion::{Motion, Voters};
-use saylau_proceedings::{LoadedVote, VoteList, load_vote};
-use saylau_tally::message::{Message, say};
-use saylau_words::render_absences;
 
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};

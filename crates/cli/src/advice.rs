@@ -3,11 +3,11 @@
 use std::ffi::OsString;
 use std::path::Path;
 
+use saylau_i18n::message::Message;
 use saylau_job::Question;
 use saylau_record::record::Record;
 use saylau_report::shell_word;
 use saylau_tally::law::ContestResult;
-use saylau_tally::message::Message;
 use saylau_tally::outcome::Outcome;
 use saylau_tally::text::Id;
 

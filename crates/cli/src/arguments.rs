@@ -8,7 +8,7 @@ use jiff::civil::Date;
 use saylau_job::paths::{nameless, result_beside};
 use saylau_parliament::calendar::Office;
 use saylau_report::shell_word;
-use saylau_sheets::values;
+use saylau_sources::values;
 use saylau_tally::text::Language;
 
 use crate::exit::Failure;

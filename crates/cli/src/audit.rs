@@ -4,22 +4,22 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use saylau_audit::frame::{Frame, Refusal, Scope};
-use saylau_audit::plan::Plan;
-use saylau_audit::record::{Audit, AuditRecord, Audited, COUNTS, FILE, Terms};
-use saylau_audit::risk::limit;
-use saylau_audit::sampler::Seed;
-use saylau_audit::sheet;
+use saylau_i18n::Phrases;
+use saylau_i18n::message::say;
 use saylau_job::paths::nameless;
+use saylau_record::audit::frame::{Frame, Refusal, Scope};
+use saylau_record::audit::plan::Plan;
+use saylau_record::audit::record::{Audit, AuditRecord, Audited, COUNTS, FILE, Terms};
+use saylau_record::audit::risk::limit;
+use saylau_record::audit::sampler::Seed;
+use saylau_record::audit::sheet;
 use saylau_record::{put_files::put_files, reading, result_file::result_file, signatures};
 use saylau_report::{
     SLIPS, audit_slips, load_for_audit, render_audit, render_audit_plan, render_audit_stations, shell_word,
 };
 use saylau_tally::count::Account;
-use saylau_tally::message::say;
 use saylau_tally::share::Ratio;
-use saylau_tally::text::{self, Id};
-use saylau_words::Phrases;
+use saylau_tally::text::Id;
 use serde_json::{Value, json};
 
 use crate::arguments::{Lang, sibling_path};
@@ -119,7 +119,7 @@ fn parse_risk(text: &str) -> Result<Risk, &'static str> {
 }
 
 fn parse_bound(name: &str) -> Result<Account, &'static str> {
-    let account = Account::from_name(name).filter(|account| saylau_audit::frame::BOUNDS.contains(account));
+    let account = Account::from_name(name).filter(|account| saylau_record::audit::frame::BOUNDS.contains(account));
     account.ok_or("expected on_list, received, issued or in_boxes")
 }
 
@@ -140,7 +140,10 @@ impl AuditArgs {
             ("constituency", self.constituency.as_ref().map(Id::as_str)),
             ("bound", self.bound.map(Account::name)),
         ];
-        given.into_iter().filter_map(|(name, value)| Some(format!(" --{name} {}", text::shell_word(value?)))).collect()
+        given
+            .into_iter()
+            .filter_map(|(name, value)| Some(format!(" --{name} {}", saylau_i18n::shell::shell_word(value?))))
+            .collect()
     }
 
     fn terms(&self, draw_args: &DrawArgs) -> Terms {

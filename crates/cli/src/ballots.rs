@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use jiff::civil::Date;
 use saylau_ingest::import::{Argument, words};
 use saylau_job::Election;
-use saylau_sheets::form::Keep;
+use saylau_sources::form::Keep;
 
 use crate::arguments::{parse_date, parse_positive};
 use crate::election_args::{WithOptions, enum_parser};

@@ -10,12 +10,12 @@ use std::io::{self, BufWriter, IsTerminal, Write};
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 
+use crate::rehearsal::sample::Sample;
 use jiff::civil::date;
+use saylau_i18n::message::say;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::DraftKind;
 use saylau_record::staging::Staging;
-use saylau_rehearsal::sample::Sample;
-use saylau_tally::message::say;
 use serde_json::json;
 
 use crate::election_args::ElectionArgs;

@@ -4,11 +4,11 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
+use saylau_i18n::message::say;
 use saylau_job::contradiction;
+use saylau_parliament::answers::{calendar_ics, render_calendar};
 use saylau_parliament::calendar::{Answer, Fact, Facts, Given, Matter, Office, Verdict, answer, table};
 use saylau_record::put_files::put_files;
-use saylau_tally::message::say;
-use saylau_words::{calendar_ics, render_calendar};
 use serde_json::json;
 
 use crate::arguments::{Lang, parse_office};

@@ -5,11 +5,11 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
-use saylau_ballots::Scanner;
+use saylau_i18n::message::say;
 use saylau_job::{Counted, ElectionResult, Question, Reading, Written};
 use saylau_record::certification::Certification;
 use saylau_report::{Origin, Summary, protocol_command, render_signed};
-use saylau_tally::message::say;
+use saylau_sources::ballots::Scanner;
 use saylau_tally::text::{Language, visible};
 
 use crate::advice;

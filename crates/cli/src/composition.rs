@@ -4,15 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self};
 use std::path::PathBuf;
 
+use saylau_i18n::message::say;
+use saylau_parliament::answers::{Chamber, render_composition};
 use saylau_parliament::composition::{
     Affiliations, Composition, Region, appealed, majilis, registration_suspended, senate_of_elections,
 };
-use saylau_proceedings::read_affiliations;
+use saylau_parliament::files::read_affiliations;
 use saylau_tally::election::{BallotOption, Contest, ContestKind, Round};
-use saylau_tally::message::say;
 use saylau_tally::outcome::{Determination, Step};
 use saylau_tally::text::{Id, Text};
-use saylau_words::{Chamber, render_composition};
 
 use crate::arguments::Lang;
 use crate::election_args::WithOptions;

@@ -2,6 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
+use saylau_i18n::Words;
+use saylau_i18n::message::say;
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
 use saylau_job::Election;
@@ -9,12 +11,10 @@ use saylau_job::Purpose;
 use saylau_record::places::says_station;
 use saylau_record::record::record_at;
 use saylau_report::{Observation, compare, render_comparison, render_observation};
-use saylau_sheets::alike::fold;
+use saylau_sources::alike::fold;
 use saylau_tally::election::ContestKind;
 use saylau_tally::mapping::{Mapping, Meaning};
-use saylau_tally::message::say;
 use saylau_tally::text::{Id, Language};
-use saylau_words::Words;
 
 use crate::arguments::Lang;
 use crate::election_args::{ColumnArgs, InputArgs, WithOptions, election_from_files};

@@ -6,10 +6,10 @@ use std::path::PathBuf;
 
 use clap::ValueEnum;
 use jiff::civil::Date;
+use saylau_i18n::message::say;
 use saylau_parliament::eligibility::{Field, Right, Verdict};
-use saylau_proceedings::{CandidateColumns, read_candidates};
+use saylau_parliament::files::{CandidateColumns, read_candidates};
 use saylau_report::{Examined, eligibility_csv, render_eligibility};
-use saylau_tally::message::say;
 use serde_json::json;
 
 use crate::arguments::Lang;

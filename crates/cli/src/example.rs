@@ -4,10 +4,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
+use saylau_i18n::Phrases;
+use saylau_i18n::message::say;
 use saylau_record::staging::Staging;
 use saylau_report::shell_word;
-use saylau_tally::message::say;
-use saylau_words::Phrases;
 use serde_json::json;
 
 use crate::arguments::{Lang, certify_command};

@@ -6,9 +6,9 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use saylau_i18n::message::{ToMessage, say};
 pub(crate) use saylau_job::Error as Failure;
-use saylau_sheets::error::Error as InputError;
-use saylau_tally::message::{ToMessage, say};
+use saylau_sources::error::Error as InputError;
 use saylau_tally::text::Language;
 use serde_json::{Value, json};
 

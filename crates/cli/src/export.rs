@@ -4,7 +4,7 @@ use std::io::{self, Write as _};
 use std::path::PathBuf;
 
 use jiff::Timestamp;
-use saylau_tally::message::say;
+use saylau_i18n::message::say;
 use serde_json::json;
 
 use crate::arguments::unused_sibling_path;

@@ -4,12 +4,12 @@ use std::fs;
 use std::num::NonZeroU64;
 use std::path::PathBuf;
 
+use crate::rehearsal::{BallotSettings, Column, Fault, Faults, GenerateError, Given, Order, Settings, generate};
 use clap::ValueEnum;
+use saylau_i18n::message::say;
 use saylau_ingest::{Options, load};
 use saylau_job::with_settings_of;
 use saylau_record::staging::Staging;
-use saylau_rehearsal::{BallotSettings, Column, Fault, Faults, GenerateError, Given, Order, Settings, generate};
-use saylau_tally::message::say;
 
 use crate::arguments::certify_command;
 use crate::exit::{Exit, Failure, report_written};

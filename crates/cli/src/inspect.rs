@@ -3,9 +3,9 @@
 use std::io::Write;
 use std::path::PathBuf;
 
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::import::{self, ColumnReading, Role, Shape, TableReading};
 use saylau_job::Question;
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Language, visible};
 use serde_json::{Value, json};
 

@@ -1,11 +1,11 @@
 //! `saylau law`: shows the rules and parameters of the law.
 
+use saylau_i18n::message::say;
+use saylau_parliament::answers::{LawView, editions_apart, render_edition, render_editions_apart, render_law};
 use saylau_parliament::index::{self, Row, Wording};
 use saylau_parliament::votes::motion::Motion;
 use saylau_record::record;
 use saylau_tally::law::Edition;
-use saylau_tally::message::say;
-use saylau_words::{LawView, editions_apart, render_edition, render_editions_apart, render_law};
 use serde_json::{Value, json};
 
 use crate::arguments::Lang;

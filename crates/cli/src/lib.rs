@@ -46,6 +46,7 @@ mod protocol;
 mod prove;
 mod ranked;
 mod reading;
+pub mod rehearsal;
 mod repeated;
 mod rules;
 mod secrecy;
@@ -66,9 +67,9 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use clap::error::{ContextKind, ContextValue};
 use clap::parser::ValueSource;
 use clap::{ArgMatches, FromArgMatches, ValueEnum};
+use saylau_i18n::message::Message;
 use saylau_ingest::import::DraftRule;
 use saylau_report::shell_word;
-use saylau_tally::message::Message;
 use saylau_tally::text::Language;
 
 pub use crate::arguments::command_line;

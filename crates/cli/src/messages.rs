@@ -11,14 +11,14 @@ use std::path::{Path, PathBuf};
 
 use crate::reading::questions_json;
 use clap::ValueEnum;
+use saylau_i18n::message::say;
 use saylau_ingest::lines_at;
 use saylau_job::{Counted, Decided, Question};
 use saylau_record::certification::Certification;
 use saylau_report::{FindingMessage, Refusal, finding_messages, open_questions, render_doubts, render_warnings};
-use saylau_sheets::excerpt::render_finding;
-use saylau_sheets::input::InputPath;
+use saylau_sources::excerpt::render_finding;
+use saylau_sources::input::InputPath;
 use saylau_tally::finding::{Finding, Place, SetAside, Severity};
-use saylau_tally::message::say;
 use saylau_tally::outcome::Value as SheetCell;
 use saylau_tally::text::{Language, visible};
 use serde::Serialize;

@@ -4,13 +4,13 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
+use saylau_i18n::message::say;
 use saylau_ingest::Loaded;
 use saylau_ingest::import::DraftKind;
 use saylau_job::paths::cannot;
 use saylau_job::{Decided, edition_named, guards};
 use saylau_record::staging::sync_folder;
 use saylau_report::{Documents, Origin, Summary};
-use saylau_tally::message::say;
 use tempfile::NamedTempFile;
 
 use crate::arguments::Lang;

@@ -5,8 +5,8 @@ use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
-use saylau_rehearsal::sample::Sample;
-use saylau_tally::message::say;
+use crate::rehearsal::sample::Sample;
+use saylau_i18n::message::say;
 
 use crate::exit::Failure;
 use saylau_job::paths::cannot;

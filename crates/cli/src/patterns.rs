@@ -3,8 +3,8 @@
 use std::io;
 use std::path::{Component, Path, PathBuf};
 
+use saylau_i18n::message::say;
 use saylau_ingest::import::files::is_clutter;
-use saylau_tally::message::say;
 
 use crate::exit::Failure;
 

@@ -5,12 +5,12 @@ use std::io::Write;
 use std::path::PathBuf;
 
 use jiff::civil::Date;
+use saylau_i18n::message::say;
+use saylau_parliament::answers::render_case;
+use saylau_parliament::files::{LoadedCase, load_case};
 use saylau_parliament::holidays::HolidaysError;
 use saylau_parliament::procedures::procedure::Account;
 use saylau_parliament::procedures::{self, PROCEDURES};
-use saylau_proceedings::{LoadedCase, load_case};
-use saylau_tally::message::say;
-use saylau_words::render_case;
 
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};

@@ -9,8 +9,8 @@ use std::{fs, iter};
 
 use clap::{Arg, ArgAction, Command};
 use dialoguer::Input;
+use saylau_i18n::message::say;
 use saylau_job::{Answer, Question, contradicts};
-use saylau_tally::message::say;
 use saylau_tally::text::{Language, visible};
 
 use crate::advice::shell_join;

@@ -2,10 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
+use saylau_i18n::message::say;
 use saylau_job::paths::nameless;
 use saylau_record::put_files::put_files;
 use saylau_report::protocol_page;
-use saylau_tally::message::say;
 use serde_json::json;
 
 use crate::arguments::{Lang, sibling_path};

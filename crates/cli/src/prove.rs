@@ -2,11 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
+use saylau_i18n::message::{Message, say};
 use saylau_record::proof::{Wanted, prove};
 use saylau_record::record::record_at;
 use saylau_record::{put_files::put_files, result_file::result_file};
 use saylau_report::{proof_page, render_proved};
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::Id;
 use serde_json::json;
 

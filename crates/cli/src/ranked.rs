@@ -2,10 +2,10 @@
 
 use std::io::Write;
 
+use saylau_i18n::message::say;
 use saylau_job::Election;
 use saylau_record::record::Record;
 use saylau_report::rctab_summaries;
-use saylau_tally::message::say;
 
 use crate::election_args::WithOptions;
 use crate::exit::Failure;

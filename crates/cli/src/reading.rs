@@ -3,12 +3,12 @@
 use std::fmt::Write;
 use std::path::PathBuf;
 
+use saylau_i18n::message::{Message, say};
+use saylau_i18n::{Phrases, numbers};
 use saylau_job::{Answer, BallotPaper, Column, Finding, Plan, Question, Reading};
 use saylau_record::record::Record;
 use saylau_report::Summary;
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Language, visible};
-use saylau_words::{Phrases, numbers};
 use serde_json::{Value, json};
 
 /// The maximum number of ballot papers shown per contest. `election.toml` lists all of them.

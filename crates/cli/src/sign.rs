@@ -3,11 +3,11 @@
 use std::io::{self, IsTerminal as _, Write};
 use std::path::PathBuf;
 
+use saylau_i18n::Phrases;
+use saylau_i18n::message::say;
 use saylau_report::{SignWith, ToSign, render_signed, render_to_sign};
 use saylau_tally::commission::Member;
-use saylau_tally::message::say;
 use saylau_tally::text::Id;
-use saylau_words::Phrases;
 use serde_json::json;
 
 use crate::arguments::Lang;

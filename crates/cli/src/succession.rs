@@ -2,9 +2,9 @@
 
 use clap::ValueEnum;
 use jiff::civil::Date;
+use saylau_i18n::message::say;
+use saylau_parliament::answers::render_succession;
 use saylau_parliament::succession::{Able, Cause, Outcome, succession};
-use saylau_tally::message::say;
-use saylau_words::render_succession;
 
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};

@@ -7,6 +7,8 @@ use std::path::PathBuf;
 
 use clap::ValueEnum;
 use rayon::prelude::*;
+use saylau_i18n::message::say;
+use saylau_i18n::{Values, Words, numbers};
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
 use saylau_ingest::import::DraftRule;
@@ -15,9 +17,7 @@ use saylau_report::{Documents, FindingMessage, finding_messages};
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
-use saylau_tally::message::say;
 use saylau_tally::text::{Id, Language, is_control, visible};
-use saylau_words::{Values, Words, numbers};
 use serde::{Serialize, Serializer};
 use serde_json::json;
 

@@ -1,6 +1,6 @@
-//! This crate's messages in English, Kazakh and Russian.
+//! The error messages of this crate, in English, Kazakh and Russian.
 
-saylau_tally::message::texts! {
+saylau_i18n::message::texts! {
     "make"
         "жасау"
         "создать"
@@ -289,4 +289,34 @@ saylau_tally::message::texts! {
     "Answer"
         "Жауап"
         "Ответ"
+    "{} exists already; generated files never replace others, so name a folder that does not exist"
+        "{} бұрыннан бар; жасалған файлдар ешқашан басқаларының орнына жазылмайды, сондықтан жоқ қалтаны көрсетіңіз"
+        "{} уже существует; созданные файлы никогда не заменяют других, поэтому назовите папку, которой ещё нет"
+    "{} is not the name of a new folder"
+        "{} жаңа қалтаның атауы емес"
+        "{} не имя новой папки"
+    "{} cannot be written: {error}"
+        "{} жазылмады: {error}"
+        "не удалось записать {}: {error}"
+    "the contest `{contest}` has no result in the given folder, so there is nothing to make ballots of"
+        "берілген қалтада `{contest}` дауыс беруінің нәтижесі жоқ, сондықтан бюллетень жасайтын ештеңе жоқ"
+        "в указанной папке нет результата голосования `{contest}`, поэтому бюллетени делать не из чего"
+    "the result of the contest `{contest}` speaks of `{place}`, which the election does not have"
+        "`{contest}` дауыс беруінің нәтижесінде сайлауда жоқ `{place}` аталған"
+        "в результате голосования `{contest}` назван `{place}`, которого нет в выборах"
+    "the contest `{contest}` follows `{follows}`, which the election does not have"
+        "`{contest}` дауыс беруі `{follows}` соңынан өтеді, ал ол сайлауда жоқ"
+        "голосование `{contest}` следует за `{follows}`, которого нет в выборах"
+    "{stations} stations are too few: every constituency needs one; take at least {least}"
+        "{stations} учаске тым аз: әр округке біреуі керек; кемінде {least} алыңыз"
+        "участков слишком мало: {stations}; хотя бы один нужен каждому округу; возьмите не меньше {least}"
+    "the contest `{contest}` has {ballots} ballots in `{place}` for {stations} stations, and a station without ballots would be missing; take fewer stations"
+        "`{contest}` дауыс беруінің `{place}` ішіндегі {ballots} бюллетеніне {stations} учаске келеді, ал бюллетені жоқ учаске жетіспей қалар еді; учаскелерді азырақ алыңыз"
+        "в голосовании `{contest}` бюллетеней в `{place}` {ballots}, а участков {stations}, и участка без бюллетеней не хватало бы; возьмите меньше участков"
+    "the contest `{contest}` has {ballots} valid ballots that are not counted, which a file of ballots cannot show; generate protocols only"
+        "`{contest}` дауыс беруінде жарамды, бірақ есепке алынбайтын {ballots} бюллетень бар, бюллетеньдер файлы оларды көрсете алмайды; тек хаттамаларды жасаңыз"
+        "в голосовании `{contest}` действительных, но не учитываемых бюллетеней {ballots}, а файл бюллетеней их показать не может; создайте только протоколы"
+    "the option `{option}` of the contest `{contest}` cannot be told from the mark of an invalid ballot"
+        "`{contest}` дауыс беруінің `{option}` нұсқасын жарамсыз бюллетеньнің белгісінен ажырату мүмкін емес"
+        "вариант `{option}` голосования `{contest}` нельзя отличить от отметки недействительного бюллетеня"
 }

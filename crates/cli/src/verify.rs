@@ -4,8 +4,9 @@ use std::fs::{self, File};
 use std::io::{self, Read as _, Write};
 use std::path::{Path, PathBuf};
 
-use saylau_definition::announced;
+use saylau_i18n::message::say;
 use saylau_job::Members;
+use saylau_manifest::announced;
 use saylau_record::known::{AllowedSigners, Known};
 use saylau_record::left_behind::left_behind;
 use saylau_record::proof::Proof;
@@ -17,7 +18,6 @@ use saylau_report::{
     render_disproved, render_proved, render_verification, shell_word, verify_audit, verify_vote,
 };
 use saylau_tally::commission::Announced;
-use saylau_tally::message::say;
 use serde_json::{Value, json};
 
 use crate::arguments::{Lang, certify_command};
@@ -29,7 +29,7 @@ use crate::progress::Progress;
 use crate::vote::DecidedVote;
 use saylau_ingest::Options;
 use saylau_job::{GoneOn, recount};
-use saylau_sheets::input::InputPath;
+use saylau_sources::input::InputPath;
 
 const EXAMPLE: &str = "\
 Examples:

@@ -4,16 +4,17 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
+use saylau_i18n::Words;
+use saylau_i18n::message::say;
+use saylau_parliament::answers::chambers::minutes;
+use saylau_parliament::answers::{FactsIn, render_open_vote, render_vote};
+use saylau_parliament::files::{LoadedVote, VoteList, load_vote};
 use saylau_parliament::term::{When, WhenError};
 use saylau_parliament::votes::chamber::{Decision, decide};
-use saylau_proceedings::{LoadedVote, VoteList, load_vote};
 use saylau_record::reading::PROGRAM;
 use saylau_record::write::Written;
 use saylau_report::{Vote, VoteDocuments};
-use saylau_tally::message::say;
 use saylau_tally::text::{Language, Text};
-use saylau_words::answers::chambers::minutes;
-use saylau_words::{FactsIn, Words, render_open_vote, render_vote};
 
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
@@ -90,7 +91,7 @@ struct ListArgs {
 }
 
 pub(crate) fn parse_when(text: &str) -> Result<When, String> {
-    let day = || saylau_sheets::values::day(text).filter(|_| !text.contains(':')).map(When::from);
+    let day = || saylau_sources::values::day(text).filter(|_| !text.contains(':')).map(When::from);
     text.parse().or_else(|error: WhenError| day().ok_or_else(|| error.to_string()))
 }
 

@@ -8,16 +8,16 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
-use saylau_definition::Earlier;
+use saylau_i18n::message::{Message, ToMessage, say};
 use saylau_ingest::{Options, load, load_files};
 use saylau_job::keep_before;
 use saylau_job::{Beginning, lapse_warning};
+use saylau_manifest::Earlier;
 use saylau_record::put_files::put_files;
-use saylau_sheets::folder::Folder;
+use saylau_sources::folder::Folder;
 use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::law::{Edition, standing_decisions};
-use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::text::{Id, Language, Text};
 
@@ -36,7 +36,7 @@ const TO: &str = "# The desk writes up to here.";
 pub enum FolderError {
     /// The election cannot be read.
     #[error("{0}")]
-    Election(#[from] saylau_sheets::error::Error),
+    Election(#[from] saylau_sources::error::Error),
     /// Somebody counted it already, or in another way.
     #[error("{0}")]
     Unfit(Message),

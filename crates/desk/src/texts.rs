@@ -1,6 +1,6 @@
 //! What this crate says of mistakes: in English, Kazakh and Russian.
 
-saylau_tally::message::texts! {
+saylau_i18n::message::texts! {
     "protocols are counted in this folder already: begin with an empty table of protocols"
         "бұл қалтада хаттамалар саналып қойған: бос хаттамалар кестесінен бастаңыз"
         "в этой папке уже посчитаны протоколы: начните с пустой таблицы протоколов"

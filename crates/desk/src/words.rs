@@ -4,12 +4,12 @@
 
 mod table;
 
+use saylau_i18n::Phrases;
 use saylau_report::finding_messages;
 use saylau_tally::count::Account;
 use saylau_tally::election::Election;
 use saylau_tally::finding::Finding;
 use saylau_tally::text::Language;
-use saylau_words::Phrases;
 
 use self::table::WORDS;
 use crate::evening::{Doubt, Evening, Refusal, Role, State};

@@ -6,7 +6,7 @@ use std::path::Path;
 use saylau_ingest::Options;
 use saylau_record::record::record_at;
 use saylau_report::Unverified;
-use saylau_sheets::input::InputPath;
+use saylau_sources::input::InputPath;
 
 use crate::Desk;
 use crate::browser::Browser;

@@ -8,10 +8,10 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::num::NonZeroUsize;
 
 use rayon::prelude::*;
-use saylau_sheets::sheet::RowPlace;
+use saylau_i18n::message::say;
+use saylau_sources::sheet::RowPlace;
 use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
-use saylau_tally::message::say;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
@@ -23,10 +23,10 @@ use crate::readers::source_rows::{
 };
 use crate::readers::versions::select_version;
 use crate::scope::{Located, Scope};
-use saylau_definition::{FILE, Purpose, Rank, Version};
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::form::Keep;
-use saylau_sheets::reason::Reason;
+use saylau_manifest::{FILE, Purpose, Rank, Version};
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::form::Keep;
+use saylau_sources::reason::Reason;
 
 /// An input file paired with a `[[source]]` that reads it. Several sources may read the same file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -47,10 +47,9 @@ pub(crate) struct StationEntry {
 }
 
 impl StationEntry {
-    /// Returns `true` if the station's source opts in to the revised rules. Older stored elections were counted without
-    /// them.
-    pub(crate) fn is_revised(&self, scope: &Scope, inputs: &Inputs) -> bool {
-        self.origin().is_some_and(|origin| scope.settings.sources[inputs.usages[origin.usage].source].is_revised())
+    /// Returns the reading rules of the station's source.
+    pub(crate) fn flags(&self, scope: &Scope, inputs: &Inputs) -> saylau_manifest::SourceFlags {
+        self.origin().map_or_default(|origin| scope.settings.sources[inputs.usages[origin.usage].source].ballots.flags)
     }
 
     pub(crate) fn from_protocol(Origin { usage, place }: Origin, count: StationCount) -> Self {
@@ -261,7 +260,11 @@ impl Assembler<'_> {
     fn sort_key(&self, origin: Origin) -> (usize, Option<u64>, Origin) {
         let Usage { file, source } = self.inputs.usages[origin.usage];
         let source = &self.scope.settings.sources[source];
-        (file, (source.ballots.form.is_some() && source.is_revised()).then_some(origin.place.line), origin)
+        (
+            file,
+            (source.ballots.form.is_some() && source.ballots.flags.orders_answers_by_line).then_some(origin.place.line),
+            origin,
+        )
     }
 
     /// Merges the partial long-layout protocols of the same station and version across files.

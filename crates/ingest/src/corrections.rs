@@ -5,20 +5,20 @@
 
 use std::collections::BTreeSet;
 
+use saylau_i18n::message::{Message, ToMessage, say};
 use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::Account;
 use saylau_tally::election::BallotOption;
-use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::{Id, Language};
 
 use crate::assemble::{Assembled, SourceGroup, StationEntry};
 use crate::scope::Scope;
 use crate::unstated;
-use saylau_definition::Constituencies;
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::folder::Bytes;
-use saylau_sheets::nearest::nearest;
-use saylau_sheets::sheet::{RowPlace, Shape, Sheet};
+use saylau_manifest::Constituencies;
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::folder::Bytes;
+use saylau_sources::nearest::nearest;
+use saylau_sources::sheet::{RowPlace, Shape, Sheet};
 
 /// The headers of the corrections file. The last column is optional.
 const COLUMNS: [&str; 9] = ["date", "author", "reason", "contest", "station", "figure", "old", "new", "constituency"];
@@ -252,7 +252,7 @@ fn parse_figure(column: usize, cell: &str, figure: &Corrected) -> Result<Option<
     match (cell, figure) {
         ("", Corrected::Account(_)) => Ok(None),
         ("", Corrected::Option(_)) => Err(InvalidCorrection::at(column, say!("the number of votes cannot be empty"))),
-        _ => saylau_sheets::values::figure(cell)
+        _ => saylau_sources::values::figure(cell)
             .map(Some)
             .ok_or_else(|| InvalidCorrection::at(column, say!("`{cell}` is not a whole number"))),
     }

@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use saylau_ballots::groups::{Grouping, Groups, group};
-use saylau_ballots::{Again, Content, Input, SEEN, Settings};
-use saylau_sheets::coded::CodedFile;
-use saylau_sheets::error::Error;
-use saylau_sheets::folder::{Bytes, ReadFile};
-use saylau_sheets::input::InputPath;
-use saylau_sheets::opening::Wanted;
+use saylau_sources::ballots::groups::{Grouping, Groups, group};
+use saylau_sources::ballots::{Again, Content, Input, SEEN, Settings};
+use saylau_sources::coded::CodedFile;
+use saylau_sources::error::Error;
+use saylau_sources::folder::{Bytes, ReadFile};
+use saylau_sources::input::InputPath;
+use saylau_sources::opening::Wanted;
 
 use crate::inputs::Inputs;
 use crate::load::Options;

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use rayon::prelude::*;
+use saylau_i18n::message::say;
 use saylau_tally::finding::{Place, SetAside, Source};
-use saylau_tally::message::say;
 use toml::Spanned;
 
 use crate::assemble::Usage;
@@ -18,12 +18,12 @@ use crate::readers::selection::rows_read;
 use crate::readers::source_rows::{Origin, SetAsideRow, SourceRows};
 use crate::readers::{ballot_groups, ballot_source, choice, cvr, long, marks, part, transposed, wide};
 use crate::scope::Scope;
-use saylau_definition::{ElectionFile, Layout, Settings};
-use saylau_sheets::column_name::ColumnName;
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::folder::{Bytes, Folder, ReadFile};
-use saylau_sheets::opening::Wanted;
-use saylau_sheets::sheet::{RowPlace, Sheet, row_text};
+use saylau_manifest::{ElectionFile, Layout, Settings};
+use saylau_sources::column_name::ColumnName;
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::folder::{Bytes, Folder, ReadFile};
+use saylau_sources::opening::Wanted;
+use saylau_sources::sheet::{RowPlace, Sheet, row_text};
 
 /// An input file with its opening options. Two sheets of one workbook are two input files.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

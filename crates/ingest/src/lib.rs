@@ -45,6 +45,7 @@ pub mod below;
 mod builder;
 pub mod checks;
 mod corrections;
+pub mod cvr;
 mod decided;
 mod described;
 pub mod doubts;
@@ -76,7 +77,7 @@ pub use jiff::civil::Date;
 pub use load::{Loaded, Options, load, load_by_profile, load_files};
 #[doc(hidden)]
 pub use load::{load_folder, load_inputs_by_profile};
-pub use saylau_sheets::error::{Error, ErrorKind};
+pub use saylau_sources::error::{Error, ErrorKind};
 pub use saylau_tally::election::ContestKind;
 pub use saylau_tally::finding::{Finding, Severity};
 pub use saylau_tally::rules::Rule;

@@ -3,12 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_definition::{ElectionFile, StatedLists};
-use saylau_sheets::error::Error;
-use saylau_sheets::nearest::did_you_mean;
+use saylau_i18n::message::{Message, say};
+use saylau_manifest::{ElectionFile, StatedLists};
+use saylau_sources::error::Error;
+use saylau_sources::nearest::did_you_mean;
 use saylau_tally::ListSettings;
 use saylau_tally::election::{BallotOption, Contest, Election, Role};
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Id, Language, Text};
 use toml::Spanned;
 

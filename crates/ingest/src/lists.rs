@@ -1,11 +1,11 @@
 //! Adds the candidates of party lists to an election.
 
-use saylau_definition::{ElectionFile, PartyList};
+use saylau_i18n::message::say;
+use saylau_manifest::{ElectionFile, PartyList};
 use saylau_record::deputies;
-use saylau_sheets::error::Error;
+use saylau_sources::error::Error;
 use saylau_tally::election::Election;
 use saylau_tally::finding::Finding;
-use saylau_tally::message::say;
 
 /// Sets the length of each list and returns a note with its candidates' names. Seats beyond a list's length stay
 /// vacant.

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use saylau_parliament::calendar::election_day;
-use saylau_sheets::input::{InputPath, Store};
+use saylau_i18n::message::say;
+use saylau_sources::input::{InputPath, Store};
 use saylau_tally::commission::Commission;
 use saylau_tally::correction::Correction;
 use saylau_tally::count::{ContestCount, Rankings};
@@ -14,7 +14,6 @@ use saylau_tally::expected::Expected;
 use saylau_tally::finding::{Acceptance, Code, Finding, SetAside, Severity, Source};
 use saylau_tally::law::Edition;
 use saylau_tally::mapping::Mapping;
-use saylau_tally::message::{ToMessage, say};
 use saylau_tally::outcome::{RecordedDecision, Value};
 use saylau_tally::relations;
 use saylau_tally::secrecy::Policy;
@@ -23,8 +22,8 @@ use saylau_tally::text::{Id, Text};
 use crate::assemble::{Assembled, SourceGroup, StationEntry, assemble, place};
 use crate::described::Described;
 use crate::doubts::{
-    alike, assumptions, cells, completeness, cross_check, dates, duplicates, expected, impossible, invalid, lines,
-    skipped, truncation, uncounted,
+    alike, assumptions, calendar, cells, completeness, cross_check, dates, duplicates, expected, impossible, invalid,
+    lines, skipped, truncation, uncounted,
 };
 use crate::grouped::{Digests, DraftHints};
 use crate::inputs::{Inputs, RowCounts};
@@ -33,11 +32,11 @@ use crate::readers::source_rows::SourceRows;
 use crate::readers::{selection, unused};
 use crate::scope::Scope;
 use crate::{below, corrections, described, list_settings, lists, premises, register, secrecy, unstated, withdrawals};
-use saylau_ballots::Scanner;
-use saylau_definition::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Purpose, RegisterSettings, Settings};
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::folder::{Bytes, Folder, digest};
-use saylau_sheets::opening::Wanted;
+use saylau_manifest::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Purpose, RegisterSettings, Settings};
+use saylau_sources::ballots::Scanner;
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::folder::{Bytes, Folder, digest};
+use saylau_sources::opening::Wanted;
 
 /// Options for loading an election: threads, scanner, size limit and progress callback.
 #[derive(Clone, Copy, Default)]
@@ -293,10 +292,10 @@ fn run_pipeline(
         || alike::check(&scope, &election, &counts),
     );
     findings.extend(incomplete.into_iter().chain(alike));
-    findings.extend(check_election_date(file, &settings)?);
+    findings.extend(calendar::check(file, &settings)?);
     findings.extend(secrecy::check_min_ballots(file, &settings));
     counts.iter().try_for_each(check_no_overflow)?;
-    findings.extend(impossible::check(&election, &counts, file.premises().revision));
+    findings.extend(impossible::check(&election, &counts, file.premises().flags.checks_station_voters));
     let ballot_files = truncation::BallotFiles { folder, inputs: &inputs, files: &files, mappings: &columns };
     findings.extend(ballot_files.check(&scope, &election, &counts));
     findings.extend(invalid::check(&scope, &election, &counts, &filled, list_settings.as_deref()));
@@ -389,15 +388,6 @@ fn require_votes_each(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -
             .complain(span, say!("some ballots have several marks, but the number of votes per voter is not set"))
             .help(say!("set `votes_each = 2` (or the actual number) in the contest; with `votes_each = 1` such ballots are invalid"))),
     }
-}
-
-/// Checks the election date against the calendar dates given in `election.toml`.
-fn check_election_date(file: &ElectionFile, settings: &Settings) -> Result<Vec<Finding>, Error> {
-    let Some(calendar) = &settings.calendar else { return Ok(Vec::new()) };
-    let place = file.place(calendar.date.clone());
-    let findings = election_day(&settings.election, calendar.occasion, &calendar.facts)
-        .map_err(|error| file.complain(calendar.date.clone(), error.to_message()))?;
-    Ok(findings.into_iter().map(|finding| finding.at(place.clone())).collect())
 }
 
 /// Reads the register file; if it is missing, the error points at the setting that names it.
@@ -513,7 +503,8 @@ fn protocol_contradictions(scope: &Scope, inputs: &Inputs, assembled: &Assembled
                 let message = say!("the figures of the station `{}` cannot be added up: {error}", entry.count.station);
                 Error::new(ErrorKind::Overflow, "", message)
             })?;
-            let excess = impossible::excess_votes(count, votes_each).filter(|_| entry.is_revised(scope, inputs));
+            let excess =
+                impossible::excess_votes(count, votes_each).filter(|_| entry.flags(scope, inputs).checks_excess_votes);
             for mut finding in contradictions.into_iter().chain(excess) {
                 if *group != SourceGroup::Count {
                     finding = as_check_finding(&finding);
@@ -615,7 +606,7 @@ fn common_region(count: &ContestCount, constituency: &Id) -> Option<Id> {
 
 fn sort_naturally(ids: BTreeSet<&Id>) -> Vec<Id> {
     let mut ids: Vec<Id> = ids.into_iter().cloned().collect();
-    ids.sort_by(|a, b| saylau_sheets::natural::natural(a.as_str(), b.as_str()));
+    ids.sort_by(|a, b| saylau_sources::natural::natural(a.as_str(), b.as_str()));
     ids
 }
 

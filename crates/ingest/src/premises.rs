@@ -3,7 +3,7 @@
 
 use std::borrow::Cow;
 
-use saylau_definition::{Assumption, Earlier, Premises};
+use saylau_manifest::{Assumption, Earlier, Premises};
 use saylau_record::replaced;
 use saylau_tally::ListSettings;
 use saylau_tally::count::ContestCount;

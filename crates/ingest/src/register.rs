@@ -2,18 +2,18 @@
 
 use std::collections::HashMap;
 
+use saylau_i18n::message::{Message, ToMessage, say};
 use saylau_tally::count::Account;
 use saylau_tally::mapping::{Layout, Mapping, Meaning};
-use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::Id;
 
 use crate::readers::mapping;
 use crate::scope::Scope;
-use saylau_definition::{Constituencies, ForContests, RegisterSettings};
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::folder::Bytes;
-use saylau_sheets::row_rules::Numbers;
-use saylau_sheets::sheet::{Row, Shape, Sheet, Skipped, text};
+use saylau_manifest::{Constituencies, ForContests, RegisterSettings};
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::folder::Bytes;
+use saylau_sources::row_rules::Numbers;
+use saylau_sources::sheet::{Row, Shape, Sheet, Skipped, text};
 
 /// The register of polling stations, indexed by name.
 pub(crate) struct Register {

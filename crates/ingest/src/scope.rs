@@ -12,11 +12,11 @@ use toml::Spanned;
 
 use crate::below::parts::Parts;
 use crate::register::Register;
-use saylau_definition::{Constituencies, ContestSettings, ElectionFile, Settings, SourceSettings};
-use saylau_sheets::column_name::ColumnName;
-use saylau_sheets::error::Error;
-use saylau_sheets::reason::Reason;
-use saylau_sheets::sheet::{Row, Sheet, one_line, text};
+use saylau_manifest::{Constituencies, ContestSettings, ElectionFile, Settings, SourceSettings};
+use saylau_sources::column_name::ColumnName;
+use saylau_sources::error::Error;
+use saylau_sources::reason::Reason;
+use saylau_sources::sheet::{Row, Sheet, one_line, text};
 
 /// The election's settings and register, with lookup tables for contests, constituencies and options.
 pub(crate) struct Scope<'a> {
@@ -182,7 +182,7 @@ enum ContestSource {
 impl Locator {
     /// Resolves a source's location columns against a sheet's header.
     pub(crate) fn new(source: &SourceSettings, sheet: &Sheet, file: &ElectionFile) -> Result<Self, Error> {
-        use saylau_definition::ContestOf;
+        use saylau_manifest::ContestOf;
         let optional =
             |column: &Option<Spanned<ColumnName>>| column.as_ref().map(|name| sheet.column(name, file)).transpose();
         Ok(Self {

@@ -1,7 +1,7 @@
 //! Derives an election's ballot secrecy policy from `election.toml`.
 
-use saylau_definition::{ElectionFile, Settings};
-use saylau_sheets::folder::Bytes;
+use saylau_manifest::{ElectionFile, Settings};
+use saylau_sources::folder::Bytes;
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Code, Finding, Severity};

@@ -4,11 +4,11 @@
 
 use std::collections::BTreeSet;
 
-use saylau_sheets::error::Error;
+use saylau_i18n::message::say;
+use saylau_sources::error::Error;
 use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::{Account, Count, Figure};
 use saylau_tally::finding::{Finding, Severity};
-use saylau_tally::message::say;
 use saylau_tally::relations;
 
 use crate::assemble::{Assembled, SourceGroup};
@@ -45,7 +45,7 @@ pub(crate) fn fill_in_present(scope: &Scope, assembled: &mut Assembled) -> Resul
 /// Applies from revision 2. Returns a note for each contest in which this increases a reported figure.
 pub(crate) fn add_blank_to_invalid(scope: &Scope, assembled: &mut Assembled) -> Vec<Finding> {
     let mut notes = Vec::new();
-    let stations = assembled.stations.iter_mut().filter(|_| scope.file.premises().revision > 1);
+    let stations = assembled.stations.iter_mut().filter(|_| scope.file.premises().flags.adds_blank_to_invalid);
     for ((group, contest), entries) in stations {
         let (contest, mut raised) = (&scope.settings.election.contests[*contest], 0_u64);
         for count in entries.iter_mut().map(|entry| &mut entry.count.count) {

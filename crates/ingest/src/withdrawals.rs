@@ -1,10 +1,10 @@
 //! Applies candidate withdrawals declared in a first round to the runoff in the same constituency.
 
-use saylau_definition::ElectionFile;
-use saylau_sheets::error::Error;
+use saylau_i18n::message::{Message, say};
+use saylau_manifest::ElectionFile;
+use saylau_sources::error::Error;
 use saylau_tally::election::{Contest, DroppedOut, Election, Round};
 use saylau_tally::finding::Finding;
-use saylau_tally::message::{Message, say};
 
 use crate::doubts::assumptions::{in_each_language, notice};
 

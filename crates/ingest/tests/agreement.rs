@@ -5,8 +5,8 @@ use std::fmt::Write as _;
 use crate::folder::{LISTS, folder};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
-use saylau_ballots::Scanner;
 use saylau_ingest::{Loaded, Options, load};
+use saylau_sources::ballots::Scanner;
 use saylau_tally::finding::Finding;
 
 /// A protocol: the votes for a, b and c, and the invalid ballots if reported.

@@ -2,7 +2,7 @@
 
 use crate::folder::{LISTS, findings, loaded, rows, votes};
 use saylau_ingest::Loaded;
-use saylau_sheets::error::ErrorKind;
+use saylau_sources::error::ErrorKind;
 use saylau_tally::count::Account;
 use saylau_tally::outcome::Value;
 

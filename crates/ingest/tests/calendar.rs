@@ -1,7 +1,7 @@
 //! Tests the `calendar` table of `election.toml`, which validates the election date against related dates.
 
 use crate::folder::{LISTS, WIDE, error, findings, loaded};
-use saylau_sheets::error::Error;
+use saylau_sources::error::Error;
 
 const ROWS: &str = "station,a,b,c\n1,10,20,30\n";
 

@@ -2,9 +2,9 @@
 
 use crate::folder::{LISTS, WIDE, folder};
 use saylau_ingest::{Loaded, Options, load};
-use saylau_sheets::error::Error;
+use saylau_record::public_key::PublicKey;
+use saylau_sources::error::Error;
 use saylau_tally::commission::Role;
-use saylau_tally::public_key::PublicKey;
 
 const ED: &str = include_str!("../../record/tests/signatures/ed.pub");
 const P256: &str = include_str!("../../record/tests/signatures/p256.pub");

@@ -2,7 +2,7 @@
 
 use crate::folder::{LISTS, WIDE, folder};
 use saylau_ingest::{Loaded, Options, load};
-use saylau_sheets::error::Error;
+use saylau_sources::error::Error;
 use saylau_tally::count::Account;
 
 const HEADER: &str = "date,author,reason,contest,station,figure,old,new\n";

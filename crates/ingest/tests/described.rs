@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::folder::{error, folder, rows};
 use saylau_ingest::{Loaded, Options, load, load_by_profile};
-use saylau_sheets::error::ErrorKind;
+use saylau_sources::error::ErrorKind;
 use saylau_tally::count::Account;
 use saylau_tally::finding::{Finding, Severity};
 

@@ -2,7 +2,7 @@
 
 use crate::folder::{LISTS, WIDE, error, folder, folder_from_bytes};
 use saylau_ingest::{Options, load};
-use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sources::error::{Error, ErrorKind};
 
 /// Returns an error's kind, file, line and column, with 0 for a missing line or column.
 fn location(error: &Error) -> (ErrorKind, &str, usize, usize) {

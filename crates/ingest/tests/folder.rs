@@ -3,7 +3,7 @@
 use std::fs;
 
 use saylau_ingest::{Loaded, Options, load};
-use saylau_sheets::error::Error;
+use saylau_sources::error::Error;
 use tempfile::TempDir;
 
 /// The start of an `election.toml` with one contest between lists `a`, `b` and `c`. Tests append the sources.

@@ -3,12 +3,12 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use saylau_definition::ElectionFile;
-use saylau_definition::manifest::{
+use saylau_ingest::{Options, load};
+use saylau_manifest::ElectionFile;
+use saylau_manifest::manifest::{
     BarFormat, Choice, ColumnName, ContestFormat, ElectionFormat, FileCell, KindFormat, NoChoice, RuleFormat, RuleName,
     SourceFormat, unspanned,
 };
-use saylau_ingest::{Options, load};
 use saylau_tally::text::Text;
 
 fn fixtures() -> PathBuf {

@@ -3,8 +3,8 @@
 use std::path::Path;
 
 use crate::folder::{LISTS, WIDE, folder, loaded};
-use saylau_ballots::Scanner;
 use saylau_ingest::{Loaded, Options, load};
+use saylau_sources::ballots::Scanner;
 use serde_json::{Value, json};
 
 fn load_fixture(name: &str) -> Loaded {

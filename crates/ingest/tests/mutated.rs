@@ -6,7 +6,7 @@
 
 use crate::folder::folder_from_bytes;
 use saylau_ingest::{Loaded, Options, load};
-use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sources::error::{Error, ErrorKind};
 
 const TOML: &str = r#"id = "test"
 date = 2004-09-19

@@ -3,12 +3,12 @@
 use crate::election_folder::TOML;
 use crate::request::law_format;
 use crate::{Election, Error};
-use saylau_definition::manifest::{
+use saylau_ingest::import::{DraftChoices, DraftKind, DraftRule, words};
+use saylau_manifest::manifest::{
     BarFormat, Cells, ColumnName, CommissionFormat, ConstituencyFormat, ContestFormat, CorrectionsFormat,
     DelimiterFormat, ElectionFormat, ForContests, KindFormat, MethodName, Name, OptionFormat, RegisterColumnsFormat,
     RegisterFormat, RuleFormat, RuleName, SourceFormat, Wide, unspanned,
 };
-use saylau_ingest::import::{DraftChoices, DraftKind, DraftRule, words};
 use saylau_tally::Base;
 use std::collections::BTreeSet;
 

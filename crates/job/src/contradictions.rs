@@ -2,12 +2,12 @@
 
 use std::ops::RangeInclusive;
 
+use saylau_i18n::message::{Message, say};
+use saylau_i18n::shell::shell_word;
 use saylau_ingest::import::{Argument, Role};
-use saylau_sheets::alike::fold;
+use saylau_sources::alike::fold;
 use saylau_tally::Threshold;
-use saylau_tally::message::{Message, say};
 use saylau_tally::share::Ratio;
-use saylau_tally::text::shell_word;
 
 use crate::request::Controls;
 use crate::settings::split_list_threshold;
@@ -151,7 +151,7 @@ fn can_share_column(a: Role, b: Role) -> bool {
 /// Parses a share such as `8`, `7.5%` or `>2/25`.
 fn parse_threshold(text: &str) -> Option<Threshold> {
     let share = text.trim_matches(['>', '=', '%', ' ']);
-    let ratio = share.parse().ok().or_else(|| Ratio::from_percent(saylau_sheets::values::percentage(share)?).ok())?;
+    let ratio = share.parse().ok().or_else(|| Ratio::from_percent(saylau_sources::values::percentage(share)?).ok())?;
     let is_strict = text.starts_with('>') && !text.starts_with(">=");
     Some(if is_strict { Threshold::MoreThan(ratio) } else { Threshold::NotLessThan(ratio) })
 }

@@ -3,11 +3,11 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use saylau_i18n::message::say;
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
 use saylau_record::certification::Certification;
-use saylau_sheets::input::InputPath;
-use saylau_tally::message::say;
+use saylau_sources::input::InputPath;
 
 use crate::drafted_folder::{DraftedFolder, Stamps, default_result_path, election_folder_path};
 use crate::election_folder::TOML;

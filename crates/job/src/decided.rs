@@ -3,16 +3,16 @@
 use std::ops::Deref;
 use std::path::Path;
 
+use saylau_i18n::message::{Message, say};
+use saylau_i18n::render_law_error;
 use saylau_ingest::{Loaded, Options, load_folder};
 use saylau_record::certification::Certification;
 use saylau_record::previous::Previous;
-use saylau_sheets::input::InputPath;
+use saylau_sources::input::InputPath;
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
 use saylau_tally::law::{self, Edition};
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::Id;
-use saylau_words::render_law_error;
 
 use crate::Error;
 

@@ -9,8 +9,9 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 use crate::planned::{Planned, ResolvedElection};
-use saylau_definition::ElectionFile;
+use saylau_i18n::message::say;
 use saylau_ingest::Loaded;
+use saylau_manifest::ElectionFile;
 use saylau_record::digest;
 use saylau_record::error::Error as RecordError;
 use saylau_record::left_behind::is_left_behind;
@@ -18,9 +19,8 @@ use saylau_record::overwrite::is_same_election;
 use saylau_record::record::{Record, record_at};
 use saylau_record::staging::{self, Staging};
 use saylau_report::shell_word;
-use saylau_sheets::input::InputPath;
+use saylau_sources::input::InputPath;
 use saylau_tally::election::Election;
-use saylau_tally::message::say;
 
 use crate::election_folder::{Copies, NewParents, TOML, link_or_copy, populate_dir};
 use crate::history::{Digests, HISTORY, History};

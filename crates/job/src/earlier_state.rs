@@ -1,11 +1,11 @@
 //! Recounts an election folder in the state that it had when a given result was produced.
 
+use saylau_i18n::message::say;
 use saylau_ingest::{Loaded, Options, grouped};
 use saylau_record::record::Record;
 use saylau_record::signatures;
-use saylau_sheets::folder::Folder;
-use saylau_sheets::input::InputPath;
-use saylau_tally::message::say;
+use saylau_sources::folder::Folder;
+use saylau_sources::input::InputPath;
 
 use crate::Error;
 use crate::election_folder::TOML;

@@ -4,9 +4,9 @@ use std::fmt;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use saylau_ballots::Scanner;
+use saylau_i18n::message::Message;
 use saylau_ingest::import::DraftKind;
-use saylau_tally::message::Message;
+use saylau_sources::ballots::Scanner;
 
 use crate::contradictions::Claims;
 use crate::request::Voters;

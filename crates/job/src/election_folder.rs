@@ -7,10 +7,10 @@ use std::iter;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use saylau_i18n::message::say;
 use saylau_record::staging::{Staging, parent, sync_folder, write_file};
-use saylau_sheets::early_copy::{EarlyCopy, mode};
-use saylau_sheets::input::InputPath;
-use saylau_tally::message::say;
+use saylau_sources::early_copy::{EarlyCopy, mode};
+use saylau_sources::input::InputPath;
 use tempfile::TempPath;
 
 use crate::history::HISTORY;

@@ -3,11 +3,11 @@
 use std::fmt;
 use std::path::{Path, PathBuf};
 
+use saylau_i18n::message::{Message, ToMessage, say};
 use saylau_ingest::import::ImportError;
 use saylau_record::certification::Certification;
 use saylau_report::Refusal;
-use saylau_sheets::error::{Error as InputError, ErrorKind as InputErrorKind};
-use saylau_tally::message::{Message, ToMessage, say};
+use saylau_sources::error::{Error as InputError, ErrorKind as InputErrorKind};
 use saylau_tally::text::Language;
 
 use crate::election_folder::TOML;

@@ -3,10 +3,10 @@
 use std::slice;
 use std::sync::Arc;
 
+use saylau_i18n::message::Message;
 use saylau_report::{FindingMessage, finding_messages};
 use saylau_tally::election::Election;
 use saylau_tally::finding::{self, Acceptance, Severity};
-use saylau_tally::message::Message;
 use saylau_tally::text::Language;
 
 /// An observation about the inputs: an assumption that was made, unused data (a *loose end*), or a suspicious figure.

@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use saylau_i18n::message::say;
 use saylau_record::staging::{Staging, parent, rename, sync_folder};
-use saylau_tally::message::say;
 
 use crate::Error;
 use crate::election_folder::{Copies, NewParents, link_or_copy, populate_dir};

@@ -12,7 +12,7 @@ use saylau_record::error::Error as RecordError;
 use saylau_record::put_files::put_files;
 use saylau_record::record::Record;
 use saylau_record::staging::{self, Staging, parent};
-use saylau_sheets::input::InputPath;
+use saylau_sources::input::InputPath;
 
 use crate::counted::Origin;
 use crate::drafted_folder::{input_changed_error, is_drafted};

@@ -1,12 +1,12 @@
 //! Validation that runs before an election is decided. Options that would have no effect are rejected, because the user
 //! expects them to apply.
 
+use saylau_i18n::Phrases;
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{DraftChoices, DraftKind, DraftRule, Open};
 use saylau_tally::law::Edition;
 use saylau_tally::mapping::Meaning;
-use saylau_tally::message::{Message, say};
-use saylau_words::Phrases;
 
 use crate::contradictions::contradiction;
 use crate::planned::ResolvedElection;

@@ -7,17 +7,17 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use saylau_i18n::message::say;
 use saylau_ingest::Loaded;
 use saylau_record::corrections::Corrections;
 use saylau_record::digest::sha256;
 use saylau_record::record::Record;
 use saylau_record::replaced;
-use saylau_sheets::input::{Entry, InputPath, Store};
+use saylau_sources::input::{Entry, InputPath, Store};
 use saylau_tally::count::ContestSums;
 use saylau_tally::finding::Source;
 use saylau_tally::law::ChangedOutcome;
 use saylau_tally::mapping::Layout;
-use saylau_tally::message::say;
 use serde::{Deserialize, Serialize};
 
 use crate::Error;

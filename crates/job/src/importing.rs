@@ -1,14 +1,14 @@
 //! Passes files of votes to the importer, or loads an election folder, and applies the amendments.
 
-use saylau_definition::manifest::ElectionFormat;
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::checks::{check_folder, check_voters};
 use saylau_ingest::import::{self, Candidate, ImportError, Question, Reading, files};
 use saylau_ingest::{Loaded, Options, load_folder};
+use saylau_manifest::manifest::ElectionFormat;
 use saylau_record::signers::read_usable;
-use saylau_sheets::error::Error;
-use saylau_sheets::folder::cannot_read;
-use saylau_sheets::input::InputPath;
-use saylau_tally::message::{Message, say};
+use saylau_sources::error::Error;
+use saylau_sources::folder::cannot_read;
+use saylau_sources::input::InputPath;
 use tempfile::TempDir;
 
 use crate::amend::{Editor, is_same_file, lower_commissions};

@@ -1,6 +1,6 @@
 //! Supports passing candidate names directly to `--candidates` instead of in a file.
 
-use saylau_sheets::input::{InputPath, Store};
+use saylau_sources::input::{InputPath, Store};
 
 /// The file name that messages use for an inline list.
 const INLINE_FILE_NAME: &str = "--candidates";
@@ -18,6 +18,6 @@ pub(crate) fn resolve_table(value: &str, store: &Store) -> InputPath {
     if file.exists() || is_path || names.is_empty() {
         return file;
     }
-    let rows: Vec<String> = names.iter().map(|name| saylau_sheets::cells::quote(name) + "\n").collect();
+    let rows: Vec<String> = names.iter().map(|name| saylau_sources::cells::quote(name) + "\n").collect();
     store.with(INLINE_FILE_NAME.as_ref(), format!("name\n{}", rows.concat()).into_bytes()).at(INLINE_FILE_NAME)
 }

@@ -5,8 +5,8 @@ use std::fmt;
 use std::path::{Component, PathBuf};
 use std::sync::Arc;
 
-use saylau_sheets::input::{ReadAt, Store};
-use saylau_tally::message::say;
+use saylau_i18n::message::say;
+use saylau_sources::input::{ReadAt, Store};
 
 use crate::Error;
 

@@ -1,10 +1,10 @@
 //! Compares and quotes the names of candidates and places.
 
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::import::{joined, words};
-use saylau_sheets::alike::fold;
-use saylau_sheets::sheet::one_line;
+use saylau_sources::alike::fold;
+use saylau_sources::sheet::one_line;
 use saylau_tally::count::Account;
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::Id;
 
 /// The most characters of a name that is its own identifier.

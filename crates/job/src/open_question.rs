@@ -3,15 +3,15 @@
 
 use std::collections::BTreeSet;
 
+use saylau_i18n::Words;
+use saylau_i18n::message::{Message, say};
+use saylau_i18n::wording::{self, Names};
 use saylau_record::certification::Certification;
 use saylau_tally::election::Election;
 use saylau_tally::finding::LaterCode;
 use saylau_tally::law::ContestResult;
-use saylau_tally::message::{Message, say};
 use saylau_tally::outcome::{self, Determination, Outcome, QuestionKind};
 use saylau_tally::text::{Id, Language, visible};
-use saylau_words::Words;
-use saylau_words::wording::{self, Names};
 
 use crate::{Answer, Finding, Question};
 

@@ -1,10 +1,11 @@
 //! Maps errors in a generated `election.toml` back to the option or file that caused them, since the user never saw the
 //! generated text.
 
+use saylau_i18n::message::{Message, say};
+use saylau_i18n::shell::shell_word;
 use saylau_ingest::import::DraftKind;
-use saylau_sheets::error::Error as InputError;
-use saylau_tally::message::{Message, say};
-use saylau_tally::text::{Language, shell_word};
+use saylau_sources::error::Error as InputError;
+use saylau_tally::text::Language;
 
 use crate::election_folder::TOML;
 use crate::planned::ResolvedElection;

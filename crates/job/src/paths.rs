@@ -3,8 +3,8 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
+use saylau_i18n::message::{Message, say};
 use saylau_tally::election::Election;
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 
 use crate::Error;

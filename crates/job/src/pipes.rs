@@ -4,10 +4,10 @@ use std::env;
 use std::fs::File;
 use std::io::{self, Read};
 
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::input::{Entry, InputPath};
-use saylau_sheets::opening::explain;
-use saylau_tally::message::say;
+use saylau_i18n::message::say;
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::input::{Entry, InputPath};
+use saylau_sources::opening::explain;
 use tempfile::TempDir;
 
 /// Whether a path can be read only once, like standard input or a pipe. A metadata error gives `false`, and is reported

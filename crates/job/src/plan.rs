@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use saylau_i18n::message::Message;
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{Cache, Imported, Open, Reading};
-use saylau_sheets::error::Error;
-use saylau_sheets::input::InputPath;
-use saylau_tally::message::Message;
+use saylau_sources::error::Error;
+use saylau_sources::input::InputPath;
 use saylau_tally::text::{Language, visible};
 use tempfile::TempDir;
 use toml_edit::{Item, Table};

@@ -1,12 +1,12 @@
 //! Resolves an election's inputs and plans how to read and count them.
 
-use saylau_definition::manifest::CommissionFormat;
+use saylau_i18n::message::say;
 use saylau_ingest::grouped::Digests;
 use saylau_ingest::import::{self, ByProfile, DraftChoices, ImportError, Profile, ReadOptions};
 use saylau_ingest::{Loaded, Options};
-use saylau_sheets::input::{InputPath, Store};
+use saylau_manifest::manifest::CommissionFormat;
+use saylau_sources::input::{InputPath, Store};
 use saylau_tally::law::Edition;
-use saylau_tally::message::say;
 
 use crate::election::InputKind;
 use crate::election_folder::TOML;

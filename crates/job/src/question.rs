@@ -1,8 +1,8 @@
 //! Questions that only the user can answer, and the options that answer them.
 
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{self};
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 
 /// A question that neither the input files nor the law can resolve, so the user must answer it.

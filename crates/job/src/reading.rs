@@ -1,9 +1,9 @@
 //! Describes how the input files were interpreted, for the user to review.
 
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{self, ColumnReading, Role, TableReading};
 use saylau_tally::finding::{self, Code, Severity};
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 
 use crate::{BallotPaper, Finding, Plan};

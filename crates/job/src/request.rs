@@ -3,18 +3,18 @@
 use std::collections::BTreeMap;
 
 use jiff::civil::Date;
-use saylau_definition::manifest::{BarFormat, CommissionFormat, LawFormat, unspanned};
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::Options;
 use saylau_ingest::checks::Check;
 use saylau_ingest::grouped::Digests;
 use saylau_ingest::import::{
     Answer, Argument, DraftChoices, DraftKind, ImportError, Question, ReadOptions, joined, words,
 };
-use saylau_sheets::input::InputPath;
+use saylau_manifest::manifest::{BarFormat, CommissionFormat, LawFormat, unspanned};
+use saylau_sources::input::InputPath;
 use saylau_tally::ThresholdIn;
 use saylau_tally::election::Role;
 use saylau_tally::law::Edition;
-use saylau_tally::message::{Message, say};
 
 /// The name of write-ins that are counted under the law.
 const OTHER_CANDIDATES: &str = "Other candidates";

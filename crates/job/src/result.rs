@@ -3,13 +3,13 @@
 use std::fmt;
 use std::path::{Path, PathBuf};
 
+use saylau_i18n::Words;
+use saylau_i18n::message::say;
 use saylau_record::disclosure::Disclosed;
 use saylau_report::{Documents, SignWith, Signed, ToSign, who_won};
-use saylau_sheets::folder::{Folder, cannot_read};
-use saylau_sheets::input::InputPath;
-use saylau_tally::message::say;
+use saylau_sources::folder::{Folder, cannot_read};
+use saylau_sources::input::InputPath;
 use saylau_tally::text::Language;
-use saylau_words::Words;
 
 use crate::counted::Origin;
 use crate::drafted_folder::DraftedFolder;

@@ -3,11 +3,11 @@
 use std::str::FromStr;
 
 use jiff::civil::Date;
-use saylau_ballots::Scanner;
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::import::{DraftChoices, DraftKind, DraftRule, ReadOptions, invalid_value, parse_flag, words};
-use saylau_sheets::values;
+use saylau_sources::ballots::Scanner;
+use saylau_sources::values;
 use saylau_tally::ThresholdIn;
-use saylau_tally::message::{Message, say};
 
 use crate::election::InputKind;
 use crate::request::{Controls, Decisions, Hints, Voters};

@@ -1,7 +1,7 @@
 //! Finds the results of lower commissions among the paths that the user names.
 
 use saylau_ingest::import::files::is_clutter;
-use saylau_sheets::input::InputPath;
+use saylau_sources::input::InputPath;
 
 /// Whether a path is the folder of a result.
 pub(crate) fn is_result(path: &InputPath) -> bool {

@@ -3,12 +3,12 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use saylau_definition::Earlier;
 use saylau_ingest::Loaded;
+use saylau_manifest::Earlier;
 use saylau_record::record::{Record, record_at};
 use saylau_record::staging::parent;
 use saylau_record::{replaced, signatures};
-use saylau_sheets::input::InputPath;
+use saylau_sources::input::InputPath;
 use saylau_tally::election::Round;
 use saylau_tally::finding::LaterCode;
 

@@ -1,6 +1,6 @@
-//! This crate's messages in English, Kazakh and Russian.
+//! The error messages of this crate, in English, Kazakh and Russian.
 
-saylau_tally::message::texts! {
+saylau_i18n::message::texts! {
     "create"
         "жасау"
         "создать"

@@ -73,7 +73,7 @@ impl Election {
     /// Sets the names on the ballot paper. Any other name in the files is an error. To include parties or
     /// constituencies, pass a table to [`candidates`](Self::candidates) instead.
     pub fn ballot_paper(self, names: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
-        let rows = names.into_iter().map(|name| saylau_sheets::cells::quote(name.as_ref()) + "\n");
+        let rows = names.into_iter().map(|name| saylau_sources::cells::quote(name.as_ref()) + "\n");
         let table: String = ["candidate\n".to_owned()].into_iter().chain(rows).collect();
         self.candidates(Input::bytes("ballot-paper.csv", table))
     }

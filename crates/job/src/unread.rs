@@ -8,15 +8,15 @@ use std::ffi::OsStr;
 use std::io::Read;
 use std::path::Path;
 
+use saylau_i18n::message::say;
 use saylau_ingest::Loaded;
 use saylau_record::reading;
 use saylau_record::record::Record;
-use saylau_sheets::folder::is_meant;
-use saylau_sheets::input::{Entry, InputPath};
-use saylau_sheets::opening::Wanted;
+use saylau_sources::folder::is_meant;
+use saylau_sources::input::{Entry, InputPath};
+use saylau_sources::opening::Wanted;
 use saylau_tally::finding::Source;
 use saylau_tally::mapping::{Layout, Mapping};
-use saylau_tally::message::say;
 use saylau_tally::text::{Language, is_of_file_manager};
 
 use crate::Error;

@@ -1,10 +1,10 @@
 //! Verifies a result, either by itself or against its election folder.
 
+use saylau_i18n::message::say;
 use saylau_ingest::Options;
 use saylau_record::record::Record;
 use saylau_report::{Unverified, render_verification};
-use saylau_sheets::input::InputPath;
-use saylau_tally::message::say;
+use saylau_sources::input::InputPath;
 use saylau_tally::text::{Language, visible};
 
 use crate::earlier_state::EarlierState;

@@ -4,7 +4,7 @@
 //!
 //! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
 //!
-//! `saylau_tally::message` re-exports both macros and defines the message type.
+//! `saylau_i18n::message` re-exports both macros and defines the message type.
 //!
 //! `{rows|row|rows}` picks the plural form for the number `rows`. Russian has three forms, as after 1, 2 and 5:
 //! `{rows|строка|строки|строк}`.
@@ -48,9 +48,9 @@ pub fn to_message(input: proc_macro::TokenStream) -> proc_macro::TokenStream {
     };
     let (name, arms) = (&error.ident, arms.unwrap_or_else(Error::into_compile_error));
     quote! {
-        impl ::saylau_tally::message::ToMessage for #name {
+        impl ::saylau_i18n::message::ToMessage for #name {
             #[allow(unused_variables)]
-            fn to_message(&self) -> ::saylau_tally::message::Message {
+            fn to_message(&self) -> ::saylau_i18n::message::Message {
                 match self { #arms }
             }
         }
@@ -74,7 +74,7 @@ fn arm(of: &TokenStream, attributes: &[Attribute], fields: &Fields) -> Result<To
     let said = match attribute.parse_args::<Said>() {
         Ok(said) => said.message()?,
         Err(_) if attribute.parse_args::<Ident>().is_ok_and(|word| word == "transparent") => {
-            quote!(#(::saylau_tally::message::ToMessage::to_message(#names))*)
+            quote!(#(::saylau_i18n::message::ToMessage::to_message(#names))*)
         }
         Err(error) => return Err(error),
     };
@@ -215,7 +215,7 @@ impl Said {
             let member = if name.starts_with(|first: char| first.is_ascii_digit()) { "_" } else { "" };
             let value =
                 given.unwrap_or_else(|| Ident::new(&format!("{member}{name}"), text.span()).into_token_stream());
-            quote!(::saylau_tally::message::ToMessage::to_message(&(#value)))
+            quote!(::saylau_i18n::message::ToMessage::to_message(&(#value)))
         });
         let values: Vec<TokenStream> = values.collect();
         let said = numbered(text, &names, 2)?;
@@ -227,9 +227,9 @@ impl Said {
             quote!(&[#said; 3])
         };
         Ok(if values.is_empty() {
-            quote!(::saylau_tally::message::Message::fixed(#texts))
+            quote!(::saylau_i18n::message::Message::fixed(#texts))
         } else {
-            quote!(::saylau_tally::message::Message::new(#texts, &[#(#values),*]))
+            quote!(::saylau_i18n::message::Message::new(#texts, &[#(#values),*]))
         })
     }
 }

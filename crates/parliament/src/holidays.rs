@@ -10,7 +10,7 @@ use std::sync::LazyLock;
 
 use jiff::ToSpan;
 use jiff::civil::{Date, Weekday};
-use saylau_tally::message::ToMessage;
+use saylau_i18n::message::ToMessage;
 use serde::Deserialize;
 
 /// Why working days could not be counted.

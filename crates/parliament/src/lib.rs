@@ -33,9 +33,11 @@
 
 #![forbid(unsafe_code)]
 
+pub mod answers;
 pub mod calendar;
 pub mod composition;
 pub mod eligibility;
+pub mod files;
 pub mod holidays;
 pub mod index;
 mod named;

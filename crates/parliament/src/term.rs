@@ -9,7 +9,7 @@ use std::str::FromStr;
 
 use jiff::ToSpan;
 use jiff::civil::{Date, DateTime};
-use saylau_tally::message::ToMessage;
+use saylau_i18n::message::ToMessage;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// A day, and the hour where it is known.

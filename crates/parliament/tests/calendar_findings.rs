@@ -1,8 +1,8 @@
 //! The day of an election held against the dates around it, as findings.
 
 use jiff::civil::{Date, date};
-use saylau_parliament::calendar::{FINDINGS, Fact, Facts, Occasion, election_day};
-use saylau_tally::election::{Contest, ContestKind, Election, Round};
+use saylau_parliament::calendar::{FINDINGS, Fact, Facts, election_day};
+use saylau_tally::election::{Contest, ContestKind, Election, Occasion, Round};
 use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, Text};

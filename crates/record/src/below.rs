@@ -3,9 +3,9 @@
 //! A lower-level result is not trusted until it has been checked against the higher level's own data (the commission,
 //! its keys and the election) and against the digests that the members signed.
 
+use saylau_i18n::message::say;
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Code, Finding, Severity};
-use saylau_tally::message::say;
 use saylau_tally::outcome::Value;
 
 use crate::difference::{Difference, difference, json_difference};

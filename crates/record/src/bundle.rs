@@ -3,7 +3,7 @@
 //! Elections and votes have different files and records, but are sealed, written and replaced in the same way.
 
 use crate::digest;
-use saylau_tally::message::Message;
+use saylau_i18n::message::Message;
 
 /// The name of the file that lists the digests of the other files.
 pub const OUTPUTS: &str = "outputs.sha256";

@@ -4,7 +4,7 @@
 //! numbers are integers that every JSON parser represents exactly. Serialising the same record always produces the same
 //! bytes, and therefore the same digest.
 
-use saylau_tally::message::Message;
+use saylau_i18n::message::Message;
 use serde::Serialize;
 use serde_json::Value;
 

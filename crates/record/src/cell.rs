@@ -7,7 +7,7 @@
 use std::borrow::Cow;
 
 use csv::{ReaderBuilder, Terminator, WriterBuilder};
-use saylau_tally::message::say;
+use saylau_i18n::message::say;
 
 use crate::difference::{Difference, difference};
 

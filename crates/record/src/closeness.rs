@@ -1,7 +1,7 @@
 //! Derives winning margins, and what is already certain in an incomplete count, from a record's sums.
 
+use saylau_i18n::message::{Message, say};
 use saylau_tally::law::{Certainty, Closeness, Edition, certainty, closeness};
-use saylau_tally::message::{Message, say};
 
 use crate::difference::{Difference, difference};
 use crate::record::Record;

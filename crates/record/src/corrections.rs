@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
+use saylau_i18n::message::{Message, ToMessage, say};
 use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::{ContestCount, ContestSums, StationCount};
 use saylau_tally::election::Election;
 use saylau_tally::law::{self, ChangedOutcome, ContestResult};
-use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::outcome::RecordedDecision;
 use saylau_tally::text::Id;
 

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
+use saylau_i18n::message::say;
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Finding, LaterCode, Severity};
 use saylau_tally::law::ContestResult;
 use saylau_tally::law::deputies::Seating;
-use saylau_tally::message::say;
 use saylau_tally::outcome::{ListSeats, Outcome, Value};
 use saylau_tally::text::Id;
 

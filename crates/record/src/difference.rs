@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use saylau_tally::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, say};
 use saylau_tally::text::{Language, visible};
 use serde_json::Value;
 

@@ -2,18 +2,19 @@
 
 use std::fmt::Write as _;
 
-use saylau_tally::base64;
-use saylau_tally::digest::{self, hexadecimal};
+use crate::base64;
+use base16ct::lower::encode_string as hexadecimal;
 use saylau_tally::finding::Source;
+use sha2::{Digest, Sha256};
 
 /// Returns the SHA-256 digest of `bytes` in lower-case hexadecimal.
 pub fn sha256(bytes: &[u8]) -> String {
-    hexadecimal(&digest::sha256(bytes))
+    hexadecimal(&Sha256::digest(bytes))
 }
 
 /// Returns the SHA-256 digest of `bytes` in Base64, as used in a content security policy.
 pub fn sha256_base64(bytes: &[u8]) -> String {
-    base64::encode(&digest::sha256(bytes))
+    base64::encode(&Sha256::digest(bytes))
 }
 
 /// Parses a digest of exactly 64 lower-case hexadecimal digits.

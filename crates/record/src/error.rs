@@ -4,7 +4,7 @@ use std::io;
 use std::path::PathBuf;
 
 use crate::reading::PROGRAM;
-use saylau_tally::message::{Message, ToMessage};
+use saylau_i18n::message::{Message, ToMessage};
 
 /// An error that occurred while reading or writing a result.
 #[derive(Debug, ToMessage, thiserror::Error)]

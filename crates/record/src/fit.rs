@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 use serde::Serialize;
 use serde_json::Value;
 
+use saylau_i18n::message::{Message, say};
 use saylau_tally::election::Election;
 use saylau_tally::finding::{ReadAs, Source};
-use saylau_tally::message::{Message, say};
 use saylau_tally::secrecy::HIGHEST_BOUND;
 use saylau_tally::text::{Id, is_control};
 

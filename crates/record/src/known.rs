@@ -5,11 +5,11 @@
 
 use std::collections::BTreeSet;
 
+use crate::public_key::{KeyError, PublicKey};
 use jiff::civil::Date;
+use saylau_i18n::message::{Message, ToMessage, say};
 use saylau_tally::commission::{Announced, Commission};
 use saylau_tally::election::Election;
-use saylau_tally::message::{Message, ToMessage, say};
-use saylau_tally::public_key::{KeyError, PublicKey};
 use saylau_tally::text::{is_control, visible};
 
 use crate::difference::{Difference, difference, json_difference};

@@ -19,6 +19,8 @@
 #![forbid(unsafe_code)]
 #![warn(clippy::missing_errors_doc)]
 
+pub mod audit;
+pub mod base64;
 pub mod below;
 pub mod bundle;
 pub mod canonical;
@@ -52,6 +54,7 @@ pub mod previous;
 pub mod private_key;
 pub mod proof;
 mod proof_form;
+pub mod public_key;
 pub mod put_files;
 pub mod reading;
 pub mod record;
@@ -69,6 +72,5 @@ pub mod staging;
 pub mod state;
 mod texts;
 pub mod tree;
-pub mod votes_csv;
 mod windows;
 pub mod write;

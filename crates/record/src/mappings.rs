@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_i18n::message::{ToMessage, say};
 use saylau_tally::election::Contest;
 use saylau_tally::mapping::{Column, Mapping};
-use saylau_tally::message::{ToMessage, say};
 use saylau_tally::text::Id;
 
 use crate::difference::Difference;

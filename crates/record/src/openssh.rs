@@ -8,7 +8,7 @@ use std::io::ErrorKind;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use saylau_tally::message::{Message, say};
+use saylau_i18n::message::{Message, say};
 
 /// Signs `message` with the key file `key`.
 ///

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use saylau_i18n::message::say;
 use saylau_tally::count::{Account, Count, Figure};
 use saylau_tally::finding::{Finding, LaterCode, Severity};
-use saylau_tally::message::say;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 

@@ -3,8 +3,8 @@
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
+use saylau_i18n::message::{Message, ToMessage, say};
 use saylau_tally::election::{BallotOption, Contest, Election, Round};
-use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::outcome::{Determination, ListSeats, Outcome};
 use saylau_tally::text::{Id, Text};
 

@@ -1,7 +1,7 @@
 //! OpenSSH private keys.
 
-use saylau_tally::base64;
-use saylau_tally::public_key::{KeyError, PublicKey};
+use crate::base64;
+use crate::public_key::{KeyError, PublicKey};
 
 /// An unencrypted private key.
 pub struct PrivateKey {

@@ -6,8 +6,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use base16ct::lower::encode_string as hexadecimal;
 use saylau_tally::count::{ContestCount, Count};
-use saylau_tally::digest::hexadecimal;
 use saylau_tally::text::Id;
 
 use crate::digest;

@@ -6,8 +6,8 @@
 
 use std::path::PathBuf;
 
+use saylau_i18n::message::ToMessage;
 use saylau_tally::election::Election;
-use saylau_tally::message::ToMessage;
 use serde::de::{DeserializeOwned, Error as _};
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::Value;

@@ -8,9 +8,9 @@ use std::fs;
 use std::io::Read as _;
 use std::path::Path;
 
+use crate::public_key::{KeyError, PublicKey};
+use saylau_i18n::message::{Message, say};
 use saylau_tally::commission::{Commission, Member};
-use saylau_tally::message::{Message, say};
-use saylau_tally::public_key::{KeyError, PublicKey};
 use saylau_tally::text::Id;
 use saylau_tally::text::is_of_file_manager;
 

@@ -1,10 +1,11 @@
 //! Validates a commission's keys and maps keys to members.
 
-use saylau_tally::base64;
+use crate::base64;
+use crate::public_key::{Curve, KeyError, PublicKey};
+use saylau_i18n::message::{Message, ToMessage, say};
 use saylau_tally::commission::{Commission, Member};
-use saylau_tally::message::{Message, ToMessage, say};
-use saylau_tally::public_key::{Curve, KeyError, PublicKey};
 use saylau_tally::text::{Text, is_control};
+use sha2::{Digest, Sha256};
 
 use crate::canonical;
 use crate::difference::{Difference, difference};
@@ -65,7 +66,7 @@ pub fn commission_sha256(commission: &Commission) -> Result<String, Error> {
 
 /// Returns the fingerprint of a key, as printed by `ssh-keygen -l`.
 pub fn fingerprint(key: &PublicKey) -> String {
-    format!("SHA256:{}", base64::encode(&saylau_tally::digest::sha256(&key.to_wire())).trim_end_matches('='))
+    format!("SHA256:{}", base64::encode(&Sha256::digest(&key.to_wire())).trim_end_matches('='))
 }
 
 /// Returns the fingerprint of a member's key, or `None` if the member has no usable key.

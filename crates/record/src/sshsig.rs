@@ -1,8 +1,8 @@
 //! Creates and verifies OpenSSH signatures (`PROTOCOL.sshsig`) with `ssh-key`.
 
-use saylau_tally::base64;
-use saylau_tally::message::{Message, say};
-use saylau_tally::public_key::{Curve, KeyError, PublicKey};
+use crate::base64;
+use crate::public_key::{Curve, KeyError, PublicKey};
+use saylau_i18n::message::{Message, say};
 use ssh_key::encoding::{Decode, Decoder, Encode};
 use ssh_key::{HashAlg, LineEnding, Mpint, SshSig};
 

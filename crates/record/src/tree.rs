@@ -7,10 +7,11 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+use base16ct::lower::encode_string as hexadecimal;
 use rayon::prelude::*;
-use saylau_tally::digest::{hexadecimal, sha256};
-use saylau_tally::message::say;
+use saylau_i18n::message::say;
 use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{Contest, Election};
@@ -273,7 +274,7 @@ impl<'b> HashInput<'b> {
 
     fn hash(self) -> Hash {
         self.bytes.push(b'}');
-        sha256(self.bytes)
+        Sha256::digest(self.bytes).into()
     }
 }
 
@@ -447,7 +448,7 @@ impl<'a> ContestTree<'a> {
 
     /// Wraps the root of a subtree in a part node. An empty subtree has the hash of the empty string.
     pub(crate) fn part(&self, level: Level, tree: Option<Node>) -> Node {
-        let tree = tree.unwrap_or_else(|| Node { hash: sha256(b""), count: self.empty_count() });
+        let tree = tree.unwrap_or_else(|| Node { hash: Sha256::digest(b"").into(), count: self.empty_count() });
         let hash = Part { level, contest: &self.contest.id, sha256: &tree.hash, count: &tree.count }.hash();
         Node { hash, count: tree.count }
     }
@@ -489,7 +490,7 @@ mod tests {
     use saylau_tally::count::Account;
 
     fn node_with_votes(votes: u64) -> Node {
-        Node { hash: sha256(votes.to_string().as_bytes()), count: Count::of_station(vec![votes], []) }
+        Node { hash: Sha256::digest(votes.to_string().as_bytes()).into(), count: Count::of_station(vec![votes], []) }
     }
 
     /// Builds the tree top-down, as defined in RFC 6962, section 2.1.
@@ -530,7 +531,7 @@ mod tests {
         let hashed = |tag: u8, value: &serde_json::Value| -> Hash {
             let mut bytes = vec![tag];
             bytes.extend(canonical::to_bytes(value, "test").unwrap());
-            sha256(&bytes)
+            Sha256::digest(&bytes).into()
         };
         let leaf = Leaf {
             contest: &contest,

@@ -14,7 +14,7 @@ use crate::overwrite::Overwrite;
 use crate::result_file::result_file;
 use crate::staging::{Staging, failed, hold, overtaken, parent, put, sync_folder, write_file};
 use crate::{digest, signatures};
-use saylau_tally::message::{Message, say};
+use saylau_i18n::message::{Message, say};
 
 /// A summary of a written result.
 #[derive(Clone, Debug)]

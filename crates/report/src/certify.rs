@@ -4,14 +4,14 @@ use std::fs::{self, OpenOptions};
 use std::io;
 use std::path::{Path, PathBuf};
 
+use saylau_i18n::Words;
 use saylau_ingest::{Count, Undecided};
 use saylau_record::certification::Certification;
 use saylau_record::error::Error as RecordError;
 use saylau_record::staging::{self, Staging};
-use saylau_sheets::input::InputPath;
+use saylau_sources::input::InputPath;
 use saylau_tally::finding::Severity;
 use saylau_tally::text::Language;
-use saylau_words::Words;
 
 use crate::{Documents, finding_messages, findings_csv, open_questions, render_text, render_warnings, who_won};
 

@@ -6,13 +6,14 @@ use std::sync::{Arc, OnceLock};
 
 use std::path::Path;
 
+use base16ct::lower::encode_string as hexadecimal;
+use saylau_i18n::message::{ToMessage, say};
 use saylau_tally::count::{ContestCount, ContestSums};
-use saylau_tally::digest::{Hasher, hexadecimal};
 use saylau_tally::election::Contest;
 use saylau_tally::finding::{Code, Finding, SetAside, Severity};
-use saylau_tally::message::{ToMessage, say};
 use saylau_tally::secrecy::Merging;
 use saylau_tally::text::Id;
+use sha2::{Digest, Sha256};
 
 use crate::{findings_csv, html};
 use saylau_record::bundle::{Bundle, Form, OUTPUTS};
@@ -106,7 +107,7 @@ fn render_results(
     counts: &[Cow<ContestCount>],
     keep_bytes: bool,
 ) -> Result<(String, Option<Vec<u8>>), Error> {
-    let (mut hasher, mut bytes) = (Hasher::default(), keep_bytes.then(Vec::new));
+    let (mut hasher, mut bytes) = (Sha256::default(), keep_bytes.then(Vec::new));
     results_csv::write_in_pieces(&record.election, counts, &record.sums, &mut |piece| {
         hasher.update(piece);
         if let Some(bytes) = &mut bytes {
@@ -114,7 +115,7 @@ fn render_results(
         }
         Ok(())
     })?;
-    Ok((hexadecimal(&hasher.finish()), bytes))
+    Ok((hexadecimal(&hasher.finalize()), bytes))
 }
 
 impl Documents {

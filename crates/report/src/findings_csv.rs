@@ -11,11 +11,11 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, Language};
 
 use crate::comparison::ComparedFinding;
+use saylau_i18n::{Values, Words};
 use saylau_record::cell;
 use saylau_record::error::Error;
 use saylau_record::record::{ALWAYS_LISTED, FindingCount, FindingsRecord, LISTED, ListedFinding, is_table_row};
 use saylau_record::secrecy::WITHHELD;
-use saylau_words::{Values, Words};
 
 /// The header row.
 pub(crate) const HEADER: [&str; 10] =

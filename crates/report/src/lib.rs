@@ -52,6 +52,7 @@ mod verify_audit;
 mod verify_vote;
 mod view;
 mod vote_record;
+mod votes_csv;
 
 pub use certify::{CertifyError, Report, certify};
 pub use comparison::{

@@ -4,7 +4,7 @@ use std::path::Path;
 
 /// Formats a path as a single shell word, quoting it if necessary.
 pub fn shell_word(path: &Path) -> String {
-    saylau_tally::text::shell_word(&path.display().to_string())
+    saylau_i18n::shell::shell_word(&path.display().to_string())
 }
 
 #[cfg(all(test, unix))]

@@ -7,10 +7,10 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use saylau_audit::record::Audit;
+use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_record::audit::record::Audit;
+use saylau_record::public_key::{KeyError, PublicKey};
 use saylau_tally::commission::{Commission, Member};
-use saylau_tally::message::{Message, ToMessage, say};
-use saylau_tally::public_key::{KeyError, PublicKey};
 use saylau_tally::text::{Id, visible};
 
 use crate::documents::{self, Documents, ELECTION};

@@ -1,6 +1,6 @@
 //! This crate's error messages in English, Kazakh and Russian.
 
-saylau_tally::message::texts! {
+saylau_i18n::message::texts! {
     "it is the result of a parliamentary vote; only election results can be audited"
         "бұл — Палаталардағы дауыс берудің нәтижесі, ал тексерілетіні сайлау нәтижесі"
         "это результат голосования в Палатах, а проверяют результаты выборов"

@@ -11,11 +11,11 @@ use std::sync::OnceLock;
 
 use serde_json::Value;
 
+use saylau_i18n::message::{Message, ToMessage, say};
 use saylau_tally::commission::Commission;
 use saylau_tally::count::{ContestCount, ContestSums, StationCount};
 use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::finding::{Acceptance, Code, Severity, Source};
-use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::{Id, Language, Text, is_of_file_manager};
 use saylau_tally::{law, relations};
 
@@ -26,6 +26,7 @@ use crate::releases::RELEASED_VERIFIERS;
 use crate::signing::signer_ids;
 use crate::terminal::summary::who_won;
 use crate::view::titles;
+use saylau_i18n::Words;
 use saylau_record::bundle::{Bundle, Form, OUTPUTS, outputs};
 use saylau_record::certification::{self, Certification};
 use saylau_record::difference::{Difference, difference, json_difference};
@@ -39,7 +40,6 @@ use saylau_record::result_file::result_file;
 use saylau_record::signatures::{self, SignatureFiles, Signatures};
 use saylau_record::state::State;
 use saylau_record::{canonical, cell, corrections, digest, rejected_csv, results_csv, secrecy, tree};
-use saylau_words::Words;
 
 /// The outcome of verifying a result.
 #[derive(Clone, Debug)]

@@ -3,7 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use saylau_audit::record::{Audit, AuditRecord, Audited, COUNTS, FILE, FORMAT};
+use saylau_i18n::message::{Message, say};
+use saylau_record::audit::record::{Audit, AuditRecord, Audited, COUNTS, FILE, FORMAT};
 use saylau_record::bundle::Form;
 use saylau_record::difference::{Difference, difference};
 use saylau_record::digest;
@@ -11,7 +12,6 @@ use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_record::result_file::result_file;
 use saylau_record::results_csv;
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::Text;
 
 use crate::documents::ELECTION;

@@ -4,10 +4,10 @@ use std::path::Path;
 
 use serde_json::Value;
 
+use saylau_i18n::message::say;
 use saylau_parliament::votes::chamber::{VoteOutcome, decide};
 use saylau_parliament::votes::motion::EDITION;
 use saylau_tally::finding::Severity;
-use saylau_tally::message::say;
 
 use crate::documents::ELECTION;
 use crate::html;
@@ -16,12 +16,12 @@ use crate::verify::{
     check_findings, check_inputs_list, check_page, check_rejected, check_same_inputs, file_difference,
 };
 use crate::vote_record::{VOTE, Vote, VoteDocuments, VoteRecord, is_secret};
+use crate::votes_csv;
 use saylau_record::cell;
 use saylau_record::difference::Difference;
 use saylau_record::difference::{difference, json_difference};
 use saylau_record::error::Error;
 use saylau_record::result_file::result_file;
-use saylau_record::votes_csv;
 
 /// Returns `true` if the folder `out` contains the result of a vote rather than an election. For a damaged result, this
 /// is a best guess.

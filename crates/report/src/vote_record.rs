@@ -6,19 +6,22 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
+use saylau_i18n::message::say;
 use saylau_parliament::term::When;
 use saylau_parliament::votes::chamber::{Decision, VoteOutcome, decide};
 use saylau_parliament::votes::condition::Facts;
 use saylau_parliament::votes::motion::{EDITION, IN_FORCE_FROM, IN_FORCE_UNTIL, Motion};
 use saylau_parliament::votes::roll::{BodyCount, CountedMember};
 use saylau_tally::finding::{Finding, SetAside, Severity, Source};
-use saylau_tally::message::say;
 use saylau_tally::text::Text;
 
 use crate::documents::BROWSER_VERIFIER;
 use crate::findings_csv;
 use crate::html;
 use crate::verify::Verifiable;
+use crate::votes_csv;
+use saylau_i18n::Words;
+use saylau_parliament::answers::chambers::outcome;
 use saylau_record::bundle::{Bundle, Form, OUTPUTS};
 use saylau_record::canonical;
 use saylau_record::difference::Difference;
@@ -30,10 +33,7 @@ use saylau_record::reading::{self, Stored};
 use saylau_record::record::FindingsRecord;
 use saylau_record::rejected_csv;
 use saylau_record::result_file::result_file;
-use saylau_record::votes_csv;
 use saylau_record::write::Written;
-use saylau_words::Words;
-use saylau_words::answers::chambers::outcome;
 
 /// The folder layout of a vote's result.
 pub(crate) static VOTE: Form = Form {

@@ -263,7 +263,7 @@ fn page_shows_figures_in_three_languages() {
     let proof = fixture.prove(&wanted("lists", "AKM-2")).unwrap();
     let Subject::Station { count, .. } = &proof.subject else { panic!("a station") };
     let page = String::from_utf8(proof_page(&proof, fixture.documents.record()).unwrap()).unwrap();
-    let figure = saylau_words::numbers::whole(count.votes[0], Language::English);
+    let figure = saylau_i18n::numbers::whole(count.votes[0], Language::English);
     for text in ["lang=\"kk\"", "lang=\"ru\"", "lang=\"en\"", "Polling station AKM-2", &proof.root, &figure] {
         assert!(page.contains(text), "{text}");
     }

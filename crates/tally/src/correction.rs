@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::count::{Account, ContestSums, Count, Figure};
 use crate::election::Election;
-use crate::message::ToMessage;
 use crate::text::Id;
 
 /// A correction to one figure of one station.
@@ -53,7 +52,7 @@ pub enum Corrected {
 }
 
 /// The error returned when a correction is inconsistent with the figures it is applied to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the correction on line {line} does not match the figures")]
 pub struct Misfit {
     /// The line number of the correction.

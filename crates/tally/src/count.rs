@@ -8,7 +8,6 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::accounts::Accounts;
-use crate::message::ToMessage;
 use crate::rules::ranked::Path;
 use crate::text::Id;
 
@@ -96,7 +95,7 @@ impl Account {
 }
 
 /// The error returned when a sum does not fit in a `u64`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the sum is larger than {}", u64::MAX)]
 pub struct Overflow;
 

@@ -222,6 +222,16 @@ pub struct AnnouncedRegions {
     pub source: Text,
 }
 
+/// Why an election is held.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Occasion {
+    /// The term ends.
+    Regular,
+    /// Parliament's powers ended prematurely (Art. 51(3)).
+    Extraordinary,
+}
+
 /// First or second round of a contest.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]

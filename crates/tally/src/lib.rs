@@ -33,31 +33,18 @@
 //! - [`law::decide_election`] decides a whole [`election`] from its [`count`] under the [`law`] in force on election
 //!   day. Each [`outcome`] includes its steps, figures and legal citations.
 
-// The message macros refer to this crate by name.
-extern crate self as saylau_tally;
-
 pub mod accounts;
-#[doc(hidden)]
-pub mod base64;
 pub mod commission;
 pub mod comparisons;
 pub mod correction;
 pub mod count;
-#[doc(hidden)]
-pub mod digest;
 pub mod election;
 pub mod expected;
 pub mod finding;
 mod finding_code;
 pub mod law;
 pub mod mapping;
-#[doc(hidden)]
-pub mod message;
-#[doc(hidden)]
-pub mod natural;
 pub mod outcome;
-#[doc(hidden)]
-pub mod public_key;
 pub mod relations;
 #[doc(hidden)]
 pub mod replacement;
@@ -65,9 +52,6 @@ pub mod rules;
 pub mod secrecy;
 pub mod share;
 pub mod text;
-mod texts;
-#[doc(hidden)]
-pub mod titles;
 mod verdict;
 mod votes;
 

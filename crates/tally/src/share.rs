@@ -8,7 +8,6 @@ use std::cmp::Ordering;
 use std::fmt;
 use std::str::FromStr;
 
-use crate::message::ToMessage;
 use rust_decimal::Decimal;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
@@ -22,8 +21,7 @@ pub struct Ratio {
 }
 
 /// An error from creating or parsing a fraction.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
-#[non_exhaustive]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RatioError {
     /// The denominator is zero.
     #[error("a fraction needs a denominator other than zero")]

@@ -1,15 +1,10 @@
 //! Identifiers, and names in the three languages of the documents.
 
-mod shell;
-
 use std::borrow::{Borrow, Cow};
 use std::fmt;
 use std::str::FromStr;
 use std::sync::{Arc, LazyLock};
 
-#[doc(hidden)]
-pub use self::shell::{portable_word, quoted_word, shell_word};
-use crate::message::ToMessage;
 use serde::{Deserialize, Serialize, Serializer};
 
 /// A language in which results are published: Kazakh, the state language; Russian, the official language (Art. 7); or
@@ -117,8 +112,7 @@ pub fn is_of_file_manager(name: &str) -> bool {
 pub struct Id(Arc<str>);
 
 /// An error from creating an identifier.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
-#[non_exhaustive]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum IdError {
     /// The text is empty.
     #[error("an identifier cannot be empty")]

@@ -44,7 +44,7 @@ class Job {
     this.request = new TextEncoder().encode(JSON.stringify(asked));
     this.files = files;
     this.total = [...files.values()].reduce((sum, { blob }) => sum + blob.size, 0);
-    /** @type {{ file: number, start: number, bytes: Uint8Array }[]} */
+    /** @type {{ file: number, start: number, bytes: Uint8Array<ArrayBuffer> }[]} */
     this.pieces = [];
     /** @type {Map<number, Uint8Array>} */
     this.small = new Map();
@@ -80,7 +80,7 @@ class Job {
     };
     const slice = blob.slice(start, start + PIECE);
     const isSmall = blob.size <= Math.min(PIECE, this.room);
-    /** @param {Uint8Array} bytes */
+    /** @param {Uint8Array<ArrayBuffer>} bytes */
     const keep = bytes => {
       if (isSmall) this.small.set(file, bytes);
       else this.pieces.push({ file, start, bytes });

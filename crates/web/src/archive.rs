@@ -2,8 +2,8 @@
 
 use std::io::{self, BufReader, BufWriter, Read, Write};
 
-use saylau_sheets::input::InputPath;
-use saylau_sheets::opening::MOST_TEXT;
+use saylau_sources::input::InputPath;
+use saylau_sources::opening::MOST_TEXT;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipArchive, ZipWriter};
 

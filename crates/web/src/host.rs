@@ -3,7 +3,7 @@
 use std::io;
 use std::sync::Arc;
 
-use saylau_sheets::input::ReadAt;
+use saylau_sources::input::ReadAt;
 
 /// Reads the files that a person gave, and takes those that are made.
 pub trait Host: Send + Sync {

@@ -2,7 +2,7 @@
 
 use saylau_ingest::import::{ColumnReading, DraftKind, DraftRule, ImportError, Role, RowReading, Shape, TableReading};
 use saylau_job::{Answer, BallotPaper, ElectionResult, Error, Finding, Question, Reading, Verification};
-use saylau_sheets::error::Error as InputError;
+use saylau_sources::error::Error as InputError;
 use saylau_tally::law::Edition;
 use saylau_tally::text::Language;
 use serde_json::{Value, json};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use saylau_job::{Election, Input};
-use saylau_sheets::input::{InputPath, ReadAt, Store};
+use saylau_sources::input::{InputPath, ReadAt, Store};
 use saylau_tally::text::Language;
 use serde::Deserialize;
 

@@ -3,10 +3,10 @@
 use std::io;
 use std::sync::Arc;
 
+use saylau_i18n::message::Message;
 use saylau_job::{Counted, ElectionResult, Error, Files, verify, verify_with_inputs};
-use saylau_sheets::folder::cannot_read;
-use saylau_sheets::input::{ReadAt, Store};
-use saylau_tally::message::Message;
+use saylau_sources::folder::cannot_read;
+use saylau_sources::input::{ReadAt, Store};
 use serde_json::{Value, json};
 
 use crate::request::{self, Command, File, Given, Request};

@@ -3,7 +3,7 @@
 use std::io;
 use std::sync::{Arc, Mutex};
 
-use saylau_sheets::input::ReadAt;
+use saylau_sources::input::ReadAt;
 use saylau_web::{Host, Session};
 use serde_json::{Value, json};
 

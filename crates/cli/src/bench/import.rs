@@ -4,7 +4,7 @@ use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use saylau_sheets::input::InputPath;
+use saylau_sources::input::InputPath;
 use serde_json::{Value, json};
 
 use super::measure::{Timings, format_seconds, saturating_u64};

@@ -4,15 +4,15 @@
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use saylau_ballots::limit::read_and_add;
+use saylau_i18n::message::say;
+use saylau_i18n::{Phrases, numbers};
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
 use saylau_job::Purpose;
 use saylau_record::staging::Staging;
 use saylau_report::Documents;
-use saylau_tally::message::say;
+use saylau_sources::ballots::limit::read_and_add;
 use saylau_tally::text::Language;
-use saylau_words::{Phrases, numbers};
 use serde_json::{Value, json};
 
 use super::import::ImportStages;

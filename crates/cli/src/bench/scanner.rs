@@ -3,10 +3,10 @@
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use saylau_ballots::limit::read_and_add;
-use saylau_ballots::{Content, Input, Plan, Scanner, Settings, count};
-use saylau_rehearsal::sample::Sample;
-use saylau_tally::message::Message;
+use crate::rehearsal::sample::Sample;
+use saylau_i18n::message::Message;
+use saylau_sources::ballots::limit::read_and_add;
+use saylau_sources::ballots::{Content, Input, Plan, Scanner, Settings, count};
 use serde_json::Value;
 
 use super::measure::{Timings, format_quotient, format_seconds};

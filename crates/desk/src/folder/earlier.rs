@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use saylau_definition::Earlier;
+use saylau_manifest::Earlier;
 use saylau_record::record::{Record, record_at};
 use saylau_record::result_file::result_file;
 use saylau_record::{digest, replaced, replaced_figures, results_csv};

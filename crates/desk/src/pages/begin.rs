@@ -96,7 +96,7 @@ impl<'a> Review<'a> {
     #[cfg(feature = "desk")]
     pub(crate) fn signed_by(self, commission: Option<&saylau_tally::commission::Commission>) -> Self {
         let language = self.frame.words.language();
-        let words = saylau_words::Words::of(language);
+        let words = saylau_i18n::Words::of(language);
         let commission = commission.map(|commission| {
             let members = commission.members.iter().map(|member| {
                 (member.name.get(language).to_owned(), words.plain(&format!("role-{}", member.role.name())))

@@ -1,7 +1,7 @@
 //! Codes on slips of paper, and cookies. The database has only their digests.
 
+use saylau_i18n::message::ToMessage;
 use saylau_record::digest::sha256;
-use saylau_tally::message::ToMessage;
 
 /// The letters of a code: without those that look like others.
 const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";

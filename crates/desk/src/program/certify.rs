@@ -4,14 +4,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-use saylau_definition::announced;
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::{Options, load};
 use saylau_job::{Election, Error, Input};
+use saylau_manifest::announced;
 use saylau_record::certification::Certification;
 use saylau_record::signatures::{SignatureFiles, Signatures};
 use saylau_report::{finding_messages, open_questions};
 use saylau_tally::finding::{Finding, Severity};
-use saylau_tally::message::{Message, say};
 use saylau_tally::outcome::Outcome;
 use saylau_tally::text::{Id, Language};
 
@@ -171,7 +171,7 @@ fn stops(certification: &Certification, language: Language) -> Vec<Stop> {
 fn failed(error: &Error, language: Language) -> Vec<Stop> {
     let certification = error.undecidable().and_then(|(decided, _)| decided.certification(false).ok());
     let mut all = certification.map_or_default(|certification| stops(&certification, language));
-    let of_input = error.cause().downcast_ref::<saylau_sheets::error::Error>();
+    let of_input = error.cause().downcast_ref::<saylau_sources::error::Error>();
     let message = of_input.map_or_else(|| error.message().get(language), |error| error.message_in(language));
     let help = of_input.and_then(|error| error.help_in(language)).unwrap_or_default();
     all.push(Stop { message: message.to_owned(), help: help.to_owned(), question: None, finding: None });

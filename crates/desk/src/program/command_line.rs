@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Parser;
-use saylau_tally::message::{Message, say};
+use saylau_i18n::message::{Message, say};
 
 use super::{manual, open};
 use crate::words::Words;

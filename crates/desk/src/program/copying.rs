@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 use std::{fs, io};
 
+use saylau_i18n::message::{Message, say};
 use saylau_record::put_files::put_files;
 use saylau_record::staging::parent;
-use saylau_tally::message::{Message, say};
 
 use crate::folder::FolderError;
 

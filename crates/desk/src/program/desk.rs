@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-use saylau_tally::message::{Message, ToMessage};
+use saylau_i18n::message::{Message, ToMessage};
 use saylau_tally::text::Id;
 
 use super::access::{NoRandom, digest_of_code};

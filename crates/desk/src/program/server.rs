@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::Duration;
 
-use saylau_tally::message::say;
+use saylau_i18n::message::say;
 use tiny_http::{Header, Request, Response, Server};
 
 use super::access::{digest_of_code, new_code};

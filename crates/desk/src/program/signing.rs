@@ -2,12 +2,12 @@
 
 use std::fs;
 
+use saylau_i18n::message::say;
 use saylau_record::error::Error;
 use saylau_record::private_key::{PrivateKey, Unusable};
 use saylau_record::result_file::result_file;
 use saylau_record::sshsig::{self, RECORD};
 use saylau_report::{SignWith, ToSign};
-use saylau_tally::message::say;
 
 use super::desk::{Desk, Failed};
 use crate::evening::Refusal;

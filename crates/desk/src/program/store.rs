@@ -6,8 +6,8 @@ use std::path::Path;
 
 use jiff::civil::DateTime;
 use rusqlite::{Connection, OptionalExtension as _, params};
+use saylau_i18n::message::{Message, ToMessage, say};
 use saylau_record::digest::sha256;
-use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::Id;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};

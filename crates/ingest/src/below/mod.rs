@@ -8,21 +8,16 @@ pub(crate) mod stations;
 
 use saylau_record::below::Below;
 use saylau_record::results_csv::heading;
-use saylau_sheets::column_name::ColumnName;
-use saylau_sheets::error::Error;
-use saylau_sheets::folder::Folder;
-use saylau_sheets::opening::Wanted;
-use saylau_sheets::row_rules::{Cells, RowRules};
+use saylau_sources::error::Error;
+use saylau_sources::folder::Folder;
 use saylau_tally::election::{BallotOption, Constituency, Election};
 use saylau_tally::finding::{Finding, Source};
 use toml::Spanned;
 
 pub use self::files::{Received, ResultFiles};
 pub use self::papers::{is_same_vote, is_unnamed};
-pub use saylau_definition::LowerCommission;
-use saylau_definition::{
-    BelowSettings, Constituencies, ContestOf, ElectionFile, Layout, Purpose, Settings, SourceSettings, WideLayout,
-};
+pub use saylau_manifest::LowerCommission;
+use saylau_manifest::{BelowSettings, Constituencies, ElectionFile, Settings, SourceSettings};
 
 /// Verifies each result whose commission is identified by a digest. Adds the valid results to `settings` as sources and
 /// returns findings for the others.
@@ -83,32 +78,6 @@ fn results_csv_source<'o>(
     options: impl IntoIterator<Item = &'o BallotOption>,
     file: &Spanned<String>,
 ) -> SourceSettings {
-    let spanned = |text: &str| Spanned::new(file.span(), text.to_owned());
-    let column = |name: &str| Spanned::new(file.span(), ColumnName::Header(name.to_owned()));
-    SourceSettings {
-        files: vec![file.clone()],
-        opening: Wanted::default(),
-        header_rows: 1,
-        rules: RowRules { cells: Cells::Apostrophe, of_stations: true, ..RowRules::default() },
-        purpose: Purpose::Count,
-        contest: ContestOf::Columns(vec![column("contest")]),
-        leaves_out_others: false,
-        station: vec![column("station")],
-        station_else: Vec::new(),
-        region: Some(column("region")),
-        constituency: Some(column("constituency")),
-        only: vec![(spanned("level"), vec![spanned("station")])],
-        not_votes: Vec::new(),
-        versions: None,
-        layout: Layout::Wide(WideLayout {
-            accounts: None,
-            options: Some(
-                options.into_iter().map(|option| (spanned(option.id.as_str()), column(&heading(&option.id)))).collect(),
-            ),
-            empty_is_zero: false,
-        }),
-        columns_at: file.span(),
-        is_result: true,
-        ballots: saylau_definition::BallotRules::default(),
-    }
+    let options = options.into_iter().map(|option| (option.id.to_string(), heading(&option.id)));
+    SourceSettings::of_result(file, options)
 }

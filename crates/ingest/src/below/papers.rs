@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use saylau_definition::{PartSettings, Settings};
+use saylau_i18n::message::say;
+use saylau_manifest::{PartSettings, Settings};
 use saylau_tally::count::Account;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
 use saylau_tally::finding::{Code, Finding};
-use saylau_tally::message::say;
 use saylau_tally::text::{Id, Language};
 
 use super::Received;

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rayon::prelude::*;
-use saylau_definition::{ElectionFile, LowerCommission, PartSettings, Settings};
+use saylau_manifest::{ElectionFile, LowerCommission, PartSettings, Settings};
 use saylau_record::below::Below;
 use saylau_record::record::Record;
-use saylau_sheets::error::Error;
-use saylau_sheets::folder::Folder;
+use saylau_sources::error::Error;
+use saylau_sources::folder::Folder;
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::finding::{Code, Finding, LaterCode, Severity, Source};
 use saylau_tally::outcome::Value;
@@ -93,11 +93,11 @@ impl<'f> Part<'f> {
         let name = received.part().map(|name| settings.spelt(name));
         let commission = commissions.iter().find(|candidate| Some(candidate.part.as_str()) == name);
         let commission = commission.ok_or_else(|| papers::unknown_value(&received, "part", name.unwrap_or("–")))?;
-        let (record, is_first_revision) = (&received.record, settings.revision < 2);
+        let record = &received.record;
         let below = received.check(commission)?;
-        let below = if is_first_revision { below.under_law_in_force(record)? } else { below };
+        let below = if settings.flags.allows_named_edition { below } else { below.under_law_in_force(record)? };
         let papers = papers::match_papers(&received, settings, combined)?;
-        let notes = if is_first_revision {
+        let notes = if !settings.flags.carries_acts {
             Vec::new()
         } else {
             notes::build(commission.part.as_str(), record, &papers, &combined.election)

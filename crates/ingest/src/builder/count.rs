@@ -3,7 +3,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use saylau_sheets::input::InputPath;
+use saylau_sources::input::InputPath;
 use saylau_tally::Verdict;
 use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::law;

@@ -5,7 +5,7 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use saylau_sheets::input::{InputPath, ReadAt, Store};
+use saylau_sources::input::{InputPath, ReadAt, Store};
 
 /// A CSV file or a workbook, on disk or in memory. Any path can be converted into a `CsvFile`.
 #[derive(Clone)]

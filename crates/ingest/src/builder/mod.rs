@@ -8,12 +8,12 @@ mod settings;
 use std::collections::BTreeMap;
 
 use jiff::civil::Date;
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::input::InputPath;
+use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::input::InputPath;
 use saylau_tally::ListSettings;
 use saylau_tally::election::ContestKind;
 use saylau_tally::law::Edition;
-use saylau_tally::message::{Message, ToMessage, say};
 
 pub use self::column::Column;
 pub use self::count::{Count, Outcome, Undecided};
@@ -271,7 +271,7 @@ impl Import {
 
 /// Removes the location from an error in the generated `election.toml`, because the caller has never seen that file.
 fn strip_location(error: Error) -> Error {
-    if error.file() != saylau_definition::FILE {
+    if error.file() != saylau_manifest::FILE {
         return error;
     }
     Error::new(error.kind(), "", Message::in_each_language(|language| error.message_in(language).to_owned()))

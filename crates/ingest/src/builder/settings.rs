@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use saylau_definition::manifest::{
+use saylau_i18n::message::{Message, say};
+use saylau_manifest::manifest::{
     BarFormat, ContestFormat, ControlFigures, ElectionFormat, MethodName, OneOrMany, RuleFormat, RuleName, Spanned,
     unspanned,
 };
 use saylau_tally::election::ContestKind;
-use saylau_tally::message::{Message, say};
 use saylau_tally::rules::Rule;
 use saylau_tally::{Method, Threshold, ThresholdIn};
 

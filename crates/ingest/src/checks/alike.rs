@@ -1,6 +1,6 @@
 //! Whether two names may be spellings of one.
 
-use saylau_sheets::nearest::distance;
+use saylau_sources::nearest::distance;
 
 use crate::import::words::normalise;
 

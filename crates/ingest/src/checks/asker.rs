@@ -1,6 +1,6 @@
 //! Collects questions, except those that the user has answered.
 
-use saylau_tally::message::{Message, say};
+use saylau_i18n::message::{Message, say};
 
 use super::Check;
 use crate::import::paper::key;

@@ -1,7 +1,7 @@
 //! Questions about the roles of columns.
 
+use saylau_i18n::message::{Message, say};
 use saylau_tally::count::Account;
-use saylau_tally::message::{Message, say};
 
 use super::{Asker, Check, column_subject, listed};
 use crate::import::cells::{days, figure, is_nothing, mark};

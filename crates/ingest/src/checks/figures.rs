@@ -1,8 +1,8 @@
 //! Checks the figures of a count against each other, and against the totals that the files state.
 
+use saylau_i18n::message::say;
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::finding::{Code, Finding, Severity};
-use saylau_tally::message::say;
 
 use super::{Asker, Check};
 use crate::import::files::file_name;
@@ -107,7 +107,7 @@ fn place_of_station(station: &str, tables: &[Table]) -> String {
         .unwrap_or_default()
 }
 
-fn ask_about_station(station: &str, text: saylau_tally::message::Message, tables: &[Table], asker: &mut Asker) {
+fn ask_about_station(station: &str, text: saylau_i18n::message::Message, tables: &[Table], asker: &mut Asker) {
     let name = station.rsplit('/').next().unwrap_or(station);
     let skipped = find(station, tables)
         .map(|(table, column, _)| Answer::new([table.skip_option(column, name)], say!("it is a sum; leave it out")));

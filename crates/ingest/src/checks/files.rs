@@ -2,9 +2,9 @@
 
 use std::io::{Read, Seek, SeekFrom};
 
-use saylau_sheets::coded::CodedRows;
-use saylau_sheets::opening::{Encoding, is_workbook};
-use saylau_tally::message::{Message, say};
+use saylau_i18n::message::{Message, say};
+use saylau_sources::coded::CodedRows;
+use saylau_sources::opening::{Encoding, is_workbook};
 
 use super::{Asker, Check, listed};
 use crate::import::cells::is_numeric;

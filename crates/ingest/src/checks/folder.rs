@@ -2,17 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use saylau_definition::manifest::ElectionFormat;
-use saylau_definition::{ElectionFile, Layout, Purpose, SourceSettings};
-use saylau_sheets::column_name::ColumnName;
-use saylau_sheets::error::Error;
-use saylau_sheets::folder::is_meant;
-use saylau_sheets::input::InputPath;
-use saylau_sheets::row_rules::Fits;
+use saylau_i18n::message::say;
+use saylau_manifest::manifest::ElectionFormat;
+use saylau_manifest::{ElectionFile, Layout, Purpose, SourceSettings};
+use saylau_sources::column_name::ColumnName;
+use saylau_sources::error::Error;
+use saylau_sources::folder::is_meant;
+use saylau_sources::input::InputPath;
+use saylau_sources::row_rules::Fits;
 use saylau_tally::election::ContestKind;
 use saylau_tally::finding::Code;
 use saylau_tally::mapping::{self, Mapping, Meaning};
-use saylau_tally::message::say;
 use saylau_tally::outcome::Value;
 
 use super::{Asker, Check, check_count, columns, rows};
@@ -292,7 +292,7 @@ fn set_roles(table: &mut Table, sources: &[&SourceSettings], mappings: &[&Mappin
         roles.extend(
             form.questions
                 .iter()
-                .flat_map(saylau_sheets::form::Question::positions)
+                .flat_map(saylau_sources::form::Question::positions)
                 .map(|column| (column, Role::Preference)),
         );
     }

@@ -1,8 +1,8 @@
 //! Finds the figures that a table of totals lacks, and the percentages that show it.
 
 use rustc_hash::FxHashMap;
+use saylau_i18n::message::say;
 use saylau_tally::count::Account;
-use saylau_tally::message::say;
 
 use super::{Asker, Check};
 use crate::import::contests::{BallotPaper, Contest, Part};
@@ -156,7 +156,7 @@ pub(crate) fn check(contest: &Contest, part: &Part, request: &Request, asker: &m
 /// Returns the most that a percentage can be before it was rounded, as a fraction of 1.
 fn upper_share(cell: &str) -> Option<(u128, u128)> {
     let number =
-        saylau_sheets::values::percentage(cell).filter(|number| number.scale() < 18 && *number < 1000.into())?;
+        saylau_sources::values::percentage(cell).filter(|number| number.scale() < 18 && *number < 1000.into())?;
     Some((number.mantissa().unsigned_abs() + 1, 100 * 10_u128.pow(number.scale())))
 }
 

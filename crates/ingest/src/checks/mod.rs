@@ -16,7 +16,7 @@ mod names;
 pub(crate) mod parts;
 pub(crate) mod rows;
 
-use saylau_definition::manifest::ElectionFormat;
+use saylau_manifest::manifest::ElectionFormat;
 
 pub(crate) use self::asker::{Asker, column_subject, listed};
 pub use self::check::Check;

@@ -1,10 +1,10 @@
 //! Checks the names that were taken from the files, because no ballot paper was given.
 
-use saylau_definition::manifest::{Assumption, ElectionFormat};
+use saylau_i18n::message::{Message, say};
+use saylau_manifest::manifest::{Assumption, ElectionFormat};
 use saylau_tally::count::{Account, StationCount};
 use saylau_tally::election::{Constituency, Role as OptionRole};
 use saylau_tally::mapping::Layout;
-use saylau_tally::message::{Message, say};
 
 use super::alike::Spelling;
 use super::{Asker, Check};

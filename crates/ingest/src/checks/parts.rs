@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::hash::{BuildHasher, Hash, Hasher};
 
 use rustc_hash::{FxBuildHasher, FxHashMap};
-use saylau_ballots::groups::pattern;
-use saylau_sheets::form::{Holds, Keep};
+use saylau_i18n::message::{Message, say};
+use saylau_sources::ballots::groups::pattern;
+use saylau_sources::form::{Holds, Keep};
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
-use saylau_tally::message::{Message, say};
 
 use super::{Asker, Check, gaps};
 use crate::import::contests::{Contest, Part};

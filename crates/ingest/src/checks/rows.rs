@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
-use saylau_ballots::groups::{MAX_PATTERNS, pattern};
-use saylau_sheets::form;
-use saylau_tally::message::say;
+use saylau_i18n::message::say;
+use saylau_sources::ballots::groups::{MAX_PATTERNS, pattern};
+use saylau_sources::form;
 
 use super::{Asker, Check, files, listed};
 use crate::import::cells::{day_part, days, is_nothing};

@@ -2,8 +2,8 @@
 //! cell or name, so a row can be resolved from the cache if each of its cells and names has occurred in a counted row.
 
 use rustc_hash::FxHashMap;
-use saylau_sheets::coded::Dictionary;
-use saylau_sheets::sheet::Row;
+use saylau_sources::coded::Dictionary;
+use saylau_sources::sheet::Row;
 
 use super::columns::{DescribedColumns, PlaceColumns};
 use super::packed::{Figure, PlaceKey};

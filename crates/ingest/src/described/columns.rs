@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
-use saylau_definition::{ContestOf, ElectionFile, Purpose, Rule, VersionOf};
-use saylau_sheets::column_name::ColumnName;
-use saylau_sheets::error::Error;
-use saylau_sheets::sheet::Sheet;
+use saylau_i18n::message::say;
+use saylau_manifest::{ContestOf, ElectionFile, Purpose, Rule, VersionOf};
+use saylau_sources::column_name::ColumnName;
+use saylau_sources::error::Error;
+use saylau_sources::sheet::Sheet;
 use saylau_tally::count::Account;
 use saylau_tally::mapping::{self, Column, Mapping, Meaning};
-use saylau_tally::message::say;
 use saylau_tally::text::Id;
 use toml::Spanned;
 

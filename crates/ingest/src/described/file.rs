@@ -1,14 +1,14 @@
 //! Feeds the rows of a described file to its reader: all at once, in blocks, or from the dictionary-encoded rows of an
 //! earlier pass.
 
-use saylau_definition::Description;
-use saylau_sheets::blocks::Blocks;
-use saylau_sheets::coded::CodedFile;
-use saylau_sheets::error::Error;
-use saylau_sheets::folder::{Bytes, Folder, ReadFile};
-use saylau_sheets::opening::{Digest, Opened, explain};
-use saylau_sheets::records::mend_line_ends;
-use saylau_sheets::sheet::BYTE_ORDER_MARK;
+use saylau_manifest::Description;
+use saylau_sources::blocks::Blocks;
+use saylau_sources::coded::CodedFile;
+use saylau_sources::error::Error;
+use saylau_sources::folder::{Bytes, Folder, ReadFile};
+use saylau_sources::opening::{Digest, Opened, explain};
+use saylau_sources::records::mend_line_ends;
+use saylau_sources::sheet::BYTE_ORDER_MARK;
 
 use super::interner::Interner;
 use super::rows::{Context, Extract, TableReader};

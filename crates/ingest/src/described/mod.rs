@@ -21,9 +21,9 @@ mod totals;
 
 use std::collections::BTreeSet;
 
-use saylau_definition::{ElectionFile, Layout, Settings, SourceSettings};
-use saylau_sheets::error::Error;
-use saylau_sheets::folder::Folder;
+use saylau_manifest::{ElectionFile, Layout, Settings, SourceSettings};
+use saylau_sources::error::Error;
+use saylau_sources::folder::Folder;
 
 pub(crate) use self::interner::Interner;
 pub(crate) use self::papers::fill_in_options;

@@ -1,7 +1,7 @@
 //! Compact storage for a table's figures and their row locations, at a few bytes per row.
 
 use rustc_hash::FxHashSet;
-use saylau_sheets::sheet::RowPlace;
+use saylau_sources::sheet::RowPlace;
 
 /// A row's contest, constituency, region, station and version, as interned string ids.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]

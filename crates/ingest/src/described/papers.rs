@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, HashSet};
 
 use rustc_hash::FxHashMap;
-use saylau_definition::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Settings};
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::nearest::did_you_mean;
+use saylau_i18n::message::say;
+use saylau_manifest::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Settings};
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::nearest::did_you_mean;
 use saylau_tally::count::Account;
 use saylau_tally::election::{BallotOption, Constituency, Role};
-use saylau_tally::message::say;
 use saylau_tally::text::{Id, Text};
 
 use super::Described;

@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
 
-use saylau_definition::{ContestOf, Description, ElectionFile, Layout, Settings, SourceSettings};
-use saylau_sheets::column_name::ColumnName;
-use saylau_sheets::folder::Bytes;
-use saylau_sheets::input::InputPath;
-use saylau_sheets::opening::{self, Wanted};
-use saylau_sheets::records::mend_line_ends;
+use saylau_manifest::{ContestOf, Description, ElectionFile, Layout, Settings, SourceSettings};
+use saylau_sources::column_name::ColumnName;
+use saylau_sources::folder::Bytes;
+use saylau_sources::input::InputPath;
+use saylau_sources::opening::{self, Wanted};
+use saylau_sources::records::mend_line_ends;
 use toml::Spanned;
 
 use super::columns;

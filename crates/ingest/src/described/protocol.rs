@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_sheets::reason::Reason;
+use saylau_sources::reason::Reason;
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 

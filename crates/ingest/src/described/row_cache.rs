@@ -2,8 +2,8 @@
 //! a row of an earlier station, so only the vote count needs to be parsed.
 
 use rustc_hash::FxHashMap;
-use saylau_sheets::cells::cell_span;
-use saylau_sheets::sheet::{RowPlace, Sheet};
+use saylau_sources::cells::cell_span;
+use saylau_sources::sheet::{RowPlace, Sheet};
 
 use super::columns::DescribedColumns;
 use super::packed::Figure;

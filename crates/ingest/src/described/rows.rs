@@ -2,13 +2,13 @@
 
 use std::ops::RangeInclusive;
 
-use saylau_definition::{ContestOf, Description, ElectionFile, Settings, SourceSettings};
-use saylau_sheets::coded::CodedRows;
-use saylau_sheets::error::Error;
-use saylau_sheets::folder::{Bytes, ReadFile};
-use saylau_sheets::reason::Reason;
-use saylau_sheets::reshaped::Reshaped;
-use saylau_sheets::sheet::{Malformed, Row, RowPlace, Shape, Sheet, Skipped, one_line, text};
+use saylau_manifest::{ContestOf, Description, ElectionFile, Settings, SourceSettings};
+use saylau_sources::coded::CodedRows;
+use saylau_sources::error::Error;
+use saylau_sources::folder::{Bytes, ReadFile};
+use saylau_sources::reason::Reason;
+use saylau_sources::reshaped::Reshaped;
+use saylau_sources::sheet::{Malformed, Row, RowPlace, Shape, Sheet, Skipped, one_line, text};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::mapping::Mapping;
@@ -218,13 +218,14 @@ impl<'a> TableReader<'a> {
     fn process_row(&mut self, row: &mut Row, location: RowPlace, place: Option<PlaceKey>) -> RowOutcome {
         let Context { settings, source, .. } = *self.given;
         let Self { columns, texts, name, figures, .. } = self;
-        if row.malformed.is_some() && source.is_revised() && has_used_cells(row, columns.width) {
+        if row.malformed.is_some() && source.ballots.flags.tolerates_unused_cells && has_used_cells(row, columns.width)
+        {
             row.malformed = None;
         }
         let matches_any = |rules: &[(usize, Vec<String>)]| rules.iter().any(|rule| matches_rule(rule, row));
         let is_dropped = matches_any(&columns.drop);
         let is_total = !is_dropped && matches_any(&columns.total);
-        if is_dropped || (is_total && row.malformed.is_some() && !source.is_revised()) {
+        if is_dropped || (is_total && row.malformed.is_some() && !source.ballots.flags.checks_total_rows) {
             return self.skip(location);
         }
         // A total row may omit the last columns. If an earlier cell is missing instead, the totals will not match.
@@ -253,7 +254,9 @@ impl<'a> TableReader<'a> {
                 let version = source.versions.as_ref().zip(columns.place.version).filter(|_| !is_total);
                 let result = version
                     .map_or(Ok(()), |(settings, column)| parse_version(settings, row, column).map(drop))
-                    .and_then(|()| columns.figures(row, is_total && source.is_revised(), texts, name, figures));
+                    .and_then(|()| {
+                        columns.figures(row, is_total && source.ballots.flags.checks_total_rows, texts, name, figures)
+                    });
                 result.map_err(|reason| ((!is_total).then_some(place), reason))
             }
         };
@@ -272,7 +275,7 @@ impl<'a> TableReader<'a> {
                 }
                 RowOutcome::Counted(place)
             }
-            Err(_) if is_total && !source.is_revised() => self.skip(location),
+            Err(_) if is_total && !source.ballots.flags.checks_total_rows => self.skip(location),
             Err((place, reason)) => {
                 if is_total {
                     record_selection(&mut self.selected, true);

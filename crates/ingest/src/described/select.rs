@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use saylau_definition::ElectionFile;
-use saylau_sheets::column_name::ColumnName;
-use saylau_sheets::error::Error;
-use saylau_sheets::sheet::Sheet;
+use saylau_manifest::ElectionFile;
+use saylau_sources::column_name::ColumnName;
+use saylau_sources::error::Error;
+use saylau_sources::sheet::Sheet;
 use toml::Spanned;
 
 /// The text that `*` matched (the whole header if there is no `*`), and the column's index.

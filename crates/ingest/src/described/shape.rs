@@ -1,14 +1,14 @@
 //! Converts transposed tables, XML and tables with multi-row headers into plain tables.
 
-use saylau_definition::{Description, ElectionFile, SourceSettings};
-use saylau_sheets::column_name::numbered;
-use saylau_sheets::elements::elements;
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::folder::Bytes;
-use saylau_sheets::reshaped::{Reshaped, stacked, turned};
-use saylau_sheets::sheet::{Shape, Sheet, one_line, text};
-use saylau_sheets::width::refuse_columns;
-use saylau_tally::message::say;
+use saylau_i18n::message::say;
+use saylau_manifest::{Description, ElectionFile, SourceSettings};
+use saylau_sources::column_name::numbered;
+use saylau_sources::elements::elements;
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::folder::Bytes;
+use saylau_sources::reshaped::{Reshaped, stacked, turned};
+use saylau_sources::sheet::{Shape, Sheet, one_line, text};
+use saylau_sources::width::refuse_columns;
 
 /// Converts XML, stacked tables or a transposed table into a plain table. Returns `None` if the file already is one.
 pub(super) fn reshape(
@@ -38,9 +38,8 @@ pub(super) fn open<'b>(
         return open();
     }
     let mut headers = build_headers(open()?, description)?;
-    // From revision 4, the first row may have further columns without a header.
     let mut sheet = open()?;
-    while let Some(row) = sheet.next_row()?.filter(|_| source.ballots.revision > Some(3)) {
+    while let Some(row) = sheet.next_row()?.filter(|_| source.ballots.flags.reads_unnamed_columns) {
         if row.place.line > description.header.last {
             headers.resize(row.cells.len().max(headers.len()), String::new());
             break;

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use saylau_definition::{ContestOf, Description, Layout, Purpose, Rank, SourceSettings, Version, VersionOf};
-use saylau_sheets::folder::ReadFile;
-use saylau_sheets::reason::Reason;
-use saylau_sheets::sheet::RowPlace;
+use saylau_manifest::{ContestOf, Description, Layout, Purpose, Rank, SourceSettings, Version, VersionOf};
+use saylau_sources::folder::ReadFile;
+use saylau_sources::reason::Reason;
+use saylau_sources::sheet::RowPlace;
 use saylau_tally::correction::Corrected;
 use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
@@ -206,8 +206,8 @@ impl UsageReader<'_> {
 
     /// Reports total rows that do not match the counted rows.
     fn compare_totals(&self, reading: &mut SourceRows) {
-        let (usage, is_revised) = (self.figures.usage, self.source.is_revised());
-        for total in totals::mismatches(self.figures, self.description, self.texts, is_revised, &self.superseded()) {
+        let (usage, is_nested) = (self.figures.usage, self.source.ballots.flags.checks_total_rows);
+        for total in totals::mismatches(self.figures, self.description, self.texts, is_nested, &self.superseded()) {
             let saturate = |number: u128| u64::try_from(number).unwrap_or(u64::MAX);
             let place = Place { file: self.inputs.path(usage).to_owned(), line: total.line, column: None };
             let mut finding = Finding::new(Code::TotalNotOfRows, Severity::Blocking)
@@ -313,7 +313,7 @@ impl StationAssembler<'_> {
             }
         }
         let severity =
-            if self.scope.file.premises().warns_about_reading() { Severity::Warning } else { Severity::Note };
+            if self.scope.file.premises().flags.asks_about_reading { Severity::Note } else { Severity::Warning };
         for ((ballot, option), (first, stations)) in empty {
             let finding = Finding::new(Code::EmptyTakenForZero, severity)
                 .at(place(self.readers[0].inputs, first))

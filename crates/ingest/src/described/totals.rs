@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use saylau_definition::Description;
+use saylau_manifest::Description;
 use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Finding;
@@ -77,13 +77,13 @@ struct Entry {
     number: u128,
 }
 
-/// Returns the totals that do not match their rows. Nested subtotals are supported only if `is_revised` is set.
+/// Returns the totals that do not match their rows. Nested subtotals are supported only if `is_nested` is set.
 /// Rows at the `superseded` places are left out.
 pub(super) fn mismatches<'t>(
     extract: &Extract,
     description: &Description,
     texts: &'t Interner,
-    is_revised: bool,
+    is_nested: bool,
     superseded: &FxHashSet<PlaceKey>,
 ) -> Vec<Mismatch<'t>> {
     if extract.totals.runs.is_empty() {
@@ -100,7 +100,7 @@ pub(super) fn mismatches<'t>(
             return;
         }
         constituencies.insert(place.constituency);
-        if !(is_revised && figure.repeats) || repeated.insert((place, figure.choice)) {
+        if !(is_nested && figure.repeats) || repeated.insert((place, figure.choice)) {
             rows.entry((place.contest, figure.choice)).or_default().push(Entry {
                 place,
                 choice: figure.choice,
@@ -113,7 +113,7 @@ pub(super) fn mismatches<'t>(
     extract.totals.for_each_figure(|place, row, figure| {
         // The constituency column may contain a label such as "Total" instead of a constituency.
         let constituency =
-            if is_revised && !constituencies.contains(&place.constituency) { 0 } else { place.constituency };
+            if is_nested && !constituencies.contains(&place.constituency) { 0 } else { place.constituency };
         stated.entry((place.contest, constituency, figure.choice)).or_default().push(Entry {
             place,
             choice: figure.choice,
@@ -125,14 +125,14 @@ pub(super) fn mismatches<'t>(
     let mismatch = |((contest, constituency, choice), totals): ((u32, u32, u32), Vec<Entry>)| {
         let select_rows = |is_match: &dyn Fn(u32) -> bool| {
             // A total over all contests has no contest name.
-            let last = if is_revised && contest == 0 { u32::MAX } else { contest };
+            let last = if is_nested && contest == 0 { u32::MAX } else { contest };
             let named = rows.range((contest, 0)..=(last, u32::MAX)).filter(|((_, other), _)| is_match(*other));
             let matching =
                 named.flat_map(|(_, rows)| rows).filter(|row| [0, row.place.constituency].contains(&constituency));
             matching.copied().collect::<Vec<_>>()
         };
         let matching = select_rows(&|other| other == choice);
-        if !is_revised {
+        if !is_nested {
             let (stated, counted) = (sum(&totals), sum(&matching));
             let adds_up = stated == counted || totals.iter().all(|total| total.number == counted);
             return (!adds_up).then_some(Mismatch {

@@ -13,15 +13,15 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, Text};
 
 use crate::scope::Scope;
-use saylau_definition::Layout;
-use saylau_sheets::alike::fold;
+use saylau_manifest::Layout;
+use saylau_sources::alike::fold;
 
 /// Warns about confusable names of options, constituencies, regions and stations, and about stations in two regions.
 /// `election` includes the constituencies and regions found in the files. From revision 3, the names of options
 /// are left to the importer's checks.
 pub(crate) fn check(scope: &Scope, election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
     let mut findings = Vec::new();
-    let checks_options = scope.file.premises().warns_about_reading();
+    let checks_options = !scope.file.premises().flags.asks_about_reading;
     for contest in &election.contests {
         let mut contest_groups = BTreeSet::new();
         let mut seen: Option<&[BallotOption]> = None;

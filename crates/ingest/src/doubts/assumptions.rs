@@ -1,13 +1,13 @@
 //! Reports caveats that are not visible in the figures: assumptions in `election.toml`, and laws whose text was
 //! unavailable.
 
-use saylau_definition::{Assumption, Premises};
-use saylau_sheets::folder::Folder;
-use saylau_sheets::opening::{Unseen, is_workbook};
+use saylau_i18n::message::Message;
+use saylau_manifest::{Assumption, Premises};
+use saylau_sources::folder::Folder;
+use saylau_sources::opening::{Unseen, is_workbook};
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::expected::Expected;
 use saylau_tally::finding::{Code, Finding, Severity, Source};
-use saylau_tally::message::Message;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, Language, Text};
 
@@ -44,14 +44,13 @@ pub(crate) fn findings(scope: &Scope, election: &Election, expected: &[Expected]
 
 /// Warns about workbook content that is read differently from how the sheet displays it.
 pub(crate) fn workbook_warnings(folder: &Folder, source: &Source, premises: &Premises) -> Vec<Finding> {
-    if !premises.warns_about_reading() {
+    if premises.flags.asks_about_reading {
         return Vec::new();
     }
     let is_workbook = is_workbook(source.read_as.as_ref());
     let Some(path) = is_workbook.then(|| folder.input(&source.path).ok()).flatten() else { return Vec::new() };
     let sheet = source.read_as.as_ref().and_then(|read_as| read_as.part.as_deref()).unwrap_or_default();
-    // Results stored under revision 1 have no `check` value in these findings.
-    let check = (premises.revision > 1).then_some("workbook-content");
+    let check = premises.flags.names_workbook_check.then_some("workbook-content");
     let sentence = |remark: Message| {
         Message::in_each_language(|language| format!("{}, {sheet}: {}.", source.path, remark.get(language)))
     };

@@ -12,9 +12,9 @@ use saylau_tally::outcome::Value;
 use crate::inputs::Inputs;
 use crate::readers::wide::WideColumns;
 use crate::scope::Scope;
-use saylau_definition::Layout;
-use saylau_sheets::folder::ReadFile;
-use saylau_sheets::sheet::Sheet;
+use saylau_manifest::Layout;
+use saylau_sources::folder::ReadFile;
+use saylau_sources::sheet::Sheet;
 
 /// The cell of a row that a finding refers to.
 #[derive(Clone, Copy)]

@@ -13,7 +13,7 @@ use crate::doubts::{expected, runoff};
 use crate::readers::source_rows::SetAsideRow;
 use crate::register::RegisteredStation;
 use crate::scope::Scope;
-use saylau_definition::{Assumption, Constituencies};
+use saylau_manifest::{Assumption, Constituencies};
 
 /// Returns `true` if `contest` is a runoff with one candidate left in each constituency, who is elected without a vote.
 pub(super) fn needs_no_vote(scope: &Scope, contest: &Contest) -> bool {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_definition::ControlFigures;
+use saylau_manifest::ControlFigures;
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Finding, LaterCode, Severity};

@@ -10,7 +10,7 @@ use saylau_tally::text::Id;
 use crate::assemble::{Assembled, SourceGroup, StationEntry, place};
 use crate::inputs::Inputs;
 use crate::scope::Scope;
-use saylau_definition::{ContestOf, Purpose};
+use saylau_manifest::{ContestOf, Purpose};
 
 /// Returns a finding for each difference between the count and a cross-check source.
 pub(crate) fn compare(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Vec<Finding> {
@@ -29,7 +29,7 @@ pub(crate) fn compare(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> 
             let counted = assembled.stations.get(&(SourceGroup::Count, contest)).map_or(&[][..], Vec::as_slice);
             let checked = checked.map_or(&[][..], Vec::as_slice);
             let summary =
-                (source.ballots.revision > Some(2)).then(|| comparison.compare_summary(counted, checked)).flatten();
+                source.ballots.flags.compares_summaries.then(|| comparison.compare_summary(counted, checked)).flatten();
             findings.extend(summary.unwrap_or_else(|| comparison.compare_stations(counted, checked)));
         }
     }

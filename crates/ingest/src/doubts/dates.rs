@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use jiff::civil::Date;
-use saylau_definition::Settings;
+use saylau_i18n::message::say;
+use saylau_manifest::Settings;
 use saylau_parliament::calendar::{Fact, Facts, Matter, answer};
 use saylau_tally::correction::Correction;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::Finding;
-use saylau_tally::message::say;
 use saylau_tally::outcome::QuestionKind;
 use saylau_tally::text::Id;
 

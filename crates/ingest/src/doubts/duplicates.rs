@@ -48,18 +48,19 @@ fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[Stat
     let numbering = LazyCell::new(|| Numbering::of((0..rows.len()).map(short_name)));
     for (row, others) in &sums {
         // A row named like a numbered station is counted regardless of its figures, so only warn.
-        let is_numbered = rows[*row].is_revised(scope, inputs) && numbering.has(short_name(*row));
-        let severity = match scope.file.premises().revision {
-            // The checks have asked about it.
-            3.. => Severity::Note,
-            _ if is_numbered => Severity::Warning,
-            _ => Severity::Blocking,
+        let is_numbered = rows[*row].flags(scope, inputs).trusts_numbered_stations && numbering.has(short_name(*row));
+        let severity = if scope.file.premises().flags.asks_about_reading {
+            Severity::Note
+        } else if is_numbered {
+            Severity::Warning
+        } else {
+            Severity::Blocking
         };
         let finding = Finding::new(Code::StationSumOfOthers, severity)
             .with("station", Value::Text(rows[*row].count.station.to_string()));
         findings.push(with_location(finding.with("stations", *others), rows[*row]));
     }
-    for (row, first) in find_duplicates(&rows, scope.file.premises().revision > 2) {
+    for (row, first) in find_duplicates(&rows, scope.file.premises().flags.compares_neighbours) {
         // A lone station equals its own subtotal, which is not a duplicate.
         if !sums.contains_key(&row) && !sums.contains_key(&first) {
             let finding = Finding::new(Code::ProtocolsAlike, Severity::Warning)

@@ -12,7 +12,7 @@ use saylau_tally::text::Id;
 
 use crate::doubts::completeness::needs_no_vote;
 use crate::scope::Scope;
-use saylau_definition::{Constituencies, ContestOf, Purpose, SourceSettings};
+use saylau_manifest::{Constituencies, ContestOf, Purpose, SourceSettings};
 
 /// Computes each contest's expected and missing stations from the blocking findings. A station is no longer missing
 /// once the commission accepts that it has no protocol. A station whose protocol has no figures remains missing.

@@ -14,9 +14,9 @@ use saylau_tally::text::Id;
 use crate::doubts::completeness::stations_in;
 use crate::unstated;
 
-/// Returns a finding for each constituency or region with impossible totals. From `revision` 2, individual stations are
+/// Returns a finding for each constituency or region with impossible totals. With `checks_stations`, individual stations are
 /// checked too.
-pub(crate) fn check(election: &Election, counts: &[ContestCount], revision: u64) -> Vec<Finding> {
+pub(crate) fn check(election: &Election, counts: &[ContestCount], checks_stations: bool) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (contest, count) in election.contests.iter().zip(counts) {
         let mut found = Vec::new();
@@ -32,7 +32,7 @@ pub(crate) fn check(election: &Election, counts: &[ContestCount], revision: u64)
         let station_findings: Vec<_> = count
             .stations
             .iter()
-            .filter(|_| revision > 1)
+            .filter(|_| checks_stations)
             .filter_map(|station| check_station(contest, station))
             .collect();
         // If most stations exceed their voters, they share a cause (such as several votes per voter), so report only

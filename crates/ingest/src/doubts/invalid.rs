@@ -5,12 +5,12 @@
 
 use std::collections::BTreeMap;
 
-use saylau_definition::ControlFigures;
+use saylau_i18n::message::{Message, say};
+use saylau_manifest::ControlFigures;
 use saylau_tally::count::{Account, ContestCount, ContestSums, Count, StationCount};
 use saylau_tally::election::{Constituency, Contest, ContestKind, Election, Role, Round};
 use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::law::{Case, Edition, decide};
-use saylau_tally::message::{Message, say};
 use saylau_tally::outcome::{Determination, Outcome, RecordedDecision};
 use saylau_tally::share::Threshold;
 use saylau_tally::text::Id;

@@ -7,9 +7,9 @@ use std::path::Path;
 use saylau_tally::finding::{Finding, Place};
 
 use crate::inputs::Inputs;
-use saylau_definition::{ElectionFile, FILE, Settings, SourceSettings};
-use saylau_sheets::folder::{Folder, ReadFile, is_meant};
-use saylau_sheets::opening::Wanted;
+use saylau_manifest::{ElectionFile, FILE, Settings, SourceSettings};
+use saylau_sources::folder::{Folder, ReadFile, is_meant};
+use saylau_sources::opening::Wanted;
 
 /// The maximum number of bytes kept per line. Longer lines are truncated.
 const MAX_LINE_BYTES: u64 = 1 << 16;

@@ -2,6 +2,7 @@
 
 pub mod alike;
 pub(crate) mod assumptions;
+pub(crate) mod calendar;
 pub(crate) mod cells;
 pub(crate) mod completeness;
 pub(crate) mod controls;

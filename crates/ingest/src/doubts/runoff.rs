@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use saylau_definition::Assumption;
+use saylau_manifest::Assumption;
 use saylau_tally::count::{ContestCount, StationCount};
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Finding, LaterCode, Severity};

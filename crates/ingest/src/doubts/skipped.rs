@@ -5,7 +5,7 @@ use saylau_tally::outcome::Value;
 
 use crate::inputs::Inputs;
 use crate::readers::source_rows::SourceRows;
-use saylau_sheets::sheet::Skipped;
+use saylau_sources::sheet::Skipped;
 
 /// Returns one note for each usage of a file in which rows were skipped.
 pub(crate) fn findings(inputs: &Inputs, readings: &[SourceRows]) -> Vec<Finding> {

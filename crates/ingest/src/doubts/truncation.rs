@@ -4,9 +4,9 @@ use std::io::{BufRead, BufReader, Read, Seek, SeekFrom};
 use std::sync::Arc;
 
 use rayon::prelude::*;
-use saylau_definition::Layout;
-use saylau_sheets::folder::{Folder, ReadFile};
-use saylau_sheets::records::{Record, Records};
+use saylau_manifest::Layout;
+use saylau_sources::folder::{Folder, ReadFile};
+use saylau_sources::records::{Record, Records};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Finding, LaterCode, Place, Severity};
@@ -30,7 +30,7 @@ impl BallotFiles<'_> {
     /// Warns about each file whose last line has no terminator and ends in a prefix of another choice. Applies only
     /// in revision 2.
     pub(crate) fn check(&self, scope: &Scope, election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
-        if scope.file.premises().revision != 2 {
+        if !scope.file.premises().flags.warns_of_cut_line {
             return Vec::new();
         }
         let usages = (0..self.inputs.usages.len()).into_par_iter();

@@ -10,7 +10,7 @@ use saylau_tally::rules::Rule;
 use saylau_tally::text::Id;
 
 use crate::readers::unused::UnusedColumnSet;
-use saylau_definition::Settings;
+use saylau_manifest::Settings;
 
 /// The maximum number of headers listed in a finding.
 const MAX_LISTED_HEADERS: usize = 20;

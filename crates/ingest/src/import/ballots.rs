@@ -3,11 +3,11 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_ballots::groups::{Grouping, Groups, MAX_PATTERNS, pattern};
-use saylau_sheets::error::Error;
-use saylau_sheets::folder::Bytes;
-use saylau_sheets::form::{self, Weight};
-use saylau_sheets::records::Record;
+use saylau_sources::ballots::groups::{Grouping, Groups, MAX_PATTERNS, pattern};
+use saylau_sources::error::Error;
+use saylau_sources::folder::Bytes;
+use saylau_sources::form::{self, Weight};
+use saylau_sources::records::Record;
 
 use super::cells::{day_part, mark};
 use super::head::clean;
@@ -77,7 +77,7 @@ fn ballot_file(table: &Table) -> BallotFile {
         if head.header.is_empty() { end.map_or(head.text.len(), |end| head.data.1 + end + 1) } else { head.data.1 };
     let mut content = Vec::new();
     if head.read_as.is_none() && head.has_byte_order_mark {
-        content.extend(saylau_sheets::sheet::BYTE_ORDER_MARK);
+        content.extend(saylau_sources::sheet::BYTE_ORDER_MARK);
     }
     content.extend(head.text[..end].iter().map(|byte| if *byte == b'\n' { head.line_end } else { *byte }));
     let start = Bytes { path: table.stored_name.clone(), content, read_as: head.read_as.clone(), ..Bytes::default() };

@@ -1,8 +1,8 @@
 //! Figures, marks and days in cells.
 
-use saylau_sheets::row_rules::Numbers;
-use saylau_sheets::values::formats;
-pub use saylau_sheets::values::{day_part, days, figure};
+use saylau_sources::row_rules::Numbers;
+use saylau_sources::values::formats;
+pub use saylau_sources::values::{day_part, days, figure};
 
 use super::words;
 

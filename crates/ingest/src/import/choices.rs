@@ -1,8 +1,8 @@
 //! What is elected, when, and by which rule.
 
 use jiff::civil::Date;
+use saylau_i18n::message::{Message, say};
 use saylau_tally::law::Edition;
-use saylau_tally::message::{Message, say};
 
 /// The kind of election, which selects the law that decides it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

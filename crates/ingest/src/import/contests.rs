@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
-use saylau_definition::VersionOrder;
+use saylau_i18n::message::{Message, say};
+use saylau_manifest::VersionOrder;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
-use saylau_tally::message::{Message, say};
 
 use super::paper::{Meaning, Paper, is_mixed_case, kazakh_letters, key};
 use super::table::Table;

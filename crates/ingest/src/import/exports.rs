@@ -3,18 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
 
+use crate::cvr::describe::{FileContest, Survey, WRITE_IN, survey};
+use crate::cvr::sums::Place;
+use crate::cvr::{ExportInput, System, is_export, sets_of};
 use rayon::prelude::*;
-use saylau_cvr::describe::{FileContest, Survey, WRITE_IN, survey};
-use saylau_cvr::sums::Place;
-use saylau_cvr::{ExportInput, System, is_export, sets_of};
-use saylau_definition::manifest::{
-    Assumption, ColumnName, Cvr, SourceFormat, WarningFormat, WithoutContest, unspanned,
-};
-use saylau_sheets::input::InputPath;
-use saylau_sheets::opening::{Members, Wanted};
+use saylau_i18n::message::{Message, say};
+use saylau_manifest::manifest::{Assumption, ColumnName, Cvr, SourceFormat, WarningFormat, WithoutContest, unspanned};
+use saylau_sources::input::InputPath;
+use saylau_sources::opening::{Members, Wanted};
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::Id;
 
 use super::contests::{BallotPaper, Contest};
@@ -131,7 +129,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     let warning = |doubt| WarningFormat { check: Id::new("export-data").ok(), text: manifest::sentence(doubt) };
     draft.format.warning.extend(doubts.map(warning));
     if !paper.is_given() {
-        draft.format.reading[0].ballot_paper = Some(saylau_definition::manifest::BallotPaper::AsFound);
+        draft.format.reading[0].ballot_paper = Some(saylau_manifest::manifest::BallotPaper::AsFound);
     }
     let mut reading = Reading::new(&[], &[], request);
     reading.assumptions.iter().chain(&notes).for_each(|note| draft.assume(note));
@@ -493,7 +491,8 @@ impl Export {
         let (Wanted { encoding, member, sheet, .. }, survey) = (tables::wanted(request)?, &self.surveys[0]);
         let detected = survey.described.read.iter().find_map(|file| file.read_as.as_ref()?.encoding.as_deref());
         format.encoding = encoding.or(detected.map(super::head::encoding).transpose()?);
-        (format.member, format.sheet, format.revision) = (member, sheet, Some(unspanned(4)));
+        (format.member, format.sheet, format.revision) =
+            (member, sheet, Some(unspanned(saylau_manifest::SourceFlags::LATEST)));
         format.without_contest = request.reading.invalid.iter().any(String::is_empty).then_some(WithoutContest::Blank);
         let has = |own: &FileContest| {
             self.surveys.iter().flat_map(|survey| &survey.described.contests).any(|other| other.name == own.name)

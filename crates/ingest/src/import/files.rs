@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::io;
 use std::path::Path;
 
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::folder::cannot_read;
-use saylau_sheets::input::{Entry, InputPath};
-use saylau_sheets::nearest::nearest;
-use saylau_tally::message::say;
+use saylau_i18n::message::say;
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::folder::cannot_read;
+use saylau_sources::input::{Entry, InputPath};
+use saylau_sources::nearest::nearest;
 use saylau_tally::text::is_of_file_manager;
 
 /// The most files that folders may expand to.

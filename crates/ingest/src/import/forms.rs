@@ -5,10 +5,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_cvr::describe::WRITE_IN;
-use saylau_sheets::error::Error;
-use saylau_sheets::form::{Marker, Position, Question};
-use saylau_tally::message::say;
+use crate::cvr::describe::WRITE_IN;
+use saylau_i18n::message::say;
+use saylau_sources::error::Error;
+use saylau_sources::form::{Marker, Position, Question};
 
 use super::cells::{days, is_address};
 use super::head::{Row, parse_rows};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_sheets::form::{Holds, Position, Question};
+use saylau_sources::form::{Holds, Position, Question};
 
 use super::cells::is_nothing;
 use super::headings::{self, Numbered};

@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 use std::io::Read;
 use std::ops::RangeInclusive;
 
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::input::InputPath;
-use saylau_sheets::opening::{Encoding, Opened, Unseen, Wanted, explain, is_workbook};
-use saylau_sheets::records::{Record, Records, mend_line_ends};
-use saylau_sheets::sheet::{BYTE_ORDER_MARK, one_line};
-use saylau_sheets::width::{LONGEST_HEADER, refuse_wide};
+use saylau_i18n::message::{Message, say};
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::input::InputPath;
+use saylau_sources::opening::{Encoding, Opened, Unseen, Wanted, explain, is_workbook};
+use saylau_sources::records::{Record, Records, mend_line_ends};
+use saylau_sources::sheet::{BYTE_ORDER_MARK, one_line};
+use saylau_sources::width::{LONGEST_HEADER, refuse_wide};
 use saylau_tally::finding::ReadAs;
-use saylau_tally::message::{Message, say};
 
 use super::cells::{figure, is_numeric};
 use super::words::{self, Match};

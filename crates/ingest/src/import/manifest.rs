@@ -3,22 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
-use saylau_definition::manifest::{
+use saylau_i18n::message::{Message, say};
+use saylau_manifest::manifest::{
     Assumption, AssumptionFormat, BallotPaper, BarFormat, Columns, ConstituencyFormat, ContestFormat, ElectionFormat,
     KindFormat, Name, OptionFormat, PartyFormat, ReadingFormat, RuleFormat, RuleName, Spanned, Zero, date, unspanned,
 };
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Language, Text, visible};
 use serde::de::DeserializeOwned;
 
 use super::contests::Contest;
 use super::paper::{Meaning, key};
 use super::{DraftChoices, DraftKind, DraftRule, Open, Request, Role, Shape, words};
-
-/// The revision of the counting rules that new elections ask for.
-const REVISION: u64 = 3;
 
 /// An `election.toml` that is being drafted.
 pub(crate) struct Draft {
@@ -77,7 +74,7 @@ impl Draft {
             text(&title),
         );
         let mut draft = Self { format, open: Vec::from_iter(choices.date.is_none().then_some(Open::Date)) };
-        draft.format.revision = Some(unspanned(REVISION));
+        draft.format.revision = Some(unspanned(saylau_manifest::ElectionFlags::LATEST));
         draft.format.law.edition = request.edition.map(|edition| unspanned(edition.name().to_owned()));
         draft.format.law.quorum = request.quorum.map(|quorum| unspanned(BarFormat::of_option(quorum)));
         draft.format.reading.push(ReadingFormat {
@@ -246,7 +243,7 @@ impl Draft {
         if matches!(rule, DraftRule::PartyList | DraftRule::Plurality | DraftRule::Stv) && !has_own_seats {
             let is_one_of_several = all.len() > 1;
             let in_title =
-                saylau_tally::titles::seats_in(&contest.id).filter(|_| is_one_of_several || choices.seats.is_none());
+                saylau_sources::titles::seats_in(&contest.id).filter(|_| is_one_of_several || choices.seats.is_none());
             if let Some(title) = in_title.filter(|seats| Some(*seats) != choices.seats).map(|_| &contest.id) {
                 self.assume(&say!("the number of seats comes from the title “{title}”"));
             }

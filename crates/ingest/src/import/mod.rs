@@ -46,11 +46,11 @@ pub mod words;
 
 use std::sync::Arc;
 
-use saylau_definition::manifest::ElectionFormat;
-use saylau_sheets::coded::CodedFile;
-use saylau_sheets::error::Error;
-use saylau_sheets::input::InputPath;
-use saylau_tally::message::Message;
+use saylau_i18n::message::Message;
+use saylau_manifest::manifest::ElectionFormat;
+use saylau_sources::coded::CodedFile;
+use saylau_sources::error::Error;
+use saylau_sources::input::InputPath;
 
 pub use self::choices::{DraftChoices, DraftKind, DraftRule};
 use self::manifest::Draft;

@@ -2,8 +2,8 @@
 
 use std::ops::RangeInclusive;
 
-use saylau_sheets::form::Keep;
-use saylau_tally::message::{Message, say};
+use saylau_i18n::message::{Message, say};
+use saylau_sources::form::Keep;
 
 use super::{Argument, ReadOptions, RowFilter};
 use crate::checks::Check;

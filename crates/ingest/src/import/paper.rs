@@ -1,7 +1,7 @@
 //! The ballot paper that the user gave, and what a name in the files stands for.
 
 use rustc_hash::FxHashMap;
-use saylau_sheets::alike::fold;
+use saylau_sources::alike::fold;
 use saylau_tally::count::Account;
 
 use super::cells::is_nothing;
@@ -129,7 +129,7 @@ impl<'r> Paper<'r> {
         match no_vote.or_else(|| if is_ballot { is_nothing(name).then_some(Account::Blank) } else { line() }) {
             Some(account) => Meaning::Account(account),
             None if is_ballot && words::is(name, "write-in") => {
-                Meaning::Option(saylau_cvr::describe::WRITE_IN.to_owned())
+                Meaning::Option(crate::cvr::describe::WRITE_IN.to_owned())
             }
             None if is_ballot && words::is(name, "absent") => Meaning::Absent,
             None => Meaning::Option(name.to_owned()),

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use saylau_sheets::natural::natural;
-use saylau_sheets::nearest::nearest;
+use saylau_i18n::message::{Message, say};
+use saylau_sources::natural::natural;
+use saylau_sources::nearest::nearest;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
-use saylau_tally::message::{Message, say};
 
 use super::contests::{BallotPaper, Contest, Part, is_contender};
 use super::paper::{Paper, key};

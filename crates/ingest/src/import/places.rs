@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use saylau_tally::message::say;
+use saylau_i18n::message::say;
 
 use super::contests::{Contest, Part};
 use super::paper::{Paper, is_mixed_case, key};

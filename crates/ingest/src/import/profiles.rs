@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use saylau_definition::ElectionFile;
-use saylau_definition::manifest::{AsFound, SourceFormat, unspanned};
-use saylau_sheets::error::Error;
-use saylau_sheets::input::InputPath;
+use saylau_i18n::message::{Message, say};
+use saylau_manifest::ElectionFile;
+use saylau_manifest::manifest::{AsFound, SourceFormat, unspanned};
+use saylau_sources::error::Error;
+use saylau_sources::input::InputPath;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::finding::{Code, Finding, Severity};
-use saylau_tally::message::{Message, say};
 
 use super::contests::{BallotPaper, Contest};
 use super::manifest::{Draft, id};

@@ -2,10 +2,11 @@
 
 use std::fmt;
 
-use saylau_sheets::error::Error;
-use saylau_tally::message::{Message, ToMessage, say};
-use saylau_tally::said_as_written;
-use saylau_tally::text::{shell_word, visible};
+use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::said_as_written;
+use saylau_i18n::shell::shell_word;
+use saylau_sources::error::Error;
+use saylau_tally::text::visible;
 
 use crate::checks::Check;
 

@@ -1,8 +1,8 @@
 //! Finds the columns of ranked ballots, and asks where numbers may be ranks or points.
 
-use saylau_sheets::form::{Holds, Question};
+use saylau_i18n::message::{Message, say};
+use saylau_sources::form::{Holds, Question};
 use saylau_tally::count::Account;
-use saylau_tally::message::{Message, say};
 
 use super::cells::{figure, is_nothing};
 use super::contests::Part;

@@ -1,6 +1,6 @@
 //! How the files were read, for the user to review.
 
-use saylau_tally::message::{Message, say};
+use saylau_i18n::message::{Message, say};
 
 use super::contests::Contest;
 use super::paper::Meaning;
@@ -229,9 +229,9 @@ impl TableReading {
             sheet: head
                 .read_as
                 .as_ref()
-                .filter(|read_as| saylau_sheets::opening::is_workbook(Some(read_as)))
+                .filter(|read_as| saylau_sources::opening::is_workbook(Some(read_as)))
                 .and_then(|read_as| read_as.part.clone()),
-            sheets: head.path.sheet_names(&saylau_sheets::opening::Wanted { sheet: None, ..head.opening.clone() }),
+            sheets: head.path.sheet_names(&saylau_sources::opening::Wanted { sheet: None, ..head.opening.clone() }),
             delimiter: head.opening.delimiter,
             encoding: head.read_as.as_ref().and_then(|read_as| read_as.encoding.clone()),
             header: head.header_lines(),

@@ -5,10 +5,10 @@ use std::fmt;
 use std::ops::RangeInclusive;
 
 use jiff::civil::Date;
-use saylau_definition::manifest::RuleFormat;
-use saylau_sheets::form::Keep;
-use saylau_sheets::input::InputPath;
-use saylau_sheets::sheet::one_line;
+use saylau_manifest::manifest::RuleFormat;
+use saylau_sources::form::Keep;
+use saylau_sources::input::InputPath;
+use saylau_sources::sheet::one_line;
 use saylau_tally::law::Edition;
 
 use super::{Argument, DraftChoices, Profile};
@@ -32,7 +32,7 @@ pub struct Request<'a> {
     pub paper: &'a [Candidate],
     /// Whether `files` are a runoff and `paper` is that of its first round, so that only the names with votes stand.
     pub is_paper_of_first_round: bool,
-    /// Everyone who may vote, each as [`saylau_sheets::form::voter`] spells them.
+    /// Everyone who may vote, each as [`saylau_sources::form::voter`] spells them.
     pub roll: Option<&'a BTreeSet<String>>,
     /// The names that stand for candidates or lists that are not named.
     pub others: &'a [String],

@@ -1,8 +1,8 @@
 //! The roles that a column can have, and the `--column` option that states them.
 
-use saylau_sheets::nearest::did_you_mean;
+use saylau_i18n::message::{Message, say};
+use saylau_sources::nearest::did_you_mean;
 use saylau_tally::count::Account;
-use saylau_tally::message::{Message, say};
 
 /// The role names that `--column` takes, besides the accounts. If a role has two names, the first is printed.
 const ROLES: [(&str, Role); 22] = [

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use saylau_sheets::nearest::did_you_mean;
+use saylau_i18n::message::{Message, say};
+use saylau_sources::nearest::did_you_mean;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
-use saylau_tally::message::{Message, say};
 
 use super::cells::{days, is_address, mark};
 use super::paper::Paper;

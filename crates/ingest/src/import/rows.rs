@@ -1,7 +1,7 @@
 //! The rows of a table, stored by column so that each distinct cell is interpreted once.
 
 use rustc_hash::FxHashMap;
-use saylau_sheets::coded::CodedRows;
+use saylau_sources::coded::CodedRows;
 
 use super::head::clean;
 

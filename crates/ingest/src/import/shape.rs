@@ -1,7 +1,7 @@
 //! Decides what a row of a table holds, and completes the roles that follow from it.
 
 use rustc_hash::FxHashSet;
-use saylau_tally::message::say;
+use saylau_i18n::message::say;
 
 use super::cells::figure;
 use super::roles::has_marks;

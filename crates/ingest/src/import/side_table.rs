@@ -1,9 +1,9 @@
 //! Reads a small table beside the votes, such as a list of candidates or voters.
 
-use saylau_sheets::input::InputPath;
-use saylau_sheets::opening::{Wanted, read_whole};
-use saylau_sheets::records::mend_line_ends;
-use saylau_tally::message::say;
+use saylau_i18n::message::say;
+use saylau_sources::input::InputPath;
+use saylau_sources::opening::{Wanted, read_whole};
+use saylau_sources::records::mend_line_ends;
 
 use super::head::{self, Head, parse_rows};
 use super::{Answer, ImportError, Question};

@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_definition::manifest::{
+use saylau_manifest::manifest::{
     Answers, Cells, Choice, ColumnName, DelimiterFormat, DescribedFormat, EmptyVotes, FileCell, Holds, Keep, Lines,
     MarkCells, Marked, NoChoice, NumbersFormat, OneOrMany, Position, Purpose, RulesFormat, SkipFormat, SourceFormat,
     Spanned, Spellings, VersionsFormat, WithoutContest, unspanned,
 };
-use saylau_sheets::row_rules::Numbers;
+use saylau_sources::row_rules::Numbers;
 use saylau_tally::count::Account;
 
 use super::cells::{days, is_nothing, mark};
@@ -295,11 +295,12 @@ impl Source<'_> {
             question.same.extend(cells.filter(|(cell, number)| !cell.is_empty() && cell != number));
         }
         format.contests = [(unspanned(question.title.clone()), unspanned(self.contest.id.clone()))].into();
-        (format.contest, format.revision, format.choices) = (None, Some(unspanned(4)), self.spellings());
+        (format.contest, format.revision, format.choices) =
+            (None, Some(unspanned(saylau_manifest::SourceFlags::LATEST)), self.spellings());
         format.question = vec![unspanned(question)];
         format.not_ballots.clone_from(&table.not_ballots);
         format.weight =
-            ballots::weight(table).map(|weight| saylau_sheets::form::Weight { decimals: self.decimals, ..weight });
+            ballots::weight(table).map(|weight| saylau_sources::form::Weight { decimals: self.decimals, ..weight });
 
         // With one question, a row without an answer is a blank ballot anyway.
         let counts_blanks = choices.kind != DraftKind::Custom
@@ -347,7 +348,7 @@ impl Source<'_> {
             (format.purpose, format.revision) = (Purpose::Check, Some(unspanned(3)));
         }
         if head.header.last().is_some_and(|header| header.cells.len() < table.width()) {
-            format.revision = Some(unspanned(4));
+            format.revision = Some(unspanned(saylau_manifest::SourceFlags::LATEST));
         }
         let (first, last) = head.header_lines().unwrap_or((0, 0));
         format.header = ((first, last) != (1, 1)).then_some(Lines { first, last });

@@ -6,15 +6,15 @@ use std::io::Read;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use rayon::prelude::*;
-use saylau_sheets::blocks::Blocks;
-use saylau_sheets::coded::{BLOCK_BYTES, CodedFile, CodedRows};
-use saylau_sheets::column_name::FileCell;
-use saylau_sheets::error::Error;
-use saylau_sheets::form::Marker;
-use saylau_sheets::opening::{Opened, explain};
-use saylau_sheets::records::{Record, Records, mend_line_ends};
-use saylau_sheets::row_rules::Numbers;
-use saylau_tally::message::{Message, say};
+use saylau_i18n::message::{Message, say};
+use saylau_sources::blocks::Blocks;
+use saylau_sources::coded::{BLOCK_BYTES, CodedFile, CodedRows};
+use saylau_sources::column_name::FileCell;
+use saylau_sources::error::Error;
+use saylau_sources::form::Marker;
+use saylau_sources::opening::{Opened, explain};
+use saylau_sources::records::{Record, Records, mend_line_ends};
+use saylau_sources::row_rules::Numbers;
 
 use super::cells::{is_nothing, is_numeric};
 use super::head::{Head, Row, clean};

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use rayon::prelude::*;
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::input::InputPath;
-use saylau_sheets::opening::Wanted;
-use saylau_tally::message::{Message, say};
+use saylau_i18n::message::{Message, say};
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::input::InputPath;
+use saylau_sources::opening::Wanted;
 
 use super::head::{self, Head};
 use super::paper::{Paper, key};

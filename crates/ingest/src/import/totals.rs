@@ -1,12 +1,12 @@
 //! Reads a table of totals: which rows are totals and notes, and which columns are the candidates.
 
-use saylau_sheets::error::Error;
-use saylau_sheets::folder::Bytes;
-use saylau_sheets::opening::read_whole;
-use saylau_sheets::records::mend_line_ends;
-use saylau_sheets::reshaped;
+use saylau_i18n::message::say;
+use saylau_sources::error::Error;
+use saylau_sources::folder::Bytes;
+use saylau_sources::opening::read_whole;
+use saylau_sources::records::mend_line_ends;
+use saylau_sources::reshaped;
 use saylau_tally::count::Account;
-use saylau_tally::message::say;
 
 use super::cells::{figure, is_nothing, is_numeric, number_format};
 use super::head::{Head, Row};

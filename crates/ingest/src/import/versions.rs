@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_definition::VersionOrder;
-use saylau_tally::message::say;
+use saylau_i18n::message::say;
+use saylau_manifest::VersionOrder;
 
 use super::contests::{Contest, Part};
 use super::places::distinct;

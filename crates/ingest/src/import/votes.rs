@@ -1,7 +1,7 @@
 //! The votes in the rows of a table, whatever its shape: each is a label with a figure.
 
 use rustc_hash::FxHashMap;
-use saylau_sheets::form::{Holds, Position, Question};
+use saylau_sources::form::{Holds, Position, Question};
 use saylau_tally::election::Role as OptionRole;
 
 use super::cells::{figure, is_nothing, mark};

@@ -8,13 +8,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use rayon::prelude::*;
-use saylau_ballots::Scanner;
-use saylau_ballots::groups::{Group, Grouping, Picked};
-use saylau_definition::{Layout, Purpose, SourceSettings};
-use saylau_sheets::error::Error;
-use saylau_sheets::folder::{Bytes, Folder, ReadFile};
-use saylau_sheets::row_rules::{Cells, Fits};
-use saylau_sheets::sheet::Sheet;
+use saylau_manifest::{Layout, Purpose, SourceSettings};
+use saylau_sources::ballots::Scanner;
+use saylau_sources::ballots::groups::{Group, Grouping, Picked};
+use saylau_sources::error::Error;
+use saylau_sources::folder::{Bytes, Folder, ReadFile};
+use saylau_sources::row_rules::{Cells, Fits};
+use saylau_sources::sheet::Sheet;
 
 use crate::grouped::{BallotFile, DraftHints, Grouped};
 use crate::inputs::Inputs;

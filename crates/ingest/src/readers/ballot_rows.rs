@@ -4,16 +4,16 @@
 //! subtracted again. A row may also represent a group of ballots: see `ballot_groups`.
 
 use rustc_hash::FxHashMap;
-use saylau_ballots::groups::Group;
+use saylau_sources::ballots::groups::Group;
 use saylau_tally::finding::Code;
 
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::{IdentifiedBy, Mark, NumberedBallot, SourceRows, Tally, locate};
 use crate::scope::{Located, Locator, Scope};
-use saylau_definition::SourceSettings;
-use saylau_sheets::error::Error;
-use saylau_sheets::reason::Reason;
-use saylau_sheets::sheet::{Row, Sheet};
+use saylau_manifest::SourceSettings;
+use saylau_sources::error::Error;
+use saylau_sources::reason::Reason;
+use saylau_sources::sheet::{Row, Sheet};
 
 /// The rows that each represent a group of identical ballots, and each group's outcome.
 pub(crate) struct GroupedRows {

@@ -1,4 +1,4 @@
-//! Passes simple ballot files, with one choice per row, to the fast scanner in [`saylau_ballots`] and converts its
+//! Passes simple ballot files, with one choice per row, to the fast scanner in [`saylau_sources::ballots`] and converts its
 //! output.
 //!
 //! The scanner works with indices and bytes, which are derived here from `election.toml` and the headers. Sources that
@@ -9,9 +9,9 @@ use std::io::Read;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use saylau_i18n::message::{ToMessage, say};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::mapping::Mapping;
-use saylau_tally::message::{ToMessage, say};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 use toml::Spanned;
@@ -24,16 +24,16 @@ use crate::readers::source_rows::{Origin, SetAsideRow, SourceRows, Tally};
 use crate::readers::unpacked::Unpacked;
 use crate::scope::DEFAULT_STATION;
 use crate::scope::{Located, Locator, Scope};
-use saylau_ballots::{
-    self, Again, BallotPlan, Columns, Content, ContestPlan, Input, KnownStation, Marks, Plan, Reason, Settings,
-    Stations, Tallied,
+use saylau_manifest::{Constituencies, ContestOf, Layout, MarkSpellings, SourceSettings};
+use saylau_sources::ballots::{
+    Again, BallotPlan, Columns, Content, ContestPlan, Input, KnownStation, Marks, Plan, Reason, Settings, Stations,
+    Tallied,
 };
-use saylau_definition::{Constituencies, ContestOf, Layout, MarkSpellings, SourceSettings};
-use saylau_sheets::column_name::ColumnName;
-use saylau_sheets::error::{Error, ErrorKind, Spot};
-use saylau_sheets::folder::{Bytes, Folder, ReadFile};
-use saylau_sheets::opening::explain;
-use saylau_sheets::sheet::{RowPlace, Sheet};
+use saylau_sources::column_name::ColumnName;
+use saylau_sources::error::{Error, ErrorKind, Spot};
+use saylau_sources::folder::{Bytes, Folder, ReadFile};
+use saylau_sources::opening::explain;
+use saylau_sources::sheet::{RowPlace, Sheet};
 
 /// The number of bytes read to find a file's header.
 const HEADER_BYTES: usize = 1 << 20;
@@ -240,7 +240,7 @@ pub(crate) fn head(folder: &Folder, file: &InputFile) -> Result<Bytes, Error> {
 /// Returns the prefix by which the scanner verifies that a file has not changed since its header was read.
 fn verification_prefix(head: Bytes) -> Vec<u8> {
     let mut content = head.content;
-    content.truncate(saylau_ballots::SEEN);
+    content.truncate(saylau_sources::ballots::SEEN);
     content.shrink_to_fit();
     content
 }
@@ -311,7 +311,7 @@ impl ScanPlan {
             }
         };
         self.plan.settings.digest = digests == Digests::Wanted;
-        let scanned = saylau_ballots::count(files, &self.plan, &progress).map_err(cannot_count)?;
+        let scanned = saylau_sources::ballots::count(files, &self.plan, &progress).map_err(cannot_count)?;
         self.readings(scope, inputs, scanned, &unpacked)
     }
 
@@ -471,28 +471,34 @@ fn locate_station(scope: &Scope, contest: usize, ballot: usize, name: &str) -> R
 }
 
 /// Converts an error of the ballot scanner into this crate's error type.
-pub fn cannot_count(error: saylau_ballots::Error) -> Error {
+pub fn cannot_count(error: saylau_sources::ballots::Error) -> Error {
     let help = say!("try again when the file is no longer being written");
     match error {
-        saylau_ballots::Error::Read { input, source } => explain(&input, source),
-        saylau_ballots::Error::Scratch(source) => {
+        saylau_sources::ballots::Error::Read { input, source } => explain(&input, source),
+        saylau_sources::ballots::Error::Scratch(source) => {
             Error::new(ErrorKind::Unreadable, "", say!("cannot use a temporary file: {source}"))
         }
-        saylau_ballots::Error::RowTooLong { input, line, limit } => {
+        saylau_sources::ballots::Error::RowTooLong { input, line, limit } => {
             let line = usize::try_from(line).unwrap_or(usize::MAX);
             Error::new(ErrorKind::Syntax, input, say!("a row is longer than {limit} bytes"))
                 .spot(Spot { line, ..Spot::default() })
                 .help(say!("check this row for an unclosed quote"))
         }
-        saylau_ballots::Error::Changed { input } => {
+        saylau_sources::ballots::Error::Changed { input } => {
             Error::new(ErrorKind::Unreadable, input, say!("the file changed while it was counted")).help(help)
         }
-        error @ saylau_ballots::Error::TooManyStations { .. } => Error::new(ErrorKind::Setting, "", error.to_message()),
-        error @ saylau_ballots::Error::TooManyGroups { .. } => Error::new(ErrorKind::Setting, "", error.to_message())
-            .help(say!("leave that column out, as in --column none=3")),
-        error @ saylau_ballots::Error::TooManyPicked { .. } => Error::new(ErrorKind::Setting, "", error.to_message())
-            .help(say!("check whether the same ballots were supplied twice, or two columns were mixed up")),
-        error @ saylau_ballots::Error::Overflow => Error::new(ErrorKind::Overflow, "", error.to_message()),
+        error @ saylau_sources::ballots::Error::TooManyStations { .. } => {
+            Error::new(ErrorKind::Setting, "", error.to_message())
+        }
+        error @ saylau_sources::ballots::Error::TooManyGroups { .. } => {
+            Error::new(ErrorKind::Setting, "", error.to_message())
+                .help(say!("leave that column out, as in --column none=3"))
+        }
+        error @ saylau_sources::ballots::Error::TooManyPicked { .. } => {
+            Error::new(ErrorKind::Setting, "", error.to_message())
+                .help(say!("check whether the same ballots were supplied twice, or two columns were mixed up"))
+        }
+        error @ saylau_sources::ballots::Error::Overflow => Error::new(ErrorKind::Overflow, "", error.to_message()),
         error => Error::internal(error.to_string()),
     }
 }

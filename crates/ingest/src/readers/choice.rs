@@ -1,7 +1,7 @@
 //! Reads ballots with one choice per row if the fast scanner cannot handle them, for example because of a region
 //! column, a constituency column or a multi-byte separator.
 //!
-//! Simple ballot files go to the scanner in [`saylau_ballots`]; the rest are read here, in groups or row by row.
+//! Simple ballot files go to the scanner in [`saylau_sources::ballots`]; the rest are read here, in groups or row by row.
 
 use std::sync::Arc;
 
@@ -14,10 +14,10 @@ use crate::readers::mapping;
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::{Mark, SourceRows};
 use crate::scope::{Located, Locator, Scope};
-use saylau_definition::{Layout, MarkSpellings, SourceSettings};
-use saylau_sheets::error::Error;
-use saylau_sheets::reason::Reason;
-use saylau_sheets::sheet::{Row, Sheet, text};
+use saylau_manifest::{Layout, MarkSpellings, SourceSettings};
+use saylau_sources::error::Error;
+use saylau_sources::reason::Reason;
+use saylau_sources::sheet::{Row, Sheet, text};
 
 /// Tallies a sheet of ballots that name their choice in one column.
 pub(crate) fn read(

@@ -4,10 +4,10 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
 
+use saylau_i18n::message::say;
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::mapping::{Mapping, Meaning};
-use saylau_tally::message::say;
 use toml::Spanned;
 
 use crate::readers::mapping;
@@ -16,11 +16,11 @@ use crate::readers::source_rows::{Figure, LongProtocol, Origin, SourceRows, loca
 use crate::readers::unused::UnusedTracker;
 use crate::readers::versions::Versions;
 use crate::scope::{Located, Locator, Scope};
-use saylau_definition::{Layout, Rank, SourceSettings, Version};
-use saylau_sheets::column_name::ColumnName;
-use saylau_sheets::error::Error;
-use saylau_sheets::reason::Reason;
-use saylau_sheets::sheet::{Row, Sheet, text};
+use saylau_manifest::{Layout, Rank, SourceSettings, Version};
+use saylau_sources::column_name::ColumnName;
+use saylau_sources::error::Error;
+use saylau_sources::reason::Reason;
+use saylau_sources::sheet::{Row, Sheet, text};
 
 /// The resolved columns and settings of a long-layout table.
 struct LongColumns<'a> {

@@ -11,8 +11,8 @@ use saylau_tally::mapping::{self, Mapping, Meaning};
 
 use crate::readers::option_columns::OptionColumns;
 use crate::scope::{Locator, Scope};
-use saylau_definition::{Layout, MarkSpellings, Purpose, SourceSettings};
-use saylau_sheets::sheet::Sheet;
+use saylau_manifest::{Layout, MarkSpellings, Purpose, SourceSettings};
+use saylau_sources::sheet::Sheet;
 
 /// Creates a source's mapping with its layout and its contest, station, region and constituency columns.
 pub(crate) fn new(scope: &Scope, source: &SourceSettings, sheet: &Sheet, locator: &Locator) -> Mapping {

@@ -11,10 +11,10 @@ use crate::readers::option_columns::{OptionColumns, option_columns};
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::{Mark, SourceRows};
 use crate::scope::{Located, Locator, Scope};
-use saylau_definition::{Layout, SourceSettings};
-use saylau_sheets::error::Error;
-use saylau_sheets::reason::Reason;
-use saylau_sheets::sheet::{Row, Sheet, text};
+use saylau_manifest::{Layout, SourceSettings};
+use saylau_sources::error::Error;
+use saylau_sources::reason::Reason;
+use saylau_sources::sheet::{Row, Sheet, text};
 
 /// Tallies a sheet of ballots that have one column per option.
 pub(crate) fn read(

@@ -2,17 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use saylau_i18n::message::{Message, say};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::Id;
 
 use crate::scope::{Locator, Scope};
-use saylau_definition::{ColumnOfOption, FILE, SourceSettings};
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::nearest::did_you_mean;
-use saylau_sheets::reason::Reason;
-use saylau_sheets::sheet::Sheet;
+use saylau_manifest::{ColumnOfOption, FILE, SourceSettings};
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::nearest::did_you_mean;
+use saylau_sources::reason::Reason;
+use saylau_sources::sheet::Sheet;
 
 /// The option columns of one ballot paper.
 pub(crate) struct OptionColumns {

@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use saylau_definition::SourceSettings;
-use saylau_sheets::error::Error;
-use saylau_sheets::reason::Reason;
-use saylau_sheets::sheet::{Row, Sheet, text};
+use saylau_manifest::SourceSettings;
+use saylau_sources::error::Error;
+use saylau_sources::reason::Reason;
+use saylau_sources::sheet::{Row, Sheet, text};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::mapping::Mapping;

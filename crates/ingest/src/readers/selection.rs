@@ -11,10 +11,10 @@ use saylau_tally::mapping::Condition;
 use crate::inputs::Inputs;
 use crate::readers::source_rows::SourceRows;
 use crate::scope::{Locator, Scope};
-use saylau_definition::SourceSettings;
-use saylau_sheets::column_name::ColumnName;
-use saylau_sheets::error::Error;
-use saylau_sheets::sheet::{Row, Sheet, text};
+use saylau_manifest::SourceSettings;
+use saylau_sources::column_name::ColumnName;
+use saylau_sources::error::Error;
+use saylau_sources::sheet::{Row, Sheet, text};
 
 /// A row filter that decides which rows of a file belong to a source.
 pub(crate) struct Selection<'a> {

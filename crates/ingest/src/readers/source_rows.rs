@@ -17,11 +17,11 @@ use crate::readers::ballot_rows::GroupedRows;
 use crate::readers::long::ProtocolLine;
 use crate::readers::unused::UnusedColumns;
 use crate::scope::{Located, Locator, Scope};
-use saylau_definition::Version;
-use saylau_sheets::form::Keep;
-use saylau_sheets::reason::Reason;
-use saylau_sheets::row_rules::Numbers;
-use saylau_sheets::sheet::{Row, RowPlace, Sheet, Skipped, text};
+use saylau_manifest::Version;
+use saylau_sources::form::Keep;
+use saylau_sources::reason::Reason;
+use saylau_sources::row_rules::Numbers;
+use saylau_sources::sheet::{Row, RowPlace, Sheet, Skipped, text};
 
 /// Identifies a row within one usage of a file. Sorts by file, source and line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,6 +1,6 @@
 //! Checks a file's own total row, which is skipped in the count, against the sum of its station rows.
 
-use saylau_sheets::sheet::Row;
+use saylau_sources::sheet::Row;
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 
 use crate::readers::source_rows::SourceRows;

@@ -5,8 +5,8 @@
 
 use std::sync::Arc;
 
+use saylau_i18n::message::say;
 use saylau_tally::mapping::{Column, Mapping, Meaning};
-use saylau_tally::message::say;
 
 use crate::readers::long::resolve_columns;
 use crate::readers::selection::Selection;
@@ -15,13 +15,13 @@ use crate::readers::stated_total;
 use crate::readers::unused::UnusedTracker;
 use crate::readers::wide::{WideColumns, parse_protocol};
 use crate::scope::Scope;
-use saylau_definition::{Layout, SourceSettings};
-use saylau_sheets::cells::{quote, quote_if_needed};
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::folder::Bytes;
-use saylau_sheets::reason::Reason;
-use saylau_sheets::records::Record;
-use saylau_sheets::sheet::{RowPlace, Shape, Sheet, text};
+use saylau_manifest::{Layout, SourceSettings};
+use saylau_sources::cells::{quote, quote_if_needed};
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::folder::Bytes;
+use saylau_sources::reason::Reason;
+use saylau_sources::records::Record;
+use saylau_sources::sheet::{RowPlace, Shape, Sheet, text};
 
 /// An in-memory table with one column per station and one row per protocol line.
 struct TransposedTable {

@@ -3,12 +3,12 @@
 use std::io::{self, Read};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use saylau_ballots::Again;
-use saylau_sheets::input::InputPath;
+use saylau_sources::ballots::Again;
+use saylau_sources::input::InputPath;
 use saylau_tally::finding::ReadAs;
 
-use saylau_sheets::folder::ReadFile;
-use saylau_sheets::opening::{Stamp, Wanted};
+use saylau_sources::folder::ReadFile;
+use saylau_sources::opening::{Stamp, Wanted};
 
 use crate::grouped::Digests;
 
@@ -34,7 +34,7 @@ impl Unpacked {
         path: InputPath,
         wanted: &Wanted,
         digests: Digests,
-    ) -> (saylau_ballots::Open, Arc<Self>) {
+    ) -> (saylau_sources::ballots::Open, Arc<Self>) {
         let handle = Arc::new(Self::default());
         let (name, wanted, writer) = (name.to_owned(), wanted.clone(), Arc::clone(&handle));
         let open = move || -> io::Result<Box<dyn Read + Send>> {

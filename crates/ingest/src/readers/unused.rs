@@ -8,13 +8,13 @@ use saylau_tally::mapping::Column;
 use saylau_tally::relations::are_all_votes;
 use saylau_tally::text::Id;
 
+use crate::cvr::words::names_a_thing;
 use crate::inputs::Inputs;
 use crate::readers::source_rows::{Protocol, SourceRows};
 use crate::readers::terms::has_only_election_terms;
 use crate::scope::{Located, Scope};
-use saylau_cvr::words::names_a_thing;
-use saylau_definition::Layout;
-use saylau_sheets::sheet::{Row, Sheet};
+use saylau_manifest::Layout;
+use saylau_sources::sheet::{Row, Sheet};
 
 /// Collects statistics on the columns of a protocol file that its source does not use.
 pub(crate) struct UnusedTracker {

@@ -4,10 +4,10 @@
 //! column, the order of its values and the selection rule. The other versions remain in the record as uncounted rows.
 
 use crate::scope::Scope;
-use saylau_definition::{Choose, SourceSettings, Version, VersionOf, VersionSettings};
-use saylau_sheets::error::Error;
-use saylau_sheets::reason::Reason;
-use saylau_sheets::sheet::{Row, Sheet, text};
+use saylau_manifest::{Choose, SourceSettings, Version, VersionOf, VersionSettings};
+use saylau_sources::error::Error;
+use saylau_sources::reason::Reason;
+use saylau_sources::sheet::{Row, Sheet, text};
 use saylau_tally::finding::Code;
 
 /// Reads a row's protocol version, from a column or from the source's settings.
@@ -66,7 +66,7 @@ pub(crate) fn select_version(versions: &[Option<&Version>], choose: Option<&Choo
 #[cfg(test)]
 mod tests {
     use super::*;
-    use saylau_definition::{Rank, VersionOrder};
+    use saylau_manifest::{Rank, VersionOrder};
 
     #[test]
     fn selects_first_of_latest_versions() {

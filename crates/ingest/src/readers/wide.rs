@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use saylau_i18n::message::say;
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::mapping::{Mapping, Meaning};
-use saylau_tally::message::say;
 use saylau_tally::text::Id;
 use toml::Spanned;
 
@@ -18,11 +18,11 @@ use crate::readers::unused::UnusedTracker;
 use crate::readers::versions::Versions;
 use crate::readers::{mapping, stated_total};
 use crate::scope::{Locator, Scope};
-use saylau_definition::{Layout, SourceSettings, WideLayout};
-use saylau_sheets::column_name::ColumnName;
-use saylau_sheets::error::Error;
-use saylau_sheets::reason::Reason;
-use saylau_sheets::sheet::{Row, Sheet};
+use saylau_manifest::{Layout, SourceSettings, WideLayout};
+use saylau_sources::column_name::ColumnName;
+use saylau_sources::error::Error;
+use saylau_sources::reason::Reason;
+use saylau_sources::sheet::{Row, Sheet};
 
 /// The resolved location, option, account and version columns of a wide table.
 pub(crate) struct WideColumns<'a> {

@@ -10,9 +10,9 @@ use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, ImportError, Question};
 use std::collections::BTreeSet;
 
-use saylau_sheets::alike::fold;
+use saylau_i18n::message::say;
+use saylau_sources::alike::fold;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role};
-use saylau_tally::message::say;
 use saylau_tally::rules::Rule;
 use saylau_tally::text::{Id, Language};
 use toml_edit::{Table, value};

@@ -8,9 +8,9 @@ use crate::side_tables::SideTable;
 use saylau_ingest::import::{ImportError, Role};
 use std::collections::BTreeMap;
 
+use saylau_i18n::message::say;
 use saylau_ingest::Loaded;
 use saylau_tally::election::{Contest, ContestKind};
-use saylau_tally::message::say;
 use saylau_tally::text::{Id, Language};
 use toml_edit::{Array, Item, Table, value};
 

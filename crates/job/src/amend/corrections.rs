@@ -3,12 +3,12 @@
 use crate::history::in_memory_file;
 use crate::names::{match_key, quoted_names};
 use crate::side_tables::SideTable;
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::import::{ImportError, Role, words};
-use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::count::Account;
 use saylau_tally::election::{Contest, Election as Model};
 use saylau_tally::finding::Code;
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Id, Language, Text};
 use toml_edit::{Item, Table};
 

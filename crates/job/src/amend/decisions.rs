@@ -2,12 +2,13 @@
 
 use crate::names::{match_key, quoted_names, visible};
 use crate::request::{Decisions, Purpose, refused};
+use saylau_i18n::message::{Message, say};
+use saylau_i18n::shell::shell_word;
 use saylau_ingest::import::ImportError;
 use saylau_tally::election::Election as Model;
 use saylau_tally::law::{self, ContestResult};
-use saylau_tally::message::{Message, say};
 use saylau_tally::outcome::{DecisionKind, Outcome, Question, QuestionKind, RecordedDecision};
-use saylau_tally::text::{Id, Language, Text, shell_word};
+use saylau_tally::text::{Id, Language, Text};
 use toml_edit::{Array, Item, Table, value};
 
 use super::text::{day, tables};

@@ -2,14 +2,14 @@
 
 use crate::plan::Plan;
 use crate::request::Request;
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::ImportError;
-use saylau_sheets::error::Error;
+use saylau_sources::error::Error;
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election as Model;
 use saylau_tally::finding::Finding;
 use saylau_tally::law::{keep_paths, standing_decisions};
-use saylau_tally::message::{Message, say};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::text::Id;
 use toml_edit::Table;

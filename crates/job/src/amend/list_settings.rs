@@ -2,12 +2,12 @@
 
 use crate::names::match_key;
 use crate::request::{law_format, refused};
-use saylau_definition::manifest::BarFormat;
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{Argument, ImportError, words};
-use saylau_sheets::nearest::did_you_mean;
+use saylau_manifest::manifest::BarFormat;
+use saylau_sources::nearest::did_you_mean;
 use saylau_tally::election::{BallotOption, Contest, ContestKind, Role};
-use saylau_tally::message::{Message, say};
 use saylau_tally::rules::Rule;
 use saylau_tally::text::Id;
 use saylau_tally::{ListSettings, ThresholdIn};

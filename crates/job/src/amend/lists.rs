@@ -6,10 +6,10 @@ use crate::side_tables::{SideTable, is_marked};
 use saylau_ingest::import::{ImportError, words};
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_sheets::error::{Error, ErrorKind};
+use saylau_i18n::message::{Message, say};
+use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::election::{BallotOption, Constituency, Contest, Role};
 use saylau_tally::law::deputies::Seating;
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Id, is_control};
 use toml_edit::{Array, Table, value};
 

@@ -21,17 +21,17 @@ mod withdrawals;
 
 use std::path::Path;
 
-use saylau_definition::Earlier;
-use saylau_definition::manifest::unspanned;
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{ImportError, Open, files};
-use saylau_sheets::error::Error;
-use saylau_sheets::input::InputPath;
+use saylau_manifest::Earlier;
+use saylau_manifest::manifest::unspanned;
+use saylau_sources::error::Error;
+use saylau_sources::input::InputPath;
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind, Round};
 use saylau_tally::finding::{Code, Severity};
 use saylau_tally::law::{self, ContestResult, Edition, decide_election, keep_paths};
-use saylau_tally::message::{Message, say};
 use toml_edit::value;
 
 use self::text::{ElectionText, section};

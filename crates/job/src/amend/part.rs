@@ -1,8 +1,8 @@
 //! Applies `--part`: the result has the figures of some stations, and elects nobody.
 
 use crate::request::refused;
+use saylau_i18n::message::say;
 use saylau_ingest::import::ImportError;
-use saylau_tally::message::say;
 use saylau_tally::text::{Language, is_control};
 use toml_edit::{Item, value};
 

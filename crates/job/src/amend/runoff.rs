@@ -7,13 +7,13 @@ use saylau_ingest::checks::Check;
 use saylau_ingest::import::{
     self, Answer, Argument, Candidate, DraftChoices, DraftKind, DraftRule, ImportError, Imported, files, words,
 };
-use saylau_sheets::input::InputPath;
+use saylau_sources::input::InputPath;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use saylau_sheets::nearest::nearest;
+use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_sources::nearest::nearest;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
-use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::outcome::Outcome;
 use saylau_tally::rules::Rule;
 use saylau_tally::text::{Id, Language};

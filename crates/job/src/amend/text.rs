@@ -1,13 +1,13 @@
 //! Edits `election.toml` in place, preserving its comments and whatever the commission has added.
 
 use jiff::civil::Date;
-use saylau_definition::manifest::ElectionFormat;
 use saylau_ingest::import::ImportError;
+use saylau_manifest::manifest::ElectionFormat;
 use serde::Serialize;
 use std::fmt;
 
+use saylau_i18n::message::Message;
 use saylau_tally::election::{BallotOption, Contest, Role};
-use saylau_tally::message::Message;
 use saylau_tally::text::{Id, Language, Text};
 use toml_edit::{Array, ArrayOfTables, DocumentMut, InlineTable, Item, Table, TableLike, Value, value};
 

@@ -10,10 +10,10 @@ use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, ImportError, Question, Role, joined};
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::ballots_cast;
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::{Contest, ContestKind};
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::Id;
 use toml_edit::{Array, InlineTable, Item, Table, value};
 

@@ -3,12 +3,13 @@
 use crate::names::{match_key, quoted_names};
 use crate::request::{ask, refused};
 use crate::side_tables::candidates::Candidate;
+use saylau_i18n::message::say;
+use saylau_i18n::shell::shell_word;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
-use saylau_tally::message::say;
 use saylau_tally::outcome::Outcome;
-use saylau_tally::text::{Id, shell_word};
+use saylau_tally::text::Id;
 use toml_edit::Table;
 
 use super::candidates::name;

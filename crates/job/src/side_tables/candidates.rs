@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use saylau_i18n::message::say;
 use saylau_ingest::import::{self, ImportError, Role, words};
-use saylau_sheets::error::Error;
-use saylau_tally::message::say;
+use saylau_sources::error::Error;
 
 use super::SideTable;
 use super::facts::{FactColumns, Facts, Withdrawal};

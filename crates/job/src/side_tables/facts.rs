@@ -1,10 +1,10 @@
 //! Optional columns in a table of candidates: withdrawal, order of registration and length of a party list.
 
 use jiff::civil::Date;
+use saylau_i18n::message::say;
 use saylau_ingest::import::Role;
 use saylau_ingest::import::words::{self, days, figure, has};
-use saylau_sheets::error::Error;
-use saylau_tally::message::say;
+use saylau_sources::error::Error;
 
 use super::{SideTable, is_marked, is_second_round};
 use crate::names::visible;

@@ -2,17 +2,17 @@
 
 use super::SideTable;
 use crate::names::visible;
-use saylau_definition::manifest::{CommissionFormat, MemberFormat, Name, unspanned};
 use saylau_ingest::import::{ImportError, words};
+use saylau_manifest::manifest::{CommissionFormat, MemberFormat, Name, unspanned};
 use saylau_tally::text::{Language, Text};
 use std::collections::BTreeSet;
 
+use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_record::public_key::PublicKey;
 use saylau_record::signers::read_usable;
-use saylau_sheets::error::{Error, Spot};
-use saylau_sheets::input::InputPath;
+use saylau_sources::error::{Error, Spot};
+use saylau_sources::input::InputPath;
 use saylau_tally::commission::{Commission, Role};
-use saylau_tally::message::{Message, ToMessage, say};
-use saylau_tally::public_key::PublicKey;
 
 /// The members of a commission.
 pub struct Members {

@@ -7,12 +7,12 @@ pub(crate) mod roll;
 
 use std::ops::Range;
 
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, ImportError, Question, Role, files, side_table, words};
-use saylau_sheets::error::{Error, ErrorKind, Spot};
-use saylau_sheets::input::InputPath;
-use saylau_sheets::opening::Wanted;
-use saylau_tally::message::{Message, say};
+use saylau_sources::error::{Error, ErrorKind, Spot};
+use saylau_sources::input::InputPath;
+use saylau_sources::opening::Wanted;
 
 use crate::names::visible;
 use crate::request::Request;

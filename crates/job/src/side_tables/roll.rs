@@ -1,10 +1,10 @@
 //! Recognises a voter roll: a table with one row per voter instead of numbers of voters per place.
 
 use crate::names::visible;
+use saylau_i18n::message::say;
 use saylau_ingest::import::words::{self, has};
-use saylau_sheets::error::Error;
-use saylau_sheets::form;
-use saylau_tally::message::say;
+use saylau_sources::error::Error;
+use saylau_sources::form;
 use std::collections::BTreeSet;
 
 use super::{SideTable, is_marked};

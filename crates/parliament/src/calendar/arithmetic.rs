@@ -17,7 +17,7 @@
 
 use jiff::ToSpan;
 use jiff::civil::{Date, DateTime, Weekday};
-use saylau_tally::message::ToMessage;
+use saylau_i18n::message::ToMessage;
 
 use crate::holidays::{Holidays, HolidaysError};
 use crate::term::{Pause, beyond_recess};

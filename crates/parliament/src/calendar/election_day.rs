@@ -4,22 +4,12 @@
 //! Constitutional Council to say (Art. 72(1)).
 
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
+use saylau_tally::election::Occasion;
 
 use super::{Answer, CountError, Facts, Matter, Verdict, answer};
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
-
-/// Why an election is held.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Occasion {
-    /// The term ends.
-    Regular,
-    /// Parliament's powers ended prematurely (Art. 51(3)).
-    Extraordinary,
-}
 
 /// The codes of the findings with the names of their values. `matter` and `why` are words, `article`, `missing` texts; `last` is
 /// the last lawful day.

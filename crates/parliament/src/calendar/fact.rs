@@ -5,7 +5,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use jiff::civil::{Date, DateTime};
-use saylau_tally::message::ToMessage;
+use saylau_i18n::message::ToMessage;
 use serde::{Deserialize, Serialize};
 
 use crate::calendar::arithmetic::start_of_day;
@@ -198,7 +198,7 @@ impl Fact {
     }
 }
 
-saylau_tally::said_as_written!(Fact);
+saylau_i18n::said_as_written!(Fact);
 
 impl fmt::Display for Fact {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

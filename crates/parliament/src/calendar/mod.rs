@@ -37,7 +37,7 @@ use jiff::civil::{Date, DateTime};
 
 pub use answer::{Answer, Exception, Range, Verdict};
 pub use arithmetic::{CountError, Length, OutOfRange};
-pub use election_day::{FINDINGS, Occasion, REASONS, election_day};
+pub use election_day::{FINDINGS, REASONS, election_day};
 pub use fact::{Fact, Facts, Given, GivenError};
 pub use matter::Matter;
 pub use term::{Office, YearsInOffice, term_end, years_in_office};

@@ -20,8 +20,8 @@ pub use senate::{Region, Renewal, first_convocation, halves_apart, renewals, sen
 pub use vacancy::{Succession, next_on_list};
 
 use crate::named::named;
+use saylau_i18n::message::ToMessage;
 use saylau_tally::law::Citation;
-use saylau_tally::message::ToMessage;
 use saylau_tally::outcome::{Determination, Outcome, Step, Value};
 use saylau_tally::text::Id;
 

@@ -25,7 +25,7 @@ use crate::procedures::minister::MinisterDischarge;
 use crate::procedures::procedure::{Account, Course, Deadline, Edge, Evidence, Named, Procedure, Vote};
 use crate::procedures::urgency::Urgency;
 use crate::votes::motion::Voters;
-use saylau_tally::message::ToMessage;
+use saylau_i18n::message::ToMessage;
 use saylau_tally::share::Threshold;
 
 /// Every procedure, in the order of the documentation.

@@ -11,21 +11,21 @@ mod tables;
 use std::path::Path;
 
 use jiff::Timestamp;
+use saylau_i18n::message::{Message, say};
 use saylau_tally::count::ContestCount;
-use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Id, Language};
 
 use crate::documents::ELECTION;
 use crate::verify::{StoredResult, verify_stored};
 use crate::verify_vote::is_vote;
 use crate::view::status;
+use saylau_i18n::{Values, Words};
 use saylau_record::bundle::{Bundle, Form};
 use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_record::state::State;
 use saylau_record::write::Written;
 use saylau_record::{digest, results_csv};
-use saylau_words::{Values, Words};
 
 pub use self::rctab::rctab_summaries;
 

@@ -10,7 +10,7 @@ use saylau_tally::text::{Id, Language};
 use serde_json::{Value, json};
 
 use crate::view::titles;
-use saylau_words::Words;
+use saylau_i18n::Words;
 
 /// The file name pattern. `#` is replaced by a sequence number.
 pub(super) const FILE_PATTERN: &str = "rctab-#.json";

@@ -38,11 +38,11 @@ use crate::view::parts::PartsTable;
 use crate::view::previous::PreviousView;
 use crate::view::status::{self, banner, reasons};
 use crate::view::{palette, rounds, titles};
+use saylau_i18n::{Values, Words, numbers};
 use saylau_record::digest;
 use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_record::state::{Progress, State};
-use saylau_words::{Values, Words, numbers};
 
 pub(crate) use proof::{heading as proof_heading, render as render_proof};
 pub use slips::audit_slips;

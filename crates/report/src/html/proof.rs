@@ -8,11 +8,11 @@ use saylau_tally::text::Language;
 use crate::html::{self, EmbeddedData};
 use crate::view::status::banner;
 use crate::view::{contest, titles};
+use saylau_i18n::numbers;
+use saylau_i18n::{Values, Words};
 use saylau_record::error::Error;
 use saylau_record::proof::{Proof, Subject};
 use saylau_record::record::Record;
-use saylau_words::numbers;
-use saylau_words::{Values, Words};
 
 /// The page in one language.
 #[derive(Template)]

@@ -2,13 +2,13 @@
 
 use askama::Template;
 
-use saylau_audit::record::Audit;
+use saylau_record::audit::record::Audit;
 use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_tally::text::Language;
 
 use crate::terminal::audit::{AuditFormatter, station_label};
-use saylau_words::Phrases;
+use saylau_i18n::Phrases;
 
 #[derive(Template)]
 #[template(path = "slips.html")]

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use serde::ser::{Serialize, Serializer};
 
-use saylau_tally::base64;
+use saylau_record::base64;
 use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::expected::MissingStation;
@@ -22,9 +22,9 @@ use crate::view::near_threshold::NearThreshold;
 use crate::view::regions::base_is_all_ballots;
 use crate::view::titles::{self, in_all_languages};
 use crate::view::{rounds, standing};
+use saylau_i18n::{Values, Words};
 use saylau_record::error::Error;
 use saylau_record::record::Record;
-use saylau_words::{Values, Words};
 
 /// The message keys that the script uses. Their messages may contain `{name}` placeholders.
 const MESSAGE_KEYS: [&str; 19] = [

@@ -16,11 +16,11 @@ use crate::view::inputs::InputsView;
 use crate::view::status;
 use crate::view::steps::Sentence;
 use crate::vote_record::VoteRecord;
+use saylau_i18n::numbers;
+use saylau_i18n::wording::{self, sentence};
+use saylau_i18n::{Values, Words};
+use saylau_parliament::answers::chambers::{minutes, moment, outcome};
 use saylau_record::error::Error;
-use saylau_words::answers::chambers::{minutes, moment, outcome};
-use saylau_words::numbers;
-use saylau_words::wording::{self, sentence};
-use saylau_words::{Values, Words};
 
 /// The page of a vote in one language.
 #[derive(Template)]

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use saylau_i18n::wording::capital;
+use saylau_i18n::{Values, Words};
 use saylau_record::record::{FindingCount, Record};
 use saylau_tally::finding::{Acceptance, Finding};
 use saylau_tally::text::Id;
-use saylau_words::wording::capital;
-use saylau_words::{Values, Words};
 
 use super::blocks::{Block, Column, Section, prepend_heading};
 use super::reading::strip_advice;

@@ -1,12 +1,12 @@
 //! The annexes that follow the signatures: figures by constituency and region, the arithmetic, and how the files were
 //! read.
 
+use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
+use saylau_sources::natural::natural;
 use saylau_tally::count::Count;
 use saylau_tally::finding::Severity;
-use saylau_tally::natural::natural;
 use saylau_tally::text::Id;
-use saylau_words::{Values, Words, numbers};
 
 use super::blocks::{Block, Column, Section, prepend_heading};
 use super::contest::{ContestPart, Race};

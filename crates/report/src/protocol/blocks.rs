@@ -3,8 +3,8 @@
 
 use serde::Serialize;
 
+use saylau_i18n::{Words, number_words, numbers};
 use saylau_tally::text::visible;
-use saylau_words::{Words, number_words, numbers};
 
 /// The maximum number of lines that are kept on one sheet. Keeping longer sections together would leave most of a sheet
 /// empty.

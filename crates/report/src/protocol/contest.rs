@@ -1,12 +1,12 @@
 //! A contest in the protocol: its votes in digits and in words, and the outcome in each constituency.
 
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words, citation, numbers};
 use saylau_record::record::Record;
 use saylau_tally::count::Count;
 use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Determination, Step};
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words, citation, numbers};
 
 use super::blocks::{Block, Column, Section, prepend_heading, spell_number};
 use super::reading::strip_advice;

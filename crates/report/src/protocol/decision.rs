@@ -1,9 +1,9 @@
 //! The decision printed above the signatures, which names everyone who is elected.
 
+use saylau_i18n::Words;
 use saylau_record::places;
 use saylau_record::record::Record;
 use saylau_record::replaced_figures;
-use saylau_words::Words;
 
 use super::blocks::{Block, Column, Section, spell_number};
 use super::contest::{ContestPart, Race};

@@ -1,9 +1,9 @@
 //! The introduction of a contest: the office or question, the place and the date.
 
+use saylau_i18n::Values;
 use saylau_tally::election::ContestKind;
 use saylau_tally::law::Edition;
 use saylau_tally::text::Id;
-use saylau_words::Values;
 
 use super::blocks::Block;
 use super::contest::ContestPart;

@@ -18,11 +18,11 @@ pub(crate) mod tests;
 
 use serde::Serialize;
 
+use saylau_i18n::{Values, Words};
 use saylau_record::record::Record;
 use saylau_record::signatures::Signatures;
 use saylau_record::state::State;
 use saylau_tally::text::Language;
-use saylau_words::{Values, Words};
 
 use crate::view::{rounds, status, titles};
 use annexes::Annexes;

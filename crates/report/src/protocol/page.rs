@@ -4,7 +4,7 @@ use std::path::Path;
 
 use askama::Template;
 
-use saylau_tally::message::{Message, say};
+use saylau_i18n::message::{Message, say};
 use saylau_tally::text::Language;
 
 use super::Protocol;

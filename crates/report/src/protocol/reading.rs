@@ -1,9 +1,9 @@
 //! The annex on how the files were read, with the assumptions and findings. It is written for a commission, so it omits
 //! command-line advice.
 
+use saylau_i18n::{Values, Words};
 use saylau_record::record::Record;
 use saylau_tally::finding::Code;
-use saylau_words::{Values, Words};
 
 use super::blocks::{Block, Column, Section};
 use crate::view::assumptions;

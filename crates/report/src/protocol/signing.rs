@@ -4,8 +4,8 @@ use saylau_tally::commission::{Commission, Member, Role};
 
 use super::blocks::{Block, Column};
 use crate::terminal::signatures::role_name;
+use saylau_i18n::{Values, Words};
 use saylau_record::signatures::{Signatures, Standing};
-use saylau_words::{Values, Words};
 
 /// The signature lines to print if the record names no commission: three officers and four members (Law on Elections,
 /// Art. 10).

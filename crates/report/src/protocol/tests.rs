@@ -3,9 +3,9 @@
 use std::fs;
 use std::path::Path;
 
+use saylau_i18n::number_words::in_words;
 use saylau_record::record::record_at;
 use saylau_record::signatures::Standing;
-use saylau_words::number_words::in_words;
 
 use super::blocks::Column;
 use super::*;

@@ -2,10 +2,10 @@
 
 use std::fmt::Write as _;
 
-use saylau_audit::assess::{Because, Conclusion};
-use saylau_audit::frame::{Frame, Row};
-use saylau_audit::plan::{MOST_DRAWS, Plan, dearest};
-use saylau_audit::record::{Audit, Difference, FILE};
+use saylau_record::audit::assess::{Because, Conclusion};
+use saylau_record::audit::frame::{Frame, Row};
+use saylau_record::audit::plan::{MOST_DRAWS, Plan, dearest};
+use saylau_record::audit::record::{Audit, Difference, FILE};
 use saylau_record::record::Record;
 use saylau_tally::comparisons::Change;
 use saylau_tally::count::{Account, Overflow};
@@ -14,7 +14,7 @@ use saylau_tally::law::Assertion;
 use saylau_tally::share::Ratio;
 use saylau_tally::text::{Id, Language, visible};
 
-use saylau_words::{Phrases, Words};
+use saylau_i18n::{Phrases, Words};
 
 use crate::view::titles;
 

@@ -10,9 +10,9 @@ use crate::comparison::{
 };
 use crate::view::corrections::place_name;
 use crate::view::{standing, status, titles};
+use saylau_i18n::wording::Names;
+use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
-use saylau_words::wording::Names;
-use saylau_words::{Values, Words, numbers};
 
 /// The maximum number of stations or findings that are listed individually.
 pub(super) const MAX_LISTED: usize = 20;

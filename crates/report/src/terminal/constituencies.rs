@@ -1,11 +1,11 @@
 //! Renders a table with a row for each constituency of a contest, or each region of a Senate election.
 
+use saylau_i18n::{Values, Words, numbers, wording};
 use saylau_record::record::Record;
 use saylau_tally::count::Account;
 use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Determination, Outcome};
-use saylau_words::{Values, Words, numbers, wording};
 
 use crate::terminal::table::{self, Align};
 use crate::terminal::votes::Round;

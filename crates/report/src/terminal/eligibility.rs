@@ -4,11 +4,11 @@ use jiff::civil::Date;
 use saylau_parliament::eligibility::{Check, Examination, Right, Verdict};
 use saylau_tally::text::Language;
 
+use saylau_i18n::citation::cited;
+use saylau_i18n::{Values, Words};
+use saylau_i18n::{numbers, wording};
+use saylau_parliament::answers::put;
 use saylau_record::cell::defuse;
-use saylau_words::answers::put;
-use saylau_words::citation::cited;
-use saylau_words::{Values, Words};
-use saylau_words::{numbers, wording};
 
 /// A candidate's name and the result of their eligibility check.
 pub type Examined = (String, Examination);

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
 use saylau_tally::election::{ContestKind, Role};
 use saylau_tally::outcome::ListSeats;
 use saylau_tally::rules::Rule;
 use saylau_tally::share::Threshold;
-use saylau_words::{Values, Words, numbers};
 
 use crate::terminal::summary;
 use crate::terminal::table::{self, Align};

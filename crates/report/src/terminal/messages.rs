@@ -8,9 +8,9 @@ use saylau_tally::outcome::{Outcome, QuestionKind};
 use saylau_tally::text::{Id, Language};
 
 use crate::findings_csv;
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words};
 use saylau_record::certification::Certification;
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words};
 
 /// A finding with its translated message.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words, citation};
 use saylau_record::record::Record;
 use saylau_record::state::State;
 use saylau_tally::finding::{Code, Finding, LaterCode, Severity};
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words, citation};
 
 use crate::findings_csv;
 use crate::terminal::summary::Origin;

@@ -1,8 +1,8 @@
 //! Renders the comparison with an observer's figures as text for a terminal.
 
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words};
 use saylau_tally::text::{Id, Language, visible};
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words};
 
 use super::comparison::{MAX_LISTED, figure_line};
 use crate::comparison::ComparedFigure;

@@ -5,11 +5,11 @@ use std::fmt::Write as _;
 use saylau_tally::text::Language;
 
 use crate::html;
+use saylau_i18n::numbers;
+use saylau_i18n::{Values, Words};
 use saylau_record::error::Error;
 use saylau_record::proof::{At, Proof, Proved, Refusal};
 use saylau_record::record::Record;
-use saylau_words::numbers;
-use saylau_words::{Values, Words};
 
 /// Renders a proof that was generated from `record` as a single HTML page in Kazakh, Russian and English.
 ///

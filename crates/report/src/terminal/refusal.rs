@@ -10,9 +10,9 @@ use saylau_tally::text::{Id, Language};
 use crate::findings_csv;
 use crate::terminal::messages::{FindingMessage, message};
 use crate::view::titles;
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words};
 use saylau_record::certification::Certification;
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words};
 
 /// The number of findings printed in full. The rest are counted by code.
 const MAX_LISTED: usize = 20;

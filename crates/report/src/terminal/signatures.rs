@@ -10,10 +10,10 @@ use crate::terminal::audit::render_audit;
 use crate::terminal::summary::who_won;
 use crate::view::commission::signs_by_hand;
 use crate::view::{rounds, titles};
+use saylau_i18n::{Values, Words};
 use saylau_record::known::Backing;
 use saylau_record::signatures::{FOLDER, Signatures, Standing};
 use saylau_record::signers::{commission_sha256, fingerprint_of};
-use saylau_words::{Values, Words};
 
 /// Renders what a member is about to sign: the outcome of each contest, and the digest to compare with the reviewed
 /// result.

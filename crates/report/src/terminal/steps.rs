@@ -1,8 +1,8 @@
 //! Renders the steps from the votes to each outcome, with citations, arithmetic and margins.
 
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Words, citation};
 use saylau_record::record::Record;
-use saylau_words::wording::{self, Names};
-use saylau_words::{Words, citation};
 
 use crate::terminal::votes::{self, Round};
 use crate::view::ranked::Ranked;

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
 use saylau_record::signatures::Signatures;
 use saylau_record::state::State;
@@ -11,7 +12,6 @@ use saylau_tally::election::Contest;
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::Language;
-use saylau_words::{Values, Words, numbers};
 
 use crate::shell::shell_word;
 use crate::terminal::table::{self, Align, Rows};

@@ -2,14 +2,14 @@
 
 use std::fmt::Write as _;
 
-use saylau_audit::record::FILE;
-use saylau_tally::message::Message;
+use saylau_i18n::message::Message;
+use saylau_record::audit::record::FILE;
 use saylau_tally::text::{Language, visible};
 
 use crate::terminal::signatures;
 use crate::verify::{Check, CheckKind, Status, Verification};
 use crate::view::titles;
-use saylau_words::{Values, Words, numbers};
+use saylau_i18n::{Values, Words, numbers};
 
 /// Renders a verification: the verdict and any caveats, each failed check with its first difference, the outcome if all
 /// checks passed, and the signatures.

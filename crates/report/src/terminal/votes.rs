@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::outcome::{Comparison, Determination, Outcome};
 use saylau_tally::text::Id;
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words, numbers};
 
 use crate::terminal::summary::share_base;
 use crate::terminal::table::{self, Align};

@@ -1,9 +1,9 @@
 //! Ballot accounting: voters, ballots, spoilt ballots and turnout.
 
+use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count, Figure};
 use saylau_tally::election::{Constituency, Contest, ContestKind};
-use saylau_words::{Values, Words, numbers};
 
 /// One row of the ballot accounts.
 pub(crate) struct AccountRow {

@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_i18n::{Values, Words};
 use saylau_record::record::{ALWAYS_LISTED, Record, is_table_row};
 use saylau_tally::election::Contest;
 use saylau_tally::finding::{Code, Finding, LaterCode, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, visible};
-use saylau_words::{Values, Words};
 
 use crate::findings_csv;
 use crate::view::titles;

@@ -11,9 +11,9 @@ use crate::view::contest::{is_waiting, option_colour};
 use crate::view::hemicycle::{self, Hemicycle};
 use crate::view::titles::{self, is_majilis};
 use crate::view::{assumptions, rounds};
+use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
 use saylau_record::state::State;
-use saylau_words::{Values, Words, numbers};
 
 /// The maximum number of seats per party that are drawn as blocks, to limit the page size.
 const MAX_BLOCKS: u64 = 10_000;

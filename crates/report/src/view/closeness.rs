@@ -9,10 +9,10 @@ use saylau_tally::text::Id;
 use crate::terminal::summary;
 use crate::view::margins::{Lead, describe_closest};
 use crate::view::{contest, titles};
+use saylau_i18n::numbers;
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words};
 use saylau_record::record::Record;
-use saylau_words::numbers;
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words};
 
 /// A close margin, formatted for display.
 pub(crate) struct MarginView {

@@ -4,8 +4,8 @@ use saylau_tally::commission::Commission;
 use saylau_tally::text::Id;
 
 use crate::terminal::signatures::role_name;
+use saylau_i18n::{Values, Words};
 use saylau_record::signers::fingerprint_of;
-use saylau_words::{Values, Words};
 
 /// The commission of a record.
 pub(crate) struct CommissionView {

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use saylau_i18n::{Values, Words};
 use saylau_record::record::Record;
 use saylau_tally::election::Contest;
 use saylau_tally::expected::{Expected, MissingStation, StatedBy};
@@ -12,7 +13,6 @@ use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::law::{Edition, certainty};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
-use saylau_words::{Values, Words};
 
 use crate::view::{corrections, lower_commissions, titles};
 

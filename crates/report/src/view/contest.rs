@@ -1,9 +1,9 @@
 //! The view of one contest: its outcome, its votes and the steps that connect them.
 
+use saylau_sources::natural::natural;
 use saylau_tally::count::{ContestSums, Count};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Role, Round};
 use saylau_tally::law::ContestResult;
-use saylau_tally::natural::natural;
 use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Step, Value};
 use saylau_tally::share::Threshold;
 use saylau_tally::text::Id;
@@ -18,9 +18,9 @@ use crate::view::ranked::Ranked;
 use crate::view::regions::{RegionTable, base_is_all_ballots};
 use crate::view::steps::{self, Block};
 use crate::view::{palette, rounds, standing, titles};
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words, citation, numbers};
 use saylau_record::record::Record;
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words, citation, numbers};
 
 /// One contest on the page.
 pub(crate) struct ContestView {

@@ -11,12 +11,12 @@ use saylau_tally::text::{Id, visible};
 
 use crate::view::replacement::{ProtocolView, ReplacementView};
 use crate::view::titles::place;
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words, numbers};
 use saylau_record::corrections::{Corrections, WithheldCorrection};
 use saylau_record::part_acts::{PartCorrection, withheld_corrections};
 use saylau_record::record::Record;
 use saylau_record::replaced;
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words, numbers};
 
 /// The corrections of a record.
 pub(crate) struct CorrectionsView {

@@ -1,9 +1,9 @@
 //! The deputies who take the seats of each party list.
 
+use saylau_i18n::Words;
 use saylau_record::deputies;
 use saylau_record::record::Record;
 use saylau_tally::text::visible;
-use saylau_words::Words;
 
 use crate::findings_csv;
 use crate::view::titles;

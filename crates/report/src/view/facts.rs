@@ -1,11 +1,11 @@
 //! The key figures below the headline: stations, voters, ballots, turnout, assumptions and warnings.
 
+use saylau_i18n::{Values, Words, numbers};
 use saylau_record::places;
 use saylau_record::record::Record;
 use saylau_tally::count::Account;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::Severity;
-use saylau_words::{Values, Words, numbers};
 
 use crate::view::accounts;
 use crate::view::commission_decisions::OmittedStations;

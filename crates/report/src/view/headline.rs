@@ -11,10 +11,10 @@ use crate::view::chamber::Chamber;
 use crate::view::contest::{is_open, option_colour};
 use crate::view::near_threshold::NearThreshold;
 use crate::view::{assumptions, commission_decisions, rounds, standing, titles};
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
 use saylau_record::state::State;
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words, numbers};
 
 /// The headline of a result.
 #[derive(Default)]

@@ -10,9 +10,9 @@ use crate::findings_csv;
 use crate::view::assumptions;
 use crate::view::mappings::MappingsView;
 use crate::view::titles::place;
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::{FindingsRecord, Record, is_table_row};
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words, numbers};
 
 /// The view of a result's inputs.
 pub(crate) struct InputsView {

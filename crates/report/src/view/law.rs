@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_i18n::{Values, Words, citation, numbers, wording};
 use saylau_record::record::Record;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::Code;
 use saylau_tally::law::{Act, Citation, Edition, Evidence};
 use saylau_tally::rules::Rule;
-use saylau_words::{Values, Words, citation, numbers, wording};
 
 /// The year of the earliest wording of the Constitution that the program knows.
 const FIRST_WORDING: i16 = 1998;

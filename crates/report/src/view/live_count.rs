@@ -3,6 +3,8 @@
 
 use std::collections::BTreeSet;
 
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Words, citation, numbers};
 use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest, Role};
 use saylau_tally::expected::{Expected, MissingStation, StatedBy};
@@ -10,8 +12,6 @@ use saylau_tally::finding::Finding;
 use saylau_tally::law::{Certainty, Edition, certainty};
 use saylau_tally::outcome::{Determination, Outcome, Step};
 use saylau_tally::text::{Id, Language};
-use saylau_words::wording::{self, Names};
-use saylau_words::{Words, citation, numbers};
 
 use crate::terminal::summary;
 use crate::view::{commission_decisions, contest, rounds, standing, titles};

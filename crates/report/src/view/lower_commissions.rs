@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use saylau_i18n::{Values, Words};
 use saylau_record::part_acts::{PartAcceptance, PartCorrection, withheld_corrections};
 use saylau_record::record::Record;
 use saylau_tally::finding::LaterCode;
 use saylau_tally::text::{Id, visible};
-use saylau_words::{Values, Words};
 
 use crate::findings_csv;
 use crate::view::inputs;

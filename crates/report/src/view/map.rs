@@ -14,10 +14,10 @@ use crate::view::near_threshold::NearThreshold;
 use crate::view::regions::{base, base_is_all_ballots};
 use crate::view::standing;
 use crate::view::tiles::{self, Tile};
+use saylau_i18n::Words;
+use saylau_i18n::numbers;
+use saylau_i18n::wording::Names;
 use saylau_record::record::Record;
-use saylau_words::Words;
-use saylau_words::numbers;
-use saylau_words::wording::Names;
 
 /// The map of a contest, with all its display modes.
 pub(crate) struct MapView {

@@ -7,9 +7,9 @@ use saylau_tally::mapping::{Column, Layout, Mapping};
 use saylau_tally::text::Id;
 
 use crate::view::titles;
+use saylau_i18n::numbers;
+use saylau_i18n::{Values, Words};
 use saylau_record::record::Record;
-use saylau_words::numbers;
-use saylau_words::{Values, Words};
 
 /// The maximum number of mappings on the page. The record has all of them.
 const MAX_MAPPINGS: usize = 20;

@@ -10,8 +10,8 @@ use saylau_tally::outcome::{Determination, ListSeats, Outcome, QuestionKind};
 use saylau_tally::text::Id;
 
 use crate::view::contest::list_threshold;
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words};
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words};
 
 /// The lead of one option over another.
 pub(crate) struct Lead<'r> {

@@ -3,8 +3,8 @@
 use saylau_tally::outcome::{Comparison, Determination, Value};
 use saylau_tally::text::Id;
 
-use saylau_words::Words;
-use saylau_words::numbers;
+use saylau_i18n::Words;
+use saylau_i18n::numbers;
 
 /// An option within one percentage point of its threshold.
 pub(crate) struct NearThreshold {

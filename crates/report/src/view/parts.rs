@@ -1,12 +1,12 @@
 //! The summary table: a row for each lower commission, and the total.
 
+use saylau_i18n::{Words, numbers};
 use saylau_record::parts::PartRow;
 use saylau_record::places::are_stations;
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::text::visible;
-use saylau_words::{Words, numbers};
 
 use crate::view::{accounts, assumptions, titles};
 

@@ -5,11 +5,11 @@ use saylau_tally::text::Id;
 
 use crate::view::contest::{self, ballot_order, list_seats, option_colour};
 use crate::view::titles;
+use saylau_i18n::numbers;
+use saylau_i18n::wording::Names;
+use saylau_i18n::{Values, Words};
 use saylau_record::previous::{Previous, PreviousContest};
 use saylau_record::record::Record;
-use saylau_words::numbers;
-use saylau_words::wording::Names;
-use saylau_words::{Values, Words};
 
 /// The maximum number of options shown per contest.
 const MAX_OPTIONS: usize = 10;

@@ -1,8 +1,8 @@
 //! The actual and required turnout of a vote that needs a quorum.
 
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words, numbers};
 use saylau_tally::outcome::{Determination, Step};
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words, numbers};
 
 use crate::view::contest::threshold_votes;
 

@@ -3,13 +3,13 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::outcome::{Determination, Outcome, RankedRound, Value};
 use saylau_tally::rules::ranked::Method;
 use saylau_tally::text::{Id, Language};
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words, numbers};
 
 use crate::view::palette;
 

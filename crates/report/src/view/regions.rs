@@ -6,9 +6,9 @@ use saylau_tally::outcome::Determination;
 use saylau_tally::text::Id;
 
 use crate::view::contest::{format_share, region_name, threshold};
+use saylau_i18n::numbers;
+use saylau_i18n::{Values, Words};
 use saylau_record::record::Record;
-use saylau_words::numbers;
-use saylau_words::{Values, Words};
 
 /// The maximum number of option columns that fit on a sheet. `results.csv` has all options.
 const MAX_COLUMNS: u64 = 10;

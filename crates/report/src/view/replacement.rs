@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use saylau_i18n::wording::{Names, capital};
+use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
 use saylau_record::replaced_figures;
 use saylau_tally::correction::Corrected;
 use saylau_tally::replacement::{Figures, NewProtocol, Totals};
 use saylau_tally::text::{Id, visible};
-use saylau_words::wording::{Names, capital};
-use saylau_words::{Values, Words, numbers};
 
 use crate::view::corrections::{TotalRow, figure_name, format_value, place_name};
 

@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use jiff::civil::Date;
+use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::finding::Code;
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Determination, Value};
 use saylau_tally::text::Id;
-use saylau_words::{Values, Words, numbers};
 
 use crate::view::titles::is_majilis;
 

@@ -6,9 +6,9 @@ use saylau_tally::outcome::{Determination, Outcome, Step};
 use saylau_tally::text::Id;
 
 use crate::view::{rounds, status};
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words};
 use saylau_record::record::Record;
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words};
 
 /// Describes the outcome of a constituency in one sentence, or its leader if the count is incomplete.
 pub(crate) fn outcome(record: &Record, contest: &Contest, determination: &Determination, words: &Words) -> String {

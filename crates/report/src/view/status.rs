@@ -5,10 +5,10 @@ use saylau_tally::finding::Severity;
 
 use crate::view::commission_decisions::OmittedStations;
 use crate::view::{contest, titles};
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words};
 use saylau_record::record::Record;
 use saylau_record::state::{Progress, State};
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words};
 
 /// Returns the status label of a result.
 pub(crate) fn label(record: &Record, state: &State, words: &Words) -> String {

@@ -2,8 +2,8 @@
 
 use saylau_tally::outcome::{Step, Value};
 
-use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words, citation};
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words, citation};
 
 /// A single step or a table of similar steps.
 pub(crate) enum Block {

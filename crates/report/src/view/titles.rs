@@ -3,12 +3,12 @@
 //! A record stores the identifier in place of a missing title. Such titles are replaced with a description of what is
 //! elected.
 
+use saylau_i18n::{Values, Words, wording};
 use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest, ContestKind, Election, Round};
 use saylau_tally::law::Edition;
 use saylau_tally::outcome::Determination;
 use saylau_tally::text::{Id, Language, Text};
-use saylau_words::{Values, Words, wording};
 
 use crate::view::rounds;
 

@@ -12,7 +12,6 @@ use super::referendum::{self, RegionVote};
 use crate::comparisons::{Change, Decisive};
 use crate::count::ContestSums;
 use crate::election::{ContestKind, Election, Role};
-use crate::message::ToMessage;
 use crate::outcome::{Determination, Outcome};
 use crate::share::Threshold;
 use crate::text::Id;
@@ -32,7 +31,7 @@ pub struct Assertion {
 }
 
 /// The reason why an outcome cannot be expressed as assertions.
-#[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NoAssertions {
     /// The ballots have multiple or ranked marks, so a ballot is not a vote for a single option.
     #[error("its ballots have several marks, and a sample is not defined for them; count every station again")]

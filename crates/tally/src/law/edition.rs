@@ -14,7 +14,6 @@ use serde::{Deserialize, Serialize};
 
 use super::citation::{Act, Citation};
 use crate::election::{Contest, ContestKind};
-use crate::message::ToMessage;
 use crate::rules::{Base, ListSettings, Rule};
 use crate::share::{Ratio, Threshold};
 use crate::text::Id;
@@ -201,7 +200,7 @@ struct Values {
 }
 
 /// An error in a parameter data file.
-#[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum DataError {
     /// A file could not be parsed.

@@ -1,10 +1,10 @@
 //! What a form does. Each ends with the way to a page, so that loading that again does nothing again.
 
 use askama::Template as _;
-use saylau_definition::announced;
+use saylau_i18n::message::Message;
+use saylau_manifest::announced;
 use saylau_record::digest::sha256;
 use saylau_tally::count::Account;
-use saylau_tally::message::Message;
 use saylau_tally::text::Id;
 
 use super::begin::{election, mistakes, more_stations, odd, people, person, signatories};

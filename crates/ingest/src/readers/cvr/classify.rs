@@ -4,10 +4,10 @@
 //! preferences are the votes. As in jurisdictions that use ranked voting, one skipped rank is tolerated and two exhaust
 //! the ballot: if the first rank is empty the second counts, and a ballot with only later ranks is blank.
 
+use crate::cvr::ballot::{Marks, Verdict, Vote};
 use crate::readers::source_rows::Mark;
-use saylau_cvr::ballot::{Marks, Verdict, Vote};
-use saylau_definition::BallotRules;
-use saylau_sheets::reason::Reason;
+use saylau_manifest::BallotRules;
+use saylau_sources::reason::Reason;
 use saylau_tally::finding::Code;
 
 /// Classifies a ballot's marks as votes, blank, invalid or overvoted. `option` maps a choice in the file to its index
@@ -58,7 +58,7 @@ pub(super) fn remove_void_marks<'n>(
     if marks.votes.iter().any(|vote| vote.rank == 1 && is_in(&rules.invalid, vote)) {
         (cleared.votes, cleared.verdict) = (Vec::new(), Some(Verdict::Invalid));
     } else if has_one_vote
-        && rules.revision > Some(3)
+        && rules.flags.overvotes_with_abstention
         && !cleared.votes.is_empty()
         && marks.votes.iter().all(|vote| vote.rank == 1)
     {
@@ -91,7 +91,7 @@ mod tests {
             Marks { votes: [0, 1].map(|choice| Vote { choice, rank: 1, number: 1 }).into(), ..Marks::default() };
         let counted = |revision, votes_each| {
             let mut rules = BallotRules::default();
-            (rules.blank, rules.revision) = (vec!["Abstain".to_owned()], Some(revision));
+            (rules.blank, rules.flags) = (vec!["Abstain".to_owned()], saylau_manifest::SourceFlags::of(revision));
             let cleared =
                 remove_void_marks(&marks, &rules, votes_each == 1, |choice| (choice == 1).then_some("Abstain"));
             classify_marks(&cleared.unwrap(), votes_each, Ok).unwrap()

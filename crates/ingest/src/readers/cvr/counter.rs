@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
 
+use saylau_i18n::message::say;
 use saylau_tally::election::{BallotOption, Role};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::mapping::{Mapping, Meaning};
-use saylau_tally::message::say;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, visible};
 
@@ -16,22 +16,22 @@ use super::numbers::NumberFilter;
 use super::places::PlaceIndex;
 use super::ranking::{Rankings, ranking};
 use super::skip::SkipRules;
+use crate::cvr::ballot::{Answer, Ballot, CachedRow, Choice, Contest, Needs, Take, folded};
+use crate::cvr::describe::WRITE_IN;
+use crate::cvr::words::is_hidden;
 use crate::grouped::Digests;
 use crate::inputs::Inputs;
 use crate::readers::mapping;
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::{CellPlace, IdentifiedBy, Mark, NumberedBallot, SourceRows, Tally, malformed};
 use crate::scope::{Locator, Scope};
-use saylau_ballots::Scanner;
-use saylau_cvr::ballot::{Answer, Ballot, CachedRow, Choice, Contest, Needs, Take, folded};
-use saylau_cvr::describe::WRITE_IN;
-use saylau_cvr::words::is_hidden;
-use saylau_definition::{ContestsInFile, Layout, SourceSettings, WithoutContest};
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::form::{Form, Keep};
-use saylau_sheets::nearest::did_you_mean;
-use saylau_sheets::reason::Reason;
-use saylau_sheets::sheet::{RowPlace, Sheet, text};
+use saylau_manifest::{ContestsInFile, Layout, SourceSettings, WithoutContest};
+use saylau_sources::ballots::Scanner;
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::form::{Form, Keep};
+use saylau_sources::nearest::did_you_mean;
+use saylau_sources::reason::Reason;
+use saylau_sources::sheet::{RowPlace, Sheet, text};
 
 /// The maximum number of contest names listed in a note or an error.
 const MAX_LISTED_CONTESTS: usize = 20;
@@ -566,11 +566,11 @@ impl Take for CvrCounter<'_> {
 
     fn has_all_contests(&self) -> bool {
         matches!(self.source.layout, Layout::Cvr { without_contest: Some(WithoutContest::Blank), .. })
-            && (self.source.ballots.form.is_some() || self.revision() > 2)
+            && (self.source.ballots.form.is_some() || self.flags().counts_unmarked_as_blank)
     }
 
-    fn revision(&self) -> u64 {
-        self.source.ballots.revision.unwrap_or(1)
+    fn flags(&self) -> saylau_manifest::SourceFlags {
+        self.source.ballots.flags
     }
 
     fn needs_digest(&self) -> bool {

@@ -9,22 +9,22 @@ mod ranking;
 mod skip;
 
 use rayon::prelude::*;
-use saylau_tally::message::say;
+use saylau_i18n::message::say;
 
 use self::counter::CvrCounter;
 use self::numbers::{NumberFilter, NumberRetention};
+use crate::cvr::{ExportInput, read_by, sets_of};
 use crate::grouped::{Digests, DraftHints, NUMBERS_IN_MEMORY};
 use crate::inputs::Inputs;
 use crate::load::Options;
 use crate::readers::ballot_source::cannot_count;
 use crate::readers::source_rows::SourceRows;
 use crate::scope::Scope;
-use saylau_ballots::Settings;
-use saylau_ballots::seen::Seen;
-use saylau_cvr::{ExportInput, read_by, sets_of};
-use saylau_definition::{Layout, Purpose, SourceSettings, WithoutContest};
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::folder::{Folder, ReadFile};
+use saylau_manifest::{Layout, Purpose, SourceSettings, WithoutContest};
+use saylau_sources::ballots::Settings;
+use saylau_sources::ballots::seen::Seen;
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::folder::{Folder, ReadFile};
 
 /// The (usage, file, rows) of each usage that was counted.
 type Counted = Vec<(usize, ReadFile, SourceRows)>;

@@ -1,8 +1,8 @@
 //! Selects the ballots to retain for the duplicate number check. Duplicates are rare, so a first pass only records the
 //! numbers. If any number repeats, a second pass retains the ballots with that number.
 
-use saylau_ballots::seen::{Noting, Seen, Twice};
-use saylau_sheets::error::Error;
+use saylau_sources::ballots::seen::{Noting, Seen, Twice};
+use saylau_sources::error::Error;
 
 use crate::readers::ballot_source::cannot_count;
 

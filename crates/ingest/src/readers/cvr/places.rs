@@ -1,9 +1,9 @@
 //! Indexes the places that ballots come from by their location cells. Most ballots share the previous one's place.
 
+use crate::cvr::words::says_that_it_hides;
 use rustc_hash::FxHashMap;
-use saylau_cvr::words::says_that_it_hides;
-use saylau_sheets::reason::Reason;
-use saylau_sheets::sheet::{Row, text};
+use saylau_sources::reason::Reason;
+use saylau_sources::sheet::{Row, text};
 
 use crate::scope::Locator;
 

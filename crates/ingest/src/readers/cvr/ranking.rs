@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use crate::cvr::ballot::{Marks, Verdict};
 use rustc_hash::FxHashMap;
-use saylau_cvr::ballot::{Marks, Verdict};
-use saylau_sheets::reason::Reason;
+use saylau_sources::reason::Reason;
 use saylau_tally::election::{BallotOption, Role};
 use saylau_tally::finding::Code;
 use saylau_tally::rules::ranked::{AtRank, End, Ranking, Reading};

@@ -1,9 +1,9 @@
 //! Applies a source's `skip` rules to exports and forms, whose readers open the sheet themselves.
 
-use saylau_definition::{ElectionFile, SourceSettings};
-use saylau_sheets::error::Error;
-use saylau_sheets::row_rules::Fits;
-use saylau_sheets::sheet::{Row, Sheet, Skipped};
+use saylau_manifest::{ElectionFile, SourceSettings};
+use saylau_sources::error::Error;
+use saylau_sources::row_rules::Fits;
+use saylau_sources::sheet::{Row, Sheet, Skipped};
 
 /// The maximum number of skipped ballots whose line numbers are listed in a finding.
 const MAX_LISTED_LINES: usize = 10;

@@ -3,9 +3,9 @@
 use crate::names::visible;
 use crate::request::{FIGURES, Request};
 use crate::side_tables::{SideTable, is_second_round};
+use saylau_i18n::message::{Message, say};
 use saylau_ingest::import::{ImportError, Role, words};
 use saylau_tally::count::Account;
-use saylau_tally::message::{Message, say};
 
 use super::Row;
 

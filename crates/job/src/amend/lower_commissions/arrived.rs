@@ -10,11 +10,11 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use rayon::prelude::*;
+use saylau_i18n::message::say;
 use saylau_ingest::below::{LowerCommission, Received, ResultFiles};
-use saylau_sheets::error::Error;
-use saylau_sheets::folder::Folder;
-use saylau_sheets::input::InputPath;
-use saylau_tally::message::say;
+use saylau_sources::error::Error;
+use saylau_sources::folder::Folder;
+use saylau_sources::input::InputPath;
 
 use super::whole::respelt;
 

@@ -7,9 +7,9 @@ use crate::side_tables::members::Members;
 use saylau_ingest::import::{ImportError, files, words};
 use std::collections::BTreeSet;
 
+use saylau_i18n::message::say;
 use saylau_ingest::below::LowerCommission;
-use saylau_sheets::error::{Error, ErrorKind};
-use saylau_tally::message::say;
+use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::text::Id;
 use serde::Deserialize;
 

@@ -11,17 +11,17 @@ mod write;
 use crate::plan::Plan;
 use crate::request::{Request, ask, law_format, refused};
 use crate::signed_results::is_result;
-use saylau_definition::manifest::{ElectionFormat, Name, unspanned};
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError};
+use saylau_manifest::manifest::{ElectionFormat, Name, unspanned};
 use std::collections::BTreeSet;
 
+use saylau_i18n::message::say;
 use saylau_ingest::below::{LowerCommission, Received};
-use saylau_sheets::input::InputPath;
+use saylau_sources::input::InputPath;
 use saylau_tally::election::Election as Model;
 use saylau_tally::finding::{Code, LaterCode};
 use saylau_tally::law::Edition;
-use saylau_tally::message::say;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Language, Text};
 use toml_edit::{InlineTable, Table, value};
@@ -175,7 +175,10 @@ fn enter(
             }
         }
         unused.retain(|(written, _)| one.is_signed && !renamed.names.keys().any(|name| is_alike(name, written)));
-        let mut table = Table::from_iter([("result", value(one.put(&mut taken, files))), ("revision", value(2))]);
+        let mut table = Table::from_iter([
+            ("result", value(one.put(&mut taken, files))),
+            ("revision", value(saylau_manifest::PartFlags::LATEST.cast_signed())),
+        ]);
         for (key, names) in [("contests", renamed.contests), ("names", renamed.names)] {
             let others: InlineTable = names.into_iter().filter(|(theirs, ours)| theirs != ours).collect();
             table.extend((!others.is_empty()).then_some((key, others)));

@@ -2,12 +2,12 @@
 
 use crate::request::{Request, ask, refused};
 use crate::side_tables::SideTable;
+use saylau_i18n::message::say;
 use saylau_ingest::below::is_unnamed;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, ByProfile, DraftKind, ImportError};
-use saylau_sheets::alike::fold;
+use saylau_sources::alike::fold;
 use saylau_tally::election::{Contest, ContestKind};
-use saylau_tally::message::say;
 use saylau_tally::text::Language;
 use std::collections::BTreeSet;
 

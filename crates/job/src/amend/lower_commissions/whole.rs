@@ -8,10 +8,10 @@ use saylau_ingest::import::{Answer, Argument, ImportError, Question};
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
+use saylau_i18n::message::say;
 use saylau_ingest::below::{Received, is_same_vote, is_unnamed};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Party, Region, Role, Round};
 use saylau_tally::finding::Code;
-use saylau_tally::message::say;
 use saylau_tally::text::{Id, Language, Text};
 use saylau_tally::{ListSettings, ThresholdIn};
 

@@ -7,11 +7,11 @@ use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, ImportError, Question, Role, words};
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_sheets::alike::fold;
-use saylau_sheets::error::Error;
+use saylau_i18n::message::say;
+use saylau_sources::alike::fold;
+use saylau_sources::error::Error;
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::Contest;
-use saylau_tally::message::say;
 use saylau_tally::text::Id;
 use toml_edit::{Array, InlineTable, Table, Value, value};
 

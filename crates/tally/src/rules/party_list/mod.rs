@@ -6,12 +6,11 @@ mod largest_remainders;
 pub use highest_averages::{Averages, Divisors, HighestAverages, highest_averages};
 pub use largest_remainders::{LargestRemainders, Remainder, RemainderTie, largest_remainders};
 
-use crate::message::ToMessage;
 use crate::outcome::Comparison;
 use crate::share::Threshold;
 
 /// An error that prevents seats from being distributed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum Error {
     /// The lists have no votes, so proportions are undefined.

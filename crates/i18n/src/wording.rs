@@ -1,0 +1,400 @@
+//! Outcomes, steps and comparisons in words: the sentences that the page and the terminal share.
+
+use jiff::civil::{Date, DateTime, Time};
+use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election};
+use saylau_tally::law::{Act, Parameter};
+use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Question, QuestionKind, Step, Value};
+use saylau_tally::rules::ranked::{Reading, SkippedRanks, Slip, StvMethod, Ties};
+use saylau_tally::rules::{Base, Method, Rule};
+use saylau_tally::share::Threshold;
+use saylau_tally::text::{Id, Language};
+
+use crate::numbers;
+use crate::{Values, Words, listed};
+
+/// The names on one ballot paper.
+#[derive(Clone, Copy)]
+#[must_use]
+pub struct Names<'a> {
+    words: &'a Words,
+    election: &'a Election,
+    constituency: Option<&'a Constituency>,
+    /// Whether a list is called by the name of its party, which is the shorter one.
+    short: bool,
+    of_lists: bool,
+    /// Whether electors vote, and not all citizens.
+    by_electors: bool,
+}
+
+impl<'a> Names<'a> {
+    /// The names on the ballot paper of a constituency of the election.
+    pub fn of(election: &'a Election, contest: &Id, constituency: &Id, words: &'a Words) -> Self {
+        let contest = election.contest(contest);
+        let of_lists = contest.is_some_and(Contest::is_of_lists);
+        let by_electors = contest.is_some_and(|contest| contest.kind == ContestKind::Senate);
+        let constituency = contest.and_then(|contest| contest.constituency(constituency));
+        Self { words, election, constituency, of_lists, by_electors, short: false }
+    }
+
+    /// The same names, with lists called by their parties.
+    pub fn short(self) -> Self {
+        Self { short: true, ..self }
+    }
+
+    /// The name of an option, or its identifier where the ballot paper does not have it.
+    pub fn option(&self, id: &Id) -> String {
+        let option = self.constituency.and_then(|constituency| constituency.option(id));
+        let party = option.filter(|_| self.short && self.of_lists).and_then(|option| self.election.party_of(option));
+        if let Some(party) = party {
+            return party.name.get(self.words.language()).to_owned();
+        }
+        option.map_or_else(|| id.to_string(), |option| option.name.get(self.words.language()).to_owned())
+    }
+
+    /// The names of several options.
+    pub fn options(&self, ids: &[Id]) -> String {
+        listed(ids.iter().map(|id| self.option(id)))
+    }
+}
+
+/// What a ballot paper has that asks a question, in small letters.
+const ANSWERS: [&str; 18] = [
+    "yes",
+    "no",
+    "for",
+    "against",
+    "abstain",
+    "abstention",
+    "да",
+    "нет",
+    "за",
+    "против",
+    "воздержался",
+    "воздержалась",
+    "воздерживаюсь",
+    "иә",
+    "жоқ",
+    "жақтаймын",
+    "қарсы",
+    "қалыс",
+];
+
+impl Names<'_> {
+    /// Whether the ballot paper has only answers such as yes and no. Under a rule for candidates one of them wins, but nobody is elected.
+    #[doc(hidden)]
+    pub fn are_answers(&self) -> bool {
+        let is_answer =
+            |option: &BallotOption| ANSWERS.contains(&option.name.get(self.words.language()).to_lowercase().as_str());
+        self.constituency.is_some_and(|constituency| constituency.options.iter().all(is_answer))
+    }
+
+    /// Some options as the value `options` of a sentence.
+    #[doc(hidden)]
+    pub fn several(&self, ids: &[Id]) -> Values {
+        Values::default().names("options", ids.iter().map(|id| self.option(id)), self.words)
+    }
+
+    /// The names of several choices: options, or readings of the law and missing figures, which are on no ballot and have words of their own.
+    pub fn choices(&self, ids: &[Id]) -> String {
+        let name = |id: &Id| {
+            let on_ballot = self.constituency.is_some_and(|constituency| constituency.option(id).is_some());
+            let mut own = ["reading", "account"].map(|kind| format!("word-{kind}-{id}")).into_iter();
+            let own = own.find(|key| !on_ballot && self.words.has(key));
+            own.map_or_else(|| self.option(id), |key| self.words.plain(&key))
+        };
+        listed(ids.iter().map(name))
+    }
+}
+
+/// The outcome of a constituency in one sentence.
+pub fn outcome(determination: &Determination, names: &Names, words: &Words) -> String {
+    if let Some(tied) = tie(determination, names, words) {
+        return tied;
+    }
+    let key = match &determination.outcome {
+        Outcome::Elected { elected } if is_won_by_lot(determination) && !names.are_answers() => {
+            return words.say("outcome-elected-by-lot", &names.several(elected));
+        }
+        Outcome::NotValid => "outcome-not-valid-for",
+        Outcome::NotAdopted => "outcome-not-adopted-for",
+        _ => return outcome_of(&determination.outcome, names, words),
+    };
+    let missed =
+        determination.steps.iter().rev().filter(|step| step.comparison.is_some_and(|comparison| !comparison.met));
+    match missed.into_iter().find_map(|step| figures(step, names, words)) {
+        Some(reason) => words.say(key, &Values::default().text("reason", reason)),
+        None => outcome_of(&determination.outcome, names, words),
+    }
+}
+
+/// Who is tied, and with how many votes, where that is what leaves the outcome open.
+#[doc(hidden)]
+pub fn tie(determination: &Determination, names: &Names, words: &Words) -> Option<String> {
+    let Outcome::Unresolved { question } = &determination.outcome else { return None };
+    let has = |key: &str| determination.steps.iter().any(|step| step.key == key);
+    let key = match question.kind {
+        QuestionKind::Winner if has("most-votes-elected") || question.choose > 1 => "outcome-tied-for-seats",
+        QuestionKind::Winner => "outcome-tied",
+        QuestionKind::RunoffPair => "outcome-tied-for-runoff",
+        _ => return None,
+    };
+    let tied = determination.steps.iter().rev().find(|step| TIES.contains(&step.key.as_str()))?;
+    let (Value::Number(votes), Value::Options(options)) = (tied.values.get("votes")?, tied.values.get("options")?)
+    else {
+        return None;
+    };
+    let is_asked = options.len() == question.among.len() && options.iter().all(|id| question.among.contains(id));
+    let values = names.several(options).number("votes", *votes, words).number("choose", question.choose, words);
+    is_asked.then(|| words.say(key, &values))
+}
+
+/// The steps that find equal votes.
+const TIES: [&str; 3] = ["equal-votes-for-seats", "runoff-pair-tied", "second-round-tied"];
+
+/// Whether a lot chose all who are elected. One for a place in the runoff elects nobody.
+#[doc(hidden)]
+pub fn is_won_by_lot(determination: &Determination) -> bool {
+    let Outcome::Elected { elected } = &determination.outcome else { return false };
+    let mut steps = determination.steps.iter().rev();
+    let lot = steps.find(|step| step.key == "decided-by-lot");
+    let Some(Value::Options(chosen)) = lot.and_then(|lot| lot.values.get("chosen")) else { return false };
+    let tie = steps.find(|step| step.key == "ranked-tie" || TIES.contains(&step.key.as_str()));
+    tie.is_some_and(|tie| tie.key != "runoff-pair-tied") && elected.iter().all(|id| chosen.contains(id))
+}
+
+/// The value of a parameter of the law in words.
+pub fn parameter(parameter: &Parameter, words: &Words) -> String {
+    if parameter.value.starts_with(|first: char| first.is_ascii_digit()) {
+        return parameter.value.clone();
+    }
+    let own = format!("value-{}-{}", parameter.key, parameter.value);
+    if words.has(&own) { words.plain(&own) } else { words.plain(&format!("value-{}", parameter.value)) }
+}
+
+/// Formats a day in words, with the time if it is known.
+pub fn moment(day: Date, time: Option<Time>, language: Language) -> String {
+    let day = numbers::date(day, language);
+    time.map_or_else(|| day.clone(), |time| format!("{day}, {:02}:{:02}", time.hour(), time.minute()))
+}
+
+/// What a step holds against a quorum or the bar of a question, and how many are needed; nothing for other steps.
+#[doc(hidden)]
+pub fn figures(step: &Step, names: &Names, words: &Words) -> Option<String> {
+    let key = match step.key.as_str() {
+        "regions-missed" | "regions-announced-missed" => "reason-regions",
+        "question-not-adopted" => "reason-votes",
+        "quorum-reached" | "quorum-missed" if names.by_electors => "reason-electors",
+        "quorum-reached" | "quorum-missed" => "reason-took-part",
+        "sitting-quorum-reached" | "sitting-quorum-missed" => "reason-of-present",
+        "attendance-reached" | "attendance-missed" => "reason-present",
+        _ => return None,
+    };
+    let Comparison { part, whole, bar, .. } = step.comparison?;
+    let values = Values::default().number("part", part, words).number("whole", whole, words);
+    Some(words.say(key, &values.number("least", bar.least(whole)?, words)))
+}
+
+/// An outcome in one sentence.
+pub fn outcome_of(outcome: &Outcome, names: &Names, words: &Words) -> String {
+    let plain = |key: &str| words.plain(key);
+    match outcome {
+        Outcome::Elected { elected } if names.are_answers() => words.say("outcome-answer", &names.several(elected)),
+        Outcome::Elected { elected } => words.say("outcome-elected", &names.several(elected)),
+        Outcome::Runoff { between } => words.say("outcome-runoff", &names.several(between)),
+        Outcome::RepeatElection => plain("outcome-repeat-election"),
+        Outcome::Leads { leading } if leading.is_empty() => plain("outcome-not-elected"),
+        Outcome::Leads { leading } => words.say("outcome-leads", &names.several(leading)),
+        Outcome::Figures => plain("outcome-figures"),
+        Outcome::NotElected => plain("outcome-not-elected"),
+        Outcome::Seats { seats, vacant } => {
+            let values = Values::default().text("list", self::seats(seats, names)).number("vacant", *vacant, words);
+            words.say(if *vacant == 0 { "outcome-seats" } else { "outcome-seats-vacant" }, &values)
+        }
+        Outcome::NotDistributed => plain("outcome-not-distributed"),
+        Outcome::NotValid => plain("outcome-not-valid"),
+        Outcome::Adopted => plain("outcome-adopted"),
+        Outcome::NotAdopted => plain("outcome-not-adopted"),
+        Outcome::Unresolved { question } => {
+            let values = Values::default().text("question", self::question(question, names, words));
+            words.say("outcome-unresolved", &values)
+        }
+    }
+}
+
+/// The lists with a seat, the largest first, each with how many it takes.
+pub fn seats(seats: &[ListSeats], names: &Names) -> String {
+    let mut won: Vec<&ListSeats> = seats.iter().filter(|list| list.seats > 0).collect();
+    won.sort_by_key(|list| std::cmp::Reverse(list.taken()));
+    let won = won.into_iter().map(|list| format!("{}\u{a0}({})", names.option(&list.option), list.taken()));
+    Values::default().names("list", won, names.words).take("list")
+}
+
+/// What a question asks.
+pub fn question(question: &Question, names: &Names, words: &Words) -> String {
+    let key = match question.kind {
+        QuestionKind::RunoffPair => "question-runoff-pair",
+        QuestionKind::Winner => "question-winner",
+        QuestionKind::Seat => "question-seat",
+        QuestionKind::Admission => "question-admission",
+        QuestionKind::Reading => "question-reading",
+        QuestionKind::MissingFigure => "question-missing-figure",
+        QuestionKind::Elimination => "question-elimination",
+        QuestionKind::Surplus => "question-surplus",
+    };
+    let among = names.choices(&question.among);
+    words.say(key, &Values::default().text("among", among).number("choose", question.choose, words))
+}
+
+/// Whether a lot may answer what is asked. What the law says is ruled on, and so is what follows where its text is silent or not at hand.
+pub fn by_lot(question: &Question, steps: &[Step]) -> bool {
+    let silent = |step: &Step| {
+        step.citation.act != Act::Custom && ["law-silent", "pair-incomplete"].contains(&step.key.as_str())
+    };
+    question.kind != QuestionKind::Reading && !steps.last().is_some_and(silent)
+}
+
+/// A step or a flag of the law that speaks of no option of a ballot, in one sentence.
+pub fn sentence(step: &Step, words: &Words) -> String {
+    let mut values = Values::of(&step.values, words, ToString::to_string);
+    for name in ["since", "moment"] {
+        // A moment with or without its hour stands in a step as text.
+        if let Some(Value::Text(text)) = step.values.get(name)
+            && let Ok(when) = text.parse::<DateTime>()
+        {
+            let time = text.contains(['T', ' ']).then(|| when.time());
+            values = values.text(name, moment(when.date(), time, words.language()));
+        }
+    }
+    words.say(&format!("step-{}", step.key), &values)
+}
+
+/// A step or a flag in one sentence.
+pub fn step(step: &Step, names: &Names, words: &Words) -> String {
+    let missing = unregistered(step, names);
+    if !missing.is_empty() {
+        let values = values(step, names, words).text("missing", names.options(&missing));
+        return words.say("registration-missing", &values);
+    }
+    words.say(&format!("step-{}", step.key), &values(step, names, words))
+}
+
+/// Of the lists with equal remainders, those whose place in the order of registration nobody gave, where the law asks for it
+/// (Law on Elections, Art. 97-1): the law is not silent there, the inputs are.
+pub fn unregistered(step: &Step, names: &Names) -> Vec<Id> {
+    let Some(Value::Options(options)) = step.values.get("options") else { return Vec::new() };
+    if step.key != "remainders-equal" || step.citation.act != Act::Elections {
+        return Vec::new();
+    }
+    let registered = |id: &Id| {
+        let option = names.constituency.and_then(|constituency| constituency.option(id));
+        option.is_some_and(|option| option.registered.is_some())
+    };
+    options.iter().filter(|id| !registered(id)).cloned().collect()
+}
+
+/// The values of a step in words.
+pub fn values(step: &Step, names: &Names, words: &Words) -> Values {
+    let values = Values::of(&step.values, words, |id| names.option(id));
+    // A region is named by its identifier; readers know it by its name.
+    let Some(Value::Text(id)) = step.values.get("region") else { return values };
+    let region = names.election.regions.iter().find(|region| region.id.as_str() == id);
+    match region {
+        Some(region) => values.text("region", region.name.get(words.language())),
+        None => values,
+    }
+}
+
+/// A text that is written to stand inside a sentence, at the beginning of one.
+pub fn capital(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
+}
+
+/// A rule written out, as a sentence without its full stop.
+pub fn rule(rule: &Rule, words: &Words) -> String {
+    let bar_of = |bar: Threshold, base: Base| {
+        let base = words.plain(if base == Base::Valid { "rule-base-valid" } else { "rule-base-ballots" });
+        Values::default().text("bar", self::bar(bar, words)).text("base", base)
+    };
+    match rule {
+        Rule::Count => words.plain("rule-count"),
+        Rule::Plurality { seats } => words.say("rule-plurality", &Values::default().number("seats", *seats, words)),
+        Rule::Majority { bar, base, runoff } => {
+            words.say(if *runoff { "rule-majority-runoff" } else { "rule-majority" }, &bar_of(*bar, *base))
+        }
+        Rule::PartyList { seats, bar, base, method } => {
+            let method = match method {
+                Method::LargestRemainders => "rule-by-largest-remainders",
+                Method::DHondt => "rule-by-d-hondt",
+                Method::SainteLague => "rule-by-sainte-lague",
+            };
+            let values = bar.map_or_else(Values::default, |bar| bar_of(bar, *base));
+            let key = if bar.is_some() { "rule-party-list-bar" } else { "rule-party-list" };
+            words.say(key, &values.number("seats", *seats, words).text("method", words.plain(method)))
+        }
+        Rule::Question { quorum, bar, base } => match quorum {
+            Some(quorum) => {
+                words.say("rule-question-quorum", &bar_of(*bar, *base).text("quorum", self::bar(*quorum, words)))
+            }
+            None => words.say("rule-question", &bar_of(*bar, *base)),
+        },
+        Rule::InstantRunoff { batch, until_two, ties, reading } => {
+            let options = [(*batch, "rule-ranked-batch"), (*until_two, "rule-ranked-until-two")];
+            let options = options.into_iter().filter(|(is, _)| *is).map(|(_, key)| format!("; {}", words.plain(key)));
+            format!(
+                "{}{}; {}",
+                words.plain("rule-instant-runoff"),
+                options.collect::<String>(),
+                ranked(*ties, *reading, words)
+            )
+        }
+        Rule::Stv { method, seats, ties, reading } => {
+            let key = if *method == StvMethod::Scotland { "rule-stv-scotland" } else { "rule-stv-portland" };
+            format!(
+                "{}; {}",
+                words.say(key, &Values::default().number("seats", *seats, words)),
+                ranked(*ties, *reading, words)
+            )
+        }
+    }
+}
+
+/// What both ranked rules say of ties and of the slips of voters. A name marked again is mentioned only where it ends the ballot.
+fn ranked(ties: Ties, reading: Reading, words: &Words) -> String {
+    let mut said = vec![
+        words.plain(if ties == Ties::Lot { "rule-ranked-lot" } else { "rule-ranked-earlier-rounds" }),
+        words.plain(if reading.overvote == Slip::Ends {
+            "rule-ranked-overvote-ends"
+        } else {
+            "rule-ranked-overvote-ignored"
+        }),
+        match reading.skipped_ranks {
+            SkippedRanks::Any => words.plain("rule-ranked-skipped-any"),
+            SkippedRanks::AtMost(most) => {
+                words.say("rule-ranked-skipped", &Values::default().number("ranks", most, words))
+            }
+        },
+    ];
+    said.extend((reading.repeated == Slip::Ends).then(|| words.plain("rule-ranked-repeated-ends")));
+    said.join("; ")
+}
+
+/// What a comparison asked for and whether that was met.
+pub fn verdict(comparison: &Comparison, words: &Words) -> String {
+    let key = if comparison.met { "comparison-met" } else { "comparison-missed" };
+    words.say(key, &Values::default().text("bar", bar(comparison.bar, words)))
+}
+
+/// A bar in words: `not less than 7%`.
+pub fn bar(bar: Threshold, words: &Words) -> String {
+    let key = match bar {
+        Threshold::MoreThan(_) => "bar-more-than",
+        Threshold::NotLessThan(_) => "bar-not-less-than",
+    };
+    words.say(key, &Values::default().text("bar", numbers::bar(bar, words.language())))
+}
+
+/// The multiplication that decided a comparison.
+pub fn arithmetic(comparison: &Comparison, words: &Words) -> String {
+    numbers::comparison(comparison.part, comparison.whole, comparison.bar, words.language())
+}

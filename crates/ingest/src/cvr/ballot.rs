@@ -1,0 +1,227 @@
+//! The format-independent ballot model (contests, choices, marks) and the [`Take`] trait that consumes ballots.
+
+use saylau_manifest::SourceFlags;
+use saylau_sources::error::Error;
+use saylau_sources::sheet::{Row, Sheet};
+
+use saylau_i18n::message::Message;
+use saylau_sources::reason::Reason;
+
+/// A contest as an export defines it.
+#[derive(Clone, Debug, Default)]
+pub struct Contest {
+    /// The contest's name.
+    pub name: String,
+    /// The full title or identifier, which distinguishes contests of the same name.
+    pub id: String,
+    /// How many votes each voter may cast, if the file states it.
+    pub votes_each: Option<u64>,
+    /// The most votes seen on one ballot, for formats that do not state the limit but prevent overvotes.
+    pub votes_found: Option<u64>,
+    /// Whether voters rank the choices.
+    pub ranked: bool,
+    /// The number of seats to fill, if the file states it.
+    pub seats: Option<u64>,
+    /// Indices into `choices` of the candidates that the file lists as withdrawn.
+    pub withdrawn: Vec<usize>,
+    /// The contest's choices. In some formats the list grows as ballots are read.
+    pub choices: Vec<Choice>,
+}
+
+/// A candidate or option in a contest.
+#[derive(Clone, Debug, Default)]
+pub struct Choice {
+    /// The choice's name; empty for an unnamed write-in line.
+    pub name: String,
+    /// The choice's identifier in the file; empty if it has none.
+    pub id: String,
+    /// Whether the choice is a write-in.
+    pub write_in: bool,
+}
+
+impl Choice {
+    /// Creates a choice without an identifier, flagged as a write-in if `name` is a write-in label.
+    pub fn named(name: &str) -> Self {
+        Self { name: name.to_owned(), id: String::new(), write_in: is_write_in(name) }
+    }
+}
+
+/// A ballot, or one sheet of it.
+pub struct Ballot<'a> {
+    /// The index, among the export's files, of the file that contains the ballot.
+    pub file: usize,
+    /// The row with the ballot's origin cells (number, precinct and so on) and its position in the file.
+    pub row: &'a Row<'a>,
+    /// The character column at which the record starts in its line; `None` for a table row.
+    pub column: Option<u64>,
+    /// How many identical ballots this record represents.
+    pub times: u64,
+    /// One answer per contest on the ballot, or the reason why the whole ballot is unreadable.
+    pub answers: Result<&'a [Answer], Reason>,
+}
+
+/// A ballot's marks in one of its contests.
+#[derive(Clone, Debug)]
+pub struct Answer {
+    /// The index of the contest in the export's contest list.
+    pub contest: usize,
+    /// The marks, or the reason why they are unreadable.
+    pub marks: Result<Marks, Reason>,
+}
+
+/// The marks of one ballot in one contest.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Marks {
+    /// The marks that count as votes.
+    pub votes: Vec<Vote>,
+    /// Ranked marks that the file does not count but a ranked tabulation must see, as (rank, choice index). The choice
+    /// is `None` if the file only says that the rank is overvoted.
+    pub passed_over: Vec<(u64, Option<usize>)>,
+    /// Whether the contest has a mark that does not count.
+    pub voided: bool,
+    /// The voting system's own ruling, if it rejected the marks.
+    pub verdict: Option<Verdict>,
+    /// Whether the marks are raw scanner output that has not been adjudicated.
+    pub undecided: bool,
+}
+
+/// A mark that counts as a vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Vote {
+    /// The index of the choice in its contest.
+    pub choice: usize,
+    /// The rank: 1 for a first preference, and in unranked contests.
+    pub rank: u64,
+    /// The number of votes or points that the mark gives.
+    pub number: u64,
+}
+
+/// Why a voting system rejected a ballot's marks in a contest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Verdict {
+    /// The voter marked more choices than allowed.
+    Overvoted,
+    /// An election rule voids the marks.
+    Invalid,
+}
+
+/// The columns that a consumer reads from a table row in addition to the marks.
+#[doc(hidden)]
+#[derive(Default)]
+pub struct Needs {
+    /// The columns whose values distinguish places, such as the precinct.
+    pub columns: Vec<usize>,
+    /// The column with the ballot number.
+    pub number: Option<usize>,
+    /// If it compares the voters of a form: the bytes that it wants before the key of each.
+    pub voter_prefix: Option<&'static [u8]>,
+}
+
+impl Needs {
+    pub(crate) fn reads(&self, column: usize) -> bool {
+        self.number == Some(column) || self.columns.contains(&column)
+    }
+}
+
+/// A row whose place and paper were cached by [`Take::remember`].
+#[doc(hidden)]
+pub struct CachedRow<'r> {
+    /// The id of its place.
+    pub place: usize,
+    /// The id of its paper.
+    pub paper: usize,
+    /// Its ballot number; empty if it has none.
+    pub number: &'r [u8],
+    /// The key of its voter; empty if it has none, or none was asked for.
+    pub voter: &'r [u8],
+    /// Its weight, unless that is the same in all rows of its place.
+    pub weight: Option<u64>,
+}
+
+/// A consumer that receives the ballots of an export one at a time.
+pub trait Take {
+    /// Called before the first ballot. `sheet` has the headers, and `members` indexes the origin columns, which say
+    /// where a ballot comes from (number, precinct and so on).
+    fn begin(&mut self, sheet: &Sheet, members: &[usize]) -> Result<(), Error>;
+
+    /// Called for each ballot, with the contests discovered so far.
+    fn ballot(&mut self, contests: &[Contest], ballot: &Ballot) -> Result<(), Error>;
+
+    /// Opts in to the row cache by naming the columns that this consumer reads. With `None`, every row is parsed.
+    #[doc(hidden)]
+    fn needs(&self) -> Option<Needs> {
+        None
+    }
+
+    /// Asks the consumer to cache the last ballot under the ids of its place (origin cells) and paper (mark cells).
+    /// Each id is either known or the next unused one.
+    ///
+    /// Returns the bytes stored for the paper, or `None` if such rows must still be parsed in full.
+    #[doc(hidden)]
+    fn remember(&mut self, _place: usize, _paper: usize) -> Option<usize> {
+        None
+    }
+
+    /// Counts a ballot from the cache. Returns `false` if the row must be parsed in full instead.
+    #[doc(hidden)]
+    fn again(&mut self, _row: &CachedRow) -> Result<bool, Error> {
+        Ok(false)
+    }
+
+    /// Whether the consumer needs a table's SHA-256 digest. If not, hashing is skipped.
+    #[doc(hidden)]
+    fn needs_digest(&self) -> bool {
+        true
+    }
+
+    /// Returns the reading rules to apply.
+    fn flags(&self) -> SourceFlags {
+        SourceFlags::of(SourceFlags::LATEST)
+    }
+
+    /// Whether every ballot of a form or a typed list has all contests, so that one without a mark is blank.
+    #[doc(hidden)]
+    fn has_all_contests(&self) -> bool {
+        false
+    }
+
+    /// Receives a warning about the file that the user should see before an election is drafted from it.
+    #[doc(hidden)]
+    fn doubt(&mut self, _: Message) {}
+
+    /// Called after each block of table rows: the last chance to resolve their positions in this sheet, whose text is
+    /// then discarded.
+    fn leave(&mut self, _: &Sheet) {}
+
+    /// Called after the last ballot, with the complete list of contests.
+    fn end(&mut self, sheet: &Sheet, contests: &[Contest]) -> Result<(), Error>;
+}
+
+/// Whether `name` is a generic write-in label such as `Write-in 2` or `UWI`, rather than a candidate's name.
+pub fn is_write_in(name: &str) -> bool {
+    let letters: String = name.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect();
+    let letters = letters.trim_end_matches(|c: char| c.is_ascii_digit());
+    let begins = ["undeclared", "uncertified", "unqualified", "unresolved", "other"];
+    let rest = begins.iter().find_map(|begin| letters.strip_prefix(begin)).unwrap_or(letters);
+    matches!(rest, "writein" | "writeins" | "uwi")
+}
+
+/// Trims `text` and collapses each run of whitespace, including line breaks, into one space.
+pub fn folded(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn lines_for_names_written_in_are_told_from_candidates() {
+        for line in ["Write-in", "WRITE-IN", "write in:", "Write-In 2", "UWI", "Undeclared Write-ins", "WriteIn"] {
+            assert!(is_write_in(line), "{line}");
+        }
+        for candidate in ["Ann Hill (Write-in)", "Others", "Wright", "", "12"] {
+            assert!(!is_write_in(candidate), "{candidate}");
+        }
+    }
+}

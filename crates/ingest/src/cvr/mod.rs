@@ -1,0 +1,223 @@
+//! Reads cast vote records (CVRs), the ballot-by-ballot exports of voting systems, from CSV, JSON, XML or an archive,
+//! and detects the format from the content, not the file name. It streams each ballot, with its origin and its marks,
+//! to a [`ballot::Take`], and leaves it to that consumer to decide whether the marks are a valid vote. Begin with
+//! [`read`], which dispatches to one module per format, or with [`describe`](describe()), which lists the contests of
+//! an export.
+//!
+//! ```
+//! use saylau_ingest::cvr::{ExportFile, describe};
+//!
+//! let path = "../../fixtures/inputs/ballots-of-clear-ballot/cvr.csv";
+//! let export = vec![ExportFile { name: path.to_owned(), path: path.into(), opened: None }];
+//! let found = describe(export, &Default::default(), 1 << 20)?.expect("these are cast vote records");
+//! assert_eq!((found.system.name(), found.contests.len()), ("Clear Ballot", 2));
+//! # Ok::<(), saylau_sources::error::Error>(())
+//! ```
+
+mod alike;
+pub mod ballot;
+mod blt;
+pub mod boxes;
+mod clear_ballot;
+pub mod describe;
+mod dominion_csv;
+mod dominion_json;
+mod elements;
+mod ess;
+mod export;
+mod form;
+mod hart;
+mod json;
+mod key_ids;
+mod lists;
+mod mark_rows;
+mod nist;
+mod own_cells;
+mod position;
+mod ranks;
+mod redaction;
+mod rows;
+#[doc(hidden)]
+pub mod sums;
+mod table;
+pub mod words;
+mod xml;
+
+use std::io::Read;
+
+use saylau_sources::error::Error;
+use saylau_sources::folder::{Bytes, ReadFile};
+use saylau_sources::form::Form;
+use saylau_sources::opening::{self, Opened, Wanted, explain};
+use saylau_sources::sheet::RowPlace;
+
+use self::ballot::Take;
+pub use self::describe::{Described, describe};
+pub use self::export::{ExportFile, sets};
+#[doc(hidden)]
+pub use self::export::{ExportInput, sets_of};
+use self::export::{Parts, is_archive, is_lookup_table};
+#[doc(hidden)]
+use self::position::Position;
+use self::rows::Rows;
+pub use saylau_sources::titles::votes_in;
+
+/// The voting system that a file of cast vote records comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum System {
+    /// The NIST SP 1500-103 common data format, in JSON or XML.
+    Nist,
+    /// Dominion's CSV export.
+    DominionCsv,
+    /// Dominion's export as a folder of JSON files.
+    DominionJson,
+    /// ES&S's table export.
+    Ess,
+    /// Clear Ballot's CSV export.
+    ClearBallot,
+    /// Hart Verity's export, with one XML file per ballot sheet.
+    Hart,
+    /// A Qualtrics survey table, with one column per candidate and the rank in the cell.
+    Qualtrics,
+    /// A table of ballots collected by an online form or typed by hand.
+    List,
+    /// BLT, the file format of single transferable vote (STV) programs.
+    Blt,
+}
+
+impl System {
+    /// The system's display name.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Nist => "NIST SP 1500-103",
+            Self::DominionCsv | Self::DominionJson => "Dominion",
+            Self::Ess => "ES&S",
+            Self::ClearBallot => "Clear Ballot",
+            Self::Hart => "Hart Verity",
+            Self::Qualtrics => "Qualtrics",
+            Self::List => "CSV",
+            Self::Blt => "BLT",
+        }
+    }
+
+    /// Whether the format has records with named fields rather than table columns.
+    pub fn has_members(self) -> bool {
+        matches!(self, Self::Nist | Self::DominionJson | Self::Hart | Self::Blt)
+    }
+}
+
+/// Returns `true` if `head`, the start of the file `name`, is BLT or in the format of a vendor of voting systems.
+pub fn is_export(name: &str, head: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(head);
+    export::detect_system(name, &text).is_some() || blt::is_blt(&text) || table::is_of_vendor(head)
+}
+
+/// How many leading bytes are searched for the `{` or `<` that distinguishes JSON and XML from a table.
+const NOTATION_BYTES: usize = 64;
+
+/// How many bytes at the start of a file are sampled to detect its format.
+const SAMPLE_BYTES: u64 = 256 << 10;
+
+/// Streams the ballots of an export to `take`. Returns the detected system and the digests of the files read, or `None`
+/// if the files are not cast vote records.
+///
+/// `blank_without` applies to NIST files, when a record omits a contest: `true` means that the voter left the contest
+/// blank, `false` that it was not on the ballot.
+pub fn read(
+    files: Vec<ExportFile>,
+    wanted: &Wanted,
+    blank_without: Option<bool>,
+    take: &mut dyn Take,
+) -> Result<Option<(System, Vec<ReadFile>)>, Error> {
+    read_export(export::on_disk(files), wanted, blank_without, take)
+}
+
+/// Implements [`read`] for inputs that need not be on disk.
+fn read_export(
+    mut files: Vec<ExportInput>,
+    wanted: &Wanted,
+    blank_without: Option<bool>,
+    take: &mut dyn Take,
+) -> Result<Option<(System, Vec<ReadFile>)>, Error> {
+    if files.len() > 1 && is_lookup_table(&files[1]) {
+        let beside = files.split_off(1);
+        let Some((system, mut ballots)) = read_export(files, wanted, blank_without, take)? else { return Ok(None) };
+        ballots.extend(Parts::open(&beside, wanted)?.finish()?);
+        return Ok(Some((system, ballots)));
+    }
+    if let [file] = files.as_mut_slice()
+        && !is_archive(file, wanted)?
+    {
+        let opened = file.opened.take().map_or_else(|| file.path.stream_to_count(&file.name, wanted), Ok)?;
+        let Opened { mut text, read_as, stamp } = opened;
+        if !take.needs_digest() {
+            stamp.forgo();
+        }
+        let mut head = Vec::new();
+        (&mut text).take(SAMPLE_BYTES).read_to_end(&mut head).map_err(|error| explain(&file.name, error))?;
+        let first = String::from_utf8_lossy(&head[..head.len().min(NOTATION_BYTES)])
+            .trim_start_matches('\u{feff}')
+            .trim()
+            .to_owned();
+        if !first.starts_with(['{', '<']) {
+            let system = if blt::is_blt(&String::from_utf8_lossy(&head)) {
+                blt::read(&file.name, &opening::read_whole(&file.name, head.chain(text), wanted)?, take)?;
+                System::Blt
+            } else {
+                let Some((system, separator)) = table::recognise(&head) else { return Ok(None) };
+                let (first, rest) = Rows::open(&file.name, head.chain(text), separator, read_as.clone())?;
+                table::read(system, separator, &first, rest, wanted, take)?;
+                system
+            };
+            let digest = stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?;
+            let read = ReadFile { sha256: digest.sha256, length: digest.length, read_as, bytes: None };
+            return Ok(Some((system, vec![read])));
+        }
+    }
+    let mut parts = Parts::open(&files, wanted)?;
+    let system = match parts.system()? {
+        Some(system) => system,
+        None if parts.is_archive() => {
+            let Some((system, separator, content)) = table::concatenate(&mut parts, wanted)? else { return Ok(None) };
+            let (first, rest) = Rows::open(parts.file_name(), content.as_slice(), separator, None)?;
+            table::read(system, separator, &first, rest, wanted, take)?;
+            return Ok(Some((system, parts.finish()?)));
+        }
+        None => System::Nist,
+    };
+    match system {
+        System::Hart => hart::read(&mut parts, take)?,
+        System::DominionJson => dominion_json::read(&mut parts, take)?,
+        _ => nist::read(&mut parts, blank_without, take)?,
+    }
+    Ok(Some((system, parts.finish()?)))
+}
+
+/// Reads a single file of form responses as `form` describes it. Without a description, or with several files, detects
+/// the format as [`read`] does.
+#[doc(hidden)]
+pub fn read_by(
+    form: Option<&Form>,
+    files: Vec<ExportInput>,
+    wanted: &Wanted,
+    blank_without: Option<bool>,
+    take: &mut dyn Take,
+) -> Result<Option<(System, Vec<ReadFile>)>, Error> {
+    match (form, &files[..]) {
+        (Some(form), [file]) => Ok(Some((System::List, vec![form::read(file, wanted, form, take)?]))),
+        _ => read_export(files, wanted, blank_without, take),
+    }
+}
+
+/// Builds an in-memory CSV file with only a header row of `members`, so that record fields can be treated as columns.
+fn header_only_file(path: &str, members: &[&str]) -> Bytes {
+    let content = format!("{}\n", members.join(",")).into_bytes();
+    Bytes { path: path.to_owned(), content, ..Bytes::default() }
+}
+
+/// Converts a record's position in a JSON or XML file to an empty row range at that line and offset.
+fn row_place(at: Position) -> RowPlace {
+    let start = usize::try_from(at.offset).unwrap_or(usize::MAX);
+    RowPlace { line: at.line, start, end: start }
+}

@@ -1,0 +1,138 @@
+//! The cells of a form that differ from row to row without changing what a row means: its voter and its weight.
+//!
+//! They are read from every row and left out of its cache keys. If one is unusual, its row is parsed in full.
+
+use saylau_sources::ballots::lines::Line;
+use saylau_sources::cells::unquote;
+use saylau_sources::form::{self, Form, Weight};
+use saylau_sources::sheet::{BYTE_ORDER_MARK, text};
+
+use super::ballot::Needs;
+use super::words::{may_label_total, rules_out_total};
+
+/// The columns of a table's voters and weights.
+#[derive(Clone, Default)]
+pub(crate) struct OwnCells {
+    voter: Vec<usize>,
+    /// What the header rows have in the voter's columns. A row with one of these may be the header again.
+    labels: Vec<String>,
+    weight: Option<Weight>,
+    /// What stands before the key of each voter; `None` if voters are not compared.
+    key_prefix: Option<&'static [u8]>,
+}
+
+/// What the own cells of a row say.
+#[derive(Clone, Copy)]
+pub(crate) struct Own {
+    /// Whether any of the voter's cells is filled. If none is, the row may be empty altogether.
+    pub is_named: bool,
+    pub weight: u64,
+}
+
+impl OwnCells {
+    /// Those of a form with these `header` rows.
+    pub(crate) fn of(form: &Form, header: &[Vec<String>]) -> Self {
+        let labels = |column: usize| header.iter().filter_map(move |row| row.get(column));
+        let voter: Vec<usize> = form.voter.iter().map(|column| column.0).collect();
+        Self {
+            labels: voter.iter().flat_map(|column| labels(*column)).cloned().collect(),
+            voter,
+            weight: form.weight.filter(|weight| labels(weight.column.0).all(|label| weight.of(label).is_none())),
+            key_prefix: None,
+        }
+    }
+
+    /// The same for a consumer with these `needs`.
+    pub(crate) fn fitted(&self, needs: &Needs) -> Self {
+        Self { key_prefix: needs.voter_prefix, ..self.clone() }
+    }
+
+    pub(crate) fn columns(&self) -> impl Iterator<Item = usize> {
+        self.voter.iter().copied().chain(self.weight_column())
+    }
+
+    pub(crate) fn weight_column(&self) -> Option<usize> {
+        self.weight.map(|weight| weight.column.0)
+    }
+
+    /// Reads the cells of a line, and appends the key of its voter to `keys`. `None` if the row has to be parsed.
+    #[inline]
+    pub(crate) fn read(&self, text: &[u8], line: &Line, keys: &mut Vec<u8>) -> Option<Own> {
+        let cell = |column: usize| &text[line.span(column, column)];
+        let weight = self.weight.map_or(Some(1), |weight| weigh(weight, cell(weight.column.0)))?;
+        let is_named = !self.voter.is_empty() && self.read_voter(cell, keys)?;
+        Some(Own { is_named, weight })
+    }
+
+    fn read_voter<'t>(&self, cell: impl Fn(usize) -> &'t [u8], keys: &mut Vec<u8>) -> Option<bool> {
+        if let [column] = self.voter[..]
+            && let Some(address) = self.plain_address(cell(column))
+        {
+            self.push_word(address, keys);
+            return Some(true);
+        }
+        let (mut is_named, mut last) = (false, "");
+        for column in &self.voter {
+            last = voter_text(cell(*column))?;
+            if !last.is_empty() && (may_label_total(last) || self.labels.iter().any(|label| label == last)) {
+                return None;
+            }
+            is_named |= !last.is_empty();
+        }
+        let Some(prefix) = self.key_prefix.filter(|_| is_named) else { return Some(is_named) };
+        if self.voter.len() == 1 && form::is_one_word(last) {
+            self.push_word(last.as_bytes(), keys);
+        } else {
+            let key = form::voter(self.voter.iter().filter_map(|column| voter_text(cell(*column))));
+            keys.extend(prefix.iter().filter(|_| !key.is_empty()).chain(key.as_bytes()));
+        }
+        Some(true)
+    }
+
+    /// The text of a cell that is like most addresses: one long word of ASCII that can label no total and no column.
+    #[inline]
+    fn plain_address<'t>(&self, cell: &'t [u8]) -> Option<&'t [u8]> {
+        const ONES: u64 = u64::from_le_bytes([1; 8]);
+        let word = if let [b'"', inner @ .., b'"'] = cell { inner } else { cell };
+        // Spaces and quotes lie below `#`. Such a byte, or one beyond ASCII, sets a high bit.
+        let odd = |bytes: &[u8; 8]| {
+            let bytes = u64::from_le_bytes(*bytes);
+            bytes | bytes.wrapping_sub(ONES * u64::from(b'#'))
+        };
+        let odd = word.as_chunks().0.iter().fold(odd(word.last_chunk()?), |all, bytes| all | odd(bytes));
+        let is_plain = odd & (ONES * 0x80) == 0
+            && !word.eq_ignore_ascii_case(b"anonymous")
+            && !word.ends_with(b".0")
+            && (rules_out_total(word) || !may_label_total(text(word)))
+            && self.labels.iter().all(|label| label.as_bytes() != word);
+        is_plain.then_some(word)
+    }
+
+    /// Appends the key of a voter who is named by one word of ASCII, if voters are compared.
+    #[inline]
+    fn push_word(&self, word: &[u8], keys: &mut Vec<u8>) {
+        let Some(prefix) = self.key_prefix else { return };
+        keys.extend(prefix.iter().copied());
+        let start = keys.len();
+        keys.extend_from_slice(word);
+        keys[start..].make_ascii_lowercase();
+    }
+}
+
+/// The text of a voter's cell, if it needs no more than to lose the quotes and spaces around it.
+#[inline]
+fn voter_text(cell: &[u8]) -> Option<&str> {
+    let inner = match cell {
+        [b'=', b'"', inner @ .., b'"'] | [b'"', inner @ .., b'"'] => inner,
+        _ => cell,
+    };
+    let text = std::str::from_utf8(inner).ok().filter(|_| !inner.contains(&b'"'))?;
+    let is_bare = inner.first().is_some_and(u8::is_ascii_graphic) && inner.last().is_some_and(u8::is_ascii_graphic);
+    if is_bare { Some(text) } else { (!inner.starts_with(BYTE_ORDER_MARK)).then(|| text.trim()) }
+}
+
+/// The weight in a cell as it stands in its file.
+#[inline]
+fn weigh(weight: Weight, cell: &[u8]) -> Option<u64> {
+    weight.of(std::str::from_utf8(unquote(cell).trim_ascii()).ok()?)
+}

@@ -1,0 +1,237 @@
+//! Streams the children of an XML root element one at a time.
+//!
+//! Each child is converted to the equivalent JSON value, so that later code handles both notations alike. Custom
+//! entities are rejected, as is nesting deeper than any supported format needs.
+
+use std::io::{self, BufRead};
+use std::sync::Arc;
+
+use quick_xml::Reader;
+use quick_xml::escape::resolve_xml_entity;
+use quick_xml::events::{BytesStart, Event};
+use saylau_i18n::message::{Message, say};
+use serde::Deserialize;
+use serde_json::map::Entry;
+use serde_json::{Map, Value};
+
+use super::export::Failure;
+use super::position::{Position, PositionHandle};
+
+/// Elements that may repeat within their parent, and so always become JSON arrays.
+const LISTS: [&str; 12] = [
+    "CVRSnapshot",
+    "CVRContest",
+    "CVRContestSelection",
+    "SelectionPosition",
+    "Status",
+    "Contest",
+    "ContestSelection",
+    "Candidate",
+    "Code",
+    "Annotation",
+    "BallotImage",
+    "Option",
+];
+
+/// Container elements, which become JSON objects even when empty.
+const CONTAINERS: [&str; 12] = [
+    "CVRSnapshot",
+    "CVRContest",
+    "CVRContestSelection",
+    "SelectionPosition",
+    "Contest",
+    "ContestSelection",
+    "Candidate",
+    "Contests",
+    "Options",
+    "Party",
+    "PrecinctSplit",
+    "WriteInData",
+];
+
+/// Elements that are skipped, because counting does not need them and they may be large.
+const SKIPPED: [&str; 4] = ["BallotImage", "WriteInImage", "Annotation", "Code"];
+
+/// The deepest nesting accepted. The supported formats need seven levels, so this leaves a margin.
+const DEEPEST: usize = 32;
+
+/// Deserializes a converted XML element into `T`.
+pub(crate) fn deserialize<T: for<'de> Deserialize<'de>>(value: Value) -> Result<T, Failure> {
+    serde_json::from_value(value).map_err(|error| Failure::Malformed(Message::same(error.to_string())))
+}
+
+/// A callback that receives a child of the root element: its name, JSON value and position.
+pub(crate) type ChildHandler<'a> = dyn FnMut(&str, Value, Position) -> Result<(), Failure> + 'a;
+
+/// Converts each child of the root whose name is `wanted` to JSON and passes it to `take`. Fails if the root element is
+/// not called `root`.
+pub(crate) fn for_each_child(
+    reader: impl BufRead,
+    watch: &PositionHandle,
+    root: &str,
+    wanted: impl Fn(&str) -> bool,
+    take: &mut ChildHandler,
+) -> Result<(), Failure> {
+    let mut xml = Reader::from_reader(reader);
+    xml.config_mut().expand_empty_elements = true;
+    let mut buffer = Vec::new();
+    let mut inside = false;
+    loop {
+        buffer.clear();
+        match xml.read_event_into(&mut buffer).map_err(failure)? {
+            Event::Start(start) if !inside => {
+                let name = local_name(&start);
+                if name != root {
+                    return Err(Failure::Malformed(say!("the root element is `{name}`, not `{root}`")));
+                }
+                inside = true;
+            }
+            Event::Start(start) => {
+                let (at, name) = (watch.tag(), local_name(&start));
+                if wanted(&name) {
+                    let element = Element::new(&start)?;
+                    let value = element.read(&mut xml)?;
+                    take(&name, value, at)?;
+                } else {
+                    let end = start.to_end().into_owned();
+                    let mut passed = Vec::new();
+                    xml.read_to_end_into(end.name(), &mut passed).map_err(failure)?;
+                }
+            }
+            Event::End(_) => return expect_end(&mut xml),
+            Event::Eof => return Err(Failure::Malformed(say!("the file ends before `{root}` is closed"))),
+            Event::DocType(_) => return Err(Failure::Malformed(say!("a document type is not allowed here"))),
+            _ => {}
+        }
+    }
+}
+
+/// Reads to the end of the file, and fails if another element follows the root.
+fn expect_end(xml: &mut Reader<impl BufRead>) -> Result<(), Failure> {
+    let mut buffer = Vec::new();
+    loop {
+        buffer.clear();
+        match xml.read_event_into(&mut buffer).map_err(failure)? {
+            Event::Eof => return Ok(()),
+            Event::Start(start) => {
+                return Err(Failure::Malformed(say!("`{}` stands behind the root element", local_name(&start))));
+            }
+            _ => {}
+        }
+    }
+}
+
+fn local_name(start: &BytesStart) -> String {
+    start.local_name().into_inner().to_owned()
+}
+
+/// An open XML element, with the children and text read so far.
+struct Element {
+    name: String,
+    members: Map<String, Value>,
+    text: String,
+}
+
+impl Element {
+    /// Starts an element from its opening tag, keeping only the `ObjectId` attribute, as `@id`.
+    fn new(start: &BytesStart) -> Result<Self, Failure> {
+        let mut members = Map::new();
+        for attribute in start.attributes() {
+            let attribute = attribute.map_err(|error| Failure::Malformed(Message::same(error.to_string())))?;
+            if attribute.key.local_name().into_inner() == "ObjectId" {
+                let value = attribute.normalized_value(quick_xml::XmlVersion::Implicit1_0);
+                let value = value.map_err(|error| Failure::Malformed(Message::same(error.to_string())))?.into_owned();
+                members.insert("@id".to_owned(), Value::String(value));
+            }
+        }
+        Ok(Self { name: local_name(start), members, text: String::new() })
+    }
+
+    /// Reads up to this element's closing tag and returns the element as a JSON value.
+    fn read(self, xml: &mut Reader<impl BufRead>) -> Result<Value, Failure> {
+        let mut open = vec![self];
+        let mut buffer = Vec::new();
+        loop {
+            buffer.clear();
+            let event = xml.read_event_into(&mut buffer).map_err(failure)?;
+            let depth = open.len();
+            let Some(last) = open.last_mut() else { return Err(Failure::Malformed(say!("no element is open"))) };
+            match event {
+                Event::Start(start) if SKIPPED.contains(&local_name(&start).as_str()) => {
+                    let end = start.to_end().into_owned();
+                    let mut passed = Vec::new();
+                    xml.read_to_end_into(end.name(), &mut passed).map_err(failure)?;
+                }
+                Event::Start(_) if depth == DEEPEST => {
+                    return Err(Failure::Malformed(say!("elements are nested more than {DEEPEST} deep")));
+                }
+                Event::Start(start) => open.push(Self::new(&start)?),
+                Event::Text(text) => last.text.push_str(&text.xml10_content()),
+                Event::CData(text) => last.text.push_str(&text.xml10_content()),
+                Event::GeneralRef(reference) => {
+                    if let Some(character) = reference.resolve_char_ref().map_err(failure)? {
+                        last.text.push(character);
+                        continue;
+                    }
+                    let name = reference.xml10_content();
+                    let unknown = || Failure::Malformed(say!("the entity `&{name};` is not known"));
+                    last.text.push_str(resolve_xml_entity(&name).ok_or_else(unknown)?);
+                }
+                Event::End(_) => {
+                    let Some(closed) = open.pop() else { return Err(Failure::Malformed(say!("no element is open"))) };
+                    let Some(parent) = open.last_mut() else { return Ok(closed.into_value()) };
+                    parent.add_child(closed);
+                }
+                Event::Eof => {
+                    return Err(Failure::Malformed(say!("the file ends before `{root}` is closed", root = last.name)));
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Converts a finished element to a JSON object if it has children or is a known container, else to its text.
+    fn into_value(self) -> Value {
+        if self.members.is_empty() && !CONTAINERS.contains(&self.name.as_str()) {
+            return Value::String(self.text.trim().to_owned());
+        }
+        Value::Object(self.members)
+    }
+
+    /// Adds a finished `child` under its name, collecting repeated names into an array.
+    fn add_child(&mut self, child: Self) {
+        let name = child.name.clone();
+        let value = match name.as_str() {
+            "CandidateIds" | "PartyIds" => {
+                Value::Array(child.text.split_whitespace().map(|id| Value::String(id.to_owned())).collect())
+            }
+            _ => child.into_value(),
+        };
+        if LISTS.contains(&name.as_str()) {
+            match self.members.entry(name).or_insert_with(|| Value::Array(Vec::new())) {
+                Value::Array(list) => list.push(value),
+                other => *other = Value::Array(vec![value]),
+            }
+            return;
+        }
+        match self.members.entry(name) {
+            Entry::Vacant(free) => drop(free.insert(value)),
+            // A repeat becomes an array. Deserializing rejects that for a single-valued field, and ignores it for the
+            // other elements that the schemas allow to repeat.
+            Entry::Occupied(mut before) => match before.get_mut() {
+                Value::Array(list) => list.push(value),
+                one => *one = Value::Array(vec![one.take(), value]),
+            },
+        }
+    }
+}
+
+fn failure(error: quick_xml::Error) -> Failure {
+    match error {
+        quick_xml::Error::Io(error) => {
+            let copy = |error: Arc<io::Error>| io::Error::new(error.kind(), error.to_string());
+            Failure::Unreadable(Arc::try_unwrap(error).unwrap_or_else(copy))
+        }
+        error => Failure::Malformed(Message::same(error.to_string())),
+    }
+}

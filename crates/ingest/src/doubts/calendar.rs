@@ -1,0 +1,40 @@
+//! Checks the day of voting against the dates in the table `calendar` of `election.toml`.
+
+use saylau_i18n::message::{ToMessage, say};
+use saylau_manifest::{ElectionFile, Settings};
+use saylau_parliament::calendar::{Fact, Facts, Given, election_day};
+use saylau_sources::error::Error;
+use saylau_sources::nearest::did_you_mean;
+use saylau_tally::finding::Finding;
+use toml::Spanned;
+
+/// Returns a finding for each contest whose lawful days the calendar knows.
+pub(crate) fn check(file: &ElectionFile, settings: &Settings) -> Result<Vec<Finding>, Error> {
+    let Some((calendar, date)) = &settings.calendar else { return Ok(Vec::new()) };
+    let mut facts = Facts::default();
+    for (name, value) in &calendar.given {
+        let fact = Fact::from_name(name.get_ref()).ok_or_else(|| unknown(file, name))?;
+        facts.given.insert(fact, given(file, value)?);
+    }
+    let findings = election_day(&settings.election, calendar.occasion, &facts)
+        .map_err(|error| file.complain(date.clone(), error.to_message()))?;
+    Ok(findings.into_iter().map(|finding| finding.at(file.place(date.clone()))).collect())
+}
+
+fn unknown(file: &ElectionFile, name: &Spanned<String>) -> Error {
+    let error = file.complain(name.span(), say!("there is no date `{}`", name.get_ref()));
+    let meant = did_you_mean(name.get_ref(), Fact::ALL.map(Fact::name));
+    error.help(say!("{meant}`saylau calendar --list` names the dates"))
+}
+
+fn given(file: &ElectionFile, value: &Spanned<toml::Value>) -> Result<Given, Error> {
+    let text = match value.get_ref() {
+        toml::Value::Datetime(written) => written.to_string(),
+        toml::Value::String(text) => text.clone(),
+        other => other.to_string(),
+    };
+    text.parse().map_err(|_| {
+        file.complain(value.span(), say!("`{text}` is no date"))
+            .help(say!("write a day such as 2004-09-19, a day with a time such as 2004-09-19T20:00:00, or \"never\""))
+    })
+}

@@ -1,0 +1,453 @@
+//! The contests of `election.toml`, their constituencies and ballot papers.
+
+use jiff::civil::Date;
+use saylau_i18n::message::{Message, say};
+use saylau_tally::count::Account;
+use saylau_tally::election::{
+    AnnouncedRegions, BallotOption, Constituency, Contest, ContestKind, DroppedOut, FilledBy, Party, Role, Round,
+};
+use saylau_tally::law::Edition;
+use saylau_tally::rules::Rule;
+use saylau_tally::text::{Id, Text};
+use toml::Spanned;
+
+use super::format::{
+    AnnouncedRegionsFormat, ConstituencyFormat, ContestFormat, DroppedOutFormat, ElectionFormat, KindFormat,
+    OptionFormat,
+};
+use super::{Constituencies, ContestSettings, ElectionFile, parties, ranked, rule};
+use saylau_sources::error::Error;
+
+/// The contests, and what they say beyond their type.
+pub(super) fn read(
+    file: &ElectionFile,
+    format: &ElectionFormat,
+    parties: &[Party],
+) -> Result<(Vec<Contest>, Vec<ContestSettings>), Error> {
+    if format.contest.is_empty() {
+        return Err(file
+            .complain(format.id.span(), say!("the election has no contest"))
+            .help(say!("add a table `[[contest]]`")));
+    }
+    let mut contests: Vec<Contest> = Vec::new();
+    let mut settings = Vec::new();
+    for contest in &format.contest {
+        let (read, setting) = read_contest(file, contest, format, parties)?;
+        if contests.iter().any(|other| other.id == read.id) {
+            let span = contest.get_ref().id.span();
+            return Err(file.complain(span, say!("the contest `{}` is listed twice", read.id)));
+        }
+        ranked::check(file, &read, contest.get_ref(), format)?;
+        contests.push(read);
+        settings.push(setting);
+    }
+    for contest in &format.contest {
+        check_round(file, contest.get_ref(), &contests)?;
+    }
+    Ok((contests, settings))
+}
+
+fn read_contest(
+    file: &ElectionFile,
+    spanned: &Spanned<ContestFormat>,
+    election: &ElectionFormat,
+    parties: &[Party],
+) -> Result<(Contest, ContestSettings), Error> {
+    let format = spanned.get_ref();
+    let id = file.id(&format.id)?;
+    let kind = read_kind(file, format, election)?;
+    let constituencies = where_from(file, format)?;
+    let options_as_found = options_as_found(file, format, &kind)?;
+    let shared = read_options(file, &format.option, &kind, parties)?;
+    if !options_as_found {
+        check_roles(file, &format.option, &kind, &shared)?;
+    }
+    if let Some(entitled) = format.entitled.as_ref().filter(|_| constituencies != Constituencies::Nation) {
+        return Err(file
+            .complain(entitled.span(), say!("this contest has constituencies, each with its own voters"))
+            .help(say!("write `entitled` in each `[[contest.constituency]]`")));
+    }
+    let listed = match constituencies {
+        Constituencies::Nation => vec![nation(file, format, shared.clone())?],
+        Constituencies::AsFound if shared.is_empty() && !options_as_found => return Err(no_options(file, format)),
+        Constituencies::AsFound => Vec::new(),
+        Constituencies::Listed => read_constituencies(file, format, &kind, &shared, (election, parties))?,
+    };
+    let own = format.constituency.iter().flat_map(|constituency| &constituency.option);
+    let several = matches!(&kind, ContestKind::Custom(Rule::Plurality { seats, .. }) if *seats > 1);
+    let settings = ContestSettings {
+        constituencies,
+        options_as_found,
+        shared,
+        options_at: own.chain(&format.option).map(|option| (option.id.get_ref().clone(), option.id.span())).collect(),
+        own_ballot: format.constituency.iter().map(|constituency| !constituency.option.is_empty()).collect(),
+        second_round: format.round.as_ref().is_some_and(|round| *round.get_ref() == 2),
+        first_preferences: format.ranks.is_some() || ranks_in_a_source(election, format.id.get_ref()),
+        votes_unsaid: (several && format.votes_each.is_none()).then(|| format.id.span()),
+        votes_said: format.votes_each.is_some(),
+        date: second_day(file, format, election)?,
+        assumed: format.assumed.clone(),
+    };
+    let title = file.name_or(format.title.as_ref(), &id)?;
+    let round = read_round(file, format)?;
+    let votes_each = votes_each(file, format, &kind)?;
+    Ok((Contest { id, title, kind, round, votes_each, ranked: false, constituencies: listed }, settings))
+}
+
+/// Whether the files name the options; those that the contest lists then only say more about some of them. The answers to a question are all listed.
+fn options_as_found(file: &ElectionFile, format: &ContestFormat, kind: &ContestKind) -> Result<bool, Error> {
+    let Some(as_found) = &format.options else { return Ok(false) };
+    if is_question(kind) {
+        return Err(file
+            .complain(as_found.span(), say!("no file says which answer of a question means yes"))
+            .help(say!("list the answers as `[[contest.option]]`, with the roles `yes` and `no`")));
+    }
+    match format.constituency.iter().find_map(|constituency| constituency.option.first()) {
+        Some(option) => Err(file
+            .complain(option.id.span(), say!("options are either listed or as found in the files, not both"))
+            .help(say!("remove `options = \"as-found\"`, or the tables of the options"))),
+        None => Ok(true),
+    }
+}
+
+/// Whether a source says what ranks mean, as sources of one contest may.
+fn ranks_in_a_source(election: &ElectionFormat, contest: &str) -> bool {
+    election.source.iter().any(|source| source.ranks_in(contest))
+}
+
+fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFormat) -> Result<ContestKind, Error> {
+    let kind = match format.kind.get_ref() {
+        KindFormat::President => ContestKind::President,
+        KindFormat::MajilisList | KindFormat::KurultaiList => {
+            let meant = *format.kind.get_ref() == KindFormat::KurultaiList;
+            match (Edition::has_kurultai(file.date(&election.date)?), meant) {
+                _ if election.law.edition.is_some() => ContestKind::MajilisList,
+                (true, false) => return Err(other_chamber(file, format, KURULTAI, "kurultai-list")),
+                (false, true) => return Err(other_chamber(file, format, MAJILIS, "majilis-list")),
+                _ => ContestKind::MajilisList,
+            }
+        }
+        KindFormat::MajilisConstituency => ContestKind::MajilisConstituency,
+        KindFormat::Senate => ContestKind::Senate,
+        KindFormat::Maslikhat => maslikhat(format, None),
+        KindFormat::MaslikhatList => maslikhat(format, Some(FilledBy::Lists)),
+        KindFormat::MaslikhatConstituency => maslikhat(format, Some(FilledBy::Constituencies)),
+        KindFormat::MaslikhatByElection => maslikhat(format, Some(FilledBy::ByElection)),
+        KindFormat::Referendum => ContestKind::Referendum {
+            amends_constitution: format.amends_constitution.as_ref().map(|amends| *amends.get_ref()),
+            announced_regions: announced_regions(file, format)?,
+        },
+        KindFormat::Custom => {
+            let missing = || {
+                let error = file.complain(format.kind.span(), say!("a custom contest needs its rule"));
+                error.help(say!("add a table `[contest.rule]`"))
+            };
+            let each_has_seats =
+                !format.constituency.is_empty() && format.constituency.iter().all(|one| one.seats > Some(0));
+            return rule::read(file, format.rule.as_ref().ok_or_else(missing)?, each_has_seats)
+                .map(ContestKind::Custom);
+        }
+    };
+    if let (Some(amends), false) = (&format.amends_constitution, matches!(kind, ContestKind::Referendum { .. })) {
+        return Err(file
+            .complain(amends.span(), say!("only a referendum can amend the Constitution"))
+            .help(say!("remove `amends_constitution`, or set `kind = \"referendum\"`")));
+    }
+    if let (Some(announced), false) = (&format.announced_regions, matches!(kind, ContestKind::Referendum { .. })) {
+        return Err(file
+            .complain(announced.span(), say!("only a referendum needs a majority of regions"))
+            .help(say!("remove `announced_regions`, or set `kind = \"referendum\"`")));
+    }
+    if let (Some(level), false) = (&format.level, matches!(kind, ContestKind::Maslikhat { .. })) {
+        return Err(file
+            .complain(level.span(), say!("only a maslikhat has a level"))
+            .help(say!("remove `level`, or set `kind = \"maslikhat\"`")));
+    }
+    match &format.rule {
+        None => Ok(kind),
+        Some(rule) => Err(file
+            .complain(rule.span(), say!("the law of this kind of contest is known; a rule has no meaning here"))
+            .help(say!("remove `[contest.rule]`, or set `kind = \"custom\"`"))),
+    }
+}
+
+const KURULTAI: Message = say!("on the day of this election the Kurultai is elected, and no Majilis");
+const MAJILIS: Message = say!("on the day of this election the Majilis is elected, and no Kurultai");
+
+/// The lists of a chamber that is not elected on that day.
+fn other_chamber(file: &ElectionFile, format: &ContestFormat, elected: Message, kind: &str) -> Error {
+    file.complain(format.kind.span(), elected).help(say!("set `kind = \"{kind}\"`, or correct the date"))
+}
+
+/// How many votes a voter has: several only where the rule is written out, for no law known here gives more than one.
+fn votes_each(file: &ElectionFile, format: &ContestFormat, kind: &ContestKind) -> Result<u64, Error> {
+    let Some(votes) = &format.votes_each else { return Ok(1) };
+    match (votes.get_ref(), kind) {
+        (0, _) => Err(file.complain(votes.span(), say!("a voter has at least one vote"))),
+        (1, _) => Ok(1),
+        (_, ContestKind::Custom(rule)) if !matches!(rule, Rule::Question { .. }) => Ok(*votes.get_ref()),
+        _ => Err(file
+            .complain(votes.span(), say!("in this kind of contest a voter has one vote"))
+            .help(say!("remove `votes_each`, or set `kind = \"custom\"` with a rule of its own"))),
+    }
+}
+
+fn maslikhat(format: &ContestFormat, by: Option<FilledBy>) -> ContestKind {
+    ContestKind::Maslikhat { level: format.level.as_ref().map(|level| *level.get_ref()), by }
+}
+
+/// What was announced of the regions of a referendum.
+fn announced_regions(file: &ElectionFile, format: &ContestFormat) -> Result<Option<AnnouncedRegions>, Error> {
+    let Some(announced) = &format.announced_regions else { return Ok(None) };
+    let AnnouncedRegionsFormat { with_majority, of, source } = announced.get_ref();
+    if with_majority.get_ref() > of {
+        return Err(
+            file.complain(with_majority.span(), say!("of {of} {of|region|regions} not so many can have a majority"))
+        );
+    }
+    let source = file.statement(&say!("source"), source)?;
+    Ok(Some(AnnouncedRegions { with_majority: *with_majority.get_ref(), of: *of, source }))
+}
+
+fn where_from(file: &ElectionFile, format: &ContestFormat) -> Result<Constituencies, Error> {
+    let listed = format.constituency.first().map(|constituency| constituency.id.span());
+    let as_found = format.constituencies.as_ref().map(Spanned::span);
+    let of_nation = matches!(
+        format.kind.get_ref(),
+        KindFormat::President | KindFormat::MajilisList | KindFormat::KurultaiList | KindFormat::Referendum
+    );
+    match (listed, as_found) {
+        (Some(span), None) | (None, Some(span)) if of_nation => {
+            Err(file.complain(span, say!("this kind of contest is held in the nation as one constituency")))
+        }
+        (Some(_), Some(span)) => {
+            Err(file.complain(span, say!("constituencies are either listed or as found in the files, not both")))
+        }
+        (Some(_), None) => Ok(Constituencies::Listed),
+        (None, Some(_)) => Ok(Constituencies::AsFound),
+        (None, None) if of_nation || *format.kind.get_ref() == KindFormat::Custom => Ok(Constituencies::Nation),
+        (None, None) => Err(file
+            .complain(format.kind.span(), say!("this kind of contest is held in constituencies, and none is listed"))
+            .help(say!("if all stations are of one constituency, write `constituency = [{ id = \"1\" }]` here; else `constituencies = \"as-found\"`, or a table `[[contest.constituency]]` for each"))),
+    }
+}
+
+fn nation(file: &ElectionFile, format: &ContestFormat, options: Vec<BallotOption>) -> Result<Constituency, Error> {
+    if options.is_empty() && format.options.is_none() {
+        return Err(no_options(file, format));
+    }
+    let (id, entitled) = (Id::nation(), format.entitled.as_ref().map(|entitled| *entitled.get_ref()));
+    Ok(Constituency { name: Text::same(id.as_str()), id, region: None, seats: None, entitled, options })
+}
+
+fn no_options(file: &ElectionFile, format: &ContestFormat) -> Error {
+    file.complain(format.id.span(), say!("the contest has no candidate or list on its ballot paper"))
+        .help(say!("add tables `[[contest.option]]` in the order of the ballot paper"))
+}
+
+fn read_constituencies(
+    file: &ElectionFile,
+    contest: &ContestFormat,
+    kind: &ContestKind,
+    shared: &[BallotOption],
+    (election, parties): (&ElectionFormat, &[Party]),
+) -> Result<Vec<Constituency>, Error> {
+    let mut constituencies: Vec<Constituency> = Vec::new();
+    for format in &contest.constituency {
+        let read = read_constituency(file, format, kind, shared, (election, parties))?;
+        if constituencies.iter().any(|other| other.id == read.id) {
+            return Err(file.complain(format.id.span(), say!("the constituency `{}` is listed twice", read.id)));
+        }
+        if read.options.is_empty() && contest.options.is_none() {
+            return Err(file
+                .complain(format.id.span(), say!("nothing is on the ballot paper of the constituency `{}`", read.id))
+                .help(say!("add `[[contest.constituency.option]]` to it, or `[[contest.option]]` to the contest")));
+        }
+        constituencies.push(read);
+    }
+    Ok(constituencies)
+}
+
+fn read_constituency(
+    file: &ElectionFile,
+    format: &ConstituencyFormat,
+    kind: &ContestKind,
+    shared: &[BallotOption],
+    (election, parties): (&ElectionFormat, &[Party]),
+) -> Result<Constituency, Error> {
+    let id = file.id(&format.id)?;
+    let region = format.region.as_ref().map(|region| read_region(file, region, election)).transpose()?;
+    let options =
+        if format.option.is_empty() { shared.to_vec() } else { read_options(file, &format.option, kind, parties)? };
+    check_roles(file, &format.option, kind, &options)?;
+    let name = file.name_or(format.name.as_ref(), &id)?;
+    Ok(Constituency { id, name, region, seats: format.seats, entitled: format.entitled, options })
+}
+
+fn read_region(file: &ElectionFile, region: &Spanned<String>, election: &ElectionFormat) -> Result<Id, Error> {
+    let id = file.id(region)?;
+    if !election.region.is_empty() && election.region.iter().all(|known| known.id.get_ref() != region.get_ref()) {
+        let known: Vec<Id> = election.region.iter().map(|known| file.id(&known.id)).collect::<Result<_, _>>()?;
+        return Err(file.unknown(&say!("region"), region, &known));
+    }
+    Ok(id)
+}
+
+fn read_options(
+    file: &ElectionFile,
+    formats: &[OptionFormat],
+    kind: &ContestKind,
+    parties: &[Party],
+) -> Result<Vec<BallotOption>, Error> {
+    let (mut options, mut ids) = (Vec::new(), std::collections::BTreeSet::new());
+    for format in formats {
+        let id = file.id(&format.id)?;
+        if !ids.insert(id.clone()) {
+            return Err(file.complain(format.id.span(), say!("the option `{id}` is on the ballot paper twice")));
+        }
+        if Account::from_name(id.as_str()).is_some() {
+            return Err(file
+                .complain(format.id.span(), say!("`{id}` is the name of a line of the protocol"))
+                .help(say!("give the option another identifier")));
+        }
+        check_option(file, format, kind, &options)?;
+        let name = file.name_or(format.name.as_ref(), &id)?;
+        let OptionFormat { role, registered, candidates, .. } = *format;
+        let party = parties::of_option(file, format, &id, parties)?;
+        options.push(BallotOption { id, name, role, registered, candidates, party });
+    }
+
+    Ok(options)
+}
+
+fn check_option(
+    file: &ElectionFile,
+    format: &OptionFormat,
+    kind: &ContestKind,
+    before: &[BallotOption],
+) -> Result<(), Error> {
+    let id = format.id.get_ref();
+    let complain = |message: Message| Err(file.complain(format.id.span(), message));
+    let answer = matches!(format.role, Role::Yes | Role::No);
+    if is_question(kind) != answer {
+        return if answer {
+            complain(say!("the option `{id}` is an answer, and the contest asks no question"))
+        } else {
+            complain(say!("the option `{id}` of a question needs the role `yes` or `no`"))
+        };
+    }
+    if !matches!(format.role, Role::Contender | Role::Withdrawn | Role::WriteIn)
+        && before.iter().any(|other| other.role == format.role)
+    {
+        return complain(say!("the option `{id}` has the same role as another one on the ballot paper"));
+    }
+    if format.registered == Some(0) {
+        return complain(say!("the places of registration are counted from 1; `{id}` has 0"));
+    }
+    Ok(())
+}
+
+fn check_roles(
+    file: &ElectionFile,
+    formats: &[OptionFormat],
+    kind: &ContestKind,
+    options: &[BallotOption],
+) -> Result<(), Error> {
+    let Some(last) = formats.last() else { return Ok(()) };
+    let wanted: &[(&[Role], Message)] = if is_question(kind) {
+        &[
+            (&[Role::Yes], say!("the question has no option with the role `yes`")),
+            (&[Role::No], say!("the question has no option with the role `no`")),
+        ]
+    } else {
+        &[(&[Role::Contender, Role::WriteIn], say!("nobody on the ballot paper can be elected"))]
+    };
+    match wanted.iter().find(|(roles, _)| options.iter().all(|option| !roles.contains(&option.role))) {
+        Some((_, message)) => Err(file.complain(last.id.span(), message.clone())),
+        None => Ok(()),
+    }
+}
+
+fn is_question(kind: &ContestKind) -> bool {
+    matches!(kind, ContestKind::Referendum { .. } | ContestKind::Custom(Rule::Question { .. }))
+}
+
+fn read_round(file: &ElectionFile, format: &ContestFormat) -> Result<Round, Error> {
+    let number = format.round.as_ref().map_or(1, |round| *round.get_ref());
+    match (number, &format.follows) {
+        (1, None) => Ok(Round::First),
+        (2, Some(follows)) => Ok(Round::Second {
+            follows: file.id(follows)?,
+            dropped_out: format.dropped_out.iter().map(|out| read_dropped_out(file, out)).collect::<Result<_, _>>()?,
+        }),
+        (1, Some(follows)) => Err(file
+            .complain(follows.span(), say!("only a second round follows another contest"))
+            .help(say!("set `round = 2`"))),
+        (2, None) => match format.dropped_out.first() {
+            Some(first) => Err(needs_first_round(file, first.option.span())),
+            None => Ok(Round::Second { follows: file.id(&format.id)?, dropped_out: Vec::new() }),
+        },
+        _ => {
+            let span = format.round.as_ref().map_or_else(|| format.id.span(), Spanned::span);
+            Err(file.complain(span, say!("a round is 1 or 2")))
+        }
+    }
+}
+
+fn needs_first_round(file: &ElectionFile, span: std::ops::Range<usize>) -> Error {
+    file.complain(span, say!("without its first round, a second round is held on the day of the election, between the two on its ballot paper"))
+        .help(say!("remove this line, or add `follows = \"…\"` with the identifier of the first round"))
+}
+
+/// The day of a second round.
+fn second_day(file: &ElectionFile, format: &ContestFormat, election: &ElectionFormat) -> Result<Option<Date>, Error> {
+    let Some(written) = &format.date else { return Ok(None) };
+    if format.follows.is_none() && format.round.as_ref().is_some_and(|round| *round.get_ref() == 2) {
+        return Err(needs_first_round(file, written.span()));
+    }
+    if format.follows.is_none() {
+        return Err(file.complain(written.span(), say!("only a second round has a day of its own")));
+    }
+    let (first, second) = (file.date(&election.date)?, file.date(written)?);
+    if second < first {
+        return Err(file.complain(written.span(), say!("the second round cannot be held before the first, {first}")));
+    }
+    Ok(Some(second))
+}
+
+pub(super) fn read_dropped_out(file: &ElectionFile, format: &DroppedOutFormat) -> Result<DroppedOut, Error> {
+    Ok(DroppedOut { constituency: file.id(&format.constituency)?, option: file.id(&format.option)? })
+}
+
+/// Checks what a second round says of the first one; possible only once all contests are known.
+fn check_round(file: &ElectionFile, format: &ContestFormat, contests: &[Contest]) -> Result<(), Error> {
+    let Some(follows) = &format.follows else { return Ok(()) };
+    let Some(first) = contests.iter().find(|contest| contest.id.as_str() == follows.get_ref()) else {
+        return Err(file.unknown(&say!("contest"), follows, contests.iter().map(|contest| &contest.id)));
+    };
+    let same_kind = contests
+        .iter()
+        .find(|contest| contest.id.as_str() == format.id.get_ref())
+        .is_some_and(|second| std::mem::discriminant(&second.kind) == std::mem::discriminant(&first.kind));
+    if first.round != Round::First || !same_kind {
+        return Err(file.complain(follows.span(), say!("`{}` is not a first round of this kind", first.id)));
+    }
+    for out in &format.dropped_out {
+        let Some(constituency) = first.constituencies.iter().find(|one| one.id.as_str() == out.constituency.get_ref())
+        else {
+            if first.constituencies.is_empty() {
+                continue;
+            }
+            let known = first.constituencies.iter().map(|constituency| &constituency.id);
+            return Err(file.unknown(&say!("constituency"), &out.constituency, known));
+        };
+        if constituency.options.iter().all(|option| option.id.as_str() != out.option.get_ref()) {
+            return Err(file.unknown(
+                &say!("option"),
+                &out.option,
+                constituency.options.iter().map(|option| &option.id),
+            ));
+        }
+    }
+    Ok(())
+}

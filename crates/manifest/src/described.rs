@@ -1,0 +1,329 @@
+//! Sources without a layout: they say where the figures of a table stand, whatever it looks like.
+//!
+//! Every table is a list of figures, each of a place, a contest and a choice. The keys of `[source.columns]` say which columns name
+//! these, `[source.figures]` which columns hold figures, and `header`, `lines`, `keep`, `drop` and `total` which rows are which.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use saylau_i18n::message::say;
+use saylau_sources::column_name::{ColumnName, FileCell};
+use saylau_sources::error::Error;
+use saylau_sources::opening::Encoding;
+use saylau_sources::row_rules::{Cells, RowRules};
+use serde::de::Visitor;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use toml::Spanned;
+use toml::de::DeTable;
+
+use super::format::{DelimiterFormat, EmptyVotes, NumbersFormat, OtherContests, Purpose, VersionsFormat};
+use super::row_rules::numbers;
+use super::sources::{Layout, Reading, SourceSettings, wanted};
+use super::values::{OneOrMany, many, unspanned};
+use super::versions;
+
+/// Keys that only sources with a layout have: one with them and none of its own has a layout that is misspelt or forgotten.
+const OF_LAYOUTS: [&str; 6] = ["accounts", "options", "where", "skip", "skip_rows", "header_rows"];
+
+/// Whether a source says where its figures stand, and has no layout.
+pub(super) fn is_described(source: &DeTable) -> bool {
+    let of_ballots = source.get("kind").is_some_and(|kind| kind.get_ref().as_str() == Some("ballots"));
+    let has = |keys: &[&str]| keys.iter().any(|key| source.contains_key(*key));
+    !has(&["layout"]) && !of_ballots && (has(&["figures", "header", "keep", "drop", "total"]) || !has(&OF_LAYOUTS))
+}
+
+/// Columns, each with the texts of which a cell must be one; `*` stands for any characters.
+pub type RulesFormat = BTreeMap<Spanned<String>, OneOrMany<String>>;
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DescribedFormat {
+    /// Only protocols have figures.
+    pub kind: Option<OfProtocols>,
+    /// A profile may leave them out.
+    pub files: Option<Spanned<OneOrMany<String>>>,
+    pub encoding: Option<Encoding>,
+    pub member: Option<String>,
+    pub sheet: Option<String>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub delimiter: DelimiterFormat,
+    pub revision: Option<Spanned<u64>>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub beside_ballots: bool,
+    pub header: Option<Lines>,
+    pub lines: Option<Lines>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub turned: bool,
+    pub each: Option<Spanned<String>>,
+    pub tables: Option<String>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub keep: RulesFormat,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub drop: RulesFormat,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub total: RulesFormat,
+    pub numbers: Option<Spanned<NumbersFormat>>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub cells: Cells,
+    pub empty: Option<OneOrMany<String>>,
+    pub empty_votes: Option<EmptyVotes>,
+    pub contest: Option<Spanned<String>>,
+    pub other_contests: Option<Spanned<OtherContests>>,
+    #[serde(default, rename = "use", skip_serializing_if = "crate::values::is_default")]
+    pub purpose: Purpose,
+    pub not_votes: Option<OneOrMany<ColumnName>>,
+    pub columns: Spanned<ColumnsFormat>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub figures: BTreeMap<Spanned<String>, OneOrMany<ColumnName>>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub choices: BTreeMap<Spanned<String>, Spanned<String>>,
+    pub versions: Option<Spanned<VersionsFormat>>,
+}
+
+impl DescribedFormat {
+    /// Creates a source of these files with no other key.
+    pub fn new(files: Vec<String>) -> Self {
+        Self {
+            kind: None,
+            files: Some(unspanned(files.into_iter().collect())),
+            encoding: None,
+            member: None,
+            sheet: None,
+            delimiter: DelimiterFormat::default(),
+            revision: None,
+            beside_ballots: false,
+            header: None,
+            lines: None,
+            turned: false,
+            each: None,
+            tables: None,
+            keep: BTreeMap::new(),
+            drop: BTreeMap::new(),
+            total: BTreeMap::new(),
+            numbers: None,
+            cells: Cells::default(),
+            empty: None,
+            empty_votes: None,
+            contest: None,
+            other_contests: None,
+            purpose: Purpose::default(),
+            not_votes: None,
+            columns: unspanned(ColumnsFormat::default()),
+            figures: BTreeMap::new(),
+            choices: BTreeMap::new(),
+            versions: None,
+        }
+    }
+
+    /// Whether it names its contest, or the columns that do.
+    pub(super) fn has_contest(&self) -> bool {
+        self.contest.is_some() || self.columns.get_ref().contest.is_some()
+    }
+
+    /// Whether a column names the constituency of a row.
+    pub(super) fn has_constituencies(&self) -> bool {
+        self.columns.get_ref().constituency.is_some()
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum OfProtocols {
+    Protocols,
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ColumnsFormat {
+    pub station: Option<OneOrMany<ColumnName>>,
+    pub region: Option<Spanned<ColumnName>>,
+    pub constituency: Option<Spanned<ColumnName>>,
+    pub contest: Option<OneOrMany<ColumnName>>,
+    pub choice: Option<OneOrMany<ColumnName>>,
+    pub votes: Option<OneOrMany<ColumnName>>,
+    pub parts: Option<OneOrMany<ColumnName>>,
+    pub merged: Option<OneOrMany<ColumnName>>,
+}
+
+/// Lines of a file as an editor counts them: `3`, `"3-5"`, or `"7-"` for all from the seventh.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Lines {
+    /// The first one.
+    pub first: u64,
+    /// The last one; `u64::MAX` where all others follow.
+    pub last: u64,
+}
+
+impl Serialize for Lines {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match *self {
+            Self { first, last: u64::MAX } => serializer.collect_str(&format_args!("{first}-")),
+            Self { first, last } if first == last => serializer.serialize_u64(first),
+            Self { first, last } => serializer.collect_str(&format_args!("{first}-{last}")),
+        }
+    }
+}
+
+impl<'de> Deserialize<'de> for Lines {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        struct LinesVisitor;
+        impl Visitor<'_> for LinesVisitor {
+            type Value = Lines;
+
+            fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
+                f.write_str(&say!("lines, such as 3, \"3-5\" or \"7-\"").sealed())
+            }
+
+            fn visit_i64<E: serde::de::Error>(self, line: i64) -> Result<Lines, E> {
+                self.visit_str(&line.to_string())
+            }
+
+            fn visit_str<E: serde::de::Error>(self, lines: &str) -> Result<Lines, E> {
+                let (first, last) = lines.split_once('-').unwrap_or((lines, lines));
+                let last = if last.is_empty() { Ok(u64::MAX) } else { last.parse() };
+                match (first.parse(), last) {
+                    (Ok(first), Ok(last)) if first <= last => Ok(Lines { first, last }),
+                    _ => Err(E::custom(say!("lines are written as 3, \"3-5\" or \"7-\"").sealed())),
+                }
+            }
+        }
+        deserializer.deserialize_any(LinesVisitor)
+    }
+}
+
+/// A column, and the texts of which a cell in it must be one; `*` stands for any characters.
+pub type Rule = (Spanned<ColumnName>, Vec<String>);
+
+/// Where the figures of a table stand.
+pub struct Description {
+    /// The lines of the header; there is none where the first is 0.
+    pub header: Lines,
+    /// The lines of the data; all below the header where absent.
+    pub lines: Option<Lines>,
+    /// Whether the table lies on its side.
+    pub turned: bool,
+    /// The element of XML that is a row, below the one it stands in.
+    pub each: Option<Spanned<String>>,
+    /// Several tables stand below each other: how the header of each begins.
+    pub tables: Option<String>,
+    /// Only rows that fit all of these are read.
+    pub keep: Vec<Rule>,
+    /// Rows that fit one of these are passed over.
+    pub drop: Vec<Rule>,
+    /// Rows that fit one of these are sums of the others.
+    pub total: Vec<Rule>,
+    /// The columns that name a choice together.
+    pub choice: Vec<Spanned<ColumnName>>,
+    /// The columns that make its votes together.
+    pub votes: Vec<Spanned<ColumnName>>,
+    /// The columns in which the rows of one figure may differ: such rows are added up.
+    pub parts: Vec<Spanned<ColumnName>>,
+    /// Columns in which an empty cell has the value of the one above it.
+    pub merged: Vec<Spanned<ColumnName>>,
+    /// Choices and accounts with their columns, which are added up, and taken away where `-` stands before them. `*` makes a choice of each column.
+    pub figures: Vec<(Spanned<String>, Vec<Spanned<ColumnName>>)>,
+    /// What stands in a cell that has no figure.
+    pub empty: Vec<String>,
+    /// Whether an option without a figure has no votes.
+    pub empty_is_zero: bool,
+    /// Spellings of choices and accounts.
+    pub choices: BTreeMap<String, String>,
+}
+
+/// The meaning of a source without a layout.
+pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Result<SourceSettings, Error> {
+    let file = reading.file;
+    let span = format.span();
+    let format = format.into_inner();
+    let columns_at = format.columns.span();
+    let columns = format.columns.into_inner();
+    let Some(files) = format.files else {
+        return Err(file
+            .complain(span, say!("the source does not say which files it is about"))
+            .help(say!("add `files = \"results.csv\"`, relative to the folder")));
+    };
+    let contest = reading.contest_named(span, format.contest.as_ref(), columns.contest.as_ref())?;
+    let leaves_out_others = reading.leaves_out(format.other_contests.as_ref(), &contest)?;
+    reading.check_constituency(columns_at.clone(), columns.constituency.as_ref(), &contest)?;
+    match (&columns.choice, &columns.votes) {
+        (Some(choice), None) => {
+            return Err(file
+                .complain(
+                    choice.0[0].span(),
+                    say!("`choice` names a choice in each row, and nothing says how many votes it has"),
+                )
+                .help(say!("add `votes` to `[source.columns]`")));
+        }
+        (None, Some(votes)) => {
+            return Err(file
+                .complain(votes.0[0].span(), say!("`votes` are those of a choice in each row, and nothing names it"))
+                .help(say!(
+                    "add `choice` to `[source.columns]`, or name the columns of the choices in `[source.figures]`"
+                )));
+        }
+        (None, None) if format.figures.is_empty() => {
+            return Err(file
+                .complain(columns_at, say!("the source does not say where its figures stand"))
+                .help(say!("add `choice` and `votes` to `[source.columns]`, or a table `[source.figures]`")));
+        }
+        _ => {}
+    }
+    let choices = reading.choices(&format.choices, &contest, true)?;
+    let rules = |rules: RulesFormat| rules.into_iter().map(|(column, texts)| rule(&column, texts)).collect();
+    let description = Description {
+        header: format.header.unwrap_or(Lines { first: 1, last: 1 }),
+        lines: format.lines,
+        turned: format.turned,
+        each: format.each,
+        tables: format.tables,
+        keep: rules(format.keep),
+        drop: rules(format.drop),
+        total: rules(format.total),
+        choice: many(columns.choice),
+        votes: many(columns.votes),
+        parts: many(columns.parts),
+        merged: many(columns.merged),
+        empty: format.empty.map_or_default(|texts| texts.0.into_iter().map(Spanned::into_inner).collect()),
+        empty_is_zero: format.empty_votes == Some(EmptyVotes::Zero),
+        figures: format.figures.into_iter().map(|(name, columns)| (name, columns.0)).collect(),
+        choices,
+    };
+    Ok(SourceSettings {
+        files: files.into_inner().0,
+        opening: wanted(format.encoding, format.member, format.sheet, format.delimiter),
+        header_rows: 0,
+        rules: RowRules {
+            numbers: numbers(file, format.numbers.as_ref())?,
+            cells: format.cells,
+            of_stations: true,
+            ..RowRules::default()
+        },
+        purpose: format.purpose,
+        contest,
+        leaves_out_others,
+        station: columns
+            .station
+            .map_or_else(|| vec![Spanned::new(columns_at.clone(), ColumnName::File(FileCell::NAME))], |named| named.0),
+        station_else: Vec::new(),
+        region: columns.region,
+        constituency: columns.constituency,
+        only: Vec::new(),
+        not_votes: many(format.not_votes),
+        versions: format.versions.map(|format| versions::read(file, format)).transpose()?,
+        layout: Layout::Described(Box::new(description)),
+        columns_at,
+        is_result: false,
+        ballots: crate::BallotRules {
+            flags: reading.flags(format.revision.as_ref())?,
+            beside_ballots: format.beside_ballots,
+            ..crate::BallotRules::default()
+        },
+    })
+}
+
+/// A key of a table is always a text, so a position comes as one.
+fn rule(column: &Spanned<String>, texts: OneOrMany<String>) -> Rule {
+    let position = column.get_ref().parse().ok().filter(|position: &usize| *position > 0);
+    let name = position.map_or_else(|| ColumnName::Header(column.get_ref().clone()), ColumnName::Position);
+    (Spanned::new(column.span(), name), texts.0.into_iter().map(Spanned::into_inner).collect())
+}

@@ -1,0 +1,640 @@
+//! `election.toml` as it is written: every key, its type, and the place of every value a later check may reject.
+//!
+//! Nothing is decided here. A key that is not listed is an error, so that a misspelt one is never silently ignored.
+
+use crate::{LowerCommission, PartyList};
+use std::collections::BTreeMap;
+
+use jiff::civil::Date;
+use saylau_tally::commission;
+use saylau_tally::election::Occasion;
+
+use saylau_tally::election::{Level, Role};
+use saylau_tally::outcome::{DecisionKind, QuestionKind};
+use saylau_tally::rules::ranked::{SkippedRanks, Slip, Ties};
+use saylau_tally::rules::{Base, ThresholdIn};
+use serde::de::IgnoredAny;
+use serde::{Deserialize, Deserializer, Serialize};
+use toml::Spanned;
+use toml::value::Datetime;
+
+use super::layouts::SourceFormat;
+use super::premises::{ControlFigures, LawFormat, ReadingFormat};
+use super::values::{Name, OneOrMany, date, unspanned};
+use saylau_sources::column_name::ColumnName;
+use saylau_sources::opening::Encoding;
+use saylau_sources::row_rules::Cells;
+use saylau_tally::text::{Id, Text};
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ElectionFormat {
+    pub id: Spanned<String>,
+    pub revision: Option<Spanned<u64>>,
+    pub date: Spanned<Datetime>,
+    pub title: Spanned<Name>,
+    pub part: Option<Spanned<Name>>,
+    pub stations: Option<Spanned<u64>>,
+    pub reported: Option<Spanned<u64>>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub region: Vec<RegionFormat>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub party: Vec<PartyFormat>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub contest: Vec<Spanned<ContestFormat>>,
+    pub register: Option<RegisterFormat>,
+    #[serde(default, deserialize_with = "read_apart", skip_serializing_if = "Vec::is_empty")]
+    pub source: Vec<SourceFormat>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub below: Vec<BelowFormat>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lower_commission: Vec<Spanned<LowerCommission>>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub list: Vec<Spanned<PartyList>>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub original: Vec<Original>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub decision: Vec<DecisionFormat>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub acceptance: Vec<AcceptanceFormat>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub assumption: Vec<AssumptionFormat>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warning: Vec<WarningFormat>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub notice: Vec<AssumptionFormat>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub law: LawFormat,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub reading: Vec<ReadingFormat>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub expect: Vec<Spanned<ControlFigures>>,
+    pub calendar: Option<CalendarFormat>,
+    pub commission: Option<Spanned<CommissionFormat>>,
+    pub corrections: Option<CorrectionsFormat>,
+    pub secrecy: Option<SecrecyFormat>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub names_voters: bool,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub ignore: Vec<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub confirmed: Vec<String>,
+    pub replaces: Option<Spanned<String>>,
+    pub earlier: Option<crate::Earlier>,
+    pub previous: Option<Spanned<String>>,
+}
+
+impl ElectionFormat {
+    /// Creates an election without contests or sources.
+    pub fn new(id: String, day: Date, title: Text) -> Self {
+        Self {
+            id: unspanned(id),
+            revision: None,
+            date: date(day),
+            title: unspanned(Name(title)),
+            part: None,
+            stations: None,
+            reported: None,
+            region: Vec::new(),
+            party: Vec::new(),
+            contest: Vec::new(),
+            register: None,
+            source: Vec::new(),
+            below: Vec::new(),
+            lower_commission: Vec::new(),
+            list: Vec::new(),
+            original: Vec::new(),
+            decision: Vec::new(),
+            acceptance: Vec::new(),
+            assumption: Vec::new(),
+            warning: Vec::new(),
+            notice: Vec::new(),
+            law: LawFormat::default(),
+            reading: Vec::new(),
+            expect: Vec::new(),
+            calendar: None,
+            commission: None,
+            corrections: None,
+            secrecy: None,
+            names_voters: false,
+            ignore: Vec::new(),
+            confirmed: Vec::new(),
+            replaces: None,
+            earlier: None,
+            previous: None,
+        }
+    }
+}
+
+/// Makes sure that the sources are a list. Its tables are read one by one, each by its layout.
+fn read_apart<'de, D: Deserializer<'de>>(list: D) -> Result<Vec<SourceFormat>, D::Error> {
+    Vec::<IgnoredAny>::deserialize(list).map(|_| Vec::new())
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct AssumptionFormat {
+    pub text: Spanned<Name>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct WarningFormat {
+    pub check: Option<Id>,
+    pub text: Spanned<Name>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct BelowFormat {
+    pub result: Spanned<String>,
+    pub commission: Option<Spanned<String>>,
+    pub revision: Option<Spanned<u64>>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub contests: BTreeMap<String, String>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub names: BTreeMap<String, String>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SecrecyFormat {
+    pub min_ballots: Option<Spanned<u64>>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub together: Vec<Spanned<Vec<String>>>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CalendarFormat {
+    pub occasion: Occasion,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub given: BTreeMap<Spanned<String>, Spanned<toml::Value>>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CommissionFormat {
+    pub name: Spanned<Name>,
+    pub must_sign: Option<Spanned<u64>>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub member: Vec<MemberFormat>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CorrectionsFormat {
+    pub file: Spanned<String>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub settle_totals: bool,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct MemberFormat {
+    pub id: Spanned<String>,
+    pub name: Spanned<Name>,
+    pub role: commission::Role,
+    pub key: Option<Spanned<String>>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RegionFormat {
+    pub id: Spanned<String>,
+    pub name: Option<Spanned<Name>>,
+    pub stations: Option<Spanned<u64>>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PartyFormat {
+    pub id: Spanned<String>,
+    pub name: Option<Spanned<Name>>,
+    pub color: Option<Spanned<String>>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ContestFormat {
+    pub id: Spanned<String>,
+    pub title: Option<Spanned<Name>>,
+    pub kind: Spanned<KindFormat>,
+    pub rule: Option<Spanned<RuleFormat>>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub others: Vec<Spanned<String>>,
+    pub votes_each: Option<Spanned<u64>>,
+    pub ranks: Option<Spanned<Ranks>>,
+    pub amends_constitution: Option<Spanned<bool>>,
+    pub announced_regions: Option<Spanned<AnnouncedRegionsFormat>>,
+    pub level: Option<Spanned<Level>>,
+    pub round: Option<Spanned<u64>>,
+    pub follows: Option<Spanned<String>>,
+    pub date: Option<Spanned<Datetime>>,
+    pub entitled: Option<Spanned<u64>>,
+    pub unstated_invalid: Option<Zero>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub assumed: Vec<Assumption>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub dropped_out: Vec<DroppedOutFormat>,
+    pub constituencies: Option<Spanned<AsFound>>,
+    pub options: Option<Spanned<AsFound>>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub constituency: Vec<ConstituencyFormat>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub option: Vec<OptionFormat>,
+}
+
+impl ContestFormat {
+    /// Creates a contest with no other key.
+    pub fn new(id: String, kind: KindFormat) -> Self {
+        Self {
+            id: unspanned(id),
+            title: None,
+            kind: unspanned(kind),
+            rule: None,
+            others: Vec::new(),
+            votes_each: None,
+            ranks: None,
+            amends_constitution: None,
+            announced_regions: None,
+            level: None,
+            round: None,
+            follows: None,
+            date: None,
+            entitled: None,
+            unstated_invalid: None,
+            assumed: Vec::new(),
+            dropped_out: Vec::new(),
+            constituencies: None,
+            options: None,
+            constituency: Vec::new(),
+            option: Vec::new(),
+        }
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct AnnouncedRegionsFormat {
+    pub with_majority: Spanned<u64>,
+    pub of: u64,
+    pub source: Spanned<Name>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum KindFormat {
+    President,
+    MajilisList,
+    KurultaiList,
+    MajilisConstituency,
+    Senate,
+    Maslikhat,
+    MaslikhatList,
+    MaslikhatConstituency,
+    MaslikhatByElection,
+    Referendum,
+    Custom,
+}
+
+/// Something that was taken from the files alone. The result says so until a person takes it out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Assumption {
+    /// Who stands is whoever got a vote.
+    BallotPaper,
+    /// The constituencies are those that have ballots.
+    Constituencies,
+    /// No ballot stands twice, although nothing numbers them.
+    NoRepeats,
+    /// The stations are those that the files have, unless their number is stated.
+    Stations,
+}
+
+/// What a figure is taken for that the files do not state.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Zero {
+    Zero,
+}
+
+/// What the files name, and `election.toml` does not list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum AsFound {
+    AsFound,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DroppedOutFormat {
+    pub constituency: Spanned<String>,
+    pub option: Spanned<String>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ConstituencyFormat {
+    pub id: Spanned<String>,
+    pub name: Option<Spanned<Name>>,
+    pub region: Option<Spanned<String>>,
+    pub seats: Option<u64>,
+    pub entitled: Option<u64>,
+    pub present: Option<Spanned<u64>>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub option: Vec<OptionFormat>,
+}
+
+impl ConstituencyFormat {
+    /// Creates a constituency with no other key.
+    pub fn new(id: String) -> Self {
+        Self {
+            id: unspanned(id),
+            name: None,
+            region: None,
+            seats: None,
+            entitled: None,
+            present: None,
+            option: Vec::new(),
+        }
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct OptionFormat {
+    pub id: Spanned<String>,
+    pub name: Option<Spanned<Name>>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub role: Role,
+    pub registered: Option<u64>,
+    pub candidates: Option<u64>,
+    pub party: Option<Spanned<String>>,
+}
+
+impl OptionFormat {
+    /// Creates an option with no other key.
+    pub fn new(id: String) -> Self {
+        Self { id: unspanned(id), name: None, role: Role::default(), registered: None, candidates: None, party: None }
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RuleFormat {
+    pub rule: Spanned<RuleName>,
+    pub seats: Option<Spanned<u64>>,
+    pub bar: Option<Spanned<BarFormat>>,
+    pub threshold_in: Option<Spanned<ThresholdIn>>,
+    pub list_threshold: Option<Spanned<BTreeMap<String, Spanned<BarFormat>>>>,
+    pub quorum: Option<Spanned<BarFormat>>,
+    pub base: Option<Spanned<Base>>,
+    pub method: Option<Spanned<MethodName>>,
+    pub runoff: Option<Spanned<bool>>,
+    pub overvote: Option<Spanned<Slip>>,
+    pub skipped_ranks: Option<Spanned<SkippedRanks>>,
+    pub repeated: Option<Spanned<Slip>>,
+    pub ties: Option<Spanned<Ties>>,
+    pub batch: Option<Spanned<bool>>,
+    pub until_two: Option<Spanned<bool>>,
+}
+
+impl RuleFormat {
+    /// Creates a rule with no settings.
+    pub fn new(rule: RuleName) -> Self {
+        Self {
+            rule: unspanned(rule),
+            seats: None,
+            bar: None,
+            threshold_in: None,
+            list_threshold: None,
+            quorum: None,
+            base: None,
+            method: None,
+            runoff: None,
+            overvote: None,
+            skipped_ranks: None,
+            repeated: None,
+            ties: None,
+            batch: None,
+            until_two: None,
+        }
+    }
+}
+
+/// The methods of party lists, and those of the single transferable vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum MethodName {
+    LargestRemainders,
+    DHondt,
+    SainteLague,
+    Scotland,
+    Portland,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum RuleName {
+    Count,
+    PartyList,
+    Majority,
+    Plurality,
+    Question,
+    InstantRunoff,
+    Stv,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct BarFormat {
+    pub more_than: Option<Spanned<String>>,
+    pub not_less_than: Option<Spanned<String>>,
+}
+
+impl BarFormat {
+    /// Creates a threshold from a share as an option states it: `>1/2`, `>=2/3` or `5%`. The share is not validated.
+    pub fn of_option(share: &str) -> Self {
+        let share = share.trim().trim_start_matches(">=").trim_end_matches('%');
+        let value = |share: &str| Some(unspanned(share.trim().to_owned()));
+        match share.strip_prefix('>') {
+            Some(share) => Self { more_than: value(share), not_less_than: None },
+            None => Self { more_than: None, not_less_than: value(share) },
+        }
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RegisterFormat {
+    pub file: Spanned<String>,
+    pub encoding: Option<Encoding>,
+    pub member: Option<String>,
+    pub sheet: Option<String>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub delimiter: DelimiterFormat,
+    pub skip_rows: Option<u64>,
+    pub header_rows: Option<u64>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub skip: Vec<Spanned<SkipFormat>>,
+    pub numbers: Option<Spanned<NumbersFormat>>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub cells: Cells,
+    pub columns: RegisterColumnsFormat,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RegisterColumnsFormat {
+    pub station: OneOrMany<ColumnName>,
+    pub region: Option<Spanned<ColumnName>>,
+    pub constituency: Option<super::values::ForContests<ColumnName>>,
+    pub on_list: Option<Spanned<ColumnName>>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SkipFormat {
+    pub column: Spanned<ColumnName>,
+    pub equals: Option<OneOrMany<String>>,
+    pub starts_with: Option<OneOrMany<String>>,
+    pub empty: Option<bool>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct NumbersFormat {
+    pub thousands: Option<Spanned<String>>,
+    pub decimal: Option<Spanned<String>>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub share: bool,
+}
+
+/// What stands between the cells of a row.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DelimiterFormat {
+    /// `,`
+    #[default]
+    #[serde(rename = ",")]
+    Comma,
+    /// `;`
+    #[serde(rename = ";")]
+    Semicolon,
+    /// A tabulator.
+    #[serde(rename = "tab")]
+    Tab,
+    /// `|`
+    #[serde(rename = "|")]
+    Bar,
+    /// `:`, for lines such as `Ash: 43`.
+    #[serde(rename = ":")]
+    Colon,
+}
+
+impl DelimiterFormat {
+    /// Returns the delimiter that is this byte, or `None` if the file cannot state it.
+    pub fn of(byte: u8) -> Option<Self> {
+        [Self::Comma, Self::Semicolon, Self::Tab, Self::Bar, Self::Colon]
+            .into_iter()
+            .find(|delimiter| delimiter.byte() == byte)
+    }
+
+    /// The character itself.
+    pub fn byte(self) -> u8 {
+        match self {
+            Self::Comma => b',',
+            Self::Semicolon => b';',
+            Self::Tab => b'\t',
+            Self::Bar => b'|',
+            Self::Colon => b':',
+        }
+    }
+}
+
+/// What a source is for.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Purpose {
+    /// Its figures make the result.
+    #[default]
+    Count,
+    /// Its figures are held against those that are counted.
+    Check,
+}
+
+/// Which preferences of ranked ballots decide.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Ranks {
+    First,
+}
+
+/// What becomes of rows of contests that the election does not have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum OtherContests {
+    /// They are not the source's.
+    LeftOut,
+}
+
+/// What a record of a ballot that says nothing of a contest means.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum WithoutContest {
+    /// The voter marked nothing in it.
+    Blank,
+    /// The ballot paper does not have it.
+    OtherPaper,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct VersionsFormat {
+    pub column: Option<Spanned<ColumnName>>,
+    pub value: Option<Spanned<String>>,
+    pub order: OneOrMany<String>,
+    pub choose: Spanned<String>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DecisionFormat {
+    pub contest: Spanned<String>,
+    pub constituency: Option<Spanned<String>>,
+    pub question: Spanned<QuestionKind>,
+    pub among: Vec<Spanned<String>>,
+    pub chosen: Vec<Spanned<String>>,
+    pub by: DecisionKind,
+    pub author: Option<Spanned<Name>>,
+    pub date: Option<Spanned<Datetime>>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct AcceptanceFormat {
+    pub code: Spanned<String>,
+    pub contest: Option<Spanned<String>>,
+    pub station: Option<Spanned<String>>,
+    pub author: Option<Spanned<Name>>,
+    pub date: Option<Spanned<Datetime>>,
+    pub reason: Spanned<Name>,
+}
+
+/// What an empty cell of votes is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum EmptyVotes {
+    Error,
+    Zero,
+}
+
+/// One `[[original]]`: a file whose figures were copied into a source.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Original {
+    /// The file, relative to the election's folder.
+    pub file: Spanned<String>,
+    /// Its digest when the copy was made.
+    pub sha256: String,
+}

@@ -1,0 +1,268 @@
+//! Sources with a layout. Each layout is a struct with its own keys beside those that all have, so a key that has no meaning in it is refused: it
+//! would be a column that the author believes to be read.
+
+/// The struct of a layout and that of its `[source.columns]`, each with the keys that every source has.
+macro_rules! layout {
+    ($(#[$doc:meta])* struct $source:ident($kind:ident, $layout:ident) { $($(#[$key_meta:meta])* pub $key:ident: $type:ty,)* } struct $columns:ident { $($column_keys:tt)* }) => {
+        $(#[$doc])*
+        #[derive(Clone, Debug, serde::Serialize, serde::Deserialize)]
+        #[serde(deny_unknown_fields)]
+        pub struct $source {
+            pub kind: super::Kind,
+            pub layout: Spanned<super::Name>,
+            pub files: OneOrMany<String>,
+            pub encoding: Option<saylau_sources::opening::Encoding>,
+            pub member: Option<String>,
+            pub sheet: Option<String>,
+            #[serde(default, skip_serializing_if = "crate::values::is_default")]
+            pub delimiter: crate::DelimiterFormat,
+            pub skip_rows: Option<u64>,
+            pub header_rows: Option<u64>,
+            #[serde(default, skip_serializing_if = "Vec::is_empty")]
+            pub skip: Vec<Spanned<crate::format::SkipFormat>>,
+            pub numbers: Option<Spanned<crate::format::NumbersFormat>>,
+            #[serde(default, skip_serializing_if = "crate::values::is_default")]
+            pub cells: saylau_sources::row_rules::Cells,
+            pub contest: Option<Spanned<String>>,
+            pub other_contests: Option<Spanned<crate::format::OtherContests>>,
+            #[serde(default, rename = "use", skip_serializing_if = "crate::values::is_default")]
+            pub purpose: crate::Purpose,
+            #[serde(default, rename = "where", skip_serializing_if = "BTreeMap::is_empty")]
+            pub only: BTreeMap<Spanned<String>, OneOrMany<String>>,
+            pub columns: Spanned<$columns>,
+            $($(#[$key_meta])* pub $key: $type,)*
+        }
+
+        #[derive(Clone, Debug, Default, serde::Serialize, serde::Deserialize)]
+        #[serde(deny_unknown_fields)]
+        pub struct $columns {
+            pub station: Option<OneOrMany<ColumnName>>,
+            pub station_else: Option<OneOrMany<ColumnName>>,
+            pub region: Option<Spanned<ColumnName>>,
+            pub constituency: Option<Spanned<ColumnName>>,
+            pub contest: Option<OneOrMany<ColumnName>>,
+            $($column_keys)*
+        }
+
+        impl $source {
+            /// Creates a source of these files in this layout, with no other key.
+            pub fn new(files: Vec<String>) -> Self {
+                Self {
+                    kind: super::Kind::$kind,
+                    layout: crate::values::unspanned(super::Name::$layout),
+                    files: files.into_iter().collect(),
+                    encoding: None,
+                    member: None,
+                    sheet: None,
+                    delimiter: Default::default(),
+                    skip_rows: None,
+                    header_rows: None,
+                    skip: Vec::new(),
+                    numbers: None,
+                    cells: Default::default(),
+                    contest: None,
+                    other_contests: None,
+                    purpose: Default::default(),
+                    only: BTreeMap::new(),
+                    columns: crate::values::unspanned($columns::default()),
+                    $($key: Default::default(),)*
+                }
+            }
+
+            /// What the keys say that every source has. `own` gives the layout, once the contest is known.
+            fn settings(
+                &mut self,
+                (reading, span): Within,
+                own: impl FnOnce(&mut Self, &ContestOf) -> Result<Layout, Error>,
+            ) -> Result<SourceSettings, Error> {
+                let (columns_at, columns) = (self.columns.span(), self.columns.get_ref());
+                let named = (self.contest.as_ref(), columns.contest.as_ref());
+                let contest = super::contest_of((reading, span), *self.layout.get_ref(), named)?;
+                super::check_station((reading, columns_at.clone()), self.kind, columns.station.is_some())?;
+                reading.check_constituency(columns_at.clone(), columns.constituency.as_ref(), &contest)?;
+                let layout = own(self, &contest)?;
+                let (skip, columns) = (take(&mut self.skip), self.columns.get_mut());
+                Ok(SourceSettings {
+                    files: take(&mut self.files.0),
+                    opening: crate::sources::wanted(self.encoding.take(), self.member.take(), self.sheet.take(), self.delimiter),
+                    header_rows: self.header_rows.unwrap_or(1),
+                    rules: crate::row_rules::rules(reading.file, self.skip_rows, skip, self.numbers.as_ref(), self.cells)?,
+                    purpose: self.purpose,
+                    leaves_out_others: reading.leaves_out(self.other_contests.as_ref(), &contest)?,
+                    contest,
+                    station: many(columns.station.take()),
+                    station_else: many(columns.station_else.take()),
+                    region: columns.region.take(),
+                    constituency: columns.constituency.take(),
+                    only: take(&mut self.only).into_iter().map(|(column, values)| (column, values.0)).collect(),
+                    not_votes: Vec::new(),
+                    versions: None,
+                    layout,
+                    columns_at,
+                    is_result: false,
+                    ballots: crate::BallotRules::default(),
+                })
+            }
+        }
+    };
+}
+
+pub(crate) mod ballots;
+pub(crate) mod form;
+pub(crate) mod protocols;
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use saylau_i18n::message::say;
+use saylau_sources::column_name::ColumnName;
+use saylau_sources::error::Error;
+use saylau_sources::nearest::nearest;
+use serde::de::IntoDeserializer;
+use serde::{Deserialize, Serialize};
+use toml::Spanned;
+use toml::de::DeValue;
+
+use crate::ElectionFile;
+use crate::described::{self, DescribedFormat};
+use crate::sources::{ContestOf, Reading, SourceSettings};
+use crate::values::OneOrMany;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Kind {
+    Protocols,
+    Ballots,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Name {
+    Wide,
+    Columns,
+    Long,
+    Choice,
+    Marks,
+    #[serde(alias = "dominion", alias = "nist")]
+    Cvr,
+    Form,
+}
+
+/// The election that a table of the file belongs to, and where that table stands.
+type Within<'a> = (&'a Reading<'a>, Range<usize>);
+
+/// What the texts of a file stand for.
+pub type Spellings = BTreeMap<Spanned<String>, Spanned<String>>;
+
+/// One `[[source]]` as it is written.
+#[derive(Clone, Debug, Serialize)]
+#[serde(untagged)]
+pub enum SourceFormat {
+    Described(Box<Spanned<DescribedFormat>>),
+    Wide(Box<Spanned<protocols::Wide>>),
+    Columns(Box<Spanned<protocols::Turned>>),
+    Long(Box<Spanned<protocols::Long>>),
+    Choice(Box<Spanned<ballots::Choice>>),
+    Marks(Box<Spanned<ballots::Marked>>),
+    Cvr(Box<Spanned<ballots::Cvr>>),
+    Form(Box<Spanned<form::Answers>>),
+    /// Its layout, which stands here, is none of this kind.
+    #[serde(skip)]
+    OfOtherKind(Kind, Range<usize>),
+}
+
+impl SourceFormat {
+    /// Hands a table to the struct of its layout.
+    pub(crate) fn of(mut table: Spanned<DeValue>) -> Result<Self, toml::de::Error> {
+        #[derive(Deserialize)]
+        struct Head {
+            kind: Option<Kind>,
+            layout: Spanned<Name>,
+        }
+        if table.get_ref().as_table().is_some_and(described::is_described) {
+            return Box::deserialize(table.into_deserializer()).map(Self::Described);
+        }
+        // A misspelt `layout` is told where it stands: any layout refuses it.
+        let is_misspelt = |key: &str| nearest(key, ["layout"]).is_some();
+        if let DeValue::Table(keys) = table.get_mut()
+            && !keys.contains_key("layout")
+            && keys.keys().any(|key| is_misspelt(key.get_ref()))
+        {
+            *keys = std::mem::take(keys).into_iter().filter(|(key, _)| is_misspelt(key.get_ref())).collect();
+            return Box::deserialize(table.into_deserializer()).map(Self::Wide);
+        }
+        let Head { kind, layout } = Head::deserialize(table.clone().into_deserializer())?;
+        let of_ballots = matches!(layout.get_ref(), Name::Choice | Name::Marks | Name::Cvr | Name::Form);
+        if let Some(kind) = kind.filter(|kind| (*kind == Kind::Ballots) != of_ballots) {
+            return Ok(Self::OfOtherKind(kind, layout.span()));
+        }
+        let table = table.into_deserializer();
+        match layout.into_inner() {
+            Name::Wide => Box::deserialize(table).map(Self::Wide),
+            Name::Columns => Box::deserialize(table).map(Self::Columns),
+            Name::Long => Box::deserialize(table).map(Self::Long),
+            Name::Choice => Box::deserialize(table).map(Self::Choice),
+            Name::Marks => Box::deserialize(table).map(Self::Marks),
+            Name::Cvr => Box::deserialize(table).map(Self::Cvr),
+            Name::Form => Box::deserialize(table).map(Self::Form),
+        }
+    }
+
+    /// What it means.
+    pub(crate) fn read(self, reading: &Reading) -> Result<SourceSettings, Error> {
+        match self {
+            Self::Described(source) => described::read(reading, *source),
+            Self::Wide(source) => protocols::wide((reading, source.span()), source.into_inner()),
+            Self::Columns(source) => protocols::turned((reading, source.span()), source.into_inner()),
+            Self::Long(source) => protocols::long((reading, source.span()), source.into_inner()),
+            Self::Choice(source) => ballots::choice((reading, source.span()), source.into_inner()),
+            Self::Marks(source) => ballots::marks((reading, source.span()), source.into_inner()),
+            Self::Cvr(source) => ballots::cvr((reading, source.span()), source.into_inner()),
+            Self::Form(source) => form::form((reading, source.span()), source.into_inner()),
+            Self::OfOtherKind(kind, layout) => Err(of_other_kind(reading.file, kind, layout)),
+        }
+    }
+
+    /// Whether it says what ranks mean in this contest.
+    pub(crate) fn ranks_in(&self, contest: &str) -> bool {
+        matches!(self, Self::Cvr(source) if source.get_ref().ranks_in(contest))
+    }
+}
+
+fn contest_of(
+    (reading, span): Within,
+    layout: Name,
+    (contest, columns): (Option<&Spanned<String>>, Option<&OneOrMany<ColumnName>>),
+) -> Result<ContestOf, Error> {
+    match (layout, columns) {
+        (Name::Cvr | Name::Form, None) => Ok(ContestOf::File),
+        (Name::Cvr | Name::Form, Some(columns)) => {
+            let error = reading
+                .file
+                .complain(columns.0[0].span(), say!("`{key}` has no meaning in this layout", key = "contest"));
+            Err(error.help(say!("all contests of the file are read; say in `[source.contests]` which is which: \"name in the file\" = \"contest\"")))
+        }
+        _ => reading.contest_named(span, contest, columns),
+    }
+}
+
+fn check_station((reading, columns): Within, kind: Kind, is_named: bool) -> Result<(), Error> {
+    if is_named || (kind == Kind::Ballots && reading.register.is_none()) {
+        return Ok(());
+    }
+    Err(reading.file.complain(columns, say!("the source does not say which column names the station")))
+}
+
+/// The complaint that `[source.columns]` lacks a key.
+fn lacks((reading, columns): Within, key: &str) -> Error {
+    reading.file.complain(columns, say!("this layout needs the column `{key}`"))
+}
+
+/// The error for a layout that sources of this kind do not have.
+pub(crate) fn of_other_kind(file: &ElectionFile, kind: Kind, layout: Range<usize>) -> Error {
+    let layouts = match kind {
+        Kind::Protocols => say!("`wide`, `columns` or `long`"),
+        Kind::Ballots => say!("`choice`, `marks`, `form` or `cvr`"),
+    };
+    file.complain(layout, say!("the layout of this kind of source is {layouts}"))
+}

@@ -1,0 +1,111 @@
+//! The layout of the answers of a form.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::mem::take;
+
+use saylau_i18n::message::say;
+use saylau_sources::column_name::ColumnName;
+use saylau_sources::error::Error;
+use saylau_sources::form::{Form, Keep, Marker, Position, Question, Weight};
+use toml::Spanned;
+
+use super::ballots::{NoVote, contests_in_file, has_plain_cells};
+use super::{Spellings, Within};
+use crate::format::WithoutContest;
+use crate::sources::{BallotRules, ContestOf, Layout, SourceSettings};
+use crate::values::{OneOrMany, many};
+
+layout! {
+    /// A row for each time that a form was filled in.
+    struct Answers(Ballots, Form) {
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        pub contests: Spellings,
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        pub choices: Spellings,
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub voter: Vec<Position>,
+        pub keep: Option<Spanned<Keep>>,
+        pub revision: Option<Spanned<u64>>,
+        pub min_cells: Option<usize>,
+        pub weight: Option<Weight>,
+        pub without_contest: Option<WithoutContest>,
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub not_ballots: Vec<Marker>,
+        pub question: Vec<Spanned<Question>>,
+        #[serde(default, skip_serializing_if = "crate::values::is_default")]
+        pub marks: NoVote,
+        #[serde(default, skip_serializing_if = "crate::values::is_default")]
+        pub number_optional: bool,
+        #[serde(default, skip_serializing_if = "crate::values::is_default")]
+        pub distinct_numbers: bool,
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        pub places: BTreeMap<String, String>,
+    }
+    struct AnswerColumns {
+        pub ballot_within: Option<OneOrMany<ColumnName>>,
+        pub ballot: Option<Spanned<ColumnName>>,
+    }
+}
+
+pub(super) fn form((reading, span): Within, mut format: Answers) -> Result<SourceSettings, Error> {
+    let skip_rows = format.skip_rows.take().unwrap_or(0);
+    let source = format.settings((reading, span), |format, contest| {
+        Ok(Layout::Cvr {
+            ballot: format.columns.get_mut().ballot.take(),
+            contests: contests_in_file(reading, format.contest.as_ref(), format.contests.iter())?,
+            choices: reading.choices(&format.choices, contest, false)?,
+            without_contest: format.without_contest,
+        })
+    })?;
+    if !has_plain_cells(&source) {
+        let message = say!("`numbers` and `cells` have no meaning in this layout");
+        return Err(reading.file.complain(format.layout.span(), message));
+    }
+    if let Some(keep) = format.keep.as_ref().filter(|_| format.voter.is_empty()) {
+        return Err(reading.file.complain(keep.span(), say!("`keep` needs the columns of the `voter`")));
+    }
+    let mut titles = BTreeSet::new();
+    for question in &format.question {
+        let Question { title, columns, holds, candidates, separator, order, .. } = question.get_ref();
+        let wrong = if columns.is_empty() {
+            say!("the question has no `columns`")
+        } else if candidates.len() != if holds.is_by_candidate() { columns.len() } else { 0 } {
+            say!(
+                "marks, ranks and scores need one of the `candidates` for each column; names and preferences need none"
+            )
+        } else if [separator, order].into_iter().flatten().any(String::is_empty) {
+            say!("`separator` and `order` cannot be empty")
+        } else if !titles.insert(title.to_lowercase()) {
+            say!("another question has this `title`")
+        } else {
+            continue;
+        };
+        return Err(reading.file.complain(question.span(), wrong));
+    }
+    let rows = |rows: u64| usize::try_from(rows).unwrap_or(usize::MAX);
+    let form = Form {
+        delimiter: source.opening.delimiter,
+        skip_rows: rows(skip_rows),
+        header_rows: rows(source.header_rows),
+        min_cells: format.min_cells,
+        voter: format.voter,
+        keep: format.keep.map(Spanned::into_inner),
+        weight: format.weight,
+        not_ballots: format.not_ballots,
+        questions: format.question.into_iter().map(Spanned::into_inner).collect(),
+    };
+    let ballots = BallotRules {
+        flags: reading.flags(format.revision.as_ref())?,
+        trim: false,
+        min_cells: format.min_cells,
+        number_optional: format.number_optional,
+        distinct_numbers: format.distinct_numbers,
+        within: many(format.columns.into_inner().ballot_within),
+        places: format.places,
+        blank: format.marks.blank,
+        invalid: format.marks.invalid,
+        form: Some(form),
+        ..BallotRules::default()
+    };
+    Ok(SourceSettings { ballots, ..source })
+}

@@ -1,0 +1,137 @@
+//! The layouts of protocols.
+
+use std::collections::BTreeMap;
+use std::mem::take;
+
+use saylau_i18n::message::say;
+use saylau_sources::column_name::ColumnName;
+use saylau_sources::error::Error;
+use saylau_tally::count::Account;
+use toml::Spanned;
+
+use super::{Spellings, Within, lacks};
+use crate::format::{EmptyVotes, VersionsFormat};
+use crate::sources::{ColumnOfOption, ContestOf, Layout, Reading, SourceSettings, WideLayout};
+use crate::values::{OneOrMany, many};
+use crate::versions;
+
+pub type Accounts = BTreeMap<Account, OneOrMany<ColumnName>>;
+
+layout! {
+    /// A row for each station.
+    struct Wide(Protocols, Wide) {
+        pub accounts: Option<Accounts>,
+        pub options: Option<ColumnOfOption>,
+        pub empty_votes: Option<EmptyVotes>,
+        pub not_votes: Option<OneOrMany<ColumnName>>,
+        pub versions: Option<Spanned<VersionsFormat>>,
+    }
+    struct WideColumns {
+        pub merged: Option<OneOrMany<ColumnName>>,
+    }
+}
+
+pub(super) fn wide((reading, span): Within, mut format: Wide) -> Result<SourceSettings, Error> {
+    let mut source = format.settings((reading, span), |format, contest| {
+        let options = reading.options(format.options.take(), contest)?;
+        Ok(Layout::Wide(protocol(format.accounts.take(), options, format.empty_votes)))
+    })?;
+    (source.rules.merged, source.rules.of_stations) = (many(format.columns.into_inner().merged), true);
+    of_protocols(reading, source, format.not_votes, format.versions)
+}
+
+layout! {
+    /// A column for each station.
+    struct Turned(Protocols, Columns) {
+        pub accounts: Option<Accounts>,
+        pub options: Option<ColumnOfOption>,
+        pub empty_votes: Option<EmptyVotes>,
+        pub not_votes: Option<OneOrMany<ColumnName>>,
+        pub versions: Option<Spanned<VersionsFormat>>,
+    }
+    struct TurnedColumns {
+        pub line: Option<Spanned<usize>>,
+        pub first_station: Option<Spanned<usize>>,
+        pub last_station: Option<Spanned<usize>>,
+        pub merged: Option<OneOrMany<ColumnName>>,
+    }
+}
+
+pub(super) fn turned((reading, span): Within, mut format: Turned) -> Result<SourceSettings, Error> {
+    let file = reading.file;
+    if format.header_rows.replace(0).is_some() {
+        let message = say!("`header_rows` has no meaning in this layout: each row is a line or is not used");
+        return Err(file.complain(format.layout.span(), message));
+    }
+    let position = |written: &Spanned<usize>| {
+        let wrong = || file.complain(written.span(), say!("columns are counted from 1"));
+        written.get_ref().checked_sub(1).ok_or_else(wrong)
+    };
+    let source = format.settings((reading, span), |format, contest| {
+        let (columns_at, columns) = (format.columns.span(), format.columns.get_mut());
+        let missing = || file.complain(columns_at, say!("this layout needs `line`, the column that names the lines"));
+        let written = columns.line.as_ref().ok_or_else(missing)?;
+        let line = position(written)?;
+        let first = columns.first_station.as_ref().map(position).transpose()?.unwrap_or(line + 1);
+        let last = columns.last_station.as_ref().map(position).transpose()?;
+        if let Some(written) = columns.last_station.as_ref().filter(|_| last < Some(first)) {
+            return Err(file.complain(written.span(), say!("the last station stands before the first one")));
+        }
+        if (first..=last.unwrap_or(usize::MAX)).contains(&line) {
+            return Err(file.complain(written.span(), say!("the column that names the lines is among the stations")));
+        }
+        let options = reading.options(format.options.take(), contest)?;
+        let protocol = protocol(format.accounts.take(), options, format.empty_votes);
+        Ok(Layout::Columns { protocol, line, stations: (first, last), merged: many(columns.merged.take()) })
+    })?;
+    of_protocols(reading, source, format.not_votes, format.versions)
+}
+
+layout! {
+    /// A row for each figure.
+    struct Long(Protocols, Long) {
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        pub choices: Spellings,
+        pub empty_votes: Option<EmptyVotes>,
+        pub not_votes: Option<OneOrMany<ColumnName>>,
+        pub versions: Option<Spanned<VersionsFormat>>,
+    }
+    struct LongColumns {
+        pub option: Option<OneOrMany<ColumnName>>,
+        pub votes: Option<OneOrMany<ColumnName>>,
+        pub parts: Option<OneOrMany<ColumnName>>,
+        pub merged: Option<OneOrMany<ColumnName>>,
+    }
+}
+
+pub(super) fn long((reading, span): Within, mut format: Long) -> Result<SourceSettings, Error> {
+    let mut source = format.settings((reading, span), |format, contest| {
+        let (columns_at, columns) = (format.columns.span(), format.columns.get_mut());
+        let missing = |key| lacks((reading, columns_at.clone()), key);
+        Ok(Layout::Long {
+            option: columns.option.take().ok_or_else(|| missing("option"))?.0,
+            votes: columns.votes.take().ok_or_else(|| missing("votes"))?.0,
+            choices: reading.choices(&format.choices, contest, true)?,
+            parts: many(columns.parts.take()),
+            empty_is_zero: format.empty_votes == Some(EmptyVotes::Zero),
+        })
+    })?;
+    (source.rules.merged, source.rules.of_stations) = (many(format.columns.into_inner().merged), true);
+    of_protocols(reading, source, format.not_votes, format.versions)
+}
+
+fn protocol(accounts: Option<Accounts>, options: Option<ColumnOfOption>, empty: Option<EmptyVotes>) -> WideLayout {
+    let accounts = accounts.map(|table| table.into_iter().map(|(account, columns)| (account, columns.0)).collect());
+    WideLayout { accounts, options, empty_is_zero: empty == Some(EmptyVotes::Zero) }
+}
+
+/// A source with what all layouts of protocols may say.
+fn of_protocols(
+    reading: &Reading,
+    source: SourceSettings,
+    not_votes: Option<OneOrMany<ColumnName>>,
+    versions: Option<Spanned<VersionsFormat>>,
+) -> Result<SourceSettings, Error> {
+    let versions = versions.map(|versions| versions::read(reading.file, versions)).transpose()?;
+    Ok(SourceSettings { not_votes: many(not_votes), versions, ..source })
+}

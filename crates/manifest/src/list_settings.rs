@@ -1,0 +1,36 @@
+//! The keys `others`, `threshold_in` and `list_threshold` of a contest.
+
+use std::ops::Range;
+
+use saylau_sources::error::Error;
+use saylau_tally::ThresholdIn;
+use saylau_tally::share::Threshold;
+use toml::Spanned;
+
+use crate::format::ContestFormat;
+use crate::{ElectionFile, rule};
+
+/// The list settings of one contest as they are written. The names are validated after the count, since the files may
+/// supply the ballot paper.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct StatedLists {
+    /// The names of the options that collect the votes for those who are not named.
+    pub others: Vec<Spanned<String>>,
+    /// Where the thresholds are measured.
+    pub threshold_in: ThresholdIn,
+    /// The lists with a threshold of their own.
+    pub thresholds: Vec<(Spanned<String>, Threshold)>,
+}
+
+pub(super) fn read(file: &ElectionFile, contest: &ContestFormat) -> Result<StatedLists, Error> {
+    let rule = contest.rule.as_ref().map(Spanned::get_ref);
+    let named = |name: &str, span: Range<usize>| Spanned::new(span, name.to_owned());
+    let thresholds = rule.and_then(|rule| rule.list_threshold.as_ref()).into_iter().flat_map(Spanned::get_ref);
+    let thresholds = thresholds.map(|(name, bar)| Ok((named(name, bar.span()), rule::read_bar(file, bar)?)));
+    Ok(StatedLists {
+        others: contest.others.clone(),
+        threshold_in: rule.and_then(|rule| Some(*rule.threshold_in.as_ref()?.get_ref())).unwrap_or_default(),
+        thresholds: thresholds.collect::<Result<_, Error>>()?,
+    })
+}

@@ -1,0 +1,49 @@
+//! The candidates of the party lists in `election.toml`.
+
+use std::collections::BTreeSet;
+
+use saylau_i18n::message::say;
+use saylau_sources::error::Error;
+use saylau_tally::text::{Id, is_control};
+use serde::{Deserialize, Serialize};
+use toml::Spanned;
+
+use crate::ElectionFile;
+use crate::format::ElectionFormat;
+
+/// One `[[list]]`.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PartyList {
+    /// The contest.
+    pub contest: Id,
+    /// The constituency.
+    #[serde(default = "Id::nation")]
+    pub constituency: Id,
+    /// The list on that ballot paper.
+    pub option: Id,
+    /// All its candidates, in its order.
+    pub names: Vec<String>,
+    /// The positions of those whom the party chose, 1 for the first.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub chosen: BTreeSet<usize>,
+}
+
+pub(super) fn read(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<Spanned<PartyList>>, Error> {
+    let mut seen = BTreeSet::new();
+    for written in &format.list {
+        let PartyList { contest, constituency, option, names, chosen } = written.get_ref();
+        let is_unfit = |name: &String| name.trim().is_empty() || name.contains(';') || name.contains(is_control);
+        let why = if !seen.insert((contest, constituency, option)) {
+            say!("the list `{option}` is given twice")
+        } else if names.is_empty() || names.iter().any(is_unfit) {
+            say!("each candidate needs a name, on one line and without a semicolon")
+        } else if chosen.iter().any(|position| !(1..=names.len()).contains(position)) {
+            say!("`chosen` takes positions from 1 to {}", names.len())
+        } else {
+            continue;
+        };
+        return Err(file.complain(written.span(), why));
+    }
+    Ok(format.list.clone())
+}

@@ -1,0 +1,50 @@
+//! The parties of `election.toml`: what ties a list to the candidates of the same party in other contests.
+
+use saylau_i18n::message::say;
+use saylau_sources::error::Error;
+use saylau_tally::election::Party;
+use saylau_tally::text::Id;
+
+use super::ElectionFile;
+use super::format::{ElectionFormat, OptionFormat};
+
+/// The parties, each once.
+pub(super) fn read(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<Party>, Error> {
+    let mut parties: Vec<Party> = Vec::new();
+    for party in &format.party {
+        let id = file.id(&party.id)?;
+        if parties.iter().any(|other| other.id == id) {
+            return Err(file.complain(party.id.span(), say!("the party `{id}` is listed twice")));
+        }
+        if let Some(color) = party.color.as_ref().filter(|color| !is_color(color.get_ref())) {
+            let error = file.complain(color.span(), say!("a colour is `#` and six hexadecimal digits"));
+            return Err(error.help(say!("write it as in `#0d2f6e`")));
+        }
+        let color = party.color.as_ref().map(|color| color.get_ref().to_ascii_lowercase());
+        parties.push(Party { name: file.name_or(party.name.as_ref(), &id)?, id, color });
+    }
+    Ok(parties)
+}
+
+fn is_color(text: &str) -> bool {
+    text.strip_prefix('#')
+        .is_some_and(|digits| digits.len() == 6 && digits.bytes().all(|digit| digit.is_ascii_hexdigit()))
+}
+
+/// The party of an option: the one it names, or the one whose identifier it has, as lists do.
+pub(super) fn of_option(
+    file: &ElectionFile,
+    option: &OptionFormat,
+    id: &Id,
+    parties: &[Party],
+) -> Result<Option<Id>, Error> {
+    let Some(named) = &option.party else {
+        return Ok(parties.iter().map(|party| &party.id).find(|party| *party == id).cloned());
+    };
+    let party = file.id(named)?;
+    if parties.iter().all(|known| known.id != party) {
+        let error = file.unknown(&say!("party"), named, parties.iter().map(|party| &party.id));
+        return Err(if parties.is_empty() { error.help(say!("add a table `[[party]]`")) } else { error });
+    }
+    Ok(Some(party))
+}

@@ -1,0 +1,146 @@
+//! A profile: how a publisher's files are described, without an election. Whoever counts them names the files.
+
+use jiff::civil::date;
+use saylau_sources::error::Error;
+use saylau_tally::election::{Constituency, Contest, ContestKind, Election, Round};
+use saylau_tally::rules::Rule;
+use saylau_tally::text::{Id, Text};
+use serde::Deserialize;
+use toml::Spanned;
+
+use super::described::DescribedFormat;
+use super::layouts::SourceFormat;
+use super::values::{Name, OneOrMany};
+use super::{Constituencies, ContestSettings, ElectionFile, Settings, sources};
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ProfileFormat {
+    title: Option<Spanned<Name>>,
+    source: Vec<Spanned<DescribedFormat>>,
+}
+
+impl ElectionFile {
+    /// The profile of these bytes; `name` is shown in errors.
+    pub fn profile(name: &str, content: &[u8]) -> Result<Self, Error> {
+        Self::named(name, content)
+    }
+
+    /// Returns the sources of a profile, each with its contest and its share of these files.
+    pub fn profile_sources(&self, files: &[String]) -> Result<Vec<Spanned<DescribedFormat>>, Error> {
+        Ok(self.profile_format(files)?.source)
+    }
+
+    fn profile_format(&self, files: &[String]) -> Result<ProfileFormat, Error> {
+        let mut format: ProfileFormat = self.parse()?;
+        let only = format.source.len() == 1;
+        for source in &mut format.source {
+            let span = source.span();
+            let source = source.get_mut();
+            // Of several sources each has to say which of the files are its own, wherever they lie.
+            let written = source.files.take().filter(|_| !only).map(|files| files.into_inner().0);
+            let own = match written {
+                Some(written) => {
+                    written.iter().map(|file| Spanned::new(file.span(), name_of(file.get_ref()))).collect()
+                }
+                None => files.iter().map(|file| Spanned::new(span.clone(), file.clone())).collect(),
+            };
+            if !source.has_contest() {
+                source.contest = Some(Spanned::new(span.clone(), "contest".to_owned()));
+            }
+            source.files = Some(Spanned::new(span, OneOrMany(own)));
+        }
+        Ok(format)
+    }
+
+    /// What a profile says of these files. The contests are those that its sources name and `contests`, which the files name; their votes are
+    /// counted, and nobody is elected.
+    pub fn profile_settings(&self, files: &[String], contests: &[String]) -> Result<Settings, Error> {
+        let format = self.profile_format(files)?;
+        let named = format.source.iter().filter_map(|source| source.get_ref().contest.as_ref());
+        let mut named: Vec<String> = named.map(|contest| contest.get_ref().clone()).collect();
+        named.extend(contests.iter().cloned());
+        let in_constituencies = format.source.iter().any(|source| source.get_ref().has_constituencies());
+        let constituencies = if in_constituencies { Constituencies::AsFound } else { Constituencies::Nation };
+        let title = format.title.as_ref().map_or_else(|| Ok(Text::same("Results")), |title| self.name(title))?;
+        let mut election = Election {
+            id: Id::nation(),
+            title,
+            // A count needs no day.
+            date: date(2000, 1, 1),
+            part: None,
+            regions: Vec::new(),
+            parties: Vec::new(),
+            contests: Vec::new(),
+        };
+        for name in named {
+            // What a file calls a contest and cannot be a name is told with its row.
+            let Ok(id) = Id::new(name) else { continue };
+            if election.contest(&id).is_none() {
+                election.contests.push(contest(id, constituencies));
+            }
+        }
+        let contests: Vec<ContestSettings> = election.contests.iter().map(|_| as_found(constituencies)).collect();
+        let described = format.source.into_iter().map(|source| SourceFormat::Described(source.into())).collect();
+        let (_, mut sources) = sources::read(self, None, described, &election, &contests)?;
+        // All contests are counted, so there are no others.
+        for source in &mut sources {
+            source.leaves_out_others = false;
+        }
+        Ok(Settings {
+            election,
+            contests,
+            stations: None,
+            reported: None,
+            register: None,
+            sources,
+            below: Vec::new(),
+            decisions: Vec::new(),
+            acceptances: Vec::new(),
+            assumptions: Vec::new(),
+            calendar: None,
+            commission: None,
+            replaces: None,
+            previous: None,
+            corrections: None,
+            min_ballots: None,
+            together: Vec::new(),
+        })
+    }
+}
+
+/// The name of a file without its folders.
+fn name_of(path: &str) -> String {
+    path.rsplit('/').next().unwrap_or(path).to_owned()
+}
+
+fn contest(id: Id, constituencies: Constituencies) -> Contest {
+    let nation = |id: Id| Constituency {
+        name: Text::same(id.as_str()),
+        id,
+        region: None,
+        seats: None,
+        entitled: None,
+        options: Vec::new(),
+    };
+    let listed = if constituencies == Constituencies::Nation { vec![nation(Id::nation())] } else { Vec::new() };
+    let title = Text::same(id.as_str());
+    let kind = ContestKind::Custom(Rule::Count);
+    Contest { id, title, kind, round: Round::First, votes_each: 1, ranked: false, constituencies: listed }
+}
+
+fn as_found(constituencies: Constituencies) -> ContestSettings {
+    ContestSettings {
+        date: None,
+        assumed: Vec::new(),
+        constituencies,
+        options_as_found: true,
+        shared: Vec::new(),
+        options_at: std::collections::BTreeMap::new(),
+        own_ballot: Vec::new(),
+        second_round: false,
+        first_preferences: false,
+        votes_unsaid: None,
+        votes_said: false,
+    }
+}

@@ -1,0 +1,46 @@
+//! What cannot stand beside a rule that counts ranked ballots in rounds.
+
+use saylau_i18n::message::say;
+use saylau_sources::error::Error;
+use saylau_tally::election::{Contest, Role};
+use toml::Spanned;
+
+use super::ElectionFile;
+use super::format::{ContestFormat, ElectionFormat};
+
+/// Refuses what a ranked count would have to ignore. Any other contest passes.
+pub(super) fn check(
+    file: &ElectionFile,
+    contest: &Contest,
+    format: &ContestFormat,
+    election: &ElectionFormat,
+) -> Result<(), Error> {
+    if contest.ranked_reading().is_none() {
+        return Ok(());
+    }
+    let in_a_source = election.source.iter().any(|source| source.ranks_in(contest.id.as_str()));
+    let keys = [
+        ("ranks", format.ranks.as_ref().map(Spanned::span).or_else(|| in_a_source.then(|| format.id.span()))),
+        ("votes_each", format.votes_each.as_ref().map(Spanned::span)),
+        ("follows", format.follows.as_ref().map(Spanned::span)),
+    ];
+    if let Some((key, span)) = keys.into_iter().find_map(|(key, span)| Some((key, span?))) {
+        return Err(file
+            .complain(span, say!("`{key}` has no meaning where ranked ballots are counted in rounds"))
+            .help(say!("remove it, or name another rule")));
+    }
+    let parts =
+        election.part.as_ref().map(Spanned::span).or_else(|| election.below.first().map(|below| below.result.span()));
+    if let Some(span) = parts {
+        return Err(file
+            .complain(span, say!("a ranked count needs all ballots at once, and cannot be added up from parts"))
+            .help(say!("name the files of all ballots in one election.toml, without `part` and `[[below]]`")));
+    }
+    let mut options = format.constituency.iter().flat_map(|constituency| &constituency.option).chain(&format.option);
+    match options.find(|option| option.role == Role::AgainstAll) {
+        Some(option) => Err(file
+            .complain(option.id.span(), say!("a ranked count has no rule for votes against all"))
+            .help(say!("remove its `role`: the option is then counted like a candidate, and can win"))),
+        None => Ok(()),
+    }
+}

@@ -1,0 +1,77 @@
+//! Which rows of a file are passed over, and how its numbers are written.
+
+use saylau_i18n::message::say;
+use saylau_sources::error::Error;
+use saylau_sources::row_rules::{Cells, Fits, Numbers, RowRules, SkipRule};
+use toml::Spanned;
+
+use super::ElectionFile;
+use super::format::{NumbersFormat, SkipFormat};
+use super::values::OneOrMany;
+
+/// The rules of the rows, from the keys that write them.
+pub(super) fn rules(
+    file: &ElectionFile,
+    skip_rows: Option<u64>,
+    skip: Vec<Spanned<SkipFormat>>,
+    numbers: Option<&Spanned<NumbersFormat>>,
+    cells: Cells,
+) -> Result<RowRules, Error> {
+    Ok(RowRules {
+        skip_rows: skip_rows.unwrap_or(0),
+        skip: skip.into_iter().map(|rule| skip_rule(file, rule)).collect::<Result<_, _>>()?,
+        numbers: self::numbers(file, numbers)?,
+        cells,
+        ..RowRules::default()
+    })
+}
+
+/// How numbers are written.
+pub(super) fn numbers(file: &ElectionFile, format: Option<&Spanned<NumbersFormat>>) -> Result<Numbers, Error> {
+    let Some(format) = format else { return Ok(Numbers::default()) };
+    let one = |mark: &Option<Spanned<String>>, allowed: &[char]| one_of(file, mark.as_ref(), allowed);
+    let numbers = Numbers {
+        thousands: one(&format.get_ref().thousands, &[' ', ',', '.', '\''])?,
+        decimal: one(&format.get_ref().decimal, &['.', ','])?,
+        share: format.get_ref().share,
+    };
+    if numbers.thousands.is_some() && numbers.thousands == numbers.decimal {
+        return Err(file.complain(format.span(), say!("the same sign cannot separate both thousands and decimals")));
+    }
+    Ok(numbers)
+}
+
+/// A mark that is one of a few characters.
+fn one_of(file: &ElectionFile, mark: Option<&Spanned<String>>, allowed: &[char]) -> Result<Option<char>, Error> {
+    let Some(mark) = mark else { return Ok(None) };
+    let mut letters = mark.get_ref().chars();
+    match (letters.next(), letters.next()) {
+        (Some(letter), None) if allowed.contains(&letter) => Ok(Some(letter)),
+        _ => {
+            let listed = allowed.iter().map(|letter| format!("\"{letter}\"")).collect::<Vec<_>>().join(", ");
+            Err(file.complain(mark.span(), say!("the mark is one of {listed}")))
+        }
+    }
+}
+
+fn skip_rule(file: &ElectionFile, rule: Spanned<SkipFormat>) -> Result<SkipRule, Error> {
+    let span = rule.span();
+    let SkipFormat { column, equals, starts_with, empty } = rule.into_inner();
+    let texts = |texts: OneOrMany<String>| texts.0.into_iter().map(|text| text.into_inner().trim().to_owned());
+    let fits = match (equals, starts_with, empty) {
+        (Some(equals), None, None) => Fits::Equals(texts(equals).collect()),
+        (None, Some(starts), None) => Fits::StartsWith(texts(starts).collect()),
+        (None, None, Some(true)) => Fits::Empty,
+        _ => {
+            return Err(file
+                .complain(span, say!("each rule needs exactly one of `equals`, `starts_with` and `empty = true`"))
+                .help(say!("write several rules for several ways to tell such rows")));
+        }
+    };
+    if matches!(&fits, Fits::Equals(texts) | Fits::StartsWith(texts) if texts.iter().any(String::is_empty)) {
+        return Err(file
+            .complain(span, say!("an empty text would skip every row"))
+            .help(say!("use `empty = true` for an empty cell")));
+    }
+    Ok(SkipRule { column, fits })
+}

@@ -1,0 +1,49 @@
+//! What `election.toml` says of figures that the files do not state.
+
+use std::ops::Range;
+
+use saylau_i18n::message::say;
+use saylau_sources::error::Error;
+use saylau_tally::election::DroppedOut;
+use saylau_tally::text::Id;
+
+use super::ElectionFile;
+use super::contests::read_dropped_out;
+use super::format::{ContestFormat, KindFormat};
+
+/// What one contest says of figures that its files do not state.
+#[doc(hidden)]
+#[non_exhaustive]
+#[derive(Default)]
+pub struct Unstated {
+    /// Whether a station that states neither its invalid ballots nor those in its boxes has no invalid ones.
+    pub invalid_is_zero: bool,
+    /// Constituencies with the electors present at their sitting, and where that stands in the file.
+    pub present: Vec<(Id, u64, Range<usize>)>,
+    /// Of a first round: who withdrew after it, and where that stands in the file.
+    pub dropped_out: Vec<(DroppedOut, Range<usize>)>,
+}
+
+pub(super) fn read(file: &ElectionFile, contest: &ContestFormat) -> Result<Unstated, Error> {
+    let invalid_is_zero = contest.unstated_invalid.is_some() || file.premises().quorum.is_some();
+    let mut unstated = Unstated { invalid_is_zero, present: Vec::new(), dropped_out: Vec::new() };
+    for out in contest.dropped_out.iter().filter(|_| contest.follows.is_none()) {
+        unstated.dropped_out.push((read_dropped_out(file, out)?, out.option.span()));
+    }
+    for constituency in &contest.constituency {
+        let Some(written) = &constituency.present else { continue };
+        let present = *written.get_ref();
+        if *contest.kind.get_ref() != KindFormat::Senate {
+            return Err(file
+                .complain(written.span(), say!("only the Senate is elected at a sitting of electors"))
+                .help(say!("remove `present`, or set `kind = \"senate\"`")));
+        }
+        if let Some(entitled) = constituency.entitled.filter(|entitled| *entitled < present) {
+            return Err(file
+                .complain(written.span(), say!("{present} {present|elector is|electors are} present, but there {entitled|is|are} only {entitled}"))
+                .help(say!("correct the number that is wrong")));
+        }
+        unstated.present.push((file.id(&constituency.id)?, present, written.span()));
+    }
+    Ok(unstated)
+}

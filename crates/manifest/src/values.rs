@@ -1,0 +1,209 @@
+//! Values that `election.toml` lets people write in more than one way.
+//!
+//! Each has a visitor of its own instead of an untagged enum: an untagged enum loses the place of the mistake and says only
+//! that nothing matched.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::marker::PhantomData;
+
+use saylau_i18n::message::say;
+use saylau_tally::text::Text;
+use serde::de::value::MapAccessDeserializer;
+use serde::de::{Error as _, MapAccess, SeqAccess, Visitor};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use toml::Spanned;
+use toml::value::Datetime;
+
+/// Wraps a value that was not read from a file, and so has no position.
+pub fn unspanned<T>(value: T) -> Spanned<T> {
+    Spanned::new(0..0, value)
+}
+
+/// Converts a date to a TOML date. A negative year becomes the year 0.
+pub fn date(date: jiff::civil::Date) -> Spanned<Datetime> {
+    let year = date.year().try_into().unwrap_or(0);
+    unspanned(toml::value::Date { year, month: date.month().unsigned_abs(), day: date.day().unsigned_abs() }.into())
+}
+
+pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}
+
+/// A name: one text for all languages, or a table of languages.
+#[derive(Clone, Debug)]
+pub struct Name(pub Text);
+
+impl Serialize for Name {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match &self.0.en {
+            Some(text) if self.0 == Text::same(text) => serializer.serialize_str(text),
+            _ => self.0.serialize(serializer),
+        }
+    }
+}
+
+impl<'de> Deserialize<'de> for Name {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        struct NameVisitor;
+        impl<'de> Visitor<'de> for NameVisitor {
+            type Value = Name;
+
+            fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
+                f.write_str(
+                    &say!("a text, or a table of texts such as { kk = \"…\", ru = \"…\", en = \"…\" }").sealed(),
+                )
+            }
+
+            fn visit_str<E: serde::de::Error>(self, text: &str) -> Result<Name, E> {
+                if text.trim().is_empty() {
+                    Err(E::custom(say!("a name cannot be empty").sealed()))
+                } else {
+                    Ok(Name(Text::same(text)))
+                }
+            }
+
+            fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Name, A::Error> {
+                let text = Text::deserialize(MapAccessDeserializer::new(map))?;
+                let blank = |name: &Option<String>| name.as_ref().is_some_and(|name| name.trim().is_empty());
+                if text.is_empty() || blank(&text.kk) || blank(&text.ru) || blank(&text.en) {
+                    return Err(A::Error::custom(
+                        say!("a name needs at least one language, and no empty text").sealed(),
+                    ));
+                }
+                Ok(Name(text))
+            }
+        }
+        deserializer.deserialize_any(NameVisitor)
+    }
+}
+
+/// One value or a list of at least one, each with its place.
+#[derive(Clone, Debug)]
+pub struct OneOrMany<T>(pub Vec<Spanned<T>>);
+
+impl<T> FromIterator<T> for OneOrMany<T> {
+    fn from_iter<I: IntoIterator<Item = T>>(values: I) -> Self {
+        Self(values.into_iter().map(unspanned).collect())
+    }
+}
+
+impl<T: Serialize> Serialize for OneOrMany<T> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match self.0.as_slice() {
+            [one] => one.serialize(serializer),
+            many => many.serialize(serializer),
+        }
+    }
+}
+
+/// The values of a key that may be left out.
+pub(super) fn many<T>(values: Option<OneOrMany<T>>) -> Vec<Spanned<T>> {
+    values.map_or_default(|values| values.0)
+}
+
+impl<'de, T: Deserialize<'de>> Deserialize<'de> for OneOrMany<T> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        // The place of a single value is known only from outside of it, so the value is asked for with its place first.
+        let value = Spanned::<OneOrManyInside<T>>::deserialize(deserializer)?;
+        let span = value.span();
+        match value.into_inner() {
+            OneOrManyInside::One(one) => Ok(Self(vec![Spanned::new(span, one)])),
+            OneOrManyInside::Many(many) if many.is_empty() => {
+                Err(D::Error::custom(say!("the list cannot be empty").sealed()))
+            }
+            OneOrManyInside::Many(many) => Ok(Self(many)),
+        }
+    }
+}
+
+enum OneOrManyInside<T> {
+    One(T),
+    Many(Vec<Spanned<T>>),
+}
+
+impl<'de, T: Deserialize<'de>> Deserialize<'de> for OneOrManyInside<T> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        struct ListVisitor<T>(PhantomData<T>);
+        impl<'de, T: Deserialize<'de>> Visitor<'de> for ListVisitor<T> {
+            type Value = OneOrManyInside<T>;
+
+            fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
+                f.write_str(&say!("one value, or a list of them").sealed())
+            }
+
+            fn visit_str<E: serde::de::Error>(self, text: &str) -> Result<Self::Value, E> {
+                T::deserialize(serde::de::value::StrDeserializer::new(text)).map(OneOrManyInside::One)
+            }
+
+            fn visit_i64<E: serde::de::Error>(self, number: i64) -> Result<Self::Value, E> {
+                T::deserialize(serde::de::value::I64Deserializer::new(number)).map(OneOrManyInside::One)
+            }
+
+            fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Self::Value, A::Error> {
+                T::deserialize(MapAccessDeserializer::new(map)).map(OneOrManyInside::One)
+            }
+
+            fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<Self::Value, A::Error> {
+                let mut many = Vec::new();
+                while let Some(value) = list.next_element()? {
+                    many.push(value);
+                }
+                Ok(OneOrManyInside::Many(many))
+            }
+        }
+        deserializer.deserialize_any(ListVisitor(PhantomData))
+    }
+}
+
+/// One value for all contests, or a table of contests.
+#[derive(Clone, Debug, Serialize)]
+#[serde(untagged)]
+pub enum ForContests<T> {
+    /// The same for every contest that has constituencies.
+    All(Spanned<T>),
+    /// Contest = value.
+    Each(BTreeMap<Spanned<String>, Spanned<T>>),
+}
+
+impl<'de, T: Deserialize<'de>> Deserialize<'de> for ForContests<T> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let value = Spanned::<ForContestsInside<T>>::deserialize(deserializer)?;
+        let span = value.span();
+        Ok(match value.into_inner() {
+            ForContestsInside::All(value) => Self::All(Spanned::new(span, value)),
+            ForContestsInside::Each(each) => Self::Each(each),
+        })
+    }
+}
+
+enum ForContestsInside<T> {
+    All(T),
+    Each(BTreeMap<Spanned<String>, Spanned<T>>),
+}
+
+impl<'de, T: Deserialize<'de>> Deserialize<'de> for ForContestsInside<T> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        struct TableVisitor<T>(PhantomData<T>);
+        impl<'de, T: Deserialize<'de>> Visitor<'de> for TableVisitor<T> {
+            type Value = ForContestsInside<T>;
+
+            fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
+                f.write_str(&say!("one value, or a table of contests and values").sealed())
+            }
+
+            fn visit_str<E: serde::de::Error>(self, text: &str) -> Result<Self::Value, E> {
+                T::deserialize(serde::de::value::StrDeserializer::new(text)).map(ForContestsInside::All)
+            }
+
+            fn visit_i64<E: serde::de::Error>(self, number: i64) -> Result<Self::Value, E> {
+                T::deserialize(serde::de::value::I64Deserializer::new(number)).map(ForContestsInside::All)
+            }
+
+            fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Self::Value, A::Error> {
+                BTreeMap::deserialize(MapAccessDeserializer::new(map)).map(ForContestsInside::Each)
+            }
+        }
+        deserializer.deserialize_any(TableVisitor(PhantomData))
+    }
+}

@@ -1,0 +1,44 @@
+//! How often members were absent, for a terminal.
+
+use std::collections::BTreeSet;
+
+use crate::votes::absences::Absences;
+use jiff::civil::Date;
+use saylau_tally::text::Language;
+
+use crate::answers::put;
+use saylau_i18n::numbers;
+use saylau_i18n::{Values, Words};
+
+/// The absences in words: who was absent more than three times, of whom it is open, and everybody else. Lines end with `\n`.
+pub fn render_absences(absences: &[Absences], language: Language) -> String {
+    let words = Words::of(language);
+    let mut text = String::new();
+    let days =
+        |days: &BTreeSet<Date>| days.iter().map(|day| numbers::date(*day, language)).collect::<Vec<_>>().join(", ");
+    for (key, answer) in [("absences-more", Some(true)), ("absences-perhaps", None), ("absences-fewer", Some(false))] {
+        let of_these: Vec<_> = absences.iter().filter(|one| one.more_than_thrice() == answer).collect();
+        if of_these.is_empty() {
+            continue;
+        }
+        put(&mut text, &words.plain(key));
+        for one in of_these {
+            let values = Values::default().text("member", one.member.to_string()).number(
+                "absent",
+                u64::try_from(one.absent.len()).unwrap_or(u64::MAX),
+                &words,
+            );
+            let mut line = words.say("absences-of", &values);
+            if !one.absent.is_empty() {
+                line = format!("{line} ({})", days(&one.absent));
+            }
+            if !one.unclear.is_empty() {
+                let unclear = Values::default().text("days", days(&one.unclear));
+                line = format!("{line}; {}", words.say("absences-unclear", &unclear));
+            }
+            put(&mut text, &format!("  {line}"));
+        }
+    }
+    put(&mut text, &words.plain(if absences.is_empty() { "absences-none" } else { "absences-reasons" }));
+    text
+}

@@ -1,0 +1,396 @@
+//! A vote of the Chambers, and a case in a procedure, in words for a terminal.
+
+use std::collections::BTreeSet;
+use std::fmt::Write as _;
+
+use crate::procedures::procedure::{Account, Entry, Next};
+use crate::term::When;
+use crate::votes::chamber::{BodyDecision, Decision, VoteOutcome};
+use crate::votes::motion::{EDITION, IN_FORCE_FROM, IN_FORCE_UNTIL};
+use crate::votes::roll::Body;
+use saylau_tally::finding::{Finding, SetAside, Severity};
+use saylau_tally::law::Citation;
+use saylau_tally::outcome::{Step, Value};
+use saylau_tally::text::{Language, Text, visible};
+
+use saylau_i18n::wording::{self, sentence};
+use saylau_i18n::{Values, Words};
+use saylau_i18n::{citation, numbers};
+
+/// Where whoever gives the votes states the facts beside them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FactsIn {
+    /// The `vote.toml` of a folder.
+    Folder,
+    /// The command line, beside a list of votes.
+    CommandLine,
+    /// The event of a case.
+    Event,
+}
+
+/// A vote in words: the outcome, the figures of each body, every step, why where it did not carry, and the sentence for the minutes.
+pub fn render_vote(
+    title: Option<&Text>,
+    decision: &Decision,
+    (findings, set_aside): (&[Finding], &[SetAside]),
+    facts: FactsIn,
+    language: Language,
+) -> String {
+    let words = Words::of(language);
+    let mut text = String::new();
+    if let Some(title) = title {
+        put(&mut text, 0, title.get(language));
+    }
+    let heading = Values::default()
+        .text("motion", words.plain(&format!("word-motion-{}", decision.motion)))
+        .text("moment", moment(decision.at, language));
+    put(&mut text, 0, &words.say("vote-heading", &heading));
+    put(&mut text, 0, &outcome(decision, &words));
+    vote(&mut text, 1, decision, &words);
+    put_facts(&mut text, &decision.steps, facts, &words);
+    text.push('\n');
+    for finding in findings.iter().chain(&decision.findings) {
+        put(&mut text, 0, &said_finding(finding, &words));
+        let row = set_aside.iter().find(|row| {
+            finding.place.as_ref().is_some_and(|place| row.place.line == place.line && row.place.file == place.file)
+        });
+        if let Some(row) = row {
+            put(&mut text, 2, &visible(row.row.trim()));
+        }
+    }
+    let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
+    let values = Values::default().number("findings", count(findings.len() + decision.findings.len()), &words).number(
+        "rows",
+        count(set_aside.len()),
+        &words,
+    );
+    put(&mut text, 0, &words.say("vote-findings", &values));
+    if let Some(minutes) = minutes(title, decision, findings, &words) {
+        put(&mut text, 0, &format!("\n{}\n{minutes}", words.plain("minutes-heading")));
+    }
+    text
+}
+
+/// The decision in one sentence to be copied into the minutes: what was decided, by which count and which article, and what follows.
+/// A vote that is not decided, or whose list has to be corrected first, has none.
+pub fn minutes(title: Option<&Text>, decision: &Decision, findings: &[Finding], words: &Words) -> Option<String> {
+    if findings.iter().any(|finding| finding.severity == Severity::Blocking) {
+        return None;
+    }
+    let rule = decision.motion.rule();
+    let (key, by_bar) = match decision.outcome {
+        VoteOutcome::Unresolved => return None,
+        VoteOutcome::Adopted => ("minutes-adopted", true),
+        VoteOutcome::NotAdopted => ("minutes-not-adopted", true),
+        VoteOutcome::NoQuorum => ("minutes-no-quorum", false),
+        VoteOutcome::Quorate => ("minutes-quorate", false),
+        VoteOutcome::Inadmissible => ("minutes-inadmissible", true),
+    };
+    let counts: Vec<String> = decision.bodies.iter().map(|body| count_for_minutes(body, by_bar, words)).collect();
+    let mut cited = match decision.outcome {
+        VoteOutcome::Adopted | VoteOutcome::NotAdopted => vec![Citation::constitution(rule.article), rule.bar_at()],
+        VoteOutcome::Quorate => vec![Citation::constitution(rule.article)],
+        _ => decision.reasons.iter().map(|reason| reason.citation.clone()).collect(),
+    };
+    let mut seen = BTreeSet::new();
+    cited.retain(|citation| seen.insert(citation.clone()));
+    let mut articles = citation::say_all(&cited, words);
+    if !(IN_FORCE_FROM..=IN_FORCE_UNTIL).contains(&decision.at.date) {
+        articles = format!("{articles}; {}", words.say("minutes-wording", &Values::default().text("name", EDITION)));
+    }
+    let what = title.map_or_else(
+        || words.plain(&format!("word-motion-{}", decision.motion)),
+        |title| title.get(words.language()).to_owned(),
+    );
+    let then = decision.consequence.as_ref().map(|step| format!("; {}", clause(&sentence(step, words))));
+    let values = Values::default()
+        .text("moment", numbers::date(decision.at.date, words.language()))
+        .text("what", what)
+        .text("counts", counts.join("; "))
+        .text("articles", articles)
+        .text("then", then.unwrap_or_default());
+    Some(words.say(key, &values))
+}
+
+fn count_for_minutes(body: &BodyDecision, by_bar: bool, words: &Words) -> String {
+    let count = &body.count;
+    let (margin, comparison) = if by_bar { (body.margin, body.bar) } else { (body.quorum_margin, body.quorum) };
+    let values = Values::default()
+        .text("body", words.plain(&format!("word-{}", count.body)))
+        .number("for", count.votes_for, words)
+        .number("present", count.present.unwrap_or_default(), words)
+        .number("needed", margin.map_or(0, |margin| margin.needed), words)
+        .number("total", comparison.map_or(count.total, |comparison| comparison.whole), words);
+    match (count.against, count.abstained) {
+        _ if !by_bar => words.say("minutes-present", &values),
+        _ if count.body == Body::Parliament => words.say("minutes-signed", &values),
+        (Some(against), Some(abstained)) => {
+            words.say("minutes-votes", &values.number("against", against, words).number("abstained", abstained, words))
+        }
+        _ => words.say("minutes-votes-for", &values),
+    }
+}
+
+/// A sentence as the last part of another one: names of offices keep their capital letter.
+fn clause(sentence: &str) -> String {
+    const NAMES: [&str; 9] =
+        ["Президент", "Правительств", "Үкімет", "Парламент", "Сенат", "Мажилис", "Мәжіліс", "Конституци", "Палат"];
+    let sentence = sentence.trim_end_matches('.');
+    let mut letters = sentence.chars();
+    match letters.next() {
+        Some(first) if !NAMES.iter().any(|name| sentence.starts_with(name)) => {
+            first.to_lowercase().chain(letters).collect()
+        }
+        _ => sentence.to_owned(),
+    }
+}
+
+/// Where the facts are stated that somebody has to state.
+fn put_facts<'s>(text: &mut String, steps: impl IntoIterator<Item = &'s Step>, place: FactsIn, words: &Words) {
+    let asked = steps.into_iter().filter(|step| step.key == "facts-missing").filter_map(|step| {
+        match step.values.get("facts") {
+            Some(Value::Text(names)) => Some(names.split(", ")),
+            _ => None,
+        }
+    });
+    let (key, written): (_, fn(&str) -> String) = match place {
+        FactsIn::Folder => ("facts-in-folder", |name| format!("{name} = …")),
+        FactsIn::CommandLine => ("facts-in-list", |name| format!("--fact {name}=…")),
+        FactsIn::Event => ("facts-in-event", |name| format!("{name} = …")),
+    };
+    let facts: Vec<String> = asked.flatten().map(written).collect();
+    if facts.is_empty() {
+        return;
+    }
+    let facts = match place {
+        FactsIn::Folder => facts.join("; "),
+        FactsIn::CommandLine => facts.join(" "),
+        FactsIn::Event => format!("{{ {} }}", facts.join(", ")),
+    };
+    put(text, 1, &words.say(key, &Values::default().text("facts", facts)));
+}
+
+/// The outcome in a line, with what the Constitution attaches to it.
+pub fn outcome(decision: &Decision, words: &Words) -> String {
+    let outcome = words.plain(&format!("word-vote-{}", decision.outcome.name()));
+    let line = words.say("vote-outcome-line", &Values::default().text("outcome", outcome));
+    decision.consequence.as_ref().map_or(line.clone(), |step| format!("{line}. {}", said(step, words)))
+}
+
+/// That the result of an open vote is not written, and what to do.
+pub fn render_open_vote(language: Language) -> String {
+    let words = Words::of(language);
+    format!("{}\n{}\n", words.plain("refusal"), words.plain("refusal-provisional"))
+}
+
+/// A case in words: what happened and what was refused, where it stands, what may follow and by when.
+pub fn render_case(title: Option<&Text>, account: &Account, language: Language) -> String {
+    let words = Words::of(language);
+    let mut text = String::new();
+    if let Some(title) = title {
+        put(&mut text, 0, title.get(language));
+    }
+    let procedure = words.plain(&format!("word-procedure-{}", account.procedure));
+    put(&mut text, 0, &words.say("case-heading", &Values::default().text("procedure", procedure)));
+    for entry in &account.entries {
+        text.push('\n');
+        happened(&mut text, entry, &words);
+    }
+    text.push('\n');
+    let state = Values::default().text("state", state(&account.state, &words));
+    put(&mut text, 0, &words.say("case-state", &state));
+    if account.ended {
+        put(&mut text, 0, &words.plain("case-ended"));
+    }
+    if let Some(question) = &account.open_question {
+        said_step(&mut text, 0, '!', question, &words);
+    } else if let Some(due) = &account.due {
+        let values = Values::default().text("last", numbers::date(due.last_day, language));
+        let said = match &due.lapse {
+            None => words.say("case-due", &values),
+            Some(lapse) => words.say("case-due-then", &values.text("lapse", self::state(lapse, &words))),
+        };
+        put(&mut text, 0, &format!("{said} [{}]", citation::say(&due.citation, &words)));
+    }
+    if !account.next.is_empty() {
+        put(&mut text, 0, &words.plain("case-next"));
+    }
+    for next in &account.next {
+        put(&mut text, 1, &format!("- {}", said_next(next, &words)));
+    }
+    text
+}
+
+fn happened(text: &mut String, entry: &Entry, words: &Words) {
+    let values = Values::default()
+        .text("moment", moment(entry.at, words.language()))
+        .text("from", state(&entry.from, words))
+        .text("to", state(&entry.to, words));
+    let said = match &entry.event {
+        None => words.say("case-lapse", &values),
+        Some(name) => {
+            let key = match (entry.refused, entry.open) {
+                (true, _) => "case-refused",
+                (_, true) => "case-open",
+                _ => "case-event",
+            };
+            words.say(key, &values.text("event", event(name, words)))
+        }
+    };
+    let by = entry.steps.iter().find(|step| step.key == "event-happened");
+    let by = by.map_or_default(|step| format!(" [{}]", citation::say(&step.citation, words)));
+    put(text, 0, &format!("{said}{by}"));
+    if let Some(decision) = &entry.decision {
+        vote(text, 1, decision, words);
+    }
+    // The steps of a vote are told by the vote, and where the event led stands in the line above.
+    let told = |step: &&Step| entry.decision.as_ref().is_some_and(|vote| vote.reasons.contains(step));
+    for step in entry.steps.iter().filter(|step| !told(step) && step.key != "event-happened") {
+        said_step(text, 1, if entry.refused || entry.open { '!' } else { '·' }, step, words);
+    }
+    put_facts(text, &entry.steps, FactsIn::Event, words);
+}
+
+/// The figures of a vote and its steps.
+fn vote(text: &mut String, indent: usize, decision: &Decision, words: &Words) {
+    for body in &decision.bodies {
+        put(text, indent, &figures(body, words));
+    }
+    for step in decision.steps.iter().filter(|step| step.key != "vote-outcome") {
+        said_step(text, indent, '·', step, words);
+    }
+    if !matches!(decision.outcome, VoteOutcome::Adopted | VoteOutcome::Quorate) && !decision.reasons.is_empty() {
+        put(text, indent, &words.plain("vote-reasons"));
+        for reason in &decision.reasons {
+            let said = said(reason, words);
+            put(text, indent, &format!("- {said}"));
+        }
+    }
+    for flag in &decision.flags {
+        said_step(text, indent, '!', flag, words);
+    }
+}
+
+fn figures(body: &BodyDecision, words: &Words) -> String {
+    let count = &body.count;
+    let values = Values::default()
+        .text("body", words.plain(&format!("word-{}", count.body)))
+        .number("total", count.total, words)
+        .number("for", count.votes_for, words);
+    if count.body == Body::Parliament {
+        return words.say("vote-signatures", &values);
+    }
+    let known = |values: Values, name: &str, number: Option<u64>| match number {
+        Some(number) => values.number(name, number, words),
+        None => values.text(name, words.plain("word-not-stated")),
+    };
+    let values = known(values, "present", count.present);
+    let values = known(values, "against", count.against);
+    words.say("vote-figures", &known(values, "abstained", count.abstained))
+}
+
+/// A step with its provision, and the arithmetic of its comparison in a line of its own.
+fn said_step(text: &mut String, indent: usize, mark: char, step: &Step, words: &Words) {
+    put(text, indent, &format!("{mark} {}", said(step, words)));
+    if let Some(comparison) = &step.comparison {
+        let (verdict, sum) = (wording::verdict(comparison, words), wording::arithmetic(comparison, words));
+        put(text, indent + 2, &format!("{verdict}: {sum}"));
+    }
+}
+
+fn said(step: &Step, words: &Words) -> String {
+    format!("{} [{}]", sentence(step, words), citation::say(&step.citation, words))
+}
+
+fn said_finding(finding: &Finding, words: &Words) -> String {
+    let values = Values::of(&finding.values, words, ToString::to_string);
+    let said = words.say(&format!("finding-{}", finding.code), &values);
+    let severity = match finding.severity {
+        Severity::Blocking => "severity-blocking",
+        Severity::Warning => "severity-warning",
+        Severity::Note => "severity-note",
+    };
+    let place = finding.place.as_ref().map(|place| {
+        let column = place.column.map_or_default(|column| format!(":{column}"));
+        format!("{}:{}{column}: ", place.file, place.line)
+    });
+    format!("{}{}: {said}", place.unwrap_or_default(), words.plain(severity))
+}
+
+fn said_next(next: &Next, words: &Words) -> String {
+    let values = Values::default().text("event", event(&next.event, words)).text("to", state(&next.to, words));
+    let said = match &next.otherwise {
+        None => words.say("case-next-event", &values),
+        Some(otherwise) => words.say("case-next-vote", &values.text("otherwise", state(otherwise, words))),
+    };
+    let after = next.after.map(|after| {
+        let values = Values::default().text("moment", moment(after, words.language()));
+        format!("; {}", words.say("case-next-after", &values))
+    });
+    format!("{said}{} [{}]", after.unwrap_or_default(), citation::say(&next.citation, words))
+}
+
+fn state(name: &str, words: &Words) -> String {
+    words.plain(&format!("word-state-{name}"))
+}
+
+fn event(name: &str, words: &Words) -> String {
+    words.plain(&format!("word-event-{name}"))
+}
+
+/// Formats a day in words, with the time if it is known.
+pub fn moment(when: When, language: Language) -> String {
+    wording::moment(when.date, when.hour.map(|hour| hour.time()), language)
+}
+
+fn put(text: &mut String, indent: usize, line: &str) {
+    let _ = writeln!(text, "{}{}", "  ".repeat(indent), line.trim_end());
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::procedures::PROCEDURES;
+    use crate::procedures::procedure;
+    use crate::votes::condition::{Expert, Fact, Proposer};
+    use crate::votes::motion::Motion;
+    use crate::votes::{chamber, condition};
+
+    use super::*;
+
+    #[test]
+    fn every_step_of_a_vote_or_a_procedure_has_a_sentence_in_each_language() {
+        let keys = [chamber::STEPS, condition::STEPS, procedure::STEPS].concat();
+        for language in Language::ALL {
+            let words = Words::of(language);
+            for (key, values) in &keys {
+                let values = values.iter().fold(Values::default(), |all, name| all.text(name, "§"));
+                let key = format!("step-{key}");
+                let said = words.say(&key, &values);
+                assert!(words.has(&key) && !said.contains("{$"), "{language:?} {key}: {said}");
+            }
+        }
+    }
+
+    #[test]
+    fn every_name_has_a_word_in_each_language() {
+        let mut keys: Vec<String> = Motion::ALL.iter().map(|motion| format!("word-motion-{motion}")).collect();
+        keys.extend(Fact::ALL.iter().map(|fact| format!("word-stated-{fact}")));
+        keys.extend(Proposer::ALL.iter().map(|proposer| format!("word-{proposer}")));
+        keys.extend(Expert::ALL.iter().map(|expert| format!("word-{expert}")));
+        keys.extend(Body::ALL.iter().map(|body| format!("word-{body}")));
+        for table in PROCEDURES {
+            keys.push(format!("word-procedure-{}", table.name));
+            keys.extend((table.states)().into_iter().map(|state| format!("word-state-{state}")));
+            keys.extend((table.events)().into_iter().map(|event| format!("word-event-{event}")));
+        }
+        keys.extend(
+            ["met", "not-met", "not-stated", "never", "yes", "no", "for", "against"].map(|w| format!("word-{w}")),
+        );
+        for language in Language::ALL {
+            let words = Words::of(language);
+            for key in &keys {
+                assert!(words.has(key), "{language:?} {key}");
+            }
+        }
+    }
+}

@@ -1,0 +1,216 @@
+//! The index of the law and its parameters for a terminal.
+
+use std::collections::BTreeMap;
+
+use crate::index::Row;
+use jiff::civil::{Date, date};
+use saylau_tally::law::{Act, Edition, Evidence, Parameter};
+use saylau_tally::text::Language;
+
+use crate::answers::put;
+use saylau_i18n::wording;
+use saylau_i18n::{Values, Words};
+use saylau_i18n::{citation, numbers};
+
+/// What of the law is shown, and in which language.
+#[derive(Clone, Copy, Debug)]
+pub struct LawView<'a> {
+    /// The edition whose numbers are shown.
+    pub edition: &'a Edition,
+    /// Whether the sources, the code and the tests are named.
+    pub sources: bool,
+    /// The language.
+    pub language: Language,
+}
+
+/// The rules in words, each with its provision, the numbers in force and what follows at its edge. Lines end with `\n`.
+pub fn render_law(rows: &[&Row], view: LawView) -> String {
+    let words = Words::of(view.language);
+    let mut text = String::new();
+    for row in rows {
+        rule(&mut text, row, view, &words);
+        text.push('\n');
+    }
+    let from = numbers::date(view.edition.in_force_from(), view.language);
+    put(&mut text, &words.say("law-edition", &Values::default().text("name", view.edition.name()).text("from", from)));
+    let of_1995 = rows.iter().any(|row| row.citation().act == Act::Constitution);
+    if of_1995 && view.edition.in_force_from() >= END_OF_1995 {
+        put(&mut text, &words.plain("law-of-1995"));
+    }
+    if !view.sources {
+        put(&mut text, &words.plain("law-more"));
+    }
+    text
+}
+
+/// The Constitution of 2026 is in force from this day, and its articles have other numbers.
+const END_OF_1995: Date = date(2026, 7, 1);
+
+fn rule(text: &mut String, row: &Row, view: LawView, words: &Words) {
+    let citations: Vec<_> = row.citations().iter().map(|citation| citation::say(citation, words)).collect();
+    put(text, &format!("{} [{}]", row.rule.get(view.language), citations.join("; ")));
+    if let Some(motion) = row.motion() {
+        put(text, &format!("  saylau vote LIST --motion {motion} --date DATE"));
+    }
+    let in_force = |key: &String| view.edition.parameters().iter().find(|one| one.key == *key);
+    let said = |parameter: &Parameter| {
+        let mut said = format!(
+            "{}: {} ({})",
+            words.plain(&format!("parameter-{}", parameter.key)),
+            wording::parameter(parameter, words),
+            since(parameter, words)
+        );
+        if view.sources || parameter.sure != Evidence::Text {
+            said.push_str("\n      ");
+            said.push_str(&sureness(parameter, words));
+        }
+        said
+    };
+    list(
+        text,
+        &words.plain("law-parameters"),
+        &row.parameters.iter().filter_map(in_force).map(said).collect::<Vec<_>>(),
+    );
+    let edges: Vec<_> = row.edge_case.iter().map(|edge| edge.get(view.language).to_owned()).collect();
+    list(text, &words.plain("law-edge-cases"), &edges);
+    if !view.sources {
+        return;
+    }
+    put(text, &format!("  {}: {}", words.plain("law-code"), row.path()));
+    let cases = &row.cases;
+    // Where a rule has no bar, nothing lies below it: the rule is simply not met.
+    let below = if row.bar { "law-below" } else { "law-not-met" };
+    for (heading, lines) in [
+        ("law-met", &cases.met),
+        ("law-exact", &cases.exact),
+        (below, &cases.below),
+        ("law-not-applicable", &cases.not_applicable),
+        ("law-tests", &row.tests),
+    ] {
+        list(text, &words.plain(heading), lines);
+    }
+}
+
+fn list(text: &mut String, heading: &str, lines: &[String]) {
+    if !lines.is_empty() {
+        put(text, &format!("  {heading}:\n    {}", lines.join("\n    ")));
+    }
+}
+
+/// The parameters in force in an edition, each with its name, value, day, provision and source. Lines end with `\n`.
+pub fn render_edition(edition: &Edition, language: Language) -> String {
+    let words = Words::of(language);
+    let from = numbers::date(edition.in_force_from(), language);
+    let values = Values::default().text("name", edition.name()).text("from", from);
+    let mut text = String::new();
+    put(&mut text, &words.say("law-edition", &values));
+    for parameter in edition.parameters() {
+        put(&mut text, &format!("\n{} = {}", parameter.key, parameter.value));
+        let named = words.plain(&format!("parameter-{}", parameter.key));
+        put(&mut text, &format!("  {named}: {}", wording::parameter(parameter, &words)));
+        put(&mut text, &format!("  {}", since(parameter, &words)));
+        put(&mut text, &format!("  {}", sureness(parameter, &words)));
+    }
+    text
+}
+
+/// The parameters that differ between two editions, by their keys: what each was and what it is, where the edition has it.
+pub fn editions_apart<'e>(
+    from: &'e Edition,
+    to: &'e Edition,
+) -> BTreeMap<&'e str, (Option<&'e Parameter>, Option<&'e Parameter>)> {
+    let mut both = BTreeMap::<&str, (Option<&Parameter>, Option<&Parameter>)>::new();
+    for parameter in from.parameters() {
+        both.entry(&parameter.key).or_default().0 = Some(parameter);
+    }
+    for parameter in to.parameters() {
+        both.entry(&parameter.key).or_default().1 = Some(parameter);
+    }
+    both.retain(|_, (before, after)| before.map(|one| &one.value) != after.map(|one| &one.value));
+    both
+}
+
+/// What differs between two editions: each parameter with both values, and the source of the second. Lines end with `\n`.
+pub fn render_editions_apart(from: &Edition, to: &Edition, language: Language) -> String {
+    let words = Words::of(language);
+    let mut text = String::new();
+    let value = |parameter: Option<&Parameter>| parameter.map_or_else(|| "-".to_owned(), |one| one.value.clone());
+    for (key, (before, after)) in editions_apart(from, to) {
+        put(&mut text, &format!("{key}: {} -> {}", value(before), value(after)));
+        put(&mut text, &format!("  {}", words.plain(&format!("parameter-{key}"))));
+        if let Some(parameter) = after {
+            put(&mut text, &format!("  {}", since(parameter, &words)));
+            put(&mut text, &format!("  {}", sureness(parameter, &words)));
+        }
+    }
+    if text.is_empty() {
+        put(&mut text, &words.plain("law-nothing-differs"));
+    }
+    text
+}
+
+fn since(parameter: &Parameter, words: &Words) -> String {
+    let from = numbers::date(parameter.from, words.language());
+    let provision = citation::say(&parameter.citation, words);
+    words.say("law-since", &Values::default().text("from", from).text("provision", provision))
+}
+
+/// How sure a parameter is, and the wording it was read in.
+fn sureness(parameter: &Parameter, words: &Words) -> String {
+    format!("{}: {}", words.plain(&format!("sure-{}", parameter.sure.name())), parameter.source)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::index::{find, rows};
+
+    use super::*;
+
+    fn shown(rows: &[&Row], edition: &str, sources: bool, language: Language) -> String {
+        render_law(rows, LawView { edition: Edition::named(edition).unwrap(), sources, language })
+    }
+
+    #[test]
+    fn the_rule_in_plain_words_stands_first_with_the_numbers_in_force() {
+        let text = shown(&find("97-1"), "2026", false, Language::English);
+        assert!(text.starts_with("Majilis, party lists: Hare quota"), "{text}");
+        assert!(text.contains("[Law on Elections, Art. 97-1]\n"), "{text}");
+        assert!(text.contains("Factor for the next list: 7/10 (since "), "{text}");
+        assert!(!text.contains("::"), "{text}");
+    }
+
+    #[test]
+    fn the_numbers_are_those_of_the_edition() {
+        let bar = |edition| shown(&find("51(5)"), edition, false, Language::English);
+        assert!(bar("1998").contains("not less than, per cent: 7 (since "), "{}", bar("1998"));
+        assert!(bar("2026").contains("not less than, per cent: 5 (since "), "{}", bar("2026"));
+        assert!(bar("2026").contains("Constitution of 1995") && !bar("1998").contains("Constitution of 1995"));
+    }
+
+    #[test]
+    fn code_and_tests_are_named_when_asked_for() {
+        let text = shown(&find("48(1)"), "1998", true, Language::English);
+        assert!(text.contains("  code: parliament::succession::in_order\n") || text.contains("::in_order\n"), "{text}");
+        assert!(text.contains("  not met:\n    law/successions.csv#nobody\n"), "{text}");
+    }
+
+    #[test]
+    fn every_rule_and_parameter_is_shown_in_each_language_without_a_bare_key() {
+        let all: Vec<&Row> = rows().collect();
+        for language in Language::ALL {
+            let mut text = String::new();
+            for edition in Edition::all() {
+                text += &shown(&all, edition.name(), true, language);
+                text += &render_edition(edition, language);
+            }
+            for pair in Edition::all().windows(2) {
+                text += &render_editions_apart(&pair[0], &pair[1], language);
+            }
+            for bare in ["parameter-", "law-code:", "law-met:", "law-since", "law-edition", "value-", "sure-", "{$"] {
+                assert!(!text.contains(bare), "{}: {bare}", language.code());
+            }
+        }
+        assert!(shown(&all, "1998", false, Language::Kazakh).contains("41-бап 4-тармақ"));
+        assert!(shown(&all, "1998", false, Language::Russian).contains("ст. 41, п. 4"));
+    }
+}

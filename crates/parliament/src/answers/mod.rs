@@ -1,0 +1,25 @@
+//! What the law answers beside elections, for a terminal: dates, terms, votes of the Chambers, procedures, articles.
+
+mod absences;
+mod calendar;
+pub mod chambers;
+mod composition;
+mod ics;
+mod law;
+mod succession;
+#[cfg(test)]
+mod words_of_the_law;
+
+pub use self::absences::render_absences;
+pub use self::calendar::render_calendar;
+pub use self::chambers::{FactsIn, render_case, render_open_vote, render_vote};
+pub use self::composition::{Chamber, render_composition};
+pub use self::ics::calendar_ics;
+pub use self::law::{LawView, editions_apart, render_edition, render_editions_apart, render_law};
+pub use self::succession::render_succession;
+
+/// A line more.
+pub fn put(text: &mut String, line: &str) {
+    text.push_str(line);
+    text.push('\n');
+}

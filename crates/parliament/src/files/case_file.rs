@@ -1,0 +1,166 @@
+//! The file of a case: what happened in a procedure, event by event.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+use crate::holidays::Holidays;
+use crate::procedures::procedure::Evidence;
+use crate::procedures::{Case, Occurrence, PROCEDURES, Table};
+use crate::term::When;
+use saylau_i18n::message::say;
+use saylau_tally::finding::Source;
+use saylau_tally::text::Text;
+use serde::Deserialize;
+use toml::Spanned;
+
+use crate::files::facts::{FactsFormat, Moment, TotalsFormat, check_edition, counts};
+use crate::files::votes::source;
+use saylau_manifest::Name;
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::folder::Folder;
+use saylau_sources::toml_text::TomlText;
+
+/// All that the file of a case says.
+#[derive(Clone, Debug)]
+pub struct LoadedCase {
+    /// What the case is about, in the words of the file.
+    pub title: Option<Text>,
+    /// The procedure.
+    pub procedure: &'static Table,
+    /// What happened.
+    pub case: Case,
+    /// Which days were worked on, as far as the file corrects it.
+    pub holidays: Holidays,
+    /// The file.
+    pub source: Source,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct CaseFormat {
+    procedure: Spanned<String>,
+    title: Option<Name>,
+    edition: Option<Spanned<String>>,
+    state: Option<Spanned<String>>,
+    since: Option<Spanned<Moment>>,
+    until: Option<Spanned<Moment>>,
+    #[serde(default)]
+    before: BTreeMap<Spanned<String>, Spanned<Moment>>,
+    #[serde(default)]
+    days_off: Vec<Moment>,
+    #[serde(default)]
+    working_days: Vec<Moment>,
+    #[serde(default)]
+    complete_years: Vec<i16>,
+    #[serde(default)]
+    event: Vec<EventFormat>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct EventFormat {
+    event: Spanned<String>,
+    date: Spanned<Moment>,
+    #[serde(default)]
+    facts: FactsFormat,
+    #[serde(default)]
+    votes: BTreeMap<Spanned<String>, TotalsFormat>,
+}
+
+/// Reads the file of a case.
+pub fn load_case(path: &Path) -> Result<LoadedCase, Error> {
+    let shown = path.display().to_string();
+    let name = path.file_name().and_then(|name| name.to_str());
+    let name = name.ok_or_else(|| Error::new(ErrorKind::NotAFile, shown.as_str(), say!("this is not a file")))?;
+    let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    let bytes = Folder::open(parent)?.read(name)?;
+    let toml = TomlText::new(&bytes.path, &bytes.content)?;
+    let format: CaseFormat = toml.parse()?;
+    let procedure = toml.named(&say!("procedure"), &format.procedure, &tables(), |table: &Table| table.name)?;
+    let standing = match (&format.state, &format.since) {
+        (Some(state), Some(since)) => {
+            check_edition(&toml, format.edition.as_ref(), since)?;
+            let state = toml.named(&say!("state"), state, &(procedure.states)(), |name| name)?;
+            Some((state.to_owned(), since.get_ref().0))
+        }
+        (None, None) => None,
+        (Some(given), None) => {
+            return Err(toml.complain(given.span(), say!("a case that starts in a later state needs `since`")));
+        }
+        (None, Some(given)) => return Err(toml.complain(given.span(), say!("`since` has no meaning without `state`"))),
+    };
+    let before = before(&toml, procedure, &format, standing.as_ref())?;
+    let mut events = Vec::new();
+    for event in format.event {
+        check_edition(&toml, format.edition.as_ref(), &event.date)?;
+        let name = toml.named(&say!("event"), &event.event, &(procedure.events)(), |name| name)?;
+        let evidence =
+            Evidence { counts: counts(&toml, &event.votes, event.date.get_ref().0.date)?, facts: event.facts.into() };
+        events.push(Occurrence { event: name.to_owned(), at: event.date.get_ref().0, evidence });
+    }
+    let until = format.until.as_ref().map(|moment| moment.get_ref().0.date);
+    if let (Some(written), Some(last)) = (&format.until, events.iter().map(|event| event.at.date).max())
+        && written.get_ref().0.date < last
+    {
+        return Err(toml.complain(written.span(), say!("the case goes on after this day, until {last}")));
+    }
+    Ok(LoadedCase {
+        title: format.title.map(|title| title.0),
+        procedure,
+        case: Case { standing, before, events, until },
+        holidays: holidays(&toml, &format.procedure, &format.days_off, &format.working_days, format.complete_years)?,
+        source: source(&bytes, 0, 0),
+    })
+}
+
+/// The states before the one in which the case begins. Those from which its terms count are asked for.
+fn before(
+    toml: &TomlText,
+    procedure: &Table,
+    format: &CaseFormat,
+    standing: Option<&(String, When)>,
+) -> Result<Vec<(String, When)>, Error> {
+    let mut before = Vec::new();
+    for (state, since) in &format.before {
+        let name = toml.named(&say!("state"), state, &(procedure.states)(), |name| name)?;
+        let at = since.get_ref().0;
+        if standing.is_none_or(|(_, begun)| begun.is_before(at)) {
+            let message = say!("`{name}` is not before the state in which the case begins");
+            return Err(toml
+                .complain(since.span(), message)
+                .help(say!("write `state` and `since` for where the case stands, and here what was before")));
+        }
+        before.push((name.to_owned(), at));
+    }
+    let (Some((name, _)), Some(state)) = (standing, &format.state) else { return Ok(before) };
+    match (procedure.counted_from)(name).into_iter().find(|needed| !before.iter().any(|(known, _)| known == needed)) {
+        None => Ok(before),
+        Some(needed) => {
+            let message = say!("a term counts from the day on which the case came to `{needed}`, and nobody states it");
+            Err(toml
+                .complain(state.span(), message)
+                .help(say!("write `before = { {needed} = 2005-12-31 }` with the right day")))
+        }
+    }
+}
+
+fn tables() -> Vec<&'static Table> {
+    PROCEDURES.iter().collect()
+}
+
+fn holidays(
+    toml: &TomlText,
+    at: &Spanned<String>,
+    off: &[Moment],
+    working: &[Moment],
+    complete_years: Vec<i16>,
+) -> Result<Holidays, Error> {
+    let days = |moments: &[Moment]| moments.iter().map(|moment| moment.0.date).collect::<BTreeSet<_>>();
+    let (off, working) = (days(off), days(working));
+    if let Some(both) = off.intersection(&working).next() {
+        return Err(toml.complain(at.span(), say!("{both} cannot be both a day off and a working day")));
+    }
+    let corrections =
+        off.into_iter().map(|day| (day, false)).chain(working.into_iter().map(|day| (day, true))).collect();
+    Ok(Holidays { corrections, complete_years })
+}

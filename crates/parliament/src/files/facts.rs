@@ -1,0 +1,226 @@
+//! The values that `vote.toml` and files of cases share.
+
+use std::collections::BTreeMap;
+
+use crate::term::When;
+use crate::votes::condition::{Commission, Expert, Facts, LastDissolution, Never, Proposer, ReferendumFigures};
+use crate::votes::motion::{EDITION, IN_FORCE_FROM, IN_FORCE_UNTIL};
+use crate::votes::roll::{Body, BodyCount, Choice, TotalNumber, seats_laid_down};
+use jiff::civil::{Date, Time};
+use saylau_i18n::message::{Message, say};
+use saylau_sources::error::Error;
+use saylau_sources::toml_text::TomlText;
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer};
+use toml::Spanned;
+use toml::value::Datetime;
+
+/// The bodies that a file can name; the Parliament as one is never counted, only its Chambers.
+pub(crate) const BODIES: &[Body] = &[Body::Senate, Body::Majilis, Body::ConstitutionalCouncil, Body::Maslikhat];
+
+/// A day, or a day and an hour, written as TOML writes them.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Moment(pub When);
+
+impl<'de> Deserialize<'de> for Moment {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Self::of(Datetime::deserialize(deserializer)?).map_err(|message| D::Error::custom(message.sealed()))
+    }
+}
+
+/// A day, or the word `never`.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct MomentOrNever(Option<Moment>);
+
+impl<'de> Deserialize<'de> for MomentOrNever {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        match toml::Value::deserialize(deserializer)? {
+            toml::Value::Datetime(written) => Moment::of(written)
+                .map(|moment| Self(Some(moment)))
+                .map_err(|message| D::Error::custom(message.sealed())),
+            toml::Value::String(word) if word == "never" => Ok(Self(None)),
+            _ => Err(D::Error::custom(say!("expected a day such as 2005-03-01, or \"never\"").sealed())),
+        }
+    }
+}
+
+impl From<MomentOrNever> for LastDissolution {
+    fn from(written: MomentOrNever) -> Self {
+        written.0.map_or(Self::Never(Never::Never), |moment| Self::On(moment.date()))
+    }
+}
+
+impl Moment {
+    fn of(written: Datetime) -> Result<Self, Message> {
+        let wrong = || say!("expected a day such as 2005-03-01, or a day and hour such as 2005-03-01T10:00:00");
+        let (Some(day), None) = (written.date, written.offset) else { return Err(wrong()) };
+        let part = |part: u8| i8::try_from(part).map_err(|_| wrong());
+        let date = Date::new(i16::try_from(day.year).map_err(|_| wrong())?, part(day.month)?, part(day.day)?)
+            .map_err(|_| say!("there is no such day"))?;
+        let Some(time) = written.time else { return Ok(Self(When::from(date))) };
+        let time = Time::new(part(time.hour)?, part(time.minute)?, part(time.second.unwrap_or(0))?, 0)
+            .map_err(|_| say!("there is no such hour"))?;
+        Ok(Self(When::from(date.to_datetime(time))))
+    }
+
+    fn date(self) -> Date {
+        self.0.date
+    }
+}
+
+/// The figures of one body.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct TotalsFormat {
+    total: u64,
+    seats: Option<u64>,
+    present: Option<u64>,
+    #[serde(rename = "for")]
+    votes_for: u64,
+    against: Option<u64>,
+    abstained: Option<u64>,
+    chairperson: Option<Spanned<String>>,
+}
+
+/// [`Facts`] as TOML writes them: names with underscores, days as days.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(crate) struct FactsFormat {
+    initiators: Option<u64>,
+    proposed_by: Option<Proposer>,
+    readings: Option<u64>,
+    conclusions: BTreeMap<Expert, bool>,
+    commission: Option<Commission>,
+    secret: Option<bool>,
+    president_consents: Option<bool>,
+    president_refused: Option<bool>,
+    dissolution_considered: Option<bool>,
+    objections_presented: Option<Moment>,
+    accused: Option<Moment>,
+    first_appeal: Option<Moment>,
+    called: Option<Moment>,
+    used_this_year: Option<u64>,
+    government_draft_not_adopted: Option<bool>,
+    senate_rejected: Option<bool>,
+    majilis_approved_again: Option<bool>,
+    senate_amended: Option<bool>,
+    majilis_approved: Option<bool>,
+    rejected_twice_this_session: Option<bool>,
+    costs_the_state: Option<bool>,
+    government_agrees: Option<bool>,
+    program_rejected: Option<bool>,
+    delegated_from: Option<Moment>,
+    delegated_until: Option<Moment>,
+    touches_unchangeable: Option<bool>,
+    emergency: Option<bool>,
+    president_term_ends: Option<Moment>,
+    last_dissolution: Option<MomentOrNever>,
+    political_crisis: Option<bool>,
+    caught_at_the_scene: Option<bool>,
+    lacks_state_language: Option<bool>,
+    absences: Option<u64>,
+    vote_transferred: Option<bool>,
+    committees: Option<u64>,
+    ground_of_law: Option<bool>,
+    barred_by_council: Option<bool>,
+    beyond_the_call: Option<bool>,
+    total_number: Option<TotalNumber>,
+    results_transferred: Option<bool>,
+    referendum: Option<ReferendumFigures>,
+}
+
+impl From<FactsFormat> for Facts {
+    fn from(written: FactsFormat) -> Self {
+        let day = |moment: Option<Moment>| moment.map(Moment::date);
+        Self {
+            initiators: written.initiators,
+            proposed_by: written.proposed_by,
+            readings: written.readings,
+            conclusions: written.conclusions,
+            commission: written.commission,
+            secret: written.secret,
+            president_consents: written.president_consents,
+            president_refused: written.president_refused,
+            dissolution_considered: written.dissolution_considered,
+            objections_presented: day(written.objections_presented),
+            accused: day(written.accused),
+            first_appeal: day(written.first_appeal),
+            called: written.called.map(|moment| moment.0),
+            used_this_year: written.used_this_year,
+            government_draft_not_adopted: written.government_draft_not_adopted,
+            senate_rejected: written.senate_rejected,
+            majilis_approved_again: written.majilis_approved_again,
+            senate_amended: written.senate_amended,
+            majilis_approved: written.majilis_approved,
+            rejected_twice_this_session: written.rejected_twice_this_session,
+            costs_the_state: written.costs_the_state,
+            government_agrees: written.government_agrees,
+            program_rejected: written.program_rejected,
+            delegated_from: day(written.delegated_from),
+            delegated_until: day(written.delegated_until),
+            touches_unchangeable: written.touches_unchangeable,
+            emergency: written.emergency,
+            president_term_ends: day(written.president_term_ends),
+            last_dissolution: written.last_dissolution.map(LastDissolution::from),
+            political_crisis: written.political_crisis,
+            caught_at_the_scene: written.caught_at_the_scene,
+            lacks_state_language: written.lacks_state_language,
+            absences: written.absences,
+            vote_transferred: written.vote_transferred,
+            committees: written.committees,
+            ground_of_law: written.ground_of_law,
+            barred_by_council: written.barred_by_council,
+            beyond_the_call: written.beyond_the_call,
+            total_number: written.total_number,
+            results_transferred: written.results_transferred,
+            referendum: written.referendum,
+        }
+    }
+}
+
+/// Refuses a day on which the wording of 1998 was not in force, unless the file asks for that wording by name.
+pub(super) fn check_edition(
+    toml: &TomlText,
+    edition: Option<&Spanned<String>>,
+    at: &Spanned<Moment>,
+) -> Result<(), Error> {
+    if let Some(edition) = edition {
+        if edition.get_ref() == EDITION {
+            return Ok(());
+        }
+        let message = say!("the votes of the Chambers are known in the wording of {EDITION} only");
+        return Err(toml.complain(edition.span(), message).help(say!("write edition = \"{EDITION}\"")));
+    }
+    if (IN_FORCE_FROM..=IN_FORCE_UNTIL).contains(&at.get_ref().0.date) {
+        return Ok(());
+    }
+    let message = say!(
+        "on this day the Constitution was not in its wording of 1998, in force from {IN_FORCE_FROM} to {IN_FORCE_UNTIL}"
+    );
+    Err(toml.complain(at.span(), message).help(say!(
+        "the majorities of other wordings are not held here; to apply this one all the same, write edition = \"{EDITION}\", or --edition {EDITION}"
+    )))
+}
+
+/// The counts of a table of totals, for a vote on this day.
+pub(super) fn counts(
+    toml: &TomlText,
+    totals: &BTreeMap<Spanned<String>, TotalsFormat>,
+    on: Date,
+) -> Result<Vec<BodyCount>, Error> {
+    let mut counts = Vec::new();
+    for (name, totals) in totals {
+        let body = toml.named(&say!("body"), name, BODIES, Body::name)?;
+        let choice = |name: &Spanned<String>| toml.named(&say!("vote"), name, Choice::ALL, Choice::name);
+        counts.push(BodyCount {
+            seats: totals.seats.or_else(|| seats_laid_down(body, on, totals.total)),
+            present: totals.present,
+            against: totals.against,
+            abstained: totals.abstained,
+            chairperson: totals.chairperson.as_ref().map(choice).transpose()?,
+            ..BodyCount::signatures(body, totals.total, totals.votes_for)
+        });
+    }
+    counts.sort_by_key(|count| count.body);
+    Ok(counts)
+}

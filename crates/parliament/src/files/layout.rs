@@ -1,0 +1,169 @@
+//! How a list of persons is laid out: the row that heads it, and which column holds what.
+
+use crate::votes::roll::Choice;
+use saylau_i18n::message::{Message, say};
+use saylau_manifest::DelimiterFormat;
+use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::folder::Bytes;
+use saylau_sources::nearest::did_you_mean;
+use saylau_sources::sheet::{Row, Shape, Sheet};
+use saylau_sources::toml_text::TomlText;
+use toml::Spanned;
+
+use std::collections::BTreeMap;
+
+use crate::files::vocabulary::{
+    CHOICES, DEPUTY, FIRST_NAME, MARK, NO_MARK, PATRONYMIC, SURNAME, VOTE, meaning, phrase,
+};
+
+/// The columns of a name: one, or surname, first name and patronymic apart.
+pub(crate) struct Name(Vec<usize>);
+
+impl Name {
+    pub(crate) fn of(toml: &TomlText, sheet: &Sheet, written: Option<&Spanned<String>>) -> Result<Self, Error> {
+        let first = column(toml, sheet, written, DEPUTY)?;
+        let surname = written.is_none()
+            && sheet.headers().get(first).is_some_and(|header| SURNAME.contains(&phrase(header).as_str()));
+        let others = [FIRST_NAME, PATRONYMIC].into_iter().filter(|_| surname);
+        Ok(Self(std::iter::once(first).chain(others.filter_map(|names| known_column(sheet, names))).collect()))
+    }
+
+    pub(crate) fn text(&self, row: &Row) -> String {
+        let parts = self.0.iter().map(|column| text(row, *column)).filter(|part| !part.is_empty());
+        parts.collect::<Vec<_>>().join(" ")
+    }
+
+    pub(crate) fn column(&self) -> usize {
+        self.0.first().copied().unwrap_or_default()
+    }
+}
+
+/// Where the vote of a row stands: in one column, or as a mark in the column of what was chosen.
+pub(crate) enum Vote {
+    Said(usize),
+    Marked(Vec<(Choice, usize)>),
+}
+
+/// What a row says of a vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Said {
+    Choice(Choice),
+    /// Nothing that is understood.
+    Unclear,
+    /// No choice is marked: whether the deputy was there is not told.
+    Nothing,
+}
+
+impl Vote {
+    pub(crate) fn of(toml: &TomlText, sheet: &Sheet, written: Option<&Spanned<String>>) -> Result<Self, Error> {
+        match (optional_column(toml, sheet, written, VOTE)?, marked(sheet)) {
+            (None, marked) if !marked.is_empty() => Ok(Self::Marked(marked)),
+            _ => column(toml, sheet, written, VOTE).map(Self::Said),
+        }
+    }
+
+    pub(crate) fn read(&self, row: &Row, own: &BTreeMap<String, Choice>) -> Said {
+        let columns = match self {
+            Self::Said(column) => {
+                return meaning(own, CHOICES, &text(row, *column)).map_or(Said::Unclear, Said::Choice);
+            }
+            Self::Marked(columns) => columns,
+        };
+        let mut chosen = None;
+        for (choice, column) in columns {
+            let cell = text(row, *column).to_lowercase();
+            if MARK.contains(&cell.as_str()) || meaning(own, CHOICES, &cell) == Some(*choice) {
+                if chosen.replace(*choice).is_some() {
+                    return Said::Unclear;
+                }
+            } else if !NO_MARK.contains(&cell.as_str()) {
+                return Said::Unclear;
+            }
+        }
+        chosen.map_or(Said::Nothing, Said::Choice)
+    }
+
+    pub(crate) fn column(&self) -> Option<usize> {
+        match self {
+            Self::Said(column) => Some(*column),
+            Self::Marked(_) => None,
+        }
+    }
+}
+
+/// The columns headed by a choice each, where there is one for and one against.
+fn marked(sheet: &Sheet) -> Vec<(Choice, usize)> {
+    let choice = |header: &String| meaning(&BTreeMap::new(), CHOICES, header);
+    let columns: Vec<_> =
+        sheet.headers().iter().enumerate().filter_map(|(at, header)| Some((choice(header)?, at))).collect();
+    let has = |wanted| columns.iter().any(|(choice, _)| *choice == wanted);
+    if has(Choice::For) && has(Choice::Against) { columns } else { Vec::new() }
+}
+
+pub(crate) fn text(row: &Row, column: usize) -> String {
+    String::from_utf8_lossy(row.cell(column)).trim().to_owned()
+}
+
+/// A column as the settings name it, and the headers that are known for it.
+pub(crate) type Wanted<'a> = (Option<&'a Spanned<String>>, &'static [&'static str]);
+
+/// The rows above the header that lists have: a title, the day of the sitting.
+const MOST_ABOVE: u64 = 10;
+
+/// Opens a list at the row that heads the `wanted` columns, by the delimiter that is set, or another one where only that gives them.
+pub(crate) fn open<'a>(bytes: &'a Bytes, delimiter: DelimiterFormat, wanted: &[Wanted]) -> Result<Sheet<'a>, Error> {
+    let has_all = |sheet: &Sheet| {
+        wanted.iter().all(|(written, names)| match written {
+            Some(name) => sheet.headers().iter().any(|header| header == name.get_ref().trim()),
+            None => known_column(sheet, names).is_some() || (*names == VOTE && !marked(sheet).is_empty()),
+        })
+    };
+    let as_set = Sheet::open(bytes, Shape { delimiter: delimiter.byte(), header_rows: 1 });
+    if as_set.as_ref().is_ok_and(has_all) {
+        return as_set;
+    }
+    let shapes = [delimiter.byte(), b';', b'\t', b',', b'|']
+        .into_iter()
+        .flat_map(|delimiter| (1..=MOST_ABOVE).map(move |header_rows| Shape { delimiter, header_rows }));
+    shapes.filter_map(|shape| Sheet::open(bytes, shape).ok()).find(has_all).map_or(as_set, Ok)
+}
+
+/// The column with one of these headers, the first of them that there is.
+fn known_column(sheet: &Sheet, names: &[&str]) -> Option<usize> {
+    let headers: Vec<String> = sheet.headers().iter().map(|header| phrase(header)).collect();
+    names.iter().find_map(|name| headers.iter().position(|header| *header == phrase(name)))
+}
+
+fn column(toml: &TomlText, sheet: &Sheet, written: Option<&Spanned<String>>, names: &[&str]) -> Result<usize, Error> {
+    if let Some(column) = optional_column(toml, sheet, written, names)? {
+        return Ok(column);
+    }
+    let header = names.first().copied().unwrap_or_default();
+    let message = say!("there is no column `{header}`");
+    Err(Error::new(ErrorKind::ColumnMissing, sheet.path(), message).help(columns_of(sheet, header)))
+}
+
+/// A column a file may do without, unless it is named.
+pub(crate) fn optional_column(
+    toml: &TomlText,
+    sheet: &Sheet,
+    written: Option<&Spanned<String>>,
+    names: &[&str],
+) -> Result<Option<usize>, Error> {
+    let Some(written) = written else {
+        let default = names.first().copied().unwrap_or_default();
+        return Ok(sheet.named(default)?.or_else(|| known_column(sheet, names)));
+    };
+    let found = sheet.named(written.get_ref())?;
+    if found.is_none() {
+        let message = say!("`{}` has no column `{}`", sheet.path(), written.get_ref());
+        return Err(toml.complain(written.span(), message).help(columns_of(sheet, written.get_ref())));
+    }
+    Ok(found)
+}
+
+fn columns_of(sheet: &Sheet, wanted: &str) -> Message {
+    let names: Vec<&str> = sheet.headers().iter().map(String::as_str).collect();
+    let meant = did_you_mean(wanted, names.iter().copied());
+    say!("{meant}the columns are: {}; name the right one in `columns`", names.join(", "))
+}

@@ -1,0 +1,346 @@
+//! The two CSV files of a vote by name: the roll of the bodies, and a row for each member's vote.
+//!
+//! The roll is the base of every bar, so a row of it that cannot be read stops everything. A row of the votes that cannot be
+//! read is a finding: it is set aside, and the decision says if it hangs on it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::votes::roll::{Body, Choice, MemberVote, NOT_ON_ROLL, Roll, Stray, WITHOUT_VOTE};
+use saylau_i18n::message::{Message, say};
+use saylau_tally::finding::{Code, Finding, SetAside, Severity};
+use saylau_tally::outcome::Value;
+use saylau_tally::text::{Id, visible};
+use serde::Deserialize;
+use toml::Spanned;
+
+use crate::files::facts::BODIES;
+use crate::files::layout::{Name, Said, Vote, open, optional_column, text};
+use crate::files::names::{People, like};
+use crate::files::vocabulary::{self, CAST_BY, CHAMBER, DEPUTY, VOTE, meaning, phrase};
+use saylau_manifest::DelimiterFormat;
+use saylau_sources::error::{Error, ErrorKind, Spot};
+use saylau_sources::folder::Bytes;
+use saylau_sources::sheet::{Malformed, Row, RowPlace, Sheet, row_text};
+use saylau_sources::toml_text::TomlText;
+
+/// Where the roll is and how to read it.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct RollFormat {
+    pub file: Spanned<String>,
+    #[serde(default)]
+    delimiter: DelimiterFormat,
+    /// The body, where the file has no column of it.
+    body: Option<Spanned<String>>,
+    /// How many members are in office, where the file has not all of them.
+    pub total: Option<Spanned<u64>>,
+    chairperson: Option<Spanned<String>>,
+    #[serde(default)]
+    columns: RollColumns,
+    #[serde(default)]
+    chambers: BTreeMap<String, Spanned<String>>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct RollColumns {
+    deputy: Option<Spanned<String>>,
+    chamber: Option<Spanned<String>>,
+}
+
+/// Where the votes are and how to read them.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct VotesFormat {
+    pub file: Spanned<String>,
+    #[serde(default)]
+    delimiter: DelimiterFormat,
+    #[serde(default)]
+    columns: VotesColumns,
+    #[serde(default)]
+    chambers: BTreeMap<String, Spanned<String>>,
+    #[serde(default)]
+    choices: BTreeMap<String, Spanned<String>>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct VotesColumns {
+    deputy: Option<Spanned<String>>,
+    chamber: Option<Spanned<String>>,
+    vote: Option<Spanned<String>>,
+    cast_by: Option<Spanned<String>>,
+}
+
+/// The rolls of the bodies that vote, and the members by their names.
+pub(crate) struct Rolls {
+    /// A roll a body.
+    pub bodies: Vec<Roll>,
+    /// Data rows.
+    pub read: u64,
+    people: BTreeMap<Body, People>,
+    everybody: People,
+}
+
+impl Rolls {
+    /// The member whom a row names, of this body or else of another.
+    fn find(&self, body: Option<Body>, written: &str) -> Option<&Id> {
+        let of_body = body.and_then(|body| self.people.get(&body)?.find(written));
+        of_body.or_else(|| self.everybody.find(written))
+    }
+
+    /// The one body that has this member.
+    fn body_of(&self, member: &Id) -> Option<Body> {
+        let mut bodies = self.bodies.iter().filter(|roll| roll.members.contains(member)).map(|roll| roll.body);
+        let first = bodies.next()?;
+        bodies.next().is_none().then_some(first)
+    }
+
+    /// Says whose second vote a row may be that names nobody on the roll.
+    fn find_misspelt(&self, votes: &mut [MemberVote]) {
+        let heard: BTreeSet<(Body, Id)> = votes.iter().map(|vote| (vote.body, vote.member.clone())).collect();
+        for roll in &self.bodies {
+            let silent = |member: &&Id| !heard.contains(&(roll.body, (*member).clone()));
+            for vote in votes.iter_mut().filter(|vote| vote.body == roll.body && !roll.members.contains(&vote.member)) {
+                let name = vote.member.as_str();
+                // Who has no row is the first to be meant.
+                let meant = match like(name, roll.members.iter().filter(silent).map(Id::as_str)) {
+                    Some(_) => None,
+                    None => like(name, roll.members.iter().map(Id::as_str)),
+                };
+                vote.resembles = meant.and_then(|name| Id::new(name).ok());
+            }
+        }
+    }
+
+    /// Names, beside a name that the roll does not have, the one that it resembles most.
+    pub(crate) fn hint(&self, finding: Finding) -> Finding {
+        let Some(Value::Text(name)) = finding.values.get("deputy").filter(|_| finding.code == NOT_ON_ROLL) else {
+            return finding;
+        };
+        let nearest = like(name, self.everybody.names()).map(str::to_owned);
+        let known = u64::from(nearest.is_some());
+        finding.with("near", known).with("nearest", Value::Text(nearest.unwrap_or_default()))
+    }
+}
+
+/// What the file of votes gives.
+#[derive(Default)]
+pub(crate) struct VoteRows {
+    /// Data rows.
+    pub read: u64,
+    /// The rows that name a member and a body.
+    pub votes: Vec<MemberVote>,
+    /// Their text, for those that will be set aside.
+    pub texts: Vec<String>,
+    /// What is understood of the others.
+    pub strays: Vec<Stray>,
+    /// The rows that name neither.
+    pub set_aside: Vec<SetAside>,
+    /// Why.
+    pub findings: Vec<Finding>,
+}
+
+/// Reads the roll. `only` is the body that votes where there is only one.
+pub(crate) fn read_roll(
+    toml: &TomlText,
+    format: &RollFormat,
+    bytes: &Bytes,
+    only: Option<Body>,
+) -> Result<Rolls, Error> {
+    let mut sheet = open(bytes, format.delimiter, &[(format.columns.deputy.as_ref(), DEPUTY)])?;
+    let deputy = Name::of(toml, &sheet, format.columns.deputy.as_ref())?;
+    let chamber = optional_column(toml, &sheet, format.columns.chamber.as_ref(), CHAMBER)?;
+    let named = format.body.as_ref().map(|name| toml.named(&say!("body"), name, BODIES, Body::name)).transpose()?;
+    let spellings = spellings(toml, &say!("body"), &format.chambers, BODIES, Body::name)?;
+    if chamber.is_none() && named.or(only).is_none() {
+        let message = say!("the roll has no column `chamber`, and more than one body could be meant");
+        return Err(toml
+            .complain(format.file.span(), message)
+            .help(say!("write `body = \"senate\"` in [roll], or --body senate")));
+    }
+    let (mut people, mut everybody): (BTreeMap<Body, People>, _) = (BTreeMap::new(), People::default());
+    let mut rolls: BTreeMap<Body, Vec<Id>> = BTreeMap::new();
+    let mut rows = 0;
+    while let Some(row) = sheet.next_row()? {
+        // The roll may be the list of votes itself.
+        if is_blank(&row) || is_sum(&row) {
+            continue;
+        }
+        rows += 1;
+        let (place, broken) = (row.place, row.malformed.is_some());
+        let member = Id::new(deputy.text(&row)).ok().filter(|_| !broken);
+        let spelt = chamber.map(|chamber| text(&row, chamber));
+        let body = spelt.as_deref().map_or(named.or(only), |spelt| meaning(&spellings, vocabulary::BODIES, spelt));
+        let (Some(member), Some(body)) = (&member, body) else {
+            let (column, message) = match (broken, &member, spelt) {
+                (true, ..) => (0, say!("this row of the roll cannot be read")),
+                (_, Some(_), Some(spelt)) => (chamber.unwrap_or(deputy.column()), say!("there is no body `{spelt}`")),
+                _ => (deputy.column(), say!("this row of the roll has no deputy")),
+            };
+            return Err(roll_error(&sheet, bytes, place, column, message));
+        };
+        // Who stands on the roll in two spellings is one member.
+        let member = everybody.add(member.clone());
+        people.entry(body).or_default().add(member.clone());
+        rolls.entry(body).or_default().push(member);
+    }
+    let chairperson = format.chairperson.as_ref().map(|name| {
+        let not_there = || toml.complain(name.span(), say!("`{}` is not on the roll", name.get_ref()));
+        everybody.find(name.get_ref()).cloned().ok_or_else(not_there)
+    });
+    let chairperson = chairperson.transpose()?;
+    let of = |(body, members): (Body, Vec<Id>)| {
+        let chairperson = chairperson.clone().filter(|chair| members.contains(chair));
+        Roll { body, members, seats: None, chairperson }
+    };
+    Ok(Rolls { bodies: rolls.into_iter().map(of).collect(), read: rows, people, everybody })
+}
+
+/// A complaint about a row of the roll, pointed at a cell.
+fn roll_error(sheet: &Sheet, bytes: &Bytes, row: RowPlace, column: usize, message: Message) -> Error {
+    let at = sheet.place(row, Some(column));
+    let raw = row_text(bytes, row);
+    let before = usize::try_from(at.column.unwrap_or(1)).unwrap_or(1) - 1;
+    let start = raw.char_indices().nth(before).map_or(0, |(byte, _)| byte);
+    let line = usize::try_from(at.line).unwrap_or(usize::MAX);
+    let spot = Spot { line, ..Spot::in_text(&raw, start..raw.len()) };
+    Error::new(ErrorKind::Setting, sheet.path(), message)
+        .spot(spot)
+        .help(say!("the roll is the base of every majority, so each of its rows must name a deputy and a known body"))
+}
+
+/// Reads the votes.
+pub(crate) fn read_votes(
+    toml: &TomlText,
+    format: &VotesFormat,
+    bytes: &Bytes,
+    rolls: &Rolls,
+) -> Result<VoteRows, Error> {
+    let columns = &format.columns;
+    let mut sheet = open(bytes, format.delimiter, &[(columns.deputy.as_ref(), DEPUTY), (columns.vote.as_ref(), VOTE)])?;
+    let deputy = Name::of(toml, &sheet, columns.deputy.as_ref())?;
+    let vote = Vote::of(toml, &sheet, columns.vote.as_ref())?;
+    let chamber = optional_column(toml, &sheet, columns.chamber.as_ref(), CHAMBER)?;
+    let cast_by = optional_column(toml, &sheet, columns.cast_by.as_ref(), CAST_BY)?;
+    let bodies = spellings(toml, &say!("body"), &format.chambers, BODIES, Body::name)?;
+    let choices = spellings(toml, &say!("vote"), &format.choices, Choice::ALL, Choice::name)?;
+    let only = match rolls.bodies.as_slice() {
+        [roll] => Some(roll.body),
+        _ => None,
+    };
+    if chamber.is_none() && only.is_none() {
+        return Err(toml
+            .complain(
+                format.file.span(),
+                say!("the votes have no column `chamber`, and the roll has more than one body"),
+            )
+            .help(say!("name the column in [votes.columns]")));
+    }
+    let mut rows = VoteRows::default();
+    let mut fitted = BTreeMap::new();
+    while let Some(row) = sheet.next_row()? {
+        if is_blank(&row) {
+            continue;
+        }
+        rows.read += 1;
+        let place = row.place;
+        let raw = row_text(bytes, place);
+        // An empty cell says nothing, as under a merged one.
+        let spelt = chamber.map(|chamber| text(&row, chamber)).filter(|spelt| !spelt.is_empty());
+        let (name, said) = (deputy.text(&row), vote.read(&row, &choices));
+        let choice = if let Said::Choice(choice) = said { Some(choice) } else { None };
+        let caster = cast_by.map(|column| text(&row, column)).filter(|caster| !caster.is_empty());
+        let broken = row.malformed.map(Malformed::finding);
+        // A name that no roll has, as it can be shown.
+        let written = |name: &str| Id::new(visible(name).into_owned()).ok();
+        let body = match &spelt {
+            Some(spelt) => meaning(&bodies, vocabulary::BODIES, spelt),
+            None => only.or_else(|| rolls.body_of(rolls.find(None, &name)?)),
+        };
+        let known = rolls.find(body, &name).cloned();
+        let (code, values) = match (broken, known.clone().or_else(|| written(&name)), body) {
+            (Some(broken), ..) => broken,
+            (None, ..) if known.is_none() && is_sum(&row) => {
+                let place = sheet.place(place, None);
+                rows.findings.push(Finding::new(Code::VotesAddedUp, Severity::Note).at(place.clone()));
+                rows.set_aside.push(SetAside { place, code: Code::VotesAddedUp.to_string(), row: raw });
+                continue;
+            }
+            (None, Some(_), Some(body)) if said == Said::Nothing => {
+                // Like somebody without a row, but perhaps present.
+                rows.strays.push(Stray { body: Some(body), choice: Some(Choice::DidNotVote) });
+                rows.set_aside.push(SetAside {
+                    place: sheet.place(place, None),
+                    code: WITHOUT_VOTE.to_string(),
+                    row: raw,
+                });
+                continue;
+            }
+            (None, Some(member), Some(body)) => {
+                let cast_by = caster.and_then(|name| rolls.find(Some(body), &name).cloned().or_else(|| written(&name)));
+                let place = Some(sheet.place(place, vote.column()));
+                if !rolls.everybody.has(&name) {
+                    fitted.extend(written(&name).map(|name| (rows.votes.len(), name)));
+                }
+                rows.votes.push(MemberVote { member, body, choice, cast_by, resembles: None, place });
+                rows.texts.push(raw);
+                continue;
+            }
+            (None, None, _) => (Code::DeputyMissing, Vec::new()),
+            (None, Some(_), None) => (Code::ChamberUnknown, vec![("chamber", Value::Text(spelt.unwrap_or_default()))]),
+        };
+        // The cells of a broken row may stand in other columns than they seem to.
+        let whole = row.malformed.is_none();
+        let body = body.or_else(|| rolls.body_of(known.as_ref()?)).filter(|_| whole);
+        // A quote that is not closed takes the rows behind it with it.
+        let rows_in_it = if row.malformed == Some(Malformed::QuoteUnclosed) { raw.lines().count() } else { 1 };
+        rows.strays.extend(vec![Stray { body, choice: choice.filter(|_| whole) }; rows_in_it]);
+        let place = sheet.place(place, None);
+        let finding = Finding::new(code, Severity::Blocking).at(place.clone());
+        rows.findings.push(values.into_iter().fold(finding, |finding, (name, value)| finding.with(name, value)));
+        rows.set_aside.push(SetAside { place, code: code.to_string(), row: raw });
+    }
+    doubt_second_rows(&mut rows.votes, &fitted);
+    rolls.find_misspelt(&mut rows.votes);
+    Ok(rows)
+}
+
+/// A name that only fits is not that of a member who has another row: it may be the misspelt one of somebody else.
+fn doubt_second_rows(votes: &mut [MemberVote], fitted: &BTreeMap<usize, Id>) {
+    let mut rows: BTreeMap<(Body, Id), usize> = BTreeMap::new();
+    for vote in &*votes {
+        *rows.entry((vote.body, vote.member.clone())).or_default() += 1;
+    }
+    for (index, written) in fitted {
+        if let Some(vote) = votes.get_mut(*index)
+            && rows.get(&(vote.body, vote.member.clone())).is_some_and(|rows| *rows > 1)
+        {
+            vote.member.clone_from(written);
+        }
+    }
+}
+
+fn is_blank(row: &Row) -> bool {
+    row.cells.iter().all(|cell| cell.trim_ascii().is_empty())
+}
+
+/// Whether the row adds up the votes above it.
+fn is_sum(row: &Row) -> bool {
+    let first = row.cells.iter().map(|cell| phrase(&String::from_utf8_lossy(cell))).find(|cell| !cell.is_empty());
+    first.is_some_and(|first| first.split(' ').next().is_some_and(|word| vocabulary::SUMS.contains(&word)))
+}
+
+/// What a file's own spellings mean.
+fn spellings<T: Copy>(
+    toml: &TomlText,
+    what: &Message,
+    table: &BTreeMap<String, Spanned<String>>,
+    known: &[T],
+    name_of: fn(T) -> &'static str,
+) -> Result<BTreeMap<String, T>, Error> {
+    table
+        .iter()
+        .map(|(spelling, name)| Ok((spelling.trim().to_owned(), toml.named(what, name, known, name_of)?)))
+        .collect()
+}

@@ -1,0 +1,303 @@
+//! The folder of one vote: `vote.toml`, and where votes are by name, the roll and the rows of votes.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+use crate::term::When;
+use crate::votes::chamber::check_bodies;
+use crate::votes::condition::Facts;
+use crate::votes::motion::{Motion, Voters};
+use crate::votes::roll::{self, Body, BodyCount, CountedMember, seats_laid_down};
+use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_tally::finding::{Finding, SetAside, Source};
+use saylau_tally::text::{Id, Text};
+use serde::Deserialize;
+use toml::Spanned;
+
+use crate::files::facts::{FactsFormat, Moment, TotalsFormat, check_edition, counts};
+use crate::files::vote_rows::{RollFormat, VoteRows, VotesFormat, read_roll, read_votes};
+use saylau_manifest::Name;
+use saylau_sources::error::Error;
+use saylau_sources::folder::{Bytes, Folder};
+use saylau_sources::opening::Wanted;
+use saylau_sources::toml_text::TomlText;
+
+/// The name of the file in the folder of a vote.
+const FILE: &str = "vote.toml";
+
+/// All that the folder of a vote says.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LoadedVote {
+    /// What was voted on, in the words of the file.
+    pub title: Option<Text>,
+    /// The kind of the motion.
+    pub motion: Motion,
+    /// When the vote was held.
+    pub at: When,
+    /// What the minutes and letters state.
+    pub facts: Facts,
+    /// One count for each body that voted.
+    pub counts: Vec<BodyCount>,
+    /// What is in the counts for each member; absent where only totals are given.
+    pub members: Option<Vec<CountedMember>>,
+    /// The doubts, ordered by file, line and code; those without a place come first.
+    pub findings: Vec<Finding>,
+    /// The rows that were not counted, ordered by file and line.
+    pub set_aside: Vec<SetAside>,
+    /// Every file that was read.
+    pub sources: Vec<Source>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct VoteFormat {
+    motion: Spanned<String>,
+    date: Spanned<Moment>,
+    title: Option<Name>,
+    edition: Option<Spanned<String>>,
+    #[serde(default)]
+    facts: FactsFormat,
+    #[serde(default)]
+    totals: BTreeMap<Spanned<String>, TotalsFormat>,
+    roll: Option<Spanned<RollFormat>>,
+    votes: Option<Spanned<VotesFormat>>,
+}
+
+/// Reads the folder of a vote.
+pub fn load_vote(dir: &Path) -> Result<LoadedVote, Error> {
+    let folder = Folder::open(dir)?;
+    let bytes =
+        folder.read(FILE).map_err(|error| error.help(say!("the folder of a vote holds a file of this name")))?;
+    let mut loaded = load(&folder, &TomlText::new(&bytes.path, &bytes.content)?)?;
+    loaded.sources.push(source(&bytes, 0, 0));
+    loaded.sources.sort();
+    Ok(loaded)
+}
+
+/// Reads a vote by what `toml` says of it.
+pub(crate) fn load(folder: &Folder, toml: &TomlText) -> Result<LoadedVote, Error> {
+    let format: VoteFormat = toml.parse()?;
+    let motion = toml.named(&say!("motion"), &format.motion, Motion::ALL, Motion::name)?;
+    check_edition(toml, format.edition.as_ref(), &format.date)?;
+    let mut loaded = LoadedVote {
+        title: format.title.map(|title| title.0),
+        motion,
+        at: format.date.get_ref().0,
+        facts: format.facts.into(),
+        counts: counts(toml, &format.totals, format.date.get_ref().0.date)?,
+        members: None,
+        findings: Vec::new(),
+        set_aside: Vec::new(),
+        sources: Vec::new(),
+    };
+    match (&format.roll, &format.votes) {
+        (Some(roll), Some(votes)) if format.totals.is_empty() => {
+            check_not_secret(toml, motion, &loaded.facts, votes)?;
+            loaded.read_rows(folder, toml, roll.get_ref(), votes.get_ref())?;
+        }
+        (None, None) if !format.totals.is_empty() => {}
+        (Some(given), _) if !format.totals.is_empty() => return Err(either(toml, given.span())),
+        (_, Some(given)) if !format.totals.is_empty() => return Err(either(toml, given.span())),
+        _ => return Err(either(toml, format.motion.span())),
+    }
+    check_bodies(motion, &loaded.counts)
+        .map_err(|error| toml.complain(format.motion.span(), error.to_message()).help(who_votes(motion)))?;
+    Ok(loaded)
+}
+
+impl LoadedVote {
+    fn read_rows(
+        &mut self,
+        folder: &Folder,
+        toml: &TomlText,
+        roll: &RollFormat,
+        votes: &VotesFormat,
+    ) -> Result<(), Error> {
+        let read = |name: &Spanned<String>| {
+            folder
+                .read_text(name.get_ref(), &Wanted::default())
+                .map_err(|error| toml.complain(name.span(), error.to_message()))
+        };
+        let (roll_bytes, votes_bytes) = (read(&roll.file)?, read(&votes.file)?);
+        let mut rolls = read_roll(toml, roll, &roll_bytes, only_body(self.motion))?;
+        for roll in &mut rolls.bodies {
+            let members: BTreeSet<&Id> = roll.members.iter().collect();
+            roll.seats = seats_laid_down(roll.body, self.at.date, u64::try_from(members.len()).unwrap_or(u64::MAX));
+        }
+        let rows = read_votes(toml, votes, &votes_bytes, &rolls)?;
+        let own = roll.file.get_ref() == votes.file.get_ref();
+        let call = roll::count(&rolls.bodies, &rows.votes, &rows.strays);
+        let VoteRows { read, votes, texts, set_aside, findings, .. } = rows;
+        self.set_aside = set_aside;
+        for (index, code) in call.set_aside {
+            let (Some(vote), Some(text)) = (votes.get(index), texts.get(index)) else {
+                return Err(Error::internal("a row was set aside that was never read"));
+            };
+            let Some(place) = vote.place.clone() else { continue };
+            self.set_aside.push(SetAside { place, code, row: text.clone() });
+        }
+        self.set_aside.sort();
+        self.findings = findings;
+        // Whoever does not sign is not absent from anything.
+        let signed = self.motion.rule().voters == Voters::Together;
+        let told = |finding: &Finding| !(signed && finding.code == roll::WITHOUT_VOTE);
+        self.findings.extend(call.findings.into_iter().filter(told).map(|finding| rolls.hint(finding)));
+        self.findings.sort_by(|a, b| (&a.place, &a.code).cmp(&(&b.place, &b.code)));
+        self.counts = call.counts;
+        self.members = Some(call.members);
+        self.count_those_not_listed(toml, roll, own)?;
+        let aside = u64::try_from(self.set_aside.len()).unwrap_or(u64::MAX);
+        if !own {
+            self.sources.push(source(&roll_bytes, rolls.read, 0));
+        }
+        self.sources.push(source(&votes_bytes, read, aside));
+        self.sources.sort();
+        Ok(())
+    }
+}
+
+impl LoadedVote {
+    /// Every bar is taken of the total number. Where the roll is the list of votes itself, whoever was absent may not stand on it.
+    fn count_those_not_listed(&mut self, toml: &TomlText, roll: &RollFormat, own: bool) -> Result<(), Error> {
+        let Some(total) = &roll.total else {
+            let whole = |count: &BodyCount| count.seats == Some(count.total);
+            return match self.counts.iter().find(|count| own && !whole(count)) {
+                None => Ok(()),
+                Some(BodyCount { total, .. }) => Err(toml
+                    .complain(
+                        roll.file.span(),
+                        say!("the list has {total} names, and nothing says how many members are in office"),
+                    )
+                    .help(say!(
+                        "write `total` in [roll], or --total; or name the file of the roll there, or by --roll"
+                    ))),
+            };
+        };
+        let [count] = self.counts.as_mut_slice() else {
+            return Err(toml
+                .complain(total.span(), say!("one total cannot be that of two Chambers"))
+                .help(say!("list all members of both")));
+        };
+        if *total.get_ref() < count.total {
+            let message = say!("the list has {} names, more than the total number", count.total);
+            return Err(toml.complain(total.span(), message));
+        }
+        if *total.get_ref() > count.total {
+            count.total = *total.get_ref();
+            // Who the others are nobody says.
+            self.members = None;
+        }
+        Ok(())
+    }
+}
+
+/// Art. 58(1): what is secret cannot be listed by name.
+fn check_not_secret(toml: &TomlText, motion: Motion, facts: &Facts, votes: &Spanned<VotesFormat>) -> Result<(), Error> {
+    let message = if motion.is_secret() {
+        say!("votes on the motion `{motion}` are secret and have no names (Art. 58(1))")
+    } else if facts.secret == Some(true) {
+        say!("[facts] says that the vote is secret, and secret votes have no names")
+    } else {
+        return Ok(());
+    };
+    Err(toml
+        .complain(votes.span(), message)
+        .help(say!("give the figures of the protocol in [totals.senate] or [totals.majilis]")))
+}
+
+fn either(toml: &TomlText, span: std::ops::Range<usize>) -> Error {
+    toml.complain(span, say!("a vote is given either by totals or by name"))
+        .help(say!("write [totals.senate] and so on, or both [roll] and [votes]"))
+}
+
+/// The body that votes on the motion, where there is only one it can be.
+fn only_body(motion: Motion) -> Option<Body> {
+    match motion.rule().voters {
+        Voters::One([body]) => Some(*body),
+        _ => None,
+    }
+}
+
+fn who_votes(motion: Motion) -> Message {
+    match motion.rule().voters {
+        Voters::One(bodies) => {
+            let names: Vec<&str> = bodies.iter().map(|body| body.name()).collect();
+            say!("this motion is voted on by: {}", names.join(", "))
+        }
+        Voters::EachChamber => say!("both senate and majilis vote on this motion, and each is counted by itself"),
+        Voters::AnyChambers => say!("senate, majilis or both vote on this motion"),
+        Voters::Together => say!("this motion is signed by deputies of both: give senate and majilis"),
+    }
+}
+
+pub(crate) fn source(bytes: &Bytes, rows: u64, aside: u64) -> Source {
+    Source {
+        path: bytes.path.clone(),
+        sha256: bytes.sha256.clone(),
+        bytes: bytes.length,
+        read_as: bytes.read_as.clone(),
+        rows_read: rows,
+        rows_counted: rows.saturating_sub(aside),
+        rows_set_aside: aside,
+        ..Source::default()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use crate::votes::chamber::{VoteOutcome, decide};
+    use saylau_tally::finding::Severity;
+
+    use super::*;
+
+    /// The outcome of a resolution of 39 senators by this list; nothing where a finding is blocking or the list is an error.
+    fn outcome(dir: &Path, votes: &str) -> Option<VoteOutcome> {
+        fs::write(dir.join("votes.csv"), votes).unwrap();
+        let vote = load_vote(dir).ok()?;
+        let open = vote.findings.iter().any(|finding| finding.severity == Severity::Blocking);
+        let decision = decide(vote.motion, vote.at, &vote.facts, &vote.counts).unwrap();
+        Some(decision.outcome).filter(|outcome| !open && *outcome != VoteOutcome::Unresolved)
+    }
+
+    /// Wherever a letter is missing, twice, or another one, the list says the same or nothing for certain.
+    #[test]
+    fn a_letter_that_is_wrong_never_turns_a_vote() {
+        let names = ["Ахметов Айдар", "Алиев Болат", "Ким Виктор", "Касымова Дина", "Оспанов Ерлан", "Цой Игорь"];
+        let people: Vec<String> =
+            (0..39).map(|number| format!("{}{}", names[number % 6], "ов".repeat(number / 6))).collect();
+        let folder = tempfile::tempdir().unwrap();
+        let dir = folder.path();
+        let toml =
+            "motion = \"resolution\"\ndate = 2004-04-14\n[roll]\nfile = \"roll.csv\"\n[votes]\nfile = \"votes.csv\"\n";
+        fs::write(dir.join("vote.toml"), toml).unwrap();
+        fs::write(dir.join("roll.csv"), format!("Депутат,Палата\n{},Сенат\n", people.join(",Сенат\n"))).unwrap();
+        // A vote for of exactly the majority, one against with one short of it, and an absence with one short of the quorum.
+        for (votes_for, present, number) in [(20, 39, 0), (19, 39, 20), (25, 25, 30)] {
+            let row = |(number, name): (usize, &String)| {
+                let vote = if number < votes_for {
+                    "за"
+                } else if number < present {
+                    "против"
+                } else {
+                    "отсутствует"
+                };
+                format!("{name},Сенат,{vote}")
+            };
+            let mut rows: Vec<String> = people.iter().enumerate().map(row).collect();
+            let list = |rows: &[String]| format!("Депутат,Палата,Голос\n{}\n", rows.join("\n"));
+            let clean = outcome(dir, &list(&rows));
+            assert!(clean.is_some());
+            let letters: Vec<char> = rows[number].chars().collect();
+            for at in 0..letters.len() {
+                for wrong in ["", "ъ", "\""] {
+                    let (before, behind) = (&letters[..at], &letters[at + 1..]);
+                    rows[number] = before.iter().chain(&wrong.chars().collect::<Vec<_>>()).chain(behind).collect();
+                    let turned = outcome(dir, &list(&rows)).is_some_and(|outcome| Some(outcome) != clean);
+                    assert!(!turned, "{clean:?} is another outcome with `{}`", rows[number]);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,98 @@
+//! What an audit will take if it finds no error, and what makes it dear.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use saylau_tally::comparisons::Change;
+use saylau_tally::count::Overflow;
+use saylau_tally::law::Assertion;
+use saylau_tally::share::Ratio;
+use saylau_tally::text::Id;
+use serde::{Deserialize, Serialize};
+
+use crate::audit::bounds::clean;
+use crate::audit::frame::{Frame, sum};
+use crate::audit::risk::Risk;
+
+/// More draws than this are no sample any more: every station is counted again.
+pub const MOST_DRAWS: u64 = 10_000;
+
+/// What an audit takes if it finds no error.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Plan {
+    /// How many draws; absent where more than [`MOST_DRAWS`] are needed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub draws: Option<u64>,
+    /// How many different stations these are expected to give: a station can be drawn again, and is counted once.
+    pub stations: u64,
+    /// How many ballots are expected in them.
+    pub ballots: u64,
+    /// All stations.
+    pub all_stations: u64,
+    /// All ballots.
+    pub all_ballots: u64,
+}
+
+impl Plan {
+    /// What confirms the outcome of these stations at a risk limit.
+    pub fn new(frame: &Frame, limit: Ratio) -> Result<Self, Overflow> {
+        let draws = Risk::whole().draws(limit, clean(frame.total), MOST_DRAWS);
+        let (mut stations, mut in_them, mut all_ballots) = (0_u128, 0_u128, 0_u64);
+        for station in &frame.stations {
+            let rows = station.rows.iter().map(|row| &frame.rows[*row].reported);
+            let ballots = sum(&rows.map(|reported| sum(reported)).collect::<Result<Vec<_>, _>>()?)?;
+            let chance = PARTS - missed(station.weight, frame.total, draws.unwrap_or(MOST_DRAWS))?;
+            stations = stations.checked_add(chance).ok_or(Overflow)?;
+            in_them = chance.checked_mul(ballots.into()).and_then(|part| in_them.checked_add(part)).ok_or(Overflow)?;
+            all_ballots = all_ballots.checked_add(ballots).ok_or(Overflow)?;
+        }
+        let rounded = |parts: u128| u64::try_from((parts + PARTS / 2) / PARTS).map_err(|_| Overflow);
+        let all_stations = u64::try_from(frame.stations.len()).map_err(|_| Overflow)?;
+        Ok(Self { draws, stations: rounded(stations)?, ballots: rounded(in_them)?, all_stations, all_ballots })
+    }
+
+    /// Whether counting every station again costs no more, and leaves no risk.
+    pub fn is_dear(&self) -> bool {
+        self.draws.is_none_or(|draws| draws >= self.all_stations)
+    }
+}
+
+/// Chances are whole numbers of this part of one: they are for the eye, and decide nothing.
+const PARTS: u128 = 1_000_000_000_000;
+
+/// The chance that a station is in none of so many draws.
+fn missed(weight: u128, total: u128, draws: u64) -> Result<u128, Overflow> {
+    let total = total.max(1);
+    let mut factor = total.saturating_sub(weight).checked_mul(PARTS).ok_or(Overflow)? / total;
+    let (mut chance, mut left) = (PARTS, draws);
+    while left > 0 {
+        if left % 2 == 1 {
+            chance = chance * factor / PARTS;
+        }
+        factor = factor * factor / PARTS;
+        left /= 2;
+    }
+    Ok(chance)
+}
+
+/// The comparison that makes an audit dear: the one that gives most of the error bounds.
+pub fn dearest(frame: &Frame) -> Result<Option<&Assertion>, Overflow> {
+    let mut sums: BTreeMap<(&Id, &Id, &Change), (u128, usize)> = BTreeMap::new();
+    for station in &frame.stations {
+        let rows = station.rows.iter().map(|row| &frame.rows[*row]);
+        for (row, place) in rows.flat_map(|row| row.within.iter().map(move |place| (row, place))) {
+            let (assertion, compared) = &frame.asserted[*place];
+            if compared.bound(&row.reported, row.most)? == station.weight {
+                // Regions that are needed together are one reason.
+                let key = (&assertion.contest, &assertion.constituency, &assertion.comparison.change);
+                let (sum, _) = sums.entry(key).or_insert((0, *place));
+                *sum = sum.checked_add(station.weight).ok_or(Overflow)?;
+                break;
+            }
+        }
+    }
+    // Of equals the first, which is the one that the law looks at first.
+    let dearest = sums.into_values().max_by_key(|(sum, place)| (*sum, Reverse(*place)));
+    Ok(dearest.map(|(_, place)| &frame.asserted[place].0))
+}

@@ -1,0 +1,87 @@
+//! Which stations a seed draws: Rivest's sampler of 2011, which anybody can redo with a calculator for SHA-256.
+
+use std::fmt;
+use std::str::FromStr;
+
+use num_bigint::BigUint;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
+
+/// How many digits a seed has at least: about 80 bits, more than anybody can try out beforehand.
+const DIGITS: usize = 24;
+
+/// The digits from which everything is drawn. They are text: `00` is not `0`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+pub struct Seed(String);
+
+impl Seed {
+    /// The digits.
+    pub fn as_str(&self) -> &str {
+        &self.0
+    }
+}
+
+impl FromStr for Seed {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        Self::try_from(text.to_owned())
+    }
+}
+
+impl TryFrom<String> for Seed {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        if text.len() >= DIGITS && text.bytes().all(|digit| digit.is_ascii_digit()) {
+            return Ok(Self(text));
+        }
+        Err(format!("expected at least {DIGITS} digits without spaces, thrown in public with dice of ten sides"))
+    }
+}
+
+impl From<Seed> for String {
+    fn from(seed: Seed) -> Self {
+        seed.0
+    }
+}
+
+impl fmt::Display for Seed {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+/// The draw of this number, from 1 on: an integer from 1 to `total`, which is not 0. The digest of the seed, a comma and the number is taken as one
+/// large integer, and what is left of it after division by `total`, plus one, is drawn.
+pub fn draw(seed: &str, number: u64, total: u128) -> u128 {
+    let digest = Sha256::digest(format!("{seed},{number}").as_bytes());
+    let rest = BigUint::from_bytes_be(&digest) % BigUint::from(total.max(1));
+    // What is left of a division is smaller than the divisor, and so fits as it does.
+    u128::try_from(rest).map_or(total, |rest| rest + 1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::audit::vectors::vectors;
+
+    #[test]
+    fn the_published_draws_come_out() {
+        for case in vectors()["published draws"].as_array().unwrap() {
+            let (seed, total) = (case[0].as_str().unwrap(), u128::from(case[1].as_u64().unwrap()));
+            for (number, expected) in (1..).zip(case[2].as_array().unwrap()) {
+                assert_eq!(draw(seed, number, total), u128::from(expected.as_u64().unwrap()), "{seed}, {number}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_seed_is_as_many_digits_as_nobody_tries_out() {
+        assert!("012345678901234567890123".parse::<Seed>().is_ok());
+        for wrong in ["", "01234567890123456789012", "0123 4567 8901 2345 6789 0123", "abcdefabcdefabcdefabcdef"] {
+            assert!(wrong.parse::<Seed>().is_err(), "{wrong}");
+        }
+    }
+}

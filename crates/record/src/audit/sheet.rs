@@ -1,0 +1,182 @@
+//! `counts.csv`: the stations in the order in which they are fetched, with an empty cell for each figure that is counted again.
+
+use std::collections::BTreeMap;
+
+use crate::cell;
+use csv::{ReaderBuilder, Terminator, WriterBuilder};
+use saylau_i18n::message::ToMessage;
+use saylau_tally::election::{BallotOption, Election};
+use saylau_tally::law::Assertion;
+use saylau_tally::text::{Id, visible};
+
+use crate::audit::assess::Found;
+use crate::audit::frame::{Frame, Row};
+
+/// The columns that name a station.
+const PLACE: [&str; 4] = ["contest", "region", "constituency", "station"];
+/// The last column: ballots without a valid vote.
+const INVALID: &str = "invalid";
+/// What stands where a station's ballot paper has no such line.
+const NO_LINE: &str = "x";
+
+/// What is wrong with a sheet of counts, and what to do.
+#[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
+pub enum SheetError {
+    /// It is no table.
+    #[error("{0}")]
+    Unreadable(String),
+    /// A column is missing.
+    #[error("there is no column `{0}`; take the sheet that `saylau audit draw` wrote, and keep its first line")]
+    NoColumn(String),
+    /// A row is of no station of the audit.
+    #[error(
+        "line {line}: the result has no station `{station}` in constituency `{constituency}` of contest `{contest}`; copy all three from results.csv"
+    )]
+    NoStation {
+        /// The line.
+        line: u64,
+        /// The contest as it is written there.
+        contest: String,
+        /// The constituency as it is written there.
+        constituency: String,
+        /// The station as it is written there.
+        station: String,
+    },
+    /// A station stands twice.
+    #[error("line {line}: station `{station}` stands twice; leave one of the two rows")]
+    Twice {
+        /// The line.
+        line: u64,
+        /// The station.
+        station: String,
+    },
+    /// A cell is no number.
+    #[error(
+        "line {line}, column `{column}`: `{found}` is no number of ballots; write digits alone, 0 for none, or leave the whole row empty"
+    )]
+    NoNumber {
+        /// The line.
+        line: u64,
+        /// The column.
+        column: String,
+        /// What stands there.
+        found: String,
+    },
+}
+
+/// The columns of the options: each identifier once, in the order of the ballot papers.
+struct Columns<'a> {
+    options: Vec<&'a Id>,
+    /// For each contest and constituency, the column of each line of its ballot paper.
+    ballots: BTreeMap<(&'a Id, &'a Id), Vec<usize>>,
+}
+
+impl<'a> Columns<'a> {
+    fn of(frame: &Frame, election: &'a Election) -> Self {
+        let (mut options, mut places, mut ballots) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
+        let papers =
+            election.contests.iter().flat_map(|contest| contest.constituencies.iter().map(move |one| (contest, one)));
+        for (contest, constituency) in papers {
+            let is_here =
+                |(one, _): &(Assertion, _)| (&one.contest, &one.constituency) == (&contest.id, &constituency.id);
+            if !frame.asserted.iter().any(is_here) {
+                continue;
+            }
+            let place = |option: &'a BallotOption| {
+                *places.entry(&option.id).or_insert_with(|| {
+                    options.push(&option.id);
+                    options.len() - 1
+                })
+            };
+            ballots.insert((&contest.id, &constituency.id), constituency.options.iter().map(place).collect());
+        }
+        Self { options, ballots }
+    }
+
+    /// The columns of a row's ballot paper.
+    fn of_row<'b>(&'b self, row: &'b Row) -> &'b [usize] {
+        self.ballots.get(&(&row.contest, &row.constituency)).map_or(&[][..], Vec::as_slice)
+    }
+
+    fn header(&self) -> Vec<String> {
+        let place = PLACE.into_iter().map(str::to_owned);
+        let heading = |option: &&Id| match option.as_str() {
+            name if PLACE.contains(&name) || name == INVALID => format!("{name} (option)"),
+            name => cell::defuse(name).into_owned(),
+        };
+        place.chain(self.options.iter().map(heading)).chain([INVALID.to_owned()]).collect()
+    }
+}
+
+/// The sheet of these rows, with what was found in them so far.
+pub fn write(frame: &Frame, election: &Election, rows: &[usize], found: &Found) -> Result<Vec<u8>, SheetError> {
+    let columns = Columns::of(frame, election);
+    let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(Vec::new());
+    let unreadable = |error: csv::Error| SheetError::Unreadable(error.to_string());
+    writer.write_record(columns.header()).map_err(unreadable)?;
+    for place in rows {
+        let row = &frame.rows[*place];
+        let figure = |class: usize| found.get(place).and_then(|found| found.get(class)).map(u64::to_string);
+        let ballot = columns.of_row(row);
+        let mut cells = vec![NO_LINE.to_owned(); columns.options.len()];
+        for (class, column) in ballot.iter().enumerate() {
+            cells[*column] = figure(class).unwrap_or_default();
+        }
+        let region = row.region.as_ref().map_or("", Id::as_str);
+        let names = [row.contest.as_str(), region, row.constituency.as_str(), row.station.as_str()];
+        let names = names.into_iter().map(|name| cell::defuse(name).into_owned());
+        let row = names.chain(cells).chain([figure(ballot.len()).unwrap_or_default()]);
+        writer.write_record(row).map_err(unreadable)?;
+    }
+    writer.into_inner().map_err(|error| SheetError::Unreadable(error.to_string()))
+}
+
+/// What a filled sheet says was found. Rows without any figure are of stations that are not counted yet.
+pub fn read(bytes: &[u8], frame: &Frame, election: &Election) -> Result<Found, SheetError> {
+    let columns = Columns::of(frame, election);
+    // Spreadsheets of many countries write semicolons between cells.
+    let first = bytes.split(|byte| *byte == b'\n').next().unwrap_or_default();
+    let delimiter = if first.contains(&b',') { b',' } else { b';' };
+    let mut reader = ReaderBuilder::new().delimiter(delimiter).flexible(true).from_reader(bytes);
+    let header = reader.headers().map_err(|error| SheetError::Unreadable(error.to_string()))?.clone();
+    let position = |name: &String| {
+        header.iter().position(|cell| cell.trim() == name).ok_or_else(|| SheetError::NoColumn(name.clone()))
+    };
+    let names = columns.header();
+    let places = names.iter().map(position).collect::<Result<Vec<_>, _>>()?;
+    let key = |row: &Row| [&row.contest, &row.constituency, &row.station].map(|id| id.as_str().to_owned());
+    let rows: BTreeMap<_, _> = frame.rows.iter().enumerate().map(|(place, row)| (key(row), place)).collect();
+    let mut found = Found::new();
+    for row in reader.records() {
+        let row = row.map_err(|error| SheetError::Unreadable(error.to_string()))?;
+        let line = row.position().map_or(0, csv::Position::line);
+        let cell = |column: usize| row.get(places[column]).unwrap_or_default().trim();
+        if row.iter().all(|cell| cell.trim().is_empty()) {
+            continue;
+        }
+        let name = [0, 2, 3].map(|column| cell::undo(cell(column)).to_owned());
+        let place = rows.get(&name).ok_or_else(|| {
+            let [contest, constituency, station] = name.each_ref().map(|text| visible(text).into_owned());
+            SheetError::NoStation { line, contest, constituency, station }
+        })?;
+        let figures =
+            columns.of_row(&frame.rows[*place]).iter().map(|column| column + PLACE.len()).chain([names.len() - 1]);
+        let figures: Vec<usize> = figures.collect();
+        if figures.iter().all(|column| cell(*column).is_empty()) {
+            continue;
+        }
+        let number = |column: &usize| {
+            let text = cell(*column);
+            text.parse::<u64>().map_err(|_| SheetError::NoNumber {
+                line,
+                column: names[*column].clone(),
+                found: visible(text).into_owned(),
+            })
+        };
+        let classes = figures.iter().map(number).collect::<Result<_, _>>()?;
+        if found.insert(*place, classes).is_some() {
+            return Err(SheetError::Twice { line, station: visible(&name[2]).into_owned() });
+        }
+    }
+    Ok(found)
+}

@@ -1,0 +1,97 @@
+//! Groups the regular rows of a window column by column: first all numbers, then all keys.
+//!
+//! Unlike a single loop over whole rows, each of these loops keeps its state in registers. The loops stop at the first
+//! irregular row, and [`super::walk`] continues from there.
+
+#![expect(clippy::inline_always, reason = "the bodies of hot loops")]
+
+use std::ops::Range;
+
+use super::table::{Key, Sums};
+use super::walk::Number;
+use super::{Grouper, Grouping};
+use crate::ballots::number_check::NumberCheck;
+use crate::ballots::view::{Bounds, Cell, View};
+
+/// A run of rows that all have `width` cells, where `width` is at least two.
+#[derive(Clone, Copy)]
+pub(super) struct Rows<'w> {
+    pub view: View<'w>,
+    /// The separator positions, starting with the one before the first row.
+    pub separators: &'w [u16],
+    pub width: usize,
+    /// Whether any row ends with a carriage return.
+    pub has_returns: bool,
+}
+
+impl<'w> Rows<'w> {
+    pub(super) fn len(self) -> usize {
+        self.separators.len() / self.width
+    }
+
+    pub(super) fn first(self, rows: usize) -> Self {
+        Self { separators: &self.separators[..=rows * self.width], ..self }
+    }
+
+    /// Returns, for each row, a single cell that spans the given adjacent columns.
+    #[inline(always)]
+    pub(super) fn cells(self, Range { start, end }: Range<usize>) -> impl Iterator<Item = Cell<'w>> {
+        let Self { view, mut separators, width, has_returns } = self;
+        assert!(start < end && end <= width);
+        let may_end_in_cr = has_returns && end == width;
+        std::iter::from_fn(move || {
+            let row = separators.get(..=width)?;
+            separators = &separators[width..];
+            let (before, mut after) = (row[start], row[end]);
+            if may_end_in_cr {
+                after -= u16::from(view.bytes_at(after - 1)[0] == b'\r');
+            }
+            Some(view.cell(Bounds { before, after }))
+        })
+    }
+
+    #[inline(always)]
+    pub(super) fn column(self, column: usize) -> impl Iterator<Item = Cell<'w>> {
+        self.cells(column..column + 1)
+    }
+}
+
+impl Grouper<'_, '_> {
+    /// Adds rows up to the first irregular one and returns how many were added. `key` is the range of key columns.
+    pub(super) fn add_regular_rows(&mut self, mut rows: Rows, grouping: &Grouping, key: Range<usize>) -> usize {
+        let mut ranks = std::mem::take(&mut self.ranks);
+        ranks.resize(rows.len(), u64::MAX);
+        if let Some(number) = grouping.number {
+            rows = rows.first(self.mark_numbers(rows, number, &mut ranks));
+        }
+        self.add_keys(rows, key, &ranks);
+        self.ranks = ranks;
+        rows.len()
+    }
+
+    #[inline(never)]
+    fn mark_numbers(&mut self, rows: Rows, column: usize, ranks: &mut [u64]) -> usize {
+        for (at, (cell, rank)) in rows.column(column).zip(ranks).enumerate() {
+            let number = cell.unquoted();
+            *rank = Number::Cell(number).rank();
+            // A number that differs from a regular number only in its last two digits is also regular.
+            if !(number.length() > 2 && self.marker.try_mark_near(0, number)) {
+                if !number.is_simple_id() {
+                    return at;
+                }
+                self.marker.mark_cell(0, number);
+                self.patterns.add(number.text());
+            }
+        }
+        rows.len()
+    }
+
+    #[inline(never)]
+    fn add_keys(&mut self, rows: Rows, key: Range<usize>, ranks: &[u64]) {
+        let (block, input, table) = ((self.block as u64) << 32, self.input, &mut *self.table);
+        for (cell, &lowest) in rows.cells(key).zip(ranks) {
+            let sums = Sums { rows: 1, first: block | cell.start() as u64, lowest };
+            table.add(Key::new(input, false, cell.text()), sums);
+        }
+    }
+}

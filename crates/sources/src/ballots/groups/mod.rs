@@ -1,0 +1,330 @@
+//! Groups and counts identical rows without interpreting them.
+//!
+//! Apart from its number and perhaps a timestamp, a ballot is identical to thousands of others. Twelve million rows
+//! therefore reduce to a few hundred thousand groups, each a representative row with a count. The caller needs no list
+//! of names in advance, and may treat any number of columns as choices. The few rows that must be examined individually
+//! are [picked](Groups::pick), with their line numbers, in an additional pass.
+
+mod columnar;
+mod days;
+mod patterns;
+mod table;
+#[cfg(test)]
+mod tests;
+mod walk;
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Mutex, PoisonError};
+
+use self::columnar::Rows;
+use self::patterns::Patterns;
+pub use self::patterns::{MAX_PATTERNS, pattern};
+use self::table::{Sums, Table};
+use self::walk::{KeyBuilder, Number, Row, Visitor, Walker};
+use crate::ballots::blocks::{Block, count_lines};
+use crate::ballots::duplicates::Duplicates;
+use crate::ballots::number_check::{Location, NumberCheck};
+use crate::ballots::numbers::{Marker, NumberSet};
+use crate::ballots::pass::{Pass, first_line_numbers};
+use crate::ballots::schedule::InputStats;
+use crate::ballots::{Error, Input, Settings};
+
+/// The number of markers per thread. Rows may alternate between series, and a marker is fast only while it stays on one
+/// series.
+const MARKERS_PER_THREAD: usize = 4;
+
+/// The layout of an input's rows, and the columns to ignore when grouping them. Column indices are zero-based.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Grouping {
+    /// The cell delimiter.
+    pub delimiter: u8,
+    /// The number of header rows.
+    pub header_rows: u64,
+    /// The expected number of cells per row. A row with a different number is grouped only with byte-identical rows.
+    pub width: usize,
+    /// If set, a row with at least this many cells is padded or truncated to `width`, provided that any extra cells are
+    /// empty.
+    pub min_cells: Option<usize>,
+    /// The ballot number column. In a group's representative row, a non-empty number is replaced by `0`.
+    pub number: Option<usize>,
+    /// Whether a ballot number without digits is also preserved, so that a `Total` row can be recognised.
+    pub keeps_words: bool,
+    /// The columns to ignore. They are empty in a group's representative row.
+    pub left_out: Vec<usize>,
+}
+
+/// A set of equivalent rows.
+pub struct Group {
+    /// The index of the group among the groups of all inputs.
+    pub index: usize,
+    /// The offset of the representative row in the text returned by [`Groups::of`].
+    pub start: usize,
+    /// The number of rows.
+    pub rows: u64,
+    /// A sort key for the lowest ballot number in the group. Only the order of these values is meaningful.
+    pub lowest: u64,
+}
+
+/// A raw row selected by [`Groups::pick`].
+#[derive(Debug, PartialEq, Eq)]
+pub struct Picked {
+    /// The index of the input.
+    pub input: usize,
+    /// The 1-based line on which the row starts.
+    pub line: u64,
+    /// The [index](Group::index) of the row's group.
+    pub group: usize,
+    /// The bytes of the row, without the line ending.
+    pub row: Vec<u8>,
+}
+
+/// The grouped rows of a set of inputs.
+pub struct Groups {
+    pass: Pass,
+    stats: Vec<InputStats>,
+    key_builders: Vec<KeyBuilder>,
+    table: Table,
+    /// The group indices, sorted by input and first row.
+    order: Vec<u32>,
+    has_repeats: bool,
+    days: days::Counts,
+    patterns: Vec<Patterns>,
+}
+
+/// Groups the rows of each input, and checks for duplicate ballot numbers across all inputs.
+///
+/// `progress` is called with the number of bytes read so far. `copy` is called for every block with the input index,
+/// the offset in that input and the raw bytes.
+///
+/// # Errors
+///
+/// Returns an error if an input or a temporary file cannot be read or written, an input no longer starts with its
+/// expected prefix, a row is longer than 16 MiB, or there are too many groups.
+pub fn group(
+    inputs: Vec<(Input, Grouping)>,
+    settings: &Settings,
+    progress: &(dyn Fn(u64) + Sync),
+    copy: &(dyn Fn(usize, u64, &[u8]) + Sync),
+) -> Result<Groups, Error> {
+    let (inputs, groupings): (Vec<Input>, Vec<Grouping>) = inputs.into_iter().unzip();
+    let formats = groupings.iter().map(|grouping| (grouping.delimiter, grouping.header_rows)).collect();
+    let pass = Pass::new(inputs, formats, settings, true);
+
+    let key_builders: Vec<KeyBuilder> = groupings.into_iter().map(KeyBuilder::new).collect();
+    let (number_set, shared) = (NumberSet::new(settings), Mutex::new(Table::default()));
+    let merge = |local: &mut Table| shared.lock().unwrap_or_else(PoisonError::into_inner).append(local);
+    let mut patterns = vec![Patterns::default(); key_builders.len()];
+    let init = |_| (Walker::new(pass.instructions), Table::default(), Marker::new(&number_set), patterns.clone());
+    let (stats, threads) = pass.run(false, progress, init, |(walker, local, marker, patterns), block| {
+        copy(block.input, block.offset, &block.data[block.read.clone()]);
+
+        let grouper = Grouper {
+            input: block.input,
+            block: block.index,
+            ranks: Vec::new(),
+            table: local,
+            marker,
+            patterns: &mut patterns[block.input],
+        };
+        let block_stats = walker.walk(block, &key_builders[block.input], grouper);
+        local.flush();
+        marker.end_block()?;
+        // If the stations are unordered, every thread would otherwise end up with a copy of every group.
+        if local.is_large() {
+            merge(local)?;
+        }
+        Ok(block_stats)
+    })?;
+    let mut days = days::Counts::new();
+    for (walker, mut local, mut marker, local_patterns) in threads {
+        for (day, rows) in walker.days {
+            *days.entry(day).or_default() += rows;
+        }
+        patterns.iter_mut().zip(local_patterns).for_each(|(patterns, local)| patterns.all.extend(local.all));
+        marker.finish()?;
+        merge(&mut local)?;
+    }
+    let table = shared.into_inner().unwrap_or_else(PoisonError::into_inner);
+    let (order, has_repeats) = (table.sorted_indices(), !number_set.into_duplicates()?.is_empty());
+    Ok(Groups { pass, stats, key_builders, table, order, has_repeats, days, patterns })
+}
+
+/// A visitor that adds the rows of a block to their groups.
+struct Grouper<'g, 'l> {
+    input: usize,
+    block: usize,
+    /// The rank of the ballot number in each row of a window.
+    ranks: Vec<u64>,
+    table: &'g mut Table,
+    marker: &'g mut Marker<'l>,
+    patterns: &'g mut Patterns,
+}
+
+impl Visitor for Grouper<'_, '_> {
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "the body of a hot loop")]
+    fn visit(&mut self, row: &Row) {
+        let rank = row.number.as_ref().map_or(u64::MAX, Number::rank);
+        let first = (self.block as u64) << 32 | row.bytes.start as u64;
+        self.table.add(row.key, Sums { rows: 1, first, lowest: rank });
+        mark(self.marker, 0, row);
+        if let Some(number) = &row.number {
+            self.patterns.add(number.text());
+        }
+    }
+
+    fn visit_regular(&mut self, rows: Rows, grouping: &Grouping, key: Range<usize>) -> usize {
+        self.add_regular_rows(rows, grouping, key)
+    }
+}
+
+#[inline(always)]
+#[expect(clippy::inline_always, reason = "the body of a hot loop")]
+fn mark(marker: &mut Marker, series: usize, row: &Row) {
+    match &row.number {
+        Some(Number::Cell(cell)) => marker.mark_cell(series, *cell),
+        Some(Number::Text(text)) => drop(marker.check(series, text, Location { input: 0, block: 0, lines: 0 })),
+        None => {}
+    }
+}
+
+impl Groups {
+    /// Returns the number of groups across all inputs.
+    pub fn len(&self) -> usize {
+        self.order.len()
+    }
+
+    /// Returns `true` if no input has any rows.
+    pub fn is_empty(&self) -> bool {
+        self.order.is_empty()
+    }
+
+    /// Returns `true` if a ballot number occurs twice across all inputs, or two numbers have the same hash.
+    pub fn has_repeats(&self) -> bool {
+        self.has_repeats
+    }
+
+    /// Returns the [patterns](pattern) of an input's ballot numbers. One that the previous input has too may be missing.
+    pub fn patterns(&self, input: usize) -> &BTreeSet<Vec<u8>> {
+        &self.patterns[input].all
+    }
+
+    /// Returns the days of the timestamps in an ignored column, each with its number of rows.
+    pub fn days(&self, input: usize, column: usize) -> impl Iterator<Item = (&str, u64)> {
+        let days = self.days.range((input, column, String::new())..(input, column + 1, String::new()));
+        days.map(|((.., day), rows)| (day.as_str(), *rows))
+    }
+
+    /// Returns the SHA-256 digest of an input, if computed, and the input's length in bytes.
+    pub fn digest(&self, input: usize) -> (Option<&str>, u64) {
+        (self.stats[input].sha256.as_deref(), self.stats[input].bytes)
+    }
+
+    /// Returns the groups of an input in order of first occurrence, and a text with one representative row per group.
+    pub fn of(&self, input: usize) -> (Vec<Group>, Vec<u8>) {
+        let before = |input| self.order.partition_point(|at| self.table.key(*at as usize).input() < input);
+        let mut text = Vec::new();
+        let group = |at: &u32| {
+            let start = text.len();
+            self.key_builders[input].write(self.table.key(*at as usize), &mut text);
+            text.push(b'\n');
+            self.table.group(*at as usize, start)
+        };
+        (self.order[before(input)..before(input + 1)].iter().map(group).collect(), text)
+    }
+
+    /// Returns the rows of the `wanted` groups and all rows whose number is duplicated within a series, sorted by input
+    /// and line.
+    ///
+    /// `series` contains the zero-based series of each group. The numbers in a group without a series are not compared.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the selected rows exceed [`Settings::set_aside_limit`], an input has changed or cannot be
+    /// read again, or a temporary file cannot be used.
+    pub fn pick(&self, wanted: &[bool], series: &[Option<u32>]) -> Result<Vec<Picked>, Error> {
+        let duplicates = if self.has_repeats { self.find_duplicates(series)? } else { Duplicates::default() };
+        if duplicates.is_empty() && !wanted.contains(&true) {
+            return Ok(Vec::new());
+        }
+        let (used_bytes, limit) = (AtomicUsize::new(0), self.pass.settings.set_aside_limit);
+        let threads = self.rescan(Vec::new, |picked, block, group, row| {
+            let is_duplicate = |(series, number): (u32, &Number)| duplicates.contains(series as usize, number.text());
+            if !(wanted[group] || series[group].zip(row.number.as_ref()).is_some_and(is_duplicate))
+                || used_bytes.fetch_add(row.bytes.len() + size_of::<Picked>(), Ordering::Relaxed) > limit
+            {
+                return;
+            }
+            let position = (block.input, block.index, row.bytes.start);
+            let (from, before) = match picked.last() {
+                Some(((input, index, start), Picked { line, .. })) if (*input, *index) == (position.0, position.1) => {
+                    (*start, *line)
+                }
+                _ => (block.text, 0),
+            };
+            let line = before + count_lines(&block.data[from..row.bytes.start]);
+            picked.push((
+                position,
+                Picked { input: block.input, line, group, row: block.data[row.bytes.clone()].into() },
+            ));
+        });
+        let mut picked: Vec<_> = threads?.into_iter().flatten().collect();
+        picked.sort_unstable_by_key(|(position, _)| *position);
+        if let Some(((input, ..), _)) = picked.first().filter(|_| used_bytes.into_inner() > limit) {
+            return Err(Error::TooManyPicked { input: self.pass.names[*input].clone() });
+        }
+        let first_lines: Vec<Vec<u64>> = self.stats.iter().map(|stats| first_line_numbers(&stats.lines)).collect();
+        let locate = |((input, block, _), row): ((usize, usize, usize), Picked)| Picked {
+            line: first_lines[input].get(block).unwrap_or(&0) + row.line + 1,
+            ..row
+        };
+        Ok(picked.into_iter().map(locate).collect())
+    }
+
+    /// Finds the numbers that occur more than once within a series.
+    fn find_duplicates(&self, series: &[Option<u32>]) -> Result<Duplicates, Error> {
+        let number_set = NumberSet::new(&self.pass.settings);
+        let init = || (std::array::from_fn::<_, MARKERS_PER_THREAD, _>(|_| Marker::new(&number_set)), None, Ok(()));
+        let threads = self.rescan(init, |(markers, last, failure), block, group, row| {
+            if last.replace((block.input, block.index)) != Some((block.input, block.index)) && failure.is_ok() {
+                *failure = markers.iter_mut().try_for_each(Marker::end_block);
+            }
+            if let Some(series) = series[group] {
+                mark(&mut markers[series as usize % MARKERS_PER_THREAD], series as usize, row);
+            }
+        })?;
+        for (mut markers, _, failure) in threads {
+            failure?;
+            markers.iter_mut().try_for_each(Marker::finish)?;
+        }
+        number_set.into_duplicates()
+    }
+
+    /// Reads the inputs again and passes every row and its group to `visit`. Fails if an input has changed.
+    fn rescan<T: Send>(
+        &self,
+        init: impl Fn() -> T + Sync,
+        visit: impl Fn(&mut T, &Block, usize, &Row) + Sync,
+    ) -> Result<Vec<T>, Error> {
+        let changed = |input: usize| Error::Changed { input: self.pass.names[input].clone() };
+        let init = |_| (Walker::new(self.pass.instructions), init());
+        let (stats, threads) = self.pass.reopen(&self.stats)?.run(false, &|_| {}, init, |(walker, state), block| {
+            let mut all_known = true;
+            let block_stats =
+                walker.walk(block, &self.key_builders[block.input], |row: &Row| match self.table.find(row.key) {
+                    Some(group) => visit(state, block, group, row),
+                    None => all_known = false,
+                });
+            if all_known { Ok(block_stats) } else { Err(changed(block.input)) }
+        })?;
+        let differs = |(first, second): (&InputStats, &InputStats)| {
+            (&first.sha256, first.bytes) != (&second.sha256, second.bytes)
+        };
+        match self.stats.iter().zip(&stats).position(differs) {
+            Some(input) => Err(changed(input)),
+            None => Ok(threads.into_iter().map(|(_, state)| state).collect()),
+        }
+    }
+}

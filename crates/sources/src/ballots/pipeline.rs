@@ -1,0 +1,214 @@
+//! Distributes the reading, hashing and counting of blocks among threads.
+//!
+//! Each thread takes the next available job. Any thread may read a block of a file, but a stream is read sequentially.
+//! Blocks are split and hashed in order, and counted in any order.
+//!
+//! Hashing has the highest priority because it cannot be parallelised within an input. Next, a thread counts the blocks
+//! that it read itself, which are still in its cache. It then reads ahead while there are free buffers, and only then
+//! counts blocks read by other threads. Memory use therefore stays at a few blocks, regardless of file size.
+
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
+use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
+
+use sha2::Digest;
+
+use super::blocks::Block;
+use super::error::Error;
+use super::rows::BlockStats;
+use super::schedule::{InputStats, Job, OpenedInput, RunOptions, State};
+use super::source::{self, Source, StreamError};
+
+/// The number of times an idle thread spins before it sleeps, which takes some tens of microseconds.
+const SPIN_LIMIT: usize = 1000;
+
+/// The state shared by all threads.
+struct Shared<'a> {
+    state: Mutex<State>,
+    /// The number of completed jobs.
+    jobs_done: AtomicUsize,
+    /// The number of bytes read.
+    bytes_read: AtomicU64,
+    wake: Condvar,
+    options: RunOptions,
+    open: &'a (dyn Fn(usize) -> Result<OpenedInput, Error> + Sync),
+    progress: &'a (dyn Fn(u64) + Sync),
+}
+
+/// Passes every block of `input_count` inputs to `count`. `init` creates each thread's state from its zero-based index.
+/// Returns the statistics of each input and the final state of each thread.
+pub(super) fn run<C: Send>(
+    input_count: usize,
+    options: RunOptions,
+    open: &(dyn Fn(usize) -> Result<OpenedInput, Error> + Sync),
+    progress: &(dyn Fn(u64) + Sync),
+    init: impl Fn(usize) -> C + Sync,
+    count: impl Fn(&mut C, &Block) -> Result<BlockStats, Error> + Sync,
+) -> Result<(Vec<InputStats>, Vec<C>), Error> {
+    let threads = options.threads.max(1);
+    let shared = Shared {
+        state: Mutex::new(State::new(input_count, threads)),
+        jobs_done: AtomicUsize::new(0),
+        bytes_read: AtomicU64::new(0),
+        wake: Condvar::new(),
+        options: RunOptions { threads, ..options },
+        open,
+        progress,
+    };
+    let work = |worker: usize| {
+        let mut counter = init(worker);
+        shared.work(worker, &mut |block| count(&mut counter, block));
+        counter
+    };
+    let work = &work;
+    let counters = std::thread::scope(|scope| {
+        let others: Vec<_> = (1..threads).map(|worker| scope.spawn(move || work(worker))).collect();
+        let mut counters = vec![work(0)];
+        for other in others {
+            match other.join() {
+                Ok(counter) => counters.push(counter),
+                Err(panic) => std::panic::resume_unwind(panic),
+            }
+        }
+        counters
+    });
+    let mut state = shared.state.into_inner().unwrap_or_else(PoisonError::into_inner);
+    match state.error.take() {
+        Some(Error::RowTooLong { input, line, limit }) => {
+            let before: u64 =
+                state.stats.get(usize::try_from(line).unwrap_or(0)).map_or(0, |stats| stats.lines.iter().sum());
+            Err(Error::RowTooLong { input, line: before + 1, limit })
+        }
+        Some(error) => Err(error),
+        None => Ok((state.stats, counters)),
+    }
+}
+
+/// A guard that wakes the other threads if this one panics, so that they do not wait forever.
+struct PanicGuard<'a>(&'a Shared<'a>);
+
+impl Drop for PanicGuard<'_> {
+    fn drop(&mut self) {
+        if std::thread::panicking() {
+            self.0.lock().stopped = true;
+            self.0.wake.notify_all();
+        }
+    }
+}
+
+impl Shared<'_> {
+    fn lock(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn work(&self, worker: usize, count: &mut dyn FnMut(&Block) -> Result<BlockStats, Error>) {
+        let _guard = PanicGuard(self);
+        let mut state = self.lock();
+        let mut has_spun = false;
+        loop {
+            let job = state.next_job(worker, self.options);
+            match job {
+                Job::Wait if !has_spun => {
+                    // Spin first: the awaited job usually finishes faster than a sleeping thread can wake.
+                    let jobs_before = self.jobs_done.load(Ordering::Relaxed);
+                    drop(state);
+                    let mut spins = 0;
+                    while spins < SPIN_LIMIT && self.jobs_done.load(Ordering::Relaxed) == jobs_before {
+                        std::hint::spin_loop();
+                        spins += 1;
+                    }
+                    has_spun = spins == SPIN_LIMIT;
+                    state = self.lock();
+                }
+                Job::Wait => {
+                    has_spun = false;
+                    state.waiting += 1;
+                    state = self.wake.wait(state).unwrap_or_else(PoisonError::into_inner);
+                    state.waiting -= 1;
+                }
+                Job::End => {
+                    self.wake.notify_all();
+                    return;
+                }
+                job => {
+                    has_spun = false;
+                    state.busy += 1;
+                    drop(state);
+                    state = self.run_job(worker, job, count);
+                    state.busy -= 1;
+                    self.jobs_done.fetch_add(1, Ordering::Relaxed);
+                    // Notifying costs a system call even if no thread is waiting.
+                    if state.waiting > 0 {
+                        self.wake.notify_all();
+                    }
+                }
+            }
+        }
+    }
+
+    /// Runs a job and records its result in the shared state.
+    fn run_job(
+        &self,
+        worker: usize,
+        job: Job,
+        count: &mut dyn FnMut(&Block) -> Result<BlockStats, Error>,
+    ) -> MutexGuard<'_, State> {
+        match job {
+            Job::Open(input) => {
+                let opened = (self.open)(input);
+                let mut state = self.lock();
+                state.opening -= 1;
+                match opened {
+                    Ok(opened) => state.on_opened(input, opened, self.options.digest),
+                    Err(error) => state.fail(error),
+                }
+                state
+            }
+            Job::Fetch(input, index, mut bytes, buffer) => {
+                let size = self.options.block_size;
+                let fetched = match &mut bytes {
+                    Source::File(file) => source::fetch(file, index, size, buffer).map_err(StreamError::Source),
+                    Source::Stream(stream) => stream.fetch(size, buffer),
+                };
+                let read = fetched.as_ref().map_or(0, |fetched| fetched.read as u64);
+                (self.progress)(self.bytes_read.fetch_add(read, Ordering::Relaxed) + read);
+                let mut state = self.lock();
+                state.on_fetched(worker, (input, index), bytes, fetched, size);
+                state
+            }
+            Job::Split(input, mut reader, (owner, fetched), last) => {
+                let block = reader.next_block(fetched, last);
+                let mut state = self.lock();
+                state.stats[input].bytes = reader.bytes;
+                state.on_split(owner, (input, reader), block, self.options.digest, last);
+                state
+            }
+            Job::Digest(input, mut hasher, blocks) => {
+                for block in &blocks {
+                    hasher.update(&block.data[block.read.clone()]);
+                }
+                let mut state = self.lock();
+                state.on_digested(input, hasher, blocks);
+                state
+            }
+            Job::Count(block) => {
+                let counted = count(&block);
+                let mut state = self.lock();
+                match counted {
+                    Ok(block_stats) => {
+                        let input_stats = &mut state.stats[block.input];
+                        if input_stats.lines.len() <= block.index {
+                            input_stats.lines.resize(block.index + 1, 0);
+                        }
+                        input_stats.lines[block.index] += block_stats.lines;
+                        input_stats.rows_read += block_stats.rows_read;
+                        input_stats.rows_counted += block_stats.rows_counted;
+                    }
+                    Err(error) => state.fail(error),
+                }
+                state.release(block);
+                state
+            }
+            Job::Wait | Job::End => self.lock(),
+        }
+    }
+}

@@ -1,0 +1,168 @@
+//! How a file names a column: by its header, its position, or not at all because the name of the file says it.
+
+use std::collections::HashMap;
+use std::fmt;
+
+use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_tally::mapping::Column;
+use serde::de::value::MapAccessDeserializer;
+use serde::de::{MapAccess, Visitor};
+use serde::{Deserialize, Deserializer, Serialize};
+
+/// A column: its header, or its position, 1 for the first.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(untagged)]
+pub enum ColumnName {
+    /// The text of the header.
+    Header(String),
+    /// The position, 1 for the first.
+    Position(usize),
+    /// No column of the rows: what the name of the file says of all of them.
+    File(FileCell),
+}
+
+impl ColumnName {
+    /// Whether it stands for every header that fits, `*` being any characters in it.
+    pub fn is_pattern(&self, headers: &[String]) -> bool {
+        matches!(self, Self::Header(header) if header.contains('*') && !headers.contains(header))
+    }
+}
+
+/// What the name of a file says.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct FileCell {
+    /// Which part of the name.
+    file: FilePart,
+    /// How that part is written, `*` standing for what is meant; all of it is meant where absent.
+    pattern: Option<String>,
+}
+
+/// A part of the name of a file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum FilePart {
+    /// The name without its endings.
+    Name,
+    /// The folder it lies in.
+    Folder,
+    /// The sheet that is read, if the file is a workbook.
+    Sheet,
+}
+
+/// The endings that tell what a file is and not what it is about.
+const ENDINGS: [&str; 11] = [".csv", ".tsv", ".txt", ".gz", ".zst", ".zip", ".xlsx", ".xlsm", ".xlsb", ".xls", ".ods"];
+
+impl FileCell {
+    /// The whole name without its endings.
+    pub const NAME: Self = Self { file: FilePart::Name, pattern: None };
+    /// The name of the folder that contains the file.
+    pub const FOLDER: Self = Self { file: FilePart::Folder, pattern: None };
+    /// The name of the sheet that is read.
+    pub const SHEET: Self = Self { file: FilePart::Sheet, pattern: None };
+
+    /// The same as a result tells it.
+    pub(crate) fn mapped(&self) -> Column {
+        let file = match self.file {
+            FilePart::Name => "name",
+            FilePart::Folder => "folder",
+            FilePart::Sheet => "sheet",
+        };
+        Column { file: Some(file.to_owned()), pattern: self.pattern.clone(), ..Column::default() }
+    }
+
+    /// What it is for a file, or why there is nothing.
+    #[doc(hidden)]
+    pub fn of(&self, path: &str) -> Result<String, Message> {
+        self.of_sheet(path, None)
+    }
+
+    /// The same, where the file may be a workbook of which this `sheet` is read.
+    pub(crate) fn of_sheet(&self, path: &str, sheet: Option<&str>) -> Result<String, Message> {
+        let (folders, name) = path.rsplit_once('/').unwrap_or(("", path));
+        let part = match self.file {
+            FilePart::Name => without_endings(name),
+            FilePart::Folder => folders.rsplit('/').next().unwrap_or_default(),
+            FilePart::Sheet => match sheet.map(str::trim).filter(|sheet| !sheet.is_empty()) {
+                Some(sheet) => sheet,
+                None => return Err(say!("`{path}` is no workbook with several sheets")),
+            },
+        };
+        if part.is_empty() {
+            return Err(say!("`{path}` lies in no folder of the election's"));
+        }
+        let Some(pattern) = &self.pattern else { return Ok(part.to_owned()) };
+        let Some((before, after)) = pattern.split_once('*').filter(|(_, after)| !after.contains('*')) else {
+            return Err(say!("the pattern needs one `*`, in the place of the part that is meant"));
+        };
+        let meant = part.strip_prefix(before).and_then(|rest| rest.strip_suffix(after));
+        meant
+            .filter(|meant| !meant.is_empty())
+            .map(str::to_owned)
+            .ok_or_else(|| say!("`{part}`, of `{path}`, is not written as `{pattern}`"))
+    }
+}
+
+fn without_endings(name: &str) -> &str {
+    let lower = name.to_ascii_lowercase();
+    let ending = ENDINGS.iter().find(|ending| lower.ends_with(**ending) && name.len() > ending.len());
+    ending.map_or(name, |ending| without_endings(&name[..name.len() - ending.len()]))
+}
+
+impl ToMessage for ColumnName {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::Header(header) => say!("`{header}`"),
+            Self::Position(position) => position.to_message(),
+            Self::File(_) => say!("of the file's name"),
+        }
+    }
+}
+
+impl<'de> Deserialize<'de> for ColumnName {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        struct ColumnVisitor;
+        impl<'de> Visitor<'de> for ColumnVisitor {
+            type Value = ColumnName;
+
+            fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
+                f.write_str(
+                    &say!("a column: the text of its header, its position, 1 for the first, or { file = \"name\" }")
+                        .sealed(),
+                )
+            }
+
+            fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<ColumnName, A::Error> {
+                FileCell::deserialize(MapAccessDeserializer::new(map)).map(ColumnName::File)
+            }
+
+            fn visit_str<E: serde::de::Error>(self, header: &str) -> Result<ColumnName, E> {
+                Ok(ColumnName::Header(header.to_owned()))
+            }
+
+            fn visit_i64<E: serde::de::Error>(self, position: i64) -> Result<ColumnName, E> {
+                match usize::try_from(position) {
+                    Ok(position) if position > 0 => Ok(ColumnName::Position(position)),
+                    _ => Err(E::custom(say!("columns are counted from 1").sealed())),
+                }
+            }
+        }
+        deserializer.deserialize_any(ColumnVisitor)
+    }
+}
+
+/// Names of columns, where each that stands several times has a number behind it.
+pub fn numbered(names: &[String]) -> Vec<String> {
+    let mut times = HashMap::new();
+    for name in names {
+        times.entry(name.as_str()).or_insert((0_usize, 0_usize)).0 += 1;
+    }
+    let number = |name: &String| match times.get_mut(name.as_str()) {
+        Some((all, so_far)) if *all > 1 && !name.is_empty() => {
+            *so_far += 1;
+            format!("{name} {so_far}")
+        }
+        _ => name.clone(),
+    };
+    names.iter().map(number).collect()
+}

@@ -1,0 +1,169 @@
+//! XML as a table: each element of one kind is a row. Its cells are the texts in it, named by the elements they stand in, then those that stand beside
+//! it and beside the elements around it. What stands several times is numbered.
+
+use std::collections::HashMap;
+
+use quick_xml::Reader;
+use quick_xml::escape::resolve_xml_entity;
+use quick_xml::events::Event;
+use saylau_i18n::message::{Message, say};
+
+use crate::column_name;
+use crate::error::{Error, ErrorKind, Spot};
+use crate::folder::Bytes;
+use crate::reshaped::Reshaped;
+use crate::sheet::{RowPlace, line_ends};
+
+/// No results are nested as deep as this.
+const DEEPEST: usize = 64;
+
+/// A cell with its name.
+type Cell = (String, String);
+
+/// An element that is not closed yet.
+#[derive(Default)]
+struct Open {
+    name: String,
+    start: usize,
+    text: String,
+    has_elements: bool,
+    /// The texts in it; those of its own children, which stand beside its other children, come with `true`.
+    cells: Vec<(bool, Cell)>,
+    /// The rows in it.
+    rows: Vec<(usize, usize, Vec<Cell>)>,
+}
+
+/// The table of the elements named last in `each`, wherever they stand in those named before: `ReportingUnitVotes/Selection`.
+pub fn elements(bytes: &Bytes, each: &str) -> Result<Reshaped, Error> {
+    let wanted: Vec<&str> = each.split('/').collect();
+    let mut xml = Reader::from_reader(bytes.content.as_slice());
+    xml.config_mut().expand_empty_elements = true;
+    let (mut open, mut buffer) = (vec![Open::default()], Vec::new());
+    loop {
+        buffer.clear();
+        let start = usize::try_from(xml.buffer_position()).unwrap_or(usize::MAX);
+        let wrong = |message: Message| {
+            let line =
+                1 + usize::try_from(line_ends(&bytes.content[..start.min(bytes.content.len())])).unwrap_or_default();
+            Error::new(ErrorKind::Syntax, bytes.path.as_str(), message).spot(Spot { line, ..Spot::default() })
+        };
+        let event = xml.read_event_into(&mut buffer).map_err(|error| wrong(Message::same(error.to_string())))?;
+        let depth = open.len();
+        let Some(last) = open.last_mut() else { return Err(wrong(say!("no element is open"))) };
+        match event {
+            Event::Start(_) if depth > DEEPEST => return Err(wrong(say!("elements are nested too deep"))),
+            Event::Start(element) => {
+                last.has_elements = true;
+                let name = element.local_name().into_inner().to_owned();
+                open.push(Open { name, start, ..Open::default() });
+            }
+            Event::Text(text) => last.text.push_str(&text.xml10_content()),
+            Event::CData(text) => last.text.push_str(&text.xml10_content()),
+            Event::GeneralRef(reference) => {
+                if let Some(character) =
+                    reference.resolve_char_ref().map_err(|error| wrong(Message::same(error.to_string())))?
+                {
+                    last.text.push(character);
+                    continue;
+                }
+                let name = reference.xml10_content();
+                let unknown = || wrong(say!("the entity `&{name};` is not known"));
+                last.text.push_str(resolve_xml_entity(&name).ok_or_else(unknown)?);
+            }
+            Event::End(_) => {
+                let names: Vec<&str> = open.iter().map(|open| open.name.as_str()).collect();
+                let is_row = names.ends_with(&wanted);
+                let end = usize::try_from(xml.buffer_position()).unwrap_or(usize::MAX);
+                let closed = open.pop().unwrap_or_default();
+                if let Some(parent) = open.last_mut() {
+                    parent.take(closed, is_row, end);
+                }
+            }
+            Event::Eof if depth > 1 => return Err(wrong(say!("the file ends before `{}` is closed", last.name))),
+            Event::Eof => break,
+            _ => {}
+        }
+    }
+    let rows = open.pop().unwrap_or_default().rows;
+    if rows.is_empty() {
+        return Err(Error::new(ErrorKind::Empty, bytes.path.as_str(), say!("the file has no element `{each}`"))
+            .help(say!("`each` names the element that is a row, behind the one it stands in: each = \"ReportingUnitVotes/Selection\"")));
+    }
+    table(bytes, &rows)
+}
+
+impl Open {
+    /// Takes in an element that is closed.
+    fn take(&mut self, closed: Self, is_row: bool, end: usize) {
+        let Open { name, start, text, has_elements, cells, rows } = closed;
+        if is_row {
+            let cells = cells.into_iter().map(|(_, cell)| cell).collect();
+            self.rows.push((start, end, numbered(cells)));
+            return;
+        }
+        // What stands beside a row belongs to it, unless something nearer has the same name.
+        let beside = numbered(cells.iter().filter(|(own, _)| *own).map(|(_, cell)| cell.clone()).collect());
+        for (start, end, mut row) in rows {
+            for cell in &beside {
+                if row.iter().all(|(other, _)| *other != cell.0) {
+                    row.push(cell.clone());
+                }
+            }
+            self.rows.push((start, end, row));
+        }
+        if has_elements {
+            self.cells.extend(cells.into_iter().map(|(_, (path, text))| (false, (format!("{name}/{path}"), text))));
+        } else {
+            self.cells.push((true, (name, text.trim().to_owned())));
+        }
+    }
+}
+
+/// Gives names that stand several times a number each.
+fn numbered(cells: Vec<Cell>) -> Vec<Cell> {
+    let (names, texts): (Vec<String>, Vec<String>) = cells.into_iter().unzip();
+    column_name::numbered(&names).into_iter().zip(texts).collect()
+}
+
+/// The header, which has every name in the order in which they came, and the rows.
+fn table(bytes: &Bytes, rows: &[(usize, usize, Vec<Cell>)]) -> Result<Reshaped, Error> {
+    let (mut header, mut known) = (Vec::new(), HashMap::new());
+    for (name, _) in rows.iter().flat_map(|(_, _, row)| row) {
+        known.entry(name.as_str()).or_insert_with(|| {
+            header.push(name.as_str());
+            header.len() - 1
+        });
+    }
+    let (mut places, mut counted) = (vec![RowPlace::default()], (0, 1));
+    let mut lines = vec![header.clone()];
+    for (start, end, row) in rows {
+        let mut cells = vec![""; header.len()];
+        for (name, text) in row {
+            cells[known[name.as_str()]] = text.as_str();
+        }
+        lines.push(cells);
+        // Rows come in the order in which they end, and so they begin.
+        counted = (*start, counted.1 + line_ends(&bytes.content[counted.0..*start]));
+        places.push(RowPlace { line: counted.1, start: *start, end: *end });
+    }
+    Reshaped::of(&bytes.path, lines, places)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_element_is_a_row_with_what_stands_in_and_around_it() {
+        let xml = "<Count>\n<Day>5</Day>\n<Unit><Name>A &amp; B</Name>\n<Row><P><N>x</N></P><V>3</V></Row>\n<Row><V>4</V></Row><R>1</R><R>2</R></Unit></Count>";
+        let bytes = Bytes { path: "r.xml".to_owned(), content: xml.into(), ..Bytes::default() };
+        let table = elements(&bytes, "Unit/Row").unwrap();
+        let expected = "P/N,V,Name,R 1,R 2,Day\nx,3,A & B,1,2,5\n,4,A & B,1,2,5\n";
+        assert_eq!(String::from_utf8(table.bytes.content).unwrap(), expected);
+        let lines: Vec<u64> = table.places.iter().map(|place| place.line).collect();
+        assert_eq!(lines, [0, 4, 5]);
+        assert!(elements(&bytes, "Other/Row").is_err());
+        let cut = Bytes { content: xml[..60].into(), ..Bytes::default() };
+        assert!(elements(&cut, "Unit/Row").is_err());
+    }
+}

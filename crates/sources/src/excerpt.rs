@@ -1,0 +1,170 @@
+//! The picture of a mistake: the message, the line of the file, and a mark under the culprit, as compilers draw it.
+
+use std::ops::Range;
+
+use annotate_snippets::{AnnotationKind, Level, Renderer, Snippet};
+use saylau_i18n::message::say;
+use saylau_tally::finding::{Finding, Severity};
+use saylau_tally::text::Language;
+
+use crate::cells::cell_span;
+
+/// One line of a file, and what in it is meant.
+#[derive(Clone, Debug)]
+pub struct Excerpt<'a> {
+    /// The file.
+    pub file: &'a str,
+    /// The number of the line, 1 for the first.
+    pub line: usize,
+    /// The line itself; only this line is looked at, however long the file is.
+    pub text: &'a str,
+    /// The bytes of `text` to put the mark under.
+    pub span: Range<usize>,
+    /// What to write beside the mark; may be empty.
+    pub label: &'a str,
+}
+
+/// An error with its code, its excerpt and a hint, as several lines without a line end after the last.
+pub fn render(
+    code: &str,
+    title: &str,
+    excerpt: Option<&Excerpt>,
+    help: Option<&str>,
+    colour: bool,
+    language: Language,
+) -> String {
+    let title = Level::ERROR.with_name(say!("error").get(language).to_owned()).primary_title(title);
+    let title = if code.is_empty() { title } else { title.id(code) };
+    let mut group = annotate_snippets::Group::with_title(title);
+    if let Some(excerpt) = excerpt {
+        let mark = AnnotationKind::Primary.span(excerpt.span.clone());
+        let mark = if excerpt.label.is_empty() { mark } else { mark.label(excerpt.label) };
+        group =
+            group.element(Snippet::source(excerpt.text).line_start(excerpt.line).path(excerpt.file).annotation(mark));
+    }
+    if let Some(help) = help {
+        group = group.element(Level::HELP.with_name(say!("help").get(language).to_owned()).message(help));
+    }
+    let renderer = if colour { Renderer::styled() } else { Renderer::plain() };
+    renderer.render(&[group])
+}
+
+/// A finding with its code, the line it is about, and what to do, as several lines without a line end after the last.
+///
+/// `row` is the line of the file at `place`, or the whole row whose first line stands at `from`; `expected` is written beside the
+/// mark, and may be empty.
+pub fn render_finding(
+    finding: &Finding,
+    message: &str,
+    row: Option<(u64, &str)>,
+    (expected, help): (&str, Option<&str>),
+    colour: bool,
+    language: Language,
+) -> String {
+    let level = match finding.severity {
+        Severity::Blocking => Level::ERROR.with_name(say!("error").get(language).to_owned()),
+        Severity::Warning => Level::WARNING.with_name(say!("warning").get(language).to_owned()),
+        Severity::Note => Level::NOTE.with_name(say!("note").get(language).to_owned()),
+    };
+    let mut group = annotate_snippets::Group::with_title(level.primary_title(message).id(finding.code.as_str()));
+    if let (Some(place), Some((from, row))) = (&finding.place, row) {
+        // A quoted cell may hold line ends, so the cell may stand on a later line than its row.
+        let before = usize::try_from(place.line.saturating_sub(from)).unwrap_or(usize::MAX);
+        let text = row.lines().nth(before).unwrap_or(row);
+        let before = |column: u64| usize::try_from(column.saturating_sub(1)).unwrap_or(usize::MAX);
+        let span = match place.column {
+            // Of a workbook the column is the position of the cell.
+            Some(column) if finding.values.contains_key("sheet_cell") => cell_number(text, before(column)),
+            Some(column) => cell_at(text, before(column)),
+            None => 0..text.len(),
+        };
+        let line = usize::try_from(place.line).unwrap_or(usize::MAX);
+        let mark = AnnotationKind::Primary.span(span);
+        // What is expected of a cell says nothing of a whole row.
+        let mark = if expected.is_empty() || place.column.is_none() { mark } else { mark.label(expected) };
+        group = group.element(Snippet::source(text).line_start(line).path(place.file.as_str()).annotation(mark));
+    }
+    if let Some(help) = help {
+        group = group.element(Level::HELP.with_name(say!("help").get(language).to_owned()).message(help));
+    }
+    let renderer = if colour { Renderer::styled() } else { Renderer::plain() };
+    let text = renderer.render(&[group]);
+    // Without a row, the second line would be an empty margin.
+    match text.splitn(3, '\n').collect::<Vec<_>>()[..] {
+        [title, _, help] if row.is_none() && !message.contains('\n') => format!("{title}\n{help}"),
+        _ => text,
+    }
+}
+
+/// The bytes of the cell that begins at a character, whichever separator the file uses.
+fn cell_at(text: &str, characters: usize) -> Range<usize> {
+    let start = text.char_indices().nth(characters).map_or(text.len(), |(at, _)| at);
+    let cell = &text[start..];
+    let end = match cell.strip_prefix('"') {
+        Some(quoted) => quoted.find('"').map(|at| at + 2),
+        None => cell.find([',', ';', '\t', '|']),
+    };
+    start..end.map_or(text.len(), |end| start + end)
+}
+
+/// The bytes of a cell by its position, 0 for the first. Text of a sheet has one of the separators between all cells.
+fn cell_number(text: &str, position: usize) -> Range<usize> {
+    let separators = *b",;\t|";
+    let count = |separator: &u8| text.bytes().filter(|byte| byte == separator).count();
+    let separator = separators.into_iter().rev().max_by_key(count).unwrap_or(b',');
+    cell_span(text.as_bytes(), separator, position).unwrap_or(0..text.len())
+}
+
+#[cfg(test)]
+mod tests {
+    use saylau_tally::finding::{Code, Place};
+
+    use super::*;
+
+    fn picture(row: &str, line: u64, column: Option<u64>) -> Vec<String> {
+        let place = Place { file: "protocols.csv".to_owned(), line, column };
+        let finding = Finding::new(Code::VotesNotANumber, Severity::Blocking).at(place);
+        let expected = ("expected digits", None);
+        let picture = render_finding(&finding, "no number", Some((3, row)), expected, false, Language::English);
+        picture.lines().map(|line| line.trim_end().to_owned()).collect()
+    }
+
+    #[test]
+    fn the_mark_stands_under_the_cell_whatever_script_comes_before_it() {
+        let lines = picture("00018,Жетісу облысы,Әміржан Қосанов,4l2", 3, Some(37));
+        let expected = [
+            "error[votes-not-a-number]: no number",
+            " --> protocols.csv:3:37",
+            "  |",
+            "3 | 00018,Жетісу облысы,Әміржан Қосанов,4l2",
+            "  |                                     ^^^ expected digits",
+        ];
+        assert_eq!(lines, expected);
+    }
+
+    #[test]
+    fn a_cell_behind_a_line_end_is_shown_on_its_own_line() {
+        let lines = picture("1,\"a\nb\",4l2,7", 4, Some(4));
+        assert_eq!(lines[3..], ["4 | b\",4l2,7", "  |    ^^^ expected digits"]);
+    }
+
+    #[test]
+    fn the_cell_of_a_workbook_is_marked_by_its_position_with_what_was_expected() {
+        let place = Place { file: "p.xlsx".to_owned(), line: 3, column: Some(3) };
+        let finding = Finding::new(Code::VotesNotANumber, Severity::Blocking)
+            .at(place)
+            .with("sheet_cell", saylau_tally::outcome::Value::Text("Итоги!C3".to_owned()));
+        let row = Some((3, "\"Ақмола, қала\",12,4l2,7"));
+        let picture = render_finding(&finding, "no number", row, ("expected digits", None), false, Language::English);
+        let lines: Vec<&str> = picture.lines().map(str::trim_end).collect();
+        assert_eq!(lines[0], "error[votes-not-a-number]: no number");
+        assert_eq!(lines[3..5], ["3 | \"Ақмола, қала\",12,4l2,7", "  |                   ^^^ expected digits"]);
+    }
+
+    #[test]
+    fn the_line_is_cut_around_a_cell_far_to_the_right() {
+        let lines = picture(&format!("{},4l2,7", "9".repeat(10_000)), 3, Some(10_002));
+        assert_eq!(lines[1], " --> protocols.csv:3:10002");
+        assert!(lines[3].len() < 200 && lines[3].contains("4l2"), "{}", lines[3]);
+    }
+}

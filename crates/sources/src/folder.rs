@@ -1,0 +1,406 @@
+//! The files of an election's folder: which ones are meant, that they lie inside it, and their bytes.
+//!
+//! A folder may come from anybody, so a name in it can never lead out of it: not by `..`, not by an absolute name, and not by
+//! a symbolic link. A file is read once; the bytes that are parsed are the bytes that are digested.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{self, Read};
+use std::path::{Component, Path, PathBuf};
+
+use base16ct::lower::encode_string as hexadecimal;
+use saylau_i18n::message::say;
+use saylau_tally::finding::ReadAs;
+use saylau_tally::text::is_of_file_manager;
+use sha2::{Digest, Sha256};
+
+use crate::error::{Error, ErrorKind};
+use crate::input::{Entry, InputPath, Store};
+use crate::nearest::did_you_mean;
+use crate::opening::{self, MOST_TEXT, Opened, Wanted};
+
+/// The text of a file and what identifies the file.
+#[derive(Clone, Default)]
+pub struct Bytes {
+    /// The file, relative to the folder, with `/` between its parts.
+    pub path: String,
+    /// Its whole text; its bytes as they are where it was not opened as text.
+    pub content: Vec<u8>,
+    /// The SHA-256 digest of the file as it lies there, in lower-case hexadecimal digits.
+    pub sha256: String,
+    /// The length of the file in bytes.
+    pub length: u64,
+    /// What the text had to be taken out of; absent for plain UTF-8 text.
+    pub read_as: Option<ReadAs>,
+}
+
+/// A file as it was read.
+pub struct ReadFile {
+    /// The SHA-256 digest of its bytes.
+    pub sha256: String,
+    /// Its length in bytes.
+    pub length: u64,
+    /// What the text had to be taken out of; absent for plain UTF-8 text.
+    pub read_as: Option<ReadAs>,
+    /// Its text, where it is kept to show rows of it.
+    pub bytes: Option<Bytes>,
+}
+
+/// How many names of files an error lists.
+const LISTED: usize = 10;
+
+/// An election's folder, or files that stand for one.
+pub struct Folder {
+    root: InputPath,
+    /// Files that a person named, by their names here; they may lie anywhere.
+    named: BTreeMap<String, InputPath>,
+}
+
+impl Folder {
+    /// The folder at `path`.
+    pub fn open(path: &Path) -> Result<Self, Error> {
+        Self::at(&InputPath::on_disk(path))
+    }
+
+    #[doc(hidden)]
+    pub fn at(path: &InputPath) -> Result<Self, Error> {
+        let name = path.display().to_string();
+        let help = || say!("give the folder that holds `election.toml`; `saylau init FILES --out FOLDER` makes one");
+        let root = path.canonicalize().map_err(|error| match error.kind() {
+            io::ErrorKind::NotFound => {
+                Error::new(ErrorKind::Missing, name.as_str(), say!("there is no such folder")).help(help())
+            }
+            _ => cannot_read(&name, &error),
+        })?;
+        if !root.is_dir() {
+            return Err(Error::new(ErrorKind::NotAFile, name, say!("this is not a folder")).help(help()));
+        }
+        Ok(Self { root, named: BTreeMap::new() })
+    }
+
+    /// No folder, but files that a person named on the command line, each under the name it has here.
+    pub fn of_files(files: impl IntoIterator<Item = (String, PathBuf)>) -> Self {
+        let store = Store::default();
+        Self::of_inputs(&files.into_iter().map(|(name, path)| (store.at(path), name)).collect::<Vec<_>>())
+    }
+
+    #[doc(hidden)]
+    pub fn of_inputs(files: &[(InputPath, String)]) -> Self {
+        let root = files.first().map_or_default(|(path, _)| path.store().clone()).at("");
+        Self { root, named: files.iter().map(|(path, name)| (name.clone(), path.clone())).collect() }
+    }
+
+    /// Reads a file by its name relative to the folder, as it is.
+    pub fn read(&self, name: &str) -> Result<Bytes, Error> {
+        read_up_to(&self.input(name)?, name, MOST_TEXT)
+    }
+
+    /// Reads a file of rows, whatever it is packed in and however its letters are written.
+    pub fn read_text(&self, name: &str, wanted: &Wanted) -> Result<Bytes, Error> {
+        let path = self.input(name)?;
+        let bytes = read_up_to(&path, name, wanted.max_bytes.unwrap_or(MOST_TEXT))?;
+        let text = opening::whole(name, bytes.content, wanted, path.workbooks())?;
+        Ok(Bytes { content: text.content, read_as: text.read_as, ..bytes })
+    }
+
+    /// The same as a stream, where the file is longer than `long`. Nothing where it has to be seen as a whole: an archive, a workbook, or a text whose encoding
+    /// is yet to be found out.
+    pub fn stream_text(&self, name: &str, wanted: &Wanted, long: u64) -> Option<Opened> {
+        let (path, most) = (self.input(name).ok()?, wanted.max_bytes.unwrap_or(MOST_TEXT));
+        let mut file = path.open().ok()?;
+        let mut head = [0; 8];
+        file.read_exact(&mut head).ok()?;
+        if !(long..=most).contains(&path.length()?) || opening::has_parts(&head) {
+            return None;
+        }
+        let opened = path.stream_to_count(name, &Wanted { max_bytes: Some(most), ..wanted.clone() }).ok()?;
+        let is_utf8 = opened.read_as.as_ref().is_none_or(|read_as| read_as.encoding.is_none());
+        (is_utf8 || wanted.encoding.is_some()).then_some(opened)
+    }
+
+    /// The place of a file, made sure to exist, to be a file and to lie inside the folder.
+    pub fn locate(&self, name: &str) -> Result<PathBuf, Error> {
+        self.input(name).map(|path| path.to_path_buf())
+    }
+
+    #[doc(hidden)]
+    pub fn input(&self, name: &str) -> Result<InputPath, Error> {
+        if let Some(path) = self.named.get(name) {
+            return Ok(path.clone());
+        }
+        stays_inside(name)?;
+        let path = self.root.join(name).canonicalize().map_err(|error| {
+            let error = cannot_read(name, &error);
+            let there = self.names_beside(name);
+            if error.kind() != ErrorKind::Missing || there.is_empty() {
+                return error;
+            }
+            let meant = did_you_mean(name, there.iter().map(String::as_str));
+            let more = if there.len() > LISTED { ", …" } else { "" };
+            error.help(say!("{meant}the folder holds: {}{more}", there[..there.len().min(LISTED)].join(", ")))
+        })?;
+        if !path.starts_with(&*self.root) {
+            return Err(Error::new(ErrorKind::Outside, name, say!("the link points outside the election's folder"))
+                .help(say!("put a copy of the file into the folder")));
+        }
+        if !path.is_file() {
+            return Err(Error::new(ErrorKind::NotAFile, name, say!("this is not a file")));
+        }
+        Ok(path)
+    }
+
+    /// The names beside a file that is not there, sorted; without settings such as `election.toml`, which hold no rows.
+    fn names_beside(&self, name: &str) -> Vec<String> {
+        let folder = name.rsplit_once('/').map_or("", |(folder, _)| folder);
+        let entries = self.root.join(folder).read_dir().unwrap_or_default();
+        let names = entries.into_iter().filter_map(|(name, _)| name.into_string().ok());
+        let mut names: Vec<String> = names
+            .filter(|name| !name.starts_with('.') && Path::new(name).extension() != Some("toml".as_ref()))
+            .map(|name| joined(folder, &name))
+            .collect();
+        names.sort();
+        names
+    }
+
+    /// The files a name stands for, sorted: one; all below a folder; or those that match, `*` standing for any characters of a
+    /// name and `**` for any folders. Neither stands for names that begin with a dot.
+    pub fn matching(&self, pattern: &str) -> Result<Vec<String>, Error> {
+        if self.named.contains_key(pattern) {
+            return Ok(vec![pattern.to_owned()]);
+        }
+        let named: Vec<String> = self.named.keys().filter(|name| is_meant(pattern, name)).cloned().collect();
+        if !named.is_empty() {
+            return Ok(named);
+        }
+        stays_inside(pattern)?;
+        let name = normalised(pattern);
+        let mut parts: Vec<&str> = name.split('/').filter(|part| !part.is_empty()).collect();
+        if !pattern.contains('*') {
+            if !self.root.join(&name).is_dir() {
+                self.input(&name)?;
+                return Ok(vec![name]);
+            }
+            parts.extend(["**", "*"]);
+        }
+        let mut found = BTreeSet::new();
+        self.walk("", &parts, pattern, &mut found)?;
+        if found.is_empty() {
+            let what = if pattern.contains('*') {
+                say!("no file has such a name")
+            } else {
+                say!("there is no file in this folder")
+            };
+            return Err(Error::new(ErrorKind::Missing, pattern, what));
+        }
+        Ok(found.into_iter().collect())
+    }
+
+    /// Finds the files below a folder that the parts of a pattern stand for.
+    fn walk(&self, folder: &str, parts: &[&str], pattern: &str, found: &mut BTreeSet<String>) -> Result<(), Error> {
+        let Some((part, rest)) = parts.split_first() else { return Ok(()) };
+        if !part.contains('*') {
+            let path = joined(folder, part);
+            // A folder that is not there holds no file.
+            return match rest {
+                [] if self.root.join(&path).is_file() => self.take(path, found),
+                [] => Ok(()),
+                _ => self.walk(&path, rest, pattern, found),
+            };
+        }
+        let any_folders = *part == "**";
+        if any_folders {
+            self.walk(folder, if rest.is_empty() { &["*"] } else { rest }, pattern, found)?;
+        }
+        let entries = match self.root.join(folder).read_dir() {
+            Err(error) if matches!(error.kind(), io::ErrorKind::NotFound | io::ErrorKind::NotADirectory) => {
+                return Ok(());
+            }
+            entries => entries.map_err(|error| cannot_read(pattern, &error))?,
+        };
+        for (name, kind) in entries {
+            let text = name.to_string_lossy();
+            let hidden = (text.starts_with('.') && !part.starts_with('.')) || is_of_file_manager(&text);
+            if hidden || !(any_folders || matches(part, &text)) {
+                continue;
+            }
+            // A link to a folder is not followed: it may lead back to where it lies.
+            let deeper = any_folders || !rest.is_empty();
+            if deeper != (kind == Entry::Folder) && (deeper || kind != Entry::Link) {
+                continue;
+            }
+            let Some(name) = name.to_str() else {
+                return Err(Error::new(
+                    ErrorKind::NotUtf8,
+                    joined(folder, &text),
+                    say!("the name of the file is not UTF-8 text"),
+                )
+                .help(say!("give the file another name")));
+            };
+            let path = joined(folder, name);
+            if !deeper && kind == Entry::File {
+                // No link was followed on the way here, so the file lies where it stands.
+                found.insert(path);
+            } else if !deeper {
+                self.take(path, found)?;
+            } else if any_folders {
+                self.walk(&path, parts, pattern, found)?;
+            } else {
+                self.walk(&path, rest, pattern, found)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn take(&self, path: String, found: &mut BTreeSet<String>) -> Result<(), Error> {
+        self.input(&path)?;
+        found.insert(path);
+        Ok(())
+    }
+}
+
+fn read_up_to(path: &InputPath, name: &str, most: u64) -> Result<Bytes, Error> {
+    let mut content = Vec::new();
+    // One byte more shows that there are more.
+    let file = path.open().map_err(|error| cannot_read(name, &error))?;
+    if path.length() > Some(most) {
+        return Err(opening::too_large(name, most));
+    }
+    let read = file.take(most.saturating_add(1)).read_to_end(&mut content);
+    let length = u64::try_from(read.map_err(|error| cannot_read(name, &error))?).unwrap_or(u64::MAX);
+    if length > most {
+        return Err(opening::too_large(name, most));
+    }
+    Ok(Bytes { path: name.to_owned(), sha256: digest(&content), content, length, read_as: None })
+}
+
+/// Whether a file is one of those that [`Folder::matching`] finds for a pattern.
+pub fn is_meant(pattern: &str, file: &str) -> bool {
+    fn fits(pattern: &[&str], file: &[&str]) -> bool {
+        match (pattern, file) {
+            ([], []) => true,
+            (["**"], _) => fits(&["**", "*"], file),
+            (["**", rest @ ..], [_, deeper @ ..]) => fits(rest, file) || fits(pattern, deeper),
+            ([part, rest @ ..], [name, deeper @ ..]) => matches(part, name) && fits(rest, deeper),
+            _ => false,
+        }
+    }
+    let name = normalised(pattern);
+    if !pattern.contains('*') {
+        return file == name || file.strip_prefix(&name).is_some_and(|rest| name.is_empty() || rest.starts_with('/'));
+    }
+    fits(&name.split('/').collect::<Vec<_>>(), &file.split('/').collect::<Vec<_>>())
+}
+
+fn joined(folder: &str, name: &str) -> String {
+    if folder.is_empty() { name.to_owned() } else { format!("{folder}/{name}") }
+}
+
+/// The SHA-256 digest in lower-case hexadecimal digits, as `sha256sum` prints it.
+pub fn digest(content: &[u8]) -> String {
+    hexadecimal(&Sha256::digest(content))
+}
+
+pub(crate) fn stays_inside(name: &str) -> Result<(), Error> {
+    let inside = !name.contains('\\')
+        && Path::new(name).components().all(|part| matches!(part, Component::Normal(_) | Component::CurDir));
+    if inside && !name.is_empty() {
+        return Ok(());
+    }
+    Err(Error::new(ErrorKind::Outside, name, say!("`{name}` is outside the election's folder"))
+        .help(say!("write paths within the folder, with `/` and without `..`")))
+}
+
+fn normalised(name: &str) -> String {
+    name.split('/').filter(|part| !part.is_empty() && *part != ".").collect::<Vec<_>>().join("/")
+}
+
+/// Whether a name fits a pattern in which `*` stands for any characters, or none.
+pub(crate) fn matches(pattern: &str, name: &str) -> bool {
+    let Some((head, rest)) = pattern.split_once('*') else { return pattern == name };
+    let (middle, tail) = rest.rsplit_once('*').unwrap_or(("", rest));
+    let Some(mut name) = name.strip_prefix(head).and_then(|name| name.strip_suffix(tail)) else { return false };
+    // Taking each part at its first place leaves the most for the next ones.
+    for part in middle.split('*') {
+        let Some(at) = name.find(part) else { return false };
+        name = &name[at + part.len()..];
+    }
+    true
+}
+
+/// Why a file could not be read, by what the operating system said.
+pub fn cannot_read(name: &str, error: &io::Error) -> Error {
+    match error.kind() {
+        io::ErrorKind::NotFound => Error::new(ErrorKind::Missing, name, say!("there is no such file")),
+        io::ErrorKind::IsADirectory | io::ErrorKind::NotADirectory => {
+            Error::new(ErrorKind::NotAFile, name, say!("this is not a file"))
+        }
+        _ => Error::new(ErrorKind::Unreadable, name, say!("cannot be read: {error}")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use super::*;
+
+    #[test]
+    fn a_star_stands_for_any_characters_or_none() {
+        assert!(matches("p-*.csv", "p-.csv") && matches("p-*.csv", "p-Ақмола.csv") && matches("*", "x"));
+        assert!(matches("a*b*c", "abbc") && !matches("a*b*c", "acb") && !matches("*.csv", "a.csv.bak"));
+    }
+
+    #[test]
+    fn folders_and_their_files_are_found_whatever_their_depth() {
+        let dir = tempfile::tempdir().unwrap();
+        for file in ["a.csv", "x/b.csv", "x/y/c.csv", "x/y/d.txt", "z/.hidden.csv", ".git/e.csv"] {
+            let path = dir.path().join(file);
+            fs::create_dir_all(path.parent().unwrap()).unwrap();
+            fs::write(path, "1").unwrap();
+        }
+        let folder = Folder::open(dir.path()).unwrap();
+        let found = |pattern: &str| folder.matching(pattern).map_err(|error| error.kind());
+        assert_eq!(found("**/*.csv").unwrap(), ["a.csv", "x/b.csv", "x/y/c.csv"]);
+        assert_eq!(found("x").unwrap(), ["x/b.csv", "x/y/c.csv", "x/y/d.txt"]);
+        assert_eq!(found("./x//y/").unwrap(), ["x/y/c.csv", "x/y/d.txt"]);
+        assert_eq!(found("x/**").unwrap(), ["x/b.csv", "x/y/c.csv", "x/y/d.txt"]);
+        assert_eq!(found("x/*/c.csv").unwrap(), ["x/y/c.csv"]);
+        assert_eq!(found("**/y/**/*.csv").unwrap(), ["x/y/c.csv"]);
+        assert_eq!(found("*.csv").unwrap(), ["a.csv"]);
+        for pattern in ["**/*.csv", "x", "./x//y/", "x/**", "x/*/c.csv", "**/y/**/*.csv", "*.csv", "a.csv"] {
+            let meant =
+                ["a.csv", "x/b.csv", "x/y/c.csv", "x/y/d.txt"].into_iter().filter(|file| is_meant(pattern, file));
+            assert_eq!(meant.collect::<Vec<_>>(), found(pattern).unwrap(), "{pattern}");
+        }
+        for nothing in ["*/none.csv", "none/*.csv", "z", "a.csv/*", "none.csv"] {
+            assert_eq!(found(nothing), Err(ErrorKind::Missing), "{nothing}");
+        }
+    }
+
+    #[cfg(unix)]
+    #[test]
+    fn a_link_leads_neither_out_of_the_folder_nor_in_circles() {
+        let dir = tempfile::tempdir().unwrap();
+        let root = dir.path().join("election");
+        fs::create_dir_all(root.join("x")).unwrap();
+        fs::write(root.join("x/a.csv"), "1").unwrap();
+        fs::write(dir.path().join("secret.csv"), "1").unwrap();
+        std::os::unix::fs::symlink(&root, root.join("x/again")).unwrap();
+        let folder = Folder::open(&root).unwrap();
+        assert_eq!(folder.matching("**/*.csv").unwrap(), ["x/a.csv"]);
+        std::os::unix::fs::symlink(dir.path().join("secret.csv"), root.join("x/b.csv")).unwrap();
+        assert_eq!(folder.matching("**/*.csv").unwrap_err().kind(), ErrorKind::Outside);
+    }
+
+    #[test]
+    fn a_name_cannot_lead_out_of_the_folder() {
+        for name in ["../a.csv", "a/../../b.csv", "/etc/hostname", "..", "", "a\\b"] {
+            assert_eq!(stays_inside(name).unwrap_err().kind(), ErrorKind::Outside, "{name}");
+        }
+        assert!(stays_inside("./a/b..c.csv").is_ok());
+    }
+
+    #[test]
+    fn the_digest_is_the_one_of_sha256sum() {
+        assert_eq!(digest(b""), "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
+    }
+}

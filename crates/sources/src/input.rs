@@ -1,0 +1,384 @@
+//! The one way to the bytes of an input, whether it is a file on disk or was handed over by a program.
+//!
+//! An [`InputPath`] is a path together with the [`Store`] in which it is looked up. Each election has a store of its own, so nothing is shared between two.
+
+use std::cmp::Ordering;
+use std::collections::BTreeMap;
+use std::ffi::OsString;
+use std::fs::{self, File};
+use std::io::{self, BufRead, BufReader, ErrorKind, Read, Seek, SeekFrom};
+use std::ops::Deref;
+use std::path::{Component, Path, PathBuf};
+use std::sync::Arc;
+
+use base16ct::lower::encode_string as hexadecimal;
+use sha2::{Digest, Sha256};
+
+use crate::early_copy::{EarlyCopies, EarlyCopy};
+use crate::opening::{Wanted, Workbooks};
+use crate::shared::{Shared, Sharing};
+
+/// Bytes that are read by ranges, by several threads at once, and that stay the same until the election is written.
+pub trait ReadAt: Send + Sync {
+    /// How many bytes there are.
+    fn length(&self) -> u64;
+
+    /// Reads from `offset` on into `buffer`, and says how many bytes that were: 0 at the end only.
+    fn read_at(&self, offset: u64, buffer: &mut [u8]) -> io::Result<usize>;
+}
+
+impl ReadAt for Vec<u8> {
+    fn length(&self) -> u64 {
+        self.len() as u64
+    }
+
+    fn read_at(&self, offset: u64, buffer: &mut [u8]) -> io::Result<usize> {
+        usize::try_from(offset).ok().and_then(|offset| self.get(offset..)).unwrap_or_default().read(buffer)
+    }
+}
+
+/// Where the paths of one election are looked up: among the files that it holds, then on disk if it may use that.
+#[derive(Clone)]
+pub struct Store {
+    held: Arc<BTreeMap<PathBuf, Arc<dyn ReadAt>>>,
+    has_disk: bool,
+    workbooks: Arc<Workbooks>,
+    shared: Arc<Shared>,
+    copies: Option<Arc<EarlyCopies>>,
+}
+
+impl Default for Store {
+    /// The disk alone.
+    fn default() -> Self {
+        Self::new([], true)
+    }
+}
+
+impl Store {
+    /// A store that holds these files. A path that leads to some of them is a folder.
+    pub fn new(held: impl IntoIterator<Item = (PathBuf, Arc<dyn ReadAt>)>, has_disk: bool) -> Self {
+        let held = held.into_iter().map(|(path, bytes)| (normalised(&path), bytes)).collect();
+        Self { held: Arc::new(held), has_disk, workbooks: Arc::default(), shared: Arc::default(), copies: None }
+    }
+
+    /// The same store, whose long files are copied to the disk of `folder` while they are counted.
+    #[must_use]
+    pub fn copying_to(self, folder: PathBuf) -> Self {
+        Self { copies: Some(Arc::new(EarlyCopies::new(folder))), ..self }
+    }
+
+    /// Hands over the whole copies, by the paths of their originals.
+    pub fn take_copies(&self) -> BTreeMap<PathBuf, Arc<EarlyCopy>> {
+        self.copies.as_deref().map_or_default(EarlyCopies::take)
+    }
+
+    /// Opens each short input only once, until the returned guard is dropped.
+    #[doc(hidden)]
+    pub fn share(&self) -> Sharing {
+        self.shared.begin()
+    }
+
+    /// A path in this store.
+    pub fn at(&self, path: impl Into<PathBuf>) -> InputPath {
+        InputPath { path: path.into(), store: self.clone() }
+    }
+
+    /// Several paths in this store.
+    pub fn all(&self, paths: &[PathBuf]) -> Vec<InputPath> {
+        paths.iter().map(|path| self.at(path)).collect()
+    }
+
+    /// The same for paths that each have a name in an election's folder.
+    pub fn named(&self, files: &[(PathBuf, String)]) -> Vec<(InputPath, String)> {
+        files.iter().map(|(path, name)| (self.at(path), name.clone())).collect()
+    }
+
+    /// This store with one more file.
+    #[must_use]
+    pub fn with(&self, path: &Path, bytes: Vec<u8>) -> Self {
+        // The path may have had other bytes.
+        let mut store = Self { shared: Arc::default(), ..self.clone() };
+        Arc::make_mut(&mut store.held).insert(normalised(path), Arc::new(bytes));
+        store
+    }
+
+    /// The held files at a path or below it.
+    fn below<'s>(&'s self, path: &'s Path) -> impl Iterator<Item = (&'s PathBuf, &'s Arc<dyn ReadAt>)> {
+        self.held.range(path.to_owned()..).take_while(move |(held, _)| held.starts_with(path))
+    }
+}
+
+fn normalised(path: &Path) -> PathBuf {
+    path.components().filter(|part| *part != Component::CurDir).collect()
+}
+
+/// A file or folder in a [`Store`]. Its methods stand in for those of a [`Path`] that would look at the disk.
+#[derive(Clone)]
+pub struct InputPath {
+    path: PathBuf,
+    store: Store,
+}
+
+/// What a path leads to.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Entry {
+    /// An ordinary file.
+    File,
+    /// A folder.
+    Folder,
+    /// A symbolic link in a listed folder.
+    Link,
+    /// Something that can be read only once, such as a pipe.
+    Other,
+}
+
+impl From<fs::FileType> for Entry {
+    fn from(kind: fs::FileType) -> Self {
+        match () {
+            () if kind.is_file() => Self::File,
+            () if kind.is_dir() => Self::Folder,
+            () if kind.is_symlink() => Self::Link,
+            () => Self::Other,
+        }
+    }
+}
+
+/// A source of bytes that can be gone back in.
+pub trait Seekable: Read + Seek + Send {}
+impl<T: Read + Seek + Send> Seekable for T {}
+
+impl InputPath {
+    /// A path on disk, in a store of its own.
+    pub fn on_disk(path: &Path) -> Self {
+        Store::default().at(path)
+    }
+
+    /// The store that it is looked up in.
+    pub fn store(&self) -> &Store {
+        &self.store
+    }
+
+    /// A path below it.
+    #[must_use]
+    pub fn join(&self, name: impl AsRef<Path>) -> Self {
+        self.store.at(self.path.join(name))
+    }
+
+    /// Whether it is looked up on disk, so that its path means something to the operating system.
+    pub fn is_on_disk(&self) -> bool {
+        let path = normalised(&self.path);
+        self.store.has_disk && (path.as_os_str().is_empty() || self.store.below(&path).next().is_none())
+    }
+
+    /// What it leads to, and the length of a file.
+    pub fn metadata(&self) -> io::Result<(Entry, u64)> {
+        if self.is_on_disk() {
+            return self.path.metadata().map(|metadata| (metadata.file_type().into(), metadata.len()));
+        }
+        let path = normalised(&self.path);
+        let (first, bytes) = self.store.below(&path).next().ok_or(ErrorKind::NotFound)?;
+        Ok(if *first == path { (Entry::File, bytes.length()) } else { (Entry::Folder, 0) })
+    }
+
+    /// The length of an ordinary file.
+    pub fn length(&self) -> Option<u64> {
+        self.metadata().ok().filter(|(entry, _)| *entry == Entry::File).map(|(_, length)| length)
+    }
+
+    /// Whether anything is there.
+    pub fn exists(&self) -> bool {
+        self.metadata().is_ok()
+    }
+
+    /// Whether it is an ordinary file.
+    pub fn is_file(&self) -> bool {
+        self.length().is_some()
+    }
+
+    /// Whether it is a folder.
+    pub fn is_dir(&self) -> bool {
+        self.metadata().is_ok_and(|(entry, _)| entry == Entry::Folder)
+    }
+
+    /// The one path that all spellings of this one have.
+    pub fn canonicalize(&self) -> io::Result<Self> {
+        if self.is_on_disk() {
+            return self.path.canonicalize().map(|path| self.store.at(path));
+        }
+        self.metadata().map(|_| self.store.at(normalised(&self.path)))
+    }
+
+    /// What a folder holds, in the order of the names. Links are not followed.
+    pub fn read_dir(&self) -> io::Result<Vec<(OsString, Entry)>> {
+        let entries: BTreeMap<OsString, Entry> = if self.is_on_disk() {
+            let entry = |entry: fs::DirEntry| Ok((entry.file_name(), entry.file_type()?.into()));
+            fs::read_dir(&self.path)?.map(|found| found.and_then(entry)).collect::<io::Result<_>>()?
+        } else {
+            let path = normalised(&self.path);
+            let entry = |(held, _): (&PathBuf, _)| {
+                let mut parts = held.strip_prefix(&path).ok()?.iter();
+                Some((parts.next()?.to_owned(), if parts.next().is_some() { Entry::Folder } else { Entry::File }))
+            };
+            self.store.below(&path).filter_map(entry).collect()
+        };
+        Ok(entries.into_iter().collect())
+    }
+
+    /// Opens a file at its beginning.
+    pub fn open(&self) -> io::Result<Box<dyn Seekable>> {
+        if self.is_on_disk() {
+            return Ok(Box::new(File::open(&self.path)?));
+        }
+        let missing = || if self.is_dir() { ErrorKind::IsADirectory } else { ErrorKind::NotFound };
+        let bytes = self.store.held.get(&normalised(&self.path)).ok_or_else(missing)?;
+        Ok(Box::new(Reader { bytes: Arc::clone(bytes), offset: 0 }))
+    }
+
+    /// All bytes of a file.
+    pub fn read(&self) -> io::Result<Vec<u8>> {
+        let mut bytes = Vec::new();
+        self.open()?.read_to_end(&mut bytes).map(|_| bytes)
+    }
+
+    /// The same as text.
+    pub fn read_to_string(&self) -> io::Result<String> {
+        io::read_to_string(self.open()?)
+    }
+
+    /// The SHA-256 digest of a file, which is not held in memory for it.
+    pub fn sha256(&self) -> io::Result<String> {
+        let (mut file, mut hasher) = (BufReader::with_capacity(1 << 18, self.open()?), Sha256::default());
+        while let bytes @ [_, ..] = file.fill_buf()? {
+            hasher.update(bytes);
+            let length = bytes.len();
+            file.consume(length);
+        }
+        Ok(hexadecimal(&hasher.finalize()))
+    }
+
+    /// The copy that whoever counts this file is to fill, if one is wanted.
+    pub fn begin_copy(&self) -> Option<Arc<EarlyCopy>> {
+        self.store.copies.as_ref().filter(|_| self.is_on_disk())?.begin(&self.path, self.length()?)
+    }
+
+    /// Returns what `read` makes of this input as it is `wanted`. While the store is shared, `read` runs once for each type
+    /// of value. It also returns the size of its value in bytes. Errors are not kept.
+    #[doc(hidden)]
+    pub fn read_once<T: Clone + Send + Sync + 'static, E>(
+        &self,
+        wanted: &Wanted,
+        read: impl FnOnce() -> Result<(T, usize), E>,
+    ) -> Result<T, E> {
+        self.store.shared.get_or_read(self.path.clone(), wanted, read)
+    }
+
+    pub(crate) fn is_shared(&self) -> bool {
+        self.store.shared.has_room()
+    }
+
+    pub(crate) fn workbooks(&self) -> &Workbooks {
+        &self.store.workbooks
+    }
+}
+
+impl Deref for InputPath {
+    type Target = Path;
+
+    fn deref(&self) -> &Path {
+        &self.path
+    }
+}
+
+impl std::fmt::Debug for InputPath {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter) -> std::fmt::Result {
+        self.path.fmt(formatter)
+    }
+}
+
+impl PartialEq for InputPath {
+    fn eq(&self, other: &Self) -> bool {
+        self.path == other.path
+    }
+}
+
+impl Eq for InputPath {}
+
+impl PartialOrd for InputPath {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl Ord for InputPath {
+    fn cmp(&self, other: &Self) -> Ordering {
+        self.path.cmp(&other.path)
+    }
+}
+
+/// A held file from some offset on.
+struct Reader {
+    bytes: Arc<dyn ReadAt>,
+    offset: u64,
+}
+
+impl Read for Reader {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let left = usize::try_from(self.bytes.length().saturating_sub(self.offset)).unwrap_or(usize::MAX);
+        let wanted = left.min(buffer.len());
+        if wanted == 0 {
+            return Ok(0);
+        }
+        // A file that ends early would be counted without its last ballots.
+        let read =
+            Some(self.bytes.read_at(self.offset, &mut buffer[..wanted])?).filter(|read| (1..=wanted).contains(read));
+        let read = read.ok_or(ErrorKind::UnexpectedEof)?;
+        self.offset += read as u64;
+        Ok(read)
+    }
+}
+
+impl Seek for Reader {
+    fn seek(&mut self, to: SeekFrom) -> io::Result<u64> {
+        let offset = match to {
+            SeekFrom::Start(offset) => Some(offset),
+            SeekFrom::End(by) => self.bytes.length().checked_add_signed(by),
+            SeekFrom::Current(by) => self.offset.checked_add_signed(by),
+        };
+        self.offset = offset.ok_or(ErrorKind::InvalidInput)?;
+        Ok(self.offset)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn store(names: &[&str]) -> Store {
+        Store::new(names.iter().map(|name| (name.into(), Arc::new(name.as_bytes().to_vec()) as Arc<dyn ReadAt>)), false)
+    }
+
+    #[test]
+    fn held_files_make_folders_and_the_disk_is_not_asked() {
+        let store = store(&["a/b.csv", "a/c/d.csv", "a.csv"]);
+        let listed = store.at("./a/").read_dir().unwrap();
+        assert!(listed == [("b.csv".into(), Entry::File), ("c".into(), Entry::Folder)]);
+        assert_eq!(store.at("a").join("c/d.csv").read().unwrap(), b"a/c/d.csv");
+        assert_eq!((store.at("a").is_dir(), store.at("a.csv").length()), (true, Some(5)));
+        assert!(Path::new("Cargo.toml").exists() && !store.at("Cargo.toml").exists());
+    }
+
+    #[test]
+    fn a_source_that_ends_before_its_length_is_an_error() {
+        struct Short;
+        impl ReadAt for Short {
+            fn length(&self) -> u64 {
+                10
+            }
+            fn read_at(&self, offset: u64, buffer: &mut [u8]) -> io::Result<usize> {
+                b"abc".to_vec().read_at(offset, buffer)
+            }
+        }
+        let store = Store::new([("a".into(), Arc::new(Short) as Arc<dyn ReadAt>)], false);
+        assert_eq!(store.at("a").read().unwrap_err().kind(), ErrorKind::UnexpectedEof);
+    }
+}

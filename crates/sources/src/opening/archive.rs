@@ -1,0 +1,375 @@
+//! Zip archives: which member is meant, and its bytes.
+//!
+//! A member is never written anywhere; its name is only looked at. The archive is read from its first byte to its last, so that
+//! what is unpacked is what is digested, and what the archive says of the member's length and checksum is held against it.
+
+use std::collections::BTreeSet;
+use std::io::{self, BufReader, Cursor, Read, Seek, Take};
+use std::path::Path;
+
+use crate::input::InputPath;
+use flate2::Crc;
+use flate2::bufread::DeflateDecoder;
+use saylau_i18n::message::{ToMessage, say};
+use saylau_tally::finding::ReadAs;
+use saylau_tally::text::is_of_file_manager;
+use zip::{CompressionMethod, ZipArchive};
+
+use super::bounded::Bounded;
+use super::digested::{Digest, Digested};
+use super::failure::{Failure, Unpacking, fail};
+use super::kind::{self, Kind};
+use super::workbook::Format;
+use super::{MOST_TEXT, Opened, Seekable, Wanted, decoded, explain, read_head, too_large};
+use crate::error::{Error, ErrorKind};
+use crate::folder::{digest, matches, stays_inside};
+
+/// How many members an error lists.
+const LISTED: usize = 10;
+
+/// What an archive holds.
+pub(super) struct Archive {
+    members: Vec<Member>,
+    /// The format, where the archive is a workbook.
+    pub workbook: Option<Format>,
+}
+
+/// A file in an archive.
+#[derive(Clone)]
+struct Member {
+    name: String,
+    start: u64,
+    packed: u64,
+    length: u64,
+    crc: u32,
+    method: CompressionMethod,
+    encrypted: bool,
+}
+
+/// Looks into an archive and goes back to its start.
+pub(super) fn look(name: &str, raw: &mut Box<dyn Seekable>) -> Result<Archive, Error> {
+    let mut zip = ZipArchive::new(&mut *raw).map_err(|error| broken(name, &error.to_string()))?;
+    let mut members = Vec::new();
+    for index in 0..zip.len() {
+        let file = zip.by_index_raw(index).map_err(|error| broken(name, &error.to_string()))?;
+        if file.is_dir() {
+            continue;
+        }
+        members.push(Member {
+            name: member_name(file.name_raw()),
+            start: file.data_start().ok_or_else(|| broken(name, &say!("a member has no data")))?,
+            packed: file.compressed_size(),
+            length: file.size(),
+            crc: file.crc32(),
+            method: file.compression(),
+            encrypted: file.encrypted(),
+        });
+    }
+    let directory = zip.central_directory_start();
+    drop(zip);
+    if let Some(twice) = named_twice(raw, directory).map_err(|error| explain(name, error))? {
+        let message =
+            say!("the archive has two files called `{twice}`, and programs differ in which of them they show");
+        return Err(Error::new(ErrorKind::Broken, name, message).help(say!("ask whoever packed the archive why")));
+    }
+    raw.rewind().map_err(|error| explain(name, error))?;
+    let workbook = workbook_in(name, &members)?;
+    Ok(Archive { members, workbook })
+}
+
+/// A name that stands twice in the directory of an archive, which begins at this byte. The library shows only one member of each name.
+fn named_twice(raw: &mut Box<dyn Seekable>, directory: u64) -> io::Result<Option<String>> {
+    raw.seek(io::SeekFrom::Start(directory))?;
+    let (mut entries, mut entry, mut names) = (BufReader::new(raw), [0; 46], BTreeSet::new());
+    while entries.read_exact(&mut entry).is_ok() && entry.starts_with(b"PK\x01\x02") {
+        let [name, extra, comment] = [28, 30, 32].map(|at| u16::from_le_bytes([entry[at], entry[at + 1]]));
+        let mut name = vec![0; name.into()];
+        entries.read_exact(&mut name)?;
+        entries.seek_relative(i64::from(extra) + i64::from(comment))?;
+        if let Some(twice) = names.replace(name).filter(|name| !name.ends_with(b"/")) {
+            return Ok(Some(member_name(&twice)));
+        }
+    }
+    Ok(None)
+}
+
+/// The name of a member; programs for DOS and Windows wrote Russian ones in their own encoding.
+fn member_name(raw: &[u8]) -> String {
+    match std::str::from_utf8(raw) {
+        Ok(name) => name.to_owned(),
+        Err(_) => encoding_rs::IBM866.decode_without_bom_handling(raw).0.into_owned(),
+    }
+}
+
+fn broken(name: &str, why: &dyn ToMessage) -> Error {
+    Error::new(ErrorKind::Broken, name, say!("the zip archive is broken: {why}"))
+        .help(say!("get the file again from its source"))
+}
+
+/// What sort of workbook the members make, if they make one.
+fn workbook_in(name: &str, members: &[Member]) -> Result<Option<Format>, Error> {
+    let has = |wanted: &str| members.iter().any(|member| member.name == wanted);
+    if has("[Content_Types].xml") {
+        if members.iter().any(|member| member.name.starts_with("word/")) {
+            return Err(super::strange(
+                name,
+                &say!("a text document"),
+                say!("save the table in it as a workbook or as CSV"),
+            ));
+        }
+        if members.iter().any(|member| member.name.starts_with("xl/")) {
+            return Ok(Some(if has("xl/workbook.bin") { Format::Xlsb } else { Format::Xlsx }));
+        }
+    }
+    // What else is made like this, such as a text, is refused by its reader.
+    Ok((has("mimetype") && has("content.xml")).then_some(Format::Ods))
+}
+
+impl Archive {
+    /// Opens the member that is meant.
+    pub(super) fn open(self, name: &str, raw: Box<dyn Seekable>, most: u64, wanted: &Wanted) -> Result<Opened, Error> {
+        if let Some(sheet) = &wanted.sheet {
+            let message = say!("there is no sheet `{sheet}`: the file is a zip archive, not a workbook");
+            return Err(
+                Error::new(ErrorKind::Setting, name, message).help(say!("unpack it, and name the workbook in it"))
+            );
+        }
+        let member = self.choose(name, wanted)?;
+        if stays_inside(&member.name).is_err() {
+            let message = say!("the path of `{}` in the archive points outside of it", member.name);
+            return Err(Error::new(ErrorKind::Outside, name, message).help(say!("ask whoever packed the archive why")));
+        }
+        if member.encrypted {
+            return Err(Error::new(ErrorKind::Unreadable, name, say!("the member `{}` is encrypted", member.name))
+                .help(say!("unpack the archive with its password, and name the file in it")));
+        }
+        if member.length > most {
+            return Err(too_large(name, most));
+        }
+        let (raw, stamp) = Digested::new(raw);
+        let text: Box<dyn Read + Send> =
+            Box::new(Bounded::new(Unpacking::new(MemberReader::new(name, raw, &member)?, "zip"), most));
+        let read_as = ReadAs { container: Some("zip".to_owned()), part: Some(member.name), ..ReadAs::default() };
+        decoded(name, text, read_as, stamp, wanted)
+    }
+
+    /// The member that is asked for, or the only one.
+    fn choose(&self, name: &str, wanted: &Wanted) -> Result<Member, Error> {
+        let asked = wanted.member.as_deref();
+        let found: Vec<&Member> = self.members.iter().filter(|member| is_meant(&member.name, wanted)).collect();
+        if let [only] = found.as_slice() {
+            return Ok((*only).clone());
+        }
+        let listed = if found.is_empty() { self.members.iter().collect() } else { found.clone() };
+        let mut list = listed.iter().take(LISTED).map(|one| format!("`{}`", one.name)).collect::<Vec<_>>().join(", ");
+        if listed.len() > LISTED {
+            list.push_str(", …");
+        }
+        let message = match (asked, found.len()) {
+            (Some(asked), 0) => say!("no member of the archive is called `{asked}`"),
+            (None, 0) => say!("there is no file in the archive"),
+            (_, many) => say!("there are {many} files in the archive that may be meant"),
+        };
+        let error = Error::new(ErrorKind::Setting, name, message);
+        Err(if listed.is_empty() {
+            error.help(say!("get the file again from its source"))
+        } else {
+            error.help(say!(
+                "where they belong together, unpack the archive and name all of them; else name one by `--member` or `member = \"…\"`: {list}"
+            ))
+        })
+    }
+}
+
+/// The files of an archive that holds several which belong together, such as a file for each ballot.
+pub struct Members {
+    archive: String,
+    zip: ZipArchive<Cursor<Vec<u8>>>,
+    /// Each by its place in the archive, with its name.
+    listed: Vec<(usize, String)>,
+    most: u64,
+    digest: Digest,
+}
+
+impl Members {
+    /// The names in the archive at a path that may be meant; nothing where it is none, is a workbook, or a single file may be.
+    pub fn names(name: &str, path: &Path, wanted: &Wanted) -> Result<Option<Vec<String>>, Error> {
+        Self::names_in(name, &InputPath::on_disk(path), wanted)
+    }
+
+    #[doc(hidden)]
+    pub fn names_in(name: &str, path: &InputPath, wanted: &Wanted) -> Result<Option<Vec<String>>, Error> {
+        path.read_once(wanted, || Ok((Self::read_names(name, path, wanted)?, 0)))
+    }
+
+    fn read_names(name: &str, path: &InputPath, wanted: &Wanted) -> Result<Option<Vec<String>>, Error> {
+        let mut raw = path.open().map_err(|error| explain(name, error))?;
+        if kind::of(&read_head(name, &mut raw, kind::ENOUGH)?) != Kind::Zip {
+            return Ok(None);
+        }
+        raw.rewind().map_err(|error| explain(name, error))?;
+        let Archive { members, workbook } = look(name, &mut raw)?;
+        let names = members.into_iter().map(|member| member.name).filter(|name| is_meant(name, wanted));
+        let names: Vec<String> = names.collect();
+        Ok((workbook.is_none() && names.len() > 1).then_some(names))
+    }
+
+    /// Takes an archive into memory, to read its files one after another.
+    pub fn open(name: &str, path: &Path, wanted: &Wanted) -> Result<Self, Error> {
+        Self::open_input(name, &InputPath::on_disk(path), wanted)
+    }
+
+    #[doc(hidden)]
+    pub fn open_input(name: &str, path: &InputPath, wanted: &Wanted) -> Result<Self, Error> {
+        let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
+        let mut content = Vec::new();
+        let file = path.open().map_err(|error| explain(name, error))?;
+        file.take(most.saturating_add(1)).read_to_end(&mut content).map_err(|error| explain(name, error))?;
+        let length = u64::try_from(content.len()).unwrap_or(u64::MAX);
+        if length > most {
+            return Err(too_large(name, most));
+        }
+        let digest = Digest { sha256: digest(&content), length };
+        let mut zip = ZipArchive::new(Cursor::new(content)).map_err(|error| broken(name, &error.to_string()))?;
+        let mut members = Vec::new();
+        for index in 0..zip.len() {
+            let file = zip.by_index_raw(index).map_err(|error| broken(name, &error.to_string()))?;
+            let member = member_name(file.name_raw());
+            if !file.is_dir() && is_meant(&member, wanted) {
+                members.push((index, member));
+            }
+        }
+        Ok(Self { archive: name.to_owned(), zip, listed: members, most: super::most_of(length, wanted), digest })
+    }
+
+    /// How many files there are.
+    pub fn len(&self) -> usize {
+        self.listed.len()
+    }
+
+    /// Whether there is none.
+    pub fn is_empty(&self) -> bool {
+        self.listed.is_empty()
+    }
+
+    /// The name of a file in the archive.
+    pub fn name(&self, member: usize) -> &str {
+        &self.listed[member].1
+    }
+
+    /// The bytes of a file.
+    pub fn read(&mut self, member: usize) -> Result<impl Read + '_, Error> {
+        let (index, name) = &self.listed[member];
+        let file = self.zip.by_index(*index).map_err(|error| broken(&self.archive, &format!("{name}: {error}")))?;
+        Ok(Bounded::new(Unpacking::new(file, "zip"), self.most))
+    }
+
+    /// What identifies the archive.
+    pub fn digest(&self) -> &Digest {
+        &self.digest
+    }
+}
+
+/// Whether a member may be the one that is wanted.
+fn is_meant(member: &str, wanted: &Wanted) -> bool {
+    wanted.member.as_ref().map_or_else(|| !beside(member), |pattern| matches(pattern, member))
+}
+
+/// Whether a member was put in by the program that packed the archive, beside what its user packed.
+fn beside(member: &str) -> bool {
+    let file = member.rsplit('/').next().unwrap_or(member);
+    member.starts_with("__MACOSX/") || is_of_file_manager(file)
+}
+
+/// The bytes of a member that are still packed.
+type Packed = Take<Digested>;
+
+enum Unpacker {
+    Stored(Packed),
+    Deflated(DeflateDecoder<BufReader<Packed>>),
+}
+
+/// A member as a stream.
+struct MemberReader {
+    unpacker: Unpacker,
+    crc: Crc,
+    length: u64,
+    said: (u32, u64),
+    ended: bool,
+}
+
+impl MemberReader {
+    fn new(name: &str, mut raw: Digested, member: &Member) -> Result<Self, Error> {
+        let skipped = io::copy(&mut (&mut raw).take(member.start), &mut io::sink());
+        skipped.map_err(|error| explain(name, error))?;
+        let packed = raw.take(member.packed);
+        let unpacker = match member.method {
+            CompressionMethod::Stored => Unpacker::Stored(packed),
+            CompressionMethod::Deflated => {
+                Unpacker::Deflated(DeflateDecoder::new(BufReader::with_capacity(1 << 16, packed)))
+            }
+            method => {
+                let message = say!(
+                    "the member `{}` is packed in a way that is not read: {method}",
+                    member.name,
+                    method = method.to_string()
+                );
+                return Err(Error::new(ErrorKind::Unreadable, name, message)
+                    .help(say!("pack it with the usual method, deflate, or unpack it")));
+            }
+        };
+        Ok(Self { unpacker, crc: Crc::new(), length: 0, said: (member.crc, member.length), ended: false })
+    }
+
+    /// Holds the member against what the archive says of it, and reads the archive to its end.
+    fn end(&mut self) -> io::Result<()> {
+        self.ended = true;
+        if (self.crc.sum(), self.length) != self.said {
+            let message =
+                say!("the zip data is broken: the member is not as long as the archive says, or its checksum differs");
+            let help = say!("get the file again from its source");
+            return Err(fail(Failure::new(ErrorKind::Broken, message).help(help)));
+        }
+        let packed = match &mut self.unpacker {
+            Unpacker::Stored(packed) => packed,
+            Unpacker::Deflated(decoder) => decoder.get_mut().get_mut(),
+        };
+        packed.set_limit(u64::MAX);
+        io::copy(packed, &mut io::sink()).map(drop)
+    }
+}
+
+impl Read for MemberReader {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        if self.ended || buffer.is_empty() {
+            return Ok(0);
+        }
+        let read = match &mut self.unpacker {
+            Unpacker::Stored(packed) => packed.read(buffer)?,
+            Unpacker::Deflated(decoder) => decoder.read(buffer)?,
+        };
+        self.crc.update(&buffer[..read]);
+        self.length += u64::try_from(read).unwrap_or(u64::MAX);
+        // Whoever says less than there is may have packed it to fill a disk.
+        if read == 0 || self.length > self.said.1 {
+            self.end()?;
+        }
+        Ok(read)
+    }
+}
+
+/// Refuses an archive whose members are more than may be unpacked, whatever it says of their lengths.
+pub(super) fn refuse_bomb(name: &str, content: &[u8], most: u64) -> Result<(), Error> {
+    let mut zip = ZipArchive::new(Cursor::new(content)).map_err(|error| broken(name, &error.to_string()))?;
+    let mut left = most;
+    for index in 0..zip.len() {
+        let file = zip.by_index(index).map_err(|error| broken(name, &error.to_string()))?;
+        if file.size() > left {
+            return Err(too_large(name, most));
+        }
+        let unpacked = io::copy(&mut file.take(left.saturating_add(1)), &mut io::sink());
+        let unpacked = unpacked.map_err(|error| broken(name, &error.to_string()))?;
+        left = left.checked_sub(unpacked).ok_or_else(|| too_large(name, most))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,177 @@
+//! Flat JSON objects, one in each line or all in an array, are a table: the keys are its header, and each is a row.
+
+use std::fmt;
+use std::io::{self, BufRead, BufReader, Cursor, Read};
+
+use saylau_i18n::message::say;
+use serde::de::{Deserialize, Deserializer, MapAccess, Visitor};
+use serde_json::Value;
+use serde_json::value::RawValue;
+
+use crate::cells::{quote, quote_if_needed};
+use crate::error::{Error, ErrorKind};
+use crate::sheet::BYTE_ORDER_MARK;
+use crate::width::{LONGEST_HEADER, MOST_COLUMNS};
+
+/// So many lines show what a text is. One object alone is a document, such as the manifest of an export.
+const TELLING: usize = 2;
+
+/// The members of an object in the order in which they are written.
+struct Object<'de>(Vec<(String, &'de RawValue)>);
+
+impl<'de> Deserialize<'de> for Object<'de> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_map(Self(Vec::new()))
+    }
+}
+
+impl<'de> Visitor<'de> for Object<'de> {
+    type Value = Self;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.write_str("an object")
+    }
+
+    fn visit_map<A: MapAccess<'de>>(mut self, mut members: A) -> Result<Self, A::Error> {
+        while let Some(member) = members.next_entry()? {
+            self.0.push(member);
+        }
+        Ok(self)
+    }
+}
+
+fn object(line: &[u8]) -> Option<Vec<(String, Value)>> {
+    let Object(members) = serde_json::from_slice(line.strip_prefix(BYTE_ORDER_MARK).unwrap_or(line)).ok()?;
+    let value = |written: &str| {
+        // As a number, one beyond 64 bits would be rounded, and the numbers of different ballots would become one.
+        if written.bytes().all(|byte| byte.is_ascii_digit()) {
+            Some(Value::from(written))
+        } else {
+            serde_json::from_str(written).ok()
+        }
+    };
+    members.into_iter().map(|(key, written)| Some((key, value(written.get())?))).collect()
+}
+
+fn is_flat(text: &[u8]) -> bool {
+    let is_cell = |(_, value): &(String, Value)| !value.is_object() && !value.is_array();
+    object(text).is_some_and(|members| !members.is_empty() && members.iter().all(is_cell))
+}
+
+/// Returns `true` if `head` starts with an array whose first element is a flat object.
+pub(super) fn is_array(head: &[u8]) -> bool {
+    let rest = head.strip_prefix(BYTE_ORDER_MARK).unwrap_or(head).trim_ascii_start().strip_prefix(b"[");
+    let first = serde_json::Deserializer::from_slice(rest.unwrap_or_default()).into_iter::<&RawValue>().next();
+    first.is_some_and(|first| first.is_ok_and(|first| is_flat(first.get().as_bytes())))
+}
+
+/// Returns the elements of an array, one in each line.
+pub(super) fn of_array(name: &str, array: &[u8]) -> Result<Vec<u8>, Error> {
+    let elements: Vec<&RawValue> = serde_json::from_slice(array.strip_prefix(BYTE_ORDER_MARK).unwrap_or(array))
+        .map_err(|error| {
+            Error::new(ErrorKind::Syntax, name, say!("the JSON is broken: {}", error.to_string()))
+                .help(say!("get the file again from its source"))
+        })?;
+    Ok(elements.iter().map(|element| element.get().replace(['\r', '\n'], " ") + "\n").collect::<String>().into_bytes())
+}
+
+/// The keys in the beginning of a text, as they first come; nothing where it is no flat JSON lines.
+pub(super) fn keys(head: &[u8], is_array: bool) -> Option<Vec<String>> {
+    let lines = || head.split(|byte| *byte == b'\n').filter(|line| !line.trim_ascii().is_empty());
+    if !is_array && lines().take(TELLING).take_while(|line| is_flat(line)).count() < TELLING {
+        return None;
+    }
+    let mut keys = Vec::new();
+    for (key, _) in lines().filter_map(object).flatten() {
+        if keys.len() <= MOST_COLUMNS && !keys.contains(&key) {
+            keys.push(key);
+        }
+    }
+    Some(keys)
+}
+
+/// The text of the table: a line for each line of the file. Its header has no line in the file, so it ends with a carriage return, which ends
+/// a row and no line.
+pub(super) struct Table<R> {
+    lines: BufReader<R>,
+    keys: Vec<String>,
+    delimiter: u8,
+    line: Vec<u8>,
+    row: Cursor<Vec<u8>>,
+}
+
+impl<R: Read> Table<R> {
+    pub(super) fn new(lines: R, keys: Vec<String>, delimiter: u8) -> Self {
+        let row = row(&keys, delimiter, '\r');
+        Self { lines: BufReader::new(lines), keys, delimiter, line: Vec::new(), row }
+    }
+
+    /// A line that is no object, or has a key that the header lacks, gets a cell too many: so it is reported, and never counted in part.
+    fn cells(&self) -> Vec<String> {
+        let mut cells = vec![String::new(); self.keys.len()];
+        let Some(members) = object(&self.line) else {
+            let text = String::from_utf8_lossy(self.line.trim_ascii()).into_owned();
+            return if text.is_empty() {
+                Vec::new()
+            } else {
+                [vec![text.clone()], cells.split_off(1), vec![text]].concat()
+            };
+        };
+        for (key, value) in members {
+            let text = match value {
+                Value::Null => String::new(),
+                Value::String(text) => text,
+                other => other.to_string(),
+            };
+            match self.keys.iter().position(|known| *known == key).filter(|at| cells[*at].is_empty()) {
+                Some(at) => cells[at] = text,
+                None => cells.push(format!("{key}: {text}")),
+            }
+        }
+        cells
+    }
+}
+
+fn row(cells: &[String], delimiter: u8, end: char) -> Cursor<Vec<u8>> {
+    let written = |cell: &String| quote_if_needed(&cell.replace(['\r', '\n'], " "), delimiter).into_owned();
+    let cells: Vec<String> = cells.iter().map(written).collect();
+    // The only cell of a row would be an empty line, which is no row.
+    let text = if cells == [""] { quote("") } else { cells.join(&char::from(delimiter).to_string()) };
+    Cursor::new(format!("{text}{end}").into_bytes())
+}
+
+impl<R: Read> Read for Table<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        if self.row.fill_buf()?.is_empty() {
+            self.line.clear();
+            if (&mut self.lines).take(LONGEST_HEADER as u64).read_until(b'\n', &mut self.line)? == 0 {
+                return Ok(0);
+            }
+            self.row = row(&self.cells(), self.delimiter, '\n');
+        }
+        self.row.read(buffer)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn table(text: &str) -> Option<String> {
+        io::read_to_string(Table::new(text.as_bytes(), keys(text.as_bytes(), false)?, b',')).ok()
+    }
+
+    #[test]
+    fn every_key_is_a_column_and_a_broken_line_fits_none() {
+        let text = "{\"n\":1,\"for\":\"Ash, A\"}\n{\"for\":null,\"n\":2,\"test\":true}\n\n{\"n\":3";
+        let rows = "n,for,test\r1,\"Ash, A\",\n2,,true\n\n\"{\"\"n\"\":3\",,,\"{\"\"n\"\":3\"\n";
+        assert_eq!(table(text).as_deref(), Some(rows));
+    }
+
+    #[test]
+    fn documents_stay_as_they_are() {
+        for text in ["{\"a\":1}\n", "{\n\"a\":1\n}\n", "{\"a\":[1]}\n{\"a\":[2]}\n", "[1]\n[2]\n", "a,b\n1,2\n"] {
+            assert_eq!(table(text), None, "{text}");
+        }
+    }
+}

@@ -1,0 +1,411 @@
+//! How the bytes of a file become the text of its rows: what they are packed in, and how their letters are written.
+//!
+//! A file may be a bare text, a text packed by `gzip`, `zstd` or `zip`, or a workbook. What it is shows in its first bytes; its
+//! name says nothing that could be trusted. Bare and packed texts are given as a stream of UTF-8 bytes, in bounded memory; a
+//! sheet of a workbook is given as the same text a spreadsheet program would save it as, a line a row, so that everything
+//! behind this floor knows rows of text and nothing else. So are flat JSON records.
+//!
+//! The digest is the one of the file as it lies there, taken from the very bytes that were unpacked, whatever is done to them
+//! afterwards: a reader hashes below, the decoders stand above.
+
+mod archive;
+mod bounded;
+mod digested;
+mod encoding;
+mod failure;
+mod gzip;
+mod json_lines;
+mod kind;
+mod unstated;
+mod workbook;
+mod zstd;
+
+use std::io::{self, Cursor, Read};
+use std::path::Path;
+use std::sync::Arc;
+
+use saylau_i18n::message::{Message, say};
+use saylau_tally::finding::ReadAs;
+
+pub use self::archive::Members;
+use self::bounded::Bounded;
+pub(crate) use self::bounded::{outgrown, too_large};
+use self::digested::Digested;
+pub use self::digested::{Digest, Stamp};
+pub use self::encoding::Encoding;
+use self::failure::Unpacking;
+pub use self::failure::explain;
+use self::gzip::Gzip;
+use self::kind::Kind;
+pub(crate) use self::workbook::Workbooks;
+#[doc(hidden)]
+pub use self::workbook::unseen::Unseen;
+use self::zstd::Frames;
+use crate::early_copy::{Copying, EarlyCopy};
+use crate::error::{Error, ErrorKind};
+use crate::input::{Entry, InputPath, Seekable};
+pub(crate) use crate::opening::workbook::text::reference;
+
+/// The most text one file may give, where it is held in memory as a whole and no other bound is asked for.
+pub const MOST_TEXT: u64 = 512 << 20;
+
+/// How many times its own length a packed file may give in text, where it is read as a stream; but always [`MOST_TEXT`].
+const MOST_TIMES: u64 = 250;
+
+/// How much of a text is looked at for its encoding.
+const HEAD: usize = 1 << 20;
+
+/// A shared store holds the texts that are shorter than this.
+const MAX_SHARED_BYTES: u64 = 512 << 10;
+
+/// A whole text, how it was read, and the digest of its file.
+type ShortText = (Arc<[u8]>, Option<ReadAs>, Digest);
+
+/// What `election.toml` says about opening a file, and the bounds to keep to.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Wanted {
+    /// The encoding of the text; detected where absent.
+    pub encoding: Option<Encoding>,
+    /// Whether an absent encoding is detected by `chardetng`, rather than by the rules for `election.toml`.
+    pub guesses: bool,
+    /// Whether text boxes and values under merged cells are cell content, as before revision 3 of `election.toml`.
+    pub counts_unseen: bool,
+    /// Which member of an archive is meant, `*` standing for any characters; needed where it holds several files.
+    pub member: Option<String>,
+    /// Which sheet of a workbook is meant; the first that is not empty where absent.
+    pub sheet: Option<String>,
+    /// What stands between the cells in the text that a sheet is written as.
+    pub delimiter: u8,
+    /// The most bytes of text a file may give; `MOST_TEXT` or a multiple of its length where absent.
+    pub max_bytes: Option<u64>,
+}
+
+impl Default for Wanted {
+    fn default() -> Self {
+        Self {
+            encoding: None,
+            guesses: false,
+            counts_unseen: false,
+            member: None,
+            sheet: None,
+            delimiter: b',',
+            max_bytes: None,
+        }
+    }
+}
+
+/// A file's text in memory.
+pub(crate) struct Text {
+    /// UTF-8, perhaps with a byte order mark; rows that are not valid are for the reader of rows to find.
+    pub content: Vec<u8>,
+    /// How it was read; absent for a plain UTF-8 text.
+    pub read_as: Option<ReadAs>,
+}
+
+/// A file's text as a stream.
+pub struct Opened {
+    /// UTF-8, perhaps with a byte order mark. Errors of it can be [`explain`]ed.
+    pub text: Box<dyn Read + Send>,
+    /// How it is read; absent for a plain UTF-8 text.
+    pub read_as: Option<ReadAs>,
+    /// The digest and length of the file, once all of the text has been read.
+    pub stamp: Stamp,
+}
+
+/// Whether the rows were taken out of a workbook, so that a line is a row and a cell has a name.
+pub fn is_workbook(read_as: Option<&ReadAs>) -> bool {
+    let container = read_as.and_then(|read_as| read_as.container.as_deref());
+    container.is_some_and(|container| matches!(container, "xlsx" | "xlsb" | "xls" | "ods"))
+}
+
+/// Whether a file that begins so is an archive or a workbook.
+pub(crate) fn has_parts(head: &[u8]) -> bool {
+    matches!(kind::of(head), Kind::Zip | Kind::CompoundFile)
+}
+
+/// Opens a file whose bytes are in memory.
+pub(crate) fn whole(name: &str, raw: Vec<u8>, wanted: &Wanted, books: &Workbooks) -> Result<Text, Error> {
+    let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
+    let length = u64::try_from(raw.len()).unwrap_or(u64::MAX);
+    if kind::of(&raw) == Kind::Text {
+        refuse_part(name, wanted)?;
+        if length > most {
+            return Err(too_large(name, most));
+        }
+        let (encoding, head) = (encoding_of(name, &raw, wanted)?, &raw[..raw.len().min(HEAD)]);
+        if encoding.is_utf8() && json_lines::keys(head, false).is_none() && !json_lines::is_array(head) {
+            return Ok(Text { content: raw, read_as: None });
+        }
+        return read_all(name, Box::new(Cursor::new(raw)), length, wanted, books);
+    }
+    let raw: Arc<[u8]> = raw.into();
+    read_all(name, Box::new(Cursor::new(raw)), length, wanted, books)
+}
+
+fn read_all(
+    name: &str,
+    raw: Box<dyn Seekable>,
+    length: u64,
+    wanted: &Wanted,
+    books: &Workbooks,
+) -> Result<Text, Error> {
+    let bound = Wanted { max_bytes: Some(wanted.max_bytes.unwrap_or(MOST_TEXT)), ..wanted.clone() };
+    let mut opened = of_seekable(name, raw, length, &bound, books)?;
+    let mut content = Vec::new();
+    opened.text.read_to_end(&mut content).map_err(|error| explain(name, error))?;
+    Ok(Text { content, read_as: opened.read_as })
+}
+
+/// The whole text of a file that was opened, within the bound on what is held in memory.
+pub fn read_whole(name: &str, text: impl Read, wanted: &Wanted) -> Result<Vec<u8>, Error> {
+    let mut content = Vec::new();
+    let mut text = Bounded::new(text, wanted.max_bytes.unwrap_or(MOST_TEXT));
+    text.read_to_end(&mut content).map_err(|error| explain(name, error))?;
+    Ok(content)
+}
+
+/// Opens a file for reading as a stream.
+pub fn stream(name: &str, path: &Path, wanted: &Wanted) -> Result<Opened, Error> {
+    InputPath::on_disk(path).stream(name, wanted)
+}
+
+/// Refuses a file with more text than may be held in memory, before anything is made of its rows. Whatever else is wrong is said by whoever reads it.
+pub fn refuse_long(name: &str, path: &Path, wanted: &Wanted) -> Result<(), Error> {
+    InputPath::on_disk(path).refuse_long(name, wanted)
+}
+
+impl InputPath {
+    /// Does what [`stream`] does.
+    pub fn stream(&self, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
+        self.stream_into(None, name, wanted)
+    }
+
+    /// The same for a reader that goes to the end, so that the file can be copied on the way.
+    pub fn stream_to_count(&self, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
+        self.stream_into(self.begin_copy(), name, wanted)
+    }
+
+    fn stream_into(&self, copy: Option<Arc<EarlyCopy>>, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
+        let is_short =
+            copy.is_none() && self.is_shared() && self.length().is_some_and(|length| length <= MAX_SHARED_BYTES);
+        match is_short.then(|| self.short_text(name, wanted)).transpose()?.flatten() {
+            Some((text, read_as, digest)) => {
+                Ok(Opened { text: Box::new(Cursor::new(text)), read_as, stamp: Stamp::of(digest) })
+            }
+            None => self.open_stream(copy, name, wanted),
+        }
+    }
+
+    /// The whole text, unless it is long or damaged. Its reader then meets the damage in its place.
+    fn short_text(&self, name: &str, wanted: &Wanted) -> Result<Option<ShortText>, Error> {
+        self.read_once(wanted, || {
+            let (opened, mut text) = (self.open_stream(None, name, wanted)?, Vec::new());
+            let is_whole = opened
+                .text
+                .take(MAX_SHARED_BYTES)
+                .read_to_end(&mut text)
+                .is_ok_and(|length| (length as u64) < MAX_SHARED_BYTES);
+            let bytes = text.len();
+            Ok((opened.stamp.take().filter(|_| is_whole).map(|digest| (text.into(), opened.read_as, digest)), bytes))
+        })
+    }
+
+    /// The names of the visible sheets of a workbook. Empty for any other file, and if it cannot be read.
+    #[doc(hidden)]
+    pub fn sheet_names(&self, wanted: &Wanted) -> Vec<String> {
+        let names = || {
+            let (length, mut raw) = (self.length()?, self.open().ok()?);
+            let kind = kind::of(&read_head("", &mut raw, kind::ENOUGH).ok()?);
+            raw.rewind().ok()?;
+            let format = match kind {
+                Kind::Zip => archive::look("", &mut raw).ok()?.workbook?,
+                Kind::CompoundFile => workbook::Format::Xls,
+                _ => return None,
+            };
+            workbook::sheet_names(raw, length, format, wanted, self.workbooks())
+        };
+        self.read_once(wanted, || Ok::<_, Error>((names().unwrap_or_default(), 0))).unwrap_or_default()
+    }
+
+    fn open_stream(&self, copy: Option<Arc<EarlyCopy>>, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
+        let mut file = self.open().map_err(|error| explain(name, error))?;
+        if let Some(copy) = copy {
+            file = Box::new(Copying::new(file, copy));
+        }
+        match self.metadata().map_err(|error| explain(name, error))? {
+            (Entry::Folder, _) => Err(Error::new(ErrorKind::NotAFile, name, say!("this is not a file"))),
+            (Entry::File, length) => of_seekable(name, file, length, wanted, self.workbooks()),
+            _ => of_stream(name, file, wanted),
+        }
+    }
+
+    /// Does what [`refuse_long`] does.
+    pub fn refuse_long(&self, name: &str, wanted: &Wanted) -> Result<(), Error> {
+        let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
+        let mut file = self.open().map_err(|error| explain(name, error))?;
+        let kind = kind::of(&read_head(name, &mut file, kind::ENOUGH)?);
+        let refused = match kind {
+            Kind::Text if self.length() > Some(most) => Err(too_large(name, most)),
+            Kind::Gzip | Kind::Zstd | Kind::Zip => {
+                self.stream(name, &Wanted { max_bytes: Some(most), ..wanted.clone() }).and_then(|mut opened| {
+                    // An archive says how long its files are.
+                    let text = if kind == Kind::Zip { Ok(0) } else { io::copy(&mut opened.text, &mut io::sink()) };
+                    text.map(drop).map_err(|error| explain(name, error))
+                })
+            }
+            _ => Ok(()),
+        };
+        refused.or_else(|error| if error.kind() == ErrorKind::TooLarge { Err(error) } else { Ok(()) })
+    }
+}
+
+/// Opens something that can be read once, such as standard input. An archive or a workbook is taken into memory.
+pub fn of_stream(name: &str, mut raw: Box<dyn Read + Send>, wanted: &Wanted) -> Result<Opened, Error> {
+    let head = read_head(name, &mut raw, kind::ENOUGH)?;
+    match kind::of(&head) {
+        Kind::Zip | Kind::CompoundFile => {
+            let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
+            let mut content = head;
+            Bounded::new(&mut raw, most).read_to_end(&mut content).map_err(|error| explain(name, error))?;
+            let length = u64::try_from(content.len()).unwrap_or(u64::MAX);
+            of_seekable(name, Box::new(Cursor::new(content)), length, wanted, &Workbooks::default())
+        }
+        // How long it will be is not known, so only an absolute bound can be kept to.
+        kind => packed(name, kind, Digested::new(Cursor::new(head).chain(raw)), u64::MAX / MOST_TIMES, wanted),
+    }
+}
+
+fn of_seekable(
+    name: &str,
+    mut raw: Box<dyn Seekable>,
+    length: u64,
+    wanted: &Wanted,
+    books: &Workbooks,
+) -> Result<Opened, Error> {
+    let head = read_head(name, &mut raw, kind::ENOUGH)?;
+    let kind = kind::of(&head);
+    if kind == Kind::Gzip {
+        refuse_long_gzip(name, &mut raw, most_of(length, wanted))?;
+    }
+    raw.rewind().map_err(|error| explain(name, error))?;
+    if has_parts(&head) {
+        if let Some(opened) = workbook::open_again(name, &mut raw, length, wanted, books) {
+            return opened;
+        }
+        raw.rewind().map_err(|error| explain(name, error))?;
+    }
+    match kind {
+        Kind::Zip => {
+            let archive = archive::look(name, &mut raw)?;
+            if let Some(format) = archive.workbook {
+                return workbook::open(name, raw, format, wanted, books);
+            }
+            archive.open(name, raw, most_of(length, wanted), wanted)
+        }
+        Kind::CompoundFile => workbook::open(name, raw, workbook::Format::Xls, wanted, books),
+        kind => packed(name, kind, Digested::new(raw), length, wanted),
+    }
+}
+
+/// A bare text, or one packed as a whole.
+fn packed(name: &str, kind: Kind, raw: (Digested, Stamp), length: u64, wanted: &Wanted) -> Result<Opened, Error> {
+    refuse_part(name, wanted)?;
+    let (raw, stamp) = raw;
+    let bound = most_of(length, wanted);
+    let (text, container): (Box<dyn Read + Send>, _) = match kind {
+        Kind::Gzip => (Box::new(Bounded::new(Unpacking::new(Gzip::new(raw), "gzip"), bound)), "gzip"),
+        Kind::Zstd => (Box::new(Bounded::new(Unpacking::new(Frames::new(raw, bound), "zstd"), bound)), "zstd"),
+        Kind::Text => (Box::new(raw), ""),
+        Kind::Strange(what, help) => return Err(strange(name, &what, help)),
+        Kind::Zip | Kind::CompoundFile => return Err(Error::internal("an archive is no stream")),
+    };
+    let container = (!container.is_empty()).then(|| container.to_owned());
+    let read_as = ReadAs { container, ..ReadAs::default() };
+    decoded(name, text, read_as, stamp, wanted)
+}
+
+/// The text of an unpacked stream, whatever its encoding.
+fn decoded(
+    name: &str,
+    mut text: Box<dyn Read + Send>,
+    mut read_as: ReadAs,
+    stamp: Stamp,
+    wanted: &Wanted,
+) -> Result<Opened, Error> {
+    let mut head = read_head(name, &mut text, HEAD)?;
+    if read_as.container.is_some() && kind::of(&head) != Kind::Text {
+        return Err(Error::new(ErrorKind::NotText, name, say!("what is packed in this file is no text"))
+            .help(say!("unpack the file, and name what is in it")));
+    }
+    let encoding = encoding_of(name, &head, wanted)?;
+    if !encoding.is_utf8() {
+        read_as.encoding = Some(encoding.name());
+        text = encoding.decode(Cursor::new(head).chain(text));
+        head = read_head(name, &mut text, HEAD)?;
+    }
+    let is_array = json_lines::is_array(&head);
+    if is_array {
+        let array = read_whole(name, Cursor::new(head).chain(text), wanted)?;
+        (head, text) = (json_lines::of_array(name, &array)?, Box::new(io::empty()));
+    }
+    let keys = json_lines::keys(&head, is_array);
+    let mut text: Box<dyn Read + Send> = Box::new(Cursor::new(head).chain(text));
+    if let Some(keys) = keys {
+        read_as.container.get_or_insert_with(|| "jsonl".to_owned());
+        let table = json_lines::Table::new(text, keys, wanted.delimiter);
+        text = Box::new(Bounded::new(table, wanted.max_bytes.unwrap_or(u64::MAX / MOST_TIMES)));
+    }
+    Ok(Opened { text, read_as: (read_as != ReadAs::default()).then_some(read_as), stamp })
+}
+
+/// The encoding that was asked for, or the one the text shows.
+fn encoding_of(name: &str, head: &[u8], wanted: &Wanted) -> Result<Encoding, Error> {
+    match wanted.encoding {
+        // The option is for all files of a count, of which some may be in Unicode.
+        Some(asked) if wanted.guesses => Ok(asked.check(name, head).unwrap_or_else(|_| Encoding::detect(head))),
+        Some(asked) => asked.check(name, head),
+        None if wanted.guesses => Ok(Encoding::detect(head)),
+        None => Ok(unstated::encoding(head)),
+    }
+}
+
+/// Refuses what `gzip` packed where it is too long, before anything is made of its rows.
+fn refuse_long_gzip(name: &str, mut raw: &mut dyn Seekable, most: u64) -> Result<(), Error> {
+    let mut length = [0; 4];
+    let read = raw.seek(io::SeekFrom::End(-4)).and_then(|_| raw.read_exact(&mut length));
+    if read.is_err() || u64::from(u32::from_le_bytes(length)) <= most {
+        return Ok(());
+    }
+    // Where the file was cut off, its last bytes are no length.
+    raw.rewind().map_err(|error| explain(name, error))?;
+    let text = Gzip::new(&mut raw);
+    let unpacked = io::copy(&mut text.take(most.saturating_add(1)), &mut io::sink());
+    if unpacked.is_ok_and(|length| length > most) { Err(too_large(name, most)) } else { Ok(()) }
+}
+
+/// The bound on what a file of this length may give.
+fn most_of(length: u64, wanted: &Wanted) -> u64 {
+    wanted.max_bytes.unwrap_or_else(|| length.saturating_mul(MOST_TIMES).max(MOST_TEXT))
+}
+
+/// Refuses a member or sheet that is asked for where the file has no parts.
+fn refuse_part(name: &str, wanted: &Wanted) -> Result<(), Error> {
+    let (message, help) = match (&wanted.member, &wanted.sheet) {
+        (Some(member), _) => (say!("there is no member `{member}`: the file is no archive"), say!("name no member")),
+        (_, Some(sheet)) => (say!("there is no sheet `{sheet}`: the file is no workbook"), say!("name no sheet")),
+        _ => return Ok(()),
+    };
+    Err(Error::new(ErrorKind::Setting, name, message).help(help))
+}
+
+fn strange(name: &str, what: &Message, help: Message) -> Error {
+    Error::new(ErrorKind::NotText, name, say!("this is {what}, not a table")).help(help)
+}
+
+/// The first bytes of a stream, as many as there are up to a number.
+fn read_head(name: &str, source: &mut dyn Read, most: usize) -> Result<Vec<u8>, Error> {
+    let mut head = Vec::new();
+    let most = u64::try_from(most).unwrap_or(u64::MAX);
+    source.take(most).read_to_end(&mut head).map_err(|error| explain(name, error))?;
+    Ok(head)
+}

@@ -1,0 +1,295 @@
+//! Workbooks: one sheet of them as text.
+//!
+//! Whoever wrote the file, the library that takes it apart must not be trusted with it alone: what its archive holds is
+//! unpacked once to see how much it is, and a panic in the library is an error of the file.
+
+mod cell;
+mod compound;
+mod last;
+mod ods;
+pub mod text;
+pub mod unseen;
+mod xls;
+mod xls_texts;
+mod xlsb;
+mod xlsx;
+
+use std::borrow::Cow;
+use std::io::{Cursor, Read};
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::{Arc, PoisonError};
+
+use calamine::{Reader, Sheet, SheetType, SheetVisible, Xlsx, XlsxError};
+use saylau_i18n::message::{ToMessage, say};
+use saylau_tally::finding::ReadAs;
+
+pub(crate) use self::last::Workbooks;
+use self::last::{Book, Taken};
+use super::archive::refuse_bomb;
+use super::digested::{Digested, Stamp};
+use super::{MOST_TEXT, Opened, Seekable, Wanted, bounded, explain};
+use crate::error::{Error, ErrorKind};
+use crate::nearest::did_you_mean;
+use crate::opening::workbook::cell::text;
+use crate::opening::workbook::text::SheetText;
+use crate::opening::workbook::xls::sanitise;
+use crate::opening::workbook::xlsb::refuse_busy;
+
+/// The format of a workbook.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Format {
+    /// Sheets as XML in an archive.
+    Xlsx,
+    /// Sheets as bytes in an archive.
+    Xlsb,
+    /// The format before these.
+    Xls,
+    /// OpenDocument.
+    Ods,
+}
+
+impl Format {
+    /// Its name in the record.
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            Self::Xlsx => "xlsx",
+            Self::Xlsb => "xlsb",
+            Self::Xls => "xls",
+            Self::Ods => "ods",
+        }
+    }
+}
+
+/// The sheets of a workbook, and what reads one by its name.
+type Library<'l> = (Vec<Sheet>, Box<dyn FnMut(&str) -> Result<SheetText, Error> + 'l>);
+
+/// Opens a workbook: the sheet that is asked for, or the first that is not empty.
+pub(super) fn open(
+    name: &str,
+    raw: Box<dyn Seekable>,
+    format: Format,
+    wanted: &Wanted,
+    books: &Workbooks,
+) -> Result<Opened, Error> {
+    refuse_settings(name, wanted)?;
+    opened(name, &*read_book(name, raw, format, wanted, books)?, wanted)
+}
+
+fn read_book(
+    name: &str,
+    raw: Box<dyn Seekable>,
+    format: Format,
+    wanted: &Wanted,
+    books: &Workbooks,
+) -> Result<Arc<Book>, Error> {
+    let (file, stamp) = Digested::new(raw);
+    let mut content = Vec::new();
+    let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
+    bounded::Bounded::new(file, most).read_to_end(&mut content).map_err(|error| explain(name, error))?;
+    let digest = stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?;
+    Ok(Book::new(content, digest, format, wanted, books))
+}
+
+/// The names of the visible sheets of a workbook of this `length`; `None` if it cannot be read.
+pub(super) fn sheet_names(
+    mut raw: Box<dyn Seekable>,
+    length: u64,
+    format: Format,
+    wanted: &Wanted,
+    books: &Workbooks,
+) -> Option<Vec<String>> {
+    refuse_settings("", wanted).ok()?;
+    raw.rewind().ok()?;
+    let book = Book::last(&mut raw, length, wanted, books).or_else(|| {
+        raw.rewind().ok()?;
+        read_book("", raw, format, wanted, books).ok()
+    })?;
+    let taken = &mut *book.taken.lock().unwrap_or_else(PoisonError::into_inner);
+    let list = || {
+        if taken.sheets.is_empty() {
+            let content = checked_content("", &book, taken, wanted)?;
+            let Some((all, _)) = library("", format, &content, wanted)? else { return ods::names(&content, wanted) };
+            taken.sheets = all;
+        }
+        names("", &taken.sheets, &Wanted::default())
+    };
+    catch_unwind(AssertUnwindSafe(list)).ok()?.ok()
+}
+
+/// The same, if a file of this length is the workbook that was opened last.
+pub(super) fn open_again(
+    name: &str,
+    raw: &mut dyn Read,
+    length: u64,
+    wanted: &Wanted,
+    books: &Workbooks,
+) -> Option<Result<Opened, Error>> {
+    Book::last(raw, length, wanted, books)
+        .map(|book| refuse_settings(name, wanted).and_then(|()| opened(name, &book, wanted)))
+}
+
+fn refuse_settings(name: &str, wanted: &Wanted) -> Result<(), Error> {
+    if let Some(member) = &wanted.member {
+        let message = say!("there is no member `{member}`: the file is a workbook");
+        return Err(Error::new(ErrorKind::Setting, name, message)
+            .help(say!("name its sheet instead, with --sheet or `sheet = \"…\"`")));
+    }
+    if wanted.encoding.is_some() && !wanted.guesses {
+        return Err(Error::new(ErrorKind::Setting, name, say!("a workbook says itself what encoding it has"))
+            .help(say!("name no encoding")));
+    }
+    Ok(())
+}
+
+fn opened(name: &str, book: &Book, wanted: &Wanted) -> Result<Opened, Error> {
+    let taken = &mut *book.taken.lock().unwrap_or_else(PoisonError::into_inner);
+    let sheet = wanted.sheet.as_ref().or(taken.chosen.as_ref());
+    let (sheet, text) = if let Some((sheet, text)) = sheet.and_then(|sheet| taken.texts.get_key_value(sheet)) {
+        (sheet.clone(), Arc::clone(text))
+    } else {
+        if !taken.sheets.is_empty() {
+            names(name, &taken.sheets, wanted)?;
+        }
+        let chosen = catch_unwind(AssertUnwindSafe(|| take_apart(name, book, taken, wanted)));
+        chosen.map_err(|_| broken(name, book.format, &say!("it cannot be read")))??
+    };
+    if wanted.sheet.is_none() {
+        taken.chosen = Some(sheet.clone());
+    }
+    let read_as = ReadAs { container: Some(book.format.name().to_owned()), part: Some(sheet), ..ReadAs::default() };
+    Ok(Opened { text: Box::new(Cursor::new(text)), read_as: Some(read_as), stamp: Stamp::of(book.digest.clone()) })
+}
+
+/// The bytes of a workbook, once they are safe for the library.
+fn checked_content<'b>(name: &str, book: &'b Book, taken: &mut Taken, wanted: &Wanted) -> Result<Cow<'b, [u8]>, Error> {
+    let (most, format) = (wanted.max_bytes.unwrap_or(MOST_TEXT), book.format);
+    let mut content = Cow::from(&book.content[..]);
+    match format {
+        Format::Xls => sanitise(name, content.to_mut(), most)?,
+        _ if taken.is_checked => {}
+        Format::Xlsx | Format::Ods => refuse_bomb(name, &content, most)?,
+        Format::Xlsb => refuse_bomb(name, &content, most).and_then(|()| refuse_busy(name, &content))?,
+    }
+    taken.is_checked = true;
+    Ok(content)
+}
+
+/// `None` for OpenDocument, whose sheets can only be read in order.
+fn library<'l>(
+    name: &'l str,
+    format: Format,
+    content: &'l [u8],
+    wanted: &'l Wanted,
+) -> Result<Option<Library<'l>>, Error> {
+    let read = match format {
+        Format::Xlsx => of_xlsx,
+        Format::Xlsb => xlsb::read,
+        Format::Xls => xls::read,
+        Format::Ods => return Ok(None),
+    };
+    read(name, content, wanted).map(Some)
+}
+
+/// The name and the text of the sheet that is wanted.
+fn take_apart(name: &str, book: &Book, taken: &mut Taken, wanted: &Wanted) -> Result<(String, Arc<[u8]>), Error> {
+    let content = checked_content(name, book, taken, wanted)?;
+    let Some((all, mut read)) = library(name, book.format, &content, wanted)? else {
+        let (sheet, text) = ods::read(name, &content, wanted)?;
+        return book.finish(taken, name, &sheet, text).map(|text| (sheet, text));
+    };
+    taken.sheets = all;
+    let (sheet, text) = choose(name, &taken.sheets, wanted, &mut read)?;
+    let is_second = !taken.texts.is_empty() && !std::mem::replace(&mut taken.is_read_ahead, true);
+    let text = book.finish(taken, name, &sheet, text)?;
+    // Whoever asks for a second sheet is going through all. What is wrong with another is said when it is asked for.
+    for other in if is_second { names(name, &taken.sheets, &Wanted::default())? } else { Vec::new() } {
+        if taken.has_room() && !taken.texts.contains_key(&other) {
+            let Ok(Ok(text)) = catch_unwind(AssertUnwindSafe(|| read(&other))) else { break };
+            _ = (!text.is_empty()).then(|| book.finish(taken, name, &other, text));
+        }
+    }
+    Ok((sheet, text))
+}
+
+/// The error about a workbook that cannot be read.
+pub(super) fn broken(name: &str, format: Format, why: &dyn ToMessage) -> Error {
+    Error::new(ErrorKind::Broken, name, say!("the {} workbook is broken: {why}", format.name()))
+        .help(say!("save it again in a spreadsheet program, or as CSV"))
+}
+
+fn of_xlsx<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> Result<Library<'l>, Error> {
+    let failed = move |error: XlsxError| broken(name, Format::Xlsx, &error.to_string());
+    let (mut book, mut parts) = (Xlsx::new(Cursor::new(content)).map_err(failed)?, xlsx::Parts::of(content));
+    let all = book.sheets_metadata().to_vec();
+    let read = move |sheet: &str| {
+        let marks = parts.as_mut().and_then(|parts| parts.marks(sheet)).unwrap_or_default();
+        let (mut text, mut cells) =
+            (SheetText::new(wanted, marks.layout), book.worksheet_cells_reader(sheet).map_err(failed)?);
+        while let Some(cell) = cells.next_cell().map_err(failed)? {
+            let (row, column) = cell.get_position();
+            let footnoted = marks.footnoted.get(&(row, column)).map(Into::into);
+            text.put(name, row, column, &footnoted.unwrap_or_else(|| self::text(cell.get_value())))?;
+        }
+        marks.formulas.into_iter().for_each(|(row, column)| text.unseen.add_formula(row, column));
+        text.unseen.zeros = marks.zeros;
+        Ok(text)
+    };
+    Ok((all, Box::new(read)))
+}
+
+fn is_hidden(sheet: &Sheet) -> bool {
+    sheet.typ == SheetType::WorkSheet && sheet.visible != SheetVisible::Visible
+}
+
+/// The sheets that may be meant, in their order.
+fn names(name: &str, sheets: &[Sheet], wanted: &Wanted) -> Result<Vec<String>, Error> {
+    let tables = || sheets.iter().filter(|sheet| sheet.typ == SheetType::WorkSheet);
+    let visible = tables().filter(|sheet| sheet.visible == SheetVisible::Visible).map(|sheet| sheet.name.clone());
+    if let Some(asked) = &wanted.sheet {
+        let all: Vec<&str> = tables().map(|sheet| sheet.name.as_str()).collect();
+        return one_of(name, asked, &all).map(|sheet| vec![sheet]).map_err(|error| error.sheets(visible.collect()));
+    }
+    Ok(visible.collect())
+}
+
+/// The sheet that is asked for, among those there are.
+pub(super) fn one_of(name: &str, asked: &str, all: &[&str]) -> Result<String, Error> {
+    if all.contains(&asked) {
+        return Ok(asked.to_owned());
+    }
+    let listed = all.iter().map(|sheet| format!("`{sheet}`")).collect::<Vec<_>>().join(", ");
+    let meant = did_you_mean(asked, all.iter().copied());
+    Err(Error::new(ErrorKind::Setting, name, say!("there is no sheet `{asked}`"))
+        .help(say!("{meant}the sheets are: {listed}")))
+}
+
+/// The sheet that is wanted, or the first with anything in it but notes.
+fn choose(
+    name: &str,
+    all: &[Sheet],
+    wanted: &Wanted,
+    mut text: impl FnMut(&str) -> Result<SheetText, Error>,
+) -> Result<(String, SheetText), Error> {
+    let sheets = names(name, all, wanted)?;
+    let mut chosen: Option<(String, SheetText)> = None;
+    let mut alike = Vec::new();
+    for sheet in sheets {
+        let text = text(&sheet)?;
+        match &chosen {
+            _ if text.is_empty() => {}
+            None => chosen = Some((sheet, text)),
+            Some((_, first)) if first.are_notes_to(&text) => chosen = Some((sheet, text)),
+            // A sheet for each contest has the same stations and other candidates.
+            Some((_, first)) if first.begins_with() == text.begins_with() && text.begins_with().1 => alike.push(sheet),
+            Some(_) => {}
+        }
+    }
+    if let (Some((first, _)), false) = (&chosen, alike.is_empty()) {
+        let message = say!("the sheets `{first}` and `{}` begin with the same column", alike.join("`, `"));
+        let sheets = std::iter::once(first).chain(&alike).cloned().collect();
+        return Err(Error::new(ErrorKind::Setting, name, message).sheets(sheets).help(
+            say!("to count them all, write a source for each, with `sheet = \"…\"`; to look at one of them, name it with --sheet"),
+        ));
+    }
+    chosen.ok_or_else(|| Error::new(ErrorKind::Empty, name, say!("there is nothing in the sheets of the workbook")))
+}

@@ -1,0 +1,269 @@
+//! A sheet of a workbook as the text a spreadsheet program would save it as: a line a row, whatever is in the cells.
+//!
+//! Row 17 of the sheet is line 17 of the text and column C its third cell, so that a place in the one is a place in the other.
+//! Rows without anything are empty lines; all others have as many cells as the widest of them.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use super::unseen::Unseen;
+use crate::cells::quote_if_needed;
+use crate::error::{Error, ErrorKind};
+use crate::opening::bounded::too_large;
+use crate::opening::{MOST_TEXT, Wanted};
+use saylau_i18n::message::say;
+
+/// The most rows and columns of a sheet, as the formats have them.
+const MOST_ROWS: u32 = 1 << 20;
+const MOST_COLUMNS: u32 = 1 << 14;
+
+/// How a sheet is shown. Rows and columns are counted from 0.
+#[derive(Default)]
+pub(super) struct Layout {
+    /// The hidden rows and columns.
+    pub rows: Vec<Range<u32>>,
+    pub columns: Vec<Range<u32>>,
+    pub merged: Vec<Area>,
+    /// The cells in which something is struck out.
+    pub struck: BTreeSet<(u32, u32)>,
+}
+
+/// The first and last row, and the first and last column, of merged cells.
+pub(super) type Area = [u32; 4];
+
+/// Puts cells together, row after row.
+pub(super) struct SheetText {
+    delimiter: char,
+    most: u64,
+    text: String,
+    /// For each row the end of its text and how many cells it has.
+    rows: Vec<(usize, u32)>,
+    /// The row that is written and its cells so far; absent before the first.
+    open: Option<(u32, u32)>,
+    /// For each column whether it holds anything.
+    filled: Vec<bool>,
+    counts_unseen: bool,
+    pub layout: Layout,
+    /// The merged cells that reach into the open row. Those of later rows are in the layout, the last first.
+    merged: Vec<Area>,
+    pub unseen: Unseen,
+}
+
+impl SheetText {
+    /// Creates a sheet without cells.
+    pub(super) fn new(wanted: &Wanted, mut layout: Layout) -> Self {
+        layout.merged.sort_unstable_by(|left, right| right.cmp(left));
+        Self {
+            delimiter: char::from(wanted.delimiter),
+            most: wanted.max_bytes.unwrap_or(MOST_TEXT),
+            text: String::new(),
+            rows: Vec::new(),
+            open: None,
+            filled: Vec::new(),
+            counts_unseen: wanted.counts_unseen,
+            layout,
+            merged: Vec::new(),
+            unseen: Unseen::default(),
+        }
+    }
+
+    /// Returns `true` if merged cells cover a cell that is not their first. Cells are asked for in order.
+    fn is_covered(&mut self, row: u32, column: u32) -> bool {
+        self.merged.extend(std::iter::from_fn(|| self.layout.merged.pop_if(|[top, ..]| *top <= row)));
+        self.merged.retain(|[_, bottom, ..]| *bottom >= row);
+        self.merged
+            .iter()
+            .any(|&[top, _, left, right]| (left..=right).contains(&column) && (top, left) != (row, column))
+    }
+
+    /// Whether there is no cell yet.
+    pub(super) fn is_empty(&self) -> bool {
+        self.open.is_none()
+    }
+
+    /// Whether it may be the notes to another sheet: it is shorter than that one, and has a single column, which that one has not.
+    pub(super) fn are_notes_to(&self, other: &Self) -> bool {
+        let is_column = |sheet: &Self| {
+            let last = sheet.open.map(|(_, cells)| cells);
+            sheet.rows.iter().map(|(_, cells)| *cells).chain(last).all(|cells| cells <= 1)
+        };
+        self.rows.len() < other.rows.len() && is_column(self) && !is_column(other)
+    }
+
+    /// The first cell of its first row with anything in it, and whether others stand beside it.
+    pub(super) fn begins_with(&self) -> (&str, bool) {
+        let end = self.rows.iter().map(|(end, _)| *end).find(|end| *end > 0).unwrap_or(self.text.len());
+        let row = &self.text[..end];
+        row.split_once(',').map_or((row, false), |(first, _)| (first, true))
+    }
+
+    /// Adds a cell that stands behind the one before: in a later row, or further to the right. Rows and columns are counted
+    /// from 0. A cell of nothing but white space is none.
+    pub(super) fn put(&mut self, name: &str, row: u32, column: u32, cell: &str) -> Result<(), Error> {
+        if cell.trim().is_empty() {
+            return Ok(());
+        }
+        if self.is_covered(row, column) {
+            if !self.counts_unseen {
+                return Ok(());
+            }
+            self.unseen.counted.push((row, column));
+        }
+        self.unseen.struck.extend(self.layout.struck.get(&(row, column)));
+        if row >= MOST_ROWS || column >= MOST_COLUMNS {
+            let message = say!("a cell is beyond row {MOST_ROWS} or column {MOST_COLUMNS}, the last of a sheet");
+            return Err(Error::new(ErrorKind::Broken, name, message));
+        }
+        let cells = match self.open {
+            Some((open, cells)) if open == row => cells,
+            Some((open, _)) if open > row => return Err(out_of_order(name, row, column)),
+            _ => self.begin(row),
+        };
+        if column < cells {
+            return Err(out_of_order(name, row, column));
+        }
+        // Between the cells, and before this one where others were left out.
+        let separators = if cells == 0 { column } else { column - cells + 1 };
+        self.text.extend((0..separators).map(|_| self.delimiter));
+        self.cell(cell);
+        self.open = Some((row, column + 1));
+        self.filled.resize(self.filled.len().max(column as usize + 1), false);
+        self.filled[column as usize] = true;
+        self.check(name, self.text.len())
+    }
+
+    /// Ends the row that is open, and begins another; how many cells it has.
+    fn begin(&mut self, row: u32) -> u32 {
+        if let Some((_, cells)) = self.open {
+            self.rows.push((self.text.len(), cells));
+        }
+        let row = usize::try_from(row).unwrap_or(usize::MAX);
+        self.rows.resize(row, (self.text.len(), 0));
+        0
+    }
+
+    /// Writes a cell, in quotes where it needs them. A line end in it becomes a space, for a line is a row.
+    fn cell(&mut self, cell: &str) {
+        let has_line_end = memchr::memchr2(b'\r', b'\n', cell.as_bytes()).is_some();
+        let in_one_line = has_line_end.then(|| cell.replace("\r\n", " ").replace(['\r', '\n'], " "));
+        let delimiter = u8::try_from(self.delimiter).unwrap_or(b',');
+        self.text.push_str(&quote_if_needed(in_one_line.as_deref().unwrap_or(cell), delimiter));
+    }
+
+    fn check(&self, name: &str, length: usize) -> Result<(), Error> {
+        let length = u64::try_from(length).unwrap_or(u64::MAX);
+        if length > self.most { Err(too_large(name, self.most)) } else { Ok(()) }
+    }
+
+    /// What the text does not show. Hidden rows and columns matter only where they hold anything.
+    pub(super) fn take_unseen(&mut self) -> Unseen {
+        let last = self.open.map_or(0, |(row, _)| row + 1);
+        let has_cells = |row: &u32| self.rows.get(*row as usize).is_none_or(|(_, cells)| *cells > 0);
+        let rows: BTreeSet<u32> =
+            self.layout.rows.iter().flat_map(|rows| rows.start..rows.end.min(last)).filter(has_cells).collect();
+        let is_hidden = |column: &u32| {
+            self.filled[*column as usize] && self.layout.columns.iter().any(|hidden| hidden.contains(column))
+        };
+        let columns = (0..).take(self.filled.len()).filter(is_hidden).collect();
+        Unseen { rows: rows.into_iter().collect(), columns, ..std::mem::take(&mut self.unseen) }
+    }
+
+    /// The text, each row filled up to as many cells as the widest has.
+    pub(super) fn finish(mut self, name: &str) -> Result<String, Error> {
+        if let Some((_, cells)) = self.open {
+            self.rows.push((self.text.len(), cells));
+        }
+        let width = self.rows.iter().map(|(_, cells)| *cells).max().unwrap_or(0);
+        let missing = |cells: u32| if cells == 0 { 0 } else { usize::try_from(width - cells).unwrap_or(usize::MAX) };
+        let filling: usize = self.rows.iter().map(|(_, cells)| missing(*cells) + 1).sum();
+        self.check(name, self.text.len() + filling)?;
+        let mut filled = String::with_capacity(self.text.len() + filling);
+        let mut start = 0;
+        for (end, cells) in self.rows {
+            filled.push_str(&self.text[start..end]);
+            filled.extend((0..missing(cells)).map(|_| self.delimiter));
+            filled.push('\n');
+            start = end;
+        }
+        Ok(filled)
+    }
+}
+
+fn out_of_order(name: &str, row: u32, column: u32) -> Error {
+    let message = say!("the cell {} is out of order", reference(u64::from(row), u64::from(column)));
+    Error::new(ErrorKind::Broken, name, message).help(say!("save the workbook again in a spreadsheet program"))
+}
+
+/// What spreadsheet programs call a cell, `C17`; row and column are counted from 0.
+pub(crate) fn reference(row: u64, column: u64) -> String {
+    let mut letters = Vec::new();
+    let mut left = column;
+    loop {
+        letters.push(char::from(b'A' + u8::try_from(left % 26).unwrap_or(0)));
+        if left < 26 {
+            break;
+        }
+        left = left / 26 - 1;
+    }
+    letters.iter().rev().collect::<String>() + &(row + 1).to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn empty(delimiter: u8, most: u64) -> SheetText {
+        SheetText::new(&Wanted { delimiter, max_bytes: Some(most), ..Wanted::default() }, Layout::default())
+    }
+
+    #[test]
+    fn a_row_of_the_sheet_is_a_line_of_the_text() {
+        let mut sheet = empty(b';', 1000);
+        let cells =
+            [(1, 1, "Итого\nпо району"), (1, 2, "a;b"), (3, 0, "say \"x\""), (3, 4, "7"), (4, 0, "  "), (5, 0, "1")];
+        for (row, column, cell) in cells {
+            sheet.put("a.xlsx", row, column, cell).unwrap();
+        }
+        let text = sheet.finish("a.xlsx").unwrap();
+        assert_eq!(text, "\n;Итого по району;\"a;b\";;\n\n\"say \"\"x\"\"\";;;;7\n\n1;;;;\n");
+    }
+
+    #[test]
+    fn cells_come_in_order_and_within_the_sheet() {
+        let mut sheet = empty(b',', 1000);
+        sheet.put("a.xlsx", 2, 2, "x").unwrap();
+        for (row, column) in [(2, 2), (2, 0), (1, 7), (1 << 20, 0), (3, 1 << 14), (u32::MAX, u32::MAX)] {
+            assert_eq!(sheet.put("a.xlsx", row, column, "y").unwrap_err().kind(), ErrorKind::Broken, "{row} {column}");
+        }
+        let mut wide = empty(b',', 50_000);
+        for row in 0..3 {
+            wide.put("a.xlsx", row, 0, "x").unwrap();
+        }
+        wide.put("a.xlsx", 3, (1 << 14) - 1, "y").unwrap();
+        assert_eq!(wide.finish("a.xlsx").unwrap_err().kind(), ErrorKind::TooLarge, "each row would be as wide");
+    }
+
+    #[test]
+    fn a_cell_is_called_as_in_a_spreadsheet() {
+        let names = [(16, 2), (0, 0), (0, 25), (0, 26), (8, 51), (1, 701), (0, 702), (0, 16383)];
+        let names = names.map(|(row, column)| reference(row, column));
+        assert_eq!(names, ["C17", "A1", "Z1", "AA1", "AZ9", "ZZ2", "AAA1", "XFD1"]);
+    }
+
+    #[test]
+    fn notes_are_a_column_that_is_shorter_than_the_table() {
+        let sheet = |rows: u32, columns: u32| {
+            let mut text = empty(b',', 1000);
+            for (row, column) in (0..rows).flat_map(|row| (0..columns).map(move |column| (row, column))) {
+                text.put("book", row, column, "x").unwrap();
+            }
+            text
+        };
+        let table = sheet(4, 3);
+        assert!(sheet(1, 1).are_notes_to(&table) && sheet(3, 1).are_notes_to(&table));
+        for other in [sheet(4, 1), sheet(9, 1), sheet(2, 2)] {
+            assert!(!other.are_notes_to(&table));
+        }
+        assert!(!sheet(1, 1).are_notes_to(&sheet(4, 1)));
+    }
+}

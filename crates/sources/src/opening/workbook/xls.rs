@@ -1,0 +1,366 @@
+//! An `.xls` workbook, looked through before the library reads it.
+//!
+//! The library copies a shared text for every cell that shows it, and it writes out formulas, of which a few bytes can keep it busy for hours. So a
+//! file of a few kilobytes could stop the program. Here it is refused first, and formulas are taken out: only what they gave is counted.
+
+use std::collections::BTreeSet;
+use std::io::Cursor;
+
+use calamine::{Reader, Xls, XlsOptions};
+use saylau_i18n::message::say;
+
+use super::cell::text_of_owned;
+use super::compound::Refusal::{self, Broken, TooLarge};
+use super::compound::{CUT, four, size, two, workbook};
+use super::text::{Layout, SheetText};
+use super::xls_texts::shared_texts;
+use super::{Format, Library, broken};
+use crate::error::Error;
+use crate::opening::bounded::too_large;
+use crate::opening::{MOST_TEXT, Wanted};
+
+/// The bytes that the library takes for a cell, whether or not anything is in it.
+const CELL: u64 = 32;
+
+/// Takes the formulas out of a workbook, and refuses one that would keep the library busy for ever, or whose texts would take more than
+/// `most` bytes.
+pub(super) fn sanitise(name: &str, content: &mut [u8], most: u64) -> Result<(), Error> {
+    let sanitised = without_formulas(content).and_then(|()| {
+        // What was changed may lie in several places at once, so everything is looked at as it is now.
+        let stream = workbook(content)?;
+        layable(&stream.bytes, most)
+    });
+    sanitised.map_err(|refusal| match refusal {
+        Broken(why) => broken(name, Format::Xls, &why),
+        TooLarge => too_large(name, most),
+    })
+}
+
+/// Reads a workbook that was sanitised. The library holds its sheets as a whole.
+pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> Result<Library<'l>, Error> {
+    let failed = move |error: calamine::XlsError| broken(name, Format::Xls, &error.to_string());
+    let mut options = XlsOptions::default();
+    options.max_cells = usize::try_from(wanted.max_bytes.unwrap_or(MOST_TEXT) / CELL).unwrap_or(usize::MAX);
+    let mut book = Xls::new_with_options(Cursor::new(content), options).map_err(failed)?;
+    let (names, all, stream) = (book.sheet_names(), book.sheets_metadata().to_vec(), workbook(content).ok());
+    let struck = stream.as_ref().map_or_default(|stream| Struck::of(&stream.bytes));
+    let read = move |sheet: &str| {
+        let range = book.worksheet_range(sheet).map_err(failed)?;
+        let number = names.iter().position(|other| other == sheet);
+        let layout = number.and_then(|number| layout(&stream.as_ref()?.bytes, number, &struck)).unwrap_or_default();
+        let (mut text, (top, left)) = (SheetText::new(wanted, layout), range.start().unwrap_or_default());
+        for (row, column, cell) in range.used_cells() {
+            let at = |from: u32, more: usize| from.saturating_add(u32::try_from(more).unwrap_or(u32::MAX));
+            text.put(name, at(top, row), at(left, column), &text_of_owned(cell))?;
+        }
+        Ok(text)
+    };
+    Ok((all, Box::new(read)))
+}
+
+/// The numbers of the cell formats and of the shared texts that have a font which is struck out.
+#[derive(Default)]
+struct Struck {
+    formats: BTreeSet<u32>,
+    texts: BTreeSet<u32>,
+}
+
+impl Struck {
+    fn of(stream: &[u8]) -> Self {
+        let all = |wanted| {
+            cells(stream, 0).map_while(Result::ok).filter(move |(sort, ..)| *sort == wanted).map(|(_, data, _)| data)
+        };
+        // No font has the number 4.
+        let fonts =
+            (0..4).chain(5..=u16::MAX).zip(all(FONT)).filter(|(_, font)| two(font, 2).is_ok_and(|flags| flags & 8 > 0));
+        let fonts: BTreeSet<u16> = fonts.map(|(number, _)| number).collect();
+        let is_struck = |data: &[u8], at| two(data, at).is_ok_and(|font| fonts.contains(&font));
+        let formats = (0..).zip(all(FORMAT)).filter(|(_, format)| is_struck(format, 0));
+        let texts = (0..)
+            .zip(shared_texts(stream).unwrap_or_default())
+            .filter(|(_, (_, runs))| runs.chunks(4).any(|run| is_struck(run, 2)));
+        Self { formats: formats.map(|(number, _)| number).collect(), texts: texts.map(|(number, _)| number).collect() }
+    }
+}
+
+/// Returns the layout of the sheet with this number.
+fn layout(stream: &[u8], number: usize, struck: &Struck) -> Option<Layout> {
+    let mut layout = Layout::default();
+    for (sort, data, _) in cells(stream, *places(stream).ok()?.get(number)?).map_while(Result::ok) {
+        let field = |offset| two(data, offset).map_or(0, u32::from);
+        match sort {
+            ROW if field(12) & 0x20 > 0 => layout.rows.push(field(0)..field(0) + 1),
+            COLUMNS if field(8) & 1 > 0 => layout.columns.push(field(0)..field(2) + 1),
+            MERGED => {
+                layout
+                    .merged
+                    .extend((2..data.len()).step_by(8).map(|at| [0, 2, 4, 6].map(|offset| field(at + offset))));
+            }
+            NUMBERS => {
+                let cells = (field(2)..).zip((4..data.len().saturating_sub(2)).step_by(6));
+                layout.struck.extend(
+                    cells.filter(|(_, at)| struck.formats.contains(&field(*at))).map(|(column, _)| (field(0), column)),
+                );
+            }
+            SHARED_LABEL if four(data, 6).is_ok_and(|text| struck.texts.contains(&text)) => {
+                _ = layout.struck.insert((field(0), field(2)));
+            }
+            SHARED_LABEL | FORMULA | NUMBER | SHORT_NUMBER if struck.formats.contains(&field(4)) => {
+                _ = layout.struck.insert((field(0), field(2)));
+            }
+            _ => {}
+        }
+    }
+    Some(layout)
+}
+
+/// Says of every formula that it is empty.
+fn without_formulas(content: &mut [u8]) -> Result<(), Refusal> {
+    let stream = workbook(content)?;
+    let mut lengths = Vec::new();
+    let mut read = 0;
+    for place in places(&stream.bytes)? {
+        let mut end = place;
+        for record in cells(&stream.bytes, place) {
+            let (sort, data, next) = record?;
+            if sort == FORMULA && data.len() > FORMULA_LENGTH + 1 {
+                lengths.push(next - data.len() + FORMULA_LENGTH);
+            }
+            end = next;
+        }
+        read += end - place;
+        if read > stream.bytes.len() {
+            return Err(SHARED);
+        }
+    }
+    for offset in lengths.into_iter().flat_map(|offset| [offset, offset + 1]) {
+        let place = stream.place(offset).ok_or(CUT)?;
+        *content.get_mut(place).ok_or(CUT)? = 0;
+    }
+    Ok(())
+}
+
+/// The records of a stream: what sort each is, its bytes, and where the next one begins.
+pub(super) fn records(stream: &[u8], from: usize) -> impl Iterator<Item = Result<(u16, &[u8], usize), Refusal>> {
+    let mut offset = from;
+    std::iter::from_fn(move || {
+        if offset >= stream.len() {
+            return None;
+        }
+        let record = || {
+            let (sort, length) = (two(stream, offset)?, usize::from(two(stream, offset + 2)?));
+            let start = offset + 4;
+            Ok((sort, stream.get(start..start + length).ok_or(CUT)?, start + length))
+        };
+        let record = record();
+        offset = record.as_ref().map_or(usize::MAX, |(_, _, next)| *next);
+        Some(record)
+    })
+}
+
+const BEGIN: u16 = 0x0809;
+pub(super) const FINISH: u16 = 0x000A;
+const SHEET: u16 = 0x0085;
+const ROW: u16 = 0x0208;
+const COLUMNS: u16 = 0x007D;
+const FONT: u16 = 0x0031;
+const FORMAT: u16 = 0x00E0;
+const MERGED: u16 = 0x00E5;
+const NUMBER: u16 = 0x0203;
+const SHORT_NUMBER: u16 = 0x027E;
+const NUMBERS: u16 = 0x00BD;
+const SHARED_LABEL: u16 = 0x00FD;
+const FORMULA: u16 = 0x0006;
+/// Where a formula says how long it is.
+const FORMULA_LENGTH: usize = 20;
+
+const SHARED: Refusal = Broken(say!("two of its sheets overlap"));
+
+/// Where the sheets begin.
+fn places(stream: &[u8]) -> Result<Vec<usize>, Refusal> {
+    let mut places = Vec::new();
+    for record in records(stream, 0) {
+        match record? {
+            (SHEET, data, _) => places.push(size(four(data, 0)?)),
+            (FINISH, ..) => break,
+            _ => {}
+        }
+    }
+    if places.iter().any(|place| *place >= stream.len()) { Err(CUT) } else { Ok(places) }
+}
+
+/// The records of the sheet that begins at a place; those of charts within it are empty and of no sort.
+fn cells(stream: &[u8], place: usize) -> impl Iterator<Item = Result<(u16, &[u8], usize), Refusal>> {
+    let mut depth = 0_usize;
+    records(stream, place).map_while(move |record| {
+        let Ok((sort, _, next)) = record else { return Some(record) };
+        match sort {
+            BEGIN => depth += 1,
+            // The library takes the first end of a sheet that never began for its end too.
+            FINISH if depth <= 1 => return None,
+            FINISH => depth -= 1,
+            _ if depth <= 1 => return Some(record),
+            _ => {}
+        }
+        Some(Ok((0, &[][..], next)))
+    })
+}
+
+/// Whether the sheets of a workbook stand apart, and the copies of their texts fit into so many bytes.
+fn layable(stream: &[u8], most: u64) -> Result<(), Refusal> {
+    let texts: Vec<u64> = shared_texts(stream)?.into_iter().map(|(length, _)| length).collect();
+    let (mut read, mut taken) = (0, 0_u64);
+    for place in places(stream)? {
+        let (bytes, end) = sheet(stream, place, &texts)?;
+        // Sheets that share their records would be laid out once for each.
+        read += end - place;
+        if read > stream.len() {
+            return Err(SHARED);
+        }
+        taken = taken.saturating_add(bytes);
+        if taken > most {
+            return Err(TooLarge);
+        }
+    }
+    Ok(())
+}
+
+/// How many bytes the shared texts of the sheet that begins at a place take, and where it ends.
+fn sheet(stream: &[u8], place: usize, texts: &[u64]) -> Result<(u64, usize), Refusal> {
+    let (mut copied, mut end) = (0_u64, place);
+    for record in cells(stream, place) {
+        let (sort, data, next) = record?;
+        end = next;
+        match sort {
+            FORMULA if data.get(FORMULA_LENGTH..FORMULA_LENGTH + 2) != Some(&[0, 0][..]) => {
+                return Err(Broken(say!("two of its formulas overlap")));
+            }
+            SHARED_LABEL => copied = copied.saturating_add(texts.get(size(four(data, 6)?)).copied().unwrap_or(0)),
+            _ => {}
+        }
+    }
+    Ok((copied, end))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::error::ErrorKind;
+    use crate::opening::Wanted;
+
+    const BOOK: &[u8] = include_bytes!("../../../../../fixtures/inputs/an-old-workbook/protocols.xls");
+
+    fn refused(content: &[u8], most: u64) -> Option<(ErrorKind, String)> {
+        let error = sanitise("book.xls", &mut content.to_vec(), most).err()?;
+        Some((error.kind(), error.message().to_owned()))
+    }
+
+    #[test]
+    fn a_sound_workbook_may_be_read() {
+        assert_eq!(refused(BOOK, 1 << 20), None);
+    }
+
+    #[test]
+    fn letters_of_two_bytes_are_read_so_whatever_the_file_says_of_them() {
+        let text = |book: &[u8]| {
+            crate::opening::whole("book.xls", book.to_vec(), &Wanted::default(), &crate::opening::Workbooks::default())
+                .unwrap()
+                .content
+        };
+        let of_unicode = [0x42, 0, 2, 0, 0xB0, 4];
+        let at = BOOK.windows(6).position(|bytes| bytes == of_unicode).unwrap();
+        let mut book = BOOK.to_vec();
+        book[at + 4..at + 6].copy_from_slice(&1252_u16.to_le_bytes());
+        assert_eq!(String::from_utf8(text(&book)), String::from_utf8(text(BOOK)));
+    }
+
+    /// A stream of one sheet with these records.
+    fn stream(sheets: u8, records: &[(u16, &[u8])]) -> Vec<u8> {
+        let mut stream = Vec::new();
+        let mut put = |sort: u16, data: &[u8]| {
+            stream.extend_from_slice(&sort.to_le_bytes());
+            stream.extend_from_slice(&u16::try_from(data.len()).unwrap().to_le_bytes());
+            stream.extend_from_slice(data);
+        };
+        let place = u32::from(sheets) * 10 + 4;
+        for _ in 0..sheets {
+            put(SHEET, &[&place.to_le_bytes()[..], &[0, 0]].concat());
+        }
+        put(FINISH, &[]);
+        put(BEGIN, &[0; 16]);
+        for (sort, data) in records {
+            put(*sort, data);
+        }
+        put(FINISH, &[]);
+        stream
+    }
+
+    #[test]
+    fn the_cells_that_the_library_lays_out_are_bounded() {
+        let read = |most| {
+            read("book.xls", BOOK, &Wanted { max_bytes: Some(most), ..Wanted::default() })
+                .map(drop)
+                .map_err(|error| error.kind())
+        };
+        assert_eq!((read(1 << 20), read(10 * CELL)), (Ok(()), Err(ErrorKind::Broken)));
+    }
+
+    #[test]
+    fn hidden_rows_and_columns_and_merged_cells_are_found() {
+        let row = |row: u8, flags: u8| [row, 0, 0, 0, 3, 0, 0xFF, 0, 0, 0, 0, 0, flags, 1, 0x0F, 0];
+        let columns = [2, 0, 3, 0, 0, 9, 0x0F, 0, 1, 0, 0, 0];
+        let stream = stream(
+            1,
+            &[(COLUMNS, &columns), (ROW, &row(3, 0)), (ROW, &row(4, 0x20)), (MERGED, &[1, 0, 6, 0, 7, 0, 2, 0, 2, 0])],
+        );
+        let Layout { rows, columns, merged, .. } = layout(&stream, 0, &Struck::default()).unwrap();
+        assert_eq!(merged, [[6, 7, 2, 2]]);
+        assert_eq!([rows, columns].concat(), [4..5, 2..4]);
+    }
+
+    #[test]
+    fn many_sheets_in_one_place_are_refused() {
+        let cells = [(0x0203_u16, &[0_u8; 14][..]); 20];
+        assert_eq!(layable(&stream(1, &cells), 100 * CELL), Ok(()));
+        assert_eq!(layable(&stream(9, &cells), 100 * CELL), Err(SHARED));
+    }
+
+    #[test]
+    fn a_long_text_that_many_cells_show_is_counted_for_each() {
+        let rows = (0..50_u8).map(|row| [row, 0, 0, 0, 0, 0, 0, 0, 0, 0]).collect::<Vec<_>>();
+        let labels: Vec<(u16, &[u8])> = rows.iter().map(|label| (SHARED_LABEL, &label[..])).collect();
+        let mut stream = stream(1, &labels);
+        // A table with one text of a thousand letters, behind the first record, which says where the sheet begins.
+        let table = [&[0xFC, 0, 0xF3, 3, 0, 0, 0, 0, 0, 0, 0, 0, 0xE8, 3, 0][..], &[b'x'; 1000]].concat();
+        let place = u32::from_le_bytes(stream[4..8].try_into().unwrap()) + u32::try_from(table.len()).unwrap();
+        stream[4..8].copy_from_slice(&place.to_le_bytes());
+        stream.splice(10..10, table);
+        let taken = 50 * 3000;
+        assert_eq!((layable(&stream, taken), layable(&stream, taken - 1)), (Ok(()), Err(TooLarge)));
+    }
+
+    #[test]
+    fn formulas_are_emptied_and_what_they_gave_stays() {
+        let mut formula = [0_u8; 40];
+        formula[6..14].copy_from_slice(&7_f64.to_le_bytes());
+        formula[FORMULA_LENGTH] = 18;
+        let stream = stream(1, &[(FORMULA, &formula)]);
+        assert!(matches!(layable(&stream, 1 << 20), Err(Broken(_))));
+        let at = stream.len() - 4 - formula.len() + FORMULA_LENGTH;
+        let mut emptied = stream.clone();
+        emptied[at] = 0;
+        assert_eq!(layable(&emptied, 1 << 20), Ok(()));
+    }
+
+    #[test]
+    fn no_broken_byte_makes_it_panic_or_go_on_for_ever() {
+        for at in 0..BOOK.len() {
+            for byte in [0, 1, 0x7F, 0xFE, 0xFF] {
+                let mut book = BOOK.to_vec();
+                book[at] = byte;
+                let _ = refused(&book, 1 << 20);
+            }
+            assert!(refused(&BOOK[..at], 1 << 20).is_some() || at > BOOK.len() - 512, "{at} bytes");
+        }
+    }
+}

@@ -1,0 +1,143 @@
+//! How long the texts are that the cells of an `.xls` workbook share.
+
+use super::compound::Refusal::{self, Broken};
+use super::compound::{CUT, four, size, two};
+use super::xls::{FINISH, records};
+use saylau_i18n::message::say;
+
+const TEXTS: u16 = 0x00FC;
+const GOES_ON: u16 = 0x003C;
+
+/// For each shared text the most bytes that it takes as UTF-8, and its runs: four bytes each, of which two are the font.
+pub(super) fn shared_texts(stream: &[u8]) -> Result<Vec<(u64, Vec<u8>)>, Refusal> {
+    let mut pieces: Vec<&[u8]> = Vec::new();
+    let mut within = false;
+    for record in records(stream, 0) {
+        let (sort, data, _) = record?;
+        within = match sort {
+            TEXTS if !pieces.is_empty() => return Err(Broken(say!("it has two tables of texts"))),
+            TEXTS => {
+                pieces.push(data.get(8..).ok_or(CUT)?);
+                true
+            }
+            GOES_ON if within => {
+                pieces.push(data);
+                true
+            }
+            FINISH => break,
+            _ => false,
+        };
+    }
+    // The library moves all pieces that are left whenever it takes one.
+    let length: usize = pieces.iter().map(|piece| piece.len()).sum();
+    if pieces.len() > (length / 512 + 16).min(1 << 16) {
+        return Err(Broken(say!("its table of texts is in too many pieces")));
+    }
+    let mut texts = Texts { pieces: pieces.into_iter(), rest: &[] };
+    let mut lengths = Vec::new();
+    while !texts.rest.is_empty() || texts.next_piece() {
+        lengths.push(texts.length_of_next()?);
+    }
+    Ok(lengths)
+}
+
+/// The table of texts, whose pieces are cut wherever one was full.
+struct Texts<'s> {
+    pieces: std::vec::IntoIter<&'s [u8]>,
+    rest: &'s [u8],
+}
+
+impl Texts<'_> {
+    fn next_piece(&mut self) -> bool {
+        let next = self.pieces.next();
+        self.rest = next.unwrap_or_default();
+        next.is_some()
+    }
+
+    fn take(&mut self, bytes: usize) -> Result<(), Refusal> {
+        self.rest = self.rest.get(bytes..).ok_or(CUT)?;
+        Ok(())
+    }
+
+    /// Passes a text, and returns how long it may be and its runs.
+    fn length_of_next(&mut self) -> Result<(u64, Vec<u8>), Refusal> {
+        if self.rest.is_empty() {
+            return Ok((0, Vec::new()));
+        }
+        let (letters, mut flags) = (two(self.rest, 0)?, *self.rest.get(2).ok_or(CUT)?);
+        self.take(3)?;
+        let mut beside = 0;
+        if flags & 8 != 0 {
+            beside += usize::from(two(self.rest, 0)?) * 4;
+            self.take(2)?;
+        }
+        let (mut runs, runs_length) = (Vec::new(), beside);
+        if flags & 4 != 0 {
+            beside += size(four(self.rest, 0)?);
+            self.take(4)?;
+        }
+        let mut left = usize::from(letters);
+        while left > 0 {
+            let width = 1 + usize::from(flags & 1);
+            let here = left.min(self.rest.len() / width);
+            self.take(here * width)?;
+            left -= here;
+            if left > 0 {
+                // Each piece of a text says anew how wide its letters are.
+                if !self.next_piece() {
+                    return Err(CUT);
+                }
+                flags = *self.rest.first().ok_or(CUT)?;
+                self.take(1)?;
+            }
+        }
+        while beside > 0 {
+            if self.rest.is_empty() && !self.next_piece() {
+                return Err(CUT);
+            }
+            let here = beside.min(self.rest.len());
+            runs.extend(self.rest[..here].iter().take(runs_length - runs.len()));
+            self.take(here)?;
+            beside -= here;
+        }
+        Ok((3 * u64::from(letters), runs))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A stream with a table of texts in these pieces.
+    fn table(pieces: &[&[u8]]) -> Vec<u8> {
+        let mut stream = Vec::new();
+        for (number, piece) in pieces.iter().enumerate() {
+            let (sort, head) = if number == 0 { (TEXTS, &[0; 8][..]) } else { (GOES_ON, &[][..]) };
+            stream.extend(sort.to_le_bytes());
+            stream.extend(u16::try_from(head.len() + piece.len()).unwrap().to_le_bytes());
+            stream.extend([head, piece].concat());
+        }
+        stream
+    }
+
+    #[test]
+    fn a_text_may_go_on_in_another_piece_and_with_other_letters() {
+        // Five letters, of which the last three stand in another piece as two bytes each; then one with a run of formats.
+        let pieces = [&[5, 0, 0, b'a', b'b'][..], &[1, b'c', 4, b'd', 4, b'e', 4, 1, 0, 8, 1, 0, b'f', 9, 9], &[9, 9]];
+        assert_eq!(
+            shared_texts(&table(&pieces)).map(|texts| texts.iter().map(|(length, _)| *length).collect()),
+            Ok(vec![15, 3])
+        );
+        assert_eq!(shared_texts(&table(&pieces[..1])), Err(CUT));
+        assert_eq!(shared_texts(&table(&pieces[..2])), Err(CUT));
+        assert_eq!(shared_texts(&[]), Ok(vec![]));
+    }
+
+    #[test]
+    fn a_table_in_crumbs_and_a_second_table_are_refused() {
+        let none: &[u8] = &[];
+        assert!(matches!(shared_texts(&table(&[none; 100])), Err(Broken(_))));
+        let text: &[u8] = &[1, 0, 0, b'a'];
+        assert!(matches!(shared_texts(&[table(&[text]), table(&[text])].concat()), Err(Broken(_))));
+    }
+}

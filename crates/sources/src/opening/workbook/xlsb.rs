@@ -1,0 +1,170 @@
+//! An `.xlsb` workbook, looked through before the library reads it.
+//!
+//! The library writes out the formula of every name that the workbook gives to cells, and for each of its signs moves all that stands
+//! behind it. Excel allows a formula 16 kilobytes; one of megabytes, which packs into a few kilobytes, would keep it busy for days.
+
+use std::collections::BTreeMap;
+use std::io::{Cursor, Read};
+
+use calamine::{Reader, Xlsb, XlsbError};
+use saylau_i18n::message::say;
+use zip::ZipArchive;
+
+use super::compound::{four, size};
+use super::text::{Layout, SheetText};
+use super::xlsx::Parts;
+use super::{Format, Library, broken, cell};
+use crate::error::Error;
+use crate::opening::Wanted;
+
+/// How many bytes may be moved for all formulas together: some seconds of work.
+const MOST_MOVED: u64 = 1 << 36;
+
+const ROW: u16 = 0x0000;
+const NAME: u16 = 0x0027;
+const COLUMNS: u16 = 0x003C;
+const SHEET: u16 = 0x009C;
+const MERGED: u16 = 0x00B0;
+
+/// Refuses a workbook whose names would keep the library busy for long.
+pub(super) fn refuse_busy(name: &str, content: &[u8]) -> Result<(), Error> {
+    let failed = |why: &dyn std::fmt::Display| broken(name, Format::Xlsb, &why.to_string());
+    let mut zip = ZipArchive::new(Cursor::new(content)).map_err(|error| failed(&error))?;
+    for index in 0..zip.len() {
+        let mut file = zip.by_index(index).map_err(|error| failed(&error))?;
+        if !String::from_utf8_lossy(file.name_raw()).to_ascii_lowercase().ends_with("workbook.bin") {
+            continue;
+        }
+        let mut records = Vec::new();
+        file.read_to_end(&mut records).map_err(|error| failed(&error))?;
+        if moved(&records) > MOST_MOVED {
+            return Err(broken(name, Format::Xlsb, &say!("the formulas of its names are too long")));
+        }
+    }
+    Ok(())
+}
+
+/// How many bytes the formulas of all names move.
+fn moved(member: &[u8]) -> u64 {
+    records(member, NAME).map(|name| name.len() as u64).fold(0, |moved, length| moved.saturating_add(length * length))
+}
+
+/// Reads a workbook that was looked through.
+pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> Result<Library<'l>, Error> {
+    let failed = move |error: XlsbError| broken(name, Format::Xlsb, &error.to_string());
+    let (mut book, mut parts) = (Xlsb::new(Cursor::new(content)).map_err(failed)?, Parts::of_binary(content, sheets));
+    let all = book.sheets_metadata().to_vec();
+    let read = move |sheet: &str| {
+        let layout = parts.as_mut().and_then(|parts| Some(layout(&parts.cells(sheet)?))).unwrap_or_default();
+        let (mut text, mut cells) =
+            (SheetText::new(wanted, layout), book.worksheet_cells_reader(sheet).map_err(failed)?);
+        while let Some(cell) = cells.next_cell().map_err(failed)? {
+            let (row, column) = cell.get_position();
+            text.put(name, row, column, &cell::text(cell.get_value()))?;
+        }
+        Ok(text)
+    };
+    Ok((all, Box::new(read)))
+}
+
+/// The relationship of each sheet, by its name.
+fn sheets(workbook: &[u8]) -> BTreeMap<String, String> {
+    let sheet = |record: &[u8]| {
+        let (relationship, rest) = wide_text(record.get(8..)?)?;
+        Some((wide_text(rest)?.0, relationship))
+    };
+    records(workbook, SHEET).filter_map(sheet).collect()
+}
+
+/// The text that these bytes begin with, and the bytes after it.
+fn wide_text(bytes: &[u8]) -> Option<(String, &[u8])> {
+    let (text, rest) = bytes.get(4..)?.split_at_checked(size(four(bytes, 0).ok()?).checked_mul(2)?)?;
+    Some((encoding_rs::UTF_16LE.decode_without_bom_handling(text).0.into_owned(), rest))
+}
+
+fn layout(cells: &[u8]) -> Layout {
+    let range = |record: &[u8], last| Some(four(record, 0).ok()?..four(record, last).ok()?.checked_add(1)?);
+    let all = |sort, (at, flag): (usize, u8), last| {
+        let hidden = records(cells, sort).filter(|record| record.get(at).is_some_and(|flags| flags & flag > 0));
+        hidden.filter_map(|record| range(record, last)).collect()
+    };
+    let merged = records(cells, MERGED).map(|record| [0, 4, 8, 12].map(|at| four(record, at).unwrap_or(0))).collect();
+    Layout { rows: all(ROW, (11, 0x10), 0), columns: all(COLUMNS, (16, 1), 4), merged, ..Layout::default() }
+}
+
+/// The records of one `sort` in a member of the archive.
+fn records(mut member: &[u8], sort: u16) -> impl Iterator<Item = &[u8]> {
+    let all = std::iter::from_fn(move || {
+        let (sort, length) = head(&mut member)?;
+        let record;
+        (record, member) = member.split_at_checked(usize::try_from(length).ok()?)?;
+        Some((sort, record))
+    });
+    all.filter_map(move |(own, record)| (own == sort).then_some(record))
+}
+
+/// What sort the next record is, and how long.
+fn head(records: &mut &[u8]) -> Option<(u16, u64)> {
+    let mut next = || {
+        let (first, rest) = records.split_first()?;
+        *records = rest;
+        Some(*first)
+    };
+    let first = next()?;
+    let sort = if first < 0x80 { u16::from(first) } else { u16::from(first & 0x7F) | u16::from(next()? & 0x7F) << 7 };
+    let mut length = 0;
+    for group in 0..4 {
+        let byte = next()?;
+        length |= u64::from(byte & 0x7F) << (7 * group);
+        if byte < 0x80 {
+            break;
+        }
+    }
+    Some((sort, length))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::Write as _;
+
+    use zip::ZipWriter;
+    use zip::write::SimpleFileOptions;
+
+    use super::*;
+
+    /// A record that is shorter than 128 bytes.
+    fn record(sort: &[u8], fields: &[u32]) -> Vec<u8> {
+        let bytes: Vec<u8> = fields.iter().flat_map(|field| field.to_le_bytes()).collect();
+        [sort, &[u8::try_from(bytes.len()).unwrap()], &bytes].concat()
+    }
+
+    #[test]
+    fn hidden_rows_and_columns_and_merged_cells_are_found() {
+        let rows = [record(&[0], &[3, 0, 0x012C]), record(&[0], &[4, 0, 0x1000_012C])];
+        let Layout { rows, columns, .. } = layout(&[record(&[0x3C], &[2, 3, 9, 0, 1]), rows.concat()].concat());
+        assert_eq!([rows, columns].concat(), [4..5, 2..4]);
+        assert_eq!(layout(&record(&[0xB0, 0x01], &[6, 7, 2, 2])).merged, [[6, 7, 2, 2]]);
+        let sheet = record(&[0x9C, 0x01], &[0, 1, 2, 0x0031_0072, 2, 0x0042_0041]);
+        assert_eq!(sheets(&sheet), [("AB".to_owned(), "r1".to_owned())].into());
+    }
+
+    #[test]
+    fn a_name_with_an_endless_formula_is_refused_and_usual_ones_are_not() {
+        let book = |formula: usize| {
+            let mut records = vec![0x83, 0x01, 0x00];
+            records.push(0x27);
+            records.extend([0, 7, 14].map(|bits| (formula >> bits & 0x7F).to_le_bytes()[0] | 0x80));
+            records.push((formula >> 21).to_le_bytes()[0]);
+            records.resize(records.len() + formula, 0x12);
+            records.extend([0x84, 0x01, 0x00]);
+            let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
+            zip.start_file("xl/workbook.bin", SimpleFileOptions::default()).unwrap();
+            zip.write_all(&records).unwrap();
+            zip.finish().unwrap().into_inner()
+        };
+        let endless = book(8 << 20);
+        assert!(endless.len() < 1 << 16, "{}", endless.len());
+        assert!(refuse_busy("book.xlsb", &endless).unwrap_err().message().contains("formulas of its names"));
+        assert!(refuse_busy("book.xlsb", &book(16 << 10)).is_ok());
+    }
+}

@@ -1,0 +1,113 @@
+//! Tables made of what is none yet: one that lies on its side, and the elements of an XML file.
+
+use std::collections::HashMap;
+
+use csv::{Terminator, WriterBuilder};
+
+use crate::column_name::numbered;
+use crate::error::Error;
+use crate::folder::Bytes;
+use crate::records::Record;
+use crate::sheet::{RowPlace, Shape, Sheet, one_line, text};
+use crate::titles::titled;
+
+/// A table with a row a line, and where each row comes from.
+pub struct Reshaped {
+    /// The rows, with commas between their cells.
+    pub bytes: Bytes,
+    /// For each line, where it stands in the file itself.
+    pub places: Vec<RowPlace>,
+}
+
+impl Reshaped {
+    /// A table of these rows; a line break in a cell becomes a space, so that each row is a line.
+    pub(crate) fn of<'c, R: IntoIterator<Item = &'c str>>(
+        path: &str,
+        rows: impl IntoIterator<Item = R>,
+        places: Vec<RowPlace>,
+    ) -> Result<Self, Error> {
+        let broken = |error: &dyn std::fmt::Display| Error::internal(format!("{path}: {error}"));
+        let mut writer = WriterBuilder::new().flexible(true).terminator(Terminator::Any(b'\n')).from_writer(Vec::new());
+        for row in rows {
+            let cells: Vec<_> = row.into_iter().map(one_line).collect();
+            writer.write_record(cells.iter().map(|cell| cell.as_bytes())).map_err(|error| broken(&error))?;
+        }
+        let content = writer.into_inner().map_err(|error| broken(&error))?;
+        Ok(Self { bytes: Bytes { path: path.to_owned(), content, ..Bytes::default() }, places })
+    }
+}
+
+/// Tables that stand below each other as one, with the columns of all. Each has a header with this text in its first filled cell; its title, which the rows above
+/// the header with a single filled cell make, is the first column of its rows. A column without a name has its position for one.
+pub fn stacked(bytes: &Bytes, delimiter: u8, begins: &str) -> Result<Reshaped, Error> {
+    let mut sheet = Sheet::open(bytes, Shape { delimiter, header_rows: 0 })?;
+    let mut names = vec![String::from("title")];
+    let mut numbers: HashMap<String, usize> = HashMap::new();
+    let (mut title, mut columns): (String, Vec<Option<usize>>) = Default::default();
+    let mut rows: Vec<(RowPlace, Vec<(usize, String)>)> = Vec::new();
+    // Rows with a single filled cell: a title where a header follows, else a row of data like any other.
+    let mut single = Vec::new();
+    while let Some(row) = sheet.next_row()? {
+        let cells: Vec<&str> = row.cells.iter().map(|cell| text(cell).trim()).collect();
+        let mut filled = cells.iter().filter(|cell| !cell.is_empty());
+        let (first, second) = (filled.next().copied().unwrap_or_default(), filled.next());
+        if first == begins {
+            let last = cells.iter().rposition(|cell| !cell.is_empty()).unwrap_or(0);
+            let name = |(at, cell): (usize, &&str)| match one_line(cell) {
+                name if name.is_empty() && at < last => format!("column {}", at + 1),
+                name => name.into_owned(),
+            };
+            let written: Vec<String> = cells.iter().enumerate().map(name).collect();
+            let column = |name: String| {
+                (!name.is_empty()).then(|| {
+                    *numbers.entry(name.clone()).or_insert_with(|| {
+                        names.push(name);
+                        names.len() - 1
+                    })
+                })
+            };
+            columns = numbered(&written).into_iter().map(column).collect();
+            if !single.is_empty() {
+                let lines = single.drain(..).map(|(_, cells): (_, Vec<String>)| cells.concat());
+                title = lines.filter(|line| !line.is_empty()).fold(String::new(), |above, line| titled(&above, &line));
+            }
+            continue;
+        }
+        single.push((row.place, cells.iter().map(|cell| (*cell).to_owned()).collect()));
+        if second.is_some() {
+            for (place, cells) in single.drain(..).filter(|_| !columns.is_empty()) {
+                let figures = columns.iter().zip(cells).filter_map(|(column, cell)| Some(((*column)?, cell)));
+                rows.push((place, std::iter::once((0, title.clone())).chain(figures).collect()));
+            }
+        }
+    }
+    let places = std::iter::once(RowPlace::default()).chain(rows.iter().map(|(place, _)| *place)).collect();
+    let width = names.len();
+    let table = rows.into_iter().map(|(_, filled)| {
+        let mut cells = vec![String::new(); width];
+        for (column, cell) in filled {
+            cells[column] = cell;
+        }
+        cells
+    });
+    let lines: Vec<Vec<String>> = std::iter::once(names).chain(table).collect();
+    Reshaped::of(&bytes.path, lines.iter().map(|cells| cells.iter().map(String::as_str)), places)
+}
+
+/// The same table with its rows for columns. Where a row comes from is the first filled cell of its column.
+pub fn turned(bytes: &Bytes, delimiter: u8) -> Result<Reshaped, Error> {
+    let mut sheet = Sheet::open(bytes, Shape { delimiter, header_rows: 0 })?;
+    let mut rows: Vec<(RowPlace, Record)> = Vec::new();
+    while let Some(row) = sheet.next_row()? {
+        rows.push((row.place, row.cells.clone()));
+    }
+    let width = rows.iter().map(|(_, cells)| cells.len()).max().unwrap_or_default();
+    let filled = |column: usize| {
+        let cell = |cells: &Record| cells.get(column).is_some_and(|cell| !cell.trim_ascii().is_empty());
+        rows.iter().find(|(_, cells)| cell(cells)).map(|(place, _)| sheet.cell_bytes(*place, column))
+    };
+    let places = (0..width).map(|column| filled(column).unwrap_or_default()).collect();
+    let columns =
+        (0..width).map(|column| rows.iter().map(move |(_, cells)| text(cells.get(column).unwrap_or_default()).trim()));
+    Reshaped::of(&bytes.path, columns, places)
+}

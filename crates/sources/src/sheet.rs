@@ -1,0 +1,745 @@
+//! A CSV file as rows with their places.
+//!
+//! `records` takes the rows apart; here is what a finding needs besides: the row as it stands, and the column of a cell in characters. The places of
+//! cells are worked out only for rows that a finding is about.
+
+use std::borrow::Cow;
+use std::cell::OnceCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_tally::finding::{Code, Place};
+use saylau_tally::mapping::Column;
+use saylau_tally::outcome::Value;
+use toml::Spanned;
+
+use crate::cells::{cell_place, cell_span};
+use crate::column_name::{ColumnName, FileCell};
+use crate::error::{Error, ErrorKind, Spot};
+use crate::folder::Bytes;
+use crate::header_elsewhere;
+use crate::nearest::did_you_mean;
+use crate::opening::{is_workbook, reference};
+use crate::records::{Record, Records};
+pub use crate::row_rules::whole_number;
+use crate::row_rules::{Cells, Fits, Numbers, RowRules};
+use crate::toml_text::TomlText;
+
+/// How the cells of a file are told apart.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Shape {
+    /// The separator of the cells.
+    pub delimiter: u8,
+    /// How many rows come before the data; empty lines are not rows.
+    pub header_rows: u64,
+}
+
+/// An open CSV file: its header, and its rows one after another.
+#[allow(clippy::struct_excessive_bools, reason = "each says one thing about how rows are read")]
+#[derive(Clone)]
+pub struct Sheet<'a> {
+    path: &'a str,
+    content: &'a [u8],
+    shape: Shape,
+    records: Records<'a>,
+    record: Record,
+    /// The last header row; empty where the file has none.
+    headers: Vec<String>,
+    header_at: RowPlace,
+    /// How many cells a row must have; unknown until the first row of a file without a header.
+    width: Option<usize>,
+    /// How many it has at least, where some of the last may be missing.
+    least: Option<usize>,
+    /// Whether a row may have further cells that are empty.
+    may_be_longer: bool,
+    /// Whether all bytes are UTF-8 text, so that no row needs a check of its own.
+    all_utf8: bool,
+    /// Whether the file goes on behind these bytes, so that a quote open at their end may be closed later.
+    goes_on: bool,
+    /// Whether spaces around a cell belong to it.
+    exact: bool,
+    /// The sheet, where the rows are those of a workbook.
+    part: Option<&'a str>,
+    /// How numbers are written, and whether cells may be formulas that give a text.
+    numbers: Numbers,
+    form: Cells,
+    /// Rows to pass over: those whose cell in a column fits.
+    skip: Vec<(usize, Fits)>,
+    /// Whether the rows are those of stations; then one without a filled cell is none.
+    of_stations: bool,
+    /// Columns in which an empty cell has the value of the one above it, and that value.
+    merged: Vec<(usize, Vec<u8>)>,
+    /// How many were passed over, and the lines of the first of them.
+    skipped: Skipped,
+    /// The first of them.
+    passed_over: Vec<(RowPlace, Record)>,
+    /// What the columns hold that are taken from the file's name, in the order they were asked for.
+    named_cells: NamedCells,
+}
+
+/// What columns hold that are taken from the name of the file: its rows do not say it.
+type NamedCells = [OnceCell<(FileCell, String)>; NAMED_CELLS];
+
+/// There are no more of these columns.
+const NAMED_CELLS: usize = 6;
+
+/// The column of the first such cell; those of the others are counted down from it.
+const NAMED_CELL: usize = usize::MAX;
+
+/// Which of these cells a column stands for; none for a column of the rows.
+fn named_cell(column: usize) -> Option<usize> {
+    let from_last = NAMED_CELL - column;
+    (from_last < NAMED_CELLS).then_some(from_last)
+}
+
+/// The rows that were passed over.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Skipped {
+    /// How many they are.
+    pub rows: u64,
+    /// The lines of the first of them.
+    pub first: Vec<u64>,
+}
+
+/// How many lines of rows passed over are listed.
+const LISTED: usize = 10;
+
+/// Where a row stands in its file.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct RowPlace {
+    /// The line the row starts at, 1 for the first.
+    pub line: u64,
+    /// The byte the row starts at.
+    pub start: usize,
+    /// The byte after its last one; the line end does not belong to it.
+    pub end: usize,
+}
+
+/// What is wrong with a row as such, before its meaning is looked at.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Malformed {
+    /// A quoted cell is not closed.
+    QuoteUnclosed,
+    /// The row has not as many cells as the header.
+    Length {
+        /// How many cells it has.
+        cells: usize,
+        /// How many it should have.
+        expected: usize,
+    },
+    /// The row is not UTF-8 text.
+    NotUtf8,
+}
+
+impl Malformed {
+    /// The code and the values of the finding by which such a row is set aside.
+    pub fn finding(self) -> (Code, Vec<(&'static str, Value)>) {
+        let number = |number: usize| Value::Number(u64::try_from(number).unwrap_or(u64::MAX));
+        match self {
+            Self::QuoteUnclosed => (Code::QuoteUnclosed, Vec::new()),
+            Self::Length { cells, expected } => {
+                (Code::RowLength, vec![("cells", number(cells)), ("expected", number(expected))])
+            }
+            Self::NotUtf8 => (Code::RowNotUtf8, Vec::new()),
+        }
+    }
+}
+
+impl ToMessage for Malformed {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::QuoteUnclosed => say!("a quote is never closed"),
+            Self::Length { cells, expected } => say!("the row has {cells} {cells|cell|cells} instead of {expected}"),
+            Self::NotUtf8 => say!("the row is not UTF-8 text"),
+        }
+    }
+}
+
+/// One row.
+pub struct Row<'r> {
+    /// Its cells, without quotes.
+    pub cells: &'r Record,
+    /// Where it stands.
+    pub place: RowPlace,
+    /// What is wrong with it as such.
+    pub malformed: Option<Malformed>,
+    /// Whether spaces around a cell belong to it.
+    exact: bool,
+    numbers: Numbers,
+    form: Cells,
+    merged: &'r [(usize, Vec<u8>)],
+    named_cells: &'r NamedCells,
+}
+
+impl Row<'_> {
+    /// A cell, without the spaces around it unless they belong to it; empty where the row is too short.
+    #[inline]
+    pub fn cell(&self, column: usize) -> &[u8] {
+        if let Some(named) = named_cell(column) {
+            return self.named_cells[named].get().map_or_default(|(_, text)| text.as_bytes());
+        }
+        let cell = self.cells.get(column).unwrap_or_default();
+        if self.exact {
+            return self.form.text(cell);
+        }
+        let cell = if column == 0 { cell.strip_prefix(BYTE_ORDER_MARK).unwrap_or(cell) } else { cell }.trim_ascii();
+        let above = || self.merged.iter().find(|(merged, _)| *merged == column);
+        match cell.is_empty().then(above).flatten() {
+            Some((_, above)) => above,
+            None => self.form.text(cell),
+        }
+    }
+
+    /// Whether a cell is known to be the same as in the row that was given before.
+    #[inline]
+    pub fn repeats(&self, column: usize) -> bool {
+        column < self.cells.repeated()
+    }
+
+    /// The whole number that a cell of this row writes, in the way the file writes numbers.
+    #[inline]
+    pub fn whole_number(&self, cell: &[u8]) -> Option<u64> {
+        self.numbers.whole_number(cell)
+    }
+}
+
+impl<'a> Sheet<'a> {
+    /// Opens a file and reads its header.
+    pub fn open(bytes: &'a Bytes, shape: Shape) -> Result<Self, Error> {
+        Self::open_part(bytes, shape, false)
+    }
+
+    /// Opens a file whose rows have rules, and reads its header.
+    pub fn open_by(bytes: &'a Bytes, shape: Shape, rules: &RowRules, file: &TomlText) -> Result<Self, Error> {
+        let header_rows = rules.skip_rows.saturating_add(shape.header_rows);
+        let mut sheet = Self::open_part(bytes, Shape { header_rows, ..shape }, false)?;
+        sheet = sheet.with_cells(rules.cells);
+        if shape.header_rows == 0 {
+            // Notes are no header.
+            sheet.headers.clear();
+            sheet.width = None;
+        }
+        for rule in &rules.skip {
+            sheet.skip.push((sheet.column(&rule.column, file)?, rule.fits.clone()));
+        }
+        for column in &rules.merged {
+            sheet.merged.push((sheet.column(column, file)?, Vec::new()));
+        }
+        (sheet.numbers, sheet.of_stations) = (rules.numbers, rules.of_stations);
+        Ok(sheet)
+    }
+
+    /// The same sheet, whose columns are named by another row than the last of its header, and whose rows may end behind `least` cells.
+    #[must_use]
+    pub fn with_headers(mut self, headers: &[String], least: usize) -> Self {
+        self.width = self.width.max(Some(headers.len()));
+        self.headers = headers.iter().map(|header| one_line(header).into_owned()).collect();
+        self.least = Some(least);
+        self
+    }
+
+    /// The same, in which a row may end after so many `cells`, or have further ones that are empty.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_min_cells(self, cells: Option<usize>) -> Self {
+        Self { least: cells.or(self.least), may_be_longer: cells.is_some(), ..self }
+    }
+
+    /// The same, in which cells are written in another form.
+    #[must_use]
+    pub fn with_cells(mut self, form: Cells) -> Self {
+        for header in &mut self.headers {
+            *header = String::from_utf8_lossy(form.text(header.as_bytes())).into_owned();
+        }
+        self.form = form;
+        self
+    }
+
+    /// The same, in which empty cells of these columns have the value of the one above them.
+    #[must_use]
+    pub fn with_merged(mut self, columns: Vec<usize>) -> Self {
+        self.merged = columns.into_iter().map(|column| (column, Vec::new())).collect();
+        self
+    }
+
+    /// Opens a file, or its beginning where it `goes_on`, and reads its header.
+    pub fn open_part(bytes: &'a Bytes, shape: Shape, goes_on: bool) -> Result<Self, Error> {
+        let path = bytes.path.as_str();
+        let content = without_mark(bytes)?;
+        if content.trim_ascii().is_empty() {
+            return Err(Error::new(ErrorKind::Empty, path, say!("the file is empty")));
+        }
+        let mut sheet = Self {
+            path,
+            content,
+            shape,
+            records: Records::new(content, shape.delimiter, 1),
+            record: Record::default(),
+            headers: Vec::new(),
+            header_at: RowPlace::default(),
+            width: None,
+            least: None,
+            may_be_longer: false,
+            all_utf8: std::str::from_utf8(content).is_ok(),
+            goes_on,
+            exact: false,
+            part: is_workbook(bytes.read_as.as_ref()).then(|| part_of(bytes)),
+            numbers: Numbers::default(),
+            form: Cells::Plain,
+            skip: Vec::new(),
+            of_stations: false,
+            merged: Vec::new(),
+            skipped: Skipped::default(),
+            passed_over: Vec::new(),
+            named_cells: NamedCells::default(),
+        };
+        sheet.read_header()?;
+        Ok(sheet)
+    }
+
+    /// Lets `read` take the rows of the next [block](crate::blocks) of the file, once all before it are taken. Their bytes are counted from its beginning.
+    pub fn go_on<T>(&mut self, content: &[u8], read: impl FnOnce(&mut Sheet) -> T) -> T {
+        let records = Records::new(content, self.shape.delimiter, self.records.line());
+        let mut next = Sheet { content, records, all_utf8: std::str::from_utf8(content).is_ok(), ..self.clone() };
+        let read = read(&mut next);
+        self.records = Records::new(&[], self.shape.delimiter, next.records.line());
+        self.all_utf8 &= next.all_utf8;
+        (self.merged, self.width) = (next.merged, next.width);
+        read
+    }
+
+    /// A sheet with this header and these rules, whose rows are those of another text, from its line 1.
+    #[doc(hidden)]
+    pub fn with_rows<'r>(&'r self, content: &'r [u8]) -> Sheet<'r> {
+        let (records, all_utf8) =
+            (Records::new(content, self.shape.delimiter, 1), std::str::from_utf8(content).is_ok());
+        Sheet { content, records, all_utf8, record: Record::default(), skipped: Skipped::default(), ..self.clone() }
+    }
+
+    /// How many bytes stand behind the last row that was read.
+    #[doc(hidden)]
+    pub fn unread(&self) -> usize {
+        self.records.unread()
+    }
+
+    /// The text in which the rows have their places.
+    pub fn content(&self) -> &'a [u8] {
+        self.content
+    }
+
+    /// Goes on behind a row of one line that was read from that text.
+    pub fn skip_past(&mut self, row: RowPlace) {
+        self.records.skip_past(row);
+    }
+
+    /// Goes on at a byte of that text, between two rows, up to which somebody else has read.
+    #[doc(hidden)]
+    pub fn skip_to(&mut self, at: usize) {
+        let read = self.content.len() - self.unread();
+        let line = self.records.line() + line_ends(&self.content[read..at]);
+        self.records.skip_past(RowPlace { line, start: at, end: at });
+    }
+
+    /// Whether all text so far is UTF-8.
+    pub fn is_utf8(&self) -> bool {
+        self.all_utf8
+    }
+
+    fn read_header(&mut self) -> Result<(), Error> {
+        for _ in 0..self.shape.header_rows {
+            let path = self.path;
+            let Some(row) = self.next_row()? else {
+                return Err(Error::new(ErrorKind::Empty, path, say!("the file ends within its header")));
+            };
+            let (place, unclosed) = (row.place, row.malformed == Some(Malformed::QuoteUnclosed));
+            let header = |text| one_line(text).into_owned();
+            let headers = row.cells.iter().map(|cell| std::str::from_utf8(cell.trim_ascii()).map(header));
+            let headers: Option<Vec<String>> = headers.collect::<Result<_, _>>().ok();
+            // Only the last header row tells how many cells a row has.
+            self.width = None;
+            self.header_at = place;
+            let Some(headers) = headers.filter(|_| !unclosed) else { return Err(self.bad_header(unclosed)) };
+            self.headers = headers;
+        }
+        self.width = (self.shape.header_rows > 0).then_some(self.headers.len());
+        Ok(())
+    }
+
+    fn bad_header(&self, unclosed: bool) -> Error {
+        let spot = self.header_row_spot();
+        if unclosed {
+            return Error::new(ErrorKind::Syntax, self.path, say!("a quote in the header is not closed")).spot(spot);
+        }
+        Error::new(ErrorKind::NotUtf8, self.path, say!("the header is not UTF-8 text"))
+            .spot(spot)
+            .help(say!("save the file with the encoding UTF-8"))
+    }
+
+    /// Takes spaces around cells for a part of them from now on, as the scanner of ballots does.
+    pub fn keep_spaces(&mut self) {
+        self.exact = true;
+    }
+
+    /// The next row; empty lines are not rows, and those to be passed over are counted apart.
+    #[inline]
+    pub fn next_row(&mut self) -> Result<Option<Row<'_>>, Error> {
+        loop {
+            let Some(place) = self.records.next(&mut self.record) else { return Ok(None) };
+            let malformed = self.malformed(place);
+            if self.goes_on && malformed == Some(Malformed::QuoteUnclosed) && self.records.unread() == 0 {
+                return Ok(None);
+            }
+            if self.admits(place, malformed) {
+                return Ok(Some(self.row(place, malformed)));
+            }
+        }
+    }
+
+    /// Takes `cells` of UTF-8 text for the next row; `None` if it is passed over.
+    #[doc(hidden)]
+    pub fn next_row_of<'c>(&mut self, cells: impl Iterator<Item = &'c [u8]>, place: RowPlace) -> Option<Row<'_>> {
+        self.record.clear();
+        cells.for_each(|cell| self.record.push(cell));
+        let malformed = self.malformed(RowPlace::default());
+        self.admits(place, malformed).then(|| self.row(place, malformed))
+    }
+
+    /// Whether the record that was just read is a row to give out.
+    #[inline]
+    fn admits(&mut self, place: RowPlace, malformed: Option<Malformed>) -> bool {
+        if self.of_stations && !self.record.is_open() && self.record.iter().all(|cell| cell.trim_ascii().is_empty()) {
+            self.record.forget();
+            return false;
+        }
+        if !self.skip.is_empty() && malformed != Some(Malformed::QuoteUnclosed) {
+            let row = self.row(place, malformed);
+            // A note below the data is often shorter than a row of them.
+            if self.skip.iter().any(|(column, fits)| fits.fits(row.cell(*column))) {
+                self.skipped.rows += 1;
+                if self.skipped.first.len() < LISTED {
+                    self.skipped.first.push(place.line);
+                    self.passed_over.push((place, self.record.clone()));
+                }
+                self.record.forget();
+                return false;
+            }
+        }
+        self.width.get_or_insert(self.record.len());
+        self.carry_merged();
+        true
+    }
+
+    /// Keeps the values of merged cells for the rows below.
+    fn carry_merged(&mut self) {
+        for (column, above) in &mut self.merged {
+            let cell = self.record.get(*column).unwrap_or_default().trim_ascii();
+            if !cell.is_empty() {
+                above.clear();
+                above.extend_from_slice(cell);
+            }
+        }
+    }
+
+    fn row(&self, place: RowPlace, malformed: Option<Malformed>) -> Row<'_> {
+        Row {
+            cells: &self.record,
+            place,
+            malformed,
+            exact: self.exact,
+            numbers: self.numbers,
+            form: self.form,
+            merged: &self.merged,
+            named_cells: &self.named_cells,
+        }
+    }
+
+    /// The rows that were passed over so far.
+    pub fn skipped(&self) -> Skipped {
+        self.skipped.clone()
+    }
+
+    /// The first of these rows.
+    pub fn passed_over(&self) -> impl Iterator<Item = Row<'_>> {
+        self.passed_over.iter().map(|(place, cells)| self.row_of(cells, *place))
+    }
+
+    /// How many lines there are, and so how many rows at most.
+    pub fn lines(&self) -> usize {
+        memchr::memchr_iter(b'\n', self.content).count() + 1
+    }
+
+    /// Whether the first row shares its line with the second, as the header of JSON lines does.
+    #[doc(hidden)]
+    pub fn shares_first_line(&self) -> bool {
+        let end = memchr::memchr2(b'\r', b'\n', self.content).map(|at| &self.content[at..]);
+        matches!(end, Some([b'\r', next, ..]) if *next != b'\n')
+    }
+
+    #[inline]
+    fn malformed(&self, place: RowPlace) -> Option<Malformed> {
+        let raw = &self.content[place.start..place.end];
+        if self.record.is_open() {
+            return Some(Malformed::QuoteUnclosed);
+        }
+        let fits = |width: usize| match self.record.len() {
+            cells if cells > width => {
+                self.may_be_longer && self.record.iter().skip(width).all(|cell| cell.trim_ascii().is_empty())
+            }
+            cells => cells >= self.least.unwrap_or(width),
+        };
+        match self.width {
+            Some(expected) if !fits(expected) => Some(Malformed::Length { cells: self.record.len(), expected }),
+            _ if self.all_utf8 || std::str::from_utf8(raw).is_ok() => None,
+            _ => Some(Malformed::NotUtf8),
+        }
+    }
+
+    /// The file, relative to the election's folder.
+    pub fn path(&self) -> &'a str {
+        self.path
+    }
+
+    /// How many cells a row has; unknown before the first row of a file without a header.
+    pub fn width(&self) -> Option<usize> {
+        self.width
+    }
+
+    /// Whether the file has a header.
+    pub fn has_header(&self) -> bool {
+        !self.headers.is_empty()
+    }
+
+    /// The headers, in the order of the columns; empty where the file has none.
+    pub fn headers(&self) -> &[String] {
+        &self.headers
+    }
+
+    /// A column's header, or its position where it has none.
+    pub fn column_name(&self, column: usize) -> String {
+        if named_cell(column).is_some() {
+            return "file".to_owned();
+        }
+        match self.headers.get(column) {
+            Some(header) if !header.is_empty() => header.clone(),
+            _ => (column + 1).to_string(),
+        }
+    }
+
+    /// A column as a result tells what was read from it.
+    pub fn mapped(&self, column: usize) -> Column {
+        if let Some((cell, _)) = named_cell(column).and_then(|named| self.named_cells[named].get()) {
+            return cell.mapped();
+        }
+        let header = self.headers.get(column).filter(|header| !header.is_empty()).cloned();
+        Column { position: u64::try_from(column).ok().map(|column| column + 1), header, ..Column::default() }
+    }
+
+    /// The text of a row; bytes that are not UTF-8 become replacement characters.
+    pub fn text(&self, row: RowPlace) -> String {
+        String::from_utf8_lossy(&self.content[row.start..row.end]).into_owned()
+    }
+
+    /// The place of a cell, or of a whole row.
+    pub fn place(&self, row: RowPlace, column: Option<usize>) -> Place {
+        let (line, column) = self.line_and_column(row, column);
+        Place { file: self.path.to_owned(), line, column }
+    }
+
+    /// The line and column of a cell, or the line of a whole row.
+    pub fn line_and_column(&self, row: RowPlace, column: Option<usize>) -> (u64, Option<u64>) {
+        let column = column.filter(|column| named_cell(*column).is_none());
+        if self.part.is_some() {
+            // Nobody sees the characters of a workbook, but everybody its columns.
+            let column = column.map(|column| u64::try_from(column).unwrap_or(u64::MAX).saturating_add(1));
+            return (row.line, column);
+        }
+        let raw = &self.content[row.start..row.end];
+        match column.and_then(|column| cell_place(raw, self.shape.delimiter, column)) {
+            Some((line, column)) => (row.line + line, Some(column)),
+            None => (row.line, None),
+        }
+    }
+
+    /// The rows that begin in these lines, up to the end of the file: enough to find a cell in them.
+    pub fn rows_at(&self, lines: &BTreeSet<u64>) -> BTreeMap<u64, RowPlace> {
+        let ends = memchr::memchr_iter(b'\n', self.content).map(|at| at + 1);
+        let starts = (1..).zip(std::iter::once(0).chain(ends));
+        let wanted = starts.take_while(|(line, _)| lines.last().is_some_and(|last| line <= last));
+        let wanted = wanted.filter(|(line, _)| lines.contains(line));
+        wanted.map(|(line, start)| (line, RowPlace { line, start, end: self.content.len() })).collect()
+    }
+
+    /// The position of a column that `election.toml` names.
+    pub fn column(&self, column: &Spanned<ColumnName>, file: &TomlText) -> Result<usize, Error> {
+        match column.get_ref() {
+            ColumnName::Header(_) if self.headers.is_empty() => Err(file
+                .complain(column.span(), say!("`{}` has no header, so its columns have no names", self.path))
+                .help(say!("give the position of the column, 1 for the first; or leave out `header_rows = 0`"))),
+            ColumnName::Header(header) => match self.named(header)? {
+                Some(position) => Ok(position),
+                None => Err(self
+                    .no_column(header, file)
+                    .spot(file.spot(column.span()))
+                    .label(say!("not in `{}`", self.path))),
+            },
+            ColumnName::File(cell) => self.of_the_name(cell, column.span(), file),
+            ColumnName::Position(position) => match self.width {
+                Some(width) if *position > width => {
+                    let message = say!("`{}` has {width} {width|column|columns}", self.path);
+                    Err(Error::new(ErrorKind::ColumnMissing, file.name(), message).spot(file.spot(column.span())))
+                }
+                _ => Ok(position - 1),
+            },
+        }
+    }
+
+    /// The column of a cell that is the same in all rows and taken from the name of the file.
+    fn of_the_name(&self, cell: &FileCell, span: std::ops::Range<usize>, file: &TomlText) -> Result<usize, Error> {
+        let text = cell.of_sheet(self.path, self.part).map_err(|message| file.complain(span.clone(), message))?;
+        for (at, place) in self.named_cells.iter().enumerate() {
+            if place.get_or_init(|| (cell.clone(), text.clone())).0 == *cell {
+                return Ok(NAMED_CELL - at);
+            }
+        }
+        Err(file
+            .complain(span, say!("more than {} columns are taken from the name of the file", self.named_cells.len())))
+    }
+
+    /// The position of the column with this header; an error where two have it.
+    pub fn named(&self, header: &str) -> Result<Option<usize>, Error> {
+        let wanted = header.trim();
+        let mut found = self.headers.iter().enumerate().filter(|(_, name)| *name == wanted).map(|(at, _)| at);
+        let (first, second) = (found.next(), found.next());
+        let Some(second) = second else { return Ok(first) };
+        let positions: Vec<String> =
+            first.into_iter().chain([second]).chain(found).map(|at| (at + 1).to_string()).collect();
+        Err(Error::new(ErrorKind::ColumnRepeated, self.path, say!("more than one column is named `{wanted}`"))
+            .spot(self.header_spot(second))
+            .help(say!("name the column by its position; the header stands at {}", positions.join(", "))))
+    }
+
+    fn no_column(&self, header: &str, file: &TomlText) -> Error {
+        let error = Error::new(ErrorKind::ColumnMissing, file.name(), say!("there is no column `{header}`"));
+        let names = || self.headers.iter().map(String::as_str).filter(|name| !name.is_empty());
+        if let Some(settings) = header_elsewhere::settings(self.content, self.shape, header) {
+            return error
+                .help(say!("`{}` has it if you write {settings} where election.toml names this file", self.path));
+        }
+        let meant = did_you_mean(header, names());
+        error.help(say!("{meant}the columns of `{}` are: {}", self.path, list(names())))
+    }
+
+    /// A column of the header row, for an error.
+    pub fn header_spot(&self, column: usize) -> Spot {
+        self.spot(self.header_at, Some(column))
+    }
+
+    /// A well-formed row of these cells, under this header.
+    pub fn row_of<'r>(&'r self, cells: &'r Record, place: RowPlace) -> Row<'r> {
+        Row {
+            cells,
+            place,
+            malformed: None,
+            exact: self.exact,
+            numbers: self.numbers,
+            form: self.form,
+            merged: &[],
+            named_cells: &self.named_cells,
+        }
+    }
+
+    /// Reads cells as another sheet does.
+    pub fn read_like(&mut self, other: &Sheet) {
+        self.numbers = other.numbers;
+        self.form = other.form;
+    }
+
+    /// The bytes of one cell of a row.
+    pub fn cell_bytes(&self, row: RowPlace, column: usize) -> RowPlace {
+        let span = cell_span(&self.content[row.start..row.end], self.shape.delimiter, column);
+        span.map_or(row, |span| RowPlace { start: row.start + span.start, end: row.start + span.end, ..row })
+    }
+
+    /// The whole header row, for an error about what is not in it.
+    pub fn header_row_spot(&self) -> Spot {
+        self.spot(self.header_at, None)
+    }
+
+    /// The error where no row may be set aside, and one is malformed.
+    pub fn bad_row(&self, row: RowPlace, malformed: Malformed) -> Error {
+        Error::new(ErrorKind::Syntax, self.path(), malformed.to_message()).spot(self.spot(row, None))
+    }
+
+    /// A cell of a row, or the whole row, for an error.
+    pub fn spot(&self, row: RowPlace, column: Option<usize>) -> Spot {
+        let raw = &self.content[row.start..row.end];
+        let cell = column.and_then(|column| cell_span(raw, self.shape.delimiter, column));
+        let span = cell.unwrap_or(0..raw.len());
+        let text = String::from_utf8_lossy(raw);
+        let before = String::from_utf8_lossy(&raw[..span.start]).len();
+        let inside = String::from_utf8_lossy(&raw[span]).len();
+        let mut spot = Spot::in_text(&text, before..before + inside);
+        spot.line += line_number(row.line).saturating_sub(1);
+        spot.cell = self.cell_name(row, column);
+        spot
+    }
+
+    /// What a spreadsheet calls a cell, or a whole row, with its sheet; nothing where the rows are not those of a workbook.
+    pub fn cell_name(&self, row: RowPlace, column: Option<usize>) -> Option<String> {
+        let part = self.part?;
+        Some(match column.filter(|column| named_cell(*column).is_none()) {
+            Some(column) => format!("{part}!{}", reference(row.line - 1, u64::try_from(column).unwrap_or(u64::MAX))),
+            None => format!("{part}!{}", row.line),
+        })
+    }
+}
+
+/// A cell of a row that is known to be UTF-8 text.
+pub fn text(cell: &[u8]) -> &str {
+    // Rows that are not UTF-8 are set aside before any of their cells is looked at.
+    std::str::from_utf8(cell).unwrap_or_default()
+}
+
+/// A header in one line: a line break in it is a space, as it is in a workbook.
+pub fn one_line(header: &str) -> Cow<'_, str> {
+    if memchr::memchr2(b'\r', b'\n', header.as_bytes()).is_none() {
+        return header.into();
+    }
+    header.split(['\r', '\n']).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ").into()
+}
+
+fn part_of(bytes: &Bytes) -> &str {
+    bytes.read_as.as_ref().and_then(|read_as| read_as.part.as_deref()).unwrap_or_default()
+}
+
+/// The text of a row for those who look at what was set aside; bytes that are not UTF-8 become replacement characters.
+pub fn row_text(bytes: &Bytes, row: RowPlace) -> String {
+    let content = bytes.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&bytes.content);
+    String::from_utf8_lossy(&content[row.start..row.end]).into_owned()
+}
+
+/// What some programs put before UTF-8 text. The bytes of rows are counted from behind it.
+pub const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
+
+/// The content without the mark that some programs put before UTF-8 text.
+fn without_mark(bytes: &Bytes) -> Result<&[u8], Error> {
+    let content = bytes.content.as_slice();
+    if content.starts_with(b"\xff\xfe") || content.starts_with(b"\xfe\xff") {
+        return Err(Error::new(ErrorKind::NotUtf8, bytes.path.as_str(), say!("the file is UTF-16 text, not UTF-8"))
+            .spot(Spot { line: 1, ..Spot::default() })
+            .help(say!("save the file as CSV with the encoding UTF-8")));
+    }
+    Ok(content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(content))
+}
+
+pub(crate) fn line_ends(bytes: &[u8]) -> u64 {
+    memchr::memchr_iter(b'\n', bytes).count() as u64
+}
+
+fn line_number(line: u64) -> usize {
+    usize::try_from(line).unwrap_or(usize::MAX)
+}
+
+fn list<'a>(names: impl Iterator<Item = &'a str>) -> String {
+    names.map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ")
+}

@@ -1,0 +1,246 @@
+//! What is wrong in a TOML file, in the words of the person who writes one.
+//!
+//! The reader of TOML says it in the words of programmers: `invalid type: string "10", expected u64`. Here it becomes what was
+//! expected, what stands there instead, and what to write.
+
+use std::ops::Range;
+
+use crate::error::{Error, ErrorKind, Spot};
+use crate::nearest::did_you_mean;
+use saylau_i18n::message::{Message, say};
+
+/// How a key is written that a file cannot do without.
+fn example(key: &str) -> Option<Message> {
+    Some(match key {
+        // A real day, copied as it stands, would choose the law of that day.
+        "date" => Message::same("date = YYYY-MM-DD"),
+        "id" => say!("id = \"majilis-2004\", any short text"),
+        "title" => Message::same("title = \"Majilis 2004\""),
+        "files" => Message::same("files = [\"protocols.csv\"]"),
+        "kind" => {
+            say!("kind = \"protocols\" or \"ballots\" in a source, kind = \"majilis-list\" or another in a contest")
+        }
+        "seats" => Message::same("seats = 10"),
+        "rule" => say!("rule = \"plurality\", or party-list, majority, question"),
+        "bar" => say!("bar = { not_less_than = \"7\" }, in per cent"),
+        _ => return None,
+    })
+}
+
+/// What the reader of TOML calls a value, what a person does, and how it is written.
+static EXPECTED: [(&str, Message, Message); 9] = [
+    ("a TOML datetime", say!("a day"), say!("write it without quotes as year-month-day, such as 2004-09-19")),
+    ("u64", say!("a whole number"), say!("write digits only, without quotes, such as 10")),
+    ("usize", say!("a whole number"), say!("write digits only, without quotes, such as 10")),
+    ("a string", say!("a text"), say!("put it in quotes, such as \"abc\"")),
+    ("a boolean", say!("true or false"), say!("write true or false, without quotes")),
+    ("a sequence", say!("a list"), say!("put it in brackets, such as [\"a\", \"b\"]")),
+    ("a map", say!("a table"), say!("write keys and values, such as { a = 1 }")),
+    ("struct BarFormat", say!("a bar"), say!("write { not_less_than = \"7\" } or { more_than = \"50\" }, in per cent")),
+    ("struct", say!("a table"), say!("write keys and values, such as { a = 1 }")),
+];
+
+/// The error of a TOML file as a person can use it.
+pub fn explain(name: &str, text: &str, error: &toml::de::Error) -> Error {
+    let span = error.span().unwrap_or(0..0);
+    let said = error.message().replace('\n', "; ");
+    let known = missing(text, &span, &said)
+        .or_else(|| day(text, &span))
+        .or_else(|| unknown(text, &span, &said))
+        .or_else(|| other_type(&said))
+        .or_else(|| unclosed(&said));
+    let Explained { message, help, at } =
+        known.unwrap_or_else(|| Explained { message: Message::opened(&said), help: None, at: None });
+    let error = Error::new(ErrorKind::Syntax, name, message).spot(Spot::in_text(text, at.unwrap_or(span)));
+    match help {
+        Some(help) => error.help(help),
+        None => error,
+    }
+}
+
+struct Explained {
+    message: Message,
+    help: Option<Message>,
+    /// Where it stands, if not where the reader of TOML says.
+    at: Option<Range<usize>>,
+}
+
+fn explained(message: Message, help: Message) -> Explained {
+    Explained { message, help: Some(help), at: None }
+}
+
+/// The names between backticks, in their order.
+fn quoted(said: &str) -> Vec<&str> {
+    said.split('`').skip(1).step_by(2).collect()
+}
+
+/// A key that is not there, or stands in a comment only, as `saylau init` leaves what it cannot know.
+fn missing(text: &str, span: &Range<usize>, said: &str) -> Option<Explained> {
+    let key = *quoted(said.strip_prefix("missing field")?).first()?;
+    let example = example(key);
+    let table = text.get(span.start..)?;
+    // The keys of a table end where the next table begins.
+    let end = table.match_indices("\n[").map(|(at, _)| at).find(|at| *at > 0).unwrap_or(table.len());
+    let mut at = span.start;
+    for line in table[..end].split_inclusive('\n') {
+        let commented =
+            line.trim_start().strip_prefix('#').map(str::trim_start).and_then(|line| line.strip_prefix(key));
+        if commented.is_some_and(|rest| rest.trim_start().starts_with('=')) {
+            let help = example.map_or_default(|example| say!(": {example}"));
+            return Some(Explained {
+                message: say!("`{key}` is still open"),
+                help: Some(say!("remove the # and write the value{help}")),
+                at: Some(at..at + line.trim_end().len()),
+            });
+        }
+        at += line.len();
+    }
+    // The comments above the first key say nothing of what is missing.
+    let comments = table.split_inclusive('\n').take_while(|line| line.trim().is_empty() || line.starts_with('#'));
+    let first = span.start + comments.map(str::len).sum::<usize>();
+    let at = (span.start == 0 && first < text.len()).then_some(first..first);
+    let help = example.map_or_else(|| say!("write a line that begins with {key} ="), |example| say!("write {example}"));
+    Some(Explained { message: say!("`{key}` is missing"), help: Some(help), at })
+}
+
+/// A day as it is written in Kazakhstan, with or without quotes.
+fn day(text: &str, span: &Range<usize>) -> Option<Explained> {
+    let at = span.start.min(text.len());
+    let start = text.get(..at)?.rfind('\n').map_or(0, |at| at + 1);
+    let line = text[start..].lines().next()?;
+    let (_, value) = line.split_once('=')?;
+    let value = value.split('#').next()?.trim().trim_matches('"');
+    let mut parts = value.split(['.', '/']);
+    let (day, month, year) = (parts.next()?, parts.next()?, parts.next()?);
+    let digits = |part: &str, most: usize| (1..=most).contains(&part.len()) && part.bytes().all(|b| b.is_ascii_digit());
+    let is_day = digits(day, 2) && digits(month, 2) && digits(year, 4) && year.len() == 4 && parts.next().is_none();
+    is_day.then(|| {
+        explained(
+            say!("a day is written year-month-day, not {value}"),
+            say!("write {}, without quotes", format_args!("{year}-{month:0>2}-{day:0>2}")),
+        )
+    })
+}
+
+/// A key or a value that is none of those there are.
+fn unknown(text: &str, span: &Range<usize>, said: &str) -> Option<Explained> {
+    let rest = said.strip_prefix("unknown field").or_else(|| said.strip_prefix("unknown variant"))?;
+    let names = quoted(rest);
+    let (given, known) = names.split_first()?;
+    let is_key = said.starts_with("unknown field")
+        || text.get(span.end..).is_some_and(|behind| behind.trim_start_matches([' ', '\t']).starts_with('='));
+    let meant = did_you_mean(given, known.iter().copied());
+    let known = known.join(", ");
+    Some(if is_key {
+        explained(say!("there is no key `{given}` here"), say!("{meant}the keys are: {known}"))
+    } else {
+        explained(say!("`{given}` is not a known value"), say!("{meant}write one of: {known}"))
+    })
+}
+
+/// A value of another type: a text where a number belongs.
+fn other_type(said: &str) -> Option<Explained> {
+    let (found, expected) = said.strip_prefix("invalid type: ")?.rsplit_once(", expected ")?;
+    let number = found.strip_prefix("integer ").or_else(|| found.strip_prefix("floating point "));
+    let found = match (found, found.strip_prefix("string "), number) {
+        ("map", ..) => say!("a table"),
+        ("sequence", ..) => say!("a list"),
+        (_, Some(text), _) => say!("the text {text}"),
+        (_, _, Some(number)) => say!("the number {}", number.replace('`', "")),
+        _ => Message::same(found.replace('`', "")),
+    };
+    let known = EXPECTED.iter().find(|(name, _, _)| expected.starts_with(name));
+    let (expected, help) =
+        known.map_or((Message::opened(expected), None), |(_, name, help)| (name.clone(), Some(help.clone())));
+    Some(Explained { message: say!("expected {expected}, not {found}"), help, at: None })
+}
+
+/// A text whose quote is not closed.
+fn unclosed(said: &str) -> Option<Explained> {
+    let quote = ["invalid basic string", "invalid literal string"].iter().any(|begin| said.starts_with(begin));
+    quote.then(|| explained(say!("this text has no closing quote"), say!("end the text with the quote it begins with")))
+}
+
+#[cfg(test)]
+mod tests {
+    use saylau_tally::text::Language;
+
+    use super::*;
+    use crate::column_name::ColumnName;
+
+    #[derive(Debug, serde::Deserialize)]
+    #[serde(deny_unknown_fields, rename_all = "kebab-case")]
+    #[allow(dead_code, reason = "only whether it can be read matters")]
+    struct File {
+        date: toml::value::Datetime,
+        seats: Option<u64>,
+        files: Option<Vec<String>>,
+        kind: Option<Kind>,
+    }
+
+    #[derive(Debug, serde::Deserialize)]
+    #[serde(rename_all = "kebab-case")]
+    enum Kind {
+        MajilisList,
+        President,
+    }
+
+    fn said(text: &str) -> (String, String, usize) {
+        let error = explain("election.toml", text, &toml::from_str::<File>(text).unwrap_err());
+        (error.message().to_owned(), error.help_text().unwrap_or_default().to_owned(), error.line().unwrap())
+    }
+
+    fn is(text: &str, message: &str, help: &str, line: usize) {
+        assert_eq!(said(text), (message.to_owned(), help.to_owned(), line), "{text}");
+    }
+
+    #[test]
+    fn what_our_own_types_say_comes_through_the_reader_of_toml_in_each_language() {
+        #[derive(Debug, serde::Deserialize)]
+        struct Columns {
+            #[allow(dead_code, reason = "only whether it can be read matters")]
+            votes: ColumnName,
+        }
+        let said = |text: &str| {
+            let error = explain("election.toml", text, &toml::from_str::<Columns>(text).unwrap_err());
+            Language::ALL.map(|language| error.message_in(language).to_owned())
+        };
+        assert_eq!(said("votes = 0"), ["бағандар 1-ден саналады", "столбцы считают с 1", "columns are counted from 1"]);
+        let [kazakh, russian, english] = said("votes = true");
+        assert!(kazakh.starts_with("күтілгені баған: "), "{kazakh}");
+        assert!(russian.starts_with("ожидается столбец: "), "{russian}");
+        assert!(english.starts_with("expected a column: "), "{english}");
+    }
+
+    #[test]
+    fn a_key_that_is_left_open_is_told_where_it_stands() {
+        let help = "remove the # and write the value: date = YYYY-MM-DD";
+        is("seats = 1\n# date = 2004-09-19  # OPEN\n", "`date` is still open", help, 2);
+        is("seats = 1\n", "`date` is missing", "write date = YYYY-MM-DD", 1);
+    }
+
+    #[test]
+    fn a_day_written_as_people_write_it_is_told_as_the_file_has_it() {
+        let help = "write 2004-09-09, without quotes";
+        is("date = \"9.09.2004\"\n", "a day is written year-month-day, not 9.09.2004", help, 1);
+        is("date = 09.09.2004\n", "a day is written year-month-day, not 09.09.2004", help, 1);
+    }
+
+    #[test]
+    fn a_misspelt_key_or_value_finds_the_one_that_was_meant() {
+        let keys = "did you mean `seats`? the keys are: date, seats, files, kind";
+        is("date = 2004-09-19\nseat = 1\n", "there is no key `seat` here", keys, 2);
+        let values = "did you mean `majilis-list`? write one of: majilis-list, president";
+        is("date = 2004-09-19\nkind = \"majilis-lists\"\n", "`majilis-lists` is not a known value", values, 2);
+    }
+
+    #[test]
+    fn a_value_of_another_type_is_told_with_how_to_write_it() {
+        let number = "write digits only, without quotes, such as 10";
+        is("date = 2004-09-19\nseats = \"10\"\n", "expected a whole number, not the text \"10\"", number, 2);
+        let list = "put it in brackets, such as [\"a\", \"b\"]";
+        is("date = 2004-09-19\nfiles = \"p.csv\"\n", "expected a list, not the text \"p.csv\"", list, 2);
+        let quote = "end the text with the quote it begins with";
+        is("date = 2004-09-19\nkind = \"president\n", "this text has no closing quote", quote, 2);
+    }
+}

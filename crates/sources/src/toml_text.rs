@@ -1,0 +1,89 @@
+//! The text of a TOML file, to point into.
+
+use std::ops::Range;
+
+use saylau_i18n::message::{Message, say};
+
+use serde::de::{DeserializeOwned, IntoDeserializer};
+use toml::Spanned;
+use toml::de::{DeArray, DeTable, DeValue};
+
+use crate::error::{Error, ErrorKind, Spot};
+use crate::nearest::did_you_mean;
+use crate::toml_error;
+
+/// A TOML file.
+pub struct TomlText {
+    name: String,
+    text: String,
+}
+
+impl TomlText {
+    /// The file of this name and these bytes.
+    pub fn new(name: &str, content: &[u8]) -> Result<Self, Error> {
+        match std::str::from_utf8(content) {
+            Ok(text) => {
+                Ok(Self { name: name.to_owned(), text: text.strip_prefix('\u{feff}').unwrap_or(text).to_owned() })
+            }
+            Err(error) => {
+                let valid = String::from_utf8_lossy(&content[..error.valid_up_to()]);
+                Err(Error::new(ErrorKind::NotUtf8, name, say!("the file is not UTF-8 text"))
+                    .spot(Spot::in_text(&valid, valid.len()..valid.len()))
+                    .help(say!("save the file with the encoding UTF-8")))
+            }
+        }
+    }
+
+    /// The name of the file.
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
+    /// What the file says.
+    pub fn parse<T: DeserializeOwned>(&self) -> Result<T, Error> {
+        toml::from_str(&self.text).map_err(|error| toml_error::explain(&self.name, &self.text, &error))
+    }
+
+    /// What the file says without its list `key`, and what `each` makes of the tables in that: they may be of different kinds, each with its own keys.
+    pub fn parse_apart<T: DeserializeOwned, A>(
+        &self,
+        key: &str,
+        each: impl Fn(Spanned<DeValue>) -> Result<A, toml::de::Error>,
+    ) -> Result<(T, Vec<A>), Error> {
+        let explain = |error: toml::de::Error| toml_error::explain(&self.name, &self.text, &error);
+        let mut whole = DeTable::parse(&self.text).map_err(explain)?;
+        let tables = match whole.get_mut().get_mut(key).map(Spanned::get_mut) {
+            Some(DeValue::Array(tables)) => std::mem::replace(tables, DeArray::new()),
+            _ => DeArray::new(),
+        };
+        let tables = tables.into_iter().map(each).collect::<Result<_, _>>().map_err(explain)?;
+        Ok((T::deserialize(whole.into_deserializer()).map_err(explain)?, tables))
+    }
+
+    /// A complaint about the value at `span`.
+    pub fn complain(&self, span: Range<usize>, message: Message) -> Error {
+        Error::new(ErrorKind::Setting, self.name.as_str(), message).spot(self.spot(span))
+    }
+
+    /// The place of a span, for an error whose kind is known elsewhere.
+    pub fn spot(&self, span: Range<usize>) -> Spot {
+        Spot::in_text(&self.text, span)
+    }
+
+    /// The value of this name among those that have one, or a complaint with the nearest.
+    pub fn named<T: Copy>(
+        &self,
+        what: &Message,
+        name: &Spanned<String>,
+        known: &[T],
+        name_of: fn(T) -> &'static str,
+    ) -> Result<T, Error> {
+        let found = known.iter().copied().find(|value| name_of(*value) == name.get_ref());
+        found.ok_or_else(|| {
+            let names: Vec<&str> = known.iter().map(|value| name_of(*value)).collect();
+            let error = self.complain(name.span(), say!("there is no {what} `{}`", name.get_ref()));
+            let meant = did_you_mean(name.get_ref(), names.iter().copied());
+            error.help(say!("{meant}there are: {}", names.join(", ")))
+        })
+    }
+}
