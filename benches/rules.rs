@@ -63,6 +63,8 @@ fn contest(id: &str, kind: ContestKind, constituencies: u64, votes: &[u64]) -> (
         kind,
         round: Round::First,
         votes_each: 1,
+        quorum: None,
+        lists: saylau_tally::ListSettings::new(),
         ranked: false,
         constituencies: (1..=constituencies).map(constituency).collect(),
     };
@@ -87,6 +89,7 @@ fn rule(criterion: &mut Criterion, name: &str, contests: Vec<(Contest, ContestSu
         regions: Vec::new(),
         parties: Vec::new(),
         contests,
+        edition: None,
         part: None,
     };
     let edition = Edition::on(election.date).unwrap();

@@ -37,7 +37,6 @@
 //! The default feature `cli` builds the program. Add the library with `--no-default-features` to leave that out.
 
 pub use jiff::civil::Date;
-pub use saylau_ingest::import::{DraftKind as Kind, DraftRule as Rule};
 pub use saylau_job::{
     Answer, BallotPaper, Column, ControlFigure, Election, ElectionResult, Error, ErrorKind, Files, Finding, Input,
     Outcome, Question, Reading, Verification, verify, verify_with_inputs,
@@ -46,6 +45,7 @@ pub use saylau_sources::input::ReadAt;
 pub use saylau_tally::share::Ratio;
 pub use saylau_tally::text::Language;
 pub use saylau_tally::{Base, Method, Threshold, ThresholdIn, Verdict};
+pub use saylau_tally::{Kind, Rule};
 
 /// The programs that the manual shows are compiled and run.
 #[cfg(doctest)]

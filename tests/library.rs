@@ -456,3 +456,17 @@ fn errors_have_a_kind_and_a_source() {
     let usage = error(president().ballots(Input::bytes("a.csv", TIE)).seats(0));
     assert!(usage.kind() == ErrorKind::Usage && std::error::Error::source(&usage).is_none());
 }
+
+#[test]
+fn outcome_serialises_with_names() {
+    let election = Election::new(Kind::President, date(2005, 12, 4)).ballots(Input::bytes("votes.csv", TIE));
+    let result = election.option("lot", "Fir").certify().unwrap();
+    let expected = serde_json::json!([{
+        "contest": "president",
+        "constituency": "nation",
+        "votes": [["Ash", 40], ["Elm", 30], ["Fir", 30]],
+        "verdict": {"runoff": ["Ash", "Fir"]},
+        "deputies": [],
+    }]);
+    assert_eq!(serde_json::to_value(result.outcome()).unwrap(), expected);
+}

@@ -214,3 +214,29 @@ fn import_election_and_command_read_files_alike() {
         assert_eq!(readings.each_ref(), [&expected; 3], "{}", String::from_utf8_lossy(content));
     }
 }
+
+#[test]
+fn import_records_a_lot() {
+    let file = CsvFile::bytes("votes.csv", "candidate,votes\nAsh,40\nElm,30\nFir,30\n");
+    let import = Import::new(ContestKind::President, DAY.parse().unwrap()).file(file);
+    let verdict = |import: &Import| {
+        serde_json::to_value(&import.read().unwrap().outcomes().unwrap()[0]).unwrap()["verdict"].take()
+    };
+    assert_eq!(verdict(&import), serde_json::json!({"tie": {"among": ["Elm", "Fir"], "places": 1}}));
+    assert_eq!(import.clone().lot("Ash").read().unwrap_err().message(), "the lot “Ash” answers no tie");
+
+    let drawn = import.lot("fir");
+    assert_eq!(verdict(&drawn), serde_json::json!({"runoff": ["Ash", "Fir"]}));
+    let folder = tempfile::tempdir().unwrap();
+    let out = folder.path().join("result");
+    let inputs = certify(&drawn.read().unwrap()).unwrap().write(&out).unwrap();
+    let run = saylau(["verify", out.to_str().unwrap(), "--inputs", inputs.to_str().unwrap()]);
+    assert_eq!(run.code, Some(0), "{}", run.said());
+}
+
+#[test]
+fn ingest_alone_rejects_signed_results() {
+    let folder = crate::program::fixtures().join("oddities/a-nation-of-two-districts");
+    let error = saylau_ingest::load(&folder, &saylau_ingest::Options::default()).unwrap_err();
+    assert!(error.message().contains("signed results"), "{}", error.message());
+}

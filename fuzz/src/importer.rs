@@ -2,11 +2,10 @@
 
 use jiff::civil::date;
 use saylau_ingest::checks::Check;
-use saylau_ingest::import::{
-    Candidate, DraftChoices, DraftKind, DraftRule, ImportError, ReadOptions, Request, import, inspect,
-};
+use saylau_ingest::import::{Candidate, DraftChoices, ImportError, ReadOptions, Request, import, inspect};
 use saylau_ingest::{ErrorKind, Options};
 use saylau_sources::input::InputPath;
+use saylau_tally::{Kind, Rule};
 
 use super::scratch::Scratch;
 use super::{Target, seed, split};
@@ -80,21 +79,21 @@ fn options(kind: usize) -> (DraftChoices, ReadOptions, Vec<Candidate>) {
     choices.date = Some(date(1999, 1, 10));
     match kind % KINDS {
         0 => choices.date = None,
-        1 => choices.kind = DraftKind::President,
-        2 => choices.kind = DraftKind::Majilis,
-        3 => choices.kind = DraftKind::Referendum,
-        4 => choices.rule = Some(DraftRule::InstantRunoff),
-        5 => (choices.kind, reading.is_missing_zero, reading.header) = (DraftKind::Senate, true, Some(1..=2)),
+        1 => choices.kind = Kind::President,
+        2 => choices.kind = Kind::Majilis,
+        3 => choices.kind = Kind::Referendum,
+        4 => choices.rule = Some(Rule::InstantRunoff),
+        5 => (choices.kind, reading.is_missing_zero, reading.header) = (Kind::Senate, true, Some(1..=2)),
         6 => reading.columns = vec!["station=1".to_owned(), "option=2-3".to_owned()],
-        7 => (choices.rule, choices.seats) = (Some(DraftRule::Plurality), Some(2)),
-        8 => (choices.rule, reading.header) = (Some(DraftRule::PartyList), Some(0..=0)),
+        7 => (choices.rule, choices.seats) = (Some(Rule::Plurality), Some(2)),
+        8 => (choices.rule, reading.header) = (Some(Rule::PartyList), Some(0..=0)),
         9 => {
-            choices.kind = DraftKind::MajilisConstituency;
+            choices.kind = Kind::MajilisConstituency;
             for (option, value) in [("same", "Elm=Ash"), ("invalid", "x"), ("keep", "last"), ("column", "version=2")] {
                 reading.set(option, value).unwrap();
             }
         }
-        10 => (choices.kind, paper) = (DraftKind::President, lines(["Ash", "Elm"])),
+        10 => (choices.kind, paper) = (Kind::President, lines(["Ash", "Elm"])),
         _ => {
             reading.is_strict = true;
             paper = lines(["a", "b"]);

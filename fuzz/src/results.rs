@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use saylau_ingest::{Loaded, Options, load};
+use saylau_ingest::{Loaded, load};
 use saylau_record::digest::sha256;
 use saylau_record::proof::{Proof, Wanted, prove};
 use saylau_record::record::record_at;
@@ -42,7 +42,7 @@ impl Result {
     fn of(election: &Folder) -> Self {
         let inputs = Scratch::of(election);
         let loaded: Loaded =
-            load(inputs.path(), &Options::default()).unwrap_or_else(|error| panic!("{}", error.message()));
+            load(inputs.path(), &saylau_job::load_options()).unwrap_or_else(|error| panic!("{}", error.message()));
         let (edition, results) = decided(&loaded).unwrap();
         let mut certification = certification(&loaded, edition, &results);
         certification.provisional = !certification.can_be_certified();

@@ -6,6 +6,7 @@ mod chambers;
 mod cli;
 mod closed_pipe;
 mod commission;
+mod commission_keys;
 mod contradictions;
 mod corrections;
 mod deciding;

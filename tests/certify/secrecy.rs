@@ -149,15 +149,13 @@ fn acts_of_lower_commissions_survive_merging() {
     desk.said("certify A B --lower-commissions lower --accept boxes-not-accounted --reason Confirmed --out o");
     assert_eq!(desk.station_rows("o"), ["1+2", "3", "4+5"]);
 
-    let record = desk.record("o");
-    let keys = |code| -> Vec<Vec<&str>> {
-        record.listed(code).map(|note| note.values.keys().map(String::as_str).collect()).collect()
-    };
-    let corrections = keys("part-correction");
-    assert_eq!(corrections[0], ["author", "date", "merged_row", "number", "paper", "part", "reason"]);
-    assert!(corrections[1].contains(&"old") && corrections.len() == 2, "{corrections:?}");
-    let accepted = keys("part-accepted").concat();
-    assert!(accepted.iter().all(|key| key.starts_with("accepted_") || *key == "merged_row"), "{accepted:?}");
+    let parts = desk.record("o").parts;
+    let withheld: Vec<_> = parts.withheld.iter().map(|entry| entry.correction.row.as_str()).collect();
+    let corrected: Vec<_> =
+        parts.corrections.iter().map(|entry| (entry.correction.old, entry.correction.new)).collect();
+    assert_eq!((withheld, corrected), (vec!["1+2"], vec![(Some(77), Some(78))]));
+    assert_eq!(parts.acceptances[0].finding.values.keys().collect::<Vec<_>>(), ["merged_row"]);
+    assert_eq!(parts.figures, []);
     let protocol = desk.protocol_text("o");
     for text in ["Misread", "Recount", "Accepted by lower commissions", "Checked", "its figures are withheld"] {
         assert!(protocol.contains(text), "{text}: {protocol}");

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use saylau_ingest::import::{ByProfile, DraftChoices, DraftRule, Profile, ReadOptions, Request, import};
+use saylau_ingest::import::{ByProfile, DraftChoices, Profile, ReadOptions, Request, import};
 use saylau_sources::input::InputPath;
+use saylau_tally::Rule;
 use saylau_tally::count::Account;
 
 use crate::program::saylau;
@@ -44,7 +45,7 @@ fn each_profile_gives_the_sums_of_its_sample() {
         let profile = if is_by_name { ByProfile::Named(profile) } else { ByProfile::Recognised };
         let (files, reading) = ([InputPath::on_disk(&sample)], ReadOptions { profile, ..ReadOptions::default() });
         // With a rule, the files are counted by the drafted `election.toml`.
-        for rule in [None, Some(DraftRule::Plurality)] {
+        for rule in [None, Some(Rule::Plurality)] {
             let choices = DraftChoices { rule, seats: rule.map(|_| 1), ..DraftChoices::default() };
             let imported =
                 import(&Request::new(&files, choices, &reading)).unwrap_or_else(|error| panic!("{name}: {error}"));

@@ -116,12 +116,8 @@ fn severities() -> BTreeMap<String, String> {
     // No fixture leads to these; `tests/certify`, `tests/import` and the tests of the desk do.
     let mild = [
         ("last-line-unfinished", "warning"),
-        ("list-candidates", "note"),
-        ("list-deputies", "note"),
-        ("new-protocol", "note"),
-        ("part-figures", "note"),
+        ("list-deputies", "warning"),
         ("part-has-findings", "warning"),
-        ("replaced-totals", "note"),
         ("station-over-voters", "warning"),
     ];
     let mut found = BTreeMap::from(mild.map(|(code, severity)| (code.to_owned(), severity.to_owned())));

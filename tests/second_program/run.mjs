@@ -79,13 +79,10 @@ const GROUPS = {
     for (const result of [nation, `${nation}-2`]) expect(mine(filesOf(result), { inputs }).failed.length === 0, `${result} is refused beside its folder`);
     const edited = new Map(inputs).set("election.toml", Saylau.utf8("# edited"));
     expect(mine(filesOf(nation), { inputs: edited }).failed[0]?.id === "inputs", "the history vouches for an edited file");
-    for (const [reason, from, to] of [["parts-sum", "600 300", "601 300"], ["deputies", "positions=1;seats", "positions=2;seats"]]) {
+    const forgeries = { "parts-sum": record => record.parts.figures[0].count.votes[0] += 1, deputies: record => record.deputies[0].named[0].position = 9 };
+    for (const [reason, forge] of Object.entries(forgeries)) {
       const result = new Result(filesOf(`${nation}-2`));
-      result.rows("findings.csv", lines => lines.map(line => line.replace(from, to)));
-      for (const { finding: { values = {} } } of result.record.findings.listed) {
-        if (reason === "parts-sum" && values.votes) values.votes.text = to;
-        if (reason === "deputies" && values.positions?.text === "1") values.positions.text = "2";
-      }
+      forge(result.record);
       const { files } = result.seal();
       expect(mine(files).failed.some(one => one.reason === reason) && theirs(files).status === 1, `${reason}: ${JSON.stringify(mine(files).failed)}`);
     }
@@ -108,7 +105,7 @@ const GROUPS = {
       const bytes = Uint8Array.from({ length: n }, (_, i) => (i * 131 + n) & 255);
       for (const kind of ["sha256", "sha512"]) expect(Saylau[kind](bytes) === createHash(kind).update(bytes).digest("hex"), `${kind} of ${n} bytes`);
     }
-    for (const bad of [{ a: 1 }, null, [], "x", { format: "saylau-record-1" }]) {
+    for (const bad of [{ a: 1 }, null, [], "x", { format: "saylau-record-2" }]) {
       const files = new Map([["record.json", Saylau.utf8(Saylau.canonical(bad))]]);
       expect(mine(files).failed.some(f => f.id === "form" && (f.reason === "format" || f.reason === "shape")), `a record ${JSON.stringify(bad)} is not refused by its form`);
     }

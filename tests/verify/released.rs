@@ -6,6 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use saylau_record::digest::sha256;
+use saylau_tally::election::Election;
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -311,4 +312,22 @@ fn the_sources_of_a_table_name_their_mappings_as_they_did_in_the_first_version()
     let run = done(["tally", table.to_str().unwrap(), "--format", "json"]);
     let printed: Value = serde_json::from_str(&run.stdout).unwrap();
     assert_eq!(printed["sources"][0]["mappings"], serde_json::json!([0]));
+}
+
+#[test]
+fn migrated_record_equals_a_new_count() {
+    let copy = released();
+    for name in ["quorum/result", "lists/result", "named-law/result", "nation/result-3"] {
+        let result = copy.path().join("32fabe17").join(name);
+        let old = saylau_record::record::record_at(&result).unwrap();
+        let folder = saylau_sources::input::InputPath::on_disk(&inputs(&result));
+        let decided = saylau_job::Decided::of_folder(&folder, None, &saylau_job::load_options()).unwrap();
+        let documents = saylau_report::Documents::of(&decided.certification(false).unwrap()).unwrap();
+        let new = documents.record();
+        assert_eq!((&old.election, &old.lists, &old.deputies), (&new.election, &new.lists, &new.deputies), "{name}");
+        assert_eq!((&old.parts, &old.earlier), (&new.parts, &new.earlier), "{name}");
+        let Election { edition, contests, .. } = &old.election;
+        let has_settings = edition.is_some() || contests[0].quorum.is_some() || contests[0].lists.is_national();
+        assert!(has_settings || !(old.deputies.is_empty() || old.parts.corrections.is_empty()), "{name}");
+    }
 }

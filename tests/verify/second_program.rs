@@ -118,6 +118,16 @@ fn stored_majilis_tie_settled_by_lot_verifies_in_both_programs() {
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
 }
 
+#[test]
+fn second_program_verifies_records_of_format_1() {
+    let folder = super::released::released();
+    for name in ["quorum/result", "lists/result", "named-law/result", "nation/result-3"] {
+        let Some((mut command, _)) = script("verify.mjs") else { return };
+        let output = command.arg(folder.path().join("32fabe17").join(name)).output().unwrap();
+        assert!(output.status.success(), "{name}: {}", String::from_utf8_lossy(&output.stdout));
+    }
+}
+
 /// What the second program says of a result that was altered.
 #[derive(Deserialize)]
 struct Altered {

@@ -14,8 +14,8 @@ use crate::rehearsal::sample::Sample;
 use jiff::civil::date;
 use saylau_i18n::message::say;
 use saylau_ingest::checks::Check;
-use saylau_ingest::import::DraftKind;
 use saylau_record::staging::Staging;
+use saylau_tally::Kind;
 use serde_json::json;
 
 use crate::election_args::ElectionArgs;
@@ -116,7 +116,7 @@ impl SampleArgs {
     fn with_defaults(&self, mut election_args: ElectionArgs) -> ElectionArgs {
         if !election_args.rule_args.has_kind_or_rule() {
             election_args.rule_args.kind =
-                if self.constituencies.is_some() { DraftKind::MajilisConstituency } else { DraftKind::MajilisList };
+                if self.constituencies.is_some() { Kind::MajilisConstituency } else { Kind::MajilisList };
         }
         election_args.date = election_args.date.or(Some(date(2004, 9, 19)));
         // The generated names differ in a letter or a digit.

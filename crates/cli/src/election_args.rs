@@ -5,8 +5,9 @@ use std::path::PathBuf;
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use jiff::civil::Date;
-use saylau_ingest::import::{DraftChoices, DraftKind, DraftRule};
+use saylau_ingest::import::DraftChoices;
 use saylau_job::{Election, Input};
+use saylau_tally::{Kind, Rule};
 
 use crate::arguments::{parse_date, parse_positive};
 use crate::ballots::BallotArgs;
@@ -107,11 +108,11 @@ fn parse_filter(text: &str) -> Result<String, &'static str> {
 #[derive(Clone, Debug, clap::Args)]
 pub(crate) struct RuleArgs {
     /// The kind of election in Kazakhstan; `custom` uses --rule
-    #[arg(long, value_parser = enum_parser(DraftKind::ALL, DraftKind::name, |_| None), default_value = "custom", overrides_with = "kind")]
-    pub(crate) kind: DraftKind,
+    #[arg(long, value_parser = enum_parser(Kind::OF_ELECTION, Kind::name, |_| None), default_value = "custom", overrides_with = "kind")]
+    pub(crate) kind: Kind,
     /// The voting rule, for an election outside the law of Kazakhstan
     #[arg(long, value_parser = crate::rules::rule_parser())]
-    pub(crate) rule: Option<DraftRule>,
+    pub(crate) rule: Option<Rule>,
     /// The number of seats per contest, unless given in its title. Lists may instead have a `seats` column next to
     /// `constituency`
     #[arg(long, value_name = "N", value_parser = parse_positive)]
@@ -142,7 +143,7 @@ pub(crate) struct RuleArgs {
 impl RuleArgs {
     /// Returns `true` if a kind or a rule was given.
     pub(crate) fn has_kind_or_rule(&self) -> bool {
-        self.kind != DraftKind::Custom || self.rule.is_some()
+        self.kind != Kind::Custom || self.rule.is_some()
     }
 }
 
@@ -164,14 +165,14 @@ pub(crate) fn enum_parser<T: Copy + Send + Sync + 'static>(
 }
 
 /// Returns a one-line description of a rule.
-pub(crate) fn rule_description(rule: DraftRule) -> Option<&'static str> {
+pub(crate) fn rule_description(rule: Rule) -> Option<&'static str> {
     Some(match rule {
-        DraftRule::PartyList => "Party lists share the seats",
-        DraftRule::Majority => "More than half of the votes win; otherwise there is a runoff",
-        DraftRule::Plurality => "The most votes win",
-        DraftRule::Question => "Yes or no",
-        DraftRule::InstantRunoff => "Ranked ballots fill one seat",
-        DraftRule::Stv => "Ranked ballots fill several seats",
+        Rule::PartyList => "Party lists share the seats",
+        Rule::Majority => "More than half of the votes win; otherwise there is a runoff",
+        Rule::Plurality => "The most votes win",
+        Rule::Question => "Yes or no",
+        Rule::InstantRunoff => "Ranked ballots fill one seat",
+        Rule::Stv => "Ranked ballots fill several seats",
         _ => return None,
     })
 }
@@ -231,7 +232,7 @@ impl ElectionArgs {
             &self.rule_args;
         let election = election_from_files(files, &self.column_args, &self.input_args, self.profile.as_deref())
             .option("kind", kind.name())
-            .with("rule", rule.map(DraftRule::name))
+            .with("rule", rule.map(Rule::name))
             .with("seats", seats)
             .with("threshold", bar)
             .with("base", base)

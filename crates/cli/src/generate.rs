@@ -126,7 +126,7 @@ fn parse_fault(text: &str) -> Result<(Fault, u64), String> {
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let settings = settings(arguments)?;
-    let loaded = load(&arguments.folder, &Options { max_bytes: max_bytes(), ..Options::default() })
+    let loaded = load(&arguments.folder, &Options { max_bytes: max_bytes(), ..saylau_job::load_options() })
         .map_err(|error| error.in_folder(&arguments.folder))?;
     if loaded.election.contests.iter().any(|contest| contest.ranked || contest.ranked_reading().is_some()) {
         return Err(say!(

@@ -6,10 +6,10 @@ use jiff::civil::Date;
 use saylau_i18n::Phrases;
 use saylau_i18n::message::say;
 use saylau_ingest::grouped::Digests;
-use saylau_ingest::import::{DraftKind, DraftRule};
 use saylau_job::paths::{exists, without_endings};
 use saylau_job::{Beginning, Election, NewContest, NewOption, Plan, Purpose, Reading, election_folder, guards};
 use saylau_tally::text::{Language, visible};
+use saylau_tally::{Kind, Rule};
 use serde_json::json;
 
 use crate::arguments::{Lang, certify_command, unused_sibling_path};
@@ -141,10 +141,10 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &
         return Err(say!("--others, --threshold-in and --list-threshold need the votes; give them to `saylau certify` once the protocols are in").into());
     }
     guards::ranked_options_fit(election.choices())?;
-    if rule_args.rule.is_some_and(DraftRule::is_ranked) {
+    if rule_args.rule.is_some_and(Rule::is_ranked) {
         return Err(say!("a ranked count requires individual ballots; specify the ballot files").into());
     }
-    if rule_args.kind == DraftKind::Majilis {
+    if rule_args.kind == Kind::Majilis {
         return Err(say!(
             "--kind majilis requires ballot files; without files, use --kind majilis-list or majilis-constituency"
         )

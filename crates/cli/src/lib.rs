@@ -68,8 +68,8 @@ use clap::error::{ContextKind, ContextValue};
 use clap::parser::ValueSource;
 use clap::{ArgMatches, FromArgMatches, ValueEnum};
 use saylau_i18n::message::Message;
-use saylau_ingest::import::DraftRule;
 use saylau_report::shell_word;
+use saylau_tally::Rule;
 use saylau_tally::text::Language;
 
 pub use crate::arguments::command_line;
@@ -161,10 +161,10 @@ fn suggest_subcommand(error: &mut clap::Error) {
 /// Adds a description of each rule to an error about `--rule`, because the names are not widely known.
 fn describe_rules(error: &mut clap::Error) {
     if matches!(error.get(ContextKind::InvalidArg), Some(ContextValue::String(option)) if option == "--rule <RULE>") {
-        let tip = |rule: &DraftRule| {
+        let tip = |rule: &Rule| {
             Some(format!("{}: {}", rule.name(), election_args::rule_description(*rule)?.to_lowercase()).into())
         };
-        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(DraftRule::ALL.iter().filter_map(tip).collect()));
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(Rule::DECIDING.iter().filter_map(tip).collect()));
     }
 }
 

@@ -6,11 +6,11 @@ use std::path::{Path, PathBuf};
 
 use saylau_i18n::message::say;
 use saylau_ingest::Loaded;
-use saylau_ingest::import::DraftKind;
 use saylau_job::paths::cannot;
 use saylau_job::{Decided, edition_named, guards};
 use saylau_record::staging::sync_folder;
 use saylau_report::{Documents, Origin, Summary};
+use saylau_tally::Kind;
 use tempfile::NamedTempFile;
 
 use crate::arguments::Lang;
@@ -43,7 +43,7 @@ impl OutcomeArgs {
         let has_rule_options =
             bar.is_some() || base.is_some() || method.is_some() || self.election_args.decisions.has_any();
         let has_page_options = date.is_some() || law.is_some() || title.is_some() || self.page.is_some() || self.steps;
-        *kind != DraftKind::Custom || rule.is_some() || seats.is_some() || has_rule_options || has_page_options
+        *kind != Kind::Custom || rule.is_some() || seats.is_some() || has_rule_options || has_page_options
     }
 
     /// Returns an error if `--page` names a PDF file, or is missing although another option needs it.
@@ -64,7 +64,7 @@ impl OutcomeArgs {
         if law.is_some() && !rule_args.has_kind_or_rule() {
             return Err(say!("--law requires the kind of election, such as --kind president, majilis or senate").into());
         }
-        if rule_args.kind != DraftKind::Custom && law.is_none() && date.is_none() {
+        if rule_args.kind != Kind::Custom && law.is_none() && date.is_none() {
             return Err(
                 say!("add the day of voting, such as --date 2024-06-09, or name the law, such as --law 1998").into()
             );

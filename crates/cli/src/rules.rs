@@ -1,7 +1,7 @@
 //! The parser for `--rule`.
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
-use saylau_ingest::import::DraftRule;
+use saylau_tally::Rule;
 
 use crate::election_args::rule_description;
 
@@ -15,8 +15,8 @@ const UNSUPPORTED_RULES: [(&[&str], &str); 5] = [
 ];
 
 /// Returns a parser for rule names.
-pub(crate) fn rule_parser() -> impl TypedValueParser<Value = DraftRule> {
-    let supported = DraftRule::ALL
+pub(crate) fn rule_parser() -> impl TypedValueParser<Value = Rule> {
+    let supported = Rule::DECIDING
         .iter()
         .map(|rule| PossibleValue::new(rule.name()).help(rule_description(*rule).unwrap_or_default()));
     let unsupported =
@@ -24,6 +24,6 @@ pub(crate) fn rule_parser() -> impl TypedValueParser<Value = DraftRule> {
     PossibleValuesParser::new(supported.chain(unsupported)).try_map(|text: String| {
         let reason =
             UNSUPPORTED_RULES.iter().find(|(names, _)| names.contains(&text.as_str())).map_or("", |(_, reason)| reason);
-        DraftRule::ALL.iter().copied().find(|rule| rule.name() == text).ok_or(reason)
+        Rule::DECIDING.iter().copied().find(|rule| rule.name() == text).ok_or(reason)
     })
 }

@@ -11,9 +11,9 @@ use saylau_i18n::message::say;
 use saylau_i18n::{Values, Words, numbers};
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
-use saylau_ingest::import::DraftRule;
 use saylau_record::cell::defuse;
 use saylau_report::{Documents, FindingMessage, finding_messages};
+use saylau_tally::Rule;
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
@@ -83,7 +83,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     }
     let (words, output_format) =
         (Words::of((*lang).into()), if arguments.json { Format::Json } else { arguments.format });
-    let may_be_ranked = is_stored || outcome.election_args.rule_args.rule.is_some_and(DraftRule::is_ranked);
+    let may_be_ranked = is_stored || outcome.election_args.rule_args.rule.is_some_and(Rule::is_ranked);
     if matches!(output_format, Format::Rctab) && !may_be_ranked {
         return Err(say!("--format rctab needs --rule instant-runoff or --rule stv").into());
     }

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use saylau_i18n::message::say;
 use saylau_job::Members;
-use saylau_manifest::announced;
+use saylau_job::announced;
 use saylau_record::known::{AllowedSigners, Known};
 use saylau_record::left_behind::left_behind;
 use saylau_record::proof::Proof;
@@ -321,8 +321,11 @@ fn check_vote(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> 
 fn check_election(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> {
     let inputs = arguments.inputs.as_deref();
     let progress = Progress::from_paths(arguments.inputs.as_slice());
-    let options =
-        Options { progress: Some(&|bytes| progress.advance(bytes)), max_bytes: max_bytes(), ..Options::default() };
+    let options = Options {
+        progress: Some(&|bytes| progress.advance(bytes)),
+        max_bytes: max_bytes(),
+        ..saylau_job::load_options()
+    };
     recount(&Unverified::at(result)?, inputs.map(InputPath::on_disk).as_ref(), &options)
 }
 

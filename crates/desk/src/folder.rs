@@ -9,16 +9,16 @@ use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, ToMessage, say};
-use saylau_ingest::{Options, load, load_files};
+use saylau_ingest::{load, load_files};
 use saylau_job::keep_before;
 use saylau_job::{Beginning, lapse_warning};
-use saylau_manifest::Earlier;
 use saylau_record::put_files::put_files;
 use saylau_sources::folder::Folder;
 use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::law::{Edition, standing_decisions};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
+use saylau_tally::replacement::Earlier;
 use saylau_tally::text::{Id, Language, Text};
 
 use crate::evening::{Definition, Evening, Figures, SheetId, Station};
@@ -89,7 +89,7 @@ pub(crate) fn tried_files(files: &[(String, String)]) -> Result<Definition, Fold
 
 /// The election of a folder, in which nothing is counted yet.
 pub fn read(folder: &Path) -> Result<Definition, FolderError> {
-    let loaded = load(folder, &Options::default())?;
+    let loaded = load(folder, &saylau_job::load_options())?;
     if loaded.election.contests.iter().any(|contest| contest.ranked_reading().is_some()) {
         return Err(FolderError::Unfit(say!(
             "protocols cannot decide a ranked count: give the files of its ballots to `saylau certify`"
@@ -197,10 +197,10 @@ fn standing(folder: &Path, toml: &str, evening: &Evening) -> Option<Vec<Recorded
     }
     let names = Folder::open(folder).ok()?.matching("**").ok()?;
     let files: Vec<_> = names.into_iter().map(|name| (folder.join(&name), name)).collect();
-    let loaded = load_files(&with_acceptances(toml, evening, &[], None), &files, &Options::default()).ok()?;
+    let loaded = load_files(&with_acceptances(toml, evening, &[], None), &files, &saylau_job::load_options()).ok()?;
     let sums = loaded.counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>().ok()?;
-    let edition = loaded.named_edition().or(Edition::on(loaded.election.date)).or(Edition::all().first())?;
-    Some(standing_decisions(&loaded.election, &sums, &[&loaded.decisions, decisions].concat(), &loaded.law(edition)))
+    let edition = loaded.election.named_edition().or(Edition::on(loaded.election.date)).or(Edition::all().first())?;
+    Some(standing_decisions(&loaded.election, &sums, &[&loaded.decisions, decisions].concat(), edition))
 }
 
 /// The register with the stations that came onto it during the evening, and without those that were taken off. What else stands in it stays.
@@ -325,7 +325,7 @@ fn with_acceptances(toml: &str, evening: &Evening, standing: &[RecordedDecision]
         );
         text += &author_and_date(decision.author.as_ref(), decision.date);
     }
-    text.extend(earlier.map(Earlier::to_toml));
+    text.extend(earlier.map(saylau_manifest::earlier_toml));
     let _ = writeln!(text, "\n{TO}");
     if !below.is_empty() {
         let _ = writeln!(text, "\n{below}");
@@ -344,8 +344,8 @@ fn csv_text(header: Vec<&str>, rows: impl Iterator<Item = Vec<String>>) -> Strin
 #[cfg(test)]
 mod tests {
     use jiff::civil::date;
-    use saylau_ingest::import::DraftKind;
     use saylau_job::{NewContest, NewOption, NewStation};
+    use saylau_tally::Kind;
 
     use super::*;
 
@@ -364,8 +364,8 @@ mod tests {
             title: "Town".into(),
             date: date(2026, 12, 20),
             contests: vec![
-                contest(DraftKind::Maslikhat, vec![option("1", "A"), option("2", "B"), option("2", "Against all")]),
-                contest(DraftKind::Referendum, vec![option("", "Иә"), option("", "Жоқ")]),
+                contest(Kind::Maslikhat, vec![option("1", "A"), option("2", "B"), option("2", "Against all")]),
+                contest(Kind::Referendum, vec![option("", "Иә"), option("", "Жоқ")]),
             ],
             stations: vec![station("001", "1"), station("002", "2")],
             commission: Vec::new(),

@@ -3,7 +3,6 @@
 use std::fs;
 use std::path::Path;
 
-use saylau_ingest::Options;
 use saylau_record::record::record_at;
 use saylau_report::Unverified;
 use saylau_sources::input::InputPath;
@@ -77,7 +76,7 @@ pub fn proves(folder: &Path, results: usize) {
     for number in 1..=results {
         let result = Unverified::at(&folder.join(format!("result-{number}"))).unwrap();
         let (checks, error, _) =
-            saylau_job::recount(&result, Some(&InputPath::on_disk(folder)), &Options::default()).unwrap();
+            saylau_job::recount(&result, Some(&InputPath::on_disk(folder)), &saylau_job::load_options()).unwrap();
         assert!(checks.passed() && error.is_none(), "{number}: {:?} {error:?}", checks.first_failure());
     }
 }

@@ -197,10 +197,8 @@ fn new_protocol_of_a_merged_station_is_named_without_figures() {
         &["New protocol of station 2", "the road is clear Its figures are not shown", "totals are not compared"],
     );
     // The earlier totals would reveal the station as well.
-    for code in ["new-protocol", "replaced-totals"] {
-        let note = documents.record().listed(code).next().unwrap();
-        assert_eq!((note.text("old"), note.text("new")), (None, None));
-    }
+    let comparison = documents.record().comparison().unwrap();
+    assert_eq!([&comparison.protocols[0].old, &comparison.protocols[0].new, &comparison.totals[0].figures], [&None; 3]);
 }
 
 #[test]

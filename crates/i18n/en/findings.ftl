@@ -554,36 +554,9 @@ finding-part-lacks-option = The result of { $part } has no line for { $options }
 finding-part-has-findings = The result of { $part } was signed with warnings or accepted errors ({ $codes }).
     .heading = Warnings in the result of a part
     .help = Read them in the report of that part.
-finding-part-figures = The result of { $part } is counted.
-    .heading = Row of the summary table
-    .help = Compare it with the protocol of that commission.
-finding-part-correction = { $part } corrected a figure of station { $station }.
-    .heading = Corrected by a lower commission
-    .help = The protocol and the report list the old and the new figure.
-finding-part-accepted = { $accepted_by } accepted a finding ({ $accepted_code }).
-    .heading = Accepted by a lower commission
-    .help = The protocol and the report list it with its reason.
-finding-part-not-stations = The rows in the result of { $part } are not known to be polling stations.
-    .heading = Rows of a part are not stations
-    .help = No number of stations is stated for the whole.
-finding-earlier-results = This result supersedes earlier results of the same election.
-    .heading = Earlier results
-    .help = A higher commission counts this one in place of any of them.
-finding-replaced-outcome = The outcome in the replaced result is recorded for comparison.
-    .heading = Outcome in the replaced result
-    .help = The protocol and the report show it beside the present outcome, if the two differ.
-finding-replaced-totals = The totals of the replaced result are recorded for comparison.
-    .heading = Totals in the replaced result
-    .help = The protocol and the report show them beside the present totals, if the two differ.
-finding-new-protocol = A new protocol of station { $station } was counted after the replaced result.
-    .heading = New protocol of a station
-    .help = The protocol and the report list it with its reason and its figures.
 finding-station-in-two-parts = Station { $station } is in the results of both { $other } and { $part }. That of { $part } is not counted.
     .heading = Station in two parts
     .help = Have the wrong result corrected. If each part numbers its own stations, add --column station=part,station.
-finding-list-candidates = The list of { $list }: { $names }.
-    .heading = Candidates of a list
-    .help = Compare them with the registered list.
 finding-list-deputies = { $list }, { $seats } { $seats-plural ->
         [one] seat
        *[other] seats

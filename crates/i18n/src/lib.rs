@@ -261,7 +261,7 @@ mod tests {
     use std::path::Path;
 
     use saylau_tally::count::Account;
-    use saylau_tally::finding::{Code, LaterCode};
+    use saylau_tally::finding::Code;
     use saylau_tally::law::{Edition, messages};
 
     use super::*;
@@ -371,7 +371,7 @@ mod tests {
     #[test]
     fn every_finding_has_a_sentence_a_heading_and_what_to_do() {
         let words = variables(Language::English);
-        let codes = Code::ALL.iter().map(|code| code.name()).chain(LaterCode::ALL.iter().map(|code| code.name()));
+        let codes = Code::ALL.iter().map(|code| code.name());
         let wanted = codes.flat_map(|code| ["", ".heading", ".help"].map(|part| format!("finding-{code}{part}")));
         let wanted: BTreeSet<String> = wanted.collect();
         let there = words.keys().filter(|key| key.starts_with("finding-") && !key.ends_with(".expected"));

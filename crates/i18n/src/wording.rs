@@ -5,7 +5,7 @@ use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, E
 use saylau_tally::law::{Act, Parameter};
 use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Question, QuestionKind, Step, Value};
 use saylau_tally::rules::ranked::{Reading, SkippedRanks, Slip, StvMethod, Ties};
-use saylau_tally::rules::{Base, Method, Rule};
+use saylau_tally::rules::{Base, CustomRule, Method};
 use saylau_tally::share::Threshold;
 use saylau_tally::text::{Id, Language};
 
@@ -311,18 +311,20 @@ pub fn capital(text: &str) -> String {
 }
 
 /// A rule written out, as a sentence without its full stop.
-pub fn rule(rule: &Rule, words: &Words) -> String {
+pub fn rule(rule: &CustomRule, words: &Words) -> String {
     let bar_of = |bar: Threshold, base: Base| {
         let base = words.plain(if base == Base::Valid { "rule-base-valid" } else { "rule-base-ballots" });
         Values::default().text("bar", self::bar(bar, words)).text("base", base)
     };
     match rule {
-        Rule::Count => words.plain("rule-count"),
-        Rule::Plurality { seats } => words.say("rule-plurality", &Values::default().number("seats", *seats, words)),
-        Rule::Majority { bar, base, runoff } => {
+        CustomRule::Count => words.plain("rule-count"),
+        CustomRule::Plurality { seats } => {
+            words.say("rule-plurality", &Values::default().number("seats", *seats, words))
+        }
+        CustomRule::Majority { bar, base, runoff } => {
             words.say(if *runoff { "rule-majority-runoff" } else { "rule-majority" }, &bar_of(*bar, *base))
         }
-        Rule::PartyList { seats, bar, base, method } => {
+        CustomRule::PartyList { seats, bar, base, method } => {
             let method = match method {
                 Method::LargestRemainders => "rule-by-largest-remainders",
                 Method::DHondt => "rule-by-d-hondt",
@@ -332,13 +334,13 @@ pub fn rule(rule: &Rule, words: &Words) -> String {
             let key = if bar.is_some() { "rule-party-list-bar" } else { "rule-party-list" };
             words.say(key, &values.number("seats", *seats, words).text("method", words.plain(method)))
         }
-        Rule::Question { quorum, bar, base } => match quorum {
+        CustomRule::Question { quorum, bar, base } => match quorum {
             Some(quorum) => {
                 words.say("rule-question-quorum", &bar_of(*bar, *base).text("quorum", self::bar(*quorum, words)))
             }
             None => words.say("rule-question", &bar_of(*bar, *base)),
         },
-        Rule::InstantRunoff { batch, until_two, ties, reading } => {
+        CustomRule::InstantRunoff { batch, until_two, ties, reading } => {
             let options = [(*batch, "rule-ranked-batch"), (*until_two, "rule-ranked-until-two")];
             let options = options.into_iter().filter(|(is, _)| *is).map(|(_, key)| format!("; {}", words.plain(key)));
             format!(
@@ -348,7 +350,7 @@ pub fn rule(rule: &Rule, words: &Words) -> String {
                 ranked(*ties, *reading, words)
             )
         }
-        Rule::Stv { method, seats, ties, reading } => {
+        CustomRule::Stv { method, seats, ties, reading } => {
             let key = if *method == StvMethod::Scotland { "rule-stv-scotland" } else { "rule-stv-portland" };
             format!(
                 "{}; {}",

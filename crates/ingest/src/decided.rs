@@ -1,10 +1,5 @@
 //! Applies the law to a loaded election.
 
-use std::borrow::Cow;
-
-use saylau_record::certification::Certification;
-use saylau_record::previous::Previous;
-use saylau_record::reading::PROGRAM;
 use saylau_tally::count::{ContestCount, ContestSums, Overflow};
 use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::law::{self, ContestResult, Edition, decide_election, keep_paths};
@@ -15,11 +10,9 @@ use crate::Loaded;
 pub struct Decided {
     /// The election's definition, counts and findings.
     pub loaded: Loaded,
-    edition: Cow<'static, Edition>,
+    edition: &'static Edition,
     sums: Vec<ContestSums>,
     results: Vec<ContestResult>,
-    /// The result of an earlier election, if `election.toml` names one.
-    previous: Option<Previous>,
 }
 
 impl AsRef<[ContestCount]> for Decided {
@@ -34,7 +27,10 @@ impl Loaded {
     #[doc(hidden)]
     pub fn edition(&self) -> Option<&'static Edition> {
         let is_custom = self.election.contests.iter().all(|contest| matches!(contest.kind, ContestKind::Custom(_)));
-        self.named_edition().or(Edition::on(self.election.date)).or(Edition::all().first().filter(|_| is_custom))
+        self.election
+            .named_edition()
+            .or(Edition::on(self.election.date))
+            .or(Edition::all().first().filter(|_| is_custom))
     }
 }
 
@@ -45,18 +41,13 @@ impl Decided {
     /// # Errors
     ///
     /// Returns an error if a sum overflows.
-    pub fn new(
-        loaded: Loaded,
-        edition: &'static Edition,
-        previous: Option<Previous>,
-    ) -> Result<(Self, Option<law::Error>), Overflow> {
-        let edition = loaded.law(edition);
+    pub fn new(loaded: Loaded, edition: &'static Edition) -> Result<(Self, Option<law::Error>), Overflow> {
         let mut sums = loaded.counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>()?;
         let Loaded { election, rankings, decisions, .. } = &loaded;
         let decided = keep_paths(election, &mut sums, rankings, decisions)
-            .and_then(|()| decide_election(election, &sums, decisions, &edition));
+            .and_then(|()| decide_election(election, &sums, decisions, edition));
         let (results, error) = decided.map_or_else(|error| (Vec::new(), Some(error)), |results| (results, None));
-        Ok((Self { loaded, edition, sums, results, previous }, error))
+        Ok((Self { loaded, edition, sums, results }, error))
     }
 
     /// Returns the election's definition.
@@ -65,8 +56,8 @@ impl Decided {
     }
 
     /// Returns the edition of the law that was applied.
-    pub fn edition(&self) -> &Edition {
-        &self.edition
+    pub fn edition(&self) -> &'static Edition {
+        self.edition
     }
 
     /// Returns the sums of each contest.
@@ -77,34 +68,5 @@ impl Decided {
     /// Returns the outcomes of each contest.
     pub fn results(&self) -> &[ContestResult] {
         &self.results
-    }
-
-    /// Returns the input for certifying this election, or for publishing a provisional result if `provisional` is set.
-    ///
-    /// # Errors
-    ///
-    /// Returns an error if the edition's parameters cannot be serialised to canonical JSON.
-    pub fn certification(&self, provisional: bool) -> Result<Certification<'_>, saylau_record::error::Error> {
-        Ok(Certification {
-            election: &self.loaded.election,
-            edition: saylau_record::record::Edition::of(&self.edition)?,
-            counts: &self.loaded.counts,
-            paths: &self.sums,
-            expected: &self.loaded.expected,
-            results: &self.results,
-            findings: &self.loaded.findings,
-            acceptances: &self.loaded.acceptances,
-            set_aside: &self.loaded.set_aside,
-            sources: &self.loaded.sources,
-            mappings: &self.loaded.mappings,
-            decisions: &self.loaded.decisions,
-            commission: self.loaded.commission.as_ref(),
-            corrections: self.loaded.corrections.as_deref(),
-            secrecy: self.loaded.secrecy.clone(),
-            replaces: self.loaded.replaces.as_deref(),
-            previous: self.previous.as_ref(),
-            provisional,
-            program: PROGRAM.to_owned(),
-        })
     }
 }

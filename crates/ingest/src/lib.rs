@@ -74,13 +74,13 @@ pub use described::matching_profiles;
 pub use doubts::lines::lines_at;
 pub use import::{Answer, ImportError, Question};
 pub use jiff::civil::Date;
-pub use load::{Loaded, Options, load, load_by_profile, load_files};
+pub use load::{Loaded, Options, load, load_by_profile, load_files, source};
 #[doc(hidden)]
 pub use load::{load_folder, load_inputs_by_profile};
 pub use saylau_sources::error::{Error, ErrorKind};
 pub use saylau_tally::election::ContestKind;
 pub use saylau_tally::finding::{Finding, Severity};
-pub use saylau_tally::rules::Rule;
+pub use saylau_tally::rules::CustomRule;
 pub use saylau_tally::{ListSettings, ThresholdIn, Verdict};
 #[doc(hidden)]
 pub use unstated::ballots_cast;

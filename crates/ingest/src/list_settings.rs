@@ -1,7 +1,7 @@
 //! Validates the names in the party list settings against the ballot papers, and marks the options that aggregate other
 //! lists.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use saylau_i18n::message::{Message, say};
 use saylau_manifest::{ElectionFile, StatedLists};
@@ -9,15 +9,14 @@ use saylau_sources::error::Error;
 use saylau_sources::nearest::did_you_mean;
 use saylau_tally::ListSettings;
 use saylau_tally::election::{BallotOption, Contest, Election, Role};
-use saylau_tally::text::{Id, Language, Text};
+use saylau_tally::text::{Language, Text};
 use toml::Spanned;
 
 /// The name given to the "other lists" option, if a ballot paper has only one such option.
 const OTHER_LISTS: Message = say!("Other lists");
 
-/// Applies the party list settings to `election` and returns them for each contest that has any.
-pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<BTreeMap<Id, ListSettings>, Error> {
-    let mut all = BTreeMap::new();
+/// Applies the party list settings to the contests of `election`.
+pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<(), Error> {
     let is_part = election.part.is_some();
     for (contest, stated) in election.contests.iter_mut().zip(&file.premises().list_settings) {
         // A list need not be on the ballot in every part of an election.
@@ -25,13 +24,10 @@ pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<BTre
             validate(file, contest, stated)?;
         }
         let settings = mark_others(contest, stated).threshold_in(stated.threshold_in);
-        let settings =
+        contest.lists =
             stated.thresholds.iter().fold(settings, |all, (name, bar)| all.list_threshold(name.get_ref(), *bar));
-        if settings != ListSettings::new() {
-            all.insert(contest.id.clone(), settings);
-        }
     }
-    Ok(all)
+    Ok(())
 }
 
 fn other_lists() -> Text {

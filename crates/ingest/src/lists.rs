@@ -1,18 +1,17 @@
 //! Adds the candidates of party lists to an election.
 
 use saylau_i18n::message::say;
-use saylau_manifest::{ElectionFile, PartyList};
-use saylau_record::deputies;
+use saylau_manifest::ElectionFile;
 use saylau_sources::error::Error;
 use saylau_tally::election::Election;
-use saylau_tally::finding::Finding;
+use saylau_tally::law::deputies::PartyList;
 
-/// Sets the length of each list and returns a note with its candidates' names. Seats beyond a list's length stay
+/// Sets the length of each list and returns the lists. Seats beyond a list's length stay
 /// vacant.
-pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<Vec<Finding>, Error> {
-    let mut notes = Vec::new();
+pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<Vec<PartyList>, Error> {
+    let mut lists = Vec::new();
     for spanned in &file.premises().lists {
-        let PartyList { contest, constituency, option, names, chosen } = spanned.get_ref();
+        let PartyList { contest, constituency, option, names, .. } = spanned.get_ref();
         let contests = election.contests.iter_mut().filter(|entry| entry.id == *contest);
         let papers = contests.flat_map(|entry| &mut entry.constituencies).filter(|paper| paper.id == *constituency);
         let Some(list) = papers.flat_map(|paper| &mut paper.options).find(|entry| entry.id == *option) else {
@@ -26,7 +25,7 @@ pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<Vec<
                 say!("the length of the list `{option}` is stated as {stated}, but the number of names is {length}");
             return Err(file.complain(spanned.span(), message).help(say!("correct the number that is wrong")));
         }
-        notes.push(deputies::candidates((contest, constituency, option), names, chosen));
+        lists.push(spanned.get_ref().clone());
     }
-    Ok(notes)
+    Ok(lists)
 }

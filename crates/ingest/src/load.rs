@@ -12,14 +12,17 @@ use saylau_tally::count::{ContestCount, Rankings};
 use saylau_tally::election::{Constituency, Election, Region};
 use saylau_tally::expected::Expected;
 use saylau_tally::finding::{Acceptance, Code, Finding, SetAside, Severity, Source};
-use saylau_tally::law::Edition;
+use saylau_tally::law::deputies::PartyList;
 use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::{RecordedDecision, Value};
+use saylau_tally::parts::Parts;
 use saylau_tally::relations;
+use saylau_tally::replacement::Earlier;
 use saylau_tally::secrecy::Policy;
 use saylau_tally::text::{Id, Text};
 
 use crate::assemble::{Assembled, SourceGroup, StationEntry, assemble, place};
+use crate::below::{OpenSigned, Signed};
 use crate::described::Described;
 use crate::doubts::{
     alike, assumptions, calendar, cells, completeness, cross_check, dates, duplicates, expected, impossible, invalid,
@@ -39,7 +42,7 @@ use saylau_sources::folder::{Bytes, Folder, digest};
 use saylau_sources::opening::Wanted;
 
 /// Options for loading an election: threads, scanner, size limit and progress callback.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy)]
 pub struct Options<'a> {
     /// The number of threads, or `None` for one per core. The result does not depend on this setting.
     pub threads: Option<usize>,
@@ -50,6 +53,20 @@ pub struct Options<'a> {
     pub max_bytes: Option<u64>,
     /// A progress callback, called from any thread with the number of bytes read since the last call.
     pub progress: Option<&'a (dyn Fn(u64) + Sync)>,
+    /// Opens the signed results of lower commissions. By default, an election that has any is an error.
+    pub open_signed: OpenSigned,
+}
+
+impl Default for Options<'_> {
+    fn default() -> Self {
+        Self {
+            threads: None,
+            scanner: Scanner::default(),
+            max_bytes: None,
+            progress: None,
+            open_signed: below::reject_signed,
+        }
+    }
 }
 
 impl Options<'_> {
@@ -72,6 +89,12 @@ pub struct Loaded {
     pub rankings: Rankings,
     /// The expected and missing stations of each contest for which they are known.
     pub expected: Vec<Expected>,
+    /// The candidates of the party lists.
+    pub lists: Vec<PartyList>,
+    /// The figures and acts of lower commissions.
+    pub parts: Parts,
+    /// The earlier results of this election.
+    pub earlier: Option<Earlier>,
     /// The findings, ordered by file, line and code; those without a location come first.
     pub findings: Vec<Finding>,
     /// The rows that were not counted, ordered by file and line.
@@ -230,9 +253,9 @@ fn run_pipeline(
     hints: DraftHints,
     options: &Options,
 ) -> Result<Loaded, Error> {
-    let (mut sources, mut mappings) = (vec![source(toml, 0, 0)], Mappings::default());
-    let mut findings = below::import_results(folder, file, &mut settings, &mut sources)?;
-    let parts = below::parts::import(folder, file, &mut settings, &mut sources, &mut findings)?;
+    let Signed { parts, mut acts, mut sources, mut findings } = (options.open_signed)(folder, file, &mut settings)?;
+    sources.push(source(toml, 0, 0));
+    let mut mappings = Mappings::default();
 
     let registered = load_register(folder, file, &settings, options, (&mut mappings, &mut sources, &mut findings))?;
 
@@ -272,7 +295,7 @@ fn run_pipeline(
     findings.extend(protocol_contradictions(&scope, &inputs, &assembled)?);
     findings.extend(cross_check::compare(&scope, &inputs, &assembled));
     findings.extend(duplicates::check(&scope, &inputs, &assembled));
-    findings.extend(below::stations::summary(&scope, &inputs, &assembled).unwrap_or_default());
+    acts.figures = below::stations::summary(&scope, &inputs, &assembled).unwrap_or_default();
     sources.extend(inputs.sources(&files, &rows, &selected, &assembled.rows_counted, &assembled.aside));
     add_originals(folder, file, &mut sources)?;
     inputs.reload_for_quoting(&scope, folder, &mut files, &assembled.aside)?;
@@ -281,9 +304,8 @@ fn run_pipeline(
     let counts = take_counts(&scope, &mut assembled);
     let mut election = complete_election(&scope, &counts);
     findings.extend(withdrawals::apply(file, &mut election)?);
-    findings.extend(lists::apply(file, &mut election)?);
-    let list_settings = list_settings::apply(file, &mut election)?;
-    let list_settings = (!list_settings.is_empty()).then(|| Edition::lists_value(&list_settings));
+    let lists = lists::apply(file, &mut election)?;
+    list_settings::apply(file, &mut election)?;
     findings.extend(dates::findings(&settings, corrections.as_deref().unwrap_or_default()));
     let rankings = assembled.rankings.finish(&scope, &ranked);
     findings.extend(mark_first_preferences(&scope, &ranked, &mut election));
@@ -298,8 +320,8 @@ fn run_pipeline(
     findings.extend(impossible::check(&election, &counts, file.premises().flags.checks_station_voters));
     let ballot_files = truncation::BallotFiles { folder, inputs: &inputs, files: &files, mappings: &columns };
     findings.extend(ballot_files.check(&scope, &election, &counts));
-    findings.extend(invalid::check(&scope, &election, &counts, &filled, list_settings.as_deref()));
-    premises::check(&scope, &election, &counts, list_settings.as_deref(), &mut findings);
+    findings.extend(invalid::check(&scope, &election, &counts, &filled));
+    premises::check(&scope, &election, &counts, &mut findings);
     findings.extend(uncounted::findings(&unused, &settings, &election, &counts));
     let acceptances = validated_acceptances(file, &settings.acceptances, &findings)?;
     let expected = expected::expected(&scope, &election, &counts, &findings, &acceptances);
@@ -319,6 +341,9 @@ fn run_pipeline(
         counts,
         rankings,
         expected,
+        lists,
+        parts: acts,
+        earlier: earlier_results(file, replaces.as_ref()),
         findings,
         set_aside,
         sources,
@@ -335,6 +360,14 @@ fn run_pipeline(
         counts_copy: !file.originals().is_empty(),
         lines,
     })
+}
+
+/// Returns the earlier results. If `replaces` was edited, the stored outcomes and figures belong to another result and
+/// are left out.
+fn earlier_results(file: &ElectionFile, replaces: Option<&String>) -> Option<Earlier> {
+    let earlier = file.premises().earlier.clone()?;
+    let is_replaced = earlier.results.last() == replaces;
+    Some(if is_replaced { earlier } else { Earlier { results: earlier.results, ..Earlier::default() } })
 }
 
 /// Reads the register of stations, if there is one, and adds its file to the sources.
@@ -531,7 +564,7 @@ fn as_check_finding(contradiction: &Finding) -> Finding {
 }
 
 /// Builds the result's entry for a file, with its digest and row counts.
-pub(crate) fn source(bytes: &Bytes, rows_read: u64, rows_set_aside: u64) -> Source {
+pub fn source(bytes: &Bytes, rows_read: u64, rows_set_aside: u64) -> Source {
     Source {
         path: bytes.path.clone(),
         sha256: bytes.sha256.clone(),

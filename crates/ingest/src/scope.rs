@@ -10,7 +10,7 @@ use saylau_tally::mapping::Meaning;
 use saylau_tally::text::{Id, is_control};
 use toml::Spanned;
 
-use crate::below::parts::Parts;
+use crate::below::Part;
 use crate::register::Register;
 use saylau_manifest::{Constituencies, ContestSettings, ElectionFile, Settings, SourceSettings};
 use saylau_sources::column_name::ColumnName;
@@ -27,7 +27,7 @@ pub(crate) struct Scope<'a> {
     /// The register of stations, if any.
     pub register: Option<&'a Register>,
     /// The accepted results of lower commissions.
-    pub parts: Parts<'a>,
+    pub parts: std::collections::BTreeMap<usize, Part<'a>>,
     contests: FxHashMap<&'a str, usize>,
     /// For each contest, the index of each listed constituency.
     constituencies: Vec<FxHashMap<&'a str, usize>>,
@@ -49,7 +49,7 @@ impl<'a> Scope<'a> {
             settings,
             file,
             register,
-            parts: Parts::new(),
+            parts: std::collections::BTreeMap::new(),
             contests: contests.iter().enumerate().map(|(index, contest)| (contest.id.as_str(), index)).collect(),
             constituencies: contests
                 .iter()

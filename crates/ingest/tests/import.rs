@@ -1,6 +1,6 @@
 //! Tests for the `Import` API.
 
-use saylau_ingest::{Column, ContestKind, Count, CsvFile, ErrorKind, Import, Rule, Undecided, Verdict};
+use saylau_ingest::{Column, ContestKind, Count, CsvFile, CustomRule, ErrorKind, Import, Undecided, Verdict};
 use saylau_tally::{Base, ListSettings, Method, Threshold, ThresholdIn};
 
 fn import(kind: ContestKind, text: &str) -> Import {
@@ -91,7 +91,7 @@ fn ballot_papers_and_voters_are_per_constituency() {
     assert_eq!(verdicts.collect::<Vec<_>>(), [Verdict::Elected("Ash".into()), Verdict::NoQuorum]);
 
     let ballots = "constituency,choice\n1,Ash\n2,Oak\n1,Ash\n2,Fir\n2,Fir\n1,Elm\n";
-    let seats = import(ContestKind::Custom(Rule::Plurality { seats: 1 }), ballots);
+    let seats = import(ContestKind::Custom(CustomRule::Plurality { seats: 1 }), ballots);
     assert_eq!(votes(&seats), ["1: Ash 2, Elm 1", "2: Fir 2, Oak 1"]);
     let swapped = seats.candidates_in("1", ["Ash", "Elm", "Oak"]).candidates_in("2", ["Fir", "Yew"]);
     assert_eq!(questions(&swapped), ["choice-unknown a.csv:3"]);
@@ -156,7 +156,8 @@ fn answers_and_options_settle_questions() {
     let cancelled = president("ballot,choice,status\n1,Ash,cast\n2,Elm,cancelled\n3,Ash,cast\n4,Elm,cast\n");
     assert_eq!(votes(&cancelled.clone().option("only", "status=cast,cancelled")), ["nation: Ash 2, Elm 2"]);
     assert_eq!(votes(&answered(cancelled)), ["nation: Ash 2, Elm 1"]);
-    let approval = import(ContestKind::Custom(Rule::Plurality { seats: 2 }), "choice\nAsh|Elm\nAsh\nOak|Ash\nElm\n");
+    let approval =
+        import(ContestKind::Custom(CustomRule::Plurality { seats: 2 }), "choice\nAsh|Elm\nAsh\nOak|Ash\nElm\n");
     assert_eq!(votes(&answered(approval.clone())), ["nation: Ash 1, Elm 1, Oak 0"]);
     assert_eq!(votes(&approval.option("votes-each", "any")), ["nation: Ash 3, Elm 2, Oak 1"]);
 }
@@ -215,7 +216,7 @@ fn invalid_setting_or_file_is_an_error() {
 fn allocates_constituency_seats_under_national_threshold() {
     let text = "constituency,party,votes\nNorth,River,60\nNorth,Marsh,1\nNorth,Others,39\nSouth,River,50\nSouth,Marsh,38\nSouth,Others,12\n";
     let bar = Some(Threshold::percent(20).unwrap());
-    let rule = Rule::PartyList { seats: 1, bar, base: Base::Valid, method: Method::DHondt };
+    let rule = CustomRule::PartyList { seats: 1, bar, base: Base::Valid, method: Method::DHondt };
     let lists = import(ContestKind::Custom(rule), text).seats_in("North", 3);
     let settings = ListSettings::new().others("Others");
     let south = |settings| verdict(&lists.clone().seats_in("South", 2).list_settings(settings));

@@ -6,7 +6,6 @@
 mod agreement;
 mod ballots;
 mod calendar;
-mod commission;
 mod corrections;
 mod described;
 mod errors;

@@ -6,10 +6,11 @@ use std::path::{Path, PathBuf};
 use saylau_ingest::{Options, load};
 use saylau_manifest::ElectionFile;
 use saylau_manifest::manifest::{
-    BarFormat, Choice, ColumnName, ContestFormat, ElectionFormat, FileCell, KindFormat, NoChoice, RuleFormat, RuleName,
-    SourceFormat, unspanned,
+    BarFormat, Choice, ColumnName, ContestFormat, ElectionFormat, FileCell, NoChoice, RuleFormat, SourceFormat,
+    unspanned,
 };
 use saylau_tally::text::Text;
+use saylau_tally::{Kind, Rule};
 
 fn fixtures() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fixtures")
@@ -67,9 +68,9 @@ fn written_file_loads_to_same_counts() {
 fn writes_sections_and_omits_defaults() {
     let mut election = ElectionFormat::new("club".into(), "2024-06-09".parse().unwrap(), Text::same("Club"));
     election.confirmed.push("name=Kim".into());
-    let mut rule = RuleFormat::new(RuleName::Question);
-    rule.bar = Some(unspanned(BarFormat::of_option(">1/2")));
-    let mut contest = ContestFormat::new("motion".into(), KindFormat::Custom);
+    let mut rule = RuleFormat::new(Rule::Question);
+    rule.bar = Some(unspanned(BarFormat::from(saylau_tally::Threshold::MAJORITY)));
+    let mut contest = ContestFormat::new("motion".into(), Kind::Custom);
     contest.rule = Some(unspanned(rule));
     election.contest.push(unspanned(contest));
     let mut source = Choice::new(vec!["votes.csv".into()]);

@@ -3,13 +3,13 @@
 use crate::election_folder::TOML;
 use crate::request::law_format;
 use crate::{Election, Error};
-use saylau_ingest::import::{DraftChoices, DraftKind, DraftRule, words};
+use saylau_ingest::import::{DraftChoices, words};
 use saylau_manifest::manifest::{
-    BarFormat, Cells, ColumnName, CommissionFormat, ConstituencyFormat, ContestFormat, CorrectionsFormat,
-    DelimiterFormat, ElectionFormat, ForContests, KindFormat, MethodName, Name, OptionFormat, RegisterColumnsFormat,
-    RegisterFormat, RuleFormat, RuleName, SourceFormat, Wide, unspanned,
+    Cells, ColumnName, CommissionFormat, ConstituencyFormat, ContestFormat, CorrectionsFormat, DelimiterFormat,
+    ElectionFormat, ForContests, Name, OptionFormat, RegisterColumnsFormat, RegisterFormat, RuleFormat, SourceFormat,
+    Wide, unspanned,
 };
-use saylau_tally::Base;
+use saylau_tally::{Kind, Rule};
 use std::collections::BTreeSet;
 
 use jiff::civil::Date;
@@ -39,7 +39,7 @@ pub struct Beginning {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewContest {
     /// The kind of contest, such as presidential or referendum.
-    pub kind: DraftKind,
+    pub kind: Kind,
     /// The contest's title.
     pub title: String,
     /// The options on the contest's ballot papers, in order.
@@ -223,23 +223,13 @@ impl NewContest {
 
     /// The seats of a maslikhat that go to party lists.
     fn list_seats(&self) -> Option<u64> {
-        self.seats.filter(|_| self.kind == DraftKind::Maslikhat && self.constituencies().is_empty())
+        self.seats.filter(|_| self.kind == Kind::Maslikhat && self.constituencies().is_empty())
     }
 
     fn format(&self, id: String) -> ContestFormat {
         let title = Some(unspanned(Name(Text::same(&self.title))));
-        let kind = match self.kind {
-            DraftKind::President => KindFormat::President,
-            DraftKind::Majilis | DraftKind::MajilisList => KindFormat::MajilisList,
-            DraftKind::KurultaiList => KindFormat::KurultaiList,
-            DraftKind::MajilisConstituency => KindFormat::MajilisConstituency,
-            DraftKind::Senate => KindFormat::Senate,
-            DraftKind::Maslikhat if self.list_seats().is_some() => KindFormat::MaslikhatList,
-            DraftKind::Maslikhat => KindFormat::Maslikhat,
-            DraftKind::Referendum => KindFormat::Referendum,
-            _ => KindFormat::Custom,
-        };
-        let rule = RuleFormat::new(self.seats.map_or(RuleName::Count, |_| RuleName::Plurality));
+        let kind = self.kind.of_contest(self.list_seats().is_some());
+        let rule = RuleFormat::new(self.seats.map_or(Rule::Count, |_| Rule::Plurality));
         let lists = self.list_seats().map(|seats| ConstituencyFormat {
             name: title.clone(),
             seats: Some(seats),
@@ -257,8 +247,7 @@ impl NewContest {
         };
         ContestFormat {
             title,
-            rule: (kind == KindFormat::Custom)
-                .then(|| unspanned(RuleFormat { seats: self.seats.map(unspanned), ..rule })),
+            rule: (kind == Kind::Custom).then(|| unspanned(RuleFormat { seats: self.seats.map(unspanned), ..rule })),
             option: self.paper(""),
             constituency: lists.into_iter().chain(self.constituencies().into_iter().map(constituency)).collect(),
             ..ContestFormat::new(id, kind)
@@ -270,7 +259,7 @@ impl NewContest {
         let option = |NewOption { name, .. }: &NewOption| {
             let role = match words::option_role(name) {
                 role @ OptionRole::AgainstAll => role,
-                role @ (OptionRole::Yes | OptionRole::No) if self.kind == DraftKind::Referendum => role,
+                role @ (OptionRole::Yes | OptionRole::No) if self.kind == Kind::Referendum => role,
                 _ => OptionRole::Contender,
             };
             OptionFormat { role, ..OptionFormat::new(name.clone()) }
@@ -298,7 +287,7 @@ impl Election {
         let (resolved, settings) = (self.resolve()?, &self.settings);
         let part = settings.part.clone().unwrap_or_default();
         let mut manifest = beginning.manifest(&Signatories { part, ..Signatories::default() });
-        manifest.law = law_format(resolved.edition, settings.quorum.as_deref());
+        manifest.law = law_format(resolved.edition, settings.quorum);
         manifest.commission = resolved.commission()?.map(unspanned);
         for rule in manifest.contest.iter_mut().filter_map(|contest| contest.get_mut().rule.as_mut()) {
             *rule = unspanned(rule_format(&settings.choices));
@@ -309,28 +298,9 @@ impl Election {
 
 /// Returns the rule of a custom contest without ranks. Omitted options get the same defaults as in a draft from files.
 fn rule_format(choices: &DraftChoices) -> RuleFormat {
-    let seats = Some(unspanned(choices.seats.unwrap_or(1)));
-    let with_bar = |rule, default: Option<&str>| RuleFormat {
-        bar: choices.bar.as_deref().or(default).map(|bar| unspanned(BarFormat::of_option(bar))),
-        base: Some(unspanned(if choices.base.as_deref() == Some("ballots") { Base::Ballots } else { Base::Valid })),
-        ..RuleFormat::new(rule)
-    };
-    let method = match choices.method.as_deref() {
-        Some("d-hondt") => MethodName::DHondt,
-        Some("sainte-lague") => MethodName::SainteLague,
-        _ => MethodName::LargestRemainders,
-    };
-    match choices.rule {
-        Some(DraftRule::Plurality) => RuleFormat { seats, ..RuleFormat::new(RuleName::Plurality) },
-        Some(DraftRule::PartyList) => {
-            RuleFormat { seats, method: Some(unspanned(method)), ..with_bar(RuleName::PartyList, None) }
-        }
-        Some(DraftRule::Majority) => {
-            RuleFormat { runoff: Some(unspanned(true)), ..with_bar(RuleName::Majority, Some(">50")) }
-        }
-        Some(DraftRule::Question) => with_bar(RuleName::Question, Some(">50")),
-        _ => RuleFormat::new(RuleName::Count),
-    }
+    let rule = choices.rule.filter(|rule| !rule.is_ranked()).unwrap_or(Rule::Count);
+    let seats = matches!(rule, Rule::Plurality | Rule::PartyList).then(|| unspanned(choices.seats.unwrap_or(1)));
+    RuleFormat { seats, ..choices.rule_format(rule) }
 }
 
 fn protocols_file(contest: &str) -> String {

@@ -5,9 +5,9 @@ use std::ops::RangeInclusive;
 use saylau_i18n::message::{Message, say};
 use saylau_i18n::shell::shell_word;
 use saylau_ingest::import::{Argument, Role};
+use saylau_manifest::threshold;
 use saylau_sources::alike::fold;
 use saylau_tally::Threshold;
-use saylau_tally::share::Ratio;
 
 use crate::request::Controls;
 use crate::settings::split_list_threshold;
@@ -45,13 +45,32 @@ impl Claims {
     ///
     /// Returns an error if it contradicts an earlier option.
     pub(crate) fn add(&mut self, option: &str, value: &str) -> Result<(), Message> {
-        for claim in Claim::parse(option, value).unwrap_or_default() {
-            let second = format!("--{option} {}", shell_word(value));
-            if let Some((_, first)) = self.0.iter().find(|(earlier, _)| claim.contradicts(earlier)) {
-                return Err(contradiction(first, &second));
-            }
-            self.0.push((claim, second));
+        Claim::parse(option, value)
+            .unwrap_or_default()
+            .into_iter()
+            .try_for_each(|claim| self.push(claim, option, value))
+    }
+
+    /// Records the threshold of a list, as [`add`](Self::add) does.
+    pub(crate) fn add_threshold(&mut self, list: &str, threshold: Threshold) -> Result<(), Message> {
+        self.push(
+            Claim::List(fold(list), threshold),
+            "list-threshold",
+            &format!("{list}={}", threshold::format(threshold)),
+        )
+    }
+
+    /// Records a control figure, as [`add`](Self::add) does.
+    pub(crate) fn add_figure(&mut self, figure: &'static str, number: u64) -> Result<(), Message> {
+        self.push(Claim::Figure(figure, number), "expect", &format!("{figure}={number}"))
+    }
+
+    fn push(&mut self, claim: Claim, option: &str, value: &str) -> Result<(), Message> {
+        let second = format!("--{option} {}", shell_word(value));
+        if let Some((_, first)) = self.0.iter().find(|(earlier, _)| claim.contradicts(earlier)) {
+            return Err(contradiction(first, &second));
         }
+        self.0.push((claim, second));
         Ok(())
     }
 
@@ -80,7 +99,7 @@ impl Claim {
         let claim = match option {
             "list-threshold" => {
                 let (list, share) = split_list_threshold(value)?;
-                Self::List(fold(list), parse_threshold(share)?)
+                Self::List(fold(list), threshold::parse(share).ok()?)
             }
             "expect" => return value.split(',').map(Self::parse_figure).collect(),
             "same" => Argument::parse_same(value).map(|(spelling, name)| Self::Spelling(spelling, Some(name)))?,
@@ -146,12 +165,4 @@ impl ColumnRef {
 fn can_share_column(a: Role, b: Role) -> bool {
     let is_place = |role| matches!(role, Role::Region | Role::Place | Role::Constituency | Role::Contest);
     a == b || (a == Role::Station && is_place(b)) || (b == Role::Station && is_place(a))
-}
-
-/// Parses a share such as `8`, `7.5%` or `>2/25`.
-fn parse_threshold(text: &str) -> Option<Threshold> {
-    let share = text.trim_matches(['>', '=', '%', ' ']);
-    let ratio = share.parse().ok().or_else(|| Ratio::from_percent(saylau_sources::values::percentage(share)?).ok())?;
-    let is_strict = text.starts_with('>') && !text.starts_with(">=");
-    Some(if is_strict { Threshold::MoreThan(ratio) } else { Threshold::NotLessThan(ratio) })
 }

@@ -16,14 +16,18 @@ use saylau_tally::text::Id;
 
 use crate::Error;
 
-/// A wrapper around [`saylau_ingest::Decided`] that returns user-facing errors.
-pub struct Decided(saylau_ingest::Decided);
+/// A decided election, with user-facing errors.
+pub struct Decided {
+    inner: saylau_ingest::Decided,
+    /// The result of an earlier election, if `election.toml` names one.
+    previous: Option<Previous>,
+}
 
 impl Deref for Decided {
     type Target = saylau_ingest::Decided;
 
     fn deref(&self) -> &Self::Target {
-        &self.0
+        &self.inner
     }
 }
 
@@ -59,9 +63,9 @@ impl Decided {
             Previous::of(bytes, &loaded.election).map_err(invalid)
         });
         let previous = previous.transpose()?;
-        match saylau_ingest::Decided::new(loaded, edition, previous)? {
-            (decided, None) => Ok(Self(decided)),
-            (decided, Some(error)) => Err(law_error(&error, folder).with_undecidable(Self(decided), folder)),
+        match saylau_ingest::Decided::new(loaded, edition)? {
+            (inner, None) => Ok(Self { inner, previous }),
+            (inner, Some(error)) => Err(law_error(&error, folder).with_undecidable(Self { inner, previous }, folder)),
         }
     }
 
@@ -71,7 +75,7 @@ impl Decided {
     ///
     /// Returns an error if the edition of the law cannot be serialised for the record.
     pub fn certification(&self, provisional: bool) -> Result<Certification<'_>, Error> {
-        Ok(self.0.certification(provisional)?)
+        Ok(saylau_report::certification(self, self.previous.as_ref(), provisional)?)
     }
 }
 
@@ -105,10 +109,9 @@ fn no_edition_error(election: &Election) -> Error {
 /// # Errors
 ///
 /// Returns an error listing the known editions if `name` matches none of them.
-pub fn edition_named(name: &str) -> Result<&'static Edition, Error> {
+pub fn edition_named(name: &str) -> Result<&'static Edition, Message> {
     Edition::named(name).ok_or_else(|| {
         let known: Vec<&str> = Edition::all().iter().map(Edition::name).collect();
         say!("unknown edition of the law `{name}`; use one of {}, or a date such as 2004-09-19", known.join(", "))
-            .into()
     })
 }

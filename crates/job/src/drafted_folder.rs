@@ -371,7 +371,7 @@ pub(crate) fn input_changed_error(file: &Path) -> Error {
 
 #[cfg(test)]
 mod tests {
-    use saylau_ingest::import::DraftKind;
+    use saylau_tally::Kind;
 
     use super::*;
     use crate::{Election, Input};
@@ -381,7 +381,7 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let (file, ballots) = (dir.path().join("b.csv"), "ballot,station,choice\n1,A,Ash\n2,A,Elm\n3,A,Ash\n");
         fs::write(&file, ballots).unwrap();
-        let election = Election::new(DraftKind::President, jiff::civil::date(2005, 12, 4));
+        let election = Election::new(Kind::President, jiff::civil::date(2005, 12, 4));
         let result = election.ballots(Input::path(&file)).certify().unwrap();
         fs::write(&file, format!("{ballots}4,A,Elm\n")).unwrap();
 

@@ -5,8 +5,9 @@ use std::sync::Arc;
 
 use jiff::civil::Date;
 use saylau_i18n::message::Message;
-use saylau_ingest::import::DraftKind;
+use saylau_ingest::import::invalid_value;
 use saylau_sources::ballots::Scanner;
+use saylau_tally::Kind;
 
 use crate::contradictions::Claims;
 use crate::request::Voters;
@@ -21,7 +22,7 @@ use crate::{Answer, ElectionResult, Error, Input, Reading};
 #[must_use]
 pub struct Election {
     pub(crate) settings: Settings,
-    claims: Claims,
+    pub(crate) claims: Claims,
     pub(crate) inputs: Vec<(InputKind, Input)>,
     pub(crate) progress: Option<Arc<dyn Fn(u64) + Send + Sync>>,
     /// The error for the first invalid option, reported when the election is read or certified.
@@ -47,10 +48,10 @@ pub(crate) enum InputKind {
 impl Election {
     /// Creates an election governed by the law in force on `date`, the day of voting. To use a custom rule instead,
     /// pass `Kind::Custom` and call [`rule`](Self::rule).
-    pub fn new(kind: DraftKind, date: Date) -> Self {
+    pub fn new(kind: Kind, date: Date) -> Self {
         let mut election = Self::default();
         (election.settings.choices.kind, election.settings.choices.date) = (kind, Some(date));
-        election
+        election.checked(Kind::OF_ELECTION.contains(&kind).ok_or_else(|| invalid_value("kind", kind.name())))
     }
 
     /// Creates an election from a folder that contains an `election.toml`. You can still add a runoff, decisions,
@@ -145,6 +146,11 @@ impl Election {
     pub fn option(mut self, name: &str, value: impl fmt::Display) -> Self {
         let value = value.to_string();
         let result = self.settings.set(name, &value).and_then(|()| self.claims.add(name, &value));
+        self.checked(result)
+    }
+
+    /// Keeps the error of `result` if it is the first one.
+    pub(crate) fn checked(mut self, result: Result<(), Message>) -> Self {
         self.first_error = self.first_error.or(result.err());
         self
     }
@@ -156,7 +162,7 @@ impl Election {
         for (name, value) in answer.options() {
             match name {
                 "kind" => self.settings.choices.rule = None,
-                "rule" => self.settings.choices.kind = DraftKind::Custom,
+                "rule" => self.settings.choices.kind = Kind::Custom,
                 _ => {}
             }
             self.claims.make_way_for(name, value);

@@ -4,9 +4,11 @@
 use saylau_i18n::Phrases;
 use saylau_i18n::message::{Message, say};
 use saylau_ingest::Loaded;
-use saylau_ingest::import::{DraftChoices, DraftKind, DraftRule, Open};
+use saylau_ingest::import::{DraftChoices, Open};
+use saylau_manifest::manifest::MethodName;
 use saylau_tally::law::Edition;
 use saylau_tally::mapping::Meaning;
+use saylau_tally::{Kind, Rule};
 
 use crate::contradictions::contradiction;
 use crate::planned::ResolvedElection;
@@ -31,17 +33,8 @@ pub(crate) fn validate_option_combinations(resolved: &ResolvedElection) -> Resul
     if let Some((option, other, _)) = requirements.into_iter().find(|(.., is_missing)| *is_missing) {
         return Err(say!("{option} can only be used with {other}").into());
     }
-    match settings.quorum.as_deref() {
-        Some(_) if settings.choices.rule.is_none() => {
-            return Err(say!("the law sets its own quorum; remove --quorum, or use --rule instead of --kind").into());
-        }
-        Some(share) if share.trim_start_matches(['>', '=', ' ', '0']).starts_with('.') && !share.ends_with('%') => {
-            return Err(say!(
-                "--quorum takes a percentage or a fraction: write 50 or 1/2 for half, or {share}% if that is what you meant"
-            )
-            .into());
-        }
-        _ => {}
+    if settings.quorum.is_some() && settings.choices.rule.is_none() {
+        return Err(say!("the law sets its own quorum; remove --quorum, or use --rule instead of --kind").into());
     }
     if settings.merge_small && settings.no_merge_small {
         return Err(contradiction("--merge-small", "--no-merge-small").into());
@@ -77,7 +70,7 @@ pub(crate) fn can_amend_folder(
 ///
 /// Returns an error if neither a kind nor a rule is set, or if the date is missing.
 pub fn has_rule_and_day(choices: &DraftChoices) -> Result<(), Error> {
-    if choices.kind == DraftKind::Custom && choices.rule.is_none() {
+    if choices.kind == Kind::Custom && choices.rule.is_none() {
         return Err(say!(
             "a rule is needed to decide who is elected: add --rule plurality if the most votes win, or --rule majority \
              if more than half are required; the other rules are party-list, question, instant-runoff and stv"
@@ -92,25 +85,23 @@ pub fn has_rule_and_day(choices: &DraftChoices) -> Result<(), Error> {
 
 /// Returns an error if an option is set that the chosen law or rule does not use.
 pub(crate) fn reject_unused_options(choices: &DraftChoices, named_edition: Option<&Edition>) -> Result<(), Error> {
-    let (threshold, base) = (("--threshold", choices.bar.is_some()), ("--base", choices.base.is_some()));
+    let (threshold, base) = (("--threshold", choices.threshold.is_some()), ("--base", choices.base.is_some()));
     let (method, seats) =
         (("--method", choices.method.is_some()), ("--seats", choices.seats.is_some_and(|seats| seats != 1)));
     // The law fixes the number of seats, except for maslikhat lists. `--seats` may still repeat the statutory number.
     let accepts_seats = |kind| match (kind, named_edition.or_else(|| choices.date.and_then(Edition::on))) {
-        (DraftKind::Maslikhat, edition) => edition.is_none_or(|edition| edition.maslikhat_lists().is_some()),
-        (DraftKind::Majilis | DraftKind::MajilisList | DraftKind::KurultaiList, edition) => {
+        (Kind::Maslikhat, edition) => edition.is_none_or(|edition| edition.maslikhat_lists().is_some()),
+        (Kind::Majilis | Kind::MajilisList | Kind::KurultaiList, edition) => {
             edition.is_none_or(|edition| choices.seats == Some(edition.list_seats().value))
         }
         _ => false,
     };
     let (unused, by): (&[_], _) = match (choices.kind, choices.rule) {
-        (DraftKind::Custom, Some(rule @ (DraftRule::Majority | DraftRule::Question))) => {
+        (Kind::Custom, Some(rule @ (Rule::Majority | Rule::Question))) => {
             (&[seats, method], format!("--rule {}", rule.name()))
         }
-        (DraftKind::Custom, Some(rule @ DraftRule::Plurality)) => {
-            (&[threshold, base, method], format!("--rule {}", rule.name()))
-        }
-        (DraftKind::Custom, _) => return Ok(()),
+        (Kind::Custom, Some(rule @ Rule::Plurality)) => (&[threshold, base, method], format!("--rule {}", rule.name())),
+        (Kind::Custom, _) => return Ok(()),
         (kind, Some(_)) => (&[("--rule", true)], format!("--kind {}", kind.name())),
         (kind, _) if accepts_seats(kind) => (&[threshold, base, method], format!("--kind {}", kind.name())),
         (kind, _) => (&[threshold, base, method, seats], format!("--kind {}", kind.name())),
@@ -129,30 +120,29 @@ pub(crate) fn reject_unused_options(choices: &DraftChoices, named_edition: Optio
 ///
 /// Returns an error if an option does not apply to the chosen rule, or if `--rule stv` has no method.
 pub fn ranked_options_fit(choices: &DraftChoices) -> Result<(), Error> {
-    let has_stv_method = matches!(choices.method.as_deref(), Some("scotland" | "portland"));
+    let has_stv_method = matches!(choices.method, Some(MethodName::Scotland | MethodName::Portland));
     let Some(rule) = choices.rule.filter(|rule| rule.is_ranked()) else {
-        return match choices.ranked.first() {
+        return match choices.ranked.first_option() {
             _ if has_stv_method => Err(say!("this method requires --rule stv").into()),
-            Some((key, _)) => Err(say!("--{} needs --rule instant-runoff or --rule stv", key.replace('_', "-")).into()),
+            Some(option) => Err(say!("--{} needs --rule instant-runoff or --rule stv", option).into()),
             None => Ok(()),
         };
     };
-    let is_stv = rule == DraftRule::Stv;
+    let is_stv = rule == Rule::Stv;
     if is_stv && !has_stv_method {
         return Err(say!("add --method scotland or --method portland: they transfer surpluses differently and can elect different candidates").into());
     }
     if !is_stv && choices.seats.is_some_and(|seats| seats != 1) {
         return Err(say!("instant runoff fills one seat; for several, use --rule stv").into());
     }
-    let has = |name: &str| choices.ranked.iter().any(|(key, _)| *key == name);
     let unused = [
-        ("kind", choices.kind != DraftKind::Custom),
-        ("threshold", choices.bar.is_some()),
+        ("kind", choices.kind != Kind::Custom),
+        ("threshold", choices.threshold.is_some()),
         ("base", choices.base.is_some()),
         ("votes-each", choices.votes_each.is_some()),
         ("method", !is_stv && choices.method.is_some()),
-        ("batch", is_stv && has("batch")),
-        ("until-two", is_stv && has("until_two")),
+        ("batch", is_stv && choices.ranked.batch),
+        ("until-two", is_stv && choices.ranked.until_two),
     ];
     match unused.into_iter().find(|(_, is_set)| *is_set) {
         Some((option, _)) => {

@@ -60,7 +60,7 @@ pub(crate) fn plan_folder(folder: &InputPath, request: &Request) -> Result<Plan,
     };
     let files = files::expand(std::slice::from_ref(folder))?.into_iter().filter_map(named).collect();
     let mut request = request.clone();
-    request.edition = request.edition.or_else(|| loaded.as_ref().ok()?.named_edition());
+    request.edition = request.edition.or_else(|| loaded.as_ref().ok()?.election.named_edition());
     request.reading.confirmed.extend(ElectionFormat::parse(&toml).into_iter().flat_map(|stored| stored.confirmed));
     let mut plan = Plan::new(toml, files, loaded);
     plan.is_stored = true;

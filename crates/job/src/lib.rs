@@ -11,6 +11,7 @@
 
 mod amend;
 mod beginning;
+mod below;
 mod contradictions;
 mod counted;
 mod decided;
@@ -29,6 +30,7 @@ mod history;
 mod importing;
 mod inline_candidates;
 mod input;
+mod keys;
 mod names;
 mod open_question;
 mod option_errors;
@@ -54,6 +56,7 @@ mod verify;
 pub use self::amend::lapsed::lapse_warning;
 pub use self::amend::list_settings::with_settings_of;
 pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
+pub use self::below::load_options;
 #[doc(hidden)]
 pub use self::contradictions::{contradiction, contradicts};
 #[doc(hidden)]
@@ -68,6 +71,7 @@ pub use self::folder_update::keep_before;
 #[doc(hidden)]
 pub use self::history::HISTORY;
 pub use self::input::{Files, Input};
+pub use self::keys::announced;
 pub use self::outcome::{BallotPaper, Outcome};
 pub use self::plan::Plan;
 #[doc(hidden)]

@@ -8,7 +8,7 @@ use saylau_i18n::message::{Message, say};
 use saylau_i18n::wording::{self, Names};
 use saylau_record::certification::Certification;
 use saylau_tally::election::Election;
-use saylau_tally::finding::LaterCode;
+use saylau_tally::finding::Code;
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{self, Determination, Outcome, QuestionKind};
 use saylau_tally::text::{Id, Language, visible};
@@ -31,7 +31,7 @@ fn placeholder_answer(options: &[(&str, &str)], meaning: Message) -> Answer {
 /// Returns the description of an answer that accepts the open findings, including which votes would be left out.
 fn describe_acceptance(certification: &Certification) -> Message {
     let open: Vec<_> = certification.open_findings().collect();
-    let missing = open.iter().filter(|finding| finding.code == LaterCode::PartMissing.name());
+    let missing = open.iter().filter(|finding| finding.code == Code::PartMissing);
     let parts: BTreeSet<&str> = missing.filter_map(|finding| finding.text("part")).collect();
     let parts = parts.into_iter().map(visible).collect::<Vec<_>>().join(", ");
     let lines: BTreeSet<_> =

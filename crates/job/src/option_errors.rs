@@ -3,8 +3,8 @@
 
 use saylau_i18n::message::{Message, say};
 use saylau_i18n::shell::shell_word;
-use saylau_ingest::import::DraftKind;
 use saylau_sources::error::Error as InputError;
+use saylau_tally::Kind;
 use saylau_tally::text::Language;
 
 use crate::election_folder::TOML;
@@ -18,18 +18,17 @@ impl ResolvedElection<'_> {
         let Some((key, toml_value)) = line else { return error };
         let (choices, localised) = (&self.settings.choices, |language| error.message_in(language).to_owned());
         let message = Message::in_each_language(localised);
-        let (file, message) =
-            match (self.source_option(key, toml_value, error.message()), self.hints.second_date.zip(choices.date)) {
-                (Some(("--second-date", _)), Some((second, first))) if second < first => {
-                    (String::new(), say!("--second-date {second} is before --date {first}"))
-                }
-                (Some((option, value)), _) => (String::new(), say!("`{option} {}`: {message}", shell_word(&value))),
-                // Only the candidates table can supply an ID; the vote files contain just names.
-                (None, _) => match &self.hints.candidates {
-                    Some(table) if key == "id" => (table.display().to_string(), message),
-                    _ => return error,
-                },
-            };
+        let (file, message) = match (self.source_option(key, toml_value), self.hints.second_date.zip(choices.date)) {
+            (Some(("--second-date", _)), Some((second, first))) if second < first => {
+                (String::new(), say!("--second-date {second} is before --date {first}"))
+            }
+            (Some((option, value)), _) => (String::new(), say!("`{option} {}`: {message}", shell_word(&value))),
+            // Only the candidates table can supply an ID; the vote files contain just names.
+            (None, _) => match &self.hints.candidates {
+                Some(table) if key == "id" => (table.display().to_string(), message),
+                _ => return error,
+            },
+        };
         let mapped = InputError::new(error.kind(), file, message);
         match error.help_text() {
             _ if toml_value == "\"majilis-list\"" => {
@@ -40,9 +39,8 @@ impl ResolvedElection<'_> {
         }
     }
 
-    /// Returns the option that produced the line `key = toml_value`, and its value as the user passed it. If the line
-    /// has several values, picks the one that `error` quotes.
-    fn source_option(&self, key: &str, toml_value: &str, error: &str) -> Option<(&'static str, String)> {
+    /// Returns the option that produced the line `key = toml_value`, and its value as the user passed it.
+    fn source_option(&self, key: &str, toml_value: &str) -> Option<(&'static str, String)> {
         let Self { settings, hints, decisions, .. } = self;
         let choices = &settings.choices;
         if let Some((spelling, name)) =
@@ -52,15 +50,7 @@ impl ResolvedElection<'_> {
         }
         let (option, value) = match key {
             "date" => ("--second-date", hints.second_date?.to_string()),
-            "kind" if choices.kind != DraftKind::Custom => ("--kind", choices.kind.name().to_owned()),
-            "bar" => return Some(("--threshold", choices.bar.clone()?)),
-            "list_threshold" => {
-                let is_quoted =
-                    |(_, share): &&(String, String)| error.contains(share.trim_matches(['>', '=', '%', ' ']));
-                let (list, share) = hints.list_thresholds.iter().find(is_quoted).or(hints.list_thresholds.last())?;
-                return Some(("--list-threshold", format!("{list}={share}")));
-            }
-            "quorum" => return Some(("--quorum", settings.quorum.clone()?)),
+            "kind" if choices.kind != Kind::Custom => ("--kind", choices.kind.name().to_owned()),
             "present" => ("--present", hints.present?.to_string()),
             "id" => ("--id", choices.id.clone()?),
             "title" => ("--title", choices.title.clone()?),

@@ -1,12 +1,12 @@
 //! Ballot papers, vote totals and outcomes for each constituency.
 
-use saylau_record::deputies;
 use saylau_record::record::Record;
 use saylau_tally::Verdict;
 use saylau_tally::count::ContestSums;
 use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::outcome::Outcome as Decided;
 use saylau_tally::text::{Id, Language, Text};
+use serde::ser::{Serialize, SerializeStruct, Serializer};
 
 /// The candidates, lists or answers for one contest in one constituency, with their votes.
 #[derive(Clone, Debug)]
@@ -70,6 +70,21 @@ pub struct Outcome {
     deputies: Vec<(Id, String)>,
 }
 
+/// Serialises the `contest`, `constituency`, `votes`, `verdict` and `deputies`, with English names.
+impl Serialize for Outcome {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let language = Language::English;
+        let deputies = self.deputies.iter().map(|(list, name)| (self.paper.name(list, language), name));
+        let mut outcome = serializer.serialize_struct("Outcome", 5)?;
+        outcome.serialize_field("contest", self.paper.contest())?;
+        outcome.serialize_field("constituency", self.paper.constituency())?;
+        outcome.serialize_field("votes", &self.paper.votes(language))?;
+        outcome.serialize_field("verdict", &self.verdict(language))?;
+        outcome.serialize_field("deputies", &deputies.collect::<Vec<_>>())?;
+        outcome.end()
+    }
+}
+
 impl Outcome {
     pub(crate) fn from_record(record: &Record) -> Vec<Self> {
         let mut outcomes = Vec::new();
@@ -81,10 +96,9 @@ impl Outcome {
                 for (list, ..) in
                     paper.options.iter().filter(|_| matches!(determination.outcome, Decided::Seats { .. }))
                 {
-                    let note = deputies::of_list(record, (&contest.id, &determination.constituency, list));
-                    list_deputies.extend(
-                        note.into_iter().flat_map(deputies::named).map(|(_, name)| (list.clone(), name.to_owned())),
-                    );
+                    let deputies = record.deputies_of(&contest.id, &determination.constituency, list);
+                    let named = deputies.into_iter().flat_map(|deputies| &deputies.named);
+                    list_deputies.extend(named.map(|deputy| (list.clone(), deputy.name.clone())));
                 }
                 Some(Self { paper, decided: determination.outcome.clone(), deputies: list_deputies })
             }));

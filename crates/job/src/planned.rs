@@ -16,7 +16,7 @@ use crate::request::{Controls, Decisions, Hints, Levels, Purpose, Request, Voter
 use crate::settings::Settings;
 use crate::signed_results::{is_result, results_in};
 use crate::succession::Succession;
-use crate::{Election, Error, Members, Plan, edition_named, guards, inline_candidates, input};
+use crate::{Election, Error, Members, Plan, guards, inline_candidates, input};
 
 /// A plan together with the store that contains its files.
 pub struct Planned {
@@ -77,7 +77,7 @@ impl Election {
         };
         let decisions = Decisions { corrections: paths(InputKind::Corrections).pop(), ..settings.decisions.clone() };
         let (files, members) = (paths(InputKind::Votes), paths(InputKind::Commission).pop());
-        let edition = settings.law.as_deref().map(edition_named).transpose()?;
+        let edition = settings.edition;
         let controls = Controls { tables: paths(InputKind::Controls), ..settings.controls.clone() };
         let levels = Levels {
             part: settings.part.clone(),
@@ -178,7 +178,12 @@ impl ResolvedElection<'_> {
 
     pub(crate) fn options(&self) -> Options<'_> {
         let progress = self.election.progress.as_deref().map(|progress| progress as &(dyn Fn(u64) + Sync));
-        Options { progress, scanner: self.settings.scanner, max_bytes: self.settings.max_bytes, ..Options::default() }
+        Options {
+            progress,
+            scanner: self.settings.scanner,
+            max_bytes: self.settings.max_bytes,
+            ..crate::load_options()
+        }
     }
 
     pub(crate) fn commission(&self) -> Result<Option<CommissionFormat>, Error> {
@@ -237,7 +242,7 @@ impl ResolvedElection<'_> {
             commission: self.commission()?,
             edition: self.edition,
             day: settings.choices.date,
-            quorum: settings.quorum.as_deref(),
+            quorum: settings.quorum,
             options: self.options(),
             purpose,
             digests,

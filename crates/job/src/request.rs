@@ -7,14 +7,13 @@ use saylau_i18n::message::{Message, say};
 use saylau_ingest::Options;
 use saylau_ingest::checks::Check;
 use saylau_ingest::grouped::Digests;
-use saylau_ingest::import::{
-    Answer, Argument, DraftChoices, DraftKind, ImportError, Question, ReadOptions, joined, words,
-};
-use saylau_manifest::manifest::{BarFormat, CommissionFormat, LawFormat, unspanned};
+use saylau_ingest::import::{Answer, Argument, DraftChoices, ImportError, Question, ReadOptions, joined, words};
+use saylau_manifest::manifest::{CommissionFormat, LawFormat, unspanned};
 use saylau_sources::input::InputPath;
-use saylau_tally::ThresholdIn;
+use saylau_tally::Kind;
 use saylau_tally::election::Role;
 use saylau_tally::law::Edition;
+use saylau_tally::{Threshold, ThresholdIn};
 
 /// The name of write-ins that are counted under the law.
 const OTHER_CANDIDATES: &str = "Other candidates";
@@ -38,7 +37,7 @@ pub(crate) struct Request<'a> {
     pub edition: Option<&'static Edition>,
     /// The day of voting, if the user gave it. `choices` may have a stand-in.
     pub day: Option<Date>,
-    pub quorum: Option<&'a str>,
+    pub quorum: Option<Threshold>,
     pub options: Options<'a>,
     pub purpose: Purpose,
     pub digests: Digests,
@@ -75,8 +74,8 @@ pub(crate) struct Hints {
     /// The names that stand for lists or candidates that are not named.
     pub others: Vec<String>,
     pub threshold_in: Option<ThresholdIn>,
-    /// The lists with a threshold of their own, each with its share as `--threshold` takes it.
-    pub list_thresholds: Vec<(String, String)>,
+    /// The lists with a threshold of their own.
+    pub list_thresholds: Vec<(String, Threshold)>,
 }
 
 /// The value of `--voters`.
@@ -150,10 +149,10 @@ impl Controls {
 }
 
 /// Returns the table `[law]` for `--law` and `--quorum`.
-pub(crate) fn law_format(edition: Option<&Edition>, quorum: Option<&str>) -> LawFormat {
+pub(crate) fn law_format(edition: Option<&Edition>, quorum: Option<Threshold>) -> LawFormat {
     LawFormat {
         edition: edition.map(|edition| unspanned(edition.name().to_owned())),
-        quorum: quorum.map(|quorum| unspanned(BarFormat::of_option(quorum))),
+        quorum: quorum.map(|quorum| unspanned(quorum.into())),
     }
 }
 
@@ -215,9 +214,9 @@ impl Request<'_> {
     pub(crate) fn fit_to_law(&mut self) -> Result<(), ImportError> {
         let is_named = self.edition.is_some();
         self.choices.kind = match (self.choices.kind, self.law().map(Edition::has_senate)) {
-            (DraftKind::Majilis, Some(false)) => DraftKind::KurultaiList,
-            (DraftKind::MajilisList, Some(false)) if is_named => DraftKind::KurultaiList,
-            (DraftKind::KurultaiList, Some(true)) if is_named => DraftKind::MajilisList,
+            (Kind::Majilis, Some(false)) => Kind::KurultaiList,
+            (Kind::MajilisList, Some(false)) if is_named => Kind::KurultaiList,
+            (Kind::KurultaiList, Some(true)) if is_named => Kind::MajilisList,
             (kind, _) => kind,
         };
         if self.day.is_none() && self.purpose == Purpose::Outcome {
@@ -233,7 +232,7 @@ impl Request<'_> {
 
     /// Gives write-ins that `--others` names an ordinary name, under a law whose ballot papers have no line for them.
     pub(crate) fn rename_write_ins(&mut self) {
-        let is_by_law = self.choices.kind != DraftKind::Custom;
+        let is_by_law = self.choices.kind != Kind::Custom;
         for name in self.hints.others.iter_mut().filter(|name| is_by_law && words::option_role(name) == Role::WriteIn) {
             let written = std::mem::replace(name, OTHER_CANDIDATES.to_owned());
             self.reading.same.push((written, name.clone()));
@@ -246,10 +245,10 @@ impl Request<'_> {
         let (bar, of_1998) = (law.list_bar().value.ratio(), Edition::named("1998")?.list_bar().value.ratio());
         let percent = 100 * bar.numerator() / bar.denominator();
         match self.choices.kind {
-            DraftKind::KurultaiList if !law.has_senate() => Some(say!(
+            Kind::KurultaiList if !law.has_senate() => Some(say!(
                 "On that day the Kurultai is elected, with a threshold of {percent}%. For the Majilis and 7%, add --law 1998."
             )),
-            DraftKind::Majilis | DraftKind::MajilisList if law.has_senate() && bar != of_1998 => {
+            Kind::Majilis | Kind::MajilisList if law.has_senate() && bar != of_1998 => {
                 Some(say!("On that day the threshold is {percent}%. For 7%, add --law 1998."))
             }
             _ => None,

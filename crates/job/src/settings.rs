@@ -4,16 +4,20 @@ use std::str::FromStr;
 
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, say};
-use saylau_ingest::import::{DraftChoices, DraftKind, DraftRule, ReadOptions, invalid_value, parse_flag, words};
+use saylau_i18n::shell::shell_word;
+use saylau_ingest::import::{DraftChoices, ReadOptions, invalid_value, parse_flag, words};
+use saylau_manifest::threshold;
 use saylau_sources::ballots::Scanner;
 use saylau_sources::values;
-use saylau_tally::ThresholdIn;
+use saylau_tally::Threshold;
+use saylau_tally::law::Edition;
+use saylau_tally::rules::ranked::SkippedRanks;
+use saylau_tally::{Kind, Rule};
+use serde::de::DeserializeOwned;
 
+use crate::decided::edition_named;
 use crate::election::InputKind;
 use crate::request::{Controls, Decisions, Hints, Voters};
-
-/// The keys of a ranked rule, in the order in which they are written to `election.toml`.
-const RANKED_KEYS: [&str; 6] = ["overvote", "skipped_ranks", "repeated", "ties", "batch", "until_two"];
 
 /// All settings of an election other than its inputs.
 #[derive(Clone, Default)]
@@ -31,8 +35,8 @@ pub(crate) struct Settings {
     pub part: Option<String>,
     /// The attached files that options refer to by name.
     pub named_files: Vec<(InputKind, String)>,
-    pub law: Option<String>,
-    pub quorum: Option<String>,
+    pub edition: Option<&'static Edition>,
+    pub quorum: Option<Threshold>,
     pub controls: Controls,
     pub is_provisional: bool,
     pub merge_small: bool,
@@ -73,8 +77,15 @@ impl Value<'_> {
         choices.iter().copied().find(|choice| name(*choice) == self.text).ok_or_else(|| self.invalid())
     }
 
-    fn parse_keyword(self, words: &[&'static str]) -> Result<String, Message> {
-        self.parse_choice(words, |word| word).map(str::to_owned)
+    /// Parses a word as `election.toml` spells it.
+    fn parse_word<T: DeserializeOwned>(self) -> Result<T, Message> {
+        toml::Value::from(self.text).try_into().map_err(|_| self.invalid())
+    }
+
+    /// Parses `share`, which is this value or a part of it.
+    fn parse_threshold(self, share: &str) -> Result<Threshold, Message> {
+        let option = format!("--{} {}", self.option, shell_word(self.text));
+        threshold::parse(share).map_err(|why| say!("`{option}`: {why}; {}", threshold::HELP))
     }
 
     fn parse_bool(self) -> Result<bool, Message> {
@@ -93,31 +104,20 @@ impl Settings {
         let (value, owned) = (Value { option, text }, text.to_owned());
         let Self { choices, hints, decisions, .. } = self;
         match option {
-            "kind" => choices.kind = value.parse_choice(DraftKind::ALL, DraftKind::name)?,
-            "rule" => choices.rule = Some(value.parse_choice(DraftRule::ALL, DraftRule::name)?),
+            "kind" => choices.kind = value.parse_choice(Kind::OF_ELECTION, Kind::name)?,
+            "rule" => choices.rule = Some(value.parse_choice(Rule::DECIDING, Rule::name)?),
             "seats" => choices.seats = Some(value.parse_positive()?),
-            "threshold" => choices.bar = Some(owned),
-            "threshold-in" => {
-                hints.threshold_in =
-                    Some(value.parse_choice(&[ThresholdIn::Constituency, ThresholdIn::Nation], ThresholdIn::name)?);
-            }
+            "threshold" => choices.threshold = Some(value.parse_threshold(text)?),
+            "threshold-in" => hints.threshold_in = Some(value.parse_word()?),
             "list-threshold" => {
                 let (list, share) = split_list_threshold(text).ok_or_else(|| {
                     say!("--list-threshold takes a name and a share, such as \"Unity=8\", not “{text}”")
                 })?;
-                hints.list_thresholds.push((list.to_owned(), share.to_owned()));
+                hints.list_thresholds.push((list.to_owned(), value.parse_threshold(share)?));
             }
             "others" => hints.others.push(value.non_empty()?),
-            "base" => choices.base = Some(value.parse_keyword(&["ballots", "valid"])?),
-            "method" => {
-                choices.method = Some(value.parse_keyword(&[
-                    "largest-remainders",
-                    "d-hondt",
-                    "sainte-lague",
-                    "scotland",
-                    "portland",
-                ])?);
-            }
+            "base" => choices.base = Some(value.parse_word()?),
+            "method" => choices.method = Some(value.parse_word()?),
             "date" => choices.date = Some(value.parse_day()?),
             "id" => choices.id = Some(owned),
             "title" => choices.title = Some(owned),
@@ -126,7 +126,9 @@ impl Settings {
 
             "second-round" => self.named_files.push((InputKind::SecondRound, owned)),
             "second-date" => hints.second_date = Some(value.parse_day()?),
-            "round" => hints.is_runoff = value.parse_keyword(&["1", "2"])? == "2",
+            "round" => {
+                hints.is_runoff = value.parse_choice(&[false, true], |is_runoff| if is_runoff { "2" } else { "1" })?
+            }
             "withdrawn" => hints.withdrawn.push(owned),
             "voters" => match words::figure(text) {
                 Some(number) => hints.voters = Some(Voters::Number(number)),
@@ -141,15 +143,13 @@ impl Settings {
             "candidates" => self.named_files.push((InputKind::Candidates, owned)),
             "amends-constitution" => hints.amends_constitution = Some(value.parse_bool()?),
 
-            "overvote" | "repeated" => {
-                self.set_ranked(option, Some(format!("\"{}\"", value.parse_keyword(&["ends", "ignored"])?)));
-            }
-            "ties" => {
-                self.set_ranked(option, Some(format!("\"{}\"", value.parse_keyword(&["lot", "earlier-rounds"])?)));
-            }
-            "skipped-ranks" if text == "any" => self.set_ranked(option, Some("\"any\"".to_owned())),
-            "skipped-ranks" => self.set_ranked(option, Some(value.parse::<u32>()?.to_string())),
-            "batch" | "until-two" => self.set_ranked(option, value.parse_bool()?.then(|| true.to_string())),
+            "overvote" => choices.ranked.overvote = Some(value.parse_word()?),
+            "repeated" => choices.ranked.repeated = Some(value.parse_word()?),
+            "ties" => choices.ranked.ties = Some(value.parse_word()?),
+            "skipped-ranks" if text == "any" => choices.ranked.skipped_ranks = Some(SkippedRanks::Any),
+            "skipped-ranks" => choices.ranked.skipped_ranks = Some(SkippedRanks::AtMost(value.parse()?)),
+            "batch" => choices.ranked.batch = value.parse_bool()?,
+            "until-two" => choices.ranked.until_two = value.parse_bool()?,
 
             "lot" => decisions.lots.push(owned),
             "ruling" => decisions.rulings.push(owned),
@@ -164,8 +164,14 @@ impl Settings {
             "part" => self.part = Some(Value { option, text: text.trim() }.non_empty()?),
             "lower-commissions" => self.named_files.push((InputKind::LowerCommissions, owned)),
             "lists" => self.named_files.push((InputKind::Lists, owned)),
-            "law" => self.law = Some(owned),
-            "quorum" => self.quorum = Some(value.non_empty()?),
+            "law" => self.edition = Some(edition_named(text)?),
+            "quorum" if text.trim_start_matches(['>', '=', ' ', '0']).starts_with('.') && !text.ends_with('%') => {
+                return Err(say!(
+                    "--quorum takes a percentage or a fraction: write 50 or 1/2 for half, or {share}% if that is what you meant",
+                    share = text
+                ));
+            }
+            "quorum" => self.quorum = Some(value.parse_threshold(text)?),
             "expect" if text.contains('=') => self
                 .controls
                 .state(text)
@@ -180,14 +186,6 @@ impl Settings {
         Ok(())
     }
 
-    /// Sets a key of the ranked rule to a TOML value, or removes the key if `value` is `None`.
-    fn set_ranked(&mut self, option: &str, value: Option<String>) {
-        let (keys, name) = (&mut self.choices.ranked, option.replace('-', "_"));
-        keys.retain(|(key, _)| *key != name);
-        keys.extend(RANKED_KEYS.into_iter().find(|key| *key == name).zip(value));
-        keys.sort_by_key(|(key, _)| RANKED_KEYS.iter().position(|other| other == key));
-    }
-
     /// Returns whether to merge small stations, or `None` if no option says so.
     pub(crate) fn merges_small(&self) -> Option<bool> {
         (self.merge_small || self.no_merge_small).then_some(self.merge_small)
@@ -195,7 +193,7 @@ impl Settings {
 
     /// Returns `true` if a kind or a rule is set.
     pub(crate) fn has_kind_or_rule(&self) -> bool {
-        self.choices.kind != DraftKind::Custom || self.choices.rule.is_some()
+        self.choices.kind != Kind::Custom || self.choices.rule.is_some()
     }
 
     /// Returns `true` if any option says how files are opened, or what their columns, rows or names mean.

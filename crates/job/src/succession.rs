@@ -4,13 +4,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use saylau_ingest::Loaded;
-use saylau_manifest::Earlier;
 use saylau_record::record::{Record, record_at};
+use saylau_record::signatures;
 use saylau_record::staging::parent;
-use saylau_record::{replaced, signatures};
 use saylau_sources::input::InputPath;
 use saylau_tally::election::Round;
-use saylau_tally::finding::LaterCode;
+use saylau_tally::replacement::Earlier;
 
 use crate::Error;
 use crate::history::{History, ResultSummary, State, count_digests, digests_by_path, is_amendable};
@@ -109,7 +108,7 @@ pub(crate) fn find_for_folder(
     // If the commission has no keys, any result may have been signed on paper.
     valid.retain(|(_, on_disk)| !has_keys || on_disk.is_none_or(|found_result| found_result.is_signed));
     let Some(summary) = last_signed(&valid) else { return Ok(None) };
-    let listed_results = || replaced::earlier_results(&loaded.findings);
+    let listed_results = || loaded.earlier.iter().flat_map(|earlier| &earlier.results).map(String::as_str);
     if only_adds_runoff(summary, loaded) {
         let results = listed_results().chain(loaded.replaces.as_deref().filter(|_| listed_results().next().is_none()));
         let earlier = Earlier { results: results.map(str::to_owned).collect(), ..Earlier::default() };
@@ -157,8 +156,7 @@ fn only_adds_runoff(summary: &ResultSummary, loaded: &Loaded) -> bool {
 fn has_new_part(folder: &InputPath, loaded: &Loaded) -> Result<bool, Error> {
     let history = History::load(folder)?;
     let Some(last) = history.states.iter().rfind(|state| state.result.is_some()) else { return Ok(false) };
-    let rows = loaded.findings.iter().filter(|finding| finding.code == LaterCode::PartFigures.name());
-    Ok(rows.filter_map(|row| row.text("record")).any(|record| last.files.values().all(|known| known != record)))
+    Ok(loaded.parts.figures.iter().any(|row| last.files.values().all(|known| *known != row.record)))
 }
 
 /// Returns the result produced from `state`, preferring a signed one, then the one recorded in the history, then any
@@ -200,5 +198,5 @@ pub(crate) fn find_for_files(first: &InputPath, loaded: &Loaded) -> Option<Succe
         .filter_map(|result| Some((&result.record, ResultSummary::from_record(&result.record)?)));
     let earlier = candidates.filter(|(_, summary)| summary.corrections < corrections);
     let (record, last) = earlier.max_by_key(|(record, summary)| (summary.corrections, record.sources.len()))?;
-    Some(Succession::replacing(&last, replaced::superseded(record)))
+    Some(Succession::replacing(&last, record.superseded()))
 }

@@ -1,8 +1,10 @@
 //! Typed setters for the common options of an [`Election`].
 
-use saylau_ingest::import::{DraftKind, DraftRule};
+use saylau_ingest::import::invalid_value;
 use saylau_tally::{Base, Method, Threshold, ThresholdIn};
+use saylau_tally::{Kind, Rule};
 
+use crate::decided::edition_named;
 use crate::{Election, Input};
 
 /// A total from the official results sheet (the *protocol*) that the count must match.
@@ -19,55 +21,65 @@ pub enum ControlFigure {
 
 impl Election {
     /// Decides the election by `rule` instead of the law of Kazakhstan.
-    pub fn rule(mut self, rule: DraftRule) -> Self {
-        (self.settings.choices.kind, self.settings.choices.rule) = (DraftKind::Custom, Some(rule));
-        self
+    pub fn rule(mut self, rule: Rule) -> Self {
+        (self.settings.choices.kind, self.settings.choices.rule) = (Kind::Custom, Some(rule));
+        self.checked(Rule::DECIDING.contains(&rule).ok_or_else(|| invalid_value("rule", rule.name())))
     }
 
     /// Sets the share of the vote that a list, candidate or question needs under a custom [`rule`](Self::rule).
-    pub fn threshold(self, threshold: Threshold) -> Self {
-        self.option("threshold", format_threshold(threshold))
+    pub fn threshold(mut self, threshold: Threshold) -> Self {
+        self.settings.choices.threshold = Some(threshold);
+        self
     }
 
     /// Overrides the threshold for one list. A threshold of "at least 0 %" exempts the list.
-    pub fn list_threshold(self, list: &str, threshold: Threshold) -> Self {
-        self.option("list-threshold", format_args!("{list}={}", format_threshold(threshold)))
+    pub fn list_threshold(mut self, list: &str, threshold: Threshold) -> Self {
+        self.settings.hints.list_thresholds.push((list.to_owned(), threshold));
+        let claimed = self.claims.add_threshold(list, threshold);
+        self.checked(claimed)
     }
 
     /// Sets whether list thresholds apply per constituency or nationwide. The default is [`ThresholdIn::Constituency`].
-    pub fn threshold_in(self, threshold_in: ThresholdIn) -> Self {
-        self.option("threshold-in", threshold_in.name())
+    pub fn threshold_in(mut self, threshold_in: ThresholdIn) -> Self {
+        self.settings.hints.threshold_in = Some(threshold_in);
+        self
     }
 
     /// Treats the votes under `name` as valid votes for unnamed lists or candidates. They count towards the
     /// [`base`](Self::base) but win no seats.
-    pub fn others(self, name: &str) -> Self {
-        self.option("others", name)
+    pub fn others(mut self, name: &str) -> Self {
+        self.settings.hints.others.push(name.to_owned());
+        self
     }
 
     /// Sets the share of eligible [`voters`](Self::voters) who must cast a ballot under a custom [`rule`](Self::rule).
-    pub fn quorum(self, quorum: Threshold) -> Self {
-        self.option("quorum", format_threshold(quorum))
+    pub fn quorum(mut self, quorum: Threshold) -> Self {
+        self.settings.quorum = Some(quorum);
+        self
     }
 
     /// Sets the total from which a custom [`rule`](Self::rule) calculates shares. The default is [`Base::Valid`].
-    pub fn base(self, base: Base) -> Self {
-        self.option("base", base.name())
+    pub fn base(mut self, base: Base) -> Self {
+        self.settings.choices.base = Some(base);
+        self
     }
 
     /// Sets how a [`rule`](Self::rule) allocates seats among lists. The default is [`Method::LargestRemainders`].
-    pub fn method(self, method: Method) -> Self {
-        self.option("method", method.name())
+    pub fn method(mut self, method: Method) -> Self {
+        self.settings.choices.method = Some(method.into());
+        self
     }
 
     /// Sets the number of seats in each contest.
-    pub fn seats(self, seats: u64) -> Self {
-        self.option("seats", seats)
+    pub fn seats(mut self, seats: u64) -> Self {
+        self.settings.choices.seats = Some(seats);
+        self.checked((seats > 0).ok_or_else(|| invalid_value("seats", "0")))
     }
 
     /// Applies this edition of the law, such as `1998`, instead of the one in force on the day of voting.
-    pub fn law(self, edition: &str) -> Self {
-        self.option("law", edition)
+    pub fn law(mut self, edition: &str) -> Self {
+        let named = edition_named(edition).map(|edition| self.settings.edition = Some(edition));
+        self.checked(named)
     }
 
     /// Sets the names on the ballot paper. Any other name in the files is an error. To include parties or
@@ -79,24 +91,21 @@ impl Election {
     }
 
     /// Adds a control figure for the whole election. The result is not certified if the count differs from it.
-    pub fn control_figure(self, figure: ControlFigure) -> Self {
+    pub fn control_figure(mut self, figure: ControlFigure) -> Self {
         let (name, number) = match figure {
             ControlFigure::Ballots(number) => ("ballots", number),
             ControlFigure::Invalid(number) => ("invalid", number),
             ControlFigure::Stations(number) => ("stations", number),
         };
-        self.option("expect", format_args!("{name}={number}"))
+        self.settings.controls.of_election.insert(name, number);
+        let claimed = self.claims.add_figure(name, number);
+        self.checked(claimed)
     }
 
     /// Enables or disables strict mode, which forbids guessing. In strict mode, every column must have a documented
     /// header and the ballot paper must be set.
-    pub fn strict(self, is_strict: bool) -> Self {
-        self.option("strict", is_strict)
+    pub fn strict(mut self, is_strict: bool) -> Self {
+        self.settings.reading.is_strict = is_strict;
+        self
     }
-}
-
-/// Formats `threshold` in the syntax of `--threshold`.
-fn format_threshold(threshold: Threshold) -> String {
-    let sign = if matches!(threshold, Threshold::MoreThan(_)) { ">" } else { "" };
-    format!("{sign}{}/{}", threshold.ratio().numerator(), threshold.ratio().denominator())
 }

@@ -98,7 +98,7 @@ pub fn verify(result: &Files) -> Result<Verification, Error> {
 pub fn verify_with_inputs(result: &Files, election: &Input) -> Result<Verification, Error> {
     let folder = input::build_store([election].into_iter())?.at(&election.path);
     let (checks, recount_error, changed_files) =
-        recount(&Unverified::of_files(&result.0)?, Some(&folder), &Options::default())?;
+        recount(&Unverified::of_files(&result.0)?, Some(&folder), &crate::load_options())?;
     Ok(Verification { checks, recount_error, changed_files })
 }
 
@@ -135,7 +135,7 @@ pub fn recount(
 
 /// Decides the election in `folder`, in the state from which `record` was produced.
 fn decide_for_record(record: &Record, folder: &InputPath, options: &Options) -> Result<(Decided, GoneOn), Error> {
-    let edition = Some(record.edition.built_in().map_or_else(|| edition_named(&record.edition.name), Ok)?);
+    let edition = Some(record.edition.law().map_or_else(|| edition_named(&record.edition.name), Ok)?);
     Ok(match EarlierState::find(record, folder)? {
         Some(state) => (Decided::of_loaded(folder, state.count(folder, options)?, edition)?, GoneOn(state.changed)),
         None => (Decided::of_folder(folder, edition, options)?, GoneOn::default()),

@@ -1,9 +1,6 @@
 //! The commission of `election.toml`: who signs the result, and with which keys.
-//!
-//! A key is taken apart here, so that a mistake in it is shown at its line and not found when the signatures are wanted.
 
-use saylau_i18n::message::{Message, ToMessage, say};
-use saylau_record::public_key::{KeyError, PublicKey};
+use saylau_i18n::message::{ToMessage, say};
 use saylau_tally::commission::{Announced, Commission, Member, Role};
 use saylau_tally::text::Id;
 use serde::Deserialize;
@@ -14,20 +11,20 @@ use super::ElectionFile;
 use super::format::{CommissionFormat, MemberFormat};
 use saylau_sources::error::Error;
 
-/// The commission that a definition of this name and these bytes names, and for which election. Nothing else in it is looked at: the election may
-/// be still to come.
-pub fn announced(name: &str, content: &[u8]) -> Result<Option<Announced>, Error> {
-    #[derive(Deserialize)]
-    struct Definition {
-        id: Spanned<String>,
-        date: Spanned<Datetime>,
-        commission: Option<Spanned<CommissionFormat>>,
+impl ElectionFile {
+    /// Reads only the commission, its keys and the election that it is named for. The election may be still to come.
+    pub fn announced(&self) -> Result<Option<(Announced, Vec<StatedKey>)>, Error> {
+        #[derive(Deserialize)]
+        struct Definition {
+            id: Spanned<String>,
+            date: Spanned<Datetime>,
+            commission: Option<Spanned<CommissionFormat>>,
+        }
+        let definition: Definition = self.parse()?;
+        let Some(format) = definition.commission else { return Ok(None) };
+        let (election, date) = (self.id(&definition.id)?, self.date(&definition.date)?);
+        Ok(Some((Announced { election, date, commission: read(self, &format)? }, keys(&format).collect())))
     }
-    let file = ElectionFile::named(name, content)?;
-    let definition: Definition = file.parse()?;
-    let Some(format) = definition.commission else { return Ok(None) };
-    let (election, date) = (file.id(&definition.id)?, file.date(&definition.date)?);
-    Ok(Some(Announced { election, date, commission: read(&file, &format)? }))
 }
 
 /// Reads the table `commission`.
@@ -79,7 +76,7 @@ fn member(file: &ElectionFile, format: &MemberFormat) -> Result<Member, Error> {
         id: Id::new(id.clone()).map_err(|error| file.complain(format.id.span(), error.to_message()))?,
         name: file.name(&format.name)?,
         role: format.role,
-        key: format.key.as_ref().map(|key| public_key(file, key)).transpose()?,
+        key: format.key.as_ref().map(|key| without_comment(key.get_ref())),
     })
 }
 
@@ -90,36 +87,27 @@ fn refuse_repetition(file: &ElectionFile, format: &MemberFormat, new: &Member, o
     if new.role == Role::Chairperson && others.iter().any(|other| other.role == new.role) {
         return Err(file.complain(format.id.span(), say!("a commission has one chairperson, and this is the second")));
     }
-    // One private key signs for all forms of its public half, those of a hardware token too.
-    let key = |member: &Member| PublicKey::read(member.key.as_deref()?).ok();
-    let same = key(new)
-        .and_then(|new| others.iter().find(|other| key(other).is_some_and(|other| other.is_of_the_same_holder(&new))));
-    match (same, &format.key) {
-        (Some(other), Some(key)) => {
-            let message = say!("this is also the key of `{}`", other.id);
-            Err(file.complain(key.span(), message).help(say!("each member signs with a key of their own")))
-        }
-        _ => Ok(()),
-    }
+    Ok(())
 }
 
-/// The key as OpenSSH writes it, without its comment.
-pub(super) fn public_key(file: &ElectionFile, key: &Spanned<String>) -> Result<String, Error> {
-    let complain = |message: Message| {
-        file.complain(key.span(), message).help(say!(
-            "write the line of the file `….pub`, such as \"ssh-ed25519 AAAA…\"; `ssh-keygen -t ed25519` makes one"
-        ))
+/// A public key as `election.toml` states it. This crate does not validate keys.
+#[derive(Debug)]
+pub struct StatedKey {
+    /// The member of this election's commission who holds it, or `None` for a key of a lower commission.
+    pub member: Option<String>,
+    /// The line of the key.
+    pub line: Spanned<String>,
+}
+
+/// Returns the keys of the commission's members.
+pub(super) fn keys(format: &Spanned<CommissionFormat>) -> impl Iterator<Item = StatedKey> {
+    let key = |member: &MemberFormat| {
+        Some(StatedKey { member: Some(member.id.get_ref().clone()), line: member.key.clone()? })
     };
-    if key.get_ref().contains("PRIVATE KEY") {
-        return Err(complain(say!(
-            "this is a private key, which belongs to its owner alone; it is no secret any more"
-        )));
-    }
-    let read = PublicKey::read(key.get_ref()).map_err(|error| match error {
-        KeyError::Weak => file
-            .complain(key.span(), error.to_message())
-            .help(say!("ask the member for another one; `ssh-keygen -t ed25519` makes it")),
-        error => complain(error.to_message()),
-    })?;
-    Ok(read.line())
+    format.get_ref().member.iter().filter_map(key)
+}
+
+/// Returns the line of a key without its comment.
+pub(super) fn without_comment(line: &str) -> String {
+    line.split_ascii_whitespace().take(2).collect::<Vec<_>>().join(" ")
 }

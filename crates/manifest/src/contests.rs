@@ -7,16 +7,16 @@ use saylau_tally::election::{
     AnnouncedRegions, BallotOption, Constituency, Contest, ContestKind, DroppedOut, FilledBy, Party, Role, Round,
 };
 use saylau_tally::law::Edition;
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::CustomRule;
 use saylau_tally::text::{Id, Text};
 use toml::Spanned;
 
 use super::format::{
-    AnnouncedRegionsFormat, ConstituencyFormat, ContestFormat, DroppedOutFormat, ElectionFormat, KindFormat,
-    OptionFormat,
+    AnnouncedRegionsFormat, ConstituencyFormat, ContestFormat, DroppedOutFormat, ElectionFormat, OptionFormat,
 };
 use super::{Constituencies, ContestSettings, ElectionFile, parties, ranked, rule};
 use saylau_sources::error::Error;
+use saylau_tally::Kind;
 
 /// The contests, and what they say beyond their type.
 pub(super) fn read(
@@ -74,7 +74,7 @@ fn read_contest(
         Constituencies::Listed => read_constituencies(file, format, &kind, &shared, (election, parties))?,
     };
     let own = format.constituency.iter().flat_map(|constituency| &constituency.option);
-    let several = matches!(&kind, ContestKind::Custom(Rule::Plurality { seats, .. }) if *seats > 1);
+    let several = matches!(&kind, ContestKind::Custom(CustomRule::Plurality { seats, .. }) if *seats > 1);
     let settings = ContestSettings {
         constituencies,
         options_as_found,
@@ -91,7 +91,20 @@ fn read_contest(
     let title = file.name_or(format.title.as_ref(), &id)?;
     let round = read_round(file, format)?;
     let votes_each = votes_each(file, format, &kind)?;
-    Ok((Contest { id, title, kind, round, votes_each, ranked: false, constituencies: listed }, settings))
+    Ok((
+        Contest {
+            id,
+            title,
+            kind,
+            round,
+            votes_each,
+            quorum: None,
+            lists: saylau_tally::ListSettings::new(),
+            ranked: false,
+            constituencies: listed,
+        },
+        settings,
+    ))
 }
 
 /// Whether the files name the options; those that the contest lists then only say more about some of them. The answers to a question are all listed.
@@ -117,9 +130,9 @@ fn ranks_in_a_source(election: &ElectionFormat, contest: &str) -> bool {
 
 fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFormat) -> Result<ContestKind, Error> {
     let kind = match format.kind.get_ref() {
-        KindFormat::President => ContestKind::President,
-        KindFormat::MajilisList | KindFormat::KurultaiList => {
-            let meant = *format.kind.get_ref() == KindFormat::KurultaiList;
+        Kind::President => ContestKind::President,
+        Kind::MajilisList | Kind::KurultaiList => {
+            let meant = *format.kind.get_ref() == Kind::KurultaiList;
             match (Edition::has_kurultai(file.date(&election.date)?), meant) {
                 _ if election.law.edition.is_some() => ContestKind::MajilisList,
                 (true, false) => return Err(other_chamber(file, format, KURULTAI, "kurultai-list")),
@@ -127,17 +140,21 @@ fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFor
                 _ => ContestKind::MajilisList,
             }
         }
-        KindFormat::MajilisConstituency => ContestKind::MajilisConstituency,
-        KindFormat::Senate => ContestKind::Senate,
-        KindFormat::Maslikhat => maslikhat(format, None),
-        KindFormat::MaslikhatList => maslikhat(format, Some(FilledBy::Lists)),
-        KindFormat::MaslikhatConstituency => maslikhat(format, Some(FilledBy::Constituencies)),
-        KindFormat::MaslikhatByElection => maslikhat(format, Some(FilledBy::ByElection)),
-        KindFormat::Referendum => ContestKind::Referendum {
+        Kind::Majilis => {
+            let error = file.complain(format.kind.span(), say!("the Majilis is elected in two contests"));
+            return Err(error.help(say!("write one of: {known}", known = "majilis-list, majilis-constituency")));
+        }
+        Kind::MajilisConstituency => ContestKind::MajilisConstituency,
+        Kind::Senate => ContestKind::Senate,
+        Kind::Maslikhat => maslikhat(format, None),
+        Kind::MaslikhatList => maslikhat(format, Some(FilledBy::Lists)),
+        Kind::MaslikhatConstituency => maslikhat(format, Some(FilledBy::Constituencies)),
+        Kind::MaslikhatByElection => maslikhat(format, Some(FilledBy::ByElection)),
+        Kind::Referendum => ContestKind::Referendum {
             amends_constitution: format.amends_constitution.as_ref().map(|amends| *amends.get_ref()),
             announced_regions: announced_regions(file, format)?,
         },
-        KindFormat::Custom => {
+        Kind::Custom => {
             let missing = || {
                 let error = file.complain(format.kind.span(), say!("a custom contest needs its rule"));
                 error.help(say!("add a table `[contest.rule]`"))
@@ -185,7 +202,7 @@ fn votes_each(file: &ElectionFile, format: &ContestFormat, kind: &ContestKind) -
     match (votes.get_ref(), kind) {
         (0, _) => Err(file.complain(votes.span(), say!("a voter has at least one vote"))),
         (1, _) => Ok(1),
-        (_, ContestKind::Custom(rule)) if !matches!(rule, Rule::Question { .. }) => Ok(*votes.get_ref()),
+        (_, ContestKind::Custom(rule)) if !matches!(rule, CustomRule::Question { .. }) => Ok(*votes.get_ref()),
         _ => Err(file
             .complain(votes.span(), say!("in this kind of contest a voter has one vote"))
             .help(say!("remove `votes_each`, or set `kind = \"custom\"` with a rule of its own"))),
@@ -212,10 +229,8 @@ fn announced_regions(file: &ElectionFile, format: &ContestFormat) -> Result<Opti
 fn where_from(file: &ElectionFile, format: &ContestFormat) -> Result<Constituencies, Error> {
     let listed = format.constituency.first().map(|constituency| constituency.id.span());
     let as_found = format.constituencies.as_ref().map(Spanned::span);
-    let of_nation = matches!(
-        format.kind.get_ref(),
-        KindFormat::President | KindFormat::MajilisList | KindFormat::KurultaiList | KindFormat::Referendum
-    );
+    let of_nation =
+        matches!(format.kind.get_ref(), Kind::President | Kind::MajilisList | Kind::KurultaiList | Kind::Referendum);
     match (listed, as_found) {
         (Some(span), None) | (None, Some(span)) if of_nation => {
             Err(file.complain(span, say!("this kind of contest is held in the nation as one constituency")))
@@ -225,7 +240,7 @@ fn where_from(file: &ElectionFile, format: &ContestFormat) -> Result<Constituenc
         }
         (Some(_), None) => Ok(Constituencies::Listed),
         (None, Some(_)) => Ok(Constituencies::AsFound),
-        (None, None) if of_nation || *format.kind.get_ref() == KindFormat::Custom => Ok(Constituencies::Nation),
+        (None, None) if of_nation || *format.kind.get_ref() == Kind::Custom => Ok(Constituencies::Nation),
         (None, None) => Err(file
             .complain(format.kind.span(), say!("this kind of contest is held in constituencies, and none is listed"))
             .help(say!("if all stations are of one constituency, write `constituency = [{ id = \"1\" }]` here; else `constituencies = \"as-found\"`, or a table `[[contest.constituency]]` for each"))),
@@ -369,7 +384,7 @@ fn check_roles(
 }
 
 fn is_question(kind: &ContestKind) -> bool {
-    matches!(kind, ContestKind::Referendum { .. } | ContestKind::Custom(Rule::Question { .. }))
+    matches!(kind, ContestKind::Referendum { .. } | ContestKind::Custom(CustomRule::Question { .. }))
 }
 
 fn read_round(file: &ElectionFile, format: &ContestFormat) -> Result<Round, Error> {

@@ -2,12 +2,14 @@
 //!
 //! Nothing is decided here. A key that is not listed is an error, so that a misspelt one is never silently ignored.
 
-use crate::{LowerCommission, PartyList};
+use crate::LowerCommission;
+use saylau_tally::law::deputies::PartyList;
 use std::collections::BTreeMap;
 
 use jiff::civil::Date;
 use saylau_tally::commission;
 use saylau_tally::election::Occasion;
+use saylau_tally::{Kind, Method, Rule};
 
 use saylau_tally::election::{Level, Role};
 use saylau_tally::outcome::{DecisionKind, QuestionKind};
@@ -80,7 +82,7 @@ pub struct ElectionFormat {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub confirmed: Vec<String>,
     pub replaces: Option<Spanned<String>>,
-    pub earlier: Option<crate::Earlier>,
+    pub earlier: Option<saylau_tally::replacement::Earlier>,
     pub previous: Option<Spanned<String>>,
 }
 
@@ -219,7 +221,7 @@ pub struct PartyFormat {
 pub struct ContestFormat {
     pub id: Spanned<String>,
     pub title: Option<Spanned<Name>>,
-    pub kind: Spanned<KindFormat>,
+    pub kind: Spanned<Kind>,
     pub rule: Option<Spanned<RuleFormat>>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub others: Vec<Spanned<String>>,
@@ -247,7 +249,7 @@ pub struct ContestFormat {
 
 impl ContestFormat {
     /// Creates a contest with no other key.
-    pub fn new(id: String, kind: KindFormat) -> Self {
+    pub fn new(id: String, kind: Kind) -> Self {
         Self {
             id: unspanned(id),
             title: None,
@@ -280,22 +282,6 @@ pub struct AnnouncedRegionsFormat {
     pub with_majority: Spanned<u64>,
     pub of: u64,
     pub source: Spanned<Name>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum KindFormat {
-    President,
-    MajilisList,
-    KurultaiList,
-    MajilisConstituency,
-    Senate,
-    Maslikhat,
-    MaslikhatList,
-    MaslikhatConstituency,
-    MaslikhatByElection,
-    Referendum,
-    Custom,
 }
 
 /// Something that was taken from the files alone. The result says so until a person takes it out.
@@ -383,7 +369,7 @@ impl OptionFormat {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RuleFormat {
-    pub rule: Spanned<RuleName>,
+    pub rule: Spanned<Rule>,
     pub seats: Option<Spanned<u64>>,
     pub bar: Option<Spanned<BarFormat>>,
     pub threshold_in: Option<Spanned<ThresholdIn>>,
@@ -402,7 +388,7 @@ pub struct RuleFormat {
 
 impl RuleFormat {
     /// Creates a rule with no settings.
-    pub fn new(rule: RuleName) -> Self {
+    pub fn new(rule: Rule) -> Self {
         Self {
             rule: unspanned(rule),
             seats: None,
@@ -434,16 +420,14 @@ pub enum MethodName {
     Portland,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum RuleName {
-    Count,
-    PartyList,
-    Majority,
-    Plurality,
-    Question,
-    InstantRunoff,
-    Stv,
+impl From<Method> for MethodName {
+    fn from(method: Method) -> Self {
+        match method {
+            Method::LargestRemainders => Self::LargestRemainders,
+            Method::DHondt => Self::DHondt,
+            Method::SainteLague => Self::SainteLague,
+        }
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -451,18 +435,6 @@ pub enum RuleName {
 pub struct BarFormat {
     pub more_than: Option<Spanned<String>>,
     pub not_less_than: Option<Spanned<String>>,
-}
-
-impl BarFormat {
-    /// Creates a threshold from a share as an option states it: `>1/2`, `>=2/3` or `5%`. The share is not validated.
-    pub fn of_option(share: &str) -> Self {
-        let share = share.trim().trim_start_matches(">=").trim_end_matches('%');
-        let value = |share: &str| Some(unspanned(share.trim().to_owned()));
-        match share.strip_prefix('>') {
-            Some(share) => Self { more_than: value(share), not_less_than: None },
-            None => Self { more_than: None, not_less_than: value(share) },
-        }
-    }
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use toml::Spanned;
 
 use crate::ElectionFile;
-use crate::commission::public_key;
+use crate::commission::without_comment;
 use crate::format::{BelowFormat, ElectionFormat};
 use crate::revision::{self, PartFlags};
 
@@ -55,8 +55,8 @@ pub(super) fn commissions(file: &ElectionFile, format: &ElectionFormat) -> Resul
         if all.iter().any(|other| other.part == one.part) {
             return Err(file.complain(written.span(), say!("the part `{}` is listed twice", one.part)));
         }
-        let keys = one.keys.iter().map(|key| public_key(file, &Spanned::new(written.span(), key.clone())));
-        all.push(LowerCommission { keys: keys.collect::<Result<_, _>>()?, ..one.clone() });
+        let keys = one.keys.iter().map(|key| without_comment(key));
+        all.push(LowerCommission { keys: keys.collect(), ..one.clone() });
     }
     Ok(all)
 }

@@ -40,6 +40,7 @@ mod row_rules;
 mod rule;
 mod sources;
 mod texts;
+pub mod threshold;
 mod unstated;
 mod values;
 mod versions;
@@ -58,10 +59,10 @@ use saylau_tally::text::{Id, Text, is_control};
 use toml::Spanned;
 use toml::value::Datetime;
 
-pub use self::commission::announced;
+pub use self::commission::StatedKey;
 pub use self::described::{Description, Lines, Rule};
 #[doc(hidden)]
-pub use self::earlier::Earlier;
+pub use self::earlier::earlier_toml;
 use self::format::BelowFormat;
 pub use self::format::CalendarFormat;
 #[doc(hidden)]
@@ -71,8 +72,6 @@ pub use self::format::{Assumption, DelimiterFormat, Purpose, WithoutContest};
 pub use self::levels::{LowerCommission, PartSettings};
 #[doc(hidden)]
 pub use self::list_settings::StatedLists;
-#[doc(hidden)]
-pub use self::lists::PartyList;
 #[doc(hidden)]
 pub use self::premises::{ControlFigures, Premises};
 pub use self::revision::{ElectionFlags, PartFlags, SourceFlags};
@@ -204,7 +203,7 @@ impl ElectionFile {
     }
 
     /// The same of a definition that has another name.
-    fn named(name: &str, content: &[u8]) -> Result<Self, Error> {
+    pub fn named(name: &str, content: &[u8]) -> Result<Self, Error> {
         TomlText::new(name, content).map(|text| Self {
             text,
             warnings: OnceLock::new(),
@@ -272,19 +271,24 @@ impl ElectionFile {
         let parties = parties::read(self, &format)?;
         let (contests, contest_settings) = contests::read(self, &format, &parties)?;
 
-        let election = Election {
+        let mut election = Election {
             id: self.id(&format.id)?,
             title: self.name(&format.title)?,
             date: self.date(&format.date)?,
+            edition: None,
             part: format.part.as_ref().map(|part| self.name(part)).transpose()?,
             regions: self.regions(&format)?,
             parties,
             contests,
         };
+        premises::apply_law(self, &format.law, &mut election)?;
         let premises = premises::read(self, &format, &election)?;
         self.premises.get_or_init(|| premises);
-        let unstated =
-            format.contest.iter().map(|one| unstated::read(self, one.get_ref())).collect::<Result<_, _>>()?;
+        let unstated = format
+            .contest
+            .iter()
+            .map(|one| unstated::read(self, one.get_ref(), format.law.quorum.is_some()))
+            .collect::<Result<_, _>>()?;
         self.unstated.get_or_init(|| unstated);
         let stations = self.stations(&format)?;
         let reported = self.reported(&format, stations)?;

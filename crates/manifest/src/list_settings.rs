@@ -7,8 +7,8 @@ use saylau_tally::ThresholdIn;
 use saylau_tally::share::Threshold;
 use toml::Spanned;
 
+use crate::ElectionFile;
 use crate::format::ContestFormat;
-use crate::{ElectionFile, rule};
 
 /// The list settings of one contest as they are written. The names are validated after the count, since the files may
 /// supply the ballot paper.
@@ -27,7 +27,7 @@ pub(super) fn read(file: &ElectionFile, contest: &ContestFormat) -> Result<State
     let rule = contest.rule.as_ref().map(Spanned::get_ref);
     let named = |name: &str, span: Range<usize>| Spanned::new(span, name.to_owned());
     let thresholds = rule.and_then(|rule| rule.list_threshold.as_ref()).into_iter().flat_map(Spanned::get_ref);
-    let thresholds = thresholds.map(|(name, bar)| Ok((named(name, bar.span()), rule::read_bar(file, bar)?)));
+    let thresholds = thresholds.map(|(name, bar)| Ok((named(name, bar.span()), crate::threshold::read(file, bar)?)));
     Ok(StatedLists {
         others: contest.others.clone(),
         threshold_in: rule.and_then(|rule| Some(*rule.threshold_in.as_ref()?.get_ref())).unwrap_or_default(),

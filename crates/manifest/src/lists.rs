@@ -4,30 +4,12 @@ use std::collections::BTreeSet;
 
 use saylau_i18n::message::say;
 use saylau_sources::error::Error;
-use saylau_tally::text::{Id, is_control};
-use serde::{Deserialize, Serialize};
+use saylau_tally::law::deputies::PartyList;
+use saylau_tally::text::is_control;
 use toml::Spanned;
 
 use crate::ElectionFile;
 use crate::format::ElectionFormat;
-
-/// One `[[list]]`.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct PartyList {
-    /// The contest.
-    pub contest: Id,
-    /// The constituency.
-    #[serde(default = "Id::nation")]
-    pub constituency: Id,
-    /// The list on that ballot paper.
-    pub option: Id,
-    /// All its candidates, in its order.
-    pub names: Vec<String>,
-    /// The positions of those whom the party chose, 1 for the first.
-    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
-    pub chosen: BTreeSet<usize>,
-}
 
 pub(super) fn read(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<Spanned<PartyList>>, Error> {
     let mut seen = BTreeSet::new();

@@ -19,7 +19,7 @@ pub use crate::layouts::ballots::{
 };
 pub use crate::layouts::form::{AnswerColumns, Answers};
 pub use crate::layouts::protocols::{Accounts, Long, LongColumns, Turned, TurnedColumns, Wide, WideColumns};
-pub use crate::layouts::{Kind, Name as LayoutName, SourceFormat, Spellings};
+pub use crate::layouts::{Kind as SourceKind, Name as LayoutName, SourceFormat, Spellings};
 pub use crate::premises::{BallotPaper, Columns, ControlFigures, LawFormat, ReadingFormat};
 pub use crate::sources::ColumnOfOption;
 pub use crate::values::{ForContests, Name, OneOrMany, date, unspanned};

@@ -1,31 +1,27 @@
-//! What a result rests on besides its files: the law that was named, how the files came to be read, the control
+//! What a result rests on besides its files: how the files came to be read, the control
 //! figures, the lower commissions and the party lists.
 
 use saylau_i18n::message::say;
 use saylau_sources::error::Error;
-use saylau_tally::election::Election;
+use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::law::Edition;
-use saylau_tally::share::Threshold;
 use serde::{Deserialize, Serialize};
 use toml::Spanned;
 
+use crate::commission::{self, StatedKey};
 use crate::format::{BarFormat, ElectionFormat};
 use crate::revision::{self, ElectionFlags};
 use crate::values::OneOrMany;
-use crate::{
-    Earlier, ElectionFile, LowerCommission, PartSettings, PartyList, StatedLists, levels, list_settings, lists, rule,
-};
+use crate::{ElectionFile, LowerCommission, PartSettings, StatedLists, levels, list_settings, lists};
+use saylau_tally::law::deputies::PartyList;
+use saylau_tally::replacement::Earlier;
 
-/// What `[law]`, `[[reading]]`, `[[expect]]`, `[[lower_commission]]` and `[[list]]` say.
+/// What `[[reading]]`, `[[expect]]`, `[[lower_commission]]` and `[[list]]` say.
 #[derive(Debug, Default)]
 #[non_exhaustive]
 pub struct Premises {
     /// The behaviour that the `revision` selects.
     pub flags: ElectionFlags,
-    /// The edition that decides instead of the one in force on the day of voting.
-    pub edition: Option<&'static Edition>,
-    /// The share of the voters who must cast a ballot in a custom contest.
-    pub quorum: Option<Threshold>,
     /// Whether the role of any column was guessed; `None` if the file does not say.
     pub has_guessed_columns: Option<bool>,
     /// Whether any ballot paper was taken from the votes; `None` if the file does not say.
@@ -34,6 +30,8 @@ pub struct Premises {
     pub controls: Vec<ControlFigures>,
     /// The commissions whose results make up this one.
     pub lower_commissions: Vec<LowerCommission>,
+    /// The public keys of this commission and of the lower ones.
+    pub keys: Vec<StatedKey>,
     /// The results that are held against them.
     pub parts: Vec<PartSettings>,
     /// The results that came before this one.
@@ -107,13 +105,23 @@ pub enum BallotPaper {
     AsFound,
 }
 
-pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Election) -> Result<Premises, Error> {
+/// Applies the table `[law]` to `election`.
+pub(super) fn apply_law(file: &ElectionFile, format: &LawFormat, election: &mut Election) -> Result<(), Error> {
     let edition = |name: &Spanned<String>| {
         Edition::named(name.get_ref()).ok_or_else(|| {
             let known = Edition::all().iter().map(Edition::name).collect::<Vec<_>>().join(", ");
             file.complain(name.span(), say!("there is no such edition of the law")).help(say!("write one of: {known}"))
         })
     };
+    election.edition = format.edition.as_ref().map(edition).transpose()?.map(|edition| edition.name().to_owned());
+    let quorum = format.quorum.as_ref().map(|quorum| crate::threshold::read(file, quorum)).transpose()?;
+    for contest in &mut election.contests {
+        contest.quorum = quorum.filter(|_| matches!(contest.kind, ContestKind::Custom(_)));
+    }
+    Ok(())
+}
+
+pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Election) -> Result<Premises, Error> {
     let control = |written: &Spanned<ControlFigures>| {
         let figures = written.get_ref();
         if figures.ballots.or(figures.invalid).or(figures.stations).is_none() {
@@ -122,6 +130,9 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
         let contests = figures.contest.0.iter().map(|name| file.contest(name, election)).collect::<Result<_, _>>()?;
         Ok(ControlFigures { contests, ..figures.clone() })
     };
+    let lower_keys = format.lower_commission.iter().flat_map(|lower| {
+        lower.get_ref().keys.iter().map(|key| StatedKey { member: None, line: Spanned::new(lower.span(), key.clone()) })
+    });
     let readings = || format.reading.iter();
     Ok(Premises {
         flags: ElectionFlags::of(revision::read(file, format.revision.as_ref(), ElectionFlags::LATEST)?),
@@ -130,6 +141,7 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
         ignore: format.ignore.clone(),
         confirmed: format.confirmed.clone(),
         lower_commissions: levels::commissions(file, format)?,
+        keys: format.commission.iter().flat_map(commission::keys).chain(lower_keys).collect(),
         parts: levels::parts(file, format)?,
         lists: lists::read(file, format)?,
         list_settings: format
@@ -137,8 +149,6 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
             .iter()
             .map(|one| list_settings::read(file, one.get_ref()))
             .collect::<Result<_, _>>()?,
-        edition: format.law.edition.as_ref().map(edition).transpose()?,
-        quorum: format.law.quorum.as_ref().map(|quorum| rule::read_bar(file, quorum)).transpose()?,
         has_guessed_columns: readings().map(|reading| reading.columns == Columns::Guessed).max(),
         has_found_paper: readings().filter_map(|reading| Some(reading.ballot_paper? == BallotPaper::AsFound)).max(),
         controls: format.expect.iter().map(control).collect::<Result<_, _>>()?,

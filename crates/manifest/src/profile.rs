@@ -3,7 +3,7 @@
 use jiff::civil::date;
 use saylau_sources::error::Error;
 use saylau_tally::election::{Constituency, Contest, ContestKind, Election, Round};
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::CustomRule;
 use saylau_tally::text::{Id, Text};
 use serde::Deserialize;
 use toml::Spanned;
@@ -68,6 +68,7 @@ impl ElectionFile {
             title,
             // A count needs no day.
             date: date(2000, 1, 1),
+            edition: None,
             part: None,
             regions: Vec::new(),
             parties: Vec::new(),
@@ -125,8 +126,18 @@ fn contest(id: Id, constituencies: Constituencies) -> Contest {
     };
     let listed = if constituencies == Constituencies::Nation { vec![nation(Id::nation())] } else { Vec::new() };
     let title = Text::same(id.as_str());
-    let kind = ContestKind::Custom(Rule::Count);
-    Contest { id, title, kind, round: Round::First, votes_each: 1, ranked: false, constituencies: listed }
+    let kind = ContestKind::Custom(CustomRule::Count);
+    Contest {
+        id,
+        title,
+        kind,
+        round: Round::First,
+        votes_each: 1,
+        quorum: None,
+        lists: saylau_tally::ListSettings::new(),
+        ranked: false,
+        constituencies: listed,
+    }
 }
 
 fn as_found(constituencies: Constituencies) -> ContestSettings {

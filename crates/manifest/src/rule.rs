@@ -1,17 +1,21 @@
 //! A rule written out in `[contest.rule]`: each rule has its own keys, and a key of another rule is a mistake.
 
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::say;
 use saylau_tally::rules::ranked::{Reading, StvMethod, Ties};
-use saylau_tally::rules::{Method, Rule};
-use saylau_tally::share::{Ratio, Threshold};
+use saylau_tally::rules::{CustomRule, Method};
 use toml::Spanned;
 
 use super::ElectionFile;
-use super::format::{BarFormat, MethodName, RuleFormat, RuleName};
+use super::format::{MethodName, RuleFormat};
 use saylau_sources::error::Error;
+use saylau_tally::Rule;
 
 /// The rule of a custom contest. A list rule needs no `seats` if `each_has_seats` of the constituencies.
-pub(super) fn read(file: &ElectionFile, format: &Spanned<RuleFormat>, each_has_seats: bool) -> Result<Rule, Error> {
+pub(super) fn read(
+    file: &ElectionFile,
+    format: &Spanned<RuleFormat>,
+    each_has_seats: bool,
+) -> Result<CustomRule, Error> {
     let rule = format.get_ref();
     let name = *rule.rule.get_ref();
     refuse_strange_keys(file, rule, name)?;
@@ -19,7 +23,7 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<RuleFormat>, each_has_s
         let error = file.complain(rule.rule.span(), say!("this rule needs `{key}`"));
         error.help(say!("write a line that begins with {key} ="))
     };
-    let bar = rule.bar.as_ref().map(|bar| read_bar(file, bar)).transpose()?;
+    let bar = rule.bar.as_ref().map(|bar| crate::threshold::read(file, bar)).transpose()?;
     let base = rule.base.as_ref().map(|base| *base.get_ref());
     let seats = match &rule.seats {
         Some(seats) if *seats.get_ref() == 0 => {
@@ -39,8 +43,8 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<RuleFormat>, each_has_s
         repeated: said(rule.repeated.as_ref(), usual.repeated),
     };
     Ok(match name {
-        RuleName::Count => Rule::Count,
-        RuleName::PartyList => Rule::PartyList {
+        Rule::Count => CustomRule::Count,
+        Rule::PartyList => CustomRule::PartyList {
             seats: seats.or(each_has_seats.then_some(1)).ok_or_else(|| missing("seats"))?,
             bar,
             base: base.ok_or_else(|| missing("base"))?,
@@ -51,30 +55,30 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<RuleFormat>, each_has_s
                 _ => return Err(other_method(method()?, "largest-remainders, d-hondt, sainte-lague")),
             },
         },
-        RuleName::Majority => Rule::Majority {
+        Rule::Majority => CustomRule::Majority {
             bar: bar.ok_or_else(|| missing("bar"))?,
             base: base.ok_or_else(|| missing("base"))?,
             runoff: *rule.runoff.as_ref().ok_or_else(|| missing("runoff"))?.get_ref(),
         },
-        RuleName::Plurality => Rule::Plurality { seats: seats.ok_or_else(|| missing("seats"))? },
-        RuleName::Question => Rule::Question {
-            quorum: rule.quorum.as_ref().map(|quorum| read_bar(file, quorum)).transpose()?,
+        Rule::Plurality => CustomRule::Plurality { seats: seats.ok_or_else(|| missing("seats"))? },
+        Rule::Question => CustomRule::Question {
+            quorum: rule.quorum.as_ref().map(|quorum| crate::threshold::read(file, quorum)).transpose()?,
             bar: bar.ok_or_else(|| missing("bar"))?,
             base: base.ok_or_else(|| missing("base"))?,
         },
-        RuleName::InstantRunoff => Rule::InstantRunoff {
+        Rule::InstantRunoff => CustomRule::InstantRunoff {
             batch: said(rule.batch.as_ref(), false),
             until_two: said(rule.until_two.as_ref(), false),
             ties: said(rule.ties.as_ref(), Ties::Lot),
             reading,
         },
-        RuleName::Stv => {
+        Rule::Stv => {
             let (method, ties) = match method()?.get_ref() {
                 MethodName::Scotland => (StvMethod::Scotland, Ties::EarlierRounds),
                 MethodName::Portland => (StvMethod::Portland, Ties::Lot),
                 _ => return Err(other_method(method()?, "scotland, portland")),
             };
-            Rule::Stv {
+            CustomRule::Stv {
                 method,
                 seats: seats.ok_or_else(|| missing("seats"))?,
                 ties: said(rule.ties.as_ref(), ties),
@@ -88,24 +92,24 @@ fn said<T: Copy>(value: Option<&Spanned<T>>, usual: T) -> T {
     value.map_or(usual, |value| *value.get_ref())
 }
 
-fn refuse_strange_keys(file: &ElectionFile, rule: &RuleFormat, name: RuleName) -> Result<(), Error> {
-    type Key<'a> = (&'a str, Option<std::ops::Range<usize>>, &'a [RuleName]);
-    let ranked = &[RuleName::InstantRunoff, RuleName::Stv];
+fn refuse_strange_keys(file: &ElectionFile, rule: &RuleFormat, name: Rule) -> Result<(), Error> {
+    type Key<'a> = (&'a str, Option<std::ops::Range<usize>>, &'a [Rule]);
+    let ranked = &[Rule::InstantRunoff, Rule::Stv];
     let keys: [Key; 14] = [
-        ("threshold_in", rule.threshold_in.as_ref().map(Spanned::span), &[RuleName::PartyList]),
-        ("list_threshold", rule.list_threshold.as_ref().map(Spanned::span), &[RuleName::PartyList]),
-        ("seats", rule.seats.as_ref().map(Spanned::span), &[RuleName::PartyList, RuleName::Plurality, RuleName::Stv]),
-        ("bar", rule.bar.as_ref().map(Spanned::span), &[RuleName::PartyList, RuleName::Majority, RuleName::Question]),
-        ("quorum", rule.quorum.as_ref().map(Spanned::span), &[RuleName::Question]),
-        ("base", rule.base.as_ref().map(Spanned::span), &[RuleName::PartyList, RuleName::Majority, RuleName::Question]),
-        ("method", rule.method.as_ref().map(Spanned::span), &[RuleName::PartyList, RuleName::Stv]),
-        ("runoff", rule.runoff.as_ref().map(Spanned::span), &[RuleName::Majority]),
+        ("threshold_in", rule.threshold_in.as_ref().map(Spanned::span), &[Rule::PartyList]),
+        ("list_threshold", rule.list_threshold.as_ref().map(Spanned::span), &[Rule::PartyList]),
+        ("seats", rule.seats.as_ref().map(Spanned::span), &[Rule::PartyList, Rule::Plurality, Rule::Stv]),
+        ("bar", rule.bar.as_ref().map(Spanned::span), &[Rule::PartyList, Rule::Majority, Rule::Question]),
+        ("quorum", rule.quorum.as_ref().map(Spanned::span), &[Rule::Question]),
+        ("base", rule.base.as_ref().map(Spanned::span), &[Rule::PartyList, Rule::Majority, Rule::Question]),
+        ("method", rule.method.as_ref().map(Spanned::span), &[Rule::PartyList, Rule::Stv]),
+        ("runoff", rule.runoff.as_ref().map(Spanned::span), &[Rule::Majority]),
         ("overvote", rule.overvote.as_ref().map(Spanned::span), ranked),
         ("skipped_ranks", rule.skipped_ranks.as_ref().map(Spanned::span), ranked),
         ("repeated", rule.repeated.as_ref().map(Spanned::span), ranked),
         ("ties", rule.ties.as_ref().map(Spanned::span), ranked),
-        ("batch", rule.batch.as_ref().map(Spanned::span), &[RuleName::InstantRunoff]),
-        ("until_two", rule.until_two.as_ref().map(Spanned::span), &[RuleName::InstantRunoff]),
+        ("batch", rule.batch.as_ref().map(Spanned::span), &[Rule::InstantRunoff]),
+        ("until_two", rule.until_two.as_ref().map(Spanned::span), &[Rule::InstantRunoff]),
     ];
     for (key, span, rules) in keys {
         if let Some(span) = span.filter(|_| !rules.contains(&name)) {
@@ -113,31 +117,4 @@ fn refuse_strange_keys(file: &ElectionFile, rule: &RuleFormat, name: RuleName) -
         }
     }
     Ok(())
-}
-
-pub(super) fn read_bar(file: &ElectionFile, format: &Spanned<BarFormat>) -> Result<Threshold, Error> {
-    let bar = format.get_ref();
-    match (&bar.more_than, &bar.not_less_than) {
-        (Some(share), None) => Ok(Threshold::MoreThan(read_share(file, share)?)),
-        (None, Some(share)) => Ok(Threshold::NotLessThan(read_share(file, share)?)),
-        _ => Err(file.complain(format.span(), say!("a threshold (`bar`) is either `more_than` or `not_less_than`"))),
-    }
-}
-
-fn read_share(file: &ElectionFile, share: &Spanned<String>) -> Result<Ratio, Error> {
-    let help = || say!("write per cent as \"7\" or \"7.5\", or a fraction as \"2/3\"");
-    let wrong = |message: Message| file.complain(share.span(), message).help(help());
-    let text = share.get_ref().trim();
-    let ratio = if text.contains('/') {
-        text.parse::<Ratio>().map_err(|error| wrong(error.to_message()))?
-    } else {
-        let percent = saylau_sources::values::percentage(text)
-            .or_else(|| text.parse().ok())
-            .ok_or_else(|| wrong(say!("`{text}` is not a share")))?;
-        Ratio::from_percent(percent).map_err(|error| wrong(error.to_message()))?
-    };
-    if ratio.numerator() > ratio.denominator() {
-        return Err(wrong(say!("a share cannot be more than the whole")));
-    }
-    Ok(ratio)
 }

@@ -9,7 +9,8 @@ use saylau_tally::text::Id;
 
 use super::ElectionFile;
 use super::contests::read_dropped_out;
-use super::format::{ContestFormat, KindFormat};
+use super::format::ContestFormat;
+use saylau_tally::Kind;
 
 /// What one contest says of figures that its files do not state.
 #[doc(hidden)]
@@ -24,8 +25,8 @@ pub struct Unstated {
     pub dropped_out: Vec<(DroppedOut, Range<usize>)>,
 }
 
-pub(super) fn read(file: &ElectionFile, contest: &ContestFormat) -> Result<Unstated, Error> {
-    let invalid_is_zero = contest.unstated_invalid.is_some() || file.premises().quorum.is_some();
+pub(super) fn read(file: &ElectionFile, contest: &ContestFormat, has_quorum: bool) -> Result<Unstated, Error> {
+    let invalid_is_zero = contest.unstated_invalid.is_some() || has_quorum;
     let mut unstated = Unstated { invalid_is_zero, present: Vec::new(), dropped_out: Vec::new() };
     for out in contest.dropped_out.iter().filter(|_| contest.follows.is_none()) {
         unstated.dropped_out.push((read_dropped_out(file, out)?, out.option.span()));
@@ -33,7 +34,7 @@ pub(super) fn read(file: &ElectionFile, contest: &ContestFormat) -> Result<Unsta
     for constituency in &contest.constituency {
         let Some(written) = &constituency.present else { continue };
         let present = *written.get_ref();
-        if *contest.kind.get_ref() != KindFormat::Senate {
+        if *contest.kind.get_ref() != Kind::Senate {
             return Err(file
                 .complain(written.span(), say!("only the Senate is elected at a sitting of electors"))
                 .help(say!("remove `present`, or set `kind = \"senate\"`")));

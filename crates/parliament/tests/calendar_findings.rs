@@ -15,6 +15,8 @@ fn election(kind: ContestKind, day: Date) -> Election {
         kind,
         round: Round::First,
         votes_each: 1,
+        quorum: None,
+        lists: saylau_tally::ListSettings::new(),
         ranked: false,
         constituencies: Vec::new(),
     };
@@ -24,6 +26,7 @@ fn election(kind: ContestKind, day: Date) -> Election {
         id: id("election"),
         title: Text::same("Election"),
         date: day,
+        edition: None,
         part: None,
         regions: Vec::new(),
         parties: Vec::new(),

@@ -13,7 +13,6 @@ use crate::digest;
 use crate::known::Known;
 use crate::reading::{self, Unread};
 use crate::record::Record;
-use crate::replaced;
 use crate::signatures::{SignatureFiles, Signatures, Standing};
 use crate::state::State;
 
@@ -109,7 +108,7 @@ impl Below {
             return altered(&difference("results.csv", "SHA-256", &record.digests.results_csv, given.results_csv));
         }
         let is_final = match State::of(record, None) {
-            State::OtherEdition { .. } => record.named_edition().is_some() && !record.has_open_question(),
+            State::OtherEdition { .. } => record.election.edition.is_some() && !record.has_open_question(),
             state => state.is_final(),
         };
         if !is_final {
@@ -122,7 +121,7 @@ impl Below {
             path: given.path.to_owned(),
             sha256: digest::sha256(given.record),
             commission: given.commission.to_owned(),
-            superseded: replaced::superseded(record).map(str::to_owned).collect(),
+            superseded: record.superseded().map(str::to_owned).collect(),
         })
     }
 

@@ -7,8 +7,11 @@ use saylau_tally::election::{Contest, Election};
 use saylau_tally::expected::Expected;
 use saylau_tally::finding::{Acceptance, Finding, SetAside, Severity, Source};
 use saylau_tally::law::ContestResult;
+use saylau_tally::law::deputies::PartyList;
 use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::{Outcome, RecordedDecision};
+use saylau_tally::parts::Parts;
+use saylau_tally::replacement::Earlier;
 use saylau_tally::secrecy::{Merging, Policy};
 
 use crate::previous::Previous;
@@ -30,6 +33,12 @@ pub struct Certification<'a> {
     pub expected: &'a [Expected],
     /// The outcomes of each contest.
     pub results: &'a [ContestResult],
+    /// The candidates of the party lists.
+    pub lists: &'a [PartyList],
+    /// The figures and acts of lower commissions.
+    pub parts: &'a Parts,
+    /// The earlier results of this election.
+    pub earlier: Option<&'a Earlier>,
     /// The findings about the inputs.
     pub findings: &'a [Finding],
     /// The blocking findings that the commission accepts.

@@ -2,11 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use saylau_i18n::message::{Message, ToMessage, say};
-use saylau_tally::correction::{Corrected, Correction};
+use saylau_tally::correction::{Corrected, Correction, WithheldCorrection};
 use saylau_tally::count::{ContestCount, ContestSums, StationCount};
 use saylau_tally::election::Election;
 use saylau_tally::law::{self, ChangedOutcome, ContestResult};
@@ -31,26 +30,6 @@ pub struct Corrections {
     pub withheld: Vec<WithheldCorrection>,
 }
 
-/// A correction of a merged station, without the station and the figures, which would reveal a vote.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct WithheldCorrection {
-    /// The 1-based line number in the corrections file.
-    pub line: u64,
-    /// The date of the correction.
-    pub date: Date,
-    /// The author of the correction.
-    pub author: String,
-    /// The reason for the correction.
-    pub reason: String,
-    /// The contest.
-    pub contest: Id,
-    /// The constituency of the station.
-    pub constituency: Id,
-    /// The merged row that contains the station.
-    pub row: Id,
-}
-
 /// Splits `corrections` into those that can be published with the given `sums` and those of `merged` stations.
 pub fn split_withheld(
     corrections: &[Correction],
@@ -61,9 +40,7 @@ pub fn split_withheld(
     for mut correction in corrections.iter().cloned() {
         let Correction { contest, constituency, station, .. } = &correction;
         if let Some(merged) = stations.row_of(Some(contest), Some(constituency), station.as_str()) {
-            let Correction { line, date, author, reason, contest, constituency, .. } = correction;
-            let row = merged.row.clone();
-            withheld.push(WithheldCorrection { line, date, author, reason, contest, constituency, row });
+            withheld.push(WithheldCorrection::new(&correction, &merged.row));
             continue;
         }
         // A station of a pooled region is published without its region.

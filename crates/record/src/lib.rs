@@ -28,12 +28,10 @@ pub mod cell;
 pub mod certification;
 pub mod closeness;
 pub mod corrections;
-#[doc(hidden)]
-pub mod deputies;
+mod deputies;
 pub mod difference;
 pub mod digest;
 pub mod disclosure;
-mod earlier;
 pub mod error;
 pub mod fit;
 pub mod known;
@@ -41,11 +39,10 @@ pub mod known;
 pub mod left_behind;
 pub mod mappings;
 pub mod merge;
+mod migration;
 #[doc(hidden)]
 pub mod openssh;
 pub mod overwrite;
-#[doc(hidden)]
-pub mod part_acts;
 #[doc(hidden)]
 pub mod parts;
 #[doc(hidden)]
@@ -61,7 +58,6 @@ pub mod record;
 pub mod rejected_csv;
 #[doc(hidden)]
 pub mod replaced;
-pub mod replaced_figures;
 pub mod result_file;
 pub mod results_csv;
 pub mod secrecy;

@@ -1,76 +1,83 @@
-//! The summary table of a result that adds up lower commissions' results. The record stores each row as a note.
+//! The figures and acts of lower commissions in the record of a higher one.
 
 use std::collections::BTreeMap;
 
 use saylau_i18n::message::say;
-use saylau_tally::count::{Account, Count, Figure};
-use saylau_tally::finding::{Finding, LaterCode, Severity};
-use saylau_tally::outcome::Value;
-use saylau_tally::text::Id;
+use saylau_tally::correction::WithheldCorrection;
+use saylau_tally::count::{Account, Count};
+use saylau_tally::finding::{Finding, Severity};
+use saylau_tally::parts::{PartAcceptance, PartCorrection, PartRow, Parts};
 
 use crate::difference::{Difference, difference};
 use crate::record::Record;
+use crate::secrecy::{MergedRow, MergedStations};
 
-/// The totals of one part (a lower commission's result) for one ballot paper.
-#[derive(Clone, Debug)]
-pub struct PartRow<'a> {
-    /// The name of the part.
-    pub part: &'a str,
-    /// The SHA-256 digest of the record that the lower commission signed.
-    pub record: &'a str,
-    /// The contest.
-    pub contest: &'a Id,
-    /// The constituency.
-    pub constituency: &'a str,
-    /// The votes, and the accounts that every station in the part reported.
-    pub count: Count,
+/// Returns the corrections in the record of `part`, starting with those of its lower commissions.
+pub fn corrections_of(part: &str, record: &Record) -> Vec<PartCorrection> {
+    let lower = record.parts.corrections.iter().cloned();
+    let lower = lower.map(|entry| PartCorrection { part: format!("{part} / {}", entry.part), ..entry });
+    let own = record.corrections.iter().flat_map(|corrections| &corrections.made);
+    lower.chain(own.map(|made| PartCorrection { part: part.to_owned(), correction: made.correction.clone() })).collect()
 }
 
-impl<'a> PartRow<'a> {
-    /// Returns the rows in a record, ordered by contest and then by commission.
-    pub fn all(record: &'a Record) -> impl Iterator<Item = Self> {
-        record.listed(LaterCode::PartFigures.name()).filter_map(Self::parse)
-    }
-
-    /// Converts the row to a note.
-    pub fn note(&self) -> Finding {
-        let mut note = LaterCode::PartFigures.finding(Severity::Note).about(self.contest);
-        let votes = self.count.votes.iter().map(u64::to_string).collect::<Vec<_>>().join(" ");
-        let texts = [("part", self.part), ("record", self.record), ("paper", self.constituency), ("votes", &votes)];
-        note.values.extend(texts.map(|(key, text)| (key.to_owned(), Value::Text(text.to_owned()))));
-        let reported = |account: Account| Some((account.name().to_owned(), self.count.account(account)?.into()));
-        note.values.extend(Account::ALL.into_iter().filter_map(reported));
-        note.with("stations", self.count.stations)
-    }
-
-    fn parse(note: &'a Finding) -> Option<Self> {
-        let votes = note.text("votes")?.split(' ').map(|votes| votes.parse().ok()).collect::<Option<_>>()?;
-        let mut count = Count { stations: note.number("stations")?, votes, ..Count::empty(0) };
-        for account in Account::ALL {
-            if let Some(sum) = note.number(account.name()) {
-                count.accounts.insert(account, Figure { sum, stations: count.stations });
-            }
-        }
-        let (part, record, constituency) = (note.text("part")?, note.text("record")?, note.text("paper")?);
-        Some(Self { part, record, contest: note.contest.as_ref()?, constituency, count })
-    }
+/// Returns the acceptances in the record of `part`, starting with those of its lower commissions.
+pub fn acceptances_of(part: &str, record: &Record) -> Vec<PartAcceptance> {
+    let accepted = |finding: Finding, unlisted| {
+        let mut candidates = record.acceptances.iter().filter(|entry| entry.code == finding.code);
+        let acceptance = candidates.find(|entry| unlisted > 0 || entry.covers(&finding))?;
+        let (author, reason) = (acceptance.author.clone(), acceptance.reason.clone());
+        Some(PartAcceptance { part: part.to_owned(), author, date: acceptance.date, reason, finding, unlisted })
+    };
+    let listed = || record.findings.listed.iter().filter(|entry| entry.accepted).map(|entry| &entry.finding);
+    let own = listed().filter_map(|finding| accepted(Finding { place: None, ..finding.clone() }, 0));
+    let others = record.findings.counts.iter().filter_map(|count| {
+        let listed_count = listed().filter(|finding| finding.code == count.code).count() as u64;
+        let unlisted = count.accepted.checked_sub(listed_count).filter(|unlisted| *unlisted > 0)?;
+        let (code, values) = (count.code.clone(), BTreeMap::new());
+        accepted(
+            Finding { code, severity: Severity::Blocking, place: None, contest: None, station: None, values },
+            unlisted,
+        )
+    });
+    let lower = record.parts.acceptances.iter().cloned();
+    let lower = lower.map(|entry| PartAcceptance { part: format!("{part} / {}", entry.part), ..entry });
+    lower.chain(own).chain(others).collect()
 }
 
-/// Checks that the rows add up to the record's sums.
+/// Returns `parts` without the figures of merged stations. Of an act about such a station, only who acted, when and
+/// why remains.
+pub fn publish(parts: &Parts, merged: &[MergedRow]) -> Parts {
+    let stations = MergedStations::new(merged);
+    let mut parts = parts.clone();
+    if !merged.is_empty() {
+        // A lower commission's total could expose a station that is merged with a station of another commission.
+        parts.figures.clear();
+    }
+    parts.corrections.retain(|PartCorrection { part, correction }| {
+        let row =
+            stations.row_of(Some(&correction.contest), Some(&correction.constituency), correction.station.as_str());
+        let withheld = row.map(|row| WithheldCorrection::new(correction, &row.row));
+        parts.withheld.extend(withheld.map(|correction| PartCorrection { part: part.clone(), correction }));
+        row.is_none()
+    });
+    for acceptance in &mut parts.acceptances {
+        acceptance.finding = stations.redact(&acceptance.finding);
+    }
+    parts
+}
+
+/// Checks that the rows of the summary table add up to the record's sums.
 pub(crate) fn validate(record: &Record) -> Option<Difference> {
-    (rows_match_totals(record) != Some(true)).then(|| {
-        difference("record.json", LaterCode::PartFigures.name(), say!("rows that add up to the totals"), say!("others"))
-    })
+    (rows_match_totals(record) != Some(true))
+        .then(|| difference("record.json", "parts.figures", say!("rows that add up to the totals"), say!("others")))
 }
 
 fn rows_match_totals(record: &Record) -> Option<bool> {
     let mut sums: BTreeMap<_, (Count, &Count)> = BTreeMap::new();
-    for note in record.listed(LaterCode::PartFigures.name()) {
-        let PartRow { contest, constituency, count, .. } = PartRow::parse(note)?;
-        let total = record.count_of(contest, &Id::new(constituency).ok()?);
-        let total = total.filter(|total| total.votes.len() == count.votes.len())?;
+    for PartRow { contest, constituency, count, .. } in &record.parts.figures {
+        let total = record.count_of(contest, constituency).filter(|total| total.votes.len() == count.votes.len())?;
         let (sum, _) = sums.entry((contest, constituency)).or_insert((Count::empty(count.votes.len()), total));
-        sum.add(&count).ok()?;
+        sum.add(count).ok()?;
     }
     let figures = |count: &Count| (count.stations, Account::ALL.map(|account| count.account(account)));
     Some(sums.values().all(|(sum, total)| sum.votes == total.votes && figures(sum) == figures(total)))

@@ -2,7 +2,6 @@
 //! total.
 
 use saylau_tally::election::Contest;
-use saylau_tally::finding::LaterCode;
 use saylau_tally::mapping::{Mapping, Meaning};
 
 use crate::record::Record;
@@ -21,7 +20,7 @@ const MAX_AVERAGE_VOTES: u64 = 10_000;
 /// Returns `true` if the rows of `contest` are polling stations. This requires a stated number of stations or a station
 /// header in every file, and no evidence to the contrary.
 pub fn are_stations(record: &Record, contest: &Contest) -> bool {
-    if record.listed(LaterCode::PartNotStations.name()).any(|note| note.contest.as_ref() == Some(&contest.id)) {
+    if record.parts.not_stations.contains(&contest.id) {
         return false;
     }
     let is_relevant =

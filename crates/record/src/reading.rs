@@ -1,6 +1,6 @@
 //! Parses records written by any release.
 //!
-//! A release may add optional members to its records. Any other change needs a migration in [`Stored::renew`], and a
+//! A release may add optional members to its records. Any other change needs a migration in [`Stored::migrate`], and a
 //! new `format` number if an earlier release could misread it. Only the parsed value is migrated; the signed file is
 //! never modified.
 
@@ -14,9 +14,9 @@ use serde_json::Value;
 
 use crate::difference::{Difference, difference};
 use crate::digest;
-use crate::earlier::migrate_election;
 use crate::error::Error;
 use crate::fit;
+use crate::migration::migrate_election;
 
 /// The name and version of this program, as written in results.
 pub const PROGRAM: &str = concat!("saylau ", env!("CARGO_PKG_VERSION"));
@@ -25,11 +25,19 @@ pub const PROGRAM: &str = concat!("saylau ", env!("CARGO_PKG_VERSION"));
 pub trait Stored: Serialize + DeserializeOwned {
     /// The value of the record's `format` member.
     const FORMAT: &'static str;
+    /// The formats of earlier releases, which [`migrate`](Self::migrate) converts.
+    const FORMER_FORMATS: &'static [&'static str] = &[];
     /// The name of the file.
     const FILE: &'static str;
 
-    /// Migrates JSON written by another release to the current format.
-    fn renew(_: &mut Value) {}
+    /// Converts JSON written by another release to the current format.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the JSON is not such a record.
+    fn migrate(value: Value) -> serde_json::Result<Self> {
+        serde_json::from_value(value)
+    }
 
     /// Called after parsing a file from another release, with the file's digest. Regenerates the data that only
     /// explains outcomes.
@@ -86,10 +94,13 @@ pub fn read<R: Stored>(bytes: &[u8]) -> Result<R, Unread> {
     }
     // A malformed program name does not count as another release; validation rejects it below.
     let is_other_release = program != PROGRAM && !program.is_empty() && fit::program(&program).is_none();
-    let parsed =
-        if is_other_release { parse_and_migrate(bytes) } else { serde_json::from_slice(bytes).map_err(Unread::Form) };
-    let validated = parsed.and_then(|record: R| {
-        if format != R::FORMAT {
+    let parsed = if is_other_release {
+        serde_json::from_slice(bytes).and_then(R::migrate)
+    } else {
+        serde_json::from_slice(bytes)
+    };
+    let validated = parsed.map_err(Unread::Form).and_then(|record: R| {
+        if format != R::FORMAT && !(is_other_release && R::FORMER_FORMATS.contains(&format.as_str())) {
             return Err(Unread::Misfit(difference(R::FILE, "", R::FORMAT.to_owned(), &format)));
         }
         record.misfit().map_or(Ok(record), |misfit| Err(Unread::Misfit(misfit)))
@@ -114,12 +125,6 @@ pub fn election<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Election, 
     let mut value = Value::deserialize(deserializer)?;
     migrate_election(&mut value);
     Election::deserialize(value).map_err(D::Error::custom)
-}
-
-fn parse_and_migrate<R: Stored>(bytes: &[u8]) -> Result<R, Unread> {
-    let mut value: Value = serde_json::from_slice(bytes).map_err(Unread::Form)?;
-    R::renew(&mut value);
-    serde_json::from_value(value).map_err(Unread::Form)
 }
 
 /// Returns `true` if `name` has the same prefix as `other` and a higher version. Names look like `saylau 0.10.0` or

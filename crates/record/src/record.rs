@@ -3,23 +3,23 @@
 //! The record is self-contained: the law can be reapplied to its sums. Given the inputs, the whole record can be
 //! reproduced byte for byte. `docs/development/record.md` specifies the format for authors of independent verifiers.
 
-use std::borrow::Cow;
 use std::path::Path;
 
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use saylau_tally::ListSettings;
 use saylau_tally::commission::Commission;
 use saylau_tally::count::{ContestSums, Count};
-use saylau_tally::election::Contest;
 use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::expected::Expected;
-use saylau_tally::finding::{Acceptance, Code, Finding, LaterCode, Severity, Source};
+use saylau_tally::finding::{Acceptance, Code, Finding, Severity, Source};
+use saylau_tally::law::deputies::{ListDeputies, PartyList};
 use saylau_tally::law::{self, Certainty, Closeness, ContestResult, Parameter};
 use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::RecordedDecision;
+use saylau_tally::parts::Parts;
+use saylau_tally::replacement::Earlier;
 use saylau_tally::text::Id;
 
 use crate::corrections::Corrections;
@@ -30,10 +30,12 @@ use crate::reading::{self, Stored};
 use crate::result_file::result_file;
 use crate::secrecy::Secrecy;
 use crate::tree::Root;
-use crate::{canonical, digest, earlier, fit};
+use crate::{canonical, digest, fit, migration};
 
 /// The format identifier of a record.
-pub const FORMAT: &str = "saylau-record-1";
+pub const FORMAT: &str = "saylau-record-2";
+
+pub use crate::migration::notes::was_note;
 
 /// The number of findings that a record lists in full. `findings.csv` contains all findings.
 pub const LISTED: usize = 100;
@@ -51,29 +53,11 @@ pub const ALWAYS_LISTED: [Code; 8] = [
     Code::StationsNotStated,
 ];
 
-/// Returns `true` if notes with this code are table rows, which a record always lists in full.
-#[doc(hidden)]
-pub fn is_table_row(code: &str) -> bool {
-    const ROWS: [LaterCode; 10] = [
-        LaterCode::EarlierResults,
-        LaterCode::ListCandidates,
-        LaterCode::ListDeputies,
-        LaterCode::NewProtocol,
-        LaterCode::PartAccepted,
-        LaterCode::PartCorrection,
-        LaterCode::PartFigures,
-        LaterCode::PartNotStations,
-        LaterCode::ReplacedOutcome,
-        LaterCode::ReplacedTotals,
-    ];
-    ROWS.iter().any(|row| row.name() == code)
-}
-
 /// The counts and outcomes of an election, with the reasons for each outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Record {
-    /// The format identifier: `saylau-record-1`.
+    /// The format identifier: `saylau-record-2`.
     pub format: String,
     /// The name and version of the program that wrote the record.
     pub program: String,
@@ -102,6 +86,15 @@ pub struct Record {
     /// The conclusions that missing stations cannot change, if their numbers of voters are known.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub certainty: Vec<Certainty>,
+    /// The candidates of the party lists, if `election.toml` names them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lists: Vec<PartyList>,
+    /// The deputies of each list that won seats. Empty if the result is provisional or has no `lists`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub deputies: Vec<ListDeputies>,
+    /// The figures and acts of lower commissions.
+    #[serde(default, skip_serializing_if = "Parts::is_empty")]
+    pub parts: Parts,
     /// The findings about the inputs.
     pub findings: FindingsRecord,
     /// The commission's acceptances of blocking findings.
@@ -112,6 +105,9 @@ pub struct Record {
     /// The SHA-256 digest of the record that this result replaces, if `election.toml` names one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replaces: Option<String>,
+    /// The earlier results of this election, and what differs from the last of them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub earlier: Option<Earlier>,
     /// The result of an earlier election, if `election.toml` names one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub previous: Option<Previous>,
@@ -127,6 +123,9 @@ pub struct Record {
     /// The SHA-256 digest of the original file, if the record was migrated from another release.
     #[serde(skip)]
     pub renewed_from: Option<String>,
+    /// The findings as the file has them, if migration moved some of them to other members.
+    #[serde(skip)]
+    pub stored_findings: Option<FindingsRecord>,
 }
 
 /// Reads the record in the result folder `out`, without verifying the result.
@@ -161,16 +160,17 @@ impl Record {
 
 impl Stored for Record {
     const FORMAT: &'static str = FORMAT;
+    const FORMER_FORMATS: &'static [&'static str] = &[migration::FORMAT_1];
     const FILE: &'static str = "record.json";
 
-    fn renew(value: &mut Value) {
-        earlier::migrate_record(value);
+    fn migrate(value: Value) -> serde_json::Result<Self> {
+        migration::migrate_record(value)
     }
 
     fn renewed(&mut self, sha256: String) {
         self.renewed_from = Some(sha256);
-        self.edition.is_former = earlier::applies_former_law(&self.program);
-        earlier::regenerate_explanations(self);
+        self.edition.is_former = migration::applies_former_law(&self.program);
+        migration::regenerate_explanations(self);
     }
 
     fn misfit(&self) -> Option<Difference> {
@@ -198,17 +198,8 @@ pub struct Edition {
 impl Edition {
     /// Returns the built-in edition with this name, as the release that wrote the record applied it.
     #[doc(hidden)]
-    pub fn built_in(&self) -> Option<&'static law::Edition> {
+    pub fn law(&self) -> Option<&'static law::Edition> {
         if self.is_former { law::Edition::former(&self.name) } else { law::Edition::named(&self.name) }
-    }
-
-    /// Returns the built-in edition with this name, with the election's custom quorum and list settings applied.
-    #[doc(hidden)]
-    pub fn law(&self) -> Option<Cow<'static, law::Edition>> {
-        let stored_value = |key| {
-            self.parameters.iter().find(|parameter| parameter.key == key).map(|parameter| parameter.value.as_str())
-        };
-        Some(self.built_in()?.with_own(stored_value(law::Edition::OWN_QUORUM), stored_value(law::Edition::OWN_LISTS)))
     }
 
     /// Converts a built-in edition to its stored form and computes the digest of its parameters.
@@ -290,26 +281,9 @@ pub struct Digests {
 }
 
 impl Record {
-    /// Returns the list settings of a contest.
-    #[doc(hidden)]
-    pub fn list_settings(&self, contest: &Contest) -> ListSettings {
-        self.edition_with_list_settings().map_or_default(|law| law.list_settings(contest).clone())
-    }
-
-    /// Returns `true` if the seats in each constituency of `contest` depend on the votes in the others.
-    #[doc(hidden)]
-    pub fn has_national_threshold(&self, contest: &Contest) -> bool {
-        self.edition_with_list_settings().is_some_and(|law| law.has_national_threshold(contest))
-    }
-
-    fn edition_with_list_settings(&self) -> Option<Cow<'static, law::Edition>> {
-        self.edition.parameters.last().filter(|last| last.key == law::Edition::OWN_LISTS)?;
-        self.edition.law()
-    }
-
     /// Returns the listed findings with the given code.
     #[doc(hidden)]
-    pub fn listed(&self, code: &'static str) -> impl Iterator<Item = &Finding> {
+    pub fn listed(&self, code: Code) -> impl Iterator<Item = &Finding> {
         self.findings.listed.iter().map(|listed| &listed.finding).filter(move |finding| finding.code == code)
     }
 
@@ -328,13 +302,7 @@ impl Record {
     /// Returns `true` if the result can never be signed: it is provisional, or applies an edition of the law that is
     /// neither in force nor named by `election.toml`.
     pub fn is_trial(&self) -> bool {
-        self.provisional || (self.is_what_if() && self.named_edition() != Some(&self.edition.name))
-    }
-
-    /// Returns the edition of the law that `election.toml` names, if any.
-    #[doc(hidden)]
-    pub fn named_edition(&self) -> Option<&str> {
-        self.listed(LaterCode::RestsOn.name()).next()?.text("edition")
+        self.provisional || (self.is_what_if() && self.election.edition.as_ref() != Some(&self.edition.name))
     }
 
     /// Returns `true` if every contest is decided by a custom rule rather than by the law.

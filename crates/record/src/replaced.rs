@@ -1,38 +1,53 @@
-//! The notes in which a record refers to earlier results of the same election.
+//! Compares a result with the earlier results of the same election.
+//!
+//! A difference in totals could reveal the votes of a merged station, so a constituency is not compared if either
+//! result has a merged row in it. The figures of a new protocol are taken only from published rows.
 
-use saylau_tally::finding::{Finding, LaterCode, Severity};
+use std::borrow::Cow;
+
+use saylau_tally::count::{ContestCount, ContestSums};
+use saylau_tally::election::Election;
 use saylau_tally::law::{ChangedOutcome, ContestResult};
-use saylau_tally::outcome::{Outcome, Value};
-use saylau_tally::replacement::Comparison;
+use saylau_tally::outcome::Outcome;
+use saylau_tally::replacement::{Comparison, Earlier, Figures, Totals};
 use saylau_tally::text::Id;
 
 use crate::record::Record;
-use crate::replaced_figures;
+use crate::secrecy::MergedRow;
 
-/// Creates notes for the digests of the earlier `results` and, if known, the `outcomes` of the replaced result and
-/// the `comparison` with its figures.
-pub fn notes(results: &[String], outcomes: Option<&[ChangedOutcome]>, comparison: Option<&Comparison>) -> Vec<Finding> {
-    let mut list = LaterCode::EarlierResults.finding(Severity::Note).with("records", Value::Text(results.join(" ")));
-    list.values.extend(outcomes.map(|outcomes| ("compared".to_owned(), Value::Number(outcomes.len() as u64))));
-    list.values.extend(comparison.map(|comparison| ("corrections".to_owned(), Value::Number(comparison.corrections))));
-    let note = |changed: &ChangedOutcome| {
-        let outcome = serde_json::to_string(changed.outcome.as_ref()?).ok()?;
-        let note = LaterCode::ReplacedOutcome.finding(Severity::Note).about(&changed.contest);
-        Some(note.with("paper", Value::Text(changed.constituency.to_string())).with("outcome", Value::Text(outcome)))
-    };
-    let outcomes = outcomes.into_iter().flatten().filter_map(note);
-    [list].into_iter().chain(outcomes).chain(comparison.into_iter().flat_map(replaced_figures::notes)).collect()
+/// Prepares `earlier` for `record`: removes the outcomes and totals that did not change, adds each new protocol's
+/// figures from the published `rows`, and withholds figures that could reveal a merged station.
+pub fn publish(earlier: &Earlier, record: &Record, rows: &[Cow<ContestCount>]) -> Earlier {
+    let mut earlier = earlier.clone();
+    if let Some(outcomes) = &mut earlier.outcomes {
+        outcomes.retain(|old| old.outcome.is_some() && outcome_in(&record.results, old) != old.outcome.as_ref());
+    }
+    if let Some(Comparison { totals, protocols, .. }) = &mut earlier.comparison {
+        for protocol in protocols {
+            let rows = rows.iter().find(|rows| rows.contest == protocol.contest);
+            protocol.new = rows
+                .and_then(|rows| station_figures(&record.election, rows, &protocol.constituency, &protocol.station));
+            protocol.old.take_if(|_| protocol.new.is_none());
+        }
+        totals.retain_mut(|Totals { contest, constituency, figures }| {
+            let is_merged = has_merged_row(&record.secrecy.merged, contest, constituency);
+            figures.take_if(|_| is_merged);
+            is_merged || *figures != current_totals(&record.election, &record.sums, contest, constituency)
+        });
+    }
+    earlier
 }
 
-/// Returns the digests of the earlier results that the `findings` list, oldest first.
-pub fn earlier_results<'f>(findings: impl IntoIterator<Item = &'f Finding>) -> impl Iterator<Item = &'f str> {
-    let lists = findings.into_iter().filter(|note| note.code == LaterCode::EarlierResults.name());
-    lists.filter_map(|note| note.text("records")).flat_map(str::split_whitespace)
-}
+impl Record {
+    /// Returns the digests of all results that this one supersedes, directly or through later ones.
+    pub fn superseded(&self) -> impl Iterator<Item = &str> {
+        self.earlier.iter().flat_map(|earlier| &earlier.results).chain(&self.replaces).map(String::as_str)
+    }
 
-/// Returns the digests of all results that a record supersedes, directly or through later ones.
-pub fn superseded(record: &Record) -> impl Iterator<Item = &str> {
-    earlier_results(record.listed(LaterCode::EarlierResults.name())).chain(record.replaces.as_deref())
+    /// Returns the comparison with the figures of the replaced result, if they were compared.
+    pub fn comparison(&self) -> Option<&Comparison> {
+        self.earlier.as_ref()?.comparison.as_ref()
+    }
 }
 
 /// Returns a record's outcomes for comparison with a later result. A part has only figures, and so no outcomes.
@@ -50,18 +65,6 @@ pub fn outcomes(record: &Record) -> Vec<ChangedOutcome> {
         .collect()
 }
 
-/// Returns the outcomes of the replaced result that differ from the record's own, or `None` if they were not compared.
-pub fn changed_outcomes(record: &Record) -> Option<Vec<ChangedOutcome>> {
-    record.listed(LaterCode::EarlierResults.name()).next()?.number("compared")?;
-    Some(record.listed(LaterCode::ReplacedOutcome.name()).filter_map(parse).collect())
-}
-
-/// Returns `true` if `finding` is an outcome of the replaced result that is the same in `results`. A record omits
-/// these.
-pub fn is_unchanged(finding: &Finding, results: &[ContestResult]) -> bool {
-    parse(finding).is_some_and(|earlier| outcome_in(results, &earlier) == earlier.outcome.as_ref())
-}
-
 /// Returns the outcome that `results` have in the contest and constituency of `earlier`.
 pub fn outcome_in<'r>(results: &'r [ContestResult], earlier: &ChangedOutcome) -> Option<&'r Outcome> {
     let result = results.iter().find(|result| result.contest == earlier.contest)?;
@@ -72,13 +75,31 @@ pub fn outcome_in<'r>(results: &'r [ContestResult], earlier: &ChangedOutcome) ->
         .map(|determination| &determination.outcome)
 }
 
-fn parse(note: &Finding) -> Option<ChangedOutcome> {
-    if note.code != LaterCode::ReplacedOutcome.name() {
-        return None;
-    }
-    Some(ChangedOutcome {
-        contest: note.contest.clone()?,
-        constituency: Id::new(note.text("paper")?).ok()?,
-        outcome: serde_json::from_str(note.text("outcome")?).ok()?,
-    })
+/// Returns the totals of every constituency of `election` in the `replaced` record, if that record is available.
+pub fn totals(election: &Election, replaced: Option<&Record>) -> Vec<Totals> {
+    let totals = election.contests.iter().flat_map(|contest| {
+        contest.constituencies.iter().map(|constituency| {
+            let figures = replaced
+                .filter(|record| !has_merged_row(&record.secrecy.merged, &contest.id, &constituency.id))
+                .map(|record| Figures::new(constituency, record.count_of(&contest.id, &constituency.id)));
+            Totals { contest: contest.id.clone(), constituency: constituency.id.clone(), figures }
+        })
+    });
+    totals.collect()
+}
+
+/// Returns a station's figures if it has a row of its own among the published `rows` of a contest.
+pub fn station_figures(election: &Election, rows: &ContestCount, constituency: &Id, station: &Id) -> Option<Figures> {
+    let row = rows.stations.iter().find(|row| (&row.constituency, &row.station) == (constituency, station))?;
+    Some(Figures::new(election.contest(&rows.contest)?.constituency(constituency)?, Some(&row.count)))
+}
+
+/// Returns the totals of a constituency in `sums`, or `None` if the election has no such constituency.
+pub fn current_totals(election: &Election, sums: &[ContestSums], contest: &Id, constituency: &Id) -> Option<Figures> {
+    let count = sums.iter().find(|sums| sums.contest == *contest)?.constituencies.get(constituency);
+    Some(Figures::new(election.contest(contest)?.constituency(constituency)?, count))
+}
+
+fn has_merged_row(merged: &[MergedRow], contest: &Id, constituency: &Id) -> bool {
+    merged.iter().any(|row| (&row.contest, &row.constituency) == (contest, constituency))
 }

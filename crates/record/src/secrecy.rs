@@ -7,13 +7,12 @@ use serde::{Deserialize, Serialize};
 
 use saylau_tally::count::{Account, ContestCount, Figure, Overflow};
 use saylau_tally::election::Contest;
-use saylau_tally::finding::{Finding, LaterCode, Source};
+use saylau_tally::finding::{Finding, Source};
 use saylau_tally::mapping::{Layout, Mapping};
 use saylau_tally::outcome::Value;
 use saylau_tally::secrecy::{Merging, told};
 use saylau_tally::text::Id;
 
-use crate::part_acts;
 use crate::reading::is_later;
 use crate::record::Record;
 
@@ -72,6 +71,15 @@ impl<'a> MergedStations<'a> {
         Self(index)
     }
 
+    /// Returns `finding` with the name of the merged row in place of its values, if it is about a merged station.
+    pub(crate) fn redact(&self, finding: &Finding) -> Finding {
+        let station = finding.station.as_ref().map(Id::as_str);
+        let Some(row) = station.and_then(|station| self.row_of(finding.contest.as_ref(), None, station)) else {
+            return finding.clone();
+        };
+        Finding { values: BTreeMap::from([(WITHHELD.to_owned(), Value::Text(row.row.to_string()))]), ..finding.clone() }
+    }
+
     /// Returns the row that contains `station`. A `contest` or `constituency` of `None` matches any.
     pub fn row_of(&self, contest: Option<&Id>, constituency: Option<&Id>, station: &str) -> Option<&'a MergedRow> {
         self.0.get(station)?.iter().copied().find(|row| {
@@ -119,24 +127,7 @@ pub(crate) fn option_ids<'a>(contest: &'a Contest, constituency: &Id) -> Vec<&'a
 /// Returns `findings` without the figures of merged stations.
 pub fn withhold(findings: &[Finding], merged: &[MergedRow]) -> Vec<Finding> {
     let stations = MergedStations::new(merged);
-    let redact = |finding: &Finding| {
-        if let Some(note) = part_acts::without_merged_figures(finding, &stations) {
-            return note;
-        }
-        let station = finding.station.as_ref().map(Id::as_str);
-        match station.and_then(|station| stations.row_of(finding.contest.as_ref(), None, station)) {
-            Some(row) => Finding { values: BTreeMap::from([withheld_value(row)]), ..finding.clone() },
-            None => finding.clone(),
-        }
-    };
-    // A lower commission's total could expose a station that is merged with a station of another commission.
-    let is_safe = |finding: &&Finding| merged.is_empty() || finding.code != LaterCode::PartFigures.name();
-    findings.iter().filter(is_safe).map(redact).collect()
-}
-
-/// Returns the value that replaces the figures of a station in `row`.
-pub(crate) fn withheld_value(row: &MergedRow) -> (String, Value) {
-    (WITHHELD.to_owned(), Value::Text(row.row.to_string()))
+    findings.iter().map(|finding| stations.redact(finding)).collect()
 }
 
 /// The name of the election definition file.

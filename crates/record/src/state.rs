@@ -122,8 +122,7 @@ impl Record {
     /// each is incomplete until all are complete.
     pub fn progress_in(&self, contest: &Id, constituency: &Id) -> Option<Progress> {
         let overall = self.progress(contest)?;
-        let is_single_count =
-            |contest: &Contest| contest.constituencies.len() == 1 || self.has_national_threshold(contest);
+        let is_single_count = |contest: &Contest| contest.constituencies.len() == 1 || contest.has_national_threshold();
         if self.election.contest(contest).is_some_and(is_single_count) {
             return Some(overall);
         }

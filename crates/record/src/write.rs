@@ -11,6 +11,7 @@ use crate::bundle::{Bundle, Form};
 use crate::error::Error;
 use crate::left_behind::is_left_behind;
 use crate::overwrite::Overwrite;
+use crate::reading::is_later;
 use crate::result_file::result_file;
 use crate::staging::{Staging, failed, hold, overtaken, parent, put, sync_folder, write_file};
 use crate::{digest, signatures};
@@ -198,8 +199,9 @@ fn is_replaceable(out: &Path, form: &Form) -> Result<bool, Error> {
 }
 
 fn has_format(bytes: &[u8], form: &Form) -> bool {
-    serde_json::from_slice::<serde_json::Value>(bytes)
-        .is_ok_and(|value| value.get("format").and_then(serde_json::Value::as_str) == Some(form.format))
+    serde_json::from_slice::<serde_json::Value>(bytes).is_ok_and(|value| {
+        value["format"].as_str().is_some_and(|format| format == form.format || is_later(form.format, format))
+    })
 }
 
 #[cfg(test)]

@@ -54,7 +54,7 @@ pub enum CertifyError {
 ///
 /// Returns an error if a finding is blocking, the outcome is unresolved, or the count has no digests.
 pub fn certify(count: &Count) -> Result<Report<'_>, CertifyError> {
-    let certification = count.decided().certification(false)?;
+    let certification = crate::certification(count.decided(), None, false)?;
     if !certification.can_be_certified() {
         return Err(CertifyError::Refused(refusal_reasons(&certification)));
     }

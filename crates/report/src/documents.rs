@@ -11,6 +11,7 @@ use saylau_i18n::message::{ToMessage, say};
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::Contest;
 use saylau_tally::finding::{Code, Finding, SetAside, Severity};
+use saylau_tally::law::deputies::ListDeputies;
 use saylau_tally::secrecy::Merging;
 use saylau_tally::text::Id;
 use sha2::{Digest, Sha256};
@@ -24,11 +25,10 @@ use saylau_record::disclosure::{self, Disclosed};
 use saylau_record::error::Error;
 use saylau_record::merge::merge;
 use saylau_record::record::{Digests, FORMAT, Record, record_at};
-use saylau_record::replaced_figures;
 use saylau_record::result_file::result_file;
 use saylau_record::secrecy::{self, MergedRow, Secrecy};
 use saylau_record::write::{Pieces, Streamed, Written};
-use saylau_record::{deputies, digest, overwrite, rejected_csv, replaced, results_csv, tree};
+use saylau_record::{digest, overwrite, parts, rejected_csv, replaced, results_csv, tree};
 
 /// The folder layout of an election result.
 pub(crate) static ELECTION: Form = Form {
@@ -143,16 +143,16 @@ impl Documents {
         let mut findings = secrecy::withhold(&findings, &merged);
         let mut late_findings = secrecy_findings(certification, &counts)?;
         late_findings.extend(rare_path_findings(certification, &sums));
-        if !certification.provisional {
-            late_findings.extend(deputies::notes(
-                certification.election,
-                &certification.edition,
-                certification.results,
-                findings.iter(),
-            ));
-        }
-        findings.retain(|finding| !replaced::is_unchanged(finding, certification.results));
-        replaced_figures::publish(&mut findings, certification.election, &counts, &sums, &merged);
+        let lists = if certification.provisional { &[] } else { certification.lists };
+        let deputies = ListDeputies::all(
+            certification.election,
+            certification.edition.in_force_from,
+            certification.results,
+            lists,
+        );
+        late_findings
+            .extend(deputies.iter().map(ListDeputies::finding).filter(|finding| finding.severity > Severity::Note));
+        let parts = parts::publish(certification.parts, &merged);
         findings.extend(late_findings.iter().cloned());
         let min_ballots = certification.bounds().map(|(_, bound)| bound).collect();
         let secrecy = Secrecy { merged, min_ballots, names_voters: policy.names_voters };
@@ -175,11 +175,11 @@ impl Documents {
         let correct = |all| {
             let (made, withheld) = split_withheld(all, &secrecy.merged, &sums);
             let (election, edition) = (certification.election, certification.edition.law());
-            Corrections::by(&made, election, &sums, certification.decisions, edition.as_deref())
+            Corrections::by(&made, election, &sums, certification.decisions, edition)
                 .map(|corrections| Corrections { withheld, ..corrections })
         };
         let corrections = certification.corrections.map(correct).transpose()?;
-        let record = Record {
+        let mut record = Record {
             format: FORMAT.to_owned(),
             program: certification.program.clone(),
             provisional: certification.provisional,
@@ -193,6 +193,10 @@ impl Documents {
             results: certification.results.to_vec(),
             closeness: Vec::new(),
             certainty: Vec::new(),
+            lists: certification.lists.to_vec(),
+            deputies,
+            parts,
+            earlier: None,
             findings: findings_csv::summarize(&ordered, rows_set_aside),
             acceptances: certification.acceptances.to_vec(),
             commission: certification.commission.cloned(),
@@ -208,7 +212,9 @@ impl Documents {
                 inputs_sha256: digest::sha256(&inputs),
             },
             renewed_from: None,
+            stored_findings: None,
         };
+        record.earlier = certification.earlier.map(|earlier| replaced::publish(earlier, &record, &counts));
         Self::with_stations(
             record,
             late_findings,
@@ -241,7 +247,7 @@ impl Documents {
         let ((sha256, results), roots, stations) = (results?, roots?, stations?);
         record.roots = roots;
         record.digests.results_csv.clone_from(&sha256);
-        if let Some(edition) = &record.edition.law() {
+        if let Some(edition) = record.edition.law() {
             (record.closeness, record.certainty) = record.nearness(edition);
         }
         let bytes = record.to_bytes()?;
@@ -269,8 +275,8 @@ impl Documents {
         &self.record
     }
 
-    /// Returns the findings that arise only when the result is built: rows that reveal how someone voted, and the
-    /// deputies elected from lists.
+    /// Returns the findings that arise only when the result is built: rows that reveal how someone voted, and
+    /// lists whose deputies cannot be named.
     pub fn told(&self) -> &[Finding] {
         &self.late_findings
     }

@@ -6,7 +6,7 @@ use csv::{Terminator, WriterBuilder};
 
 use saylau_tally::count::Account;
 use saylau_tally::election::{ContestKind, Election};
-use saylau_tally::finding::{Acceptance, Code, Finding, LaterCode, Place, Severity};
+use saylau_tally::finding::{Acceptance, Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, Language};
 
@@ -14,8 +14,20 @@ use crate::comparison::ComparedFinding;
 use saylau_i18n::{Values, Words};
 use saylau_record::cell;
 use saylau_record::error::Error;
-use saylau_record::record::{ALWAYS_LISTED, FindingCount, FindingsRecord, LISTED, ListedFinding, is_table_row};
+use saylau_record::record::{ALWAYS_LISTED, FindingCount, FindingsRecord, LISTED, ListedFinding, was_note};
 use saylau_record::secrecy::WITHHELD;
+
+/// The findings whose messages describe the whole country unless they are prefixed with the name of a place.
+const ABOUT_A_PLACE: [Code; 8] = [
+    Code::MoreBallotsThanVoters,
+    Code::MoreBallotsThanPresent,
+    Code::MorePresentThanElectors,
+    Code::TooManyRegions,
+    Code::TooManyConstituencies,
+    Code::RunoffLacksStation,
+    Code::RunoffLacksRegion,
+    Code::ControlFigureDiffers,
+];
 
 /// The header row.
 pub(crate) const HEADER: [&str; 10] =
@@ -61,8 +73,8 @@ pub(crate) fn summarize(ordered: &[ListedFinding], rows_set_aside: u64) -> Findi
 /// Returns `true` if the record lists the finding with this code at the zero-based `index` of the file.
 fn is_listed(index: usize, code: &str) -> bool {
     index < LISTED
-        || is_table_row(code)
-        || code == LaterCode::RestsOn.name()
+        || was_note(code)
+        || code == Code::RestsOn.name()
         || ALWAYS_LISTED.iter().any(|always| always.name() == code)
 }
 
@@ -154,8 +166,7 @@ pub(crate) fn message(finding: &Finding, election: Option<&Election>, words: &Wo
     let is_senate = contest.is_some_and(|contest| contest.kind == ContestKind::Senate);
     let values = values.text("places", if is_senate { "regions" } else { "constituencies" });
     let text_so_far = words.say(&format!("finding-{}", finding.code), &values);
-    // These messages describe the whole country unless they are prefixed with a place name.
-    let takes_prefix = LaterCode::ALL.iter().any(|code| finding.code == code.name());
+    let takes_prefix = ABOUT_A_PLACE.iter().any(|code| finding.code == *code);
     ["place", "region", "constituency"].into_iter().fold(text_so_far, |text_so_far, part| {
         match finding.values.get(part) {
             Some(Value::Text(name)) if takes_prefix => {

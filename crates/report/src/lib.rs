@@ -32,6 +32,7 @@
 #[cfg(test)]
 extern crate self as saylau_report;
 
+mod certification;
 mod certify;
 mod comparison;
 mod documents;
@@ -54,6 +55,7 @@ mod view;
 mod vote_record;
 mod votes_csv;
 
+pub use certification::certification;
 pub use certify::{CertifyError, Report, certify};
 pub use comparison::{
     ComparedContest, ComparedFigure, ComparedFigures, ComparedFinding, ComparedOutcome, ComparedResult, Comparison,
@@ -67,7 +69,7 @@ pub use observed::Observation;
 #[cfg(feature = "pdf")]
 pub use pdf::protocol_pdf;
 pub use protocol::protocol_page;
-pub use saylau_ingest::{Column, ContestKind, Count, CsvFile, Date, Import, Rule, Verdict};
+pub use saylau_ingest::{Column, ContestKind, Count, CsvFile, CustomRule, Date, Import, Verdict};
 pub use saylau_record::record::Record;
 pub use saylau_tally::text::Language;
 pub use shell::shell_word;

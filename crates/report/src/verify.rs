@@ -881,13 +881,14 @@ fn run_record_check(stored: &StoredResult<Record>, kind: CheckKind, record: &Rec
         CheckKind::Roots => stored.check_counts(record, |counts| check_roots(counts, record))?,
         CheckKind::Edition => check_edition(&record.edition).into(),
         CheckKind::Outcomes => {
-            let edition = &record.edition.law()?;
+            let edition = record.edition.law()?;
             check_outcomes(record, edition).into()
         }
         CheckKind::Corrections => stored.check_counts(record, |counts| corrections::check(record, counts))?,
         CheckKind::Findings => {
             let election = Some(&record.election);
-            check_findings(stored.file("findings.csv")?, record, (&record.findings, &record.acceptances), election)
+            let stored_findings = record.stored_findings.as_ref().unwrap_or(&record.findings);
+            check_findings(stored.file("findings.csv")?, record, (stored_findings, &record.acceptances), election)
                 .into()
         }
         CheckKind::Relations => {
@@ -982,7 +983,7 @@ fn check_roots(counts: &[ContestCount], record: &Record) -> Option<Difference> {
 }
 
 fn check_edition(recorded: &Edition) -> Option<Difference> {
-    let Some(law) = &recorded.law() else {
+    let Some(law) = recorded.law() else {
         return Some(difference(
             "record.json",
             "edition.name",

@@ -10,7 +10,7 @@ use saylau_report::{
 use saylau_tally::count::{Account, Count};
 use saylau_tally::election::ContestKind;
 use saylau_tally::finding::Severity;
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::CustomRule;
 use saylau_tally::text::{Language, Text};
 
 use crate::samples::{all, constituencies, decided, id, majilis_2004, provisional, unresolved};
@@ -468,7 +468,7 @@ fn verdict_mentions_provisional_status() {
 #[test]
 fn custom_rule_cites_no_law() {
     let mut sample = majilis_2004();
-    sample.election.contests[0].kind = ContestKind::Custom(Rule::Plurality { seats: 1 });
+    sample.election.contests[0].kind = ContestKind::Custom(CustomRule::Plurality { seats: 1 });
     let sample = decided(sample.election, "2004", sample.counts);
     let documents = Documents::of(&sample.certification()).unwrap();
     let text = render_text(documents.record(), Language::English, true);

@@ -35,6 +35,8 @@ pub struct Sample {
     pub provisional: bool,
 }
 
+static NO_PARTS: std::sync::LazyLock<saylau_tally::parts::Parts> = std::sync::LazyLock::new(Default::default);
+
 impl Sample {
     pub fn certification(&self) -> Certification<'_> {
         Certification {
@@ -44,6 +46,9 @@ impl Sample {
             paths: &[],
             expected: &self.expected,
             results: &self.results,
+            lists: &[],
+            parts: &NO_PARTS,
+            earlier: None,
             findings: &self.findings,
             acceptances: &self.acceptances,
             commission: self.commission.as_ref(),
@@ -233,6 +238,8 @@ pub fn majilis_2004() -> Sample {
         kind: ContestKind::MajilisList,
         round: Round::First,
         votes_each: 1,
+        quorum: None,
+        lists: saylau_tally::ListSettings::new(),
         ranked: false,
         constituencies: nation(options),
     };
@@ -245,6 +252,7 @@ pub fn majilis_2004() -> Sample {
                 "Election of the deputies of the Majilis",
             ),
             date: date(2004, 9, 19),
+            edition: None,
             part: None,
             regions: regions(),
             parties: Vec::new(),
@@ -375,6 +383,8 @@ pub fn president_runoff() -> Sample {
         kind: ContestKind::President,
         round: Round::First,
         votes_each: 1,
+        quorum: None,
+        lists: saylau_tally::ListSettings::new(),
         ranked: false,
         constituencies: nation(candidates(&["A", "B", "C", "D"])),
     };
@@ -413,6 +423,7 @@ pub fn president_runoff() -> Sample {
         id: id("president"),
         title,
         date,
+        edition: None,
         part: None,
         regions: regions(),
         parties: Vec::new(),
@@ -443,6 +454,8 @@ pub fn referendum_2022() -> Sample {
         kind: ContestKind::Referendum { amends_constitution: Some(true), announced_regions: None },
         round: Round::First,
         votes_each: 1,
+        quorum: None,
+        lists: saylau_tally::ListSettings::new(),
         ranked: false,
         constituencies: nation(options),
     };
@@ -450,6 +463,7 @@ pub fn referendum_2022() -> Sample {
         id: id("referendum-2022"),
         title: text("Республикалық референдум", "Республиканский референдум", "Republican referendum"),
         date: date(2022, 6, 5),
+        edition: None,
         part: None,
         regions: regions(),
         parties: Vec::new(),
@@ -514,6 +528,8 @@ pub fn constituencies() -> Sample {
         kind: ContestKind::MajilisConstituency,
         round: Round::First,
         votes_each: 1,
+        quorum: None,
+        lists: saylau_tally::ListSettings::new(),
         ranked: false,
         constituencies,
     };

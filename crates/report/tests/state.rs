@@ -7,7 +7,7 @@ use saylau_tally::election::ContestKind;
 use saylau_tally::expected::{Expected, MissingStation, StatedBy};
 use saylau_tally::finding::{Acceptance, Code, Finding, Severity};
 use saylau_tally::outcome::Value;
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::CustomRule;
 use saylau_tally::text::{Id, Language, Text};
 
 use crate::samples::{Sample, commission, decided, id, majilis_2004, provisional, referendum_2022, unresolved};
@@ -149,7 +149,7 @@ fn open_question_or_finding_leaves_result_open() {
 fn margins_are_shown_in_every_language() {
     let by_votes = |seats: u64, votes_each: u64| {
         let mut election = majilis_2004().election;
-        election.contests[0].kind = ContestKind::Custom(Rule::Plurality { seats });
+        election.contests[0].kind = ContestKind::Custom(CustomRule::Plurality { seats });
         election.contests[0].votes_each = votes_each;
         decided(election, "2004", majilis_2004().counts)
     };
@@ -212,9 +212,9 @@ fn margins_are_shown_in_every_language() {
 fn headline_covers_all_contests() {
     let mut sample = majilis_2004();
     let (first, counts) = (&mut sample.election.contests[0], &mut sample.counts);
-    first.kind = ContestKind::Custom(Rule::Plurality { seats: 2 });
+    first.kind = ContestKind::Custom(CustomRule::Plurality { seats: 2 });
     let mut second = first.clone();
-    (second.id, second.kind) = (id("mayor"), ContestKind::Custom(Rule::Plurality { seats: 1 }));
+    (second.id, second.kind) = (id("mayor"), ContestKind::Custom(CustomRule::Plurality { seats: 1 }));
     let mut counted = counts[0].clone();
     counted.contest = second.id.clone();
     sample.election.contests.push(second);

@@ -41,6 +41,34 @@ pub struct Correction {
     pub new: Option<u64>,
 }
 
+/// A correction of a merged station, without the station and the figures, which would reveal a vote.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct WithheldCorrection {
+    /// The 1-based line number in the corrections file.
+    pub line: u64,
+    /// The date of the correction.
+    pub date: Date,
+    /// The author of the correction.
+    pub author: String,
+    /// The reason for the correction.
+    pub reason: String,
+    /// The contest.
+    pub contest: Id,
+    /// The constituency of the station.
+    pub constituency: Id,
+    /// The merged row that contains the station.
+    pub row: Id,
+}
+
+impl WithheldCorrection {
+    /// Removes the station and the figures from a correction whose station is merged into `row`.
+    pub fn new(correction: &Correction, row: &Id) -> Self {
+        let Correction { line, date, author, reason, contest, constituency, .. } = correction.clone();
+        Self { line, date, author, reason, contest, constituency, row: row.clone() }
+    }
+}
+
 /// The figure that a correction applies to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -170,6 +198,8 @@ mod tests {
             kind: ContestKind::MajilisList,
             round: Round::First,
             votes_each: 1,
+            quorum: None,
+            lists: crate::ListSettings::new(),
             ranked: false,
             constituencies: vec![nation],
         };
@@ -177,6 +207,7 @@ mod tests {
             id: id("e"),
             title: Text::same("e"),
             date: "2004-09-19".parse().unwrap(),
+            edition: None,
             part: None,
             regions: vec![],
             parties: vec![],

@@ -3,8 +3,10 @@
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-use crate::rules::Rule;
+use crate::law::Edition;
 use crate::rules::ranked::{self, Reading, Ties};
+use crate::rules::{CustomRule, ListSettings};
+use crate::share::Threshold;
 use crate::text::{Id, Text};
 
 /// An election: a date and the contests decided on that date.
@@ -16,6 +18,9 @@ pub struct Election {
     pub title: Text,
     /// The day of voting, which selects the edition of the law.
     pub date: Date,
+    /// The name of the edition of the law that decides instead, if the election names one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub edition: Option<String>,
     /// The part of the election, such as a district, if only its stations are counted. A part has no outcome, because
     /// an outcome needs all stations.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -31,6 +36,16 @@ pub struct Election {
 }
 
 impl Election {
+    /// Returns the edition of the law that the election names, if any.
+    pub fn named_edition(&self) -> Option<&'static Edition> {
+        Edition::named(self.edition.as_ref()?)
+    }
+
+    /// Returns the quorum of the contests under a custom rule, which all have the same one.
+    pub fn quorum(&self) -> Option<Threshold> {
+        self.contests.iter().find_map(|contest| contest.quorum)
+    }
+
     /// Returns the contest with the given identifier, if any.
     pub fn contest(&self, id: &Id) -> Option<&Contest> {
         self.contests.iter().find(|contest| &contest.id == id)
@@ -83,6 +98,12 @@ pub struct Contest {
     /// first preferences elects nobody.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub ranked: bool,
+    /// The share of the voters who must cast a ballot, under a custom rule.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub quorum: Option<Threshold>,
+    /// The unnamed lists, the thresholds of single lists, and where thresholds are measured.
+    #[serde(default, skip_serializing_if = "ListSettings::is_default")]
+    pub lists: ListSettings,
     /// The constituencies. A nationwide contest has exactly one, [`Id::nation`].
     pub constituencies: Vec<Constituency>,
 }
@@ -97,6 +118,13 @@ fn is_one(votes: &u64) -> bool {
 }
 
 impl Contest {
+    /// Returns `true` if the seats of each constituency depend on the votes in the others.
+    pub fn has_national_threshold(&self) -> bool {
+        matches!(self.kind, ContestKind::Custom(CustomRule::PartyList { .. }))
+            && self.constituencies.len() > 1
+            && self.lists.is_national()
+    }
+
     /// Returns the identifier of the first round, if this contest is a second round that follows another contest.
     #[doc(hidden)]
     pub fn first_round(&self) -> Option<&Id> {
@@ -110,7 +138,7 @@ impl Contest {
     pub fn is_of_lists(&self) -> bool {
         match &self.kind {
             ContestKind::MajilisList | ContestKind::Maslikhat { by: Some(FilledBy::Lists), .. } => true,
-            ContestKind::Custom(rule) => matches!(rule, Rule::PartyList { .. }),
+            ContestKind::Custom(rule) => matches!(rule, CustomRule::PartyList { .. }),
             _ => false,
         }
     }
@@ -127,7 +155,9 @@ impl Contest {
     /// Returns the rules for converting marks to rankings, or `None` if the contest does not use a ranked rule.
     pub fn ranked_reading(&self) -> Option<Reading> {
         match self.kind {
-            ContestKind::Custom(Rule::InstantRunoff { reading, .. } | Rule::Stv { reading, .. }) => Some(reading),
+            ContestKind::Custom(CustomRule::InstantRunoff { reading, .. } | CustomRule::Stv { reading, .. }) => {
+                Some(reading)
+            }
             _ => None,
         }
     }
@@ -136,10 +166,10 @@ impl Contest {
     /// ranked rule.
     pub fn ranked_method(&self, constituency: &Constituency) -> Option<(ranked::Method, Ties)> {
         match self.kind {
-            ContestKind::Custom(Rule::InstantRunoff { batch, until_two, ties, .. }) => {
+            ContestKind::Custom(CustomRule::InstantRunoff { batch, until_two, ties, .. }) => {
                 Some((ranked::Method::InstantRunoff { batch, until_two }, ties))
             }
-            ContestKind::Custom(Rule::Stv { method, seats, ties, .. }) => {
+            ContestKind::Custom(CustomRule::Stv { method, seats, ties, .. }) => {
                 Some((ranked::Method::Stv { method, seats: constituency.seats.unwrap_or(seats) }, ties))
             }
             _ => None,
@@ -185,7 +215,7 @@ pub enum ContestKind {
         announced_regions: Option<AnnouncedRegions>,
     },
     /// A contest under an explicitly specified rule, for any country.
-    Custom(Rule),
+    Custom(CustomRule),
 }
 
 /// The level of an administrative-territorial unit.

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-pub use crate::finding_code::{Code, LaterCode};
+pub use crate::finding_code::Code;
 use crate::outcome::Value;
 use crate::text::{Id, Text};
 
@@ -58,11 +58,8 @@ impl Finding {
 
     /// Creates a finding with no location or values.
     pub fn new(code: Code, severity: Severity) -> Self {
-        Self::from_code_name(code.name(), severity)
-    }
-
-    fn from_code_name(code: &str, severity: Severity) -> Self {
-        Self { code: code.to_owned(), severity, place: None, contest: None, station: None, values: BTreeMap::new() }
+        let code = code.name().to_owned();
+        Self { code, severity, place: None, contest: None, station: None, values: BTreeMap::new() }
     }
 
     /// Returns the named value if it is a text or an option.
@@ -135,13 +132,6 @@ impl Finding {
     pub fn with(mut self, name: &str, value: impl Into<Value>) -> Self {
         self.values.insert(name.to_owned(), value.into());
         self
-    }
-}
-
-impl LaterCode {
-    /// Creates a finding with this code and no location or values.
-    pub fn finding(self, severity: Severity) -> Finding {
-        Finding::from_code_name(self.name(), severity)
     }
 }
 

@@ -3,15 +3,16 @@
 use std::fmt;
 
 macro_rules! codes {
-    ($(#[$attr:meta])* $Type:ident: $($Code:ident = $name:literal,)+) => {
-        $(#[$attr])*
+    ($($Code:ident = $name:literal,)+) => {
+        /// The kind of a finding. Names are stable, because documents look up each message as `finding-<name>`.
         #[allow(missing_docs, reason = "the message catalogue describes each code")]
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub enum $Type {
+        #[non_exhaustive]
+        pub enum Code {
             $($Code,)+
         }
 
-        impl $Type {
+        impl Code {
             /// All codes.
             pub const ALL: &'static [Self] = &[$(Self::$Code,)+];
 
@@ -26,8 +27,6 @@ macro_rules! codes {
 }
 
 codes! {
-    /// The kind of a finding. Names are stable, because documents look up each message as `finding-<name>`.
-    Code:
     ValidNotVotes = "valid-not-votes", BoxesNotAccounted = "boxes-not-accounted",
     MoreVotesThanBallots = "more-votes-than-ballots", VotesNotOfBallots = "votes-not-of-ballots",
     ReceivedNotAccounted = "received-not-accounted", MoreInBoxesThanIssued = "more-in-boxes-than-issued",
@@ -40,27 +39,27 @@ codes! {
     OptionUnknown = "option-unknown", ContestUnknown = "contest-unknown", VotesNotANumber = "votes-not-a-number",
     VotesWrittenOtherwise = "votes-written-otherwise", VotesTooLarge = "votes-too-large", RowLength = "row-length",
     RowNotUtf8 = "row-not-utf8", CellEmpty = "cell-empty", NameUnusable = "name-unusable",
-    VoterRepeated = "voter-repeated", AnswerNotCounted = "answer-not-counted",
-    FigureRepeated = "figure-repeated", BallotRepeated = "ballot-repeated", ChoiceUnknown = "choice-unknown",
-    OptionNotOnBallot = "option-not-on-ballot", MarkUnknown = "mark-unknown", QuoteUnclosed = "quote-unclosed",
-    StationMissing = "station-missing", ConstituencyWithoutStations = "constituency-without-stations",
-    RegionWithoutStations = "region-without-stations", RegionsNotListed = "regions-not-listed",
-    StationsNotAsStated = "stations-not-as-stated", ProtocolWithoutFigures = "protocol-without-figures",
-    StationSumOfOthers = "station-sum-of-others", TotalNotOfRows = "total-not-of-rows",
-    ProtocolsAlike = "protocols-alike", OptionWithoutVotes = "option-without-votes",
-    ContestWithoutRows = "contest-without-rows", CheckDiffers = "check-differs", CheckMissing = "check-missing",
-    StationsWithoutRegion = "stations-without-region", VotesUnchecked = "votes-unchecked",
-    ColumnsUnused = "columns-unused", ColumnsMayBeVotes = "columns-may-be-votes", LinesUnused = "lines-unused",
-    VersionNotCounted = "version-not-counted", VersionMissing = "version-missing", VersionUnknown = "version-unknown",
-    StationInTwoRegions = "station-in-two-regions", RowsOfNoSource = "rows-of-no-source",
-    ContestsPassedOver = "contests-passed-over", FirstPreferences = "first-preferences",
-    CheckContradictsItself = "check-contradicts-itself", NamesAlike = "names-alike",
-    ContestNotInRecord = "contest-not-in-record", NotAdjudicated = "not-adjudicated", FewBallots = "few-ballots",
-    BoundTooHigh = "bound-too-high", OneCandidate = "one-candidate", OneChoice = "one-choice", RarePaths = "rare-paths",
-    RowsSkipped = "rows-skipped", SnapshotMissing = "snapshot-missing", RanksSkipped = "ranks-skipped",
-    MarksUndecided = "marks-undecided", VotesEachAssumed = "votes-each-assumed", BallotsMerged = "ballots-merged",
-    DateLawful = "date-lawful", DateNotLawful = "date-not-lawful", DateNotEstablished = "date-not-established",
-    BelowAltered = "below-altered", BelowLater = "below-later", BelowOtherElection = "below-other-election",
+    VoterRepeated = "voter-repeated", AnswerNotCounted = "answer-not-counted", FigureRepeated = "figure-repeated",
+    BallotRepeated = "ballot-repeated", ChoiceUnknown = "choice-unknown", OptionNotOnBallot = "option-not-on-ballot",
+    MarkUnknown = "mark-unknown", QuoteUnclosed = "quote-unclosed", StationMissing = "station-missing",
+    ConstituencyWithoutStations = "constituency-without-stations", RegionWithoutStations = "region-without-stations",
+    RegionsNotListed = "regions-not-listed", StationsNotAsStated = "stations-not-as-stated",
+    ProtocolWithoutFigures = "protocol-without-figures", StationSumOfOthers = "station-sum-of-others",
+    TotalNotOfRows = "total-not-of-rows", ProtocolsAlike = "protocols-alike",
+    OptionWithoutVotes = "option-without-votes", ContestWithoutRows = "contest-without-rows",
+    CheckDiffers = "check-differs", CheckMissing = "check-missing", StationsWithoutRegion = "stations-without-region",
+    VotesUnchecked = "votes-unchecked", ColumnsUnused = "columns-unused", ColumnsMayBeVotes = "columns-may-be-votes",
+    LinesUnused = "lines-unused", VersionNotCounted = "version-not-counted", VersionMissing = "version-missing",
+    VersionUnknown = "version-unknown", StationInTwoRegions = "station-in-two-regions",
+    RowsOfNoSource = "rows-of-no-source", ContestsPassedOver = "contests-passed-over",
+    FirstPreferences = "first-preferences", CheckContradictsItself = "check-contradicts-itself",
+    NamesAlike = "names-alike", ContestNotInRecord = "contest-not-in-record", NotAdjudicated = "not-adjudicated",
+    FewBallots = "few-ballots", BoundTooHigh = "bound-too-high", OneCandidate = "one-candidate",
+    OneChoice = "one-choice", RarePaths = "rare-paths", RowsSkipped = "rows-skipped",
+    SnapshotMissing = "snapshot-missing", RanksSkipped = "ranks-skipped", MarksUndecided = "marks-undecided",
+    VotesEachAssumed = "votes-each-assumed", BallotsMerged = "ballots-merged", DateLawful = "date-lawful",
+    DateNotLawful = "date-not-lawful", DateNotEstablished = "date-not-established", BelowAltered = "below-altered",
+    BelowLater = "below-later", BelowOtherElection = "below-other-election",
     BelowOtherCommission = "below-other-commission", BelowUnsigned = "below-unsigned",
     BelowTooFewSignatures = "below-too-few-signatures", BelowNotFinal = "below-not-final", BelowMerged = "below-merged",
     BelowRepeated = "below-repeated", BelowReplaced = "below-replaced", RollRepeatsDeputy = "roll-repeats-deputy",
@@ -71,27 +70,17 @@ codes! {
     VotesDoNotAddUp = "votes-do-not-add-up", VotesAddedUp = "votes-added-up",
     BallotPaperAssumed = "ballot-paper-assumed", BallotsNotNumbered = "ballots-not-numbered",
     ConstituenciesNotAll = "constituencies-not-all", SecondRoundDay = "second-round-day",
-    StationsNotStated = "stations-not-stated", ReadingAssumed = "reading-assumed", EmptyTakenForZero = "empty-taken-for-zero",
-    LawNotAvailable = "law-not-available", RuleNotAvailable = "rule-not-available",
-}
-
-codes! {
-    /// Codes added since 0.4.0. Programs may match exhaustively on [`Code`], so new codes must be added here.
-    #[doc(hidden)]
-    #[non_exhaustive]
-    LaterCode:
-    MoreBallotsThanVoters = "more-ballots-than-voters", MoreBallotsThanPresent = "more-ballots-than-present",
-    MorePresentThanElectors = "more-present-than-electors", TooManyRegions = "too-many-regions",
-    TooManyConstituencies = "too-many-constituencies", RunoffLacksStation = "runoff-lacks-station",
-    RunoffLacksRegion = "runoff-lacks-region", ControlFigureDiffers = "control-figure-differs", RestsOn = "rests-on",
-    PartMissing = "part-missing", PartRepeated = "part-repeated", PartLacksOption = "part-lacks-option",
-    PartHasFindings = "part-has-findings", PartFigures = "part-figures", StationInTwoParts = "station-in-two-parts",
-    ListCandidates = "list-candidates", ListDeputies = "list-deputies",
-    MoreVotesThanValidBallots = "more-votes-than-valid-ballots",
-    StationOverVoters = "station-over-voters", LastLineUnfinished = "last-line-unfinished",
-    PartCorrection = "part-correction", PartAccepted = "part-accepted", PartNotStations = "part-not-stations",
-    EarlierResults = "earlier-results", ReplacedOutcome = "replaced-outcome",
-    ReplacedTotals = "replaced-totals", NewProtocol = "new-protocol",
+    StationsNotStated = "stations-not-stated", ReadingAssumed = "reading-assumed",
+    EmptyTakenForZero = "empty-taken-for-zero", LawNotAvailable = "law-not-available",
+    RuleNotAvailable = "rule-not-available", MoreBallotsThanVoters = "more-ballots-than-voters",
+    MoreBallotsThanPresent = "more-ballots-than-present", MorePresentThanElectors = "more-present-than-electors",
+    TooManyRegions = "too-many-regions", TooManyConstituencies = "too-many-constituencies",
+    RunoffLacksStation = "runoff-lacks-station", RunoffLacksRegion = "runoff-lacks-region",
+    ControlFigureDiffers = "control-figure-differs", RestsOn = "rests-on", PartMissing = "part-missing",
+    PartRepeated = "part-repeated", PartLacksOption = "part-lacks-option", PartHasFindings = "part-has-findings",
+    StationInTwoParts = "station-in-two-parts", ListDeputies = "list-deputies",
+    MoreVotesThanValidBallots = "more-votes-than-valid-ballots", StationOverVoters = "station-over-voters",
+    LastLineUnfinished = "last-line-unfinished",
 }
 
 impl Code {

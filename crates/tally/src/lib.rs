@@ -42,9 +42,11 @@ pub mod election;
 pub mod expected;
 pub mod finding;
 mod finding_code;
+mod kind;
 pub mod law;
 pub mod mapping;
 pub mod outcome;
+pub mod parts;
 pub mod relations;
 #[doc(hidden)]
 pub mod replacement;
@@ -56,7 +58,10 @@ mod verdict;
 mod votes;
 
 #[doc(inline)]
-pub use rules::{Base, ListSettings, Method, ThresholdIn};
+pub use election::ContestKind;
+pub use kind::{Kind, Rule};
+#[doc(inline)]
+pub use rules::{Base, CustomRule, ListSettings, Method, ThresholdIn};
 #[doc(inline)]
 pub use share::Threshold;
 pub use verdict::Verdict;

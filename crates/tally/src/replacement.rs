@@ -1,4 +1,4 @@
-//! The figures that a result is compared with when it replaces another.
+//! The earlier results of an election, and the outcomes and figures that a later one is compared with.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,22 @@ use serde::{Deserialize, Serialize};
 use crate::correction::Corrected;
 use crate::count::{Account, Count};
 use crate::election::Constituency;
+use crate::law::ChangedOutcome;
 use crate::text::Id;
+
+/// The earlier results of an election.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Earlier {
+    /// The SHA-256 digests of their records, oldest first.
+    pub results: Vec<String>,
+    /// The outcomes of the last of them, if they are known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub outcomes: Option<Vec<ChangedOutcome>>,
+    /// The figures of the last of them, and the protocols counted since.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub comparison: Option<Comparison>,
+}
 
 /// The figures of the replaced result, and the protocols that were counted since.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -54,6 +69,9 @@ pub struct NewProtocol {
     /// The station's figures in the replaced result, if that result published any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub old: Option<Figures>,
+    /// The station's figures in this result, once it has published them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub new: Option<Figures>,
 }
 
 /// The figures of a count, by name.

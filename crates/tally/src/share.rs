@@ -152,7 +152,8 @@ impl Threshold {
         }
     }
 
-    pub(crate) fn parse_parameter(text: &str) -> Option<Self> {
+    /// Parses the output of [`written`](Self::written).
+    pub fn parse_parameter(text: &str) -> Option<Self> {
         match text.split_once(' ')? {
             (">", ratio) => ratio.parse().ok().map(Self::MoreThan),
             (">=", ratio) => ratio.parse().ok().map(Self::NotLessThan),

@@ -1,10 +1,15 @@
 //! An outcome with names instead of identifiers.
 
+use serde::Serialize;
+
 use crate::outcome::{Outcome, Question};
 use crate::text::Id;
 
 /// The outcome of a contest in one constituency.
-#[derive(Clone, Debug, PartialEq, Eq)]
+///
+/// It serialises with the name of the variant in kebab case: `{"elected": "Ash"}`, `"no-quorum"`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Verdict {
     /// This candidate is elected.

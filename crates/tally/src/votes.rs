@@ -3,7 +3,7 @@
 use crate::count::{Account, ContestCount, Count, Overflow, StationCount};
 use crate::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
 use crate::law::{self, Case, Edition};
-use crate::rules::{Base, ListSettings, Method, Rule};
+use crate::rules::{Base, CustomRule, ListSettings, Method};
 use crate::share::Threshold;
 use crate::text::{Id, IdError, Text};
 use crate::verdict::Verdict;
@@ -54,7 +54,7 @@ pub enum VotesError {
     },
     /// The rule does not apply to these votes, for example because a runoff has three candidates.
     #[error(transparent)]
-    Rule(#[from] Box<law::Error>),
+    CustomRule(#[from] Box<law::Error>),
 }
 
 impl Votes {
@@ -117,7 +117,7 @@ impl Votes {
         if seats == 0 {
             return Err(VotesError::NoSeats);
         }
-        let rule = Rule::PartyList { seats, bar: Some(threshold), base, method };
+        let rule = CustomRule::PartyList { seats, bar: Some(threshold), base, method };
         self.decide(ContestKind::Custom(rule), Round::First, None)
     }
 
@@ -150,12 +150,20 @@ impl Votes {
             Constituency { id: id.clone(), name: name.clone(), region: None, seats: None, entitled: electors, options };
         let station = StationCount { station: id.clone(), region: None, constituency: id.clone(), count };
         let sums = ContestCount { contest: id.clone(), stations: vec![station] }.sums()?;
-        let contest =
-            Contest { id, title: name, kind, round, votes_each: 1, ranked: false, constituencies: vec![constituency] };
+        let contest = Contest {
+            id,
+            title: name,
+            kind,
+            round,
+            votes_each: 1,
+            quorum: None,
+            lists: self.settings.clone(),
+            ranked: false,
+            constituencies: vec![constituency],
+        };
         let case = Case { contest: &contest, sums: &sums, first_round: None, regions: &[], decisions: &[] };
         let edition = Edition::named(SENATE_EDITION).expect("the 1998 edition is built in");
-        let edition = edition.clone().with_list_settings(&contest.id, self.settings.clone());
-        let decided = law::decide(case, &edition).map_err(Box::new)?;
+        let decided = law::decide(case, edition).map_err(Box::new)?;
         Ok(Verdict::new(&decided[0].outcome, |id| id.as_str().to_owned()))
     }
 
@@ -174,7 +182,7 @@ impl Votes {
 }
 
 fn majority(base: Base) -> ContestKind {
-    ContestKind::Custom(Rule::Majority { bar: Threshold::MAJORITY, base, runoff: true })
+    ContestKind::Custom(CustomRule::Majority { bar: Threshold::MAJORITY, base, runoff: true })
 }
 
 #[cfg(test)]
@@ -214,7 +222,7 @@ mod tests {
     fn rejects_invalid_votes() {
         assert!(matches!(Votes::new([("Ash", 1), ("Ash", 2)]).runoff(), Err(VotesError::DuplicateName(_))));
         assert!(matches!(Votes::new([("", 1), ("Ash", 2)]).runoff(), Err(VotesError::InvalidName { .. })));
-        assert!(matches!(Votes::new([("A", 1), ("B", 2), ("C", 3)]).runoff(), Err(VotesError::Rule(_))));
+        assert!(matches!(Votes::new([("A", 1), ("B", 2), ("C", 3)]).runoff(), Err(VotesError::CustomRule(_))));
         assert!(matches!(Votes::new([("A", u64::MAX), ("B", 2)]).runoff(), Err(VotesError::Overflow(_))));
         assert!(matches!(Votes::new([("A", 6), ("B", 5)]).senate(10), Err(VotesError::MoreBallotsThanElectors { .. })));
         let unknown = Votes::new([("A", 6), ("B", 5)]).list_settings(ListSettings::new().others("C"));

@@ -20,6 +20,7 @@ fn election(entitled: u64) -> Election {
         id: id("small"),
         title: Text::same("small"),
         date: date(2022, 6, 5),
+        edition: None,
         part: None,
         regions: Vec::new(),
         parties: Vec::new(),

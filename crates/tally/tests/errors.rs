@@ -6,7 +6,7 @@ use saylau_tally::election::Round;
 use saylau_tally::law::{self, Error};
 use saylau_tally::outcome::DecisionKind;
 use saylau_tally::outcome::QuestionKind::{self, RunoffPair, Winner};
-use saylau_tally::rules::{Base, Rule};
+use saylau_tally::rules::{Base, CustomRule};
 use saylau_tally::share::{Ratio, Threshold};
 
 #[test]
@@ -109,9 +109,9 @@ fn rejects_invalid_roles_and_seats() {
         poll(President, &[("against-all", 2)]),
         poll(crate::polls::REFERENDUM, &[("yes", 1), ("a", 2)]),
         poll(crate::polls::REFERENDUM, &[("yes", 1)]),
-        poll(Custom(Rule::Plurality { seats: 1 }), &[("no", 1), ("a", 2)]),
+        poll(Custom(CustomRule::Plurality { seats: 1 }), &[("no", 1), ("a", 2)]),
         poll(
-            Custom(Rule::Question { quorum: None, bar: Threshold::MAJORITY, base: Base::Valid }),
+            Custom(CustomRule::Question { quorum: None, bar: Threshold::MAJORITY, base: Base::Valid }),
             &[("a", 1), ("b", 2)],
         ),
     ];
@@ -145,19 +145,22 @@ fn rejects_mismatched_sums() {
 fn overflow_is_an_error() {
     let votes = poll(President, &[("a", u64::MAX), ("b", 1)]);
     assert!(matches!(votes.decide("2004").unwrap_err(), Error::Overflow { .. }));
-    let factor =
-        Rule::Majority { bar: Threshold::MoreThan(Ratio::new(1, u64::MAX).unwrap()), base: Base::Valid, runoff: true };
+    let factor = CustomRule::Majority {
+        bar: Threshold::MoreThan(Ratio::new(1, u64::MAX).unwrap()),
+        base: Base::Valid,
+        runoff: true,
+    };
     let largest = poll(Custom(factor), &[("a", u64::MAX - 1), ("b", 1)]);
     assert_eq!(largest.outcome("1998"), crate::polls::elected(&["a"]));
 }
 
 #[test]
 fn custom_majority_may_omit_runoff() {
-    let rule = |runoff| Custom(Rule::Majority { bar: Threshold::MAJORITY, base: Base::Valid, runoff });
+    let rule = |runoff| Custom(CustomRule::Majority { bar: Threshold::MAJORITY, base: Base::Valid, runoff });
     let votes = [("a", 40), ("b", 35), ("c", 25)];
     assert_eq!(poll(rule(false), &votes).outcome("1998"), saylau_tally::outcome::Outcome::NotElected);
     assert_eq!(poll(rule(true), &votes).outcome("1998"), crate::polls::runoff("a", "b"));
-    let low = Custom(Rule::Majority {
+    let low = Custom(CustomRule::Majority {
         bar: Threshold::NotLessThan(Ratio::new(2, 5).unwrap()),
         base: Base::Valid,
         runoff: true,

@@ -6,7 +6,7 @@ use saylau_tally::count::{Account, ContestSums, Count};
 use saylau_tally::election::{Constituency, ContestKind, Round};
 use saylau_tally::law::{Case, decide};
 use saylau_tally::outcome::Outcome;
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::CustomRule;
 use saylau_tally::{Base, ListSettings, Method, Threshold, ThresholdIn};
 
 use crate::polls::{edition, id, poll};
@@ -99,7 +99,8 @@ fn reference_count(parliament: &Parliament, district: &District) -> Option<Vec<u
 fn engine_count(parliament: &Parliament) -> Vec<Option<Vec<u64>>> {
     let Parliament { method, base, .. } = *parliament;
     let threshold = |percent| Threshold::percent(percent).unwrap();
-    let kind = ContestKind::Custom(Rule::PartyList { seats: 1, bar: parliament.common.map(threshold), base, method });
+    let kind =
+        ContestKind::Custom(CustomRule::PartyList { seats: 1, bar: parliament.common.map(threshold), base, method });
     let mut contest = poll(kind, &NAMES.map(|name| (name, 0))).contest("contest", Round::First);
     let template = contest.constituencies.remove(0);
     let mut sums =
@@ -122,7 +123,8 @@ fn engine_count(parliament: &Parliament) -> Vec<Option<Vec<u64>>> {
         NAMES.iter().zip(&parliament.overrides).filter_map(|(name, overrides)| Some((*name, threshold((*overrides)?))));
     let settings = ListSettings::new().others("others").threshold_in(scope);
     let settings = overrides.fold(settings, |all, (name, threshold)| all.list_threshold(name, threshold));
-    let law = edition("2004").clone().with_list_settings(&contest.id, settings);
+    contest.lists = settings;
+    let law = edition("2004");
     let case = Case { contest: &contest, sums: &sums, first_round: None, regions: &[], decisions: &[] };
     let seats = |(offset, outcome): (usize, Outcome)| match outcome {
         Outcome::Seats { seats, .. } => {

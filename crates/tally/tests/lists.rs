@@ -5,7 +5,7 @@ use saylau_tally::count::Account::{InBoxes, Invalid};
 use saylau_tally::election::ContestKind::{Custom, MajilisList};
 use saylau_tally::law::SingleList;
 use saylau_tally::outcome::{Outcome, QuestionKind, Value};
-use saylau_tally::rules::{Base, Method, Rule};
+use saylau_tally::rules::{Base, CustomRule, Method};
 use saylau_tally::share::Ratio;
 
 fn lists(votes: &[(&str, u64)]) -> Poll {
@@ -125,7 +125,7 @@ fn flags_inconsistent_total_that_affects_seats() {
 }
 
 fn custom(method: Method, number: u64, votes: &[(&str, u64)]) -> Poll {
-    poll(Custom(Rule::PartyList { seats: number, bar: None, base: Base::Valid, method }), votes)
+    poll(Custom(CustomRule::PartyList { seats: number, bar: None, base: Base::Valid, method }), votes)
 }
 
 #[test]

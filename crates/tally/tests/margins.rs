@@ -10,21 +10,22 @@ use saylau_tally::election::{ContestKind, Election, Round};
 use saylau_tally::expected::{Expected, MissingStation, StatedBy};
 use saylau_tally::law::{ContestResult, Edition, Standing, certainty, closeness, decide_election};
 use saylau_tally::outcome::{Determination, Outcome, Value};
-use saylau_tally::rules::{Base, ListSettings, Method, Rule};
+use saylau_tally::rules::{Base, CustomRule, ListSettings, Method};
 use saylau_tally::share::{Ratio, Threshold};
 use saylau_tally::text::{Id, Text};
 
 use crate::polls::{edition, id, poll};
 
 /// Returns an election with three contenders or a question, under a custom rule.
-fn election(rule: &Rule) -> Election {
-    let question = matches!(rule, Rule::Question { .. });
+fn election(rule: &CustomRule) -> Election {
+    let question = matches!(rule, CustomRule::Question { .. });
     let options: &[(&str, u64)] = if question { &[("yes", 0), ("no", 0)] } else { &[("a", 0), ("b", 0), ("c", 0)] };
     let contest = poll(ContestKind::Custom(rule.clone()), options).contest("contest", Round::First);
     Election {
         id: id("small"),
         title: Text::same("small"),
         date: date(2004, 9, 19),
+        edition: None,
         part: None,
         regions: Vec::new(),
         parties: Vec::new(),
@@ -82,7 +83,7 @@ fn markings(classes: usize, ballots: u64) -> Vec<Vec<u64>> {
         .collect()
 }
 
-fn rule() -> impl Strategy<Value = Rule> {
+fn rule() -> impl Strategy<Value = CustomRule> {
     let threshold = prop::sample::select(vec![
         Threshold::MAJORITY,
         Threshold::NotLessThan(Ratio::HALF),
@@ -96,31 +97,27 @@ fn rule() -> impl Strategy<Value = Rule> {
         Threshold::NotLessThan(Ratio::ONE_THIRD),
     ]));
     prop_oneof![
-        (threshold.clone(), base.clone(), any::<bool>()).prop_map(|(threshold, base, runoff)| Rule::Majority {
+        (threshold.clone(), base.clone(), any::<bool>()).prop_map(|(threshold, base, runoff)| CustomRule::Majority {
             bar: threshold,
             base,
             runoff
         }),
-        (1_u64..4).prop_map(|seats| Rule::Plurality { seats }),
-        (1_u64..6, list_threshold, base.clone(), method).prop_map(|(seats, threshold, base, method)| Rule::PartyList {
-            seats,
-            bar: threshold,
-            base,
-            method
-        }),
-        (threshold, base).prop_map(|(threshold, base)| Rule::Question { quorum: None, bar: threshold, base }),
+        (1_u64..4).prop_map(|seats| CustomRule::Plurality { seats }),
+        (1_u64..6, list_threshold, base.clone(), method)
+            .prop_map(|(seats, threshold, base, method)| CustomRule::PartyList { seats, bar: threshold, base, method }),
+        (threshold, base).prop_map(|(threshold, base)| CustomRule::Question { quorum: None, bar: threshold, base }),
     ]
 }
 
-/// Generates a rule and an edition in which `c` may represent unnamed lists and `a` may have an individual threshold.
-fn rule_and_law() -> impl Strategy<Value = (Rule, Edition)> {
+/// Generates a rule and list settings in which `c` may represent unnamed lists and `a` may have an individual threshold.
+fn rule_and_lists() -> impl Strategy<Value = (CustomRule, ListSettings)> {
     let percent = prop::option::of(prop::sample::select(vec![0, 40]));
     (rule(), prop::bool::weighted(0.3), percent).prop_map(|(rule, has_others, percent)| {
         let settings = if has_others { ListSettings::new().others("c") } else { ListSettings::new() };
         let settings = percent
             .into_iter()
             .fold(settings, |all, percent| all.list_threshold("a", Threshold::percent(percent).unwrap()));
-        (rule, edition("2004").clone().with_list_settings(&id("contest"), settings))
+        (rule, settings)
     })
 }
 
@@ -129,10 +126,11 @@ proptest! {
 
     #[test]
     fn margin_matches_exhaustive_search(
-        (rule, law) in rule_and_law(),
+        (rule, settings) in rule_and_lists(),
         ballots in prop::collection::vec(0_u64..5, 4),
     ) {
-        let election = election(&rule);
+        let (mut election, law) = (election(&rule), edition("2004"));
+election.contests[0].lists = settings;
         let ballots = &ballots[..=election.contests[0].constituencies[0].options.len()];
         let results = decide_ballots(&election, &law, ballots);
         let current = &results[0].determinations[0];
@@ -161,11 +159,12 @@ proptest! {
 
     #[test]
     fn certainty_holds_for_all_missing_results(
-        (rule, law) in rule_and_law(),
+        (rule, settings) in rule_and_lists(),
         ballots in prop::collection::vec(0_u64..7, 4),
         lists in prop::collection::vec(0_u64..4, 1..3),
     ) {
-        let election = election(&rule);
+        let (mut election, law) = (election(&rule), edition("2004"));
+election.contests[0].lists = settings;
         let ballots = &ballots[..=election.contests[0].constituencies[0].options.len()];
         let results = decide_ballots(&election, &law, ballots);
         let missing = lists.iter().enumerate().map(|(place, voters)| MissingStation {
@@ -289,6 +288,7 @@ fn amendment() -> Election {
         id: id("amendment"),
         title: Text::same("amendment"),
         date: date(2022, 6, 5),
+        edition: None,
         part: None,
         regions: REGIONS.iter().map(region).collect(),
         parties: Vec::new(),

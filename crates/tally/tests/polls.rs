@@ -107,6 +107,8 @@ impl Poll {
             kind: self.kind.clone(),
             round,
             votes_each: 1,
+            quorum: None,
+            lists: saylau_tally::ListSettings::new(),
             ranked: false,
             constituencies: vec![constituency],
         }
@@ -158,6 +160,7 @@ pub fn election(contests: Vec<Contest>) -> Election {
         id: id("election"),
         title: Text::same("election"),
         date: date(2004, 9, 19),
+        edition: None,
         part: None,
         regions: Vec::<Region>::new(),
         parties: Vec::new(),

@@ -7,7 +7,7 @@ use saylau_tally::election::ContestKind::{Custom, Referendum};
 use saylau_tally::election::{AnnouncedRegions, Region, Round};
 use saylau_tally::law::{self, Case};
 use saylau_tally::outcome::{Determination, Outcome, QuestionKind};
-use saylau_tally::rules::{Base, Rule};
+use saylau_tally::rules::{Base, CustomRule};
 use saylau_tally::share::Threshold;
 use saylau_tally::text::{Id, Text};
 
@@ -167,7 +167,7 @@ fn announced_regions_replace_missing_figures() {
 
 #[test]
 fn custom_question_uses_its_own_quorum() {
-    let rule = |quorum| Custom(Rule::Question { quorum, bar: Threshold::MAJORITY, base: Base::Valid });
+    let rule = |quorum| Custom(CustomRule::Question { quorum, bar: Threshold::MAJORITY, base: Base::Valid });
     let referendum = |quorum| poll(rule(quorum), &[("yes", 30), ("no", 20)]).entitled(100);
     assert_eq!(referendum(None).outcome("1998"), Outcome::Adopted);
     assert_eq!(referendum(Some(Threshold::MAJORITY)).outcome("1998"), Outcome::NotValid);

@@ -9,7 +9,7 @@ use saylau_tally::election::ContestKind::{self, Custom, MajilisConstituency, Pre
 use saylau_tally::election::{Role, Round};
 use saylau_tally::law::{Act, Citation, Error, decide_election};
 use saylau_tally::outcome::{Outcome, QuestionKind, Value};
-use saylau_tally::rules::{Base, Rule};
+use saylau_tally::rules::{Base, CustomRule};
 use saylau_tally::share::Threshold;
 
 /// The interpretations of the rule for replacing a candidate who drops out of a second round.
@@ -47,7 +47,7 @@ fn unexpected_against_all_is_counted_and_flagged() {
     let determination = president(&[("a", 60), ("b", 10), ("against-all", 5)]).decide("2004").unwrap();
     assert_eq!(determination.steps.last().unwrap().comparison.unwrap().whole, 75);
     assert_eq!(keys(&determination.flags), ["against-all-unforeseen"]);
-    let rule = Rule::Majority { bar: Threshold::MAJORITY, base: Base::Valid, runoff: true };
+    let rule = CustomRule::Majority { bar: Threshold::MAJORITY, base: Base::Valid, runoff: true };
     let custom = poll(Custom(rule), &[("a", 60), ("b", 10), ("against-all", 60)]).decide("2004").unwrap();
     assert_eq!(keys(&custom.flags), [] as [&str; 0], "a tie with the leader is not flagged");
 }

@@ -1,10 +1,11 @@
 //! What the page is told. Words come in all languages at once, so that a change of language counts nothing again.
 
-use saylau_ingest::import::{ColumnReading, DraftKind, DraftRule, ImportError, Role, RowReading, Shape, TableReading};
+use saylau_ingest::import::{ColumnReading, ImportError, Role, RowReading, Shape, TableReading};
 use saylau_job::{Answer, BallotPaper, ElectionResult, Error, Finding, Question, Reading, Verification};
 use saylau_sources::error::Error as InputError;
 use saylau_tally::law::Edition;
 use saylau_tally::text::Language;
+use saylau_tally::{Kind, Rule};
 use serde_json::{Value, json};
 
 /// So many findings are listed: a bad file may raise one in every row.
@@ -20,9 +21,9 @@ pub(crate) fn worded<T: Into<Value>>(text: impl Fn(Language) -> T) -> Value {
 pub(crate) fn lists() -> Value {
     json!({
         "version": env!("CARGO_PKG_VERSION"),
-        "kinds": DraftKind::ALL.iter().map(|kind| kind.name()).collect::<Value>(),
+        "kinds": Kind::OF_ELECTION.iter().map(|kind| kind.name()).collect::<Value>(),
         "laws": Edition::all().iter().map(Edition::name).collect::<Value>(),
-        "rules": DraftRule::ALL.iter().map(|rule| rule.name()).collect::<Value>(),
+        "rules": Rule::DECIDING.iter().map(|rule| rule.name()).collect::<Value>(),
         "roles": Role::names().collect::<Value>(),
     })
 }

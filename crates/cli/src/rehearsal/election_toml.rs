@@ -9,7 +9,7 @@ use saylau_tally::election::{
 };
 use saylau_tally::law::Edition;
 use saylau_tally::outcome::RecordedDecision;
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::CustomRule;
 use saylau_tally::share::Threshold;
 use saylau_tally::text::{Id, Text};
 use serde::Serialize;
@@ -149,20 +149,20 @@ fn options(out: &mut String, table: &str, options: &[BallotOption]) {
     }
 }
 
-fn custom(out: &mut String, rule: &Rule) {
+fn custom(out: &mut String, rule: &CustomRule) {
     match rule {
-        Rule::Count => line(out, "rule", &text("count")),
-        Rule::Majority { bar, base, runoff } => {
+        CustomRule::Count => line(out, "rule", &text("count")),
+        CustomRule::Majority { bar, base, runoff } => {
             line(out, "rule", &text("majority"));
             line(out, "bar", &bar_of(*bar));
             line(out, "base", &word(base));
             line(out, "runoff", if *runoff { "true" } else { "false" });
         }
-        Rule::Plurality { seats } => {
+        CustomRule::Plurality { seats } => {
             line(out, "rule", &text("plurality"));
             optional(out, "seats", Some(*seats));
         }
-        Rule::PartyList { seats, bar, base, method } => {
+        CustomRule::PartyList { seats, bar, base, method } => {
             line(out, "rule", &text("party-list"));
             optional(out, "seats", Some(*seats));
             if let Some(bar) = bar {
@@ -172,13 +172,13 @@ fn custom(out: &mut String, rule: &Rule) {
             line(out, "method", &word(method));
         }
         // Made-up ballots have one choice each, so nothing reads the options of these rules.
-        Rule::InstantRunoff { .. } => line(out, "rule", &text("instant-runoff")),
-        Rule::Stv { method, seats, .. } => {
+        CustomRule::InstantRunoff { .. } => line(out, "rule", &text("instant-runoff")),
+        CustomRule::Stv { method, seats, .. } => {
             line(out, "rule", &text("stv"));
             line(out, "method", &word(method));
             optional(out, "seats", Some(*seats));
         }
-        Rule::Question { quorum, bar, base } => {
+        CustomRule::Question { quorum, bar, base } => {
             line(out, "rule", &text("question"));
             if let Some(quorum) = quorum {
                 line(out, "quorum", &bar_of(*quorum));

@@ -49,6 +49,8 @@ fn contest(name: &str, kind: ContestKind, constituencies: Vec<Constituency>) -> 
         kind,
         round: Round::First,
         votes_each: 1,
+        quorum: None,
+        lists: saylau_tally::ListSettings::new(),
         ranked: false,
         constituencies,
     }
@@ -60,6 +62,7 @@ fn election(contests: Vec<Contest>) -> Election {
         id: id("e"),
         title,
         date: date(2004, 9, 19),
+        edition: None,
         part: None,
         regions: Vec::new(),
         parties: Vec::new(),

@@ -46,6 +46,8 @@ fn town() -> Definition {
         kind: ContestKind::MajilisList,
         round: Round::First,
         votes_each: 1,
+        quorum: None,
+        lists: saylau_tally::ListSettings::new(),
         ranked: false,
         constituencies: vec![constituency],
     };
@@ -60,6 +62,7 @@ fn town() -> Definition {
             id: id("town"),
             title: Text::same("Town"),
             date: jiff::civil::date(2026, 12, 20),
+            edition: None,
             part: None,
             regions: Vec::new(),
             parties: Vec::new(),

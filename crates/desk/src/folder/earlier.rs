@@ -2,11 +2,11 @@
 
 use std::path::Path;
 
-use saylau_manifest::Earlier;
 use saylau_record::record::{Record, record_at};
 use saylau_record::result_file::result_file;
-use saylau_record::{digest, replaced, replaced_figures, results_csv};
+use saylau_record::{digest, replaced, results_csv};
 use saylau_tally::count::ContestCount;
+use saylau_tally::replacement::Earlier;
 use saylau_tally::replacement::{Comparison, NewProtocol};
 
 use crate::evening::{Definition, Evening, SheetId};
@@ -26,7 +26,7 @@ pub(super) fn table(folder: &Path, toml: &str, evening: &Evening) -> Option<Earl
     let confirmed = evening.corrections().iter().filter(|found| found.confirmed.is_some());
     let comparison = Comparison {
         corrections: confirmed.take_while(|found| found.is_certified).count() as u64,
-        totals: replaced_figures::totals(&definition.election, record.as_ref()),
+        totals: replaced::totals(&definition.election, record.as_ref()),
         protocols: new_protocols(evening, definition, &rows),
     };
     Some(Earlier {
@@ -55,8 +55,8 @@ fn new_protocols(evening: &Evening, definition: &Definition, rows: &[ContestCoun
             date: *date,
             author: evening.name_of(receiver).to_owned(),
             reason: reasons.join("; "),
-            old: rows
-                .and_then(|rows| replaced_figures::station_figures(&definition.election, rows, constituency, station)),
+            new: None,
+            old: rows.and_then(|rows| replaced::station_figures(&definition.election, rows, constituency, station)),
         })
     });
     protocols.collect()

@@ -2,7 +2,7 @@
 
 use askama::Template;
 use saylau_tally::election::ContestKind;
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::CustomRule;
 
 use super::{Frame, Named, Typed};
 use crate::evening::{Definition, Person, Station};
@@ -68,7 +68,7 @@ impl<'a> Review<'a> {
                 contest: contest.title.get(language).to_owned(),
                 constituency: if several { constituency.name.get(language).to_owned() } else { String::new() },
                 seats: match contest.kind {
-                    ContestKind::Custom(Rule::Plurality { seats }) => Some(seats),
+                    ContestKind::Custom(CustomRule::Plurality { seats }) => Some(seats),
                     _ => constituency.seats,
                 }
                 .map(|seats| words.number("review-seats", seats)),

@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use saylau_i18n::message::{Message, say};
-use saylau_ingest::{Options, load};
+use saylau_ingest::load;
+use saylau_job::announced;
 use saylau_job::{Election, Error, Input};
-use saylau_manifest::announced;
 use saylau_record::certification::Certification;
 use saylau_record::signatures::{SignatureFiles, Signatures};
 use saylau_report::{finding_messages, open_questions};
@@ -79,7 +79,7 @@ impl Desk {
 
     /// The acceptance of what stands against a result, as a form names it. One of nothing would stand against the result itself.
     pub fn accepts_found(&self, form: &Typed, reason: String) -> Result<Deed, Failed> {
-        let loaded = load(&self.folder, &Options::default()).map_err(FolderError::from)?;
+        let loaded = load(&self.folder, &saylau_job::load_options()).map_err(FolderError::from)?;
         let is_it = |name, id: &Option<Id>| form.get(name) == id.as_ref().map_or("", Id::as_str);
         let found = loaded.findings.into_iter().find(|finding| {
             finding.severity == Severity::Blocking

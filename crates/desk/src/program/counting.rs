@@ -9,7 +9,7 @@ use saylau_report::races;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::{Outcome, Value};
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::CustomRule;
 
 use super::desk::{Desk, Failed};
 use crate::evening::{MISSING, SheetId};
@@ -105,7 +105,7 @@ impl Desk {
             Remark::of(sheet.as_ref(), words.findings(std::slice::from_ref(finding), &record.election).join(" "))
         });
         let by_own_rule =
-            |contest: &&Contest| matches!(&contest.kind, ContestKind::Custom(rule) if *rule != Rule::Count);
+            |contest: &&Contest| matches!(&contest.kind, ContestKind::Custom(rule) if *rule != CustomRule::Count);
         let own_rules = record.election.contests.iter().filter(by_own_rule);
         let own_rules = own_rules.map(|contest| words.about("close-own-rule", contest.title.get(words.language())));
         own_rules.map(|said| Remark::of(None, said)).chain(found).collect()

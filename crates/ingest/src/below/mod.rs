@@ -1,83 +1,90 @@
-//! Imports the signed results of lower-level commissions, whose station rows are counted like protocols.
+//! The signed results of lower commissions, whose station rows are counted like protocols.
+//!
+//! This crate verifies no signature. The caller opens the results in [`Options::open_signed`](crate::Options).
 
-mod files;
-mod notes;
-pub(crate) mod papers;
-pub(crate) mod parts;
 pub(crate) mod stations;
 
-use saylau_record::below::Below;
-use saylau_record::results_csv::heading;
-use saylau_sources::error::Error;
+use std::collections::BTreeMap;
+
+use saylau_i18n::message::say;
+use saylau_manifest::{ElectionFile, FILE, LowerCommission, PartSettings, Settings};
+use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::Folder;
-use saylau_tally::election::{BallotOption, Constituency, Election};
-use saylau_tally::finding::{Finding, Source};
-use toml::Spanned;
+use saylau_tally::finding::{Code, Finding, Severity, Source};
+use saylau_tally::outcome::Value;
+use saylau_tally::parts::Parts;
+use saylau_tally::text::Id;
 
-pub use self::files::{Received, ResultFiles};
-pub use self::papers::{is_same_vote, is_unnamed};
-pub use saylau_manifest::LowerCommission;
-use saylau_manifest::{BelowSettings, Constituencies, ElectionFile, Settings, SourceSettings};
+/// Validates the keys in `election.toml`, verifies the results that it names, and adds a source to the settings for
+/// each result that is counted.
+pub type OpenSigned = for<'f> fn(&Folder, &'f ElectionFile, &mut Settings) -> Result<Signed<'f>, Error>;
 
-/// Verifies each result whose commission is identified by a digest. Adds the valid results to `settings` as sources and
-/// returns findings for the others.
-pub(crate) fn import_results(
-    folder: &Folder,
-    file: &ElectionFile,
+/// The verified results of lower commissions.
+#[derive(Default)]
+pub struct Signed<'f> {
+    /// The results of named commissions, keyed by the index of the source that reads each.
+    pub parts: BTreeMap<usize, Part<'f>>,
+    /// Their corrections and acceptances.
+    pub acts: Parts,
+    /// The records that were read.
+    pub sources: Vec<Source>,
+    /// The results that were rejected or are missing, and what the higher commission must review.
+    pub findings: Vec<Finding>,
+}
+
+/// A lower commission's result with verified signatures.
+pub struct Part<'f> {
+    /// The commission.
+    pub commission: &'f LowerCommission,
+    /// How the result is read.
+    pub settings: &'f PartSettings,
+    /// The SHA-256 digest of the signed record.
+    pub record_sha256: String,
+    /// The SHA-256 digest of the signed `results.csv`.
+    pub results_sha256: String,
+    /// Its ballot papers.
+    pub papers: Vec<Paper>,
+}
+
+/// A lower commission's ballot paper, mapped to the combined election.
+pub struct Paper {
+    /// The contest and constituency identifiers used by the lower commission.
+    pub source_ids: (Id, Id),
+    /// The index of the contest in the combined election.
+    pub contest: usize,
+    /// The index of the constituency in the combined election.
+    pub constituency: usize,
+    /// The `results.csv` column of each option of the combined election, counted from the last column. `None` if the
+    /// lower commission's result lacks the option.
+    pub columns: Vec<Option<usize>>,
+    /// A map from the lower commission's option identifiers to those of the combined election.
+    pub options: BTreeMap<Id, Id>,
+    /// The number of eligible voters, if stated separately from the protocols.
+    pub entitled: Option<u64>,
+    /// The sum of the registered voters in the protocols.
+    pub on_list: Option<u64>,
+    /// Whether a station's count of zero invalid ballots may be assumed rather than reported.
+    pub assumes_no_invalid: bool,
+}
+
+/// Creates a finding about the part of `commission`.
+pub fn finding(code: Code, severity: Severity, commission: &LowerCommission) -> Finding {
+    Finding::new(code, severity).with("part", Value::Text(commission.part.to_string()))
+}
+
+/// The [`OpenSigned`] of a caller that cannot verify signatures.
+pub(crate) fn reject_signed<'f>(
+    _: &Folder,
+    file: &'f ElectionFile,
     settings: &mut Settings,
-    sources: &mut Vec<Source>,
-) -> Result<Vec<Finding>, Error> {
-    let (mut counted, mut spans, mut findings) = (Vec::new(), Vec::new(), Vec::new());
-    for BelowSettings { result, commission } in &settings.below {
-        let files = ResultFiles::open_named(folder, file, result, sources)?;
-        match Below::of(&files.to_given(commission), |below| expected_definition(settings, below)) {
-            Ok(below) => {
-                counted.push(below);
-                spans.push(result.span());
-            }
-            Err(finding) => findings.push(finding.at(file.place(result.span()))),
-        }
+) -> Result<Signed<'f>, Error> {
+    let premises = file.premises();
+    if premises.keys.is_empty() && premises.lower_commissions.is_empty() && settings.below.is_empty() {
+        return Ok(Signed::default());
     }
-    for (index, span) in spans.into_iter().enumerate() {
-        if let Some(finding) = Below::beside(&counted, index) {
-            findings.push(finding.at(file.place(span)));
-        } else {
-            let contests = settings.election.contests.iter().zip(&settings.contests);
-            let options = contests.flat_map(|(contest, contest_settings)| {
-                contest
-                    .constituencies
-                    .iter()
-                    .flat_map(|constituency| &constituency.options)
-                    .chain(&contest_settings.shared)
-            });
-            let rows = results_csv_source(options, &Spanned::new(span, format!("{}/results.csv", counted[index].path)));
-            settings.sources.push(rows);
-        }
-    }
-    Ok(findings)
-}
-
-/// Returns the election definition that a lower-level result must match. This is the current definition, except that
-/// unlisted constituencies are taken from `below`.
-fn expected_definition(settings: &Settings, below: &Election) -> Election {
-    let mut contests = settings.election.contests.clone();
-    for (contest, contest_settings) in contests.iter_mut().zip(&settings.contests) {
-        if contest_settings.constituencies == Constituencies::AsFound {
-            let found = below.contest(&contest.id).into_iter().flat_map(|contest| &contest.constituencies);
-            let found = found
-                .map(|constituency| Constituency { options: contest_settings.shared.clone(), ..constituency.clone() });
-            contest.constituencies = found.collect();
-        }
-    }
-    let Election { id, date, .. } = &settings.election;
-    Election { id: id.clone(), date: *date, contests, ..below.clone() }
-}
-
-/// Builds source settings that read the station rows of a `results.csv` as protocols.
-fn results_csv_source<'o>(
-    options: impl IntoIterator<Item = &'o BallotOption>,
-    file: &Spanned<String>,
-) -> SourceSettings {
-    let options = options.into_iter().map(|option| (option.id.to_string(), heading(&option.id)));
-    SourceSettings::of_result(file, options)
+    Err(Error::new(
+        ErrorKind::Setting,
+        FILE,
+        say!("this election has keys or signed results; open it with the crate `saylau`"),
+    ))
 }

@@ -4,13 +4,13 @@
 use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
-use saylau_record::parts::PartRow;
 use saylau_tally::count::Count;
-use saylau_tally::finding::{Code, Finding, LaterCode, Place, Severity};
+use saylau_tally::finding::{Code, Place, Severity};
 use saylau_tally::outcome::Value;
+use saylau_tally::parts::PartRow;
 use saylau_tally::text::Id;
 
-use super::parts::finding;
+use super::finding;
 use crate::assemble::{Assembled, SourceGroup};
 use crate::inputs::Inputs;
 use crate::readers::source_rows::{SetAsideRow, SourceRows};
@@ -39,7 +39,7 @@ pub(crate) fn reject_shared_stations(scope: &Scope, inputs: &Inputs, readings: &
                 candidates.push((station.clone(), part_id));
                 return true;
             };
-            let shared = finding(LaterCode::StationInTwoParts, Severity::Blocking, part.commission)
+            let shared = finding(Code::StationInTwoParts, Severity::Blocking, part.commission)
                 .at(Place { file: inputs.path(*usage).to_owned(), line: origin.place.line, column: None })
                 .about(scope.contest_id(*contest))
                 .station(station);
@@ -55,7 +55,7 @@ pub(crate) fn reject_shared_stations(scope: &Scope, inputs: &Inputs, readings: &
 
 /// Returns the rows of the summary table. Returns `None` if any station is not from a lower commission, because the
 /// rows would then not add up to the total.
-pub(crate) fn summary(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Option<Vec<Finding>> {
+pub(crate) fn summary(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Option<Vec<PartRow>> {
     let mut sums = BTreeMap::new();
     for ((_, contest), stations) in assembled.stations.iter().filter(|((group, _), _)| *group == SourceGroup::Count) {
         for entry in stations {
@@ -68,14 +68,22 @@ pub(crate) fn summary(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> 
         }
     }
     let rows = sums.into_iter().map(|((contest, source, constituency), count)| PartRow {
-        part: scope.parts[source].commission.part.as_str(),
-        record: &scope.parts[source].below.sha256,
-        contest: scope.contest_id(contest),
-        constituency: constituency.as_str(),
-        count,
+        part: scope.parts[source].commission.part.to_string(),
+        record: scope.parts[source].record_sha256.clone(),
+        contest: scope.contest_id(contest).clone(),
+        constituency: constituency.clone(),
+        count: with_complete_accounts(count),
     });
     let mut rows: Vec<PartRow> = rows.collect();
     let commissions = &scope.file.premises().lower_commissions;
-    rows.sort_by_cached_key(|row| commissions.iter().position(|commission| commission.part.as_str() == row.part));
-    Some(rows.iter().map(PartRow::note).collect())
+    rows.sort_by_cached_key(|row| {
+        (row.contest.clone(), commissions.iter().position(|commission| commission.part.as_str() == row.part))
+    });
+    Some(rows)
+}
+
+/// Removes the accounts that only some stations reported.
+fn with_complete_accounts(count: Count) -> Count {
+    let accounts = count.accounts.iter().filter(|(_, figure)| figure.stations == count.stations);
+    Count { accounts: accounts.map(|(account, figure)| (*account, *figure)).collect(), ..count }
 }

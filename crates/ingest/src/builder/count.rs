@@ -20,7 +20,7 @@ pub struct Count {
 }
 
 /// The votes and the outcome of one round in one constituency.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
 #[non_exhaustive]
 pub struct Outcome {
     /// The identifier of the contest, which tells several contests in the files apart.

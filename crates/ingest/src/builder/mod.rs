@@ -3,6 +3,7 @@
 mod column;
 mod count;
 mod file;
+mod lots;
 mod settings;
 
 use std::collections::BTreeMap;
@@ -57,6 +58,8 @@ pub struct Import {
     seats: BTreeMap<String, u64>,
     list_settings: ListSettings,
     expected_ballots: Option<u64>,
+    /// The names drawn by lot, in the order of the ties.
+    lots: Vec<String>,
     digests: Digests,
     /// The first invalid setting, which `read` reports.
     error: Option<Message>,
@@ -82,6 +85,7 @@ impl Import {
             seats: BTreeMap::new(),
             list_settings: ListSettings::new(),
             expected_ballots: None,
+            lots: Vec::new(),
             digests: Digests::Wanted,
             error: None,
         }
@@ -159,6 +163,13 @@ impl Import {
         Self { expected_ballots: Some(ballots), ..self }
     }
 
+    /// Records that a drawn lot fell to `name`, which settles a [tie](saylau_tally::Verdict::Tie). Call this once for each
+    /// of its places. A lot that answers no tie is reported by [`read`](Self::read).
+    pub fn lot(mut self, name: &str) -> Self {
+        self.lots.push(name.to_owned());
+        self
+    }
+
     /// Applies this edition of the law, such as `1998`, instead of the one in force on the day of voting.
     pub fn law(self, edition: &str) -> Self {
         match Edition::named(edition) {
@@ -180,10 +191,11 @@ impl Import {
 
     /// Sets an option of `saylau certify` by its name, without the dashes: `column`, `header`, `encoding`, `member`,
     /// `sheet`, `contest`, `only`, `skip`, `same`, `invalid`, `keep`, `missing`, `confirm`, `strict`, `others`,
-    /// `votes-each` or `second-date`. An invalid name or value is reported by [`read`](Self::read).
+    /// `lot`, `votes-each` or `second-date`. An invalid name or value is reported by [`read`](Self::read).
     pub fn option(mut self, name: &str, value: &str) -> Self {
         let result = match name {
             "others" => return Self { list_settings: self.list_settings.others(value), ..self },
+            "lot" => return self.lot(value),
             "votes-each" => DraftChoices::parse_votes_each(value).map(|each| self.votes_each = Some(each)),
             "second-date" => {
                 value.parse().map(|date| self.runoff_date = Some(date)).map_err(|_| invalid_value(name, value))
@@ -263,9 +275,14 @@ impl Import {
         }
         let edition =
             loaded.edition().ok_or_else(|| say!("no edition of the law is known for {}; specify one", self.date))?;
-        let (decided, law_error) =
-            Decided::new(loaded, edition, None).map_err(|error| Error::internal(error.to_string()))?;
-        Ok(Count::new(decided, law_error, imported.toml, imported.files))
+        let decide = |loaded| Decided::new(loaded, edition).map_err(|error| Error::internal(error.to_string()));
+        let (mut toml, mut decided) = (imported.toml, decide(loaded)?);
+        if !self.lots.is_empty() {
+            toml = format!("{toml}\n{}", lots::to_toml(&decided.0, &self.lots)?);
+            let loaded = imported.cache.load(&toml, &imported.files, &request.options, self.digests);
+            decided = decide(loaded.map_err(strip_location)?)?;
+        }
+        Ok(Count::new(decided.0, decided.1, toml, imported.files))
     }
 }
 

@@ -4,41 +4,41 @@ use std::collections::BTreeMap;
 
 use saylau_i18n::message::{Message, say};
 use saylau_manifest::manifest::{
-    BarFormat, ContestFormat, ControlFigures, ElectionFormat, MethodName, OneOrMany, RuleFormat, RuleName, Spanned,
-    unspanned,
+    BarFormat, ContestFormat, ControlFigures, ElectionFormat, OneOrMany, RuleFormat, Spanned, unspanned,
 };
 use saylau_tally::election::ContestKind;
-use saylau_tally::rules::Rule;
-use saylau_tally::{Method, Threshold, ThresholdIn};
+use saylau_tally::rules::CustomRule;
+use saylau_tally::{Kind, Rule};
+use saylau_tally::{Threshold, ThresholdIn};
 
 use super::Import;
 use crate::import::paper::key;
-use crate::import::{Candidate, DraftChoices, DraftKind, DraftRule};
+use crate::import::{Candidate, DraftChoices};
 
 fn unsupported() -> Message {
     say!("this kind of election needs an election.toml")
 }
 
 fn bar(threshold: Threshold) -> Spanned<BarFormat> {
-    unspanned(BarFormat::of_option(&threshold.written()))
+    unspanned(threshold.into())
 }
 
 impl Import {
     pub(super) fn choices(&self) -> Result<DraftChoices, Message> {
         let (kind, rule) = match &self.kind {
-            ContestKind::President => (DraftKind::President, None),
-            ContestKind::MajilisList => (DraftKind::MajilisList, None),
-            ContestKind::MajilisConstituency => (DraftKind::MajilisConstituency, None),
-            ContestKind::Senate => (DraftKind::Senate, None),
-            ContestKind::Referendum { announced_regions: None, .. } => (DraftKind::Referendum, None),
+            ContestKind::President => (Kind::President, None),
+            ContestKind::MajilisList => (Kind::MajilisList, None),
+            ContestKind::MajilisConstituency => (Kind::MajilisConstituency, None),
+            ContestKind::Senate => (Kind::Senate, None),
+            ContestKind::Referendum { announced_regions: None, .. } => (Kind::Referendum, None),
             ContestKind::Referendum { .. } | ContestKind::Maslikhat { .. } => return Err(unsupported()),
-            ContestKind::Custom(rule) => (DraftKind::Custom, Some(rule)),
+            ContestKind::Custom(rule) => (Kind::Custom, Some(rule)),
         };
         let (rule, seats) = match rule {
-            Some(Rule::Plurality { seats }) => (Some(DraftRule::Plurality), Some(*seats)),
-            Some(Rule::PartyList { seats, .. }) => (Some(DraftRule::PartyList), Some(*seats)),
-            Some(Rule::Majority { .. }) => (Some(DraftRule::Majority), None),
-            Some(Rule::Question { .. }) => (Some(DraftRule::Question), None),
+            Some(CustomRule::Plurality { seats }) => (Some(Rule::Plurality), Some(*seats)),
+            Some(CustomRule::PartyList { seats, .. }) => (Some(Rule::PartyList), Some(*seats)),
+            Some(CustomRule::Majority { .. }) => (Some(Rule::Majority), None),
+            Some(CustomRule::Question { .. }) => (Some(Rule::Question), None),
             _ => (None, None),
         };
         let (date, title, votes_each) = (Some(self.date), self.title.clone(), self.votes_each);
@@ -132,35 +132,31 @@ impl Import {
     }
 }
 
-fn rule_format(rule: &Rule) -> Result<RuleFormat, Message> {
+fn rule_format(rule: &CustomRule) -> Result<RuleFormat, Message> {
     Ok(match *rule {
-        Rule::Count => RuleFormat::new(RuleName::Count),
-        Rule::Plurality { seats } => {
-            RuleFormat { seats: Some(unspanned(seats)), ..RuleFormat::new(RuleName::Plurality) }
+        CustomRule::Count => RuleFormat::new(Rule::Count),
+        CustomRule::Plurality { seats } => {
+            RuleFormat { seats: Some(unspanned(seats)), ..RuleFormat::new(Rule::Plurality) }
         }
-        Rule::Majority { bar: threshold, base, runoff } => RuleFormat {
+        CustomRule::Majority { bar: threshold, base, runoff } => RuleFormat {
             bar: Some(bar(threshold)),
             base: Some(unspanned(base)),
             runoff: Some(unspanned(runoff)),
-            ..RuleFormat::new(RuleName::Majority)
+            ..RuleFormat::new(Rule::Majority)
         },
-        Rule::Question { quorum, bar: threshold, base } => RuleFormat {
+        CustomRule::Question { quorum, bar: threshold, base } => RuleFormat {
             quorum: quorum.map(bar),
             bar: Some(bar(threshold)),
             base: Some(unspanned(base)),
-            ..RuleFormat::new(RuleName::Question)
+            ..RuleFormat::new(Rule::Question)
         },
-        Rule::PartyList { seats, bar: threshold, base, method } => RuleFormat {
+        CustomRule::PartyList { seats, bar: threshold, base, method } => RuleFormat {
             seats: Some(unspanned(seats)),
             bar: threshold.map(bar),
             base: Some(unspanned(base)),
-            method: Some(unspanned(match method {
-                Method::LargestRemainders => MethodName::LargestRemainders,
-                Method::DHondt => MethodName::DHondt,
-                Method::SainteLague => MethodName::SainteLague,
-            })),
-            ..RuleFormat::new(RuleName::PartyList)
+            method: Some(unspanned(method.into())),
+            ..RuleFormat::new(Rule::PartyList)
         },
-        Rule::InstantRunoff { .. } | Rule::Stv { .. } => return Err(unsupported()),
+        CustomRule::InstantRunoff { .. } | CustomRule::Stv { .. } => return Err(unsupported()),
     })
 }

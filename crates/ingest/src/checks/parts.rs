@@ -16,20 +16,21 @@ use crate::import::files::file_name;
 use crate::import::paper::{Meaning, key};
 use crate::import::places::distinct;
 use crate::import::table::Table;
-use crate::import::{Answer, Argument, DraftKind, Request, Role, RowFilter, Shape, sources, words};
+use crate::import::{Answer, Argument, Request, Role, RowFilter, Shape, sources, words};
+use saylau_tally::Kind;
 
 pub(crate) fn check(contest: &Contest, request: &Request, asker: &mut Asker) {
     check_overlaps(contest, request, asker);
     for part in &contest.parts {
         check_rejected(part, request, asker);
         check_namesakes(part, asker);
-        if contest.kind == DraftKind::Maslikhat && contest.is_for_lists {
+        if contest.kind == Kind::Maslikhat && contest.is_for_lists {
             check_one_region(part, asker);
         }
         check_order(part.table, request, asker);
         if !part.is_of_ballots() {
             gaps::check(contest, part, request, asker);
-        } else if contest.kind == DraftKind::Custom
+        } else if contest.kind == Kind::Custom
             && request.choices.votes_each.is_none()
             && !contest.is_ranked
             && !request.choices.is_question()
@@ -181,7 +182,7 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
         let skipped = [later, earlier]
             .map(|part| Answer::new([part.table.skip_table()], say!("leave out {}", part.table.head.name)));
         let name = later.table.head.opening.sheet.clone().unwrap_or_else(|| file_name(&later.table.head.path));
-        let apart = (contest.kind == DraftKind::Custom || contest.kind == DraftKind::Referendum)
+        let apart = (contest.kind == Kind::Custom || contest.kind == Kind::Referendum)
             .then(|| Answer::new([Argument::new("column", "contest=file")], say!("each is a vote of its own")));
         let added = Answer::new([Argument::new("column", "station=file")], say!("each is a station; add them up"));
         let answers = skipped.into_iter().chain(apart);

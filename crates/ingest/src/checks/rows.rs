@@ -11,7 +11,8 @@ use super::{Asker, Check, files, listed};
 use crate::import::cells::{day_part, days, is_nothing};
 use crate::import::head::clean;
 use crate::import::table::{Table, Value};
-use crate::import::{Answer, Argument, DraftKind, Request, Role, RowFilter, Shape, words};
+use crate::import::{Answer, Argument, Request, Role, RowFilter, Shape, words};
+use saylau_tally::Kind;
 
 /// What the rows are compared with.
 #[derive(Default)]
@@ -30,7 +31,7 @@ impl<'a> Context<'a> {
         let choices = &request.choices;
         Self {
             days: choices.date.map(|day| (day, request.second_date.unwrap_or(day).max(day))),
-            is_one_day: choices.kind != DraftKind::Custom,
+            is_one_day: choices.kind != Kind::Custom,
             invalid: &request.reading.invalid,
             roll: request.roll,
         }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use jiff::civil::{Date, date};
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::{Contest, ContestKind, Election, Role, Round};
-use saylau_tally::finding::{Code, Finding, LaterCode, Place, Severity};
+use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
@@ -172,7 +172,7 @@ fn check_region_count(scope: &Scope, contest: usize, election: &Election, count:
     let needs_all = announced_regions.is_none() && (election.part.is_none() || is_accepted);
     let finding = if found.len() > all {
         let names = found.iter().map(|region| region.as_str()).collect::<Vec<_>>().join(", ");
-        LaterCode::TooManyRegions.finding(Severity::Blocking).with("names", Value::Text(names))
+        Finding::new(Code::TooManyRegions, Severity::Blocking).with("names", Value::Text(names))
     } else if needs_all && (1..all).contains(&found.len()) {
         Finding::new(Code::RegionsNotListed, Severity::Blocking)
     } else {
@@ -199,7 +199,7 @@ fn check_constituency_count(scope: &Scope, contest: usize, election: &Election) 
     let all = prescribed_constituencies(contest, scope).filter(|all| *all > 0)?;
     let found = contest.constituencies.len() as u64;
     (is_assumed && contest.first_round().is_none() && found > all).then(|| {
-        let finding = LaterCode::TooManyConstituencies.finding(Severity::Blocking);
+        let finding = Finding::new(Code::TooManyConstituencies, Severity::Blocking);
         finding.about(&contest.id).with("found", found).with("all", all)
     })
 }

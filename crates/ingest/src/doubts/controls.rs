@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_manifest::ControlFigures;
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::Election;
-use saylau_tally::finding::{Finding, LaterCode, Severity};
+use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
@@ -114,7 +114,7 @@ fn differences(control: &ControlFigures, stations: &[Station], election: &Electi
         ("invalid", control.invalid, invalid),
         ("stations", control.stations, (stations.len() as u64, stations.len() as u64)),
     ];
-    let mut template = LaterCode::ControlFigureDiffers.finding(Severity::Blocking);
+    let mut template = Finding::new(Code::ControlFigureDiffers, Severity::Blocking);
     if let [only] = control.contests[..] {
         template = template.about(&election.contests[only].id);
     }

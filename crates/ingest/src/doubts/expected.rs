@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
 use saylau_tally::expected::{Expected, MissingStation, StatedBy};
-use saylau_tally::finding::{Acceptance, Code, Finding, LaterCode, Severity};
+use saylau_tally::finding::{Acceptance, Code, Finding, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
@@ -63,7 +63,7 @@ fn expected_in_contest(
         absent.filter_map(|station| missing_station(scope, contest, station)).collect();
     let regions = open.iter().filter(|finding| finding.code == Code::RegionWithoutStations);
     // The number of stations in a missing part is unknown, so the part is listed like a missing region.
-    let parts = open.iter().filter(|finding| finding.code == LaterCode::PartMissing.name());
+    let parts = open.iter().filter(|finding| finding.code == Code::PartMissing);
     let regions: Vec<Id> = regions
         .filter_map(|finding| match finding.values.get("region") {
             Some(Value::Text(region)) => election.regions.iter().find(|listed| listed.id.as_str() == region),

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{Constituency, Contest, ContestKind, Election};
-use saylau_tally::finding::{Finding, LaterCode, Severity};
+use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
@@ -49,7 +49,7 @@ pub(crate) fn check(election: &Election, counts: &[ContestCount], checks_station
 pub(crate) fn excess_votes(count: &Count, votes_each: u64) -> Option<Finding> {
     let valid = count.account(Account::InBoxes)?.saturating_sub(count.account(Account::Invalid)?);
     let max_votes = valid.checked_mul(votes_each).filter(|_| votes_each > 1 && count.account(Account::Valid).is_none());
-    check_at_most(LaterCode::MoreVotesThanValidBallots, ("votes", count.votes_cast().ok()), ("most", max_votes))
+    check_at_most(Code::MoreVotesThanValidBallots, ("votes", count.votes_cast().ok()), ("most", max_votes))
         .map(|finding| finding.with("valid", valid))
 }
 
@@ -85,7 +85,7 @@ pub(crate) fn voters(
 fn check_station(contest: &Contest, station: &StationCount) -> Option<Finding> {
     let voters = registered_voters([station]).filter(|_| station.count.account(Account::InBoxes).is_none());
     let ballots = voters.map(|_| ballots(contest, [station]));
-    let finding = check_at_most(LaterCode::StationOverVoters, ("ballots", ballots), ("voters", voters))?;
+    let finding = check_at_most(Code::StationOverVoters, ("ballots", ballots), ("voters", voters))?;
     let finding = finding.station(&station.station).with("station", Value::Text(station.station.to_string()));
     Some(Finding { severity: Severity::Warning, ..finding })
 }
@@ -98,9 +98,9 @@ fn check_constituency(
     let ballots = Some(ballots(contest, stations));
     let present = sum(stations, Account::Present).filter(|_| contest.kind == ContestKind::Senate);
     [
-        check_at_most(LaterCode::MoreBallotsThanVoters, ("ballots", ballots), ("voters", voters)),
-        check_at_most(LaterCode::MorePresentThanElectors, ("present", present), ("electors", voters)),
-        check_at_most(LaterCode::MoreBallotsThanPresent, ("ballots", ballots), ("present", present)),
+        check_at_most(Code::MoreBallotsThanVoters, ("ballots", ballots), ("voters", voters)),
+        check_at_most(Code::MorePresentThanElectors, ("present", present), ("electors", voters)),
+        check_at_most(Code::MoreBallotsThanPresent, ("ballots", ballots), ("present", present)),
     ]
     .into_iter()
     .flatten()
@@ -116,7 +116,7 @@ fn check_regions(contest: &Contest, count: &ContestCount, reported: &[Finding]) 
     }
     let too_many = regions.into_iter().filter_map(|(region, stations)| {
         let (ballots, voters) = (ballots(contest, stations.iter().copied()), registered_voters(stations));
-        let finding = check_at_most(LaterCode::MoreBallotsThanVoters, ("ballots", Some(ballots)), ("voters", voters))?;
+        let finding = check_at_most(Code::MoreBallotsThanVoters, ("ballots", Some(ballots)), ("voters", voters))?;
         let is_same =
             |other: &Finding| finding.values.iter().all(|(name, value)| other.values.get(name) == Some(value));
         (!reported.iter().any(is_same)).then(|| finding.clone().with("region", Value::Text(region.to_string())))
@@ -125,9 +125,9 @@ fn check_regions(contest: &Contest, count: &ContestCount, reported: &[Finding]) 
 }
 
 /// Returns a blocking finding if the named figure `part` exceeds `whole` and both are known.
-fn check_at_most(code: LaterCode, part: (&str, Option<u64>), whole: (&str, Option<u64>)) -> Option<Finding> {
+fn check_at_most(code: Code, part: (&str, Option<u64>), whole: (&str, Option<u64>)) -> Option<Finding> {
     let (value, limit) = (part.1?, whole.1?);
-    (value > limit).then(|| code.finding(Severity::Blocking).with(part.0, value).with(whole.0, limit))
+    (value > limit).then(|| Finding::new(code, Severity::Blocking).with(part.0, value).with(whole.0, limit))
 }
 
 /// Returns the total number of ballots cast at these stations.

@@ -12,7 +12,6 @@ use saylau_tally::election::{Constituency, Contest, ContestKind, Election, Role,
 use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::law::{Case, Edition, decide};
 use saylau_tally::outcome::{Determination, Outcome, RecordedDecision};
-use saylau_tally::share::Threshold;
 use saylau_tally::text::Id;
 
 use crate::doubts::assumptions::{in_each_language, message_finding};
@@ -32,7 +31,6 @@ pub(crate) fn check(
     election: &Election,
     counts: &[ContestCount],
     filled: &[Vec<usize>],
-    lists: Option<&str>,
 ) -> Vec<Finding> {
     let mut findings = Vec::new();
     for ((contest, count), filled) in election.contests.iter().zip(counts).zip(filled) {
@@ -49,7 +47,7 @@ pub(crate) fn check(
         findings.push(message_finding(&note(&stations, count.stations.len()), Severity::Note).about(&contest.id));
         // A partial result has no outcome, so it needs no warning.
         if election.part.is_none() {
-            let warnings = warnings(election, counts, (contest, count), &stations, scope, lists).unwrap_or_default();
+            let warnings = warnings(election, counts, (contest, count), &stations, scope).unwrap_or_default();
             findings.extend(warnings.iter().map(|text| message_finding(text, Severity::Warning).about(&contest.id)));
         }
     }
@@ -77,9 +75,8 @@ fn warnings(
     (contest, count): (&Contest, &ContestCount),
     stations: &[&StationCount],
     scope: &Scope,
-    lists: Option<&str>,
 ) -> Option<Vec<Message>> {
-    let (decisions, quorum) = (&scope.settings.decisions, scope.file.premises().quorum.map(Threshold::written));
+    let decisions = &scope.settings.decisions;
     let sums = count.sums().ok()?;
     let first = match contest.first_round() {
         None => None,
@@ -93,13 +90,12 @@ fn warnings(
     let (edition, before) = in_force.into_iter().chain(Edition::all().iter().rev()).find_map(|edition| {
         let case = Case { contest, sums: &sums, first_round: None, regions: &election.regions, decisions };
         let case = first.as_ref().map_or(case, |(contest, sums)| Case { contest, sums, ..case });
-        let edition = edition.with_own(quorum.as_deref(), lists);
-        try_decide(case, &edition).map(|before| (edition, before))
+        try_decide(case, edition).map(|before| (edition, before))
     })?;
     let first_round = first.as_ref().map(|(contest, sums)| (*contest, sums, &before[..]));
     let baseline = Case { contest, sums: &sums, first_round, regions: &election.regions, decisions };
-    if edition.has_national_threshold(contest) {
-        let fewest = min_to_change_nationally(baseline, stations, &edition);
+    if contest.has_national_threshold() {
+        let fewest = min_to_change_nationally(baseline, stations, edition);
         return Some(fewest.map(|fewest| warning(election, contest, None, fewest)).into_iter().collect());
     }
     let template = Contest { constituencies: Vec::new(), ..contest.clone() };
@@ -108,7 +104,7 @@ fn warnings(
             let constituency = contest.constituency(&stations.first()?.constituency)?;
             let voters = voters(election, counts, contest, constituency);
             let fewest =
-                WhatIf::new(baseline, &template, constituency, stations, &edition).min_to_change(voters, count)?;
+                WhatIf::new(baseline, &template, constituency, stations, edition).min_to_change(voters, count)?;
             Some(warning(election, contest, Some(constituency), fewest))
         });
     Some(messages.collect())

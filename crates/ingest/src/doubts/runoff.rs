@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashSet};
 use saylau_manifest::Assumption;
 use saylau_tally::count::{ContestCount, StationCount};
 use saylau_tally::election::Election;
-use saylau_tally::finding::{Finding, LaterCode, Severity};
+use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
@@ -63,10 +63,10 @@ fn regions(stations: &[StationCount]) -> BTreeSet<&Id> {
 }
 
 fn missing_station(StationCount { station, .. }: &StationCount) -> Finding {
-    let finding = LaterCode::RunoffLacksStation.finding(Severity::Blocking);
+    let finding = Finding::new(Code::RunoffLacksStation, Severity::Blocking);
     finding.station(station).with("station", Value::Text(station.to_string()))
 }
 
 fn missing_region(region: &Id) -> Finding {
-    LaterCode::RunoffLacksRegion.finding(Severity::Blocking).with("region", Value::Text(region.to_string()))
+    Finding::new(Code::RunoffLacksRegion, Severity::Blocking).with("region", Value::Text(region.to_string()))
 }

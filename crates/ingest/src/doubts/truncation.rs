@@ -9,7 +9,7 @@ use saylau_sources::folder::{Folder, ReadFile};
 use saylau_sources::records::{Record, Records};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
-use saylau_tally::finding::{Finding, LaterCode, Place, Severity};
+use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::mapping::{Mapping, Meaning};
 
 use crate::inputs::Inputs;
@@ -68,7 +68,7 @@ impl BallotFiles<'_> {
         text.rewind().ok()?;
         let line = BufReader::new(text).split(b'\n').map_while(Result::ok).count() as u64;
         let place = Place { file: path.to_owned(), line, column: None };
-        let finding = LaterCode::LastLineUnfinished.finding(Severity::Warning).at(place);
+        let finding = Finding::new(Code::LastLineUnfinished, Severity::Warning).at(place);
         let name = column(Meaning::Station).and_then(cell);
         let mut stations = counts
             .iter()

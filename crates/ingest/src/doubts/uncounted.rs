@@ -6,7 +6,7 @@ use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::{Contest, ContestKind, Election, FilledBy};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::CustomRule;
 use saylau_tally::text::Id;
 
 use crate::readers::unused::UnusedColumnSet;
@@ -92,9 +92,9 @@ fn could_change_winner(contest: &Contest, constituency: &Id, sums: &ContestSums,
         // Every vote affects the threshold and the quota.
         ContestKind::MajilisList
         | ContestKind::Maslikhat { by: Some(FilledBy::Lists), .. }
-        | ContestKind::Custom(Rule::PartyList { .. }) => true,
-        ContestKind::Custom(Rule::Count) => votes >= place(0),
-        ContestKind::Custom(Rule::Plurality { seats }) => {
+        | ContestKind::Custom(CustomRule::PartyList { .. }) => true,
+        ContestKind::Custom(CustomRule::Count) => votes >= place(0),
+        ContestKind::Custom(CustomRule::Plurality { seats }) => {
             votes >= place(usize::try_from(*seats).unwrap_or(usize::MAX).saturating_sub(1))
         }
         // The leader loses the majority, or the missing candidate reaches the second round.

@@ -11,8 +11,9 @@ use saylau_tally::election::Role as OptionRole;
 use super::paper::{Meaning, Paper, is_mixed_case, kazakh_letters, key};
 use super::table::Table;
 use super::votes::Vote;
-use super::{Answer, Argument, DraftKind, DraftRule, ImportError, Request, Role, Shape, places, words};
+use super::{Answer, Argument, ImportError, Request, Role, Shape, places, words};
 use crate::checks::{Asker, Check, listed};
+use saylau_tally::{Kind, Rule};
 
 /// What `--confirm` takes for a table whose columns are party lists.
 const ARE_LISTS: &str = "lists-or-people=lists";
@@ -93,8 +94,8 @@ pub(crate) struct BallotPaper {
 pub(crate) struct Contest<'t> {
     pub id: String,
     pub title: Option<Message>,
-    /// The kind, with [`DraftKind::Majilis`] resolved to one of its votes.
-    pub kind: DraftKind,
+    /// The kind, with [`Kind::Majilis`] resolved to one of its votes.
+    pub kind: Kind,
     pub is_for_lists: bool,
     pub is_runoff: bool,
     /// The index of the first round.
@@ -341,15 +342,15 @@ fn unify_names(parts: &mut [Part], request: &Request, paper: &Paper) {
 /// Makes a contest of the parts with each title.
 fn by_title<'t>(parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) -> Vec<Contest<'t>> {
     let kind = match request.choices.kind {
-        DraftKind::Majilis => DraftKind::MajilisList,
+        Kind::Majilis => Kind::MajilisList,
         kind => kind,
     };
-    let is_for_lists = request.choices.is_for_lists() || kind == DraftKind::MajilisList;
+    let is_for_lists = request.choices.is_for_lists() || kind == Kind::MajilisList;
     let (mut contests, mut known) = (Vec::<Contest>::new(), FxHashMap::default());
     for part in parts {
         let years = [("six", 6), ("three", 3)]
             .into_iter()
-            .find(|(word, _)| kind == DraftKind::Senate && words::has(&part.title, word));
+            .find(|(word, _)| kind == Kind::Senate && words::has(&part.title, word));
         let (id, title) = match years {
             Some((_, years)) => (
                 format!("term-{years}"),
@@ -364,7 +365,7 @@ fn by_title<'t>(parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) -> V
         }
         contests[index].parts.push(part);
     }
-    let has_one = !matches!(kind, DraftKind::Custom | DraftKind::Referendum)
+    let has_one = !matches!(kind, Kind::Custom | Kind::Referendum)
         && !contests.iter().all(|contest| contest.id.starts_with("term-"));
     if contests.len() > 1 && has_one {
         let part = &contests[1].parts[0];
@@ -412,13 +413,13 @@ fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &m
         own.flat_map(|(part, _)| part.contenders().map(str::to_owned)).collect::<std::collections::BTreeSet<_>>()
     };
     let (lists, people) = (names(true), names(false));
-    let is_local = request.choices.kind == DraftKind::Maslikhat;
+    let is_local = request.choices.kind == Kind::Maslikhat;
     let mut contests = [("constituencies", say!("Constituencies"), false), ("lists", say!("Party lists"), true)].map(
         |(id, title, is_for_lists)| {
             let kind = match (is_local, is_for_lists) {
-                (true, _) => DraftKind::Maslikhat,
-                (false, true) => DraftKind::MajilisList,
-                (false, false) => DraftKind::MajilisConstituency,
+                (true, _) => Kind::Maslikhat,
+                (false, true) => Kind::MajilisList,
+                (false, false) => Kind::MajilisConstituency,
             };
             Contest { id: id.to_owned(), title: Some(title), kind, is_for_lists, ..Contest::default() }
         },
@@ -477,8 +478,8 @@ fn ask_which_vote(part: &Part, is_local: bool, asker: &mut Asker) {
 fn add_runoffs<'t>(contests: &mut Vec<Contest<'t>>, parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) {
     let count = contests.len();
     let may_have_runoff = |contest: &Contest| match contest.kind {
-        DraftKind::Custom => request.choices.rule.is_none_or(|rule| rule == DraftRule::Majority),
-        kind => !contest.is_for_lists && kind != DraftKind::Referendum,
+        Kind::Custom => request.choices.rule.is_none_or(|rule| rule == Rule::Majority),
+        kind => !contest.is_for_lists && kind != Kind::Referendum,
     };
     for part in parts {
         let firsts: Vec<usize> = (0..count).filter(|first| may_have_runoff(&contests[*first])).collect();

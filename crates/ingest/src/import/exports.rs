@@ -24,10 +24,11 @@ use super::sources::{many, rules, skip_rules};
 use super::table::Table;
 use super::words::{self, Match};
 use super::{
-    Answer, Argument, ColumnReading, Described, DraftKind, ImportError, Reading, Request, Role, RowFilter, Shape,
-    TableReading, files, tables,
+    Answer, Argument, ColumnReading, Described, ImportError, Reading, Request, Role, RowFilter, Shape, TableReading,
+    files, tables,
 };
 use crate::checks::{Asker, Check, listed};
+use saylau_tally::Kind;
 
 /// The headers of a ballot's number, the best first. A ballot that was scanned twice keeps only its imprinted one.
 const NUMBERS: &str =
@@ -97,7 +98,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     let stated = apply_options(&mut exports, &found, request)?;
     select(&mut found, &stated, request, &mut notes)?;
     let place = exports[0].files[0].0.display().to_string();
-    if found.len() > 1 && !matches!(request.choices.kind, DraftKind::Custom | DraftKind::Referendum) {
+    if found.len() > 1 && !matches!(request.choices.kind, Kind::Custom | Kind::Referendum) {
         let only = |own: &FileContest| Answer::new([Argument::new("contest", &own.name)], say!("count only this one"));
         let (names, kind) = (listed(found.iter().map(|own| own.name.as_str())), request.choices.kind.name());
         let text = say!("The files hold several votes, {}, and --kind {} decides one. Which counts?", names, kind);
@@ -335,14 +336,14 @@ fn contest(
         }
         BallotPaper { constituency: constituency.to_owned(), names, ..BallotPaper::default() }
     };
-    let kind = if request.choices.kind == DraftKind::Majilis { DraftKind::MajilisList } else { request.choices.kind };
+    let kind = if request.choices.kind == Kind::Majilis { Kind::MajilisList } else { request.choices.kind };
     // ES&S lists no candidates, and the law knows no write-ins.
-    let is_open = exports[0].system() == System::Ess
-        || (kind != DraftKind::Custom && own.choices.iter().any(|name| name == WRITE_IN));
+    let is_open =
+        exports[0].system() == System::Ess || (kind != Kind::Custom && own.choices.iter().any(|name| name == WRITE_IN));
     Contest {
         id: id(&own.name),
         kind,
-        is_for_lists: request.choices.is_for_lists() || kind == DraftKind::MajilisList,
+        is_for_lists: request.choices.is_for_lists() || kind == Kind::MajilisList,
         papers: places.into_iter().map(ballot_paper).collect(),
         is_paper_given: is_listed || !is_open,
         is_ranked: own.ranked,

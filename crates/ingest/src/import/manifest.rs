@@ -5,17 +5,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, say};
 use saylau_manifest::manifest::{
-    Assumption, AssumptionFormat, BallotPaper, BarFormat, Columns, ConstituencyFormat, ContestFormat, ElectionFormat,
-    KindFormat, Name, OptionFormat, PartyFormat, ReadingFormat, RuleFormat, RuleName, Spanned, Zero, date, unspanned,
+    Assumption, AssumptionFormat, BallotPaper, Columns, ConstituencyFormat, ContestFormat, ElectionFormat, Name,
+    OptionFormat, PartyFormat, ReadingFormat, RuleFormat, Spanned, Zero, date, unspanned,
 };
+use saylau_manifest::threshold::format_share;
+use saylau_tally::Threshold;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::text::{Language, Text, visible};
-use serde::de::DeserializeOwned;
+use saylau_tally::{Kind, Rule};
 
 use super::contests::Contest;
 use super::paper::{Meaning, key};
-use super::{DraftChoices, DraftKind, DraftRule, Open, Request, Role, Shape, words};
+use super::{DraftChoices, Open, Request, Role, Shape, words};
 
 /// An `election.toml` that is being drafted.
 pub(crate) struct Draft {
@@ -49,22 +51,14 @@ pub(crate) fn sentence(message: &Message) -> Spanned<Name> {
     }))
 }
 
-/// Parses the value of an option as the value of a key.
-fn parse<T: DeserializeOwned>(value: &str) -> Option<Spanned<T>> {
-    value.parse().unwrap_or_else(|_| toml::Value::from(value)).try_into().ok().map(unspanned)
-}
-
 impl Draft {
     /// Drafts an election with these contests, and no sources yet. `file` names it, unless it has a kind and a day.
     pub fn new(request: &Request, contests: &[Contest], file: &str, is_inferred: bool) -> Result<Self, Message> {
         let choices = &request.choices;
-        let stand_in = if choices.kind == DraftKind::KurultaiList {
-            Date::constant(2026, 7, 1)
-        } else {
-            Date::constant(2000, 1, 1)
-        };
+        let stand_in =
+            if choices.kind == Kind::KurultaiList { Date::constant(2026, 7, 1) } else { Date::constant(2000, 1, 1) };
         let default_id = match choices.date {
-            Some(day) if choices.kind != DraftKind::Custom => format!("{}-{day}", choices.kind.name()),
+            Some(day) if choices.kind != Kind::Custom => format!("{}-{day}", choices.kind.name()),
             _ => id(file.split('.').find(|part| !part.trim().is_empty()).unwrap_or("election")),
         };
         let title = choices.title.as_ref().map_or_else(|| choices.default_title(), Message::same);
@@ -76,7 +70,7 @@ impl Draft {
         let mut draft = Self { format, open: Vec::from_iter(choices.date.is_none().then_some(Open::Date)) };
         draft.format.revision = Some(unspanned(saylau_manifest::ElectionFlags::LATEST));
         draft.format.law.edition = request.edition.map(|edition| unspanned(edition.name().to_owned()));
-        draft.format.law.quorum = request.quorum.map(|quorum| unspanned(BarFormat::of_option(quorum)));
+        draft.format.law.quorum = request.quorum.map(|quorum| unspanned(quorum.into()));
         draft.format.reading.push(ReadingFormat {
             columns: if is_inferred { Columns::Guessed } else { Columns::Stated },
             ballot_paper: Some(if contests.iter().all(|contest| contest.is_paper_given || contest.follows.is_some()) {
@@ -92,7 +86,7 @@ impl Draft {
         let votes: BTreeSet<bool> = contests.iter().map(|contest| contest.is_for_lists).collect();
         match votes
             .first()
-            .filter(|_| votes.len() == 1 && choices.kind == DraftKind::Majilis && choices.has_both_votes(request.law()))
+            .filter(|_| votes.len() == 1 && choices.kind == Kind::Majilis && choices.has_both_votes(request.law()))
         {
             Some(true) => draft.assume(&say!(
                 "only the vote for the party lists is given; the seats of the constituencies are not in this result"
@@ -143,18 +137,8 @@ impl Draft {
 
     fn contest(&mut self, contest: &Contest, all: &[Contest], request: &Request) -> Result<ContestFormat, Message> {
         let choices = &request.choices;
-        let is_local_list = contest.kind == DraftKind::Maslikhat && contest.is_for_lists;
-        let kind = match contest.kind {
-            DraftKind::President => KindFormat::President,
-            DraftKind::Majilis | DraftKind::MajilisList => KindFormat::MajilisList,
-            DraftKind::KurultaiList => KindFormat::KurultaiList,
-            DraftKind::MajilisConstituency => KindFormat::MajilisConstituency,
-            DraftKind::Senate => KindFormat::Senate,
-            DraftKind::Maslikhat if is_local_list => KindFormat::MaslikhatList,
-            DraftKind::Maslikhat => KindFormat::Maslikhat,
-            DraftKind::Referendum => KindFormat::Referendum,
-            DraftKind::Custom => KindFormat::Custom,
-        };
+        let is_local_list = contest.kind == Kind::Maslikhat && contest.is_for_lists;
+        let kind = contest.kind.of_contest(is_local_list);
         match choices.seats {
             Some(seats) if contest.papers.iter().any(|paper| paper.seats.is_some()) => {
                 return Err(say!("`--seats {seats}`: a column states the seats; run this without --seats"));
@@ -162,7 +146,7 @@ impl Draft {
             None if is_local_list => {
                 return Err(say!("say how many seats of the maslikhat the lists share, such as --seats 15"));
             }
-            Some(seats @ 2..) if kind == KindFormat::Maslikhat && !all.iter().any(|other| other.is_for_lists) => {
+            Some(seats @ 2..) if kind == Kind::Maslikhat && !all.iter().any(|other| other.is_for_lists) => {
                 return Err(say!(
                     "`--seats {seats}`: these are the votes of candidates, and only lists share seats; remove this option"
                 ));
@@ -182,9 +166,7 @@ impl Draft {
             (Assumption::BallotPaper, !contest.is_paper_given && contest.follows.is_none()),
             (
                 Assumption::Constituencies,
-                matches!(kind, KindFormat::MajilisConstituency | KindFormat::Senate)
-                    && !contest.is_runoff
-                    && !are_all_listed,
+                matches!(kind, Kind::MajilisConstituency | Kind::Senate) && !contest.is_runoff && !are_all_listed,
             ),
             (Assumption::NoRepeats, contest.parts.iter().any(lacks_numbers)),
             (Assumption::Stations, true),
@@ -196,8 +178,8 @@ impl Draft {
             !part.table.columns_where(|role| matches!(role, Role::Account(account) if is_blank(account))).is_empty()
                 || part.labels.values().any(|(meaning, _)| matches!(meaning, Meaning::Account(account) if is_blank(*account) || *account == Account::Invalid))
         };
-        let needs_ballots = contest.kind != DraftKind::Custom
-            || choices.base.as_deref() == Some("ballots")
+        let needs_ballots = contest.kind != Kind::Custom
+            || choices.base == Some(saylau_tally::Base::Ballots)
             || request.quorum.is_some()
             || request.rule.is_some();
         let is_zero = |part: &super::contests::Part| !part.is_of_ballots() && (needs_ballots || has_blank(part));
@@ -211,7 +193,7 @@ impl Draft {
                 "only first preferences are counted; --rule instant-runoff or stv counts the later ones"
             ));
         }
-        if contest.kind == DraftKind::Custom {
+        if contest.kind == Kind::Custom {
             format.rule = Some(unspanned(request.rule.clone().unwrap_or_else(|| self.rule(contest, all, choices))));
         }
         let parties = self.parties(contest);
@@ -236,11 +218,11 @@ impl Draft {
     fn rule(&mut self, contest: &Contest, all: &[Contest], choices: &DraftChoices) -> RuleFormat {
         let Some(rule) = choices.rule else {
             self.leave_open(Open::Rule);
-            return RuleFormat::new(RuleName::Count);
+            return RuleFormat::new(Rule::Count);
         };
-        let mut format = RuleFormat::new(parse(rule.name()).map_or(RuleName::Count, Spanned::into_inner));
+        let mut format = choices.rule_format(rule);
         let has_own_seats = contest.papers.iter().all(|paper| paper.seats.is_some() && !paper.constituency.is_empty());
-        if matches!(rule, DraftRule::PartyList | DraftRule::Plurality | DraftRule::Stv) && !has_own_seats {
+        if matches!(rule, Rule::PartyList | Rule::Plurality | Rule::Stv) && !has_own_seats {
             let is_one_of_several = all.len() > 1;
             let in_title =
                 saylau_sources::titles::seats_in(&contest.id).filter(|_| is_one_of_several || choices.seats.is_none());
@@ -252,45 +234,27 @@ impl Draft {
             seats.is_none().then(|| self.leave_open(Open::Seats));
             format.seats = Some(unspanned(seats.unwrap_or(1)));
         }
-        format.method = choices.method.as_deref().and_then(parse);
-        if rule.is_ranked() {
-            let value =
-                |wanted: &str| choices.ranked.iter().find(|(key, _)| *key == wanted).map(|(_, value)| value.as_str());
-            // The Scottish Local Government Elections Order 2007 accepts preferences in consecutive order only.
-            let skipped_ranks =
-                value("skipped_ranks").or((choices.method.as_deref() == Some("scotland")).then_some("0"));
-            (format.overvote, format.repeated) = (value("overvote").and_then(parse), value("repeated").and_then(parse));
-            (format.skipped_ranks, format.ties) = (skipped_ranks.and_then(parse), value("ties").and_then(parse));
-            (format.batch, format.until_two) = (value("batch").and_then(parse), value("until_two").and_then(parse));
-        }
-        if rule.is_ranked() || rule == DraftRule::Plurality {
+        if rule.is_ranked() || rule == Rule::Plurality {
             return format;
         }
-        match choices.bar.as_deref().map(str::trim) {
-            Some(bar) if rule == DraftRule::Majority && !bar.starts_with('>') => {
+        match choices.threshold {
+            Some(Threshold::NotLessThan(share)) if rule == Rule::Majority => {
+                let bar = format_share(share);
                 self.assume(&say!("exactly {bar} is enough; if more is needed, say --threshold \">{bar}\""));
             }
-            None if rule != DraftRule::PartyList => {
+            None if rule != Rule::PartyList => {
                 self.assume(&say!("it takes more than half of the votes; --threshold sets another share"));
             }
             _ => {}
         }
-        format.bar = choices
-            .bar
-            .as_deref()
-            .or((rule != DraftRule::PartyList).then_some(">50"))
-            .map(|bar| unspanned(BarFormat::of_option(bar)));
         if choices.base.is_none() {
             self.assume(&say!("percentages are of the valid ballots; with --base ballots, of all ballots"));
         }
-        format.base = parse(choices.base.as_deref().unwrap_or("valid"));
-        if rule == DraftRule::PartyList && format.method.is_none() {
+        if rule == Rule::PartyList && choices.method.is_none() {
             self.assume(&say!("seats go by largest remainders; --method also knows d-hondt and sainte-lague"));
-            format.method = parse("largest-remainders");
         }
-        if rule == DraftRule::Majority {
+        if rule == Rule::Majority {
             self.assume(&say!("if nobody has enough votes, the top two go to a runoff"));
-            format.runoff = Some(unspanned(true));
         }
         format
     }
@@ -329,7 +293,7 @@ fn options(names: &[String], parties: &BTreeMap<String, String>, request: &Reque
         let role = match words::option_role(own) {
             role @ (OptionRole::Yes | OptionRole::No) if choices.is_question() => role,
             OptionRole::AgainstAll if !choices.is_ranked() && !choices.is_question() => OptionRole::AgainstAll,
-            OptionRole::WriteIn if choices.kind == DraftKind::Custom && !choices.is_question() && !is_others => {
+            OptionRole::WriteIn if choices.kind == Kind::Custom && !choices.is_question() && !is_others => {
                 OptionRole::WriteIn
             }
             _ => OptionRole::Contender,

@@ -52,7 +52,7 @@ use saylau_sources::coded::CodedFile;
 use saylau_sources::error::Error;
 use saylau_sources::input::InputPath;
 
-pub use self::choices::{DraftChoices, DraftKind, DraftRule};
+pub use self::choices::{DraftChoices, RankedChoices, title_of};
 use self::manifest::Draft;
 pub use self::options::{invalid_value, parse_flag};
 use self::paper::Paper;

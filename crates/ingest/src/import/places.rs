@@ -9,8 +9,9 @@ use super::contests::{Contest, Part};
 use super::paper::{Paper, is_mixed_case, key};
 use super::table::Table;
 use super::words::are_alike;
-use super::{Answer, DraftKind, Request, Role, Shape};
+use super::{Answer, Request, Role, Shape};
 use crate::checks::{Asker, Check, listed};
+use saylau_tally::Kind;
 
 /// Finds in each table the column that plays one part, such as its region.
 type Finder<'f> = &'f dyn Fn(&Table) -> Option<usize>;
@@ -94,9 +95,9 @@ pub(crate) fn find_constituencies(
     paper: &Paper,
     asker: &mut Asker,
 ) {
-    let (kind, is_custom) = (contest.kind, contest.kind == DraftKind::Custom);
+    let (kind, is_custom) = (contest.kind, contest.kind == Kind::Custom);
     let named = |table: &Table| {
-        table.column(Role::Constituency).or(table.column(Role::Region).filter(|_| kind == DraftKind::Senate))
+        table.column(Role::Constituency).or(table.column(Role::Region).filter(|_| kind == Kind::Senate))
     };
     let all_have = |find: Finder| contest.parts.iter().all(|part| find(part.table).is_some());
     if let Some(first) = first {

@@ -12,9 +12,10 @@ use saylau_tally::finding::{Code, Finding, Severity};
 
 use super::contests::{BallotPaper, Contest};
 use super::manifest::{Draft, id};
-use super::{Answer, Argument, ByProfile, Described, DraftKind, ImportError, Question, Reading, Request, files, words};
+use super::{Answer, Argument, ByProfile, Described, ImportError, Question, Reading, Request, files, words};
 use crate::checks::Check;
 use crate::{Loaded, load_inputs_by_profile, matching_profiles};
+use saylau_tally::Kind;
 
 macro_rules! shipped {
     ($($name:literal)*) => { &[$(($name, include_str!(concat!("../../profiles/", $name, ".toml")))),*] };
@@ -142,7 +143,7 @@ fn recognise(files: &[(InputPath, String)], request: &Request) -> Result<Option<
 fn contest(found: &saylau_tally::election::Contest, request: &Request) -> Contest<'static> {
     let options = found.constituencies.iter().flat_map(|constituency| &constituency.options);
     let has_role = |name: &&str| match words::option_role(name) {
-        OptionRole::WriteIn => request.choices.kind == DraftKind::Custom,
+        OptionRole::WriteIn => request.choices.kind == Kind::Custom,
         role => role == OptionRole::AgainstAll,
     };
     let special = options.map(|option| option.id.as_str()).filter(has_role).filter(|name| id(name) == *name);

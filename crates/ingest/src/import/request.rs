@@ -9,6 +9,7 @@ use saylau_manifest::manifest::RuleFormat;
 use saylau_sources::form::Keep;
 use saylau_sources::input::InputPath;
 use saylau_sources::sheet::one_line;
+use saylau_tally::Threshold;
 use saylau_tally::law::Edition;
 
 use super::{Argument, DraftChoices, Profile};
@@ -39,7 +40,7 @@ pub struct Request<'a> {
     /// The edition of the law, if it is not the one in force on the day of voting.
     pub edition: Option<&'static Edition>,
     /// The share of the voters who must cast a ballot under a custom rule.
-    pub quorum: Option<&'a str>,
+    pub quorum: Option<Threshold>,
     /// The whole rule of a custom contest, if it is not to be drafted from `choices`.
     pub rule: Option<RuleFormat>,
     /// Whether each constituency has seats of its own, although no column states them.

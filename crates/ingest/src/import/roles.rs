@@ -12,8 +12,9 @@ use super::paper::Paper;
 use super::shape::unknown_figures;
 use super::table::Table;
 use super::words::{self, Match};
-use super::{DraftKind, DraftRule, Request, Role};
+use super::{Request, Role};
 use crate::checks::{Asker, columns};
+use saylau_tally::{Kind, Rule};
 
 /// Resolves headers or positions such as `3,5-9` to column indices. A number in double quotes is a header.
 pub(crate) fn resolve(table: &Table, columns: &str) -> Result<Vec<usize>, Message> {
@@ -248,7 +249,7 @@ fn has_header_of_votes(table: &Table) -> bool {
 fn header_match(table: &Table, column: usize, request: &Request) -> Option<(Role, Match)> {
     let header = &table.headers[column];
     let is_term = || !table.has_numbers(column) || table.mostly(column, |cell| words::has_any(cell, &["six", "three"]));
-    if request.choices.kind == DraftKind::Senate && words::has(header, "term") && is_term() {
+    if request.choices.kind == Kind::Senate && words::has(header, "term") && is_term() {
         return Some((Role::Contest, Match::Documented));
     }
     let (has_numbers, filled) = (table.has_numbers(column), table.filled(column));
@@ -274,9 +275,7 @@ fn header_match(table: &Table, column: usize, request: &Request) -> Option<(Role
         Role::Votes | Role::Account(_) | Role::Weight | Role::Rank => {
             has_numbers || (filled.is_empty() && is_documented && role != Role::Weight)
         }
-        Role::Seats => {
-            has_numbers && request.choices.rule == Some(DraftRule::PartyList) && request.choices.seats.is_none()
-        }
+        Role::Seats => has_numbers && request.choices.rule == Some(Rule::PartyList) && request.choices.seats.is_none(),
         Role::Choice | Role::Party | Role::Contest => is_documented || (is_text && !is_marked()),
         Role::Ballot => {
             table.mostly(column, |cell| cell.contains(|letter: char| letter.is_ascii_digit()))

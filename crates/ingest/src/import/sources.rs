@@ -15,8 +15,9 @@ use super::contests::{Contest, Part};
 use super::manifest::id;
 use super::paper::Meaning;
 use super::table::Table;
-use super::{DraftKind, Request, Role, Shape, ballots, totals, words};
+use super::{Request, Role, Shape, ballots, totals, words};
 use crate::checks::gaps;
+use saylau_tally::Kind;
 
 /// Returns the sources of all contests. Parts that differ only in their file share one.
 pub(crate) fn all(contests: &[Contest], request: &Request) -> Vec<SourceFormat> {
@@ -303,9 +304,9 @@ impl Source<'_> {
             ballots::weight(table).map(|weight| saylau_sources::form::Weight { decimals: self.decimals, ..weight });
 
         // With one question, a row without an answer is a blank ballot anyway.
-        let counts_blanks = choices.kind != DraftKind::Custom
+        let counts_blanks = choices.kind != Kind::Custom
             || self.request.quorum.is_some()
-            || choices.base.as_deref() == Some("ballots")
+            || choices.base == Some(saylau_tally::Base::Ballots)
             || reading.invalid.iter().any(String::is_empty);
         format.without_contest = Some(if counts_blanks || table.votes.len() == 1 {
             WithoutContest::Blank

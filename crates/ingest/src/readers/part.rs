@@ -13,8 +13,7 @@ use saylau_tally::finding::Code;
 use saylau_tally::mapping::Mapping;
 use saylau_tally::text::Id;
 
-use crate::below::papers::Paper;
-use crate::below::parts::Part;
+use crate::below::{Paper, Part};
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::{Origin, Protocol, SourceRows, malformed};
 use crate::readers::{mapping, wide};

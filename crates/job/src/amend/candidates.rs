@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use saylau_i18n::message::say;
 use saylau_sources::alike::fold;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role};
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::CustomRule;
 use saylau_tally::text::{Id, Language};
 use toml_edit::{Table, value};
 
@@ -111,7 +111,8 @@ impl Editor<'_> {
 
 /// Fails if people would share the seats of lists: the ballot paper puts each of them in one of several constituencies.
 fn ensure_lists(contest: &Contest, listed: &[Candidate], file: &str) -> Result<(), ImportError> {
-    let is_for_lists = matches!(contest.kind, ContestKind::MajilisList | ContestKind::Custom(Rule::PartyList { .. }));
+    let is_for_lists =
+        matches!(contest.kind, ContestKind::MajilisList | ContestKind::Custom(CustomRule::PartyList { .. }));
     let ([paper], true) = (&contest.constituencies[..], is_for_lists) else { return Ok(()) };
     let home = |option: &BallotOption| {
         let folded = fold(name(option));

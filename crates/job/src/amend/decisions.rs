@@ -6,8 +6,8 @@ use saylau_i18n::message::{Message, say};
 use saylau_i18n::shell::shell_word;
 use saylau_ingest::import::ImportError;
 use saylau_tally::election::Election as Model;
-use saylau_tally::law::{self, ContestResult};
-use saylau_tally::outcome::{DecisionKind, Outcome, Question, QuestionKind, RecordedDecision};
+use saylau_tally::law::{self, ContestResult, open_questions};
+use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::text::{Id, Language, Text};
 use toml_edit::{Array, Item, Table, value};
 
@@ -41,17 +41,6 @@ fn option_name<'e>(id: &'e Id, election: &'e Model) -> &'e str {
     let mut constituencies = election.contests.iter().flat_map(|contest| &contest.constituencies);
     let option = constituencies.find_map(|constituency| constituency.option(id));
     option.map_or(id.as_str(), |option| option.name.get(Language::English))
-}
-
-/// The unresolved questions that a lot or ruling can answer, each with its contest and constituency.
-fn open_questions(results: &[ContestResult]) -> impl Iterator<Item = (&Id, &Id, &Question)> {
-    let all = results.iter().flat_map(|result| result.determinations.iter().map(move |one| (&result.contest, one)));
-    all.filter_map(|(contest, one)| match &one.outcome {
-        Outcome::Unresolved { question } if question.kind != QuestionKind::MissingFigure => {
-            Some((contest, &one.constituency, question))
-        }
-        _ => None,
-    })
 }
 
 impl Editor<'_> {

@@ -63,12 +63,12 @@ impl Editor<'_> {
         let Some(edition) = self.edition().filter(|_| is_corrected) else {
             return Ok(());
         };
-        let loaded @ Loaded { election, counts, rankings, decisions, .. } = self.loaded()?;
+        let Loaded { election, counts, rankings, decisions, .. } = self.loaded()?;
         let sums = counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>().ok();
         let sums =
             sums.and_then(|mut sums| keep_paths(election, &mut sums, rankings, decisions).is_ok().then_some(sums));
         let Some(sums) = sums else { return Ok(()) };
-        let standing = standing_decisions(election, &sums, decisions, &loaded.law(edition));
+        let standing = standing_decisions(election, &sums, decisions, edition);
         let lapsed = decisions.iter().enumerate().filter(|(_, decision)| !standing.contains(decision));
         let lapsed: Vec<_> = lapsed.map(|(at, decision)| (at, lapse_warning(decision, election))).collect();
         for (removed, (at, warning)) in lapsed.iter().enumerate() {

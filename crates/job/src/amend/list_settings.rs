@@ -6,11 +6,12 @@ use saylau_i18n::message::{Message, say};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{Argument, ImportError, words};
 use saylau_manifest::manifest::BarFormat;
+use saylau_manifest::threshold;
 use saylau_sources::nearest::did_you_mean;
 use saylau_tally::election::{BallotOption, Contest, ContestKind, Role};
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::CustomRule;
 use saylau_tally::text::Id;
-use saylau_tally::{ListSettings, ThresholdIn};
+use saylau_tally::{ListSettings, Threshold, ThresholdIn};
 use toml_edit::{InlineTable, Item, Table, value};
 
 use super::Editor;
@@ -30,7 +31,7 @@ impl Editor<'_> {
             }
             // An option that `others` has renamed is in the text already.
             for (contest, option) in found {
-                if !self.loaded.list_settings(contest).other_names().any(|other| other == name(option)) {
+                if !contest.lists.other_names().any(|other| other == name(option)) {
                     push_unique(self.text_mut()?.contest(&contest.id), "others", name(option));
                 }
             }
@@ -45,7 +46,7 @@ impl Editor<'_> {
             return Ok(());
         }
         let mut contests = self.contests()?;
-        contests.retain(|contest| matches!(contest.kind, ContestKind::Custom(Rule::PartyList { .. })));
+        contests.retain(|contest| matches!(contest.kind, ContestKind::Custom(CustomRule::PartyList { .. })));
         if contests.is_empty() {
             let option = if hints.threshold_in.is_some() { "--threshold-in" } else { "--list-threshold" };
             return Err(refused(option, say!("it needs --rule party-list")));
@@ -60,10 +61,14 @@ impl Editor<'_> {
             };
             let found: Vec<_> = contests.iter().filter_map(list).collect();
             if found.is_empty() {
-                return Err(unknown(&Argument::new("list-threshold", format!("{given}={share}")), given, &contests));
+                return Err(unknown(
+                    &Argument::new("list-threshold", format!("{given}={}", threshold::format(*share))),
+                    given,
+                    &contests,
+                ));
             }
             for (contest, list) in found {
-                set_threshold(self.text_mut()?.contest(&contest), &list, share);
+                set_threshold(self.text_mut()?.contest(&contest), &list, *share);
             }
         }
         Ok(())
@@ -97,11 +102,9 @@ fn set_threshold_in(contest: &mut Table, threshold_in: ThresholdIn) {
     inner(contest, "rule").and_then(|rule| rule.insert("threshold_in", value(threshold_in.name())));
 }
 
-fn set_threshold(contest: &mut Table, list: &str, share: &str) {
+fn set_threshold(contest: &mut Table, list: &str, share: Threshold) {
     let all = inner(contest, "rule").map(|rule| rule.entry("list_threshold").or_insert(value(InlineTable::new())));
-    if let (Some(all), Some(threshold)) =
-        (all.and_then(Item::as_table_like_mut), serialized(&BarFormat::of_option(share)))
-    {
+    if let (Some(all), Some(threshold)) = (all.and_then(Item::as_table_like_mut), serialized(&BarFormat::from(share))) {
         all.insert(list, threshold);
     }
 }
@@ -113,7 +116,7 @@ impl ElectionText {
         for name in settings.other_names() {
             push_unique(table, "others", name);
         }
-        settings.list_thresholds().for_each(|(list, threshold)| set_threshold(table, list, &threshold.written()));
+        settings.list_thresholds().for_each(|(list, threshold)| set_threshold(table, list, threshold));
         if settings.is_national() {
             set_threshold_in(table, ThresholdIn::Nation);
         }
@@ -127,9 +130,11 @@ impl ElectionText {
 /// Returns an error if `toml` is not valid TOML.
 pub fn with_settings_of(toml: &str, loaded: &Loaded) -> Result<String, ImportError> {
     let mut text = ElectionText::parse(toml)?;
-    text.append(&section(|manifest| manifest.law = law_format(loaded.named_edition(), loaded.quorum())))?;
+    text.append(&section(|manifest| {
+        manifest.law = law_format(loaded.election.named_edition(), loaded.election.quorum())
+    }))?;
     for contest in &loaded.election.contests {
-        text.add_list_settings(&contest.id, &loaded.list_settings(contest));
+        text.add_list_settings(&contest.id, &contest.lists);
     }
     Ok(text.to_string())
 }

@@ -24,7 +24,6 @@ use std::path::Path;
 use saylau_i18n::message::{Message, say};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{ImportError, Open, files};
-use saylau_manifest::Earlier;
 use saylau_manifest::manifest::unspanned;
 use saylau_sources::error::Error;
 use saylau_sources::input::InputPath;
@@ -32,6 +31,7 @@ use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind, Round};
 use saylau_tally::finding::{Code, Severity};
 use saylau_tally::law::{self, ContestResult, Edition, decide_election, keep_paths};
+use saylau_tally::replacement::Earlier;
 use toml_edit::value;
 
 use self::text::{ElectionText, section};
@@ -131,7 +131,7 @@ impl<'r> Editor<'r> {
     fn edition(&self) -> Option<&'static Edition> {
         self.request
             .edition
-            .or(self.loaded.named_edition())
+            .or(self.loaded.election.named_edition())
             .or_else(|| Edition::on(self.loaded.election.date))
             .or(Edition::all().first())
     }
@@ -139,14 +139,14 @@ impl<'r> Editor<'r> {
     /// Applies the electoral law to the current count and returns the result of each contest.
     fn decided(&mut self) -> Result<Result<Vec<ContestResult>, law::Error>, Error> {
         let edition = self.edition();
-        let loaded @ Loaded { election, counts, rankings, decisions, .. } = self.loaded()?;
+        let Loaded { election, counts, rankings, decisions, .. } = self.loaded()?;
         let (Some(edition), Ok(mut sums)) =
             (edition, counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>())
         else {
             return Ok(Ok(Vec::new()));
         };
         let kept = keep_paths(election, &mut sums, rankings, decisions);
-        Ok(kept.and_then(|()| decide_election(election, &sums, decisions, &loaded.law(edition))))
+        Ok(kept.and_then(|()| decide_election(election, &sums, decisions, edition)))
     }
 
     /// Writes the ballot options of each constituency of `contest` explicitly into the text.
@@ -235,7 +235,7 @@ impl Plan {
             None => text.root().remove("replaces"),
         };
         text.root().remove("earlier");
-        text.append(&earlier.to_toml())?;
+        text.append(&saylau_manifest::earlier_toml(earlier))?;
         self.toml = text.to_string();
         Ok(self.count_by(&self.toml, request)?)
     }

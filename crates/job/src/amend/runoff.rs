@@ -4,10 +4,9 @@ use crate::names::{area_key, match_key, quoted_names};
 use crate::plan::Plan;
 use crate::request::{ask, refused};
 use saylau_ingest::checks::Check;
-use saylau_ingest::import::{
-    self, Answer, Argument, Candidate, DraftChoices, DraftKind, DraftRule, ImportError, Imported, files, words,
-};
+use saylau_ingest::import::{self, Answer, Argument, Candidate, DraftChoices, ImportError, Imported, files, words};
 use saylau_sources::input::InputPath;
+use saylau_tally::{Kind, Rule};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
@@ -15,7 +14,7 @@ use saylau_i18n::message::{Message, ToMessage, say};
 use saylau_sources::nearest::nearest;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
 use saylau_tally::outcome::Outcome;
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::CustomRule;
 use saylau_tally::text::{Id, Language};
 use toml_edit::{Array, Item, Table, value};
 
@@ -28,14 +27,14 @@ use super::{Editor, has_gaps, is_second};
 const FOLDER: &str = "second-round";
 
 /// The kind and rule with which to read the second round of `contest`; `None` if it cannot have a runoff.
-pub(super) fn kind_of_runoff(contest: &Contest) -> Option<(DraftKind, Option<DraftRule>)> {
+pub(super) fn kind_of_runoff(contest: &Contest) -> Option<(Kind, Option<Rule>)> {
     let has_lists = contest.constituencies.iter().any(|one| one.seats.is_some_and(|seats| seats > 1));
     Some(match contest.kind {
-        ContestKind::President => (DraftKind::President, None),
-        ContestKind::Senate => (DraftKind::Senate, None),
-        ContestKind::MajilisConstituency => (DraftKind::MajilisConstituency, None),
-        ContestKind::Maslikhat { .. } if !has_lists => (DraftKind::MajilisConstituency, None),
-        ContestKind::Custom(Rule::Majority { .. }) => (DraftKind::Custom, Some(DraftRule::Majority)),
+        ContestKind::President => (Kind::President, None),
+        ContestKind::Senate => (Kind::Senate, None),
+        ContestKind::MajilisConstituency => (Kind::MajilisConstituency, None),
+        ContestKind::Maslikhat { .. } if !has_lists => (Kind::MajilisConstituency, None),
+        ContestKind::Custom(CustomRule::Majority { .. }) => (Kind::Custom, Some(Rule::Majority)),
         _ => return None,
     })
 }

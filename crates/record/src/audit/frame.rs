@@ -261,7 +261,7 @@ fn asserted(record: &Record, contest: &Id, scope: &Scope) -> Result<Vec<Assertio
     if record.provisional {
         return Err(Refusal::Provisional);
     }
-    if record.election.contest(contest).is_some_and(|contest| record.has_national_threshold(contest)) {
+    if record.election.contest(contest).is_some_and(|contest| contest.has_national_threshold()) {
         return Err(Refusal::NationalThreshold(contest.clone()));
     }
     let edition = record.edition.law();

@@ -3,13 +3,13 @@
 
 use csv::{Terminator, Writer, WriterBuilder};
 
-use saylau_record::parts::PartRow;
+use saylau_record::cell;
 use saylau_record::record::Record;
 use saylau_record::results_csv::heading;
-use saylau_record::{cell, deputies};
 use saylau_tally::count::{Account, StationCount};
 use saylau_tally::election::{Contest, Role};
-use saylau_tally::finding::LaterCode;
+use saylau_tally::law::deputies::{Deputy, ListDeputies};
+use saylau_tally::parts::PartRow;
 use saylau_tally::text::Id;
 
 use crate::export::Source;
@@ -76,10 +76,9 @@ fn station_columns() -> Vec<Column> {
 
 /// Builds all tables, the most important first.
 pub(super) fn build_all(source: &Source) -> Result<Vec<Table>, Error> {
-    let has = |code: LaterCode| source.record.listed(code.name()).next().is_some();
     let mut tables = vec![votes_table(source), ballots_table(source), options_table(source)];
-    tables.extend(has(LaterCode::PartFigures).then(|| parts_table(source.record)));
-    tables.extend(has(LaterCode::ListDeputies).then(|| deputies_table(source.record)));
+    tables.extend((!source.record.parts.figures.is_empty()).then(|| parts_table(source.record)));
+    tables.extend((!source.record.deputies.is_empty()).then(|| deputies_table(source.record)));
     tables.into_iter().collect()
 }
 
@@ -97,14 +96,21 @@ fn parts_table(record: &Record) -> Result<Table, Error> {
         Column::number("number", "column-number"),
     ]);
     let (mut table, election) = (TableWriter::new("parts.csv", &columns)?, &record.election);
-    for PartRow { part, contest, constituency, count, .. } in PartRow::all(record) {
+    for PartRow { part, contest, constituency, count, .. } in &record.parts.figures {
         let papers = election.contest(contest).into_iter().flat_map(|contest| &contest.constituencies);
-        let options = papers.filter(|paper| paper.id.as_str() == constituency).flat_map(|paper| &paper.options);
+        let options = papers.filter(|paper| paper.id == *constituency).flat_map(|paper| &paper.options);
         let mut figures = vec![("stations".to_owned(), count.stations)];
         figures.extend(count.accounts.iter().map(|(account, figure)| (account.name().to_owned(), figure.sum)));
-        figures.extend(options.map(|option| heading(&option.id)).zip(count.votes));
+        figures.extend(options.map(|option| heading(&option.id)).zip(count.votes.iter().copied()));
         for (figure, number) in figures {
-            table.row([election.id.as_str(), contest.as_str(), constituency, part, &figure, &number.to_string()])?;
+            table.row([
+                election.id.as_str(),
+                contest.as_str(),
+                constituency.as_str(),
+                part,
+                &figure,
+                &number.to_string(),
+            ])?;
         }
     }
     let key = &["election", "contest", "constituency", "part", "figure"];
@@ -120,11 +126,11 @@ fn deputies_table(record: &Record) -> Result<Table, Error> {
         Column::text("name", "seated-name"),
     ]);
     let mut table = TableWriter::new("deputies.csv", &columns)?;
-    for note in record.listed(LaterCode::ListDeputies.name()) {
-        let place = [note.contest.as_ref().map(Id::as_str), note.text("paper"), note.text("list")];
-        let [contest, constituency, list] = place.map(Option::unwrap_or_default);
-        for (position, name) in deputies::named(note) {
-            table.row([record.election.id.as_str(), contest, constituency, list, position, name])?;
+    for ListDeputies { contest, constituency, option, named, .. } in &record.deputies {
+        let [election, contest, constituency, list] =
+            [&record.election.id, contest, constituency, option].map(Id::as_str);
+        for Deputy { position, name } in named {
+            table.row([election, contest, constituency, list, &position.to_string(), name])?;
         }
     }
     let (key, bytes) = (&["election", "contest", "constituency", "option", "position"], table.into_bytes()?);

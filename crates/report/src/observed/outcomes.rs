@@ -42,7 +42,7 @@ pub(super) fn find_changes(record: &Record, counts: &[ContestCount]) -> Option<V
 
 /// Decides the election, applying only the lots and rulings whose questions still arise.
 fn decide(record: &Record, election: &Election, sums: &[ContestSums]) -> Option<Vec<ContestResult>> {
-    let edition = &record.edition.law()?;
+    let edition = record.edition.law()?;
     decide_election(election, sums, &record.decisions, edition).ok().or_else(|| {
         let mut applicable = Vec::new();
         for decision in &record.decisions {

@@ -3,7 +3,6 @@
 use saylau_i18n::Words;
 use saylau_record::places;
 use saylau_record::record::Record;
-use saylau_record::replaced_figures;
 
 use super::blocks::{Block, Column, Section, spell_number};
 use super::contest::{ContestPart, Race};
@@ -83,9 +82,9 @@ fn summary_blocks(record: &Record, words: &Words) -> Vec<Block> {
     let conditions = assumptions::conditions(record, words);
     let beside = stand.into_iter().map(|line| if conditions.contains(&line) { strip_advice(&line) } else { line });
     let mut blocks: Vec<Block> = [Block::strong(first)].into_iter().chain(beside.map(Block::text)).collect();
-    let has_new_protocols = replaced_figures::new_protocols(record).next().is_some();
+    let has_new_protocols = record.comparison().is_some_and(|comparison| !comparison.protocols.is_empty());
     blocks.extend(has_new_protocols.then(|| Block::text(words.plain("protocol-new-protocols"))));
-    let earlier = replaced_figures::earlier_corrections(record).unwrap_or(0);
+    let earlier = record.comparison().map_or(0, |comparison| comparison.corrections);
     let is_corrected = record.corrections.as_ref().is_some_and(|corrections| corrections.count() as u64 > earlier);
     blocks.extend(is_corrected.then(|| Block::text(words.plain("protocol-corrected"))));
     let with_parties = chamber.iter().filter(|chamber| chamber.is_of_many && !chamber.parties.is_empty());

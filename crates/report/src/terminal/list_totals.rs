@@ -6,7 +6,7 @@ use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
 use saylau_tally::election::{ContestKind, Role};
 use saylau_tally::outcome::ListSeats;
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::CustomRule;
 use saylau_tally::share::Threshold;
 
 use crate::terminal::summary;
@@ -29,7 +29,7 @@ struct Total<'r> {
 /// allocated.
 pub(super) fn lines(record: &Record, all: bool, words: &Words) -> Option<Vec<String>> {
     let ([contest], [result]) = (&record.election.contests[..], &record.results[..]) else { return None };
-    let ContestKind::Custom(Rule::PartyList { .. }) = contest.kind else { return None };
+    let ContestKind::Custom(CustomRule::PartyList { .. }) = contest.kind else { return None };
     let (mut totals, mut whole) = (BTreeMap::<&str, Total>::new(), 0_u64);
     for (paper, determination) in contest.constituencies.iter().zip(&result.determinations) {
         let count = record.count_of(&contest.id, &paper.id)?;

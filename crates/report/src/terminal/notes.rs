@@ -6,7 +6,7 @@ use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words, citation};
 use saylau_record::record::Record;
 use saylau_record::state::State;
-use saylau_tally::finding::{Code, Finding, LaterCode, Severity};
+use saylau_tally::finding::{Code, Finding, Severity};
 
 use crate::findings_csv;
 use crate::terminal::summary::Origin;
@@ -66,8 +66,8 @@ fn check_lines(record: &Record, origin: Origin, words: &Words) -> Vec<String> {
 /// Suggests command-line options that would enable more checks. Returns `None` if there are none, or if a profile or
 /// lower commissions describe the figures.
 fn suggest_checks(record: &Record, words: &Words) -> Option<String> {
-    let basis = record.listed(LaterCode::RestsOn.name()).next()?;
-    let has_parts = record.listed(LaterCode::PartFigures.name()).next().is_some();
+    let basis = record.listed(Code::RestsOn).next()?;
+    let has_parts = !record.parts.figures.is_empty();
     let key = match (basis.text("ballot_paper")?, basis.text("ballots")?) {
         _ if has_parts || basis.text("columns")? == "described" => return None,
         ("as-found", "not-reconciled") => "checks-add-both",

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::{Values, Words};
-use saylau_record::record::{ALWAYS_LISTED, Record, is_table_row};
+use saylau_record::record::{ALWAYS_LISTED, Record};
 use saylau_tally::election::Contest;
-use saylau_tally::finding::{Code, Finding, LaterCode, Severity};
+use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, visible};
 
@@ -27,9 +27,7 @@ fn is_fact(finding: &Finding) -> bool {
 /// Returns `true` if findings with this code are always shown in full, and so can be left out of the list of findings.
 pub(crate) fn is_always_shown(code: &str, severity: Severity) -> bool {
     severity == Severity::Note
-        && (code == LaterCode::RestsOn.name()
-            || is_table_row(code)
-            || ALWAYS_LISTED.iter().any(|always| always.name() == code))
+        && (code == Code::RestsOn.name() || ALWAYS_LISTED.iter().any(|always| always.name() == code))
 }
 
 /// Returns `true` if all `found` notes with this code are listed as assumptions.
@@ -46,10 +44,10 @@ pub(crate) fn basis(record: &Record, words: &Words) -> String {
 
 /// Describes whether names and totals were checked and, if `with_columns` is set, whether the columns were guessed.
 pub(crate) fn describe_checks(record: &Record, with_columns: bool, words: &Words) -> String {
-    let note = record.listed(LaterCode::RestsOn.name()).next();
+    let note = record.listed(Code::RestsOn).next();
     // An `election.toml` written by hand or by an earlier release does not record what was guessed.
     let stated = |key| note.and_then(|note| note.text(key));
-    let is_paper_assumed = record.listed(Code::BallotPaperAssumed.name()).next().is_some();
+    let is_paper_assumed = record.listed(Code::BallotPaperAssumed).next().is_some();
     let paper = stated("ballot_paper").unwrap_or(if is_paper_assumed { "as-found" } else { "described" });
     let values = Values::default()
         .text("columns", stated("columns").filter(|_| with_columns).unwrap_or("described"))
@@ -106,10 +104,9 @@ pub(crate) fn conditions(record: &Record, words: &Words) -> Vec<String> {
     let conditions = findings.filter(|finding| finding.is_condition());
     let to_message = |finding| findings_csv::message(finding, Some(&record.election), words);
     let mut parts = BTreeSet::new();
-    let missing = record
-        .listed(LaterCode::PartMissing.name())
-        .filter(|note| !record.provisional && parts.insert(note.text("part")));
-    let shared = record.listed(LaterCode::StationInTwoParts.name()).filter(|_| !record.provisional).take(MAX_PER_CODE);
+    let missing =
+        record.listed(Code::PartMissing).filter(|note| !record.provisional && parts.insert(note.text("part")));
+    let shared = record.listed(Code::StationInTwoParts).filter(|_| !record.provisional).take(MAX_PER_CODE);
     let mut lines: Vec<String> = missing
         .chain(shared)
         .chain(coverage_gaps(record))

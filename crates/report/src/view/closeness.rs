@@ -52,7 +52,7 @@ pub(crate) fn closest_margins(record: &Record, limit: usize, words: &Words) -> V
 
 /// Returns a note that margins are unavailable, if any contest has a national threshold.
 pub(crate) fn unavailable_note(record: &Record, words: &Words) -> Option<String> {
-    let is_withheld = |contest: &Contest| record.election.part.is_none() && record.has_national_threshold(contest);
+    let is_withheld = |contest: &Contest| record.election.part.is_none() && contest.has_national_threshold();
     record.election.contests.iter().any(is_withheld).then(|| words.plain("close-national-threshold"))
 }
 

@@ -75,7 +75,7 @@ impl OmittedStations {
                 .iter()
                 .any(|estimate| !estimate.certain)
         };
-        record.edition.law().as_deref().is_some_and(is_uncertain)
+        record.edition.law().is_some_and(is_uncertain)
     }
 
     fn line(&self, words: &Words) -> String {

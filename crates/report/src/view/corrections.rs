@@ -13,10 +13,11 @@ use crate::view::replacement::{ProtocolView, ReplacementView};
 use crate::view::titles::place;
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words, numbers};
-use saylau_record::corrections::{Corrections, WithheldCorrection};
-use saylau_record::part_acts::{PartCorrection, withheld_corrections};
+use saylau_record::corrections::Corrections;
 use saylau_record::record::Record;
 use saylau_record::replaced;
+use saylau_tally::correction::WithheldCorrection;
+use saylau_tally::parts::PartCorrection;
 
 /// The corrections of a record.
 pub(crate) struct CorrectionsView {
@@ -73,10 +74,10 @@ pub(crate) struct OutcomeRow {
 impl CorrectionsView {
     /// Returns `None` if the election has no table of corrections, no part was corrected and no result is compared.
     pub(crate) fn new(record: &Record, words: &Words) -> Option<Self> {
-        let (local, lower) = (record.corrections.as_ref(), PartCorrection::all(record).collect::<Vec<_>>());
+        let (local, lower) = (record.corrections.as_ref(), &record.parts.corrections);
         let compared = changes_since_replaced(record, words);
         let replacement = ReplacementView::new(record, words);
-        let lower_withheld: Vec<_> = withheld_corrections(record).collect();
+        let lower_withheld = &record.parts.withheld;
         if local.is_none()
             && lower.is_empty()
             && lower_withheld.is_empty()
@@ -89,14 +90,14 @@ impl CorrectionsView {
             part: visible(&entry.part).into_owned(),
             ..row(&entry.correction, &[], record, words)
         });
-        let lower_rows =
-            lower_rows.chain(lower_withheld.iter().map(|(part, entry)| withheld_row(part, entry, record, words)));
+        let lower_rows = lower_rows
+            .chain(lower_withheld.iter().map(|entry| withheld_row(&entry.part, &entry.correction, record, words)));
         let mut made = local.map_or_default(|local| own_rows(local, record, words)).into_iter();
         let has_withheld = !lower_withheld.is_empty() || local.is_some_and(|local| !local.withheld.is_empty());
         let compares_figures = replacement.is_some();
         let (earlier, protocols, totals, totals_remark) = match replacement {
             Some(view) => (view.earlier_corrections, view.protocols, view.totals, view.totals_remark),
-            None => (0, Vec::new(), totals(&lower, record, words), None),
+            None => (0, Vec::new(), totals(lower, record, words), None),
         };
         // The effect of an earlier correction is recomputed with today's protocols, so it may never have occurred.
         let earlier_rows = made.by_ref().take(earlier).map(|row| CorrectionRow { changed: Vec::new(), ..row });
@@ -151,17 +152,17 @@ impl CorrectionsView {
 
 /// Returns the outcomes that differ from the replaced result, or `None` if the record does not compare them.
 pub(crate) fn changes_since_replaced(record: &Record, words: &Words) -> Option<Vec<OutcomeRow>> {
-    let row = |earlier: ChangedOutcome| {
+    let row = |earlier: &ChangedOutcome| {
         let outcome = |outcome| describe_outcome(record, &earlier.contest, &earlier.constituency, outcome, words);
         OutcomeRow {
             place: place_name(&record.election, &earlier.contest, &earlier.constituency, words),
             before: outcome(earlier.outcome.as_ref()),
-            after: outcome(replaced::outcome_in(&record.results, &earlier)),
+            after: outcome(replaced::outcome_in(&record.results, earlier)),
         }
     };
     let changed =
-        replaced::changed_outcomes(record).filter(|_| record.election.part.is_none() && !record.provisional)?;
-    Some(changed.into_iter().map(row).collect())
+        record.earlier.as_ref()?.outcomes.as_ref().filter(|_| record.election.part.is_none() && !record.provisional)?;
+    Some(changed.iter().map(row).collect())
 }
 
 /// Returns the outcomes that the record's own corrections changed.

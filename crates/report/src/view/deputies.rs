@@ -1,7 +1,6 @@
 //! The deputies who take the seats of each party list.
 
 use saylau_i18n::Words;
-use saylau_record::deputies;
 use saylau_record::record::Record;
 use saylau_tally::text::visible;
 
@@ -21,14 +20,16 @@ impl ListDeputies {
         let (election, mut all) = (&record.election, Vec::new());
         let has_several_papers = titles::papers(election).filter(|(contest, _)| contest.may_have_lists()).count() > 1;
         for (contest, paper) in titles::papers(election).filter(|(contest, _)| contest.may_have_lists()) {
-            for note in
-                paper.options.iter().filter_map(|list| deputies::of_list(record, (&contest.id, &paper.id, &list.id)))
+            for deputies in paper.options.iter().filter_map(|list| record.deputies_of(&contest.id, &paper.id, &list.id))
             {
                 let place = has_several_papers.then(|| titles::place(election, contest, &paper.id, words) + ". ");
-                let named = deputies::named(note)
-                    .map(|(position, name)| [position, name].map(|text| visible(text).into_owned()));
+                let named = deputies
+                    .named
+                    .iter()
+                    .map(|deputy| [deputy.position.to_string(), visible(&deputy.name).into_owned()]);
                 all.push(Self {
-                    said: place.unwrap_or_default() + &findings_csv::message(note, Some(election), words),
+                    said: place.unwrap_or_default()
+                        + &findings_csv::message(&deputies.finding(), Some(election), words),
                     named: named.collect(),
                 });
             }

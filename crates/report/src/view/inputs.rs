@@ -12,7 +12,8 @@ use crate::view::mappings::MappingsView;
 use crate::view::titles::place;
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words, numbers};
-use saylau_record::record::{FindingsRecord, Record, is_table_row};
+use saylau_record::record::{FindingsRecord, Record};
+use saylau_record::secrecy::DEFINITION;
 
 /// The view of a result's inputs.
 pub(crate) struct InputsView {
@@ -194,12 +195,7 @@ fn listed_rows(findings: &FindingsRecord, election: Option<&Election>, words: &W
             accepted: listed.accepted,
         }
     };
-    findings
-        .listed
-        .iter()
-        .filter(|entry| entry.finding.severity != Severity::Note || !is_table_row(&entry.finding.code))
-        .map(row)
-        .collect()
+    findings.listed.iter().map(row).collect()
 }
 
 /// Returns the author of a decision, or an empty string if nobody stated one.
@@ -253,12 +249,11 @@ fn parameter_rows(record: &Record, words: &Words) -> Vec<ParameterRow> {
         from: numbers::date(parameter.from, words.language()),
         source: parameter.source.clone(),
     };
-    // The list settings are described with the rule instead.
-    record
-        .edition
-        .parameters
-        .iter()
-        .filter(|entry| entry.key != saylau_tally::law::Edition::OWN_LISTS)
-        .map(row)
-        .collect()
+    let quorum = record.election.quorum().map(|quorum| ParameterRow {
+        name: words.plain("parameter-own-quorum"),
+        value: quorum.written(),
+        from: numbers::date(record.election.date, words.language()),
+        source: DEFINITION.to_owned(),
+    });
+    record.edition.parameters.iter().map(row).chain(quorum).collect()
 }

@@ -7,12 +7,12 @@ use saylau_record::record::Record;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::Code;
 use saylau_tally::law::{Act, Citation, Edition, Evidence};
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::CustomRule;
 
 /// The year of the earliest wording of the Constitution that the program knows.
 const FIRST_WORDING: i16 = 1998;
 
-/// Returns the label `Law` or `Rule`, and a line for each act or for the custom rule.
+/// Returns the label `Law` or `CustomRule`, and a line for each act or for the custom rule.
 pub(crate) fn row(record: &Record, words: &Words) -> (String, Vec<String>) {
     if record.is_all_custom() {
         return (words.plain("row-rule"), custom_rule_lines(record, words));
@@ -52,7 +52,7 @@ pub(crate) fn cites_missing_wording(record: &Record) -> bool {
         let mut parameters = record.edition.parameters.iter().filter(|entry| entry.citation == *cited).peekable();
         parameters.peek().is_some() && parameters.all(|entry| entry.sure == Evidence::Text)
     };
-    record.listed(Code::LawNotAvailable.name()).next().is_some()
+    record.listed(Code::LawNotAvailable).next().is_some()
         && citations(record).into_iter().any(|cited| cited.act == Act::Elections && !is_available(cited))
 }
 
@@ -84,7 +84,7 @@ fn edition_date_values(record: &Record, words: &Words) -> Values {
 /// Describes the custom rule that all contests share, or refers to the individual contests if their rules differ.
 fn custom_rule_lines(record: &Record, words: &Words) -> Vec<String> {
     let rule = |contest: &Contest| match &contest.kind {
-        ContestKind::Custom(rule) => Some(self::describe_rule(record, contest, rule, words)),
+        ContestKind::Custom(rule) => Some(self::describe_rule(contest, rule, words)),
         _ => None,
     };
     let mut rules = record.election.contests.iter().filter_map(rule).collect::<BTreeSet<_>>().into_iter();
@@ -95,15 +95,16 @@ fn custom_rule_lines(record: &Record, words: &Words) -> Vec<String> {
 }
 
 /// Describes a contest's custom `rule` and list settings, as sentences without full stops.
-pub(crate) fn describe_rule(record: &Record, contest: &Contest, rule: &Rule, words: &Words) -> Vec<String> {
-    let &Rule::PartyList { seats, bar, base, method } = rule else {
+pub(crate) fn describe_rule(contest: &Contest, rule: &CustomRule, words: &Words) -> Vec<String> {
+    let &CustomRule::PartyList { seats, bar, base, method } = rule else {
         return vec![wording::capital(&wording::rule(rule, words))];
     };
     let seats = contest.constituencies.iter().map(|entry| entry.seats.unwrap_or(seats)).fold(0, u64::saturating_add);
-    let mut sentences = vec![wording::capital(&wording::rule(&Rule::PartyList { seats, bar, base, method }, words))];
+    let mut sentences =
+        vec![wording::capital(&wording::rule(&CustomRule::PartyList { seats, bar, base, method }, words))];
     sentences.extend((contest.constituencies.len() > 1).then(|| words.plain("rule-in-constituencies")));
-    sentences.extend(record.has_national_threshold(contest).then(|| words.plain("rule-threshold-in-nation")));
-    for (name, threshold) in record.list_settings(contest).list_thresholds() {
+    sentences.extend(contest.has_national_threshold().then(|| words.plain("rule-threshold-in-nation")));
+    for (name, threshold) in contest.lists.list_thresholds() {
         let list = contest.constituencies.iter().flat_map(|entry| &entry.options).find(|option| option.is_called(name));
         let values = Values::default().text("list", list.map_or(name, |list| list.name.get(words.language())));
         sentences.push(if threshold.exempts() {

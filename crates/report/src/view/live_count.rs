@@ -76,7 +76,7 @@ pub fn races(record: &Record, findings: &[Finding], language: Language) -> Vec<R
     let expected: Vec<Expected> =
         record.election.contests.iter().map(|entry| expected_stations(record, entry, findings)).collect();
     let certain = |edition: &Edition| certainty(&record.election, &record.sums, &record.results, &expected, edition);
-    let certain = record.edition.law().as_deref().map_or_default(certain);
+    let certain = record.edition.law().map_or_default(certain);
     let several = record.results.iter().map(|result| result.determinations.len()).sum::<usize>() > 1;
     let mut races = Vec::new();
     for (_, contest, result) in rounds::display_order(record) {

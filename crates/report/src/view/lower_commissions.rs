@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use saylau_i18n::{Values, Words};
-use saylau_record::part_acts::{PartAcceptance, PartCorrection, withheld_corrections};
 use saylau_record::record::Record;
-use saylau_tally::finding::LaterCode;
+use saylau_tally::finding::Code;
+use saylau_tally::parts::PartAcceptance;
 use saylau_tally::text::{Id, visible};
 
 use crate::findings_csv;
@@ -27,7 +27,7 @@ pub(crate) struct AcceptedRow {
 /// Returns the findings that lower commissions accepted, by commission.
 pub(crate) fn accepted_rows(record: &Record, words: &Words) -> Vec<AcceptedRow> {
     let election = &record.election;
-    let row = |acceptance: PartAcceptance| {
+    let row = |acceptance: &PartAcceptance| {
         let contest = acceptance
             .finding
             .contest
@@ -50,7 +50,7 @@ pub(crate) fn accepted_rows(record: &Record, words: &Words) -> Vec<AcceptedRow> 
             reason: acceptance.reason.get(words.language()).to_owned(),
         }
     };
-    let mut rows: Vec<_> = PartAcceptance::all(record).map(row).collect();
+    let mut rows: Vec<_> = record.parts.acceptances.iter().map(row).collect();
     rows.sort_by(|a, b| a.part.cmp(&b.part));
     rows
 }
@@ -58,15 +58,19 @@ pub(crate) fn accepted_rows(record: &Record, words: &Words) -> Vec<AcceptedRow> 
 /// Returns the sentences shown with the headline: each missing part, and the commissions that corrected or accepted
 /// anything.
 pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
-    let (missing, others): (Vec<_>, Vec<_>) = PartAcceptance::all(record)
-        .partition(|entry| entry.finding.code == LaterCode::PartMissing.name() && entry.unlisted == 0);
+    let (missing, others): (Vec<_>, Vec<_>) = record
+        .parts
+        .acceptances
+        .iter()
+        .partition(|entry| entry.finding.code == Code::PartMissing && entry.unlisted == 0);
     let describe = |entry: &PartAcceptance| {
         format!("{}: {}", entry.part, findings_csv::message(&entry.finding, Some(&record.election), words))
     };
-    let mut lines: Vec<String> = missing.iter().map(describe).collect::<BTreeSet<_>>().into_iter().collect();
-    let withheld = withheld_corrections(record).map(|(part, _)| part.to_owned());
-    let corrected: BTreeSet<String> = PartCorrection::all(record).map(|entry| entry.part).chain(withheld).collect();
-    let accepted: BTreeSet<String> = others.into_iter().map(|entry| entry.part).collect();
+    let mut lines: Vec<String> = missing.into_iter().map(describe).collect::<BTreeSet<_>>().into_iter().collect();
+    let withheld = record.parts.withheld.iter().map(|entry| entry.part.as_str());
+    let corrected: BTreeSet<&str> =
+        record.parts.corrections.iter().map(|entry| entry.part.as_str()).chain(withheld).collect();
+    let accepted: BTreeSet<&str> = others.into_iter().map(|entry| entry.part.as_str()).collect();
     for (key, parts) in [("below-corrected", corrected), ("below-accepted", accepted)] {
         if !parts.is_empty() {
             lines.push(words.say(key, &Values::default().text("list", Vec::from_iter(parts).join(", "))));

@@ -1,7 +1,6 @@
 //! The summary table: a row for each lower commission, and the total.
 
 use saylau_i18n::{Words, numbers};
-use saylau_record::parts::PartRow;
 use saylau_record::places::are_stations;
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count};
@@ -21,16 +20,16 @@ pub(crate) struct PartsTable {
 
 impl PartsTable {
     pub(crate) fn all(record: &Record, words: &Words) -> Vec<Self> {
-        let parts: Vec<PartRow> = PartRow::all(record).collect();
         titles::papers(&record.election)
-            .filter_map(|(contest, paper)| Self::new(record, contest, paper, &parts, words))
+            .filter_map(|(contest, paper)| Self::new(record, contest, paper, words))
             .collect()
     }
 
-    fn new(record: &Record, contest: &Contest, paper: &Constituency, parts: &[PartRow], words: &Words) -> Option<Self> {
-        let matching = parts.iter().filter(|row| *row.contest == contest.id && row.constituency == paper.id.as_str());
+    fn new(record: &Record, contest: &Contest, paper: &Constituency, words: &Words) -> Option<Self> {
+        let matching =
+            record.parts.figures.iter().filter(|row| row.contest == contest.id && row.constituency == paper.id);
         let mut counts: Vec<(String, &Count)> =
-            matching.map(|row| (visible(row.part).into_owned(), &row.count)).collect();
+            matching.map(|row| (visible(&row.part).into_owned(), &row.count)).collect();
         if counts.is_empty() {
             return None;
         }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use saylau_i18n::wording::{Names, capital};
 use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
-use saylau_record::replaced_figures;
+use saylau_record::replaced;
 use saylau_tally::correction::Corrected;
 use saylau_tally::replacement::{Figures, NewProtocol, Totals};
 use saylau_tally::text::{Id, visible};
@@ -37,13 +37,14 @@ pub(crate) struct ProtocolView {
 impl ReplacementView {
     /// Returns `None` if the record does not compare its figures with a replaced result.
     pub(crate) fn new(record: &Record, words: &Words) -> Option<Self> {
-        let earlier_corrections = usize::try_from(replaced_figures::earlier_corrections(record)?).ok()?;
+        let comparison = record.comparison()?;
+        let earlier_corrections = usize::try_from(comparison.corrections).ok()?;
         let (mut totals, mut not_compared) = (Vec::new(), Vec::new());
-        for Totals { contest, constituency, figures } in replaced_figures::changed_totals(record) {
-            let new = replaced_figures::current_totals(&record.election, &record.sums, &contest, &constituency);
-            match figures.zip(new) {
-                Some((old, new)) => totals.extend(total_rows(record, &contest, &constituency, [&old, &new], words)),
-                None => not_compared.push(place_name(&record.election, &contest, &constituency, words)),
+        for Totals { contest, constituency, figures } in &comparison.totals {
+            let new = replaced::current_totals(&record.election, &record.sums, contest, constituency);
+            match figures.as_ref().zip(new) {
+                Some((old, new)) => totals.extend(total_rows(record, contest, constituency, [old, &new], words)),
+                None => not_compared.push(place_name(&record.election, contest, constituency, words)),
             }
         }
         let totals_remark = if not_compared.is_empty() {
@@ -51,15 +52,15 @@ impl ReplacementView {
         } else {
             Some(words.say("replaced-totals-not-compared", &Values::default().text("list", not_compared.join("; "))))
         };
-        let protocols = replaced_figures::new_protocols(record)
-            .map(|(protocol, figures)| ProtocolView::new(record, &protocol, figures.as_ref(), words));
+        let protocols = comparison.protocols.iter().map(|protocol| ProtocolView::new(record, protocol, words));
         Some(Self { earlier_corrections, protocols: protocols.collect(), totals, totals_remark })
     }
 }
 
 impl ProtocolView {
-    fn new(record: &Record, protocol: &NewProtocol, current: Option<&Figures>, words: &Words) -> Self {
-        let NewProtocol { contest, constituency, station, date, author, reason, old } = protocol;
+    fn new(record: &Record, protocol: &NewProtocol, words: &Words) -> Self {
+        let NewProtocol { contest, constituency, station, date, author, reason, old, new } = protocol;
+        let current = new.as_ref();
         let names = Names::of(&record.election, contest, constituency, words);
         let line = |figure: Corrected| {
             // The station's current figures include corrections that were made to this protocol later.

@@ -204,6 +204,7 @@ mod tests {
             id: Id::new("e").unwrap(),
             title: Text::same("e"),
             date: day,
+            edition: None,
             part: None,
             regions,
             parties: Vec::new(),

@@ -98,7 +98,7 @@ pub(crate) fn kind(record: &Record, contest: &Contest, words: &Words) -> String 
             words.plain("kind-kurultai-list")
         }
         ContestKind::MajilisList => words.plain("kind-majilis-list"),
-        ContestKind::Custom(rule) => super::law::describe_rule(record, contest, rule, words).join(". "),
+        ContestKind::Custom(rule) => super::law::describe_rule(contest, rule, words).join(". "),
         _ => kind_key(election, contest).map_or_default(|key| words.plain(key)),
     }
 }

@@ -20,8 +20,7 @@ function readFindings({ files }) {
 
 const ALWAYS_LISTED = [
   "ballot-paper-assumed", "ballots-not-numbered", "constituencies-not-all", "law-not-available", "reading-assumed", "rule-not-available", "second-round-day", "stations-not-stated",
-  "rests-on", "list-candidates", "list-deputies", "part-figures",
-  "part-accepted", "part-correction", "part-not-stations", "earlier-results", "replaced-outcome", "replaced-totals", "new-protocol",
+  "rests-on", ...FORMAT_1_NOTES,
 ];
 
 function checkFindings(result) {
@@ -57,7 +56,7 @@ function checkFindings(result) {
     const difference = firstDifference(expected, found, `record.findings.listed[${i}]`);
     if (difference) fail("findings-listed", `${difference.path} (${row.where})`, difference.expected, difference.found);
   });
-  checkNotes(record);
+  checkDerived(record);
   result.findings = findings;
   return { findings: findings.length, blocking: findings.filter(f => f.severity === "blocking").length, accepted: findings.filter(f => f.accepted === "yes").length };
 }

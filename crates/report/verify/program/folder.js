@@ -1,6 +1,6 @@
 // ---- The folder -----------------------------------------------------------------------------------------------------------------
 
-const RECORD_FORMAT = "saylau-record-1", VOTE_FORMAT = "saylau-vote-record-1", PROOF_FORMAT = "saylau-proof-2";
+const RECORD_FORMAT = "saylau-record-2", VOTE_FORMAT = "saylau-vote-record-1", PROOF_FORMAT = "saylau-proof-2";
 const OUTPUTS = ["findings.csv", "inputs.sha256", "record.json", "rejected.csv", "report.html", "results.csv", "verify.html"];
 const VOTE_OUTPUTS = OUTPUTS.filter(name => name !== "results.csv"), BY_NAME = "votes.csv";
 const LIST = "outputs.sha256";
@@ -28,7 +28,7 @@ function readList(bytes, name) {
 function isVote(files) {
   let format;
   try { ({ format } = JSON.parse(decode(files.get("record.json")))); } catch { /* What is wrong with the record is said by its check. */ }
-  return format === VOTE_FORMAT || (format !== RECORD_FORMAT && !files.has("results.csv"));
+  return format === VOTE_FORMAT || (![RECORD_FORMAT, FORMAT_1].includes(format) && !files.has("results.csv"));
 }
 
 function checkFolder({ files, vote }) {
@@ -50,7 +50,8 @@ function checkFolder({ files, vote }) {
 
 /** The record of a folder, once it has the form that its schema describes. */
 function readRecord({ files }, format, schema) {
-  const record = readCanonical(files.get("record.json"), "record.json");
+  const stored = readCanonical(files.get("record.json"), "record.json");
+  const record = format === RECORD_FORMAT && stored?.format === FORMAT_1 ? migrate(stored, schema) : stored;
   if (record?.format !== format) fail("format", "record.json: format", format, shown(record?.format));
   const wrong = shape(schema, schema, record, "record");
   if (wrong) fail("shape", wrong.path, wrong.expected, wrong.found);

@@ -1,4 +1,4 @@
-// What checksum.js, notes.js and ranked.js use of the other files, for the type checker.
+// What checksum.js, derived.js, migration.js and ranked.js use of the other files, for the type checker.
 
 interface OnBallot { id: string; role: string; at: number; votes: bigint }
 
@@ -24,6 +24,9 @@ declare class Impossible { constructor(reason: string, about: object) }
 declare function total(numbers: bigint[]): bigint;
 declare function outcomeOf<T>(c: RankedCase, decide: () => T): T | { kind: "unresolved" };
 
+declare const RECORD_FORMAT: string;
+declare function shape(schema: object, root: object, value: unknown, path: string): object | undefined;
+declare function utf8(text: string): Uint8Array;
 declare const ACCOUNTS: string[];
 declare function canonical(value: unknown): string;
 declare function fail(reason: string, where: string, expected?: string, found?: string): never;

@@ -46,8 +46,8 @@ class Impossible { constructor(reason, about) { this.reason = reason; this.about
 
 const NO_LIST_SETTINGS = { others: [], threshold_in: "constituency", thresholds: {} };
 
-/** The settings that the parameter `own-lists` has for a contest. A ranked count has none. */
-const listSettings = (contest, parameters) => (!isRanked(contest) && new Map(Object.entries(JSON.parse(parameters.get("own-lists")?.value ?? "{}"))).get(contest.id)) || NO_LIST_SETTINGS;
+/** The list settings of a contest. */
+const listSettings = contest => contest.lists ?? NO_LIST_SETTINGS;
 
 const isCalled = (option, name) => option.id === name || Object.values(option.name).includes(name);
 
@@ -55,18 +55,18 @@ const isCalled = (option, name) => option.id === name || Object.values(option.na
 const listKey = ({ party, name }) => party ?? name.en ?? name.kk ?? name.ru;
 
 /** A constituency whose options for those who are not named have the role `others`. */
-function withOthers(contest, place, parameters) {
-  const { others } = listSettings(contest, parameters);
+function withOthers(contest, place) {
+  const { others } = listSettings(contest);
   const isOthers = option => ["contender", "write-in"].includes(option.role) && others.some(name => isCalled(option, name));
   return { ...place, options: place.options.map(option => (isOthers(option) ? { ...option, role: "others" } : option)) };
 }
 
 /** The sums of all constituencies of a contest with a national threshold, or else nothing. */
-function nationOf(contest, sum, parameters) {
-  if (contest.kind.custom?.rule !== "party-list" || contest.constituencies.length < 2 || listSettings(contest, parameters).threshold_in !== "nation") return undefined;
+function nationOf(contest, sum) {
+  if (contest.kind.custom?.rule !== "party-list" || contest.constituencies.length < 2 || listSettings(contest).threshold_in !== "nation") return undefined;
   const nation = { stations: 0, accounts: {}, votes: 0n, byList: new Map() };
   for (const place of contest.constituencies) {
-    const c = new Case(contest, withOthers(contest, place, parameters), sum.constituencies[place.id]);
+    const c = new Case(contest, withOthers(contest, place), sum.constituencies[place.id]);
     nation.stations += c.stations;
     nation.votes += c.votes;
     for (const [name, line] of Object.entries(c.accounts)) {
@@ -356,7 +356,7 @@ function plurality(c, seats, citation) {
 /** Party lists: the bar, then the seats (Art. 51(5); Law on Elections, Art. 97-1). */
 function lists(c, whole, rule) {
   if (whole === 0n) { c.step(rule.barCitation, "nobody-took-part"); return { kind: "not-distributed" }; }
-  const thresholds = c.contest.kind.custom ? Object.entries(listSettings(c.contest, c.parameters).thresholds) : [];
+  const thresholds = c.contest.kind.custom ? Object.entries(listSettings(c.contest).thresholds) : [];
   const ownBar = list => thresholds.find(([name]) => isCalled(list, name))?.[1];
   const admitted = [...c.contenders.filter(list => !ownBar(list)), ...c.contenders.filter(ownBar)].filter(list => {
     const own = ownBar(list) && readBar(ownBar(list)), bar = own ? (own.kind === "more_than" || own.n > 0n) && own : rule.bar;
@@ -751,14 +751,14 @@ function ruleOf(contest, parameters) {
     const regions = share !== "none" && amends !== false && (c => regionsOfReferendum(c, readBar({ not_less_than: share }), amends));
     return { first: c => question(c, base(c, "ballots", referendumLaw("31")), { citation, bar: moreThanHalf, quorum: moreThanHalf, regions }) };
   }
-  if (kind.custom) return withQuorum(customRule(kind.custom), get("own-quorum"));
+  if (kind.custom) return withQuorum(customRule(kind.custom), contest.quorum);
   return null;
 }
 
-/** A rule that decides only if enough voters cast a ballot, valid or not. `written` is `> 1/2` or `>= 2/3`. */
-function withQuorum(rule, written) {
-  if (!written) return rule;
-  const [sign, share] = written.split(" "), bar = readBar({ [sign === ">" ? "more_than" : "not_less_than"]: share });
+/** A rule that decides only if enough voters cast a ballot, valid or not. */
+function withQuorum(rule, stated) {
+  if (!stated) return rule;
+  const bar = readBar(stated);
   const ifQuorate = decide => (c, first) => {
     if (first && first.outcome.kind !== "runoff") return decide(c, first);
     const voters = entitled(c, CUSTOM, first), found = ballotsInBoxes(c);
@@ -881,8 +881,8 @@ function decideElection(record) {
     if (!decide) throw new Impossible("no-rule", { contest: contest.id });
     const sum = sums.find(s => s.contest === contest.id) ?? { constituencies: {}, regions: {} };
     const before = contest.round === "first" ? null : results.get(contest.round.second.follows);
-    const nation = nationOf(contest, sum, parameters);
-    results.set(contest.id, contest.constituencies.map(place => withOthers(contest, place, parameters)).map(place => {
+    const nation = nationOf(contest, sum);
+    results.set(contest.id, contest.constituencies.map(place => withOthers(contest, place)).map(place => {
       checkPaper(contest, place, parameters.get("list-seats").value);
       const c = new Case(contest, place, sum.constituencies[place.id], parameters, decisions, sum.regions[place.id] ?? {}, election);
       c.paths = sum.paths?.[place.id];

@@ -1,32 +1,13 @@
 // ---- The edition of the law and the law itself ----------------------------------------------------------------------------------------
 
-/** Whether a text is the value of the parameter `own-lists`. */
-function isOwnLists(text) {
-  const isBar = bar => /^\{"(more_than|not_less_than)":"\d+\/[1-9]\d*"\}$/.test(JSON.stringify(bar));
-  const fits = settings => Object.keys(settings).join() === "others,threshold_in,thresholds" && settings.others.every(name => typeof name === "string")
-    && ["constituency", "nation"].includes(settings.threshold_in) && Object.values(settings.thresholds).every(isBar);
-  try {
-    return Object.values(JSON.parse(text)).every(fits);
-  } catch {
-    return false;
-  }
-}
-
-/** The parameters that an election may add to an edition, in their order, each with a test of its value. */
-const OWN_PARAMETERS = { "own-quorum": text => /^>=? \d+\/[1-9]\d*$/.test(text), "own-lists": isOwnLists };
-
 function checkEdition({ record }) {
   const { edition, election } = record;
   const known = EDITIONS.find(e => e.name === edition.name);
   if (!known) fail("edition-unknown", "record.edition.name", EDITIONS.map(e => e.name).join(", "), edition.name);
   if (edition.in_force_from !== known.from) fail("edition-day", "record.edition.in_force_from", known.from, edition.in_force_from);
-  const own = Object.entries(OWN_PARAMETERS).flatMap(([key, fits]) => {
-    const value = edition.parameters.find(p => p.key === key)?.value;
-    return value !== undefined && fits(value) ? [{ citation: CUSTOM, from: known.from, key, source: "election.toml", sure: "text", value }] : [];
-  });
   // Releases up to 0.6 lacked this parameter, and left a tie in a Majilis constituency to a lot or a ruling.
   const applied = known.parameters.filter(({ key }) => key !== "constituency-tie" || !/^saylau 0\.[1-6]\./.test(record.program));
-  const wrong = firstDifference([...applied, ...own], edition.parameters, "record.edition.parameters");
+  const wrong = firstDifference(applied, edition.parameters, "record.edition.parameters");
   if (wrong) fail("parameter", wrong.path, wrong.expected, wrong.found);
   const digest = sha256(utf8(canonical(edition.parameters)));
   if (digest !== edition.sha256) fail("edition-digest", "record.edition.sha256", digest, edition.sha256);

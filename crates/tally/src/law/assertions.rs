@@ -97,11 +97,11 @@ fn constituency_assertions(
         return Err(NoAssertions::Open(id.clone()));
     }
     let unsupported = || NoAssertions::Otherwise(id.clone());
-    if edition.has_national_threshold(case.contest) {
+    if case.contest.has_national_threshold() {
         return Err(unsupported());
     }
     let constituency = case.contest.constituency(id).ok_or_else(unsupported)?;
-    let tally = ConstituencyCount::new(case.contest, constituency, case.sums, edition.list_settings(case.contest))
+    let tally = ConstituencyCount::new(case.contest, constituency, case.sums, &case.contest.lists)
         .map_err(|_| unsupported())?;
     let min_seats = runner_up_min_seats(case.contest, edition);
     let mut comparisons = paper_comparisons(&tally, determination, min_seats).ok_or_else(unsupported)?;

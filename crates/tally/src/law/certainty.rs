@@ -15,7 +15,7 @@ use crate::count::{Account, ContestSums, Count, Figure};
 use crate::election::{ContestKind, Election, Role};
 use crate::expected::{Expected, MissingStation};
 use crate::outcome::{Determination, Outcome};
-use crate::rules::Rule;
+use crate::rules::CustomRule;
 use crate::share::Threshold;
 use crate::text::Id;
 
@@ -118,7 +118,7 @@ fn constituency_certainty(
 ) -> Option<Certainty> {
     let constituency = case.contest.constituency(&determination.constituency)?;
     case.sums.constituencies.get(&constituency.id)?;
-    let tally = independent_count(case, constituency, edition)?;
+    let tally = independent_count(case, constituency)?;
     let voters = missing.iter().try_fold(0_u64, |sum, (voters, _)| sum.checked_add(*voters))?;
     let mut result = Certainty {
         contest: case.contest.id.clone(),
@@ -130,13 +130,13 @@ fn constituency_certainty(
         turning: Vec::new(),
     };
     let is_question =
-        matches!(case.contest.kind, ContestKind::Referendum { .. } | ContestKind::Custom(Rule::Question { .. }));
+        matches!(case.contest.kind, ContestKind::Referendum { .. } | ContestKind::Custom(CustomRule::Question { .. }));
     if is_question {
         result.certain = question_is_certain(case, &tally, determination, missing, edition);
         return Some(result);
     }
     // No option's standing is certain until the quorum is.
-    if matches!(case.contest.kind, ContestKind::Senate) || edition.custom_quorum().is_some() {
+    if matches!(case.contest.kind, ContestKind::Senate) || case.contest.quorum.is_some() {
         return None;
     }
     // The most additional ballots that cannot change the outcome. This is zero if the outcome is still open.
@@ -249,7 +249,7 @@ struct Race<'a> {
 impl Race<'_> {
     fn plurality_standing(&self, candidate: usize) -> Standing {
         let seats = match &self.tally.contest.kind {
-            ContestKind::Custom(Rule::Plurality { seats }) => self.tally.constituency.seats.unwrap_or(*seats),
+            ContestKind::Custom(CustomRule::Plurality { seats }) => self.tally.constituency.seats.unwrap_or(*seats),
             ContestKind::Maslikhat { .. } => self.tally.constituency.seats.unwrap_or(1),
             _ => 1,
         };
@@ -267,7 +267,7 @@ impl Race<'_> {
         if self.has_clinched(candidate, 1) && is_guaranteed(candidate, true)? {
             return Some(Standing::Certain);
         }
-        if matches!(self.tally.contest.kind, ContestKind::Custom(Rule::Majority { runoff: false, .. })) {
+        if matches!(self.tally.contest.kind, ContestKind::Custom(CustomRule::Majority { runoff: false, .. })) {
             let is_out = self.is_eliminated(candidate, 1) || is_guaranteed(candidate, false)?;
             return Some(if is_out { Standing::OutOfReach } else { Standing::Open });
         }
@@ -369,7 +369,7 @@ impl SeatRule {
                 by_registration: true,
                 next_list: matches!(lists.single.value, SingleList::NextList { .. }),
             }),
-            ContestKind::Custom(Rule::PartyList { seats, bar: threshold, method, .. }) => Some(Self {
+            ContestKind::Custom(CustomRule::PartyList { seats, bar: threshold, method, .. }) => Some(Self {
                 seats: constituency.seats.unwrap_or(*seats),
                 threshold: *threshold,
                 method: *method,

@@ -15,7 +15,7 @@ use super::{Citation, Error, ranked};
 use crate::count::Account;
 use crate::election::Role;
 use crate::outcome::{Determination, Outcome, Step};
-use crate::rules::{Base, Rule};
+use crate::rules::{Base, CustomRule};
 use crate::share::Threshold;
 use crate::text::Id;
 
@@ -25,12 +25,12 @@ use crate::text::Id;
 /// not show which. The outcome is then unresolved until the names are provided.
 pub(super) fn decide_first_round(
     tally: &ConstituencyCount,
-    rule: &Rule,
+    rule: &CustomRule,
     nation: Option<&NationalTotals>,
-    quorum: Option<Threshold>,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    let determination = decide_with_quorum(tally, None, quorum, || apply_rule(tally, rule, nation, replay))?;
+    let determination =
+        decide_with_quorum(tally, None, tally.contest.quorum, || apply_rule(tally, rule, nation, replay))?;
     let write_ins: Vec<Id> = tally.with_role(Role::WriteIn).map(|index| tally.id(index)).collect();
     if !outcome_options(&determination.outcome).iter().any(|option| write_ins.contains(option)) {
         return Ok(determination);
@@ -68,18 +68,18 @@ fn decide_with_quorum(
 
 fn apply_rule(
     tally: &ConstituencyCount,
-    rule: &Rule,
+    rule: &CustomRule,
     nation: Option<&NationalTotals>,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
     match rule {
-        Rule::Count => {
+        CustomRule::Count => {
             tally.validate_contenders()?;
             let mut trace = Trace::default();
             let outcome = report_leaders(tally, &Citation::custom(), &mut trace);
             Ok(build_determination(tally, outcome, trace))
         }
-        Rule::Majority { bar: threshold, base, runoff } => {
+        CustomRule::Majority { bar: threshold, base, runoff } => {
             tally.validate_contenders()?;
             tally.validate_seats(1)?;
             let fallback = if *runoff { Fallback::Runoff } else { Fallback::NoRunoff };
@@ -89,14 +89,14 @@ fn apply_rule(
                 first_round(tally, base, &rule, trace, replay)
             })
         }
-        Rule::Plurality { seats } => {
+        CustomRule::Plurality { seats } => {
             tally.validate_contenders()?;
             let seats = tally.constituency.seats.unwrap_or(*seats);
             let mut trace = Trace::default();
             let outcome = elect_by_plurality(tally, seats, &Citation::custom(), &mut trace, replay)?;
             Ok(build_determination(tally, outcome, trace))
         }
-        Rule::PartyList { seats, bar: threshold, base, method } => {
+        CustomRule::PartyList { seats, bar: threshold, base, method } => {
             tally.validate_contenders()?;
             let rule = ListRule {
                 seats: Provision::custom(tally.constituency.seats.unwrap_or(*seats)),
@@ -113,11 +113,11 @@ fn apply_rule(
                 }),
             }
         }
-        Rule::Question { quorum, bar: threshold, base } => {
+        CustomRule::Question { quorum, bar: threshold, base } => {
             tally.validate_question()?;
             decide_question(tally, (*quorum, *threshold, *base), replay)
         }
-        Rule::InstantRunoff { .. } | Rule::Stv { .. } => {
+        CustomRule::InstantRunoff { .. } | CustomRule::Stv { .. } => {
             let unknown = || Error::RoundUnknown { contest: tally.contest.id.clone() };
             ranked::decide(tally, tally.contest.ranked_method(tally.constituency).ok_or_else(unknown)?, replay)
         }
@@ -172,7 +172,6 @@ fn decide_question(
 pub(super) fn decide_second_round(
     tally: &ConstituencyCount,
     previous: Option<&PreviousRound>,
-    quorum: Option<Threshold>,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
     let rule = SecondRoundRule {
@@ -182,5 +181,7 @@ pub(super) fn decide_second_round(
     };
     let is_called = previous.is_none_or(|previous| matches!(previous.determination.outcome, Outcome::Runoff { .. }));
     let first = previous.map(|previous| &previous.tally);
-    decide_with_quorum(tally, first, quorum.filter(|_| is_called), || second_round(tally, previous, &rule, replay))
+    decide_with_quorum(tally, first, tally.contest.quorum.filter(|_| is_called), || {
+        second_round(tally, previous, &rule, replay)
+    })
 }

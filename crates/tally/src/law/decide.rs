@@ -18,7 +18,7 @@ use super::{Citation, Edition, Error, custom, majilis, maslikhat, others, presid
 use crate::count::ContestSums;
 use crate::election::{Constituency, Contest, ContestKind, Election, Region, Role, Round};
 use crate::outcome::{Determination, Outcome, RecordedDecision, Step};
-use crate::rules::{ListSettings, Rule};
+use crate::rules::{CustomRule, ListSettings};
 use crate::text::Id;
 
 /// A contest with all the inputs needed to decide it.
@@ -89,7 +89,7 @@ pub struct ContestResult {
 ///     kind: ContestKind::Referendum { amends_constitution: Some(true), announced_regions: None },
 ///     round: Round::First,
 ///     votes_each: 1,
-///     ranked: false,
+///     quorum: None, lists: crate::ListSettings::new(), ranked: false,
 ///     constituencies: vec![nation],
 /// };
 /// let station = StationCount {
@@ -103,7 +103,7 @@ pub struct ContestResult {
 ///     id: Id::new("referendum-1995")?,
 ///     title: Text::same("Referendum"),
 ///     date: "1995-08-30".parse()?,
-///     part: None,
+///     edition: None, part: None,
 ///     regions: vec![],
 ///     parties: vec![],
 ///     contests: vec![contest],
@@ -204,11 +204,9 @@ pub fn decide(case: Case, edition: &Edition) -> Result<Vec<Determination>, Error
         return Err(unused_decision_error(unused));
     }
     validate_dropped_out(contest)?;
-    let settings = edition.list_settings(contest);
-    let nation = edition
-        .has_national_threshold(contest)
-        .then(|| NationalTotals::new(contest, case.sums, settings))
-        .transpose()?;
+    let settings = &contest.lists;
+    let nation =
+        contest.has_national_threshold().then(|| NationalTotals::new(contest, case.sums, settings)).transpose()?;
     let mut determinations = Vec::with_capacity(contest.constituencies.len());
     for constituency in &contest.constituencies {
         let tally = ConstituencyCount::new(contest, constituency, case.sums, settings)?;
@@ -242,7 +240,7 @@ fn first_round(
 ) -> Result<Determination, Error> {
     match &tally.contest.kind {
         ContestKind::Custom(rule) => {
-            return custom::decide_first_round(tally, rule, nation, edition.custom_quorum(), replay);
+            return custom::decide_first_round(tally, rule, nation, replay);
         }
         ContestKind::Referendum { .. } => tally.validate_question()?,
         _ => tally.validate_contenders()?,
@@ -279,7 +277,7 @@ fn first_round(
             };
             referendum::decide(tally, &regions, edition, replay)
         }
-        ContestKind::Custom(rule) => custom::decide_first_round(tally, rule, nation, edition.custom_quorum(), replay),
+        ContestKind::Custom(rule) => custom::decide_first_round(tally, rule, nation, replay),
     }
 }
 
@@ -298,7 +296,7 @@ fn second_round(
         ContestKind::MajilisConstituency => majilis::decide_second_round(tally, previous, edition, replay),
         ContestKind::Senate => senate::decide_second_round(tally, previous, edition, replay),
         ContestKind::Maslikhat { .. } => maslikhat::decide_second_round(tally, previous, edition, replay),
-        _ => custom::decide_second_round(tally, previous, edition.custom_quorum(), replay),
+        _ => custom::decide_second_round(tally, previous, replay),
     }?;
     let pair = determination.steps.iter().find(|step| step.key == "second-round-pair");
     if let (None, Some(step)) = (previous, pair.or(determination.steps.last())) {
@@ -341,7 +339,7 @@ fn previous_round<'a>(
     let first_constituency = first.constituency(&constituency.id).ok_or_else(not_called)?;
     let determination = determinations.iter().find(|earlier| earlier.constituency == constituency.id);
     Ok(Some(PreviousRound {
-        tally: ConstituencyCount::new(first, first_constituency, sums, edition.list_settings(first))?,
+        tally: ConstituencyCount::new(first, first_constituency, sums, &first.lists)?,
         determination: determination.ok_or_else(not_called)?,
         dropped_out: dropped_out
             .iter()
@@ -385,7 +383,7 @@ fn validate_kind(contest: &Contest, edition: &Edition) -> Result<(), Error> {
             }
             false
         }
-        ContestKind::Custom(rule) => matches!(rule, Rule::Majority { runoff: true, .. }),
+        ContestKind::Custom(rule) => matches!(rule, CustomRule::Majority { runoff: true, .. }),
     };
     if contest.round != Round::First && !allows_runoff {
         return Err(Error::RoundUnknown { contest: contest.id.clone() });

@@ -4,8 +4,6 @@
 //! without reading code. A new edition begins whenever any value changes. An election is decided under the edition in
 //! force on election day, unless another edition is selected.
 
-use std::borrow::Cow;
-use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use jiff::civil::Date;
@@ -13,10 +11,9 @@ use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
 use super::citation::{Act, Citation};
-use crate::election::{Contest, ContestKind};
-use crate::rules::{Base, ListSettings, Rule};
+use crate::election::ContestKind;
+use crate::rules::Base;
 use crate::share::{Ratio, Threshold};
-use crate::text::Id;
 
 /// The law in force from a given day until the next edition.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,8 +22,6 @@ pub struct Edition {
     in_force_from: Date,
     parameters: Vec<Parameter>,
     values: Values,
-    /// The parsed parameter [`Edition::OWN_LISTS`], by contest.
-    lists: BTreeMap<Id, ListSettings>,
 }
 
 /// A parameter of an edition.
@@ -248,14 +243,6 @@ static FORMER_EDITIONS: LazyLock<Vec<Edition>> = LazyLock::new(|| {
 });
 
 impl Edition {
-    /// The key of the parameter that [`Edition::with_quorum`] adds.
-    #[doc(hidden)]
-    pub const OWN_QUORUM: &str = "own-quorum";
-
-    /// The key of the parameter that [`Edition::with_list_settings`] adds.
-    #[doc(hidden)]
-    pub const OWN_LISTS: &str = "own-lists";
-
     /// The key of the parameter that says what follows a tie in a Majilis constituency.
     #[doc(hidden)]
     pub const CONSTITUENCY_TIE: &str = "constituency-tie";
@@ -302,78 +289,6 @@ impl Edition {
     /// Returns `true` if the chamber elected on `day` is the unicameral Kurultai. Before July 2026 it is the Majilis.
     pub fn has_kurultai(day: Date) -> bool {
         Self::on(day).is_some_and(|edition| !edition.has_senate())
-    }
-
-    /// Returns this edition with a quorum for the election's custom rules, in the format of [`Threshold::written`].
-    ///
-    /// The quorum becomes a parameter, so it is stored in the record and applied whenever the election is decided
-    /// again.
-    #[doc(hidden)]
-    pub fn with_quorum(&self, quorum: Option<&str>) -> Cow<'_, Self> {
-        let mut edition = Cow::Borrowed(self);
-        if let Some(quorum) = quorum.and_then(Threshold::parse_parameter) {
-            edition.to_mut().set_custom_parameter(Self::OWN_QUORUM, quorum.written());
-        }
-        edition
-    }
-
-    /// Returns this edition with the list `settings` of a contest. The settings become a parameter, so they are stored
-    /// in the record.
-    #[must_use]
-    pub fn with_list_settings(mut self, contest: &Id, settings: ListSettings) -> Self {
-        if settings != ListSettings::new() {
-            self.lists.insert(contest.clone(), settings);
-            self.set_custom_parameter(Self::OWN_LISTS, Self::lists_value(&self.lists));
-        }
-        self
-    }
-
-    /// Returns this edition with the given values for the parameters [`Self::OWN_QUORUM`] and [`Self::OWN_LISTS`]. A
-    /// value that cannot be parsed is ignored.
-    #[doc(hidden)]
-    pub fn with_own(&self, quorum: Option<&str>, lists: Option<&str>) -> Cow<'_, Self> {
-        let lists: BTreeMap<Id, ListSettings> =
-            lists.and_then(|lists| serde_json::from_str(lists).ok()).unwrap_or_default();
-        lists.into_iter().fold(self.with_quorum(quorum), |edition, (contest, settings)| {
-            Cow::Owned(edition.into_owned().with_list_settings(&contest, settings))
-        })
-    }
-
-    /// Serialises `lists` as the value of the parameter [`Self::OWN_LISTS`].
-    #[doc(hidden)]
-    pub fn lists_value(lists: &BTreeMap<Id, ListSettings>) -> String {
-        serde_json::to_string(lists).expect("all keys are strings")
-    }
-
-    fn set_custom_parameter(&mut self, key: &str, value: String) {
-        self.parameters.retain(|parameter| parameter.key != key);
-        self.parameters.push(Parameter {
-            key: key.to_owned(),
-            value,
-            from: self.in_force_from,
-            citation: Citation::custom(),
-            sure: Evidence::Text,
-            source: "election.toml".to_owned(),
-        });
-    }
-
-    /// Returns the list settings of a contest. A ranked contest always has the defaults.
-    pub fn list_settings(&self, contest: &Contest) -> &ListSettings {
-        static NONE: ListSettings = ListSettings::new();
-        self.lists.get(&contest.id).filter(|_| contest.ranked_reading().is_none()).unwrap_or(&NONE)
-    }
-
-    /// Returns `true` if the seats of each constituency of a contest depend on the votes in the others.
-    #[doc(hidden)]
-    pub fn has_national_threshold(&self, contest: &Contest) -> bool {
-        matches!(contest.kind, ContestKind::Custom(Rule::PartyList { .. }))
-            && contest.constituencies.len() > 1
-            && self.list_settings(contest).is_national()
-    }
-
-    /// Returns the share of voters who must cast a ballot under a custom rule, if any.
-    pub(super) fn custom_quorum(&self) -> Option<Threshold> {
-        Threshold::parse_parameter(&self.parameters.iter().rfind(|parameter| parameter.key == Self::OWN_QUORUM)?.value)
     }
 
     /// Returns the first day on which the edition is in force.
@@ -565,7 +480,7 @@ fn parse_editions(files: &[&str]) -> Result<Vec<Edition>, DataError> {
         let name = if editions.iter().any(|edition| edition.name == year) { day.to_string() } else { year };
         let parameters = parameters_in_force(&histories, day);
         let values = Values::from_parameters(&parameters, day)?;
-        editions.push(Edition { name, in_force_from: day, parameters, values, lists: BTreeMap::new() });
+        editions.push(Edition { name, in_force_from: day, parameters, values });
     }
     Ok(editions)
 }

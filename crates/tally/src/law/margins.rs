@@ -97,18 +97,14 @@ pub(super) fn collect_cases<'a>(
 }
 
 /// Returns the count of a constituency, or `None` if its outcome depends on the votes in other constituencies.
-pub(super) fn independent_count<'a>(
-    case: &Case<'a>,
-    constituency: &'a Constituency,
-    edition: &'a Edition,
-) -> Option<ConstituencyCount<'a>> {
-    let tally = ConstituencyCount::new(case.contest, constituency, case.sums, edition.list_settings(case.contest)).ok();
-    tally.filter(|_| !edition.has_national_threshold(case.contest))
+pub(super) fn independent_count<'a>(case: &Case<'a>, constituency: &'a Constituency) -> Option<ConstituencyCount<'a>> {
+    let tally = ConstituencyCount::new(case.contest, constituency, case.sums, &case.contest.lists).ok();
+    tally.filter(|_| !case.contest.has_national_threshold())
 }
 
 fn constituency_closeness(case: &Case, determination: &Determination, edition: &Edition) -> Option<Closeness> {
     let constituency = case.contest.constituency(&determination.constituency)?;
-    let tally = independent_count(case, constituency, edition)?;
+    let tally = independent_count(case, constituency)?;
     let conditions = outcome_comparisons(&tally, determination, runner_up_min_seats(case.contest, edition))?;
     let reevaluator = Reevaluator::new(case, &tally, edition);
     let mut margins = if let Some(question) = RegionalQuestion::new(case, &tally, determination, edition) {
@@ -217,6 +213,8 @@ impl<'a> Reevaluator<'a> {
             kind: case.contest.kind.clone(),
             round: case.contest.round.clone(),
             votes_each: case.contest.votes_each,
+            quorum: None,
+            lists: crate::ListSettings::new(),
             ranked: case.contest.ranked,
             constituencies: vec![tally.constituency.clone()],
         };

@@ -51,4 +51,5 @@ pub use effect::{former_effect, standing_decisions};
 pub use error::Error;
 pub use margins::{Closeness, Margin, closeness};
 pub use ranked::keep_paths;
+pub use replay::open_questions;
 pub use seat_range::SeatRange;

@@ -148,3 +148,14 @@ fn sorted(ids: &[Id]) -> Vec<&Id> {
     ids.sort_unstable();
     ids
 }
+
+/// Returns the unresolved questions that a lot or ruling can answer, each with its contest and constituency.
+pub fn open_questions(results: &[super::ContestResult]) -> impl Iterator<Item = (&Id, &Id, &Question)> {
+    let all = results.iter().flat_map(|result| result.determinations.iter().map(move |one| (&result.contest, one)));
+    all.filter_map(|(contest, one)| match &one.outcome {
+        Outcome::Unresolved { question } if question.kind != QuestionKind::MissingFigure => {
+            Some((contest, &one.constituency, question))
+        }
+        _ => None,
+    })
+}

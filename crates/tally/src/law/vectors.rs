@@ -14,7 +14,7 @@ use crate::comparisons::{Group, fewest_in_groups};
 use crate::count::{Account, ContestSums, Count};
 use crate::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
 use crate::outcome::{Determination, Outcome};
-use crate::rules::{Base, Method, Rule};
+use crate::rules::{Base, CustomRule, Method};
 use crate::share::{Ratio, Threshold};
 use crate::text::{Id, Text};
 
@@ -68,7 +68,7 @@ impl Case {
         let accounts = [(Account::Invalid, *invalid), (Account::InBoxes, in_boxes)];
         let count = Count::of_station(valid.to_vec(), accounts);
         let kind = if rule["electors"].is_null() {
-            ContestKind::Custom(Rule::Plurality { seats: 1 })
+            ContestKind::Custom(CustomRule::Plurality { seats: 1 })
         } else {
             ContestKind::Senate
         };
@@ -86,6 +86,8 @@ impl Case {
                 kind,
                 round: Round::First,
                 votes_each: 1,
+                quorum: None,
+                lists: crate::ListSettings::new(),
                 ranked: false,
                 constituencies: vec![constituency],
             },
@@ -126,8 +128,7 @@ fn decide_vector(rule: &Value, tally: &ConstituencyCount) -> Determination {
         }
         "most" => custom::decide_first_round(
             tally,
-            &Rule::Plurality { seats: rule["seats"].as_u64().unwrap() },
-            None,
+            &CustomRule::Plurality { seats: rule["seats"].as_u64().unwrap() },
             None,
             &mut replay,
         )
@@ -136,8 +137,7 @@ fn decide_vector(rule: &Value, tally: &ConstituencyCount) -> Determination {
             let quorum = rule["entitled"].as_u64().map(|_| Threshold::MAJORITY);
             custom::decide_first_round(
                 tally,
-                &Rule::Question { quorum, bar: parse_threshold(rule).unwrap(), base: base_kind },
-                None,
+                &CustomRule::Question { quorum, bar: parse_threshold(rule).unwrap(), base: base_kind },
                 None,
                 &mut replay,
             )

@@ -1,4 +1,4 @@
-//! Contest settings that are not part of [`Rule`](super::Rule).
+//! The settings of a contest for unnamed lists and for thresholds.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,7 +33,7 @@ impl ThresholdIn {
 /// Settings for unnamed lists, per-list thresholds, and the area in which thresholds are measured.
 ///
 /// A name matches the identifier of an option, or its name in any language. The thresholds apply to
-/// [`Rule::PartyList`](super::Rule::PartyList) only.
+/// [`CustomRule::PartyList`](super::CustomRule::PartyList) only.
 ///
 /// ```
 /// use saylau_tally::{ListSettings, Threshold, ThresholdIn};
@@ -91,6 +91,10 @@ impl ListSettings {
     /// Returns each list that has an individual threshold, with that threshold.
     pub fn list_thresholds(&self) -> impl Iterator<Item = (&str, Threshold)> {
         self.thresholds.iter().map(|(name, threshold)| (name.as_str(), *threshold))
+    }
+
+    pub(crate) fn is_default(&self) -> bool {
+        *self == Self::new()
     }
 
     pub(crate) fn is_others(&self, option: &BallotOption) -> bool {

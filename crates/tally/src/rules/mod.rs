@@ -20,7 +20,7 @@ use crate::share::Threshold;
 /// A fully specified voting rule, for contests in any country.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "rule", rename_all = "kebab-case")]
-pub enum Rule {
+pub enum CustomRule {
     /// No rule: the votes are counted, but nobody is elected.
     Count,
     /// A candidate who meets the threshold is elected. Otherwise, if `runoff` is set, the top two go to a second round,

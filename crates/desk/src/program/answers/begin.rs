@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use jiff::civil::Date;
-use saylau_ingest::import::DraftKind;
 use saylau_job::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
+use saylau_tally::Kind;
 use saylau_tally::election::Election;
 use saylau_tally::text::Id;
 
@@ -64,10 +64,10 @@ pub fn election(form: &Typed, words: &Words) -> Result<Beginning, Failed> {
         let kind = form.get(&format!("kind{number}"));
         let (known, seats) = match kind {
             // An akim is elected by the most votes, and by no law that is known here.
-            "akim" => (DraftKind::Custom, Some(1)),
-            SEVERAL => (DraftKind::Custom, seats(form, number)),
-            LISTS => (DraftKind::Maslikhat, seats(form, number)),
-            _ => (*DraftKind::ALL.iter().find(|known| known.name() == kind)?, None),
+            "akim" => (Kind::Custom, Some(1)),
+            SEVERAL => (Kind::Custom, seats(form, number)),
+            LISTS => (Kind::Maslikhat, seats(form, number)),
+            _ => (*Kind::OF_ELECTION.iter().find(|known| known.name() == kind)?, None),
         };
         let options: Vec<_> = rows(form.get(&format!("ballot{number}"))).map(|(_, cells)| option(cells)).collect();
         let name = match kind {
@@ -101,7 +101,7 @@ pub fn mistakes(form: &Typed, words: &Words) -> Vec<String> {
             let option = option(cells);
             whole |= option.constituency.is_empty();
             constituencies.insert(option.constituency.clone());
-            let what = if kind == DraftKind::Maslikhat.name() && option.constituency.is_empty() {
+            let what = if kind == Kind::Maslikhat.name() && option.constituency.is_empty() {
                 words.say("begin-constituency-first").to_owned()
             } else if kind == LISTS && !option.constituency.is_empty() {
                 words.say("begin-party-alone").to_owned()

@@ -2,7 +2,7 @@
 
 use askama::Template as _;
 use saylau_i18n::message::Message;
-use saylau_manifest::announced;
+use saylau_job::announced;
 use saylau_record::digest::sha256;
 use saylau_tally::count::Account;
 use saylau_tally::text::Id;

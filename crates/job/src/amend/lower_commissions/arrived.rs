@@ -9,9 +9,10 @@ use saylau_ingest::import::{Answer, Argument, ImportError};
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use crate::below::{Received, ResultFiles};
 use rayon::prelude::*;
 use saylau_i18n::message::say;
-use saylau_ingest::below::{LowerCommission, Received, ResultFiles};
+use saylau_manifest::LowerCommission;
 use saylau_sources::error::Error;
 use saylau_sources::folder::Folder;
 use saylau_sources::input::InputPath;

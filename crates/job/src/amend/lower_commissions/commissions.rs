@@ -8,7 +8,7 @@ use saylau_ingest::import::{ImportError, files, words};
 use std::collections::BTreeSet;
 
 use saylau_i18n::message::say;
-use saylau_ingest::below::LowerCommission;
+use saylau_manifest::LowerCommission;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::text::Id;
 use serde::Deserialize;

@@ -16,11 +16,13 @@ use saylau_ingest::import::{Answer, Argument, ImportError};
 use saylau_manifest::manifest::{ElectionFormat, Name, unspanned};
 use std::collections::BTreeSet;
 
+use crate::below::Received;
 use saylau_i18n::message::say;
-use saylau_ingest::below::{LowerCommission, Received};
+use saylau_manifest::LowerCommission;
 use saylau_sources::input::InputPath;
+use saylau_tally::Threshold;
 use saylau_tally::election::Election as Model;
-use saylau_tally::finding::{Code, LaterCode};
+use saylau_tally::finding::Code;
 use saylau_tally::law::Edition;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Language, Text};
@@ -118,7 +120,7 @@ fn is_meant(received: &Received, request: &Request) -> bool {
 
 /// What a result says that it rests on.
 fn premise<'r>(received: &'r Received, key: &str) -> Option<&'r str> {
-    received.record.listed(LaterCode::RestsOn.name()).next()?.text(key)
+    received.record.listed(Code::RestsOn).next()?.text(key)
 }
 
 /// The title that all parts share, unless it names one of them. Otherwise `id`, for which reports say what is elected.
@@ -144,8 +146,9 @@ fn edition(signed: &[&Received], request: &Request) -> Result<Option<&'static Ed
 }
 
 /// The quorum that is stated here, or else by the parts.
-fn quorum<'q>(signed: &[&'q Received], request: &Request<'q>) -> Result<Option<&'q str>, ImportError> {
-    let stated: BTreeSet<&str> = signed.iter().filter_map(|one| premise(one, "quorum")).collect();
+fn quorum(signed: &[&Received], request: &Request) -> Result<Option<Threshold>, ImportError> {
+    let mut stated: Vec<Threshold> = signed.iter().filter_map(|one| one.record.election.quorum()).collect();
+    stated.dedup();
     if stated.len() > 1 && request.quorum.is_none() {
         return Err(ImportError::Usage(say!(
             "the parts state different quorums; say which holds with --rule and --quorum"

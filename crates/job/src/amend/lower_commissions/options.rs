@@ -1,12 +1,13 @@
 //! Holds the user's options against signed results, which say themselves what is elected and how they are read.
 
+use crate::below::is_unnamed;
 use crate::request::{Request, ask, refused};
 use crate::side_tables::SideTable;
 use saylau_i18n::message::say;
-use saylau_ingest::below::is_unnamed;
 use saylau_ingest::checks::Check;
-use saylau_ingest::import::{Answer, Argument, ByProfile, DraftKind, ImportError};
+use saylau_ingest::import::{Answer, Argument, ByProfile, ImportError};
 use saylau_sources::alike::fold;
+use saylau_tally::Kind;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::text::Language;
 use std::collections::BTreeSet;
@@ -21,7 +22,7 @@ const OWN_NUMBERS: &str = "station=part,station";
 pub(super) fn ensure_used(Request { choices, hints, reading, .. }: &Request) -> Result<(), ImportError> {
     let given = [
         ("--seats", choices.seats.is_some()),
-        ("--threshold", choices.bar.is_some()),
+        ("--threshold", choices.threshold.is_some()),
         ("--base", choices.base.is_some()),
         ("--method", choices.method.is_some()),
         ("--votes-each", choices.votes_each.is_some()),
@@ -49,15 +50,15 @@ pub(super) fn ensure_used(Request { choices, hints, reading, .. }: &Request) -> 
 /// Whether a contest is of the `--kind` or the `--rule`, if one is given.
 pub(super) fn is_meant(contest: &Contest, Request { choices, .. }: &Request) -> bool {
     match (choices.kind, choices.rule, &contest.kind) {
-        (DraftKind::Custom, Some(meant), ContestKind::Custom(rule)) => toml::Value::try_from(rule)
+        (Kind::Custom, Some(meant), ContestKind::Custom(rule)) => toml::Value::try_from(rule)
             .is_ok_and(|rule| rule.get("rule").and_then(toml::Value::as_str) == Some(meant.name())),
-        (DraftKind::Custom, None, _)
-        | (DraftKind::President, _, ContestKind::President)
-        | (DraftKind::Majilis | DraftKind::MajilisList | DraftKind::KurultaiList, _, ContestKind::MajilisList)
-        | (DraftKind::Majilis | DraftKind::MajilisConstituency, _, ContestKind::MajilisConstituency)
-        | (DraftKind::Senate, _, ContestKind::Senate)
-        | (DraftKind::Maslikhat, _, ContestKind::Maslikhat { .. })
-        | (DraftKind::Referendum, _, ContestKind::Referendum { .. }) => true,
+        (Kind::Custom, None, _)
+        | (Kind::President, _, ContestKind::President)
+        | (Kind::Majilis | Kind::MajilisList | Kind::KurultaiList, _, ContestKind::MajilisList)
+        | (Kind::Majilis | Kind::MajilisConstituency, _, ContestKind::MajilisConstituency)
+        | (Kind::Senate, _, ContestKind::Senate)
+        | (Kind::Maslikhat, _, ContestKind::Maslikhat { .. })
+        | (Kind::Referendum, _, ContestKind::Referendum { .. }) => true,
         _ => false,
     }
 }

@@ -7,9 +7,9 @@ use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError, Question};
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::below::{Received, is_same_vote, is_unnamed};
 use jiff::civil::Date;
 use saylau_i18n::message::say;
-use saylau_ingest::below::{Received, is_same_vote, is_unnamed};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Party, Region, Role, Round};
 use saylau_tally::finding::Code;
 use saylau_tally::text::{Id, Language, Text};
@@ -131,12 +131,10 @@ impl<'r> Whole<'r> {
                 *own = own.filter(|_| *own == theirs);
             }
             renamed.contests.insert(theirs.id.to_string(), ours.id.to_string());
-            self.assume_stations
-                .extend(received.record.listed(Code::StationsNotStated.name()).map(|_| ours.id.clone()));
+            self.assume_stations.extend(received.record.listed(Code::StationsNotStated).map(|_| ours.id.clone()));
             self.assume_no_invalid.extend(received.assumes_no_invalid(theirs).then(|| ours.id.clone()));
             let known = self.list_settings.remove(&ours.id).unwrap_or_default();
-            self.list_settings
-                .insert(ours.id.clone(), joined(known, &received.record.list_settings(theirs), self.request)?);
+            self.list_settings.insert(ours.id.clone(), joined(known, &theirs.lists, self.request)?);
             for paper in &theirs.constituencies {
                 self.add_paper(at, received, (theirs, paper), renamed)?;
             }

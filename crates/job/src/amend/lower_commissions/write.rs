@@ -1,6 +1,6 @@
 //! Writes the contests that the parts have into `election.toml`.
 
-use saylau_ingest::import::DraftKind;
+use saylau_tally::Kind;
 use saylau_tally::election::{Contest, ContestKind, Election, FilledBy};
 use saylau_tally::law::Edition;
 use saylau_tally::text::{Id, Text};
@@ -93,8 +93,7 @@ impl Whole<'_> {
         let assumed: Array = assumed.into_iter().flatten().collect();
         // The regions that fill one seat need a title beside those that fill one for each term.
         let firsts = self.election.contests.iter().filter(|one| !is_second(one)).count();
-        let of_kind = DraftKind::Senate
-            .title()
+        let of_kind = saylau_ingest::import::title_of(Kind::Senate)
             .filter(|_| contest.kind == ContestKind::Senate && firsts > 1 && !is_second(contest));
         let of_kind = of_kind.map(|title| name(|language| title.get(language).to_owned()));
         let keys = [

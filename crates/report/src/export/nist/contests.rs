@@ -3,7 +3,7 @@
 use saylau_tally::count::Account;
 use saylau_tally::election::{BallotOption, ContestKind, Role};
 use saylau_tally::outcome::Outcome;
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::CustomRule;
 use saylau_tally::text::Language;
 use serde_json::Number;
 
@@ -32,8 +32,8 @@ pub(super) fn build_contest<'a>(
 ) -> Contest<'a> {
     let Paper { contest, constituency, .. } = paper;
     let ballot_kind = match &contest.kind {
-        ContestKind::MajilisList | ContestKind::Custom(Rule::PartyList { .. }) => BallotKind::Lists,
-        ContestKind::Referendum { .. } | ContestKind::Custom(Rule::Question { .. }) => BallotKind::Question,
+        ContestKind::MajilisList | ContestKind::Custom(CustomRule::PartyList { .. }) => BallotKind::Lists,
+        ContestKind::Referendum { .. } | ContestKind::Custom(CustomRule::Question { .. }) => BallotKind::Question,
         _ => BallotKind::Candidates,
     };
     let seats = contest.ranked_method(constituency).map(|(method, _)| method.seats()).or(constituency.seats);

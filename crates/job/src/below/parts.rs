@@ -9,43 +9,37 @@ use saylau_record::record::Record;
 use saylau_sources::error::Error;
 use saylau_sources::folder::Folder;
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
-use saylau_tally::finding::{Code, Finding, LaterCode, Severity, Source};
+use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 use toml::Spanned;
 
-use super::papers::{self, Paper};
-use super::{ResultFiles, notes, results_csv_source};
+use saylau_ingest::below::{Paper, Part, Signed, finding};
+use saylau_tally::parts::Parts;
 
-/// The results to count, keyed by the index of the source that reads each.
-pub(crate) type Parts<'f> = BTreeMap<usize, Part<'f>>;
+use super::{ResultFiles, acts, papers, results_csv_source};
 
-/// A lower commission's result with verified signatures.
-pub(crate) struct Part<'f> {
-    pub commission: &'f LowerCommission,
-    pub settings: &'f PartSettings,
-    pub below: Below,
-    /// The SHA-256 digest of the signed `results.csv`.
-    pub results_sha256: String,
-    pub papers: Vec<Paper>,
+/// A part, with what is needed to choose among several results.
+struct Verified<'f> {
+    part: Part<'f>,
+    below: Below,
     /// The codes of the result's warnings and accepted errors.
     warning_codes: Vec<String>,
-    /// Notes on the commission's corrections and accepted findings.
-    notes: Vec<Finding>,
+    /// The commission's corrections and accepted findings.
+    acts: Parts,
 }
 
 /// Adds a source to `settings` for each accepted result, and a finding for each rejected result.
-pub(crate) fn import<'f>(
+pub(super) fn import<'f>(
     folder: &Folder,
     file: &'f ElectionFile,
     settings: &mut Settings,
-    sources: &mut Vec<Source>,
-    findings: &mut Vec<Finding>,
-) -> Result<Parts<'f>, Error> {
+    Signed { parts, acts, sources, findings }: &mut Signed<'f>,
+) -> Result<(), Error> {
     let (commissions, part_settings) = (&file.premises().lower_commissions, &file.premises().parts);
     let files = part_settings.iter().map(|part| ResultFiles::open_named(folder, file, &part.result, sources));
     let files = files.collect::<Result<Vec<_>, _>>()?.into_par_iter().zip(part_settings);
-    let checked: Vec<_> = files.map(|(files, part)| Part::new(files, part, commissions, settings)).collect();
+    let checked: Vec<_> = files.map(|(files, part)| Verified::new(files, part, commissions, settings)).collect();
     let mut signed = Vec::new();
     for part in checked {
         match part {
@@ -61,28 +55,26 @@ pub(crate) fn import<'f>(
 
     findings.extend(missing_parts(commissions, &signed, &settings.election));
     sum_eligible_voters(&signed, &mut settings.election);
-    let mut parts = Parts::new();
-    for part in signed {
-        findings.extend(part.findings(&settings.election));
-        let rows = Spanned::new(part.settings.result.span(), format!("{}/results.csv", part.below.path));
-        parts.insert(settings.sources.len(), part);
+    for entry in signed {
+        findings.extend(entry.findings(&settings.election));
+        let rows = Spanned::new(entry.part.settings.result.span(), format!("{}/results.csv", entry.below.path));
+        acts.corrections.extend(entry.acts.corrections);
+        acts.acceptances.extend(entry.acts.acceptances);
+        acts.not_stations.extend(entry.acts.not_stations);
+        parts.insert(settings.sources.len(), entry.part);
         settings.sources.push(results_csv_source([], &rows));
     }
-    Ok(parts)
+    Ok(())
 }
 
 /// Removes each part whose corresponding entry in `rejections` is `Some`, and appends those findings to `findings`.
-fn remove_rejected(parts: &mut Vec<Part>, rejections: Vec<Option<Finding>>, findings: &mut Vec<Finding>) {
+fn remove_rejected(parts: &mut Vec<Verified>, rejections: Vec<Option<Finding>>, findings: &mut Vec<Finding>) {
     let mut iter = rejections.iter();
     parts.retain(|_| iter.next().is_some_and(Option::is_none));
     findings.extend(rejections.into_iter().flatten());
 }
 
-pub(super) fn finding(code: LaterCode, severity: Severity, commission: &LowerCommission) -> Finding {
-    code.finding(severity).with("part", Value::Text(commission.part.to_string()))
-}
-
-impl<'f> Part<'f> {
+impl<'f> Verified<'f> {
     fn new(
         files: ResultFiles,
         settings: &'f PartSettings,
@@ -97,32 +89,34 @@ impl<'f> Part<'f> {
         let below = received.check(commission)?;
         let below = if settings.flags.allows_named_edition { below } else { below.under_law_in_force(record)? };
         let papers = papers::match_papers(&received, settings, combined)?;
-        let notes = if !settings.flags.carries_acts {
-            Vec::new()
+        let acts = if settings.flags.carries_acts {
+            acts::of(commission.part.as_str(), record, &papers, &combined.election)
         } else {
-            notes::build(commission.part.as_str(), record, &papers, &combined.election)
+            Parts::default()
         };
         let results_sha256 = received.results_sha256().to_owned();
-        Ok(Self { commission, settings, below, results_sha256, papers, warning_codes: warning_codes(record), notes })
+        let part = Part { commission, settings, record_sha256: below.sha256.clone(), results_sha256, papers };
+        Ok(Self { part, below, warning_codes: warning_codes(record), acts })
     }
 
     /// Returns a finding if another result of the same part covers one of the same ballot papers. There is no way to
     /// determine which result is correct.
     fn find_conflict(&self, all: &[Self]) -> Option<Finding> {
         let is_shared = |paper: &Paper| {
-            self.papers
+            self.part
+                .papers
                 .iter()
                 .any(|own_paper| (own_paper.contest, own_paper.constituency) == (paper.contest, paper.constituency))
         };
-        let mut others = all
-            .iter()
-            .filter(|other| other.commission.part == self.commission.part && other.below.sha256 != self.below.sha256);
+        let mut others = all.iter().filter(|other| {
+            other.part.commission.part == self.part.commission.part && other.below.sha256 != self.below.sha256
+        });
         let mut paths =
-            [self, others.find(|other| other.papers.iter().any(is_shared))?].map(|part| part.below.path.clone());
+            [self, others.find(|other| other.part.papers.iter().any(is_shared))?].map(|part| part.below.path.clone());
         paths.sort();
         let [result, other] = paths.map(Value::Text);
         Some(
-            finding(LaterCode::PartRepeated, Severity::Blocking, self.commission)
+            finding(Code::PartRepeated, Severity::Blocking, self.part.commission)
                 .with("result", result)
                 .with("other", other),
         )
@@ -136,14 +130,14 @@ impl<'f> Part<'f> {
             let options = contest.constituencies[paper.constituency].options.iter().zip(&paper.columns);
             let missing_ids: Vec<Id> =
                 options.filter(|(_, column)| column.is_none()).map(|(option, _)| option.id.clone()).collect();
-            let finding = finding(LaterCode::PartLacksOption, Severity::Blocking, self.commission).about(&contest.id);
+            let finding = finding(Code::PartLacksOption, Severity::Blocking, self.part.commission).about(&contest.id);
             (!missing_ids.is_empty()).then(|| finding.with("options", Value::Options(missing_ids)))
         };
         let warning_codes = (!self.warning_codes.is_empty()).then(|| {
-            finding(LaterCode::PartHasFindings, Severity::Warning, self.commission)
+            finding(Code::PartHasFindings, Severity::Warning, self.part.commission)
                 .with("codes", Value::Text(self.warning_codes.join(", ")))
         });
-        self.papers.iter().filter_map(missing_options).chain(warning_codes).chain(self.notes.iter().cloned()).collect()
+        self.part.papers.iter().filter_map(missing_options).chain(warning_codes).collect()
     }
 }
 
@@ -157,7 +151,7 @@ fn warning_codes(record: &Record) -> Vec<String> {
         .collect()
 }
 
-fn missing_parts(commissions: &[LowerCommission], parts: &[Part], election: &Election) -> Vec<Finding> {
+fn missing_parts(commissions: &[LowerCommission], parts: &[Verified], election: &Election) -> Vec<Finding> {
     // Constituency runoffs and Senate elections need not involve every part.
     let involves_every_part = |contest: &Contest| {
         contest.constituency(&Id::nation()).is_some()
@@ -165,13 +159,13 @@ fn missing_parts(commissions: &[LowerCommission], parts: &[Part], election: &Ele
     };
     let mut findings = Vec::new();
     for commission in commissions {
-        let commission_parts = parts.iter().filter(|part| part.commission.part == commission.part);
+        let commission_parts = parts.iter().filter(|entry| entry.part.commission.part == commission.part);
         let counted: BTreeSet<usize> =
-            commission_parts.flat_map(|part| &part.papers).map(|paper| paper.contest).collect();
+            commission_parts.flat_map(|entry| &entry.part.papers).map(|paper| paper.contest).collect();
         for (index, contest) in election.contests.iter().enumerate() {
             if counted.is_empty() || (involves_every_part(contest) && !counted.contains(&index)) {
                 let vote = if counted.is_empty() { "any" } else { contest.id.as_str() };
-                let finding = finding(LaterCode::PartMissing, Severity::Blocking, commission).about(&contest.id);
+                let finding = finding(Code::PartMissing, Severity::Blocking, commission).about(&contest.id);
                 findings.push(finding.with("vote", Value::Text(vote.to_owned())));
             }
         }
@@ -181,9 +175,9 @@ fn missing_parts(commissions: &[LowerCommission], parts: &[Part], election: &Ele
 
 /// Sets each constituency's eligible voters to the sum over its parts. This applies only if every part has a figure and
 /// at least one states it separately from the protocols.
-fn sum_eligible_voters(parts: &[Part], election: &mut Election) {
+fn sum_eligible_voters(parts: &[Verified], election: &mut Election) {
     let mut papers: BTreeMap<_, Vec<&Paper>> = BTreeMap::new();
-    for paper in parts.iter().flat_map(|part| &part.papers) {
+    for paper in parts.iter().flat_map(|entry| &entry.part.papers) {
         papers.entry((paper.contest, paper.constituency)).or_default().push(paper);
     }
     for ((contest, constituency), papers) in papers {

@@ -8,33 +8,14 @@ use saylau_manifest::{PartSettings, Settings};
 use saylau_tally::count::Account;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
 use saylau_tally::finding::{Code, Finding};
-use saylau_tally::text::{Id, Language};
+use saylau_tally::text::Language;
+
+use saylau_ingest::below::Paper;
 
 use super::Received;
 
-/// A lower commission's ballot paper, mapped to the combined election.
-pub(crate) struct Paper {
-    /// The contest and constituency identifiers used by the lower commission.
-    pub source_ids: (Id, Id),
-    /// The index of the contest in the combined election.
-    pub contest: usize,
-    /// The index of the constituency in the combined election.
-    pub constituency: usize,
-    /// The `results.csv` column of each option of the combined election, counted from the last column. `None` if the
-    /// lower commission's result lacks the option.
-    pub columns: Vec<Option<usize>>,
-    /// A map from the lower commission's option identifiers to those of the combined election.
-    pub options: BTreeMap<Id, Id>,
-    /// The number of eligible voters, if stated separately from the protocols.
-    pub entitled: Option<u64>,
-    /// The sum of the registered voters in the protocols.
-    pub on_list: Option<u64>,
-    /// Whether a station's count of zero invalid ballots may be assumed rather than reported.
-    pub assumes_no_invalid: bool,
-}
-
 /// Returns `true` if two contests elect the same kind of office under the same rule.
-pub fn is_same_vote(first: &Contest, second: &Contest) -> bool {
+pub(crate) fn is_same_vote(first: &Contest, second: &Contest) -> bool {
     let is_same_kind = match (&first.kind, &second.kind) {
         // The other fields of these variants only affect the commission that determines the outcome.
         (ContestKind::Referendum { .. }, ContestKind::Referendum { .. }) => true,
@@ -45,7 +26,7 @@ pub fn is_same_vote(first: &Contest, second: &Contest) -> bool {
 }
 
 /// Returns `true` if an option is identified by its role rather than by its wording on the ballot paper.
-pub fn is_unnamed(option: &BallotOption) -> bool {
+pub(crate) fn is_unnamed(option: &BallotOption) -> bool {
     !matches!(option.role, Role::Contender | Role::Withdrawn)
 }
 

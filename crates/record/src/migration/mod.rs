@@ -3,16 +3,27 @@
 //! Figures, names and outcomes are kept as stored. The legal citations, the steps to each outcome and the margins are
 //! only explanatory, so this release regenerates them.
 
+pub(crate) mod notes;
+
+use std::collections::BTreeMap;
+
 use jiff::civil::Date;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
+use saylau_tally::ListSettings;
+use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::law::{self, ContestResult, decide_election};
+use saylau_tally::share::Threshold;
+use saylau_tally::text::Id;
 
 use crate::corrections::Corrections;
 use crate::reading::is_later;
-use crate::record::{Edition, Record};
+use crate::record::{Edition, FORMAT, Record};
 use crate::{canonical, digest};
+
+/// The format of releases up to 0.6.
+pub(crate) const FORMAT_1: &str = "saylau-record-1";
 
 /// Returns `true` if `program` is a release that left a tie in a Majilis constituency to a lot or a ruling.
 pub(crate) fn applies_former_law(program: &str) -> bool {
@@ -29,8 +40,34 @@ pub(crate) fn migrate_election(election: &mut Value) {
     }
 }
 
-/// Migrates the JSON of a record to the current format.
-pub(crate) fn migrate_record(record: &mut Value) {
+/// Converts the JSON of a record to the current format.
+pub(crate) fn migrate_record(mut json: Value) -> serde_json::Result<Record> {
+    let parameters = json.pointer("/edition/parameters").map(Vec::<StoredParameter>::deserialize).transpose()?;
+    migrate_members(&mut json);
+    let mut record: Record = serde_json::from_value(json)?;
+    if record.format == FORMAT_1 {
+        FORMAT.clone_into(&mut record.format);
+        migrate_settings(&mut record.election, &parameters.unwrap_or_default())?;
+        notes::migrate(&mut record);
+    }
+    Ok(record)
+}
+
+/// Moves the quorum and the list settings to the contests. Format 1 has them as parameters of the edition.
+fn migrate_settings(election: &mut Election, parameters: &[StoredParameter]) -> serde_json::Result<()> {
+    let stored = |key| parameters.iter().find(|entry| entry.key == key).map(|entry| entry.value.as_str());
+    let malformed = || serde::de::Error::custom("invalid value of `own-quorum`");
+    let quorum = stored("own-quorum").map(|text| Threshold::parse_parameter(text).ok_or_else(malformed)).transpose()?;
+    let mut lists: BTreeMap<Id, ListSettings> = serde_json::from_str(stored("own-lists").unwrap_or("{}"))?;
+    for contest in &mut election.contests {
+        contest.quorum = quorum.filter(|_| matches!(contest.kind, ContestKind::Custom(_)));
+        contest.lists = lists.remove(&contest.id).unwrap_or_default();
+    }
+    Ok(())
+}
+
+/// Rewrites the members whose form changed between releases.
+fn migrate_members(record: &mut Value) {
     record.get_mut("election").into_iter().for_each(migrate_election);
     let weight_decimals = stated_weight_decimals(record);
     let mappings = record.get_mut("mappings").and_then(Value::as_array_mut);
@@ -106,12 +143,9 @@ fn migrate_edition(value: &Value, day: Option<Date>, is_former: bool) -> Option<
     let in_force = day
         .and_then(law::Edition::on)
         .filter(|law| !law.parameters().iter().any(|entry| find_conflict(entry).is_some()));
-    let stored_value = |key| stored.parameters.iter().find(|entry| entry.key == key).map(|entry| entry.value.as_str());
     let known = in_force.or_else(|| law::Edition::on(stored.in_force_from))?;
     let known = if is_former { law::Edition::former(known.name())? } else { known };
-    let mut edition =
-        Edition::of(&known.with_own(stored_value(law::Edition::OWN_QUORUM), stored_value(law::Edition::OWN_LISTS)))
-            .ok()?;
+    let mut edition = Edition::of(known).ok()?;
     for parameter in &mut edition.parameters {
         if let Some(other) = find_conflict(parameter) {
             parameter.value.clone_from(&other.value);
@@ -131,7 +165,7 @@ fn migrate_edition(value: &Value, day: Option<Date>, is_former: bool) -> Option<
 /// Regenerates the explanation of each outcome. An outcome that cannot be reproduced is left unchanged so that
 /// verification reports it.
 pub(crate) fn regenerate_explanations(record: &mut Record) {
-    let Some(edition) = &record.edition.law() else { return };
+    let Some(edition) = record.edition.law() else { return };
     if let Ok(recomputed) = decide_election(&record.election, &record.sums, &record.decisions, edition) {
         replace_explanations(&mut record.results, recomputed);
     }

@@ -1,16 +1,30 @@
 //! Tests parsing and validating the commission in `election.toml`.
 
-use crate::folder::{LISTS, WIDE, folder};
-use saylau_ingest::{Loaded, Options, load};
+use saylau_ingest::{Loaded, load};
 use saylau_record::public_key::PublicKey;
 use saylau_sources::error::Error;
 use saylau_tally::commission::Role;
 
-const ED: &str = include_str!("../../record/tests/signatures/ed.pub");
-const P256: &str = include_str!("../../record/tests/signatures/p256.pub");
-const SK_ED: &str = include_str!("../../record/tests/signatures/sk-ed.pub");
-const SK_P256: &str = include_str!("../../record/tests/signatures/sk-p256.pub");
-const RSA: &str = include_str!("../../record/tests/signatures/rsa.pub");
+const ELECTION: &str = r#"id = "test"
+date = 2004-09-19
+title = "Test"
+[[contest]]
+id = "lists"
+kind = "majilis-list"
+option = [{ id = "a" }, { id = "b" }, { id = "c" }]
+[[source]]
+kind = "protocols"
+layout = "wide"
+files = ["p.csv"]
+contest = "lists"
+columns.station = "station"
+"#;
+
+const ED: &str = include_str!("../../crates/record/tests/signatures/ed.pub");
+const P256: &str = include_str!("../../crates/record/tests/signatures/p256.pub");
+const SK_ED: &str = include_str!("../../crates/record/tests/signatures/sk-ed.pub");
+const SK_P256: &str = include_str!("../../crates/record/tests/signatures/sk-p256.pub");
+const RSA: &str = include_str!("../../crates/record/tests/signatures/rsa.pub");
 
 /// A weak Ed25519 key: the curve's identity point, for which one signature verifies every message.
 const WEAK: &str = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAEAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
@@ -27,9 +41,10 @@ fn to_hardware_key(line: &str) -> String {
 }
 
 fn read(commission: &str) -> Result<Loaded, Error> {
-    let toml = format!("{LISTS}{WIDE}{commission}");
-    let dir = folder(&[("election.toml", toml.as_str()), ("p.csv", "station,a,b,c\n1,1,2,3\n")]);
-    load(dir.path(), &Options::default())
+    let dir = tempfile::tempdir().unwrap();
+    std::fs::write(dir.path().join("election.toml"), format!("{ELECTION}{commission}")).unwrap();
+    std::fs::write(dir.path().join("p.csv"), "station,a,b,c\n1,1,2,3\n").unwrap();
+    load(dir.path(), &saylau_job::load_options())
 }
 
 fn member(id: &str, role: &str, key: &str) -> String {
@@ -84,7 +99,7 @@ fn must_sign_is_configurable_and_validated() {
 #[test]
 fn rejects_invalid_commission_with_location() {
     let long = "a".repeat(33);
-    let lines = format!("{LISTS}{WIDE}").lines().count();
+    let lines = ELECTION.lines().count();
     // Each case is an invalid commission, the error's line within it, and the expected message.
     let cases = [
         (commission(&[]), 1, "the commission has no members"),

@@ -9,7 +9,6 @@ use saylau_manifest::{ElectionFile, LowerCommission};
 use saylau_record::below::{Below, Given, differs};
 use saylau_record::difference::difference;
 use saylau_record::record::Record;
-use saylau_record::replaced;
 use saylau_record::signatures::{FOLDER, SignatureFiles};
 use saylau_record::signers::commission_sha256;
 use saylau_sources::error::{Error, ErrorKind};
@@ -20,10 +19,10 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::Language;
 use toml::Spanned;
 
-use crate::load::source;
+use saylau_ingest::source;
 
 /// The files of a result that a higher commission needs to import it.
-pub struct ResultFiles {
+pub(crate) struct ResultFiles {
     path: String,
     record: Bytes,
     results_sha256: String,
@@ -36,7 +35,7 @@ impl ResultFiles {
     /// # Errors
     ///
     /// Returns an error if `record.json`, `results.csv` or the signature files cannot be read.
-    pub fn open(folder: &Folder, path: &str) -> Result<Self, Error> {
+    pub(crate) fn open(folder: &Folder, path: &str) -> Result<Self, Error> {
         let read = |name: &str| folder.read(&format!("{path}/{name}"));
         let (record, results_sha256) = (read("record.json")?, read("results.csv")?.sha256);
         let record_path = folder.input(&record.path)?;
@@ -77,21 +76,21 @@ impl ResultFiles {
     /// # Errors
     ///
     /// Returns a finding if the file is not a readable record.
-    pub fn read(self) -> Result<Received, Box<Finding>> {
+    pub(crate) fn read(self) -> Result<Received, Box<Finding>> {
         Ok(Received { record: Below::read(&self.path, &self.record.content)?, files: self })
     }
 }
 
 /// A parsed result. Its contents must not be trusted until it has been [verified](Self::check).
-pub struct Received {
+pub(crate) struct Received {
     /// The parsed record.
-    pub record: Record,
+    pub(crate) record: Record,
     files: ResultFiles,
 }
 
 impl Received {
     /// Returns the SHA-256 digest of the record.
-    pub fn sha256(&self) -> &str {
+    pub(crate) fn sha256(&self) -> &str {
         &self.files.record.sha256
     }
 
@@ -100,18 +99,18 @@ impl Received {
     }
 
     /// Returns `true` if this result replaces `earlier`, directly or transitively.
-    pub fn supersedes(&self, earlier: &Self) -> bool {
-        self.part() == earlier.part() && replaced::superseded(&self.record).any(|digest| digest == earlier.sha256())
+    pub(crate) fn supersedes(&self, earlier: &Self) -> bool {
+        self.part() == earlier.part() && self.record.superseded().any(|digest| digest == earlier.sha256())
     }
 
     /// Returns the name of the part of the election that this result covers.
-    pub fn part(&self) -> Option<&str> {
+    pub(crate) fn part(&self) -> Option<&str> {
         self.record.election.part.as_ref().map(|part| part.get(Language::English))
     }
 
     /// Returns the date on which `contest` was held.
-    pub fn day(&self, contest: &Contest) -> Date {
-        let mut days = self.record.listed(Code::SecondRoundDay.name());
+    pub(crate) fn day(&self, contest: &Contest) -> Date {
+        let mut days = self.record.listed(Code::SecondRoundDay);
         match days.find(|day| day.contest.as_ref() == Some(&contest.id)).and_then(|day| day.values.get("date")) {
             Some(Value::Date(day)) => *day,
             _ => self.record.election.date,
@@ -119,8 +118,8 @@ impl Received {
     }
 
     /// Returns `true` if this result assumes zero invalid ballots for some stations of `contest`.
-    pub fn assumes_no_invalid(&self, contest: &Contest) -> bool {
-        let mut notes = self.record.listed(Code::ReadingAssumed.name());
+    pub(crate) fn assumes_no_invalid(&self, contest: &Contest) -> bool {
+        let mut notes = self.record.listed(Code::ReadingAssumed);
         notes.any(|note| note.says_no_invalid(&contest.id))
     }
 
@@ -130,7 +129,7 @@ impl Received {
     ///
     /// Returns a finding if the record's members or keys differ from the published ones, or if the result lacks the
     /// required signatures, has been modified, is not final or has merged station rows.
-    pub fn check(&self, published: &LowerCommission) -> Result<Below, Box<Finding>> {
+    pub(crate) fn check(&self, published: &LowerCommission) -> Result<Below, Box<Finding>> {
         let (code, recorded) = (Code::BelowOtherCommission, self.record.commission.as_ref());
         let members = recorded.map_or(&[][..], |recorded| &recorded.members);
         if members.len() != published.members {

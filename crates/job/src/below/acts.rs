@@ -1,20 +1,19 @@
 //! Copies the corrections and accepted findings of a lower commission into the combined result.
 
-use saylau_record::part_acts::{PartAcceptance, PartCorrection};
+use saylau_ingest::below::Paper;
+use saylau_record::parts::{acceptances_of, corrections_of};
 use saylau_record::places::are_stations;
 use saylau_record::record::Record;
 use saylau_tally::correction::Corrected;
 use saylau_tally::election::Election;
-use saylau_tally::finding::{Finding, LaterCode, Severity};
 use saylau_tally::outcome::Value;
+use saylau_tally::parts::Parts;
 use saylau_tally::text::Id;
 
-use super::papers::Paper;
-
-/// Returns notes that describe the `record` of `part`, with identifiers translated to those of the combined `election`.
-pub(super) fn build(part: &str, record: &Record, papers: &[Paper], election: &Election) -> Vec<Finding> {
+/// Returns the acts in the `record` of `part`, with identifiers translated to those of the combined `election`.
+pub(super) fn of(part: &str, record: &Record, papers: &[Paper], election: &Election) -> Parts {
     let target_contest = |paper: &Paper| &election.contests[paper.contest];
-    let corrections = PartCorrection::of_part(part, record).into_iter().filter_map(|mut entry| {
+    let corrections = corrections_of(part, record).into_iter().filter_map(|mut entry| {
         let correction_data = &mut entry.correction;
         let paper = papers.iter().find(|paper| {
             (&paper.source_ids.0, &paper.source_ids.1) == (&correction_data.contest, &correction_data.constituency)
@@ -24,9 +23,10 @@ pub(super) fn build(part: &str, record: &Record, papers: &[Paper], election: &El
         if let Corrected::Option(id) = &mut correction_data.figure {
             translate_option_id(id, [paper]);
         }
-        Some(entry.note())
+        correction_data.region = None;
+        Some(entry)
     });
-    let acceptances = PartAcceptance::of_part(part, record).into_iter().map(|mut entry| {
+    let acceptances = acceptances_of(part, record).into_iter().map(|mut entry| {
         let contest = entry.finding.contest.take();
         let matching: Vec<&Paper> =
             papers.iter().filter(|paper| Some(&paper.source_ids.0) == contest.as_ref()).collect();
@@ -38,15 +38,19 @@ pub(super) fn build(part: &str, record: &Record, papers: &[Paper], election: &El
                 _ => {}
             }
         }
-        entry.note()
+        entry
     });
     let non_station_contests = record.election.contests.iter().filter(|contest| !are_stations(record, contest));
     let not_stations = non_station_contests.filter_map(|contest| {
         let paper = papers.iter().find(|paper| paper.source_ids.0 == contest.id)?;
-        let note = LaterCode::PartNotStations.finding(Severity::Note).about(&target_contest(paper).id);
-        Some(note.with("part", Value::Text(part.to_owned())))
+        Some(target_contest(paper).id.clone())
     });
-    corrections.chain(acceptances).chain(not_stations).collect()
+    Parts {
+        corrections: corrections.collect(),
+        acceptances: acceptances.collect(),
+        not_stations: not_stations.collect(),
+        ..Parts::default()
+    }
 }
 
 /// Replaces a lower commission's option identifier with the corresponding identifier in the combined election.

@@ -1,0 +1,100 @@
+//! Verifies the signed results of lower commissions, so that their station rows can be counted like protocols.
+
+mod acts;
+mod files;
+mod papers;
+mod parts;
+
+use saylau_ingest::Options;
+use saylau_ingest::below::Signed;
+use saylau_record::below::Below;
+use saylau_record::results_csv::heading;
+use saylau_sources::error::Error;
+use saylau_sources::folder::Folder;
+use saylau_tally::election::{BallotOption, Constituency, Election};
+use saylau_tally::finding::{Finding, Source};
+use toml::Spanned;
+
+pub(crate) use self::files::{Received, ResultFiles};
+pub(crate) use self::papers::{is_same_vote, is_unnamed};
+use saylau_manifest::{BelowSettings, Constituencies, ElectionFile, Settings, SourceSettings};
+
+/// Returns the default options for loading an election that may have keys and signed results.
+pub fn load_options<'a>() -> Options<'a> {
+    Options { open_signed, ..Options::default() }
+}
+
+fn open_signed<'f>(folder: &Folder, file: &'f ElectionFile, settings: &mut Settings) -> Result<Signed<'f>, Error> {
+    crate::keys::validate(file, &file.premises().keys)?;
+    let mut signed = Signed::default();
+    signed.findings = import_results(folder, file, settings, &mut signed.sources)?;
+    parts::import(folder, file, settings, &mut signed)?;
+    Ok(signed)
+}
+
+/// Verifies each result whose commission is identified by a digest. Adds the valid results to `settings` as sources and
+/// returns findings for the others.
+fn import_results(
+    folder: &Folder,
+    file: &ElectionFile,
+    settings: &mut Settings,
+    sources: &mut Vec<Source>,
+) -> Result<Vec<Finding>, Error> {
+    let (mut counted, mut spans, mut findings) = (Vec::new(), Vec::new(), Vec::new());
+    for BelowSettings { result, commission } in &settings.below {
+        let files = ResultFiles::open_named(folder, file, result, sources)?;
+        match Below::of(&files.to_given(commission), |below| expected_definition(settings, below)) {
+            Ok(below) => {
+                counted.push(below);
+                spans.push(result.span());
+            }
+            Err(finding) => findings.push(finding.at(file.place(result.span()))),
+        }
+    }
+    for (index, span) in spans.into_iter().enumerate() {
+        if let Some(finding) = Below::beside(&counted, index) {
+            findings.push(finding.at(file.place(span)));
+        } else {
+            let contests = settings.election.contests.iter().zip(&settings.contests);
+            let options = contests.flat_map(|(contest, contest_settings)| {
+                contest
+                    .constituencies
+                    .iter()
+                    .flat_map(|constituency| &constituency.options)
+                    .chain(&contest_settings.shared)
+            });
+            let rows = results_csv_source(options, &Spanned::new(span, format!("{}/results.csv", counted[index].path)));
+            settings.sources.push(rows);
+        }
+    }
+    Ok(findings)
+}
+
+/// Returns the election definition that a lower-level result must match. This is the current definition, except that
+/// unlisted constituencies are taken from `below`.
+fn expected_definition(settings: &Settings, below: &Election) -> Election {
+    let mut contests = settings.election.contests.clone();
+    for (contest, contest_settings) in contests.iter_mut().zip(&settings.contests) {
+        if let Some(theirs) = below.contest(&contest.id) {
+            // These decide the outcome of the whole, and do not change the figures of a part.
+            (contest.quorum, contest.lists) = (theirs.quorum, theirs.lists.clone());
+        }
+        if contest_settings.constituencies == Constituencies::AsFound {
+            let found = below.contest(&contest.id).into_iter().flat_map(|contest| &contest.constituencies);
+            let found = found
+                .map(|constituency| Constituency { options: contest_settings.shared.clone(), ..constituency.clone() });
+            contest.constituencies = found.collect();
+        }
+    }
+    let Election { id, date, .. } = &settings.election;
+    Election { id: id.clone(), date: *date, contests, ..below.clone() }
+}
+
+/// Builds source settings that read the station rows of a `results.csv` as protocols.
+fn results_csv_source<'o>(
+    options: impl IntoIterator<Item = &'o BallotOption>,
+    file: &Spanned<String>,
+) -> SourceSettings {
+    let options = options.into_iter().map(|option| (option.id.to_string(), heading(&option.id)));
+    SourceSettings::of_result(file, options)
+}
