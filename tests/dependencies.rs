@@ -184,3 +184,29 @@ fn every_package_that_is_built_has_an_allowed_licence_and_comes_from_a_registry(
         assert!(of_this_project || from.starts_with("registry+"), "{name} comes from `{from}`");
     }
 }
+
+/// The front page of a crate is what its `lib.rs` exports without `#[doc(hidden)]`.
+#[test]
+fn front_pages_list_the_public_names() {
+    let mut pages = String::new();
+    for path in ["src", "crates/ingest/src", "crates/report/src", "crates/tally/src"] {
+        let source = read(&format!("{path}/lib.rs"));
+        let code: String = source.lines().filter(|line| !line.starts_with("//")).collect();
+        let exports = code.split(';').filter(|item| !item.contains("doc(hidden)"));
+        let exports = exports.filter_map(|item| item.split_once("pub use ").or(item.split_once("pub mod ")));
+        let names = exports.flat_map(|(_, names)| names.rsplit("::").next().unwrap().split([',', '{', '}']));
+        let names: BTreeSet<&str> = names.map(str::trim).filter(|name| !name.is_empty()).collect();
+        pages.extend([path, "\n"].into_iter().chain(names.into_iter().flat_map(|name| ["  ", name, "\n"])));
+    }
+    snapbox::assert_data_eq!(pages, snapbox::file!["snapshots/front_pages.txt"]);
+}
+
+#[test]
+fn tally_has_few_dependencies() {
+    let cargo = env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
+    let arguments = ["tree", "--offline", "--locked", "--package=saylau-tally", "--edges=normal", "--prefix=none"];
+    let tree = Command::new(cargo).args(arguments).current_dir(root()).output().unwrap();
+    let tree = String::from_utf8(tree.stdout).unwrap();
+    let packages: BTreeSet<&str> = tree.lines().filter_map(|line| line.split(' ').next()).collect();
+    assert!((2..=25).contains(&packages.len()), "{packages:?}");
+}

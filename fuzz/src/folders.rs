@@ -358,7 +358,7 @@ pub(crate) fn certification<'a>(
         replaces: loaded.replaces.as_deref(),
         previous: None,
         provisional: false,
-        program: saylau_record::reading::PROGRAM.to_owned(),
+        program: saylau_record::release::PROGRAM.to_owned(),
     }
 }
 

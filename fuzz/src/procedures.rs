@@ -94,7 +94,7 @@ fn votes(bytes: &[u8]) {
             set_aside: &loaded.set_aside,
             sources: &loaded.sources,
             provisional: true,
-            program: saylau_record::reading::PROGRAM.to_owned(),
+            program: saylau_record::release::PROGRAM.to_owned(),
         };
         let Ok(documents) = VoteDocuments::of(&vote) else { return };
         let folder = tempfile::tempdir().unwrap();

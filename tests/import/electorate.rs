@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use jiff::civil::date;
 use saylau::{Election, Input, Kind};
-use saylau_ingest::grouped::Digests;
+use saylau_ingest::Digests;
 use saylau_job::Purpose;
 use saylau_tally::finding::Severity;
 use saylau_tally::text::Language;

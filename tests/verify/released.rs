@@ -213,7 +213,7 @@ fn a_result_of_a_later_version_is_told_from_one_that_was_altered() {
     for arguments in [&["verify", result][..], &["diff", result, result], &["export", result, "--out", "export"]] {
         let run = saylau(arguments);
         assert_eq!((run.code, run.stdout.as_str()), (Some(2), ""), "{arguments:?}: {}", run.stderr);
-        let said = format!("record.json was written by saylau 99.0.0, and this is {}", saylau_record::reading::PROGRAM);
+        let said = format!("record.json was written by saylau 99.0.0, and this is {}", saylau_record::release::PROGRAM);
         assert!(run.stderr.contains(&said), "{arguments:?}: {}", run.stderr);
     }
 }

@@ -8,7 +8,8 @@ use saylau_job::Election;
 use saylau_sources::form::Keep;
 
 use crate::arguments::{parse_date, parse_positive};
-use crate::election_args::{WithOptions, enum_parser};
+use crate::options::WithOptions;
+use crate::options::enum_parser;
 
 /// Options that describe an election's rounds, voters and ballot paper.
 #[derive(Clone, Debug, clap::Args)]

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use saylau_job::Election;
 
-use crate::election_args::WithOptions;
+use crate::options::WithOptions;
 
 #[derive(Clone, Debug, Default, clap::Args)]
 pub(crate) struct CommissionArgs {

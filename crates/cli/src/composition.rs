@@ -15,9 +15,9 @@ use saylau_tally::outcome::{Determination, Step};
 use saylau_tally::text::{Id, Text};
 
 use crate::arguments::Lang;
-use crate::election_args::WithOptions;
 use crate::exit::{Exit, Failure};
 use crate::limits::max_bytes;
+use crate::options::WithOptions;
 use crate::output::print_as;
 use saylau_job::{Decided, Election, Input};
 

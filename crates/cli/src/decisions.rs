@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use jiff::civil::Date;
 
 use crate::arguments::parse_date;
-use crate::election_args::WithOptions;
+use crate::options::WithOptions;
 use saylau_job::Election;
 
 #[derive(Clone, Debug, clap::Args)]

@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 
 use saylau_i18n::Words;
 use saylau_i18n::message::say;
+use saylau_ingest::Digests;
 use saylau_ingest::Loaded;
-use saylau_ingest::grouped::Digests;
 use saylau_job::Election;
 use saylau_job::Purpose;
 use saylau_record::places::says_station;
@@ -17,9 +17,10 @@ use saylau_tally::mapping::{Mapping, Meaning};
 use saylau_tally::text::{Id, Language};
 
 use crate::arguments::Lang;
-use crate::election_args::{ColumnArgs, InputArgs, WithOptions, election_from_files};
+use crate::election_args::{ColumnArgs, InputArgs, election_from_files};
 use crate::exit::{Exit, Failure};
 use crate::messages::{MessageFormat, print_row_findings, to_pretty_json};
+use crate::options::WithOptions;
 use crate::output::print_as;
 use crate::tally::print_input_report;
 

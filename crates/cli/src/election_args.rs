@@ -1,12 +1,12 @@
 //! Options that turn input files into an election, shared by `tally`, `init` and `certify`.
 
-use std::fmt::Display;
+use crate::options::{WithOptions, enum_parser};
 use std::path::PathBuf;
 
-use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use clap::builder::TypedValueParser;
 use jiff::civil::Date;
 use saylau_ingest::import::DraftChoices;
-use saylau_job::{Election, Input};
+use saylau_job::Election;
 use saylau_tally::{Kind, Rule};
 
 use crate::arguments::{parse_date, parse_positive};
@@ -144,61 +144,6 @@ impl RuleArgs {
     /// Returns `true` if a kind or a rule was given.
     pub(crate) fn has_kind_or_rule(&self) -> bool {
         self.kind != Kind::Custom || self.rule.is_some()
-    }
-}
-
-/// Returns a parser that accepts the `name` of any value in `all`.
-pub(crate) fn enum_parser<T: Copy + Send + Sync + 'static>(
-    all: &'static [T],
-    name: fn(T) -> &'static str,
-    help: fn(T) -> Option<&'static str>,
-) -> impl TypedValueParser<Value = T> {
-    let value = |item: &T| {
-        let value = PossibleValue::new(name(*item));
-        match help(*item) {
-            Some(text) => value.help(text),
-            None => value,
-        }
-    };
-    let find = move |input: String| all.iter().copied().find(|item| name(*item) == input).ok_or("unknown value");
-    PossibleValuesParser::new(all.iter().map(value)).try_map(find)
-}
-
-/// Returns a one-line description of a rule.
-pub(crate) fn rule_description(rule: Rule) -> Option<&'static str> {
-    Some(match rule {
-        Rule::PartyList => "Party lists share the seats",
-        Rule::Majority => "More than half of the votes win; otherwise there is a runoff",
-        Rule::Plurality => "The most votes win",
-        Rule::Question => "Yes or no",
-        Rule::InstantRunoff => "Ranked ballots fill one seat",
-        Rule::Stv => "Ranked ballots fill several seats",
-        _ => return None,
-    })
-}
-
-/// Builder methods that set an election option once per value, which may be zero times.
-pub(crate) trait WithOptions {
-    fn with(self, name: &str, values: impl IntoIterator<Item = impl Display>) -> Election;
-
-    fn with_files(
-        self,
-        add: fn(Election, Input) -> Election,
-        paths: impl IntoIterator<Item = impl Into<PathBuf>>,
-    ) -> Election;
-}
-
-impl WithOptions for Election {
-    fn with(self, name: &str, values: impl IntoIterator<Item = impl Display>) -> Election {
-        values.into_iter().fold(self, |election, value| election.option(name, value))
-    }
-
-    fn with_files(
-        self,
-        add: fn(Election, Input) -> Election,
-        paths: impl IntoIterator<Item = impl Into<PathBuf>>,
-    ) -> Election {
-        paths.into_iter().map(Input::path).fold(self, add)
     }
 }
 

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use jiff::civil::Date;
 use saylau_i18n::Phrases;
 use saylau_i18n::message::say;
-use saylau_ingest::grouped::Digests;
+use saylau_ingest::Digests;
 use saylau_job::paths::{exists, without_endings};
 use saylau_job::{Beginning, Election, NewContest, NewOption, Plan, Purpose, Reading, election_folder, guards};
 use saylau_tally::text::{Language, visible};

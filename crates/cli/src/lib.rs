@@ -34,6 +34,7 @@ mod inspect;
 mod law;
 mod limits;
 mod messages;
+mod options;
 mod outcome;
 mod output;
 mod overwrite;
@@ -46,7 +47,7 @@ mod protocol;
 mod prove;
 mod ranked;
 mod reading;
-pub mod rehearsal;
+mod rehearsal;
 mod repeated;
 mod rules;
 mod secrecy;
@@ -83,7 +84,6 @@ use crate::repeated::option_values;
 static HAS_THREAD_POOL: AtomicBool = AtomicBool::new(false);
 
 /// Returns the language of the locale. `saylau-desk` also uses it for terminal output.
-#[doc(hidden)]
 pub fn language_of_locale() -> Language {
     Lang::from_locale().into()
 }
@@ -161,9 +161,8 @@ fn suggest_subcommand(error: &mut clap::Error) {
 /// Adds a description of each rule to an error about `--rule`, because the names are not widely known.
 fn describe_rules(error: &mut clap::Error) {
     if matches!(error.get(ContextKind::InvalidArg), Some(ContextValue::String(option)) if option == "--rule <RULE>") {
-        let tip = |rule: &Rule| {
-            Some(format!("{}: {}", rule.name(), election_args::rule_description(*rule)?.to_lowercase()).into())
-        };
+        let tip =
+            |rule: &Rule| Some(format!("{}: {}", rule.name(), rules::rule_description(*rule)?.to_lowercase()).into());
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(Rule::DECIDING.iter().filter_map(tip).collect()));
     }
 }

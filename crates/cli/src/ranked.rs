@@ -7,8 +7,8 @@ use saylau_job::Election;
 use saylau_record::record::Record;
 use saylau_report::rctab_summaries;
 
-use crate::election_args::WithOptions;
 use crate::exit::Failure;
+use crate::options::WithOptions;
 
 /// Options that control how ranked ballots are read and counted.
 #[derive(Clone, Debug, clap::Args)]

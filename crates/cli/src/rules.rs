@@ -3,8 +3,6 @@
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use saylau_tally::Rule;
 
-use crate::election_args::rule_description;
-
 /// Commonly requested rules that `--rule` does not accept, each with an explanation or alternative.
 const UNSUPPORTED_RULES: [(&[&str], &str); 5] = [
     (&["condorcet", "schulze", "ranked-pairs", "minimax", "copeland"], "Condorcet methods are not offered"),
@@ -25,5 +23,18 @@ pub(crate) fn rule_parser() -> impl TypedValueParser<Value = Rule> {
         let reason =
             UNSUPPORTED_RULES.iter().find(|(names, _)| names.contains(&text.as_str())).map_or("", |(_, reason)| reason);
         Rule::DECIDING.iter().copied().find(|rule| rule.name() == text).ok_or(reason)
+    })
+}
+
+/// Returns a one-line description of a rule.
+pub(crate) fn rule_description(rule: Rule) -> Option<&'static str> {
+    Some(match rule {
+        Rule::PartyList => "Party lists share the seats",
+        Rule::Majority => "More than half of the votes win; otherwise there is a runoff",
+        Rule::Plurality => "The most votes win",
+        Rule::Question => "Yes or no",
+        Rule::InstantRunoff => "Ranked ballots fill one seat",
+        Rule::Stv => "Ranked ballots fill several seats",
+        _ => return None,
     })
 }

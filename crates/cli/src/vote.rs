@@ -11,7 +11,7 @@ use saylau_parliament::answers::{FactsIn, render_open_vote, render_vote};
 use saylau_parliament::files::{LoadedVote, VoteList, load_vote};
 use saylau_parliament::term::{When, WhenError};
 use saylau_parliament::votes::chamber::{Decision, decide};
-use saylau_record::reading::PROGRAM;
+use saylau_record::release::PROGRAM;
 use saylau_record::write::Written;
 use saylau_report::{Vote, VoteDocuments};
 use saylau_tally::text::{Language, Text};

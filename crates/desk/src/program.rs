@@ -13,6 +13,5 @@ mod server;
 mod signing;
 mod store;
 
-#[doc(hidden)]
 pub use self::command_line::run;
 pub use self::server::{Opened, open};

@@ -198,7 +198,6 @@ impl Values {
     }
 
     /// The same values with some names as a sentence lists them, and the plural form of their verb.
-    #[doc(hidden)]
     pub fn names(self, name: &str, names: impl IntoIterator<Item = String>, words: &Words) -> Self {
         let mut names: Vec<String> = names.into_iter().collect();
         let last = names.pop().unwrap_or_default();

@@ -58,7 +58,6 @@ impl Message {
     }
 
     /// Creates a message by calling `text` for each language.
-    #[doc(hidden)]
     pub fn in_each_language(text: impl Fn(Language) -> String) -> Self {
         Self(Repr::Owned(Box::new(Language::ALL.map(text))))
     }
@@ -89,7 +88,6 @@ impl Message {
 }
 
 /// Returns the CLDR plural category of `number` in `language`: `one`, `few`, `many` or `other`.
-#[doc(hidden)]
 pub fn plural(number: u64, language: Language) -> &'static str {
     match (language, number % 10, number % 100) {
         (Language::Russian, 1, tens) if tens != 11 => "one",

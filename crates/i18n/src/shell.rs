@@ -1,19 +1,16 @@
 //! Shell quoting for the arguments of printed commands.
 
 /// Formats `text` as one shell argument, quoting it if the shell would split or expand it.
-#[doc(hidden)]
 pub fn shell_word(text: &str) -> String {
     if cfg!(windows) { quote_windows(text) } else { quote_sh(text) }
 }
 
 /// Like [`shell_word`], but always quotes for `sh`, so that the reader sees where the argument begins and ends.
-#[doc(hidden)]
 pub fn quoted_word(text: &str) -> String {
     if cfg!(windows) { quote_windows(text) } else { single_quote_sh(text) }
 }
 
 /// Like [`shell_word`], but uses double quotes if no shell would expand anything inside them.
-#[doc(hidden)]
 pub fn portable_word(text: &str) -> String {
     if text.chars().all(char::is_alphanumeric) || cfg!(windows) || text.contains(['"', '$', '`', '\\', '!']) {
         shell_word(text)

@@ -81,7 +81,6 @@ const ANSWERS: [&str; 18] = [
 
 impl Names<'_> {
     /// Whether the ballot paper has only answers such as yes and no. Under a rule for candidates one of them wins, but nobody is elected.
-    #[doc(hidden)]
     pub fn are_answers(&self) -> bool {
         let is_answer =
             |option: &BallotOption| ANSWERS.contains(&option.name.get(self.words.language()).to_lowercase().as_str());
@@ -89,7 +88,6 @@ impl Names<'_> {
     }
 
     /// Some options as the value `options` of a sentence.
-    #[doc(hidden)]
     pub fn several(&self, ids: &[Id]) -> Values {
         Values::default().names("options", ids.iter().map(|id| self.option(id)), self.words)
     }
@@ -128,7 +126,6 @@ pub fn outcome(determination: &Determination, names: &Names, words: &Words) -> S
 }
 
 /// Who is tied, and with how many votes, where that is what leaves the outcome open.
-#[doc(hidden)]
 pub fn tie(determination: &Determination, names: &Names, words: &Words) -> Option<String> {
     let Outcome::Unresolved { question } = &determination.outcome else { return None };
     let has = |key: &str| determination.steps.iter().any(|step| step.key == key);
@@ -152,7 +149,6 @@ pub fn tie(determination: &Determination, names: &Names, words: &Words) -> Optio
 const TIES: [&str; 3] = ["equal-votes-for-seats", "runoff-pair-tied", "second-round-tied"];
 
 /// Whether a lot chose all who are elected. One for a place in the runoff elects nobody.
-#[doc(hidden)]
 pub fn is_won_by_lot(determination: &Determination) -> bool {
     let Outcome::Elected { elected } = &determination.outcome else { return false };
     let mut steps = determination.steps.iter().rev();
@@ -178,7 +174,6 @@ pub fn moment(day: Date, time: Option<Time>, language: Language) -> String {
 }
 
 /// What a step holds against a quorum or the bar of a question, and how many are needed; nothing for other steps.
-#[doc(hidden)]
 pub fn figures(step: &Step, names: &Names, words: &Words) -> Option<String> {
     let key = match step.key.as_str() {
         "regions-missed" | "regions-announced-missed" => "reason-regions",

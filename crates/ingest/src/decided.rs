@@ -24,7 +24,6 @@ impl AsRef<[ContestCount]> for Decided {
 impl Loaded {
     /// Returns the edition of the law named in `election.toml`, or the one in force on election day if none is named.
     /// Custom rules do not depend on an edition, so they fall back to the first edition.
-    #[doc(hidden)]
     pub fn edition(&self) -> Option<&'static Edition> {
         let is_custom = self.election.contests.iter().all(|contest| matches!(contest.kind, ContestKind::Custom(_)));
         self.election

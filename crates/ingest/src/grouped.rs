@@ -13,8 +13,8 @@ use saylau_sources::folder::{Bytes, ReadFile};
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::Wanted;
 
+use crate::Options;
 use crate::inputs::Inputs;
-use crate::load::Options;
 use crate::readers::ballot_source::{SET_ASIDE_LIMIT, cannot_count};
 use crate::readers::unpacked::{self, Unpacked};
 

@@ -8,11 +8,11 @@ use saylau_i18n::message::say;
 use saylau_tally::finding::{Place, SetAside, Source};
 use toml::Spanned;
 
+use crate::Options;
 use crate::assemble::Usage;
-use crate::below::stations::reject_shared_stations;
 use crate::described::{self, Described};
 use crate::grouped::DraftHints;
-use crate::load::Options;
+use crate::part_stations::reject_shared_stations;
 use crate::readers::mapping::MappingCache;
 use crate::readers::selection::rows_read;
 use crate::readers::source_rows::{Origin, SetAsideRow, SourceRows};

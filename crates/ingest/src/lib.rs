@@ -27,14 +27,6 @@
 //! [`Question`], which stops the count. An invalid row or contradictory figures produce a [`Finding`], and the rest of
 //! the data is still read. The count does not depend on the number of threads or the order of the files. To certify a
 //! [`Count`], pass it to `saylau_report::certify`.
-//!
-//! # Election folders
-//!
-//! [`load()`] reads a folder that contains an `election.toml`, which can also describe lots,
-//! ranked ballots and corrections. [`Import`] generates such a file, so both run the same pipeline, in
-//! `load.rs`: `scope` indexes the contests, options and stations, `inputs` resolves the files, `described` and
-//! `readers` read them, `assemble` builds one count per station, and `doubts` checks for contradictions and missing
-//! data.
 
 #![deny(unsafe_code)]
 #![warn(clippy::missing_errors_doc)]
@@ -43,44 +35,49 @@ mod assemble;
 #[doc(hidden)]
 pub mod below;
 mod builder;
+#[doc(hidden)]
 pub mod checks;
 mod corrections;
-pub mod cvr;
+mod cvr;
 mod decided;
 mod described;
-pub mod doubts;
+mod doubts;
+mod grouped;
 #[doc(hidden)]
-pub mod grouped;
 pub mod import;
-pub mod inputs;
+mod inputs;
 mod list_settings;
 mod lists;
 mod load;
+mod loaded;
+mod options;
+mod part_stations;
 mod premises;
 mod rankings;
 mod readers;
 mod register;
-pub mod scope;
+mod scope;
 mod secrecy;
 mod texts;
 mod unstated;
 mod withdrawals;
 
 pub use builder::{Column, Count, CsvFile, Import, Outcome, Undecided};
-#[doc(hidden)]
-pub use decided::Decided;
-#[doc(hidden)]
-pub use described::matching_profiles;
-pub use doubts::lines::lines_at;
-pub use import::{Answer, ImportError, Question};
+pub use checks::Check;
+pub use import::{Answer, Argument, ImportError, Question};
 pub use jiff::civil::Date;
-pub use load::{Loaded, Options, load, load_by_profile, load_files, source};
-#[doc(hidden)]
-pub use load::{load_folder, load_inputs_by_profile};
+pub use loaded::Loaded;
 pub use saylau_sources::error::{Error, ErrorKind};
-pub use saylau_tally::election::ContestKind;
 pub use saylau_tally::finding::{Finding, Severity};
-pub use saylau_tally::rules::CustomRule;
-pub use saylau_tally::{ListSettings, ThresholdIn, Verdict};
+pub use saylau_tally::{ContestKind, CustomRule, ListSettings, ThresholdIn, Verdict};
+
+// For the other crates of this workspace.
 #[doc(hidden)]
-pub use unstated::ballots_cast;
+pub use self::{
+    decided::Decided,
+    doubts::lines::lines_at,
+    grouped::Digests,
+    load::{load, load_by_profile, load_files, load_folder, source},
+    options::Options,
+    unstated::ballots_cast,
+};

@@ -1,28 +1,26 @@
 //! The pipeline that loads an election folder.
+//!
+//! `scope` indexes the contests, options and stations, `inputs` resolves the files, `described` and `readers` read them,
+//! `assemble` builds one count per station, and `doubts` checks for contradictions and missing data.
 
+use crate::{Loaded, Options};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use saylau_i18n::message::say;
 use saylau_sources::input::{InputPath, Store};
-use saylau_tally::commission::Commission;
 use saylau_tally::correction::Correction;
-use saylau_tally::count::{ContestCount, Rankings};
+use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Constituency, Election, Region};
-use saylau_tally::expected::Expected;
-use saylau_tally::finding::{Acceptance, Code, Finding, SetAside, Severity, Source};
-use saylau_tally::law::deputies::PartyList;
-use saylau_tally::mapping::Mapping;
-use saylau_tally::outcome::{RecordedDecision, Value};
-use saylau_tally::parts::Parts;
+use saylau_tally::finding::{Acceptance, Code, Finding, Severity, Source};
+use saylau_tally::outcome::Value;
 use saylau_tally::relations;
 use saylau_tally::replacement::Earlier;
-use saylau_tally::secrecy::Policy;
 use saylau_tally::text::{Id, Text};
 
 use crate::assemble::{Assembled, SourceGroup, StationEntry, assemble, place};
-use crate::below::{OpenSigned, Signed};
+use crate::below::Signed;
 use crate::described::Described;
 use crate::doubts::{
     alike, assumptions, calendar, cells, completeness, cross_check, dates, duplicates, expected, impossible, invalid,
@@ -34,100 +32,10 @@ use crate::readers::mapping::Mappings;
 use crate::readers::source_rows::SourceRows;
 use crate::readers::{selection, unused};
 use crate::scope::Scope;
-use crate::{below, corrections, described, list_settings, lists, premises, register, secrecy, unstated, withdrawals};
+use crate::{corrections, described, list_settings, lists, premises, register, secrecy, unstated, withdrawals};
 use saylau_manifest::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Purpose, RegisterSettings, Settings};
-use saylau_sources::ballots::Scanner;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::{Bytes, Folder, digest};
-use saylau_sources::opening::Wanted;
-
-/// Options for loading an election: threads, scanner, size limit and progress callback.
-#[derive(Clone, Copy)]
-pub struct Options<'a> {
-    /// The number of threads, or `None` for one per core. The result does not depend on this setting.
-    pub threads: Option<usize>,
-    /// The scanner that parses ballot files. The result does not depend on this setting.
-    pub scanner: Scanner,
-    /// The maximum bytes of text per file. Defaults to 512 MiB or, for a compressed file that is streamed (as ballot
-    /// files are), to 250 times its size if that is more.
-    pub max_bytes: Option<u64>,
-    /// A progress callback, called from any thread with the number of bytes read since the last call.
-    pub progress: Option<&'a (dyn Fn(u64) + Sync)>,
-    /// Opens the signed results of lower commissions. By default, an election that has any is an error.
-    pub open_signed: OpenSigned,
-}
-
-impl Default for Options<'_> {
-    fn default() -> Self {
-        Self {
-            threads: None,
-            scanner: Scanner::default(),
-            max_bytes: None,
-            progress: None,
-            open_signed: below::reject_signed,
-        }
-    }
-}
-
-impl Options<'_> {
-    /// Returns a file's opening options with the `max_bytes` limit applied.
-    pub(crate) fn with_limit(&self, opening: &Wanted) -> Wanted {
-        Wanted { max_bytes: self.max_bytes, ..opening.clone() }
-    }
-}
-
-/// Everything read from an election folder: the definition, the counts and the findings.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Loaded {
-    /// The election definition. Constituencies and regions that `election.toml` does not list are taken from the files.
-    pub election: Election,
-    /// The count of each contest, in the same order as `election.contests`. A contest with no counted rows has no
-    /// stations.
-    pub counts: Vec<ContestCount>,
-    /// The rankings of ranked-choice contests, for [`keep_paths`](saylau_tally::law::keep_paths). They are never
-    /// published.
-    pub rankings: Rankings,
-    /// The expected and missing stations of each contest for which they are known.
-    pub expected: Vec<Expected>,
-    /// The candidates of the party lists.
-    pub lists: Vec<PartyList>,
-    /// The figures and acts of lower commissions.
-    pub parts: Parts,
-    /// The earlier results of this election.
-    pub earlier: Option<Earlier>,
-    /// The findings, ordered by file, line and code; those without a location come first.
-    pub findings: Vec<Finding>,
-    /// The rows that were not counted, ordered by file and line.
-    pub set_aside: Vec<SetAside>,
-    /// Every file that was read, ordered by path; the rows of a file that several sources use are counted once.
-    pub sources: Vec<Source>,
-    /// The mappings from input columns to figures, in order of first use by `sources`.
-    pub mappings: Vec<Mapping>,
-    /// The recorded decisions, in the order of `election.toml`.
-    pub decisions: Vec<RecordedDecision>,
-    /// The accepted findings, in the order of `election.toml`; each matches an actual finding.
-    pub acceptances: Vec<Acceptance>,
-    /// The commission that signs the result, if `election.toml` names one.
-    pub commission: Option<Commission>,
-    /// The corrections applied to the counts, in order; `None` if `election.toml` names no corrections file.
-    pub corrections: Option<Vec<Correction>>,
-    /// What a result must hide to keep the ballot secret.
-    pub secrecy: Policy,
-    /// The SHA-256 digest of the record of the result that this one replaces.
-    pub replaces: Option<String>,
-    /// The path and contents of an earlier result's record, if `election.toml` names one.
-    pub previous: Option<(String, Vec<u8>)>,
-    /// The patterns of files in the folder that `election.toml` deliberately does not count.
-    pub ignored: Vec<String>,
-    /// The doubts about the reading that `election.toml` dismisses, such as `name=Kim`.
-    pub confirmed: Vec<String>,
-    /// Whether a counted file is a copy of an `[[original]]`. Only the digests of the two are checked, not that they
-    /// have the same figures.
-    pub counts_copy: bool,
-    /// The text of the lines that findings point at, by (file, line number). Covers the first hundred findings of each
-    /// code, in files that were held in memory.
-    pub lines: BTreeMap<(String, u64), String>,
-}
 
 /// Reads an election folder into counts and findings.
 ///
@@ -139,7 +47,11 @@ pub fn load(dir: &Path, options: &Options) -> Result<Loaded, Error> {
     load_folder(&InputPath::on_disk(dir), options)
 }
 
-#[doc(hidden)]
+/// Like [`load()`], for a folder that may be in memory.
+///
+/// # Errors
+///
+/// Returns an error under the same conditions as [`load()`].
 pub fn load_folder(dir: &InputPath, options: &Options) -> Result<Loaded, Error> {
     with_thread_pool(options, || {
         let folder = Folder::at(dir)?;
@@ -203,8 +115,8 @@ pub fn load_by_profile(
     load_inputs_by_profile(profile, &Store::default().named(files), options)
 }
 
-#[doc(hidden)]
-pub fn load_inputs_by_profile(
+/// Like [`load_by_profile`], for inputs that may be in memory.
+pub(crate) fn load_inputs_by_profile(
     (name, profile): (&str, &[u8]),
     files: &[(InputPath, String)],
     options: &Options,
@@ -295,7 +207,7 @@ fn run_pipeline(
     findings.extend(protocol_contradictions(&scope, &inputs, &assembled)?);
     findings.extend(cross_check::compare(&scope, &inputs, &assembled));
     findings.extend(duplicates::check(&scope, &inputs, &assembled));
-    acts.figures = below::stations::summary(&scope, &inputs, &assembled).unwrap_or_default();
+    acts.figures = crate::part_stations::summary(&scope, &inputs, &assembled).unwrap_or_default();
     sources.extend(inputs.sources(&files, &rows, &selected, &assembled.rows_counted, &assembled.aside));
     add_originals(folder, file, &mut sources)?;
     inputs.reload_for_quoting(&scope, folder, &mut files, &assembled.aside)?;

@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use saylau_i18n::message::say;
+use saylau_ingest::Digests;
 use saylau_ingest::Loaded;
-use saylau_ingest::grouped::Digests;
 use saylau_record::certification::Certification;
 use saylau_sources::input::InputPath;
 
@@ -43,34 +43,6 @@ pub(crate) enum Origin {
 }
 
 impl Election {
-    /// Counts the votes and applies the law.
-    ///
-    /// # Errors
-    ///
-    /// Returns an error if an option is invalid, an input cannot be read or is ambiguous, or the law cannot be applied
-    /// to the count.
-    #[doc(hidden)]
-    pub fn count(&self) -> Result<Counted, Error> {
-        self.count_resolved(&self.resolve()?)
-    }
-
-    /// Like [`count`](Self::count), for a result that will be written to `out`, or next to the first input if `out` is
-    /// `None`. Large files are copied for the election folder while they are being counted.
-    ///
-    /// # Errors
-    ///
-    /// Returns the same errors as [`count`](Self::count).
-    #[doc(hidden)]
-    pub fn count_to_write(&self, out: Option<&Path>) -> Result<Counted, Error> {
-        let resolved = self.resolve()?;
-        let anchor = out
-            .or(resolved.files.first().map(|first| &**first))
-            .filter(|_| matches!(resolved.election_folder(), Ok(None)));
-        let Some(anchor) = anchor else { return self.count_resolved(&resolved) };
-        let folder = anchor.ancestors().skip(1).find(|folder| folder.is_dir()).unwrap_or(Path::new("."));
-        self.count_resolved(&self.resolve_in(resolved.store.clone().copying_to(folder.to_owned()))?)
-    }
-
     fn count_resolved(&self, resolved: &ResolvedElection) -> Result<Counted, Error> {
         let (decided, reading, origin) = match resolved.election_folder()? {
             Some(folder) if resolved.has_options() => resolved.decide_amended(folder)?,
@@ -282,5 +254,35 @@ impl Counted {
     /// Adapts `error` so that it does not refer to an `election.toml` that has not been written.
     pub(crate) fn adapt_error(&self, error: Error) -> Error {
         if self.drafted().is_some() { error.for_unsaved_draft() } else { error }
+    }
+}
+
+/// Methods for the programs of this workspace.
+#[doc(hidden)]
+impl Election {
+    /// Counts the votes and applies the law.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if an option is invalid, an input cannot be read or is ambiguous, or the law cannot be applied
+    /// to the count.
+    pub fn count(&self) -> Result<Counted, Error> {
+        self.count_resolved(&self.resolve()?)
+    }
+
+    /// Like [`count`](Self::count), for a result that will be written to `out`, or next to the first input if `out` is
+    /// `None`. Large files are copied for the election folder while they are being counted.
+    ///
+    /// # Errors
+    ///
+    /// Returns the same errors as [`count`](Self::count).
+    pub fn count_to_write(&self, out: Option<&Path>) -> Result<Counted, Error> {
+        let resolved = self.resolve()?;
+        let anchor = out
+            .or(resolved.files.first().map(|first| &**first))
+            .filter(|_| matches!(resolved.election_folder(), Ok(None)));
+        let Some(anchor) = anchor else { return self.count_resolved(&resolved) };
+        let folder = anchor.ancestors().skip(1).find(|folder| folder.is_dir()).unwrap_or(Path::new("."));
+        self.count_resolved(&self.resolve_in(resolved.store.clone().copying_to(folder.to_owned()))?)
     }
 }

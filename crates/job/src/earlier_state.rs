@@ -1,7 +1,7 @@
 //! Recounts an election folder in the state that it had when a given result was produced.
 
 use saylau_i18n::message::say;
-use saylau_ingest::{Loaded, Options, grouped};
+use saylau_ingest::{Loaded, Options};
 use saylau_record::record::Record;
 use saylau_record::signatures;
 use saylau_sources::folder::Folder;
@@ -53,7 +53,7 @@ impl EarlierState {
             .find(|(_, name)| name == TOML)
             .map_or_else(|| folder.join(TOML), |(path, _)| path.clone());
         let text = toml.read_to_string().map_err(|error| cannot(&say!("read"), &toml, &error))?;
-        Ok(grouped::Digests::Wanted.load(&text, &self.files, options).map_err(|error| error.in_folder(folder))?)
+        Ok(saylau_ingest::Digests::Wanted.load(&text, &self.files, options).map_err(|error| error.in_folder(folder))?)
     }
 }
 

@@ -1,5 +1,6 @@
 //! The [`Election`] builder.
 
+use crate::input::InputKind;
 use std::fmt;
 use std::sync::Arc;
 
@@ -27,22 +28,6 @@ pub struct Election {
     pub(crate) progress: Option<Arc<dyn Fn(u64) + Send + Sync>>,
     /// The error for the first invalid option, reported when the election is read or certified.
     pub(crate) first_error: Option<Message>,
-}
-
-/// The purpose of an input.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum InputKind {
-    Votes,
-    SecondRound,
-    Voters,
-    Candidates,
-    Controls,
-    Corrections,
-    Commission,
-    LowerCommissions,
-    Lists,
-    /// A file that another input or an option refers to.
-    Attachment,
 }
 
 impl Election {
@@ -199,12 +184,6 @@ impl Election {
         self.count()?.into_result()
     }
 
-    #[doc(hidden)]
-    pub fn scanner(mut self, scanner: Scanner) -> Self {
-        self.settings.scanner = scanner;
-        self
-    }
-
     fn add(mut self, kind: InputKind, input: Input) -> Self {
         self.inputs.push((kind, input));
         self
@@ -225,5 +204,14 @@ impl fmt::Debug for Election {
             .field("date", &date)
             .field("inputs", &self.inputs)
             .finish_non_exhaustive()
+    }
+}
+
+/// Methods for the programs of this workspace.
+#[doc(hidden)]
+impl Election {
+    pub fn scanner(mut self, scanner: Scanner) -> Self {
+        self.settings.scanner = scanner;
+        self
     }
 }

@@ -98,27 +98,6 @@ impl Error {
         self.0.reading.as_ref()
     }
 
-    /// Returns the error message without the source line.
-    #[doc(hidden)]
-    pub fn message(&self) -> &Message {
-        &self.0.message
-    }
-
-    /// Returns the underlying error.
-    #[doc(hidden)]
-    pub fn cause(&self) -> &(dyn std::error::Error + Send + Sync + 'static) {
-        self.0.cause.as_ref()
-    }
-
-    /// Returns the election to which the law could not be applied, and its folder.
-    ///
-    /// Its findings may explain the error. For example, excluding a row can change the first-round outcome that a
-    /// runoff depends on.
-    #[doc(hidden)]
-    pub fn undecidable(&self) -> Option<(&Decided, &Path)> {
-        self.0.undecidable.as_ref().map(|(decided, folder)| (decided, folder.as_path()))
-    }
-
     pub(crate) fn undecided(certification: &Certification) -> Self {
         let Certification { findings, acceptances, election, .. } = certification;
         let refusal = Refusal { certification, picture: &|_, _| None, is_drafted: true, reading: &[], next: None };
@@ -235,5 +214,27 @@ impl std::error::Error for Error {
     fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
         // A plain message has no underlying error.
         (!self.cause().is::<Message>()).then_some(self.cause())
+    }
+}
+
+/// Methods for the programs of this workspace.
+#[doc(hidden)]
+impl Error {
+    /// Returns the error message without the source line.
+    pub fn message(&self) -> &Message {
+        &self.0.message
+    }
+
+    /// Returns the underlying error.
+    pub fn cause(&self) -> &(dyn std::error::Error + Send + Sync + 'static) {
+        self.0.cause.as_ref()
+    }
+
+    /// Returns the election to which the law could not be applied, and its folder.
+    ///
+    /// Its findings may explain the error. For example, excluding a row can change the first-round outcome that a
+    /// runoff depends on.
+    pub fn undecidable(&self) -> Option<(&Decided, &Path)> {
+        self.0.undecidable.as_ref().map(|(decided, folder)| (decided, folder.as_path()))
     }
 }

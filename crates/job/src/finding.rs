@@ -44,12 +44,6 @@ impl Finding {
         Self(Repr::LooseEnd(line))
     }
 
-    /// Returns the underlying finding, with its station and figures, or `None` for a loose end.
-    #[doc(hidden)]
-    pub fn of_count(&self) -> Option<&finding::Finding> {
-        if let Repr::Count { finding, .. } = &self.0 { Some(finding) } else { None }
-    }
-
     /// Returns the code under which the findings reference lists this finding, or `loose-end` for unused data.
     pub fn code(&self) -> &str {
         self.of_count().map_or("loose-end", |finding| &finding.code)
@@ -92,5 +86,14 @@ impl Finding {
     fn localise(&self, language: Language) -> Option<FindingMessage<'_>> {
         let Repr::Count { finding, election, .. } = &self.0 else { return None };
         finding_messages(slice::from_ref(finding), &[], Some(election), language).pop()
+    }
+}
+
+/// Methods for the programs of this workspace.
+#[doc(hidden)]
+impl Finding {
+    /// Returns the underlying finding, with its station and figures, or `None` for a loose end.
+    pub fn of_count(&self) -> Option<&finding::Finding> {
+        if let Repr::Count { finding, .. } = &self.0 { Some(finding) } else { None }
     }
 }

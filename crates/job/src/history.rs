@@ -21,8 +21,8 @@ use saylau_tally::mapping::Layout;
 use serde::{Deserialize, Serialize};
 
 use crate::Error;
-use crate::election_folder::TOML;
 use crate::paths::cannot;
+use saylau_manifest::FILE as TOML;
 
 /// The name of the history directory inside an election folder. It is hidden, so file patterns in `election.toml` never
 /// match it.

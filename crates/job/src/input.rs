@@ -41,14 +41,6 @@ impl Input {
     pub fn folder(name: &str, files: Files) -> Self {
         Self::folder_of_ranges(name, files.0)
     }
-
-    /// Creates an input from a folder whose files are read in byte ranges.
-    #[doc(hidden)]
-    pub fn folder_of_ranges(name: &str, files: impl IntoIterator<Item = (String, impl ReadAt + 'static)>) -> Self {
-        let path = PathBuf::from(name);
-        let sources = files.into_iter().map(|(name, source)| (path.join(name), Arc::new(source) as Arc<dyn ReadAt>));
-        Self { contents: Some(sources.collect()), path }
-    }
 }
 
 impl fmt::Debug for Input {
@@ -108,4 +100,31 @@ impl fmt::Debug for Files {
     fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
         formatter.debug_list().entries(self.0.keys()).finish()
     }
+}
+
+/// Methods for the programs of this workspace.
+#[doc(hidden)]
+impl Input {
+    /// Creates an input from a folder whose files are read in byte ranges.
+    pub fn folder_of_ranges(name: &str, files: impl IntoIterator<Item = (String, impl ReadAt + 'static)>) -> Self {
+        let path = PathBuf::from(name);
+        let sources = files.into_iter().map(|(name, source)| (path.join(name), Arc::new(source) as Arc<dyn ReadAt>));
+        Self { contents: Some(sources.collect()), path }
+    }
+}
+
+/// The purpose of an input.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum InputKind {
+    Votes,
+    SecondRound,
+    Voters,
+    Candidates,
+    Controls,
+    Corrections,
+    Commission,
+    LowerCommissions,
+    Lists,
+    /// A file that another input or an option refers to.
+    Attachment,
 }

@@ -59,47 +59,6 @@ impl Question {
             text,
         }
     }
-
-    /// Returns the questions that block `certification`. Findings come first, because correcting the figures may also
-    /// resolve a legal question.
-    #[doc(hidden)]
-    pub fn of_refusal(certification: &Certification) -> Vec<Self> {
-        let mut codes = BTreeSet::new();
-        let distinct: Vec<_> =
-            certification.open_causes().filter(|finding| codes.insert(&finding.code)).cloned().collect();
-        if distinct.is_empty() {
-            return Self::of_results(certification.election, certification.results);
-        }
-        // The command accepts only one `--reason`, so suggest accepting all findings at once.
-        let acceptable = distinct.iter().filter(|finding| !finding.lacks_figures());
-        let accept_options: Vec<String> = acceptable.map(|finding| format!("--accept {}", finding.code)).collect();
-        let meaning = describe_acceptance(certification);
-        let to_question = |(finding, localised): (&saylau_tally::finding::Finding, Finding)| {
-            let (meaning, is_acceptable) = (meaning.clone(), !finding.lacks_figures());
-            let accept_answer = placeholder_answer(&[("accept", &finding.code), ("reason", "TEXT")], meaning.clone());
-            Self {
-                check: None,
-                text: Message::in_each_language(|language| localised.text(language)),
-                answers: is_acceptable.then_some(accept_answer).into_iter().collect(),
-                choose: 1,
-                advice: is_acceptable.then(|| (meaning, format!("{} --reason TEXT", accept_options.join(" ")))),
-            }
-        };
-        distinct.iter().zip(Finding::collect_sorted(&distinct, &[], certification.election)).map(to_question).collect()
-    }
-
-    /// Returns the first unresolved legal question that an option can answer, if any. Lots are applied to ties in
-    /// order, so only one is asked at a time.
-    #[doc(hidden)]
-    pub fn of_results(election: &Election, results: &[ContestResult]) -> Vec<Self> {
-        let mut determinations =
-            results.iter().flat_map(|result| result.determinations.iter().map(move |item| (&result.contest, item)));
-        let first = determinations.find_map(|(contest, determination)| match &determination.outcome {
-            Outcome::Unresolved { question } => Unresolved { election, contest, determination, question }.to_question(),
-            _ => None,
-        });
-        first.into_iter().collect()
-    }
 }
 
 struct Unresolved<'a> {
@@ -197,5 +156,48 @@ impl Unresolved<'_> {
     /// Returns the names of the tied options, spelt as `--lot` accepts them.
     fn tied_names(&self) -> String {
         self.question.among.iter().map(|id| self.name(id, Language::English)).collect::<Vec<_>>().join("; ")
+    }
+}
+
+/// Methods for the programs of this workspace.
+#[doc(hidden)]
+impl Question {
+    /// Returns the questions that block `certification`. Findings come first, because correcting the figures may also
+    /// resolve a legal question.
+    pub fn of_refusal(certification: &Certification) -> Vec<Self> {
+        let mut codes = BTreeSet::new();
+        let distinct: Vec<_> =
+            certification.open_causes().filter(|finding| codes.insert(&finding.code)).cloned().collect();
+        if distinct.is_empty() {
+            return Self::of_results(certification.election, certification.results);
+        }
+        // The command accepts only one `--reason`, so suggest accepting all findings at once.
+        let acceptable = distinct.iter().filter(|finding| !finding.lacks_figures());
+        let accept_options: Vec<String> = acceptable.map(|finding| format!("--accept {}", finding.code)).collect();
+        let meaning = describe_acceptance(certification);
+        let to_question = |(finding, localised): (&saylau_tally::finding::Finding, Finding)| {
+            let (meaning, is_acceptable) = (meaning.clone(), !finding.lacks_figures());
+            let accept_answer = placeholder_answer(&[("accept", &finding.code), ("reason", "TEXT")], meaning.clone());
+            Self {
+                check: None,
+                text: Message::in_each_language(|language| localised.text(language)),
+                answers: is_acceptable.then_some(accept_answer).into_iter().collect(),
+                choose: 1,
+                advice: is_acceptable.then(|| (meaning, format!("{} --reason TEXT", accept_options.join(" ")))),
+            }
+        };
+        distinct.iter().zip(Finding::collect_sorted(&distinct, &[], certification.election)).map(to_question).collect()
+    }
+
+    /// Returns the first unresolved legal question that an option can answer, if any. Lots are applied to ties in
+    /// order, so only one is asked at a time.
+    pub fn of_results(election: &Election, results: &[ContestResult]) -> Vec<Self> {
+        let mut determinations =
+            results.iter().flat_map(|result| result.determinations.iter().map(move |item| (&result.contest, item)));
+        let first = determinations.find_map(|(contest, determination)| match &determination.outcome {
+            Outcome::Unresolved { question } => Unresolved { election, contest, determination, question }.to_question(),
+            _ => None,
+        });
+        first.into_iter().collect()
     }
 }

@@ -1,17 +1,17 @@
 //! Resolves an election's inputs and plans how to read and count them.
 
 use saylau_i18n::message::say;
-use saylau_ingest::grouped::Digests;
+use saylau_ingest::Digests;
 use saylau_ingest::import::{self, ByProfile, DraftChoices, ImportError, Profile, ReadOptions};
 use saylau_ingest::{Loaded, Options};
 use saylau_manifest::manifest::CommissionFormat;
 use saylau_sources::input::{InputPath, Store};
 use saylau_tally::law::Edition;
 
-use crate::election::InputKind;
 use crate::election_folder::TOML;
 use crate::history::in_memory_file;
 use crate::importing::{inspect_files, plan_files, plan_folder};
+use crate::input::InputKind;
 use crate::request::{Controls, Decisions, Hints, Levels, Purpose, Request, Voters};
 use crate::settings::Settings;
 use crate::signed_results::{is_result, results_in};
@@ -99,22 +99,6 @@ impl Election {
         guards::validate_option_combinations(&resolved).map(|()| resolved)
     }
 
-    /// Reads the input files, drafts an election from them and counts it. An election folder is counted as its
-    /// `election.toml` says, unless the purpose is a new draft of its files.
-    ///
-    /// # Errors
-    ///
-    /// Returns an error if an option is invalid, there are no vote files, or an input cannot be read or is ambiguous.
-    #[doc(hidden)]
-    pub fn plan(&self, purpose: Purpose, digests: Digests) -> Result<Planned, Error> {
-        let resolved = self.resolve()?;
-        let is_stored = purpose != Purpose::Draft && resolved.files.iter().any(|path| path.join(TOML).exists());
-        match is_stored.then(|| resolved.election_folder()).transpose()?.flatten() {
-            Some(folder) => resolved.plan_amendment(folder),
-            None => resolved.plan(purpose, digests),
-        }
-    }
-
     /// Returns how the files of votes are read and the questions about their columns, without counting them. Election
     /// folders and signed results are skipped.
     ///
@@ -132,18 +116,6 @@ impl Election {
             return Ok(Default::default());
         }
         Ok(inspect_files(&Request { paths: &files, ..request })?)
-    }
-
-    /// Returns the options that specify what is elected.
-    #[doc(hidden)]
-    pub fn choices(&self) -> &DraftChoices {
-        &self.settings.choices
-    }
-
-    /// Returns `true` if any option describes the election or its files, or if the options are invalid.
-    #[doc(hidden)]
-    pub fn is_said(&self) -> bool {
-        self.resolve().ok().is_none_or(|resolved| resolved.has_options())
     }
 }
 
@@ -266,5 +238,34 @@ impl ResolvedElection<'_> {
             Err(ImportError::File(error)) => Err(self.attribute_error(*error).into()),
             Err(error) => Err(error.into()),
         }
+    }
+}
+
+/// Methods for the programs of this workspace.
+#[doc(hidden)]
+impl Election {
+    /// Reads the input files, drafts an election from them and counts it. An election folder is counted as its
+    /// `election.toml` says, unless the purpose is a new draft of its files.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if an option is invalid, there are no vote files, or an input cannot be read or is ambiguous.
+    pub fn plan(&self, purpose: Purpose, digests: Digests) -> Result<Planned, Error> {
+        let resolved = self.resolve()?;
+        let is_stored = purpose != Purpose::Draft && resolved.files.iter().any(|path| path.join(TOML).exists());
+        match is_stored.then(|| resolved.election_folder()).transpose()?.flatten() {
+            Some(folder) => resolved.plan_amendment(folder),
+            None => resolved.plan(purpose, digests),
+        }
+    }
+
+    /// Returns the options that specify what is elected.
+    pub fn choices(&self) -> &DraftChoices {
+        &self.settings.choices
+    }
+
+    /// Returns `true` if any option describes the election or its files, or if the options are invalid.
+    pub fn is_said(&self) -> bool {
+        self.resolve().ok().is_none_or(|resolved| resolved.has_options())
     }
 }

@@ -48,13 +48,6 @@ impl Question {
     pub fn choose(&self) -> usize {
         self.choose
     }
-
-    /// Returns the question followed by an invocation of `command` that answers it, if there is one.
-    #[doc(hidden)]
-    pub fn advice(&self, command: &str) -> Option<Message> {
-        let (text, options) = self.advice.as_ref()?;
-        Some(Message::in_each_language(|language| format!("{}: saylau {command} {options}", text.get(language))))
-    }
 }
 
 impl From<&import::Question> for Question {
@@ -102,5 +95,15 @@ impl Answer {
     pub(crate) fn placeholder_error(&self) -> Option<Message> {
         let (name, value) = &self.options[self.placeholder?];
         Some(say!("the answer --{name} {value} has a placeholder; set this option to an actual value"))
+    }
+}
+
+/// Methods for the programs of this workspace.
+#[doc(hidden)]
+impl Question {
+    /// Returns the question followed by an invocation of `command` that answers it, if there is one.
+    pub fn advice(&self, command: &str) -> Option<Message> {
+        let (text, options) = self.advice.as_ref()?;
+        Some(Message::in_each_language(|language| format!("{}: saylau {command} {options}", text.get(language))))
     }
 }

@@ -60,12 +60,6 @@ impl Column {
     pub fn samples(&self) -> &[String] {
         &self.reading.samples
     }
-
-    /// Returns `true` if the role was inferred rather than stated.
-    #[doc(hidden)]
-    pub fn is_guessed(&self) -> bool {
-        self.reading.is_inferred
-    }
 }
 
 impl From<&import::Reading> for Reading {
@@ -93,23 +87,6 @@ impl From<&import::Reading> for Reading {
 }
 
 impl Reading {
-    #[doc(hidden)]
-    pub fn of(plan: &Plan) -> Self {
-        let privacy_note = say!(
-            "The election folder shows how each person voted, so do not publish it. The result does not name any voter."
-        );
-        let counted = plan.count.as_ref().map_or_default(Self::from_loaded);
-        let described = Self::from(&plan.reading);
-        Self {
-            notes: plan.names_voters.then_some(privacy_note).into_iter().collect(),
-            is_closed: plan.is_closed.filter(|_| plan.count.is_ok()),
-            loose_ends: counted.loose_ends.into_iter().chain(described.loose_ends).collect(),
-            names_voters: plan.names_voters,
-            papers: counted.papers,
-            ..described
-        }
-    }
-
     /// Creates a reading with only the ballot papers and warnings of `loaded`. This is sufficient for a stored
     /// election, whose columns are defined in `election.toml`.
     pub(crate) fn from_loaded(Loaded { election, counts, findings, secrecy, .. }: &Loaded) -> Self {
@@ -164,21 +141,47 @@ impl Reading {
     pub fn lines(&self, language: Language) -> Vec<&str> {
         self.lines.iter().map(|line| line.get(language)).collect()
     }
+}
+
+/// Methods for the programs of this workspace.
+#[doc(hidden)]
+impl Column {
+    /// Returns `true` if the role was inferred rather than stated.
+    pub fn is_guessed(&self) -> bool {
+        self.reading.is_inferred
+    }
+}
+
+/// Methods for the programs of this workspace.
+#[doc(hidden)]
+impl Reading {
+    pub fn of(plan: &Plan) -> Self {
+        let privacy_note = say!(
+            "The election folder shows how each person voted, so do not publish it. The result does not name any voter."
+        );
+        let counted = plan.count.as_ref().map_or_default(Self::from_loaded);
+        let described = Self::from(&plan.reading);
+        Self {
+            notes: plan.names_voters.then_some(privacy_note).into_iter().collect(),
+            is_closed: plan.is_closed.filter(|_| plan.count.is_ok()),
+            loose_ends: counted.loose_ends.into_iter().chain(described.loose_ends).collect(),
+            names_voters: plan.names_voters,
+            papers: counted.papers,
+            ..described
+        }
+    }
 
     /// Returns a short summary of the reading, for display above a result.
-    #[doc(hidden)]
     pub fn in_short(&self) -> &[Message] {
         &self.summary
     }
 
     /// Returns notes to show when the election folder is written, such as that its files are private.
-    #[doc(hidden)]
     pub fn notes(&self) -> &[Message] {
         &self.notes
     }
 
     /// Returns whether every contest has an explicit ballot paper, or `None` if the inputs are not ballots.
-    #[doc(hidden)]
     pub fn is_closed(&self) -> Option<bool> {
         self.is_closed
     }

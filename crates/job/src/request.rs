@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, say};
+use saylau_ingest::Digests;
 use saylau_ingest::Options;
 use saylau_ingest::checks::Check;
-use saylau_ingest::grouped::Digests;
 use saylau_ingest::import::{Answer, Argument, DraftChoices, ImportError, Question, ReadOptions, joined, words};
 use saylau_manifest::manifest::{CommissionFormat, LawFormat, unspanned};
 use saylau_sources::input::InputPath;

@@ -97,26 +97,6 @@ impl ElectionResult {
         self.election_paths()?.into_iter().map(read).collect()
     }
 
-    /// Like [`election_files`](Self::election_files), but returns each file's location and name instead of its
-    /// contents.
-    ///
-    /// # Errors
-    ///
-    /// Returns an error if the election folder or its history cannot be read.
-    #[doc(hidden)]
-    pub fn election_paths(&self) -> Result<Vec<(InputPath, String)>, Error> {
-        let files = match &self.counted.origin {
-            Origin::Amended(_, planned, _) | Origin::Drafted(_, planned, _) => planned.files(),
-            Origin::Stored(folder) => {
-                Folder::at(folder)?.matching("**")?.into_iter().map(|name| (folder.join(&name), name)).collect()
-            }
-        };
-        let earlier = self.counted.stored_folder().as_ref().map(History::load).transpose()?;
-        let mut history = self.counted.extend_history(earlier.unwrap_or_default())?;
-        history.add_result(self.documents.record());
-        Ok([files, history.files()].concat())
-    }
-
     /// Writes the result to `folder`, like `saylau certify --out`. Either the whole result is written or none of it is.
     ///
     /// If the election has no folder on disk, one named `NAME-election` is created next to the result. Otherwise, the
@@ -136,13 +116,62 @@ impl ElectionResult {
         self.write_signed(folder.as_ref(), &[]).map(drop)
     }
 
+    /// Returns the error for two results that merge stations differently. Comparing them would reveal the figures that
+    /// each hides, so all results of an election must merge the same stations.
+    fn disclosure_error(&self, out: &Path, disclosed: &Disclosed) -> Error {
+        let (out, together) = (out.display(), &self.counted.decided.loaded.secrecy.together);
+        let stations = disclosed.stations.iter().map(ToString::to_string).collect::<Vec<_>>().join("`, `");
+        let merges = !self.documents.record().secrecy.merged.is_empty() || self.counted.merges_small == Some(true);
+        let is_late = merges && disclosed.together.iter().all(|list| together.contains(list));
+        let remedy = if is_late {
+            say!(
+                "its protocol arrived after the neighbouring stations were published, so its figures could be deduced however it is merged now: leave the protocol out until there are other new stations to merge it with"
+            )
+        } else {
+            say!(
+                "merge the same stations as that result: write `together = {list}` under [secrecy] in election.toml, and certify with --merge-small",
+                list = serde_json::json!(disclosed.together).to_string()
+            )
+        };
+        Error::from(say!(
+            "the result in {out} and this one together would reveal how station `{stations}` voted, so nothing was written; {remedy}; if that result was never published, move it elsewhere")).with_needs_toml(!is_late)
+    }
+}
+
+impl fmt::Debug for ElectionResult {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.debug_tuple("ElectionResult").field(&self.headline(Language::English)).finish()
+    }
+}
+
+/// Methods for the programs of this workspace.
+#[doc(hidden)]
+impl ElectionResult {
+    /// Like [`election_files`](Self::election_files), but returns each file's location and name instead of its
+    /// contents.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the election folder or its history cannot be read.
+    pub fn election_paths(&self) -> Result<Vec<(InputPath, String)>, Error> {
+        let files = match &self.counted.origin {
+            Origin::Amended(_, planned, _) | Origin::Drafted(_, planned, _) => planned.files(),
+            Origin::Stored(folder) => {
+                Folder::at(folder)?.matching("**")?.into_iter().map(|name| (folder.join(&name), name)).collect()
+            }
+        };
+        let earlier = self.counted.stored_folder().as_ref().map(History::load).transpose()?;
+        let mut history = self.counted.extend_history(earlier.unwrap_or_default())?;
+        history.add_result(self.documents.record());
+        Ok([files, history.files()].concat())
+    }
+
     /// Like [`write_to`](Self::write_to), but also signs the result with the private keys at the paths in `keys`.
     ///
     /// # Errors
     ///
     /// Returns the errors of [`write_to`](Self::write_to), or an error if the election has no commission or a key
     /// cannot be used to sign for it.
-    #[doc(hidden)]
     pub fn write_signed(&self, out: &Path, keys: &[PathBuf]) -> Result<Written, Error> {
         let Self { counted, documents } = self;
         documents.may_write(out)?;
@@ -179,40 +208,11 @@ impl ElectionResult {
         Ok(Written { folder: written.folder, signed, kept: written.kept })
     }
 
-    #[doc(hidden)]
     pub fn counted(&self) -> &Counted {
         &self.counted
     }
 
-    #[doc(hidden)]
     pub fn documents(&self) -> &Documents {
         &self.documents
-    }
-
-    /// Returns the error for two results that merge stations differently. Comparing them would reveal the figures that
-    /// each hides, so all results of an election must merge the same stations.
-    fn disclosure_error(&self, out: &Path, disclosed: &Disclosed) -> Error {
-        let (out, together) = (out.display(), &self.counted.decided.loaded.secrecy.together);
-        let stations = disclosed.stations.iter().map(ToString::to_string).collect::<Vec<_>>().join("`, `");
-        let merges = !self.documents.record().secrecy.merged.is_empty() || self.counted.merges_small == Some(true);
-        let is_late = merges && disclosed.together.iter().all(|list| together.contains(list));
-        let remedy = if is_late {
-            say!(
-                "its protocol arrived after the neighbouring stations were published, so its figures could be deduced however it is merged now: leave the protocol out until there are other new stations to merge it with"
-            )
-        } else {
-            say!(
-                "merge the same stations as that result: write `together = {list}` under [secrecy] in election.toml, and certify with --merge-small",
-                list = serde_json::json!(disclosed.together).to_string()
-            )
-        };
-        Error::from(say!(
-            "the result in {out} and this one together would reveal how station `{stations}` voted, so nothing was written; {remedy}; if that result was never published, move it elsewhere")).with_needs_toml(!is_late)
-    }
-}
-
-impl fmt::Debug for ElectionResult {
-    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
-        formatter.debug_tuple("ElectionResult").field(&self.headline(Language::English)).finish()
     }
 }

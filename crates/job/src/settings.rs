@@ -16,7 +16,7 @@ use saylau_tally::{Kind, Rule};
 use serde::de::DeserializeOwned;
 
 use crate::decided::edition_named;
-use crate::election::InputKind;
+use crate::input::InputKind;
 use crate::request::{Controls, Decisions, Hints, Voters};
 
 /// All settings of an election other than its inputs.

@@ -61,18 +61,13 @@ use toml::value::Datetime;
 
 pub use self::commission::StatedKey;
 pub use self::described::{Description, Lines, Rule};
-#[doc(hidden)]
 pub use self::earlier::earlier_toml;
 use self::format::BelowFormat;
 pub use self::format::CalendarFormat;
-#[doc(hidden)]
 pub use self::format::Original;
 pub use self::format::{Assumption, DelimiterFormat, Purpose, WithoutContest};
-#[doc(hidden)]
 pub use self::levels::{LowerCommission, PartSettings};
-#[doc(hidden)]
 pub use self::list_settings::StatedLists;
-#[doc(hidden)]
 pub use self::premises::{ControlFigures, Premises};
 pub use self::revision::{ElectionFlags, PartFlags, SourceFlags};
 pub use self::sources::{
@@ -216,38 +211,32 @@ impl ElectionFile {
     }
 
     /// The check and the text of each `[[warning]]`, once the settings have been read.
-    #[doc(hidden)]
     pub fn warnings(&self) -> &[(Option<Id>, Text)] {
         self.warnings.get().map_or(&[], Vec::as_slice)
     }
 
     /// The facts that the result tells right below its outcome, once the settings are read.
-    #[doc(hidden)]
     pub fn notices(&self) -> &[Text] {
         self.notices.get().map_or(&[], Vec::as_slice)
     }
 
     /// Its `[[original]]` tables, once its settings have been read.
-    #[doc(hidden)]
     pub fn originals(&self) -> &[Original] {
         self.originals.get().map_or(&[], Vec::as_slice)
     }
 
     /// Whether a total row may agree with the corrected figures instead of the written ones, once its settings have
     /// been read.
-    #[doc(hidden)]
     pub fn settles_totals(&self) -> bool {
         self.settles_totals.get() == Some(&true)
     }
 
     /// What each contest says of figures that the files do not state, once its settings have been read.
-    #[doc(hidden)]
     pub fn unstated(&self) -> &[Unstated] {
         self.unstated.get().map_or(&[], Vec::as_slice)
     }
 
     /// What the result rests on besides its files. Read the settings first.
-    #[doc(hidden)]
     pub fn premises(&self) -> &Premises {
         self.premises.get_or_init(Premises::default)
     }

@@ -99,26 +99,20 @@ pub struct BallotRules {
     /// The columns in each of whose values the ballot numbers begin anew.
     pub within: Vec<Spanned<ColumnName>>,
     /// Other spellings of stations, constituencies and regions, each with the name that it means.
-    #[doc(hidden)]
     pub places: BTreeMap<String, String>,
     /// Whether ballot numbers are compared although voters are.
-    #[doc(hidden)]
     pub distinct_numbers: bool,
-    /// The choices of an export or a form that are none: those of a blank ballot, and of a spoilt one.
-    #[doc(hidden)]
+    /// The choices of an export or a form that mark a blank ballot.
     pub blank: Vec<String>,
-    #[doc(hidden)]
+    /// The choices of an export or a form that mark a spoilt ballot.
     pub invalid: Vec<String>,
     /// The behaviour that the `revision` of an export, a form or a described table selects.
     pub flags: SourceFlags,
     /// The cells that a row needs, if it may lack the last ones or have further ones that are empty.
-    #[doc(hidden)]
     pub min_cells: Option<usize>,
     /// Whether these are protocols of other stations than the ballots of their contest.
-    #[doc(hidden)]
     pub beside_ballots: bool,
     /// What the columns hold, where the ballots are the answers of a form.
-    #[doc(hidden)]
     pub form: Option<Form>,
 }
 

@@ -13,7 +13,6 @@ use super::format::ContestFormat;
 use saylau_tally::Kind;
 
 /// What one contest says of figures that its files do not state.
-#[doc(hidden)]
 #[non_exhaustive]
 #[derive(Default)]
 pub struct Unstated {

@@ -66,7 +66,6 @@ impl Below {
     /// # Errors
     ///
     /// Returns a blocking finding if the record is malformed, inconsistent or from a newer release that cannot be read.
-    #[doc(hidden)]
     pub fn read(path: &str, record: &[u8]) -> Result<Record, Box<Finding>> {
         reading::read(record).map_err(|unread| match unread {
             Unread::Later(program) => Box::new(rejection(Code::BelowLater, path).with("program", Value::Text(program))),
@@ -85,7 +84,6 @@ impl Below {
     ///
     /// Returns a blocking finding if the result is from another commission, lacks signatures, was altered, is not final
     /// or contains merged stations.
-    #[doc(hidden)]
     pub fn of_record(given: &Given, record: &Record) -> Result<Self, Box<Finding>> {
         let reject = |code: Code| rejection(code, given.path);
         let altered = |difference: &Difference| Err(differs(Code::BelowAltered, given.path, difference));
@@ -130,7 +128,6 @@ impl Below {
     /// # Errors
     ///
     /// Returns a blocking finding if another edition was used.
-    #[doc(hidden)]
     pub fn under_law_in_force(self, record: &Record) -> Result<Self, Box<Finding>> {
         if record.is_what_if() { Err(Box::new(rejection(Code::BelowNotFinal, &self.path))) } else { Ok(self) }
     }
@@ -157,7 +154,6 @@ fn rejection(code: Code, path: &str) -> Finding {
 ///
 /// The finding stores the English text of `difference`. Rewording such a text makes `verify --inputs` fail for
 /// provisional results that already contain it.
-#[doc(hidden)]
 pub fn differs(code: Code, path: &str, difference: &Difference) -> Box<Finding> {
     Box::new(rejection(code, path).with("difference", Value::Text(difference.to_string())))
 }

@@ -56,7 +56,6 @@ impl Bundle {
     }
 
     /// Like [`seal`](Self::seal), but also lists the name and digest of a file that is not held in memory.
-    #[doc(hidden)]
     pub fn seal_with(
         form: &'static Form,
         mut files: Vec<(&'static str, Vec<u8>)>,

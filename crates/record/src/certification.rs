@@ -102,7 +102,6 @@ impl Certification<'_> {
 
     /// Returns the open findings, except those caused by another, such as a contest that is empty because its rows were
     /// rejected.
-    #[doc(hidden)]
     pub fn open_causes(&self) -> impl Iterator<Item = &Finding> {
         self.open_findings().filter(|finding| !finding.is_caused_by(self.open_findings()))
     }

@@ -93,7 +93,6 @@ impl Corrections {
     /// # Errors
     ///
     /// Returns [`Error::Document`] if `edition` is `None` or the corrections are inconsistent with the sums.
-    #[doc(hidden)]
     pub fn by(
         corrections: &[Correction],
         election: &Election,

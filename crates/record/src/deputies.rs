@@ -5,8 +5,8 @@ use saylau_tally::law::deputies::ListDeputies;
 use saylau_tally::text::Id;
 
 use crate::difference::{Difference, difference};
-use crate::reading::PROGRAM;
 use crate::record::Record;
+use crate::release::PROGRAM;
 
 impl Record {
     /// Returns the deputies of a list, if it won seats and the record has candidates of lists.

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_tally::accounts::Accounts;
+use saylau_tally::count::Accounts;
 use saylau_tally::count::{ContestCount, Count, Figure};
 use saylau_tally::secrecy::told;
 use saylau_tally::text::Id;

@@ -3,7 +3,7 @@
 use std::io;
 use std::path::PathBuf;
 
-use crate::reading::PROGRAM;
+use crate::release::PROGRAM;
 use saylau_i18n::message::{Message, ToMessage};
 
 /// An error that occurred while reading or writing a result.

@@ -13,8 +13,8 @@ use saylau_tally::secrecy::HIGHEST_BOUND;
 use saylau_tally::text::{Id, is_control};
 
 use crate::difference::{Difference, difference};
-use crate::reading::PROGRAM;
 use crate::record::Record;
+use crate::release::PROGRAM;
 use crate::secrecy::DEFINITION;
 use crate::{deputies, mappings, parts, signers};
 

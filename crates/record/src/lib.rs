@@ -26,7 +26,7 @@ pub mod bundle;
 pub mod canonical;
 pub mod cell;
 pub mod certification;
-pub mod closeness;
+mod closeness;
 pub mod corrections;
 mod deputies;
 pub mod difference;
@@ -35,17 +35,13 @@ pub mod disclosure;
 pub mod error;
 pub mod fit;
 pub mod known;
-#[doc(hidden)]
 pub mod left_behind;
-pub mod mappings;
+mod mappings;
 pub mod merge;
 mod migration;
-#[doc(hidden)]
 pub mod openssh;
 pub mod overwrite;
-#[doc(hidden)]
 pub mod parts;
-#[doc(hidden)]
 pub mod places;
 pub mod previous;
 pub mod private_key;
@@ -56,7 +52,7 @@ pub mod put_files;
 pub mod reading;
 pub mod record;
 pub mod rejected_csv;
-#[doc(hidden)]
+pub mod release;
 pub mod replaced;
 pub mod result_file;
 pub mod results_csv;

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::base64;
-use saylau_tally::accounts::Accounts;
+use saylau_tally::count::Accounts;
 use saylau_tally::count::{Account, Count, Figure};
 use saylau_tally::text::Id;
 

@@ -4,6 +4,7 @@
 //! new `format` number if an earlier release could misread it. Only the parsed value is migrated; the signed file is
 //! never modified.
 
+use crate::release::{PROGRAM, is_later};
 use std::path::PathBuf;
 
 use saylau_i18n::message::ToMessage;
@@ -17,9 +18,6 @@ use crate::digest;
 use crate::error::Error;
 use crate::fit;
 use crate::migration::migrate_election;
-
-/// The name and version of this program, as written in results.
-pub const PROGRAM: &str = concat!("saylau ", env!("CARGO_PKG_VERSION"));
 
 /// A record that is stored as a file in a result.
 pub trait Stored: Serialize + DeserializeOwned {
@@ -127,33 +125,9 @@ pub fn election<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Election, 
     Election::deserialize(value).map_err(D::Error::custom)
 }
 
-/// Returns `true` if `name` has the same prefix as `other` and a higher version. Names look like `saylau 0.10.0` or
-/// `saylau-record-2`.
-pub fn is_later(name: &str, other: &str) -> bool {
-    fn split_version(name: &str) -> (&str, Vec<u64>) {
-        let prefix = name.trim_end_matches(|c: char| c.is_ascii_digit() || c == '.');
-        let numbers = name[prefix.len()..].split('.').map(|part| part.parse().unwrap_or(u64::MAX));
-        (prefix, numbers.collect())
-    }
-    let (name, other) = (split_version(name), split_version(other));
-    name.0 == other.0 && name.1 > other.1
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn compares_versions_numerically() {
-        for (later, earlier) in [
-            ("saylau 0.10.0", "saylau 0.9.9"),
-            ("saylau 1.0.0", "saylau 0.10.0"),
-            ("saylau-record-10", "saylau-record-9"),
-        ] {
-            assert!(is_later(later, earlier) && !is_later(earlier, later) && !is_later(later, later), "{later}");
-        }
-        assert!(!is_later("other 9.0.0", "saylau 0.1.0") && !is_later("saylau-vote-record-2", "saylau-record-1"));
-    }
 
     #[test]
     fn migrates_embedded_election_from_first_release() {

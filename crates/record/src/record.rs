@@ -41,7 +41,6 @@ pub use crate::migration::notes::was_note;
 pub const LISTED: usize = 100;
 
 /// The findings that a record lists even beyond [`LISTED`], because readers must always see them.
-#[doc(hidden)]
 pub const ALWAYS_LISTED: [Code; 8] = [
     Code::BallotPaperAssumed,
     Code::BallotsNotNumbered,
@@ -197,7 +196,6 @@ pub struct Edition {
 
 impl Edition {
     /// Returns the built-in edition with this name, as the release that wrote the record applied it.
-    #[doc(hidden)]
     pub fn law(&self) -> Option<&'static law::Edition> {
         if self.is_former { law::Edition::former(&self.name) } else { law::Edition::named(&self.name) }
     }
@@ -282,7 +280,6 @@ pub struct Digests {
 
 impl Record {
     /// Returns the listed findings with the given code.
-    #[doc(hidden)]
     pub fn listed(&self, code: Code) -> impl Iterator<Item = &Finding> {
         self.findings.listed.iter().map(|listed| &listed.finding).filter(move |finding| finding.code == code)
     }

@@ -49,7 +49,6 @@ pub fn write(
 /// # Errors
 ///
 /// Returns the same errors as [`write()`], and any error from `out`.
-#[doc(hidden)]
 pub fn write_in_pieces(
     election: &Election,
     counts: &[impl Borrow<ContestCount>],

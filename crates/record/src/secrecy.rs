@@ -13,8 +13,8 @@ use saylau_tally::outcome::Value;
 use saylau_tally::secrecy::{Merging, told};
 use saylau_tally::text::Id;
 
-use crate::reading::is_later;
 use crate::record::Record;
+use crate::release::is_later;
 
 /// The measures that protect ballot secrecy at small stations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -222,7 +222,6 @@ impl SignatureFiles {
     }
 
     /// Like [`read`](Self::read), but takes the names and contents of files in memory.
-    #[doc(hidden)]
     pub fn of_files<'f>(files: impl IntoIterator<Item = (&'f str, &'f [u8])>) -> Self {
         let file = |(name, bytes): (&str, &[u8])| {
             (sanitise_name(name), (is_safe_name(name) && bytes.len() as u64 <= MAX_FILE_SIZE).then(|| bytes.to_vec()))

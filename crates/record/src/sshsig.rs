@@ -69,7 +69,6 @@ pub fn sign(key: &PrivateKey, namespace: &str, message: &[u8]) -> Option<Vec<u8>
 /// # Errors
 ///
 /// Returns an error if the signature is malformed.
-#[doc(hidden)]
 pub fn as_openssh_writes(file: &[u8]) -> Result<Vec<u8>, Flaw> {
     armor(&parse(file)?).ok_or_else(malformed)
 }

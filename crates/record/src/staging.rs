@@ -14,11 +14,9 @@ use tempfile::TempDir;
 
 use crate::error::Error;
 use crate::windows::open_lock_file;
-#[doc(hidden)]
 pub use crate::windows::rename;
 
 /// The prefix of staging folder names.
-#[doc(hidden)]
 pub const PREFIX: &str = ".saylau-new-";
 
 /// A temporary folder next to the target. It is deleted with its contents on drop.

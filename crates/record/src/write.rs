@@ -11,7 +11,7 @@ use crate::bundle::{Bundle, Form};
 use crate::error::Error;
 use crate::left_behind::is_left_behind;
 use crate::overwrite::Overwrite;
-use crate::reading::is_later;
+use crate::release::is_later;
 use crate::result_file::result_file;
 use crate::staging::{Staging, failed, hold, overtaken, parent, put, sync_folder, write_file};
 use crate::{digest, signatures};
@@ -31,14 +31,15 @@ pub struct Written {
 }
 
 /// A callback that receives the contents of a file in chunks.
-#[doc(hidden)]
 pub type Pieces<'p> = &'p mut dyn FnMut(&[u8]) -> Result<(), Error>;
 
 /// A file that is generated while it is written, because it may be too large to keep in memory.
-#[doc(hidden)]
 pub struct Streamed<'s> {
+    /// The name of the file.
     pub name: &'static str,
+    /// Its SHA-256 digest.
     pub sha256: &'s str,
+    /// Produces its contents.
     pub make: &'s dyn Fn(Pieces) -> Result<(), Error>,
 }
 
@@ -64,7 +65,6 @@ impl Bundle {
     ///
     /// Returns an error if `out` has no final name component, cannot be read, is a signed result, or contains anything
     /// other than a result of this kind.
-    #[doc(hidden)]
     pub fn replaces(&self, out: &Path) -> Result<bool, Error> {
         // Replacing a path such as `.` would leave the user's shell in a deleted folder.
         if out.file_name().is_none() {
@@ -90,7 +90,6 @@ impl Bundle {
     ///
     /// Returns the same errors as [`write`](Self::write), and any error from `decide` or from generating the streamed
     /// file.
-    #[doc(hidden)]
     pub fn write_with(
         &self,
         out: &Path,

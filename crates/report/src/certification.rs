@@ -4,8 +4,8 @@ use saylau_ingest::Decided;
 use saylau_record::certification::Certification;
 use saylau_record::error::Error;
 use saylau_record::previous::Previous;
-use saylau_record::reading::PROGRAM;
 use saylau_record::record::Edition;
+use saylau_record::release::PROGRAM;
 
 /// Returns the input for certifying an election, or for publishing a provisional result if `provisional` is set.
 /// `previous` is the result of an earlier election to compare with.

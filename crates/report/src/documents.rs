@@ -66,7 +66,6 @@ pub struct Documents {
 const RESULTS: &str = "results.csv";
 
 /// Shared ownership of an election's counts.
-#[doc(hidden)]
 pub type SharedCounts = Arc<dyn AsRef<[ContestCount]> + Send + Sync + RefUnwindSafe>;
 
 /// The data from which `results.csv` is rendered on demand. Keeping its text would double the memory use of a national
@@ -134,7 +133,6 @@ impl Documents {
     /// # Errors
     ///
     /// Returns the same errors as [`of`](Self::of).
-    #[doc(hidden)]
     pub fn sharing(certification: &Certification, shared: Option<SharedCounts>) -> Result<Self, Error> {
         let policy = &certification.secrecy;
         let (counts, merged) = rows_to_publish(certification, ordered_counts(certification)?)?;
@@ -474,7 +472,6 @@ impl Documents {
     /// # Errors
     ///
     /// Returns an error if `out` cannot be read or contains anything other than an unsigned result of the same election.
-    #[doc(hidden)]
     pub fn may_write(&self, out: &Path) -> Result<(), Error> {
         self.bundle.replaces(out)?;
         overwrite::decide(out, &self.record).map(drop)

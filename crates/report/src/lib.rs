@@ -23,7 +23,7 @@
 //! # Other documents
 //!
 //! [`Documents`] contains the files of a result. [`protocol_page`] renders the protocol that a commission signs, and
-//! [`export`](fn@export) writes tables for other programs. The `render_*` functions return text for a terminal.
+//! [`export`](fn@export) writes tables for other programs.
 
 #![forbid(unsafe_code)]
 #![warn(clippy::missing_errors_doc)]
@@ -55,47 +55,47 @@ mod view;
 mod vote_record;
 mod votes_csv;
 
-pub use certification::certification;
 pub use certify::{CertifyError, Report, certify};
-pub use comparison::{
-    ComparedContest, ComparedFigure, ComparedFigures, ComparedFinding, ComparedOutcome, ComparedResult, Comparison,
-    Presence, compare,
-};
-pub use documents::{Documents, write};
-pub use export::{export, export_at, rctab_summaries};
-pub use html::audit_slips;
-#[doc(hidden)]
-pub use observed::Observation;
+pub use documents::Documents;
+pub use export::export;
 #[cfg(feature = "pdf")]
 pub use pdf::protocol_pdf;
 pub use protocol::protocol_page;
 pub use saylau_ingest::{Column, ContestKind, Count, CsvFile, CustomRule, Date, Import, Verdict};
 pub use saylau_record::record::Record;
 pub use saylau_tally::text::Language;
-pub use shell::shell_word;
-pub use signing::{SignWith, Signed, ToSign, write_page};
-pub use terminal::audit::{render_audit, render_audit_plan, render_audit_stations};
-pub use terminal::comparison::render_comparison;
-pub use terminal::eligibility::{Examined, eligibility_csv, render_eligibility};
-pub use terminal::messages::{FindingMessage, OpenQuestion, finding_messages, open_questions};
-#[doc(hidden)]
-pub use terminal::observed::render_observation;
-pub use terminal::proof::{proof_page, render_disproved, render_proved};
-#[doc(hidden)]
-pub use terminal::refusal::Refusal;
-pub use terminal::refusal::{SnippetRenderer, render_doubts, render_refusal, render_refusal_with, render_warnings};
-pub use terminal::signatures::{render_commission, render_signed, render_to_sign};
-#[doc(hidden)]
-pub use terminal::summary::{Origin, Summary, protocol_command, who_won};
-pub use terminal::summary::{render_signed_text, render_text};
-#[doc(hidden)]
-pub use terminal::table::Rows;
-pub use terminal::verification::render_verification;
-#[doc(hidden)]
-pub use verify::Unverified;
 pub use verify::{Check, CheckKind, Status, Verification, verify};
-pub use verify_audit::{AuditVerification, SLIPS, is_audit, load_for_audit, verify_audit};
-pub use verify_vote::{is_vote, verify_vote};
+
+// For the other crates of this workspace.
 #[doc(hidden)]
-pub use view::live_count::{Race, RaceLine, Rest, races};
-pub use vote_record::{Vote, VoteDigests, VoteDocuments, VoteRecord};
+pub use self::{
+    certification::certification,
+    comparison::{
+        ComparedContest, ComparedFigure, ComparedFigures, ComparedFinding, ComparedOutcome, ComparedResult, Comparison,
+        Presence, compare,
+    },
+    documents::write,
+    export::{export_at, rctab_summaries},
+    html::audit_slips,
+    observed::Observation,
+    shell::shell_word,
+    signing::{SignWith, Signed, ToSign, write_page},
+    terminal::audit::{render_audit, render_audit_plan, render_audit_stations},
+    terminal::comparison::render_comparison,
+    terminal::eligibility::{Examined, eligibility_csv, render_eligibility},
+    terminal::messages::{FindingMessage, OpenQuestion, finding_messages, open_questions},
+    terminal::observed::render_observation,
+    terminal::proof::{proof_page, render_disproved, render_proved},
+    terminal::refusal::Refusal,
+    terminal::refusal::{SnippetRenderer, render_doubts, render_refusal, render_refusal_with, render_warnings},
+    terminal::signatures::{render_commission, render_signed, render_to_sign},
+    terminal::summary::{Origin, Summary, protocol_command, who_won},
+    terminal::summary::{render_signed_text, render_text},
+    terminal::table::Rows,
+    terminal::verification::render_verification,
+    verify::Unverified,
+    verify_audit::{AuditVerification, SLIPS, is_audit, load_for_audit, verify_audit},
+    verify_vote::{is_vote, verify_vote},
+    view::live_count::{Race, RaceLine, Rest, races},
+    vote_record::{Vote, VoteDigests, VoteDocuments, VoteRecord},
+};

@@ -65,7 +65,7 @@ impl Sample {
             mappings: &self.mappings,
             decisions: &self.decisions,
             provisional: self.provisional,
-            program: saylau_record::reading::PROGRAM.to_owned(),
+            program: saylau_record::release::PROGRAM.to_owned(),
         }
     }
 }

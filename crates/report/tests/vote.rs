@@ -45,7 +45,7 @@ fn vote<'a>(call: &'a RollCall, facts: &'a Facts, decision: &'a Decision) -> Vot
         set_aside: &[],
         sources: &[],
         provisional: false,
-        program: saylau_record::reading::PROGRAM.to_owned(),
+        program: saylau_record::release::PROGRAM.to_owned(),
     }
 }
 

@@ -21,7 +21,6 @@ impl<R: Read> Blocks<R> {
     }
 
     /// The text behind the last block.
-    #[doc(hidden)]
     pub fn rest(self) -> impl Read {
         io::Cursor::new(self.rest).chain(self.text)
     }

@@ -72,7 +72,6 @@ impl FileCell {
     }
 
     /// What it is for a file, or why there is nothing.
-    #[doc(hidden)]
     pub fn of(&self, path: &str) -> Result<String, Message> {
         self.of_sheet(path, None)
     }

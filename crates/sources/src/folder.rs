@@ -61,7 +61,7 @@ impl Folder {
         Self::at(&InputPath::on_disk(path))
     }
 
-    #[doc(hidden)]
+    /// Opens the folder at `path`, on disk or in memory.
     pub fn at(path: &InputPath) -> Result<Self, Error> {
         let name = path.display().to_string();
         let help = || say!("give the folder that holds `election.toml`; `saylau init FILES --out FOLDER` makes one");
@@ -83,7 +83,7 @@ impl Folder {
         Self::of_inputs(&files.into_iter().map(|(name, path)| (store.at(path), name)).collect::<Vec<_>>())
     }
 
-    #[doc(hidden)]
+    /// Creates a folder of inputs from anywhere, each under the name that it is paired with.
     pub fn of_inputs(files: &[(InputPath, String)]) -> Self {
         let root = files.first().map_or_default(|(path, _)| path.store().clone()).at("");
         Self { root, named: files.iter().map(|(path, name)| (name.clone(), path.clone())).collect() }
@@ -122,7 +122,7 @@ impl Folder {
         self.input(name).map(|path| path.to_path_buf())
     }
 
-    #[doc(hidden)]
+    /// Returns the input that has this name in the folder.
     pub fn input(&self, name: &str) -> Result<InputPath, Error> {
         if let Some(path) = self.named.get(name) {
             return Ok(path.clone());

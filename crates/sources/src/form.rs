@@ -12,8 +12,9 @@ use crate::sheet::{Row, text};
 pub struct Form {
     /// The byte between cells.
     pub delimiter: u8,
-    /// How many rows stand above the header, and how many that has.
+    /// The number of rows above the header.
     pub skip_rows: usize,
+    /// The number of header rows.
     pub header_rows: usize,
     /// With it, a row may have further empty cells. Without it too, a row may end early.
     pub min_cells: Option<usize>,
@@ -21,9 +22,11 @@ pub struct Form {
     pub voter: Vec<Position>,
     /// What counts of a voter who stands in several rows; a question where absent.
     pub keep: Option<Keep>,
+    /// The column of weights, if ballots are weighted.
     pub weight: Option<Weight>,
     /// Rows with one of these cells are no ballots, such as a preview of the form.
     pub not_ballots: Vec<Marker>,
+    /// The questions of the form.
     pub questions: Vec<Question>,
 }
 
@@ -52,7 +55,9 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Keep {
+    /// The first row.
     First,
+    /// The last row.
     Last,
     /// Each is a ballot.
     Every,
@@ -76,6 +81,7 @@ impl Keep {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Weight {
+    /// The column.
     pub column: Position,
     /// Weights are counted in units of this decimal place, so that every sum is exact.
     #[serde(default, skip_serializing_if = "is_default")]
@@ -101,7 +107,9 @@ const HEAVIEST: u64 = 1 << 40;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Marker {
+    /// The column.
     pub column: Position,
+    /// The text of the cell.
     pub equals: String,
 }
 
@@ -149,8 +157,10 @@ pub struct Question {
     pub title: String,
     /// The column that names the contest of each row, where rows are of several. The title then stands behind that name.
     pub contest: Option<Position>,
+    /// The columns of its answers.
     #[serde(skip_serializing_if = "is_default")]
     pub columns: Vec<Position>,
+    /// What their cells hold.
     #[serde(skip_serializing_if = "is_default")]
     pub holds: Holds,
     /// Whose each column is.
@@ -163,8 +173,9 @@ pub struct Question {
     pub from_zero: bool,
     /// The choice, such as `Other`, that stands for the name in another column.
     pub written_in: Option<Marker>,
-    /// What stands between names in one cell that are chosen alike, and between those that follow each other in rank.
+    /// The text between names in one cell that are chosen alike.
     pub separator: Option<String>,
+    /// The text between names in one cell that follow each other in rank.
     pub order: Option<String>,
     /// Names that hold one of these themselves.
     #[serde(skip_serializing_if = "is_default")]
@@ -172,13 +183,16 @@ pub struct Question {
     /// Other spellings of names, marks and ranks.
     #[serde(skip_serializing_if = "is_default")]
     pub same: BTreeMap<String, String>,
-    /// Cells that choose nobody, that spoil the ballot, that stand for too many marks, and that say that the voter took no part.
+    /// Cells that choose nobody.
     #[serde(skip_serializing_if = "is_default")]
     pub blank: Vec<String>,
+    /// Cells that spoil the ballot.
     #[serde(skip_serializing_if = "is_default")]
     pub invalid: Vec<String>,
+    /// Cells that stand for too many marks.
     #[serde(skip_serializing_if = "is_default")]
     pub overvoted: Vec<String>,
+    /// Cells that say that the voter took no part.
     #[serde(skip_serializing_if = "is_default")]
     pub absent: Vec<String>,
 }
@@ -243,7 +257,6 @@ pub fn voter<'c>(cells: impl Iterator<Item = &'c str>) -> String {
 }
 
 /// Whether [`voter`] changes nothing in a cell but the case of its letters, as in nearly every address and code.
-#[doc(hidden)]
 #[inline]
 pub fn is_one_word(cell: &str) -> bool {
     cell.bytes().fold(true, |all, byte| all & byte.is_ascii_graphic())

@@ -73,7 +73,6 @@ impl Store {
     }
 
     /// Opens each short input only once, until the returned guard is dropped.
-    #[doc(hidden)]
     pub fn share(&self) -> Sharing {
         self.shared.begin()
     }
@@ -263,7 +262,6 @@ impl InputPath {
 
     /// Returns what `read` makes of this input as it is `wanted`. While the store is shared, `read` runs once for each type
     /// of value. It also returns the size of its value in bytes. Errors are not kept.
-    #[doc(hidden)]
     pub fn read_once<T: Clone + Send + Sync + 'static, E>(
         &self,
         wanted: &Wanted,

@@ -20,19 +20,15 @@ pub mod alike;
 pub mod ballots;
 pub mod blocks;
 pub mod cells;
-#[doc(hidden)]
 pub mod coded;
 pub mod column_name;
-#[doc(hidden)]
 pub mod early_copy;
 pub mod elements;
 pub mod error;
 pub mod excerpt;
 pub mod folder;
-#[doc(hidden)]
 pub mod form;
 mod header_elsewhere;
-#[doc(hidden)]
 pub mod input;
 pub mod natural;
 pub mod nearest;
@@ -45,7 +41,7 @@ mod shared;
 pub mod sheet;
 mod texts;
 pub mod titles;
-pub mod toml_error;
+mod toml_error;
 pub mod toml_text;
 pub mod values;
 pub mod width;

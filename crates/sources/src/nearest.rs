@@ -29,7 +29,6 @@ pub fn did_you_mean<'a>(wanted: &str, names: impl IntoIterator<Item = &'a str>) 
 const PART: usize = 4;
 
 /// How many characters must be inserted, removed or replaced to make `b` of `a`.
-#[doc(hidden)]
 pub fn distance(a: &str, b: &str) -> usize {
     strsim::osa_distance(a, b)
 }

@@ -29,7 +29,6 @@ impl Record {
     }
 
     /// Bytes that are the same in two rows of UTF-8 only if all cells from `first` to `last` are; nothing where the row is too short.
-    #[doc(hidden)]
     #[inline]
     pub fn span(&self, first: usize, last: usize) -> Option<&[u8]> {
         self.text.get(self.cells.get(first)?.0..self.cells.get(last)?.1)
@@ -64,14 +63,12 @@ impl Record {
     }
 
     /// Whether its last cell lacks the closing quote.
-    #[doc(hidden)]
     pub fn is_open(&self) -> bool {
         self.is_open
     }
 
     /// Whether stray quotes have made one row of several: a quote stays open over the lines below, or the first two
     /// lines of the row as it is `written` each have all its cells. In prose, a space follows a comma.
-    #[doc(hidden)]
     pub fn swallows_rows(&self, written: &[u8], delimiter: u8) -> bool {
         let cells =
             |line: &[u8]| 1 + memchr::memchr_iter(delimiter, line).filter(|at| line.get(at + 1) != Some(&b' ')).count();

@@ -87,7 +87,6 @@ pub enum Fits {
 
 impl Fits {
     /// Whether a cell is such a one.
-    #[doc(hidden)]
     pub fn fits(&self, cell: &[u8]) -> bool {
         match self {
             Self::Equals(texts) => texts.iter().any(|text| text.as_bytes() == cell),
@@ -114,7 +113,6 @@ pub(crate) const SPACES: [char; 4] = [' ', '\u{a0}', '\u{202f}', '\u{2009}'];
 impl Numbers {
     /// The whole number that a cell writes.
     #[inline]
-    #[doc(hidden)]
     pub fn whole_number(self, cell: &[u8]) -> Option<u64> {
         if self == Self::default() { whole_number(cell) } else { self.with_marks(cell) }
     }

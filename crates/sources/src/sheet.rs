@@ -239,7 +239,6 @@ impl<'a> Sheet<'a> {
     }
 
     /// The same, in which a row may end after so many `cells`, or have further ones that are empty.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_min_cells(self, cells: Option<usize>) -> Self {
         Self { least: cells.or(self.least), may_be_longer: cells.is_some(), ..self }
@@ -309,7 +308,6 @@ impl<'a> Sheet<'a> {
     }
 
     /// A sheet with this header and these rules, whose rows are those of another text, from its line 1.
-    #[doc(hidden)]
     pub fn with_rows<'r>(&'r self, content: &'r [u8]) -> Sheet<'r> {
         let (records, all_utf8) =
             (Records::new(content, self.shape.delimiter, 1), std::str::from_utf8(content).is_ok());
@@ -317,7 +315,6 @@ impl<'a> Sheet<'a> {
     }
 
     /// How many bytes stand behind the last row that was read.
-    #[doc(hidden)]
     pub fn unread(&self) -> usize {
         self.records.unread()
     }
@@ -333,7 +330,6 @@ impl<'a> Sheet<'a> {
     }
 
     /// Goes on at a byte of that text, between two rows, up to which somebody else has read.
-    #[doc(hidden)]
     pub fn skip_to(&mut self, at: usize) {
         let read = self.content.len() - self.unread();
         let line = self.records.line() + line_ends(&self.content[read..at]);
@@ -396,7 +392,6 @@ impl<'a> Sheet<'a> {
     }
 
     /// Takes `cells` of UTF-8 text for the next row; `None` if it is passed over.
-    #[doc(hidden)]
     pub fn next_row_of<'c>(&mut self, cells: impl Iterator<Item = &'c [u8]>, place: RowPlace) -> Option<Row<'_>> {
         self.record.clear();
         cells.for_each(|cell| self.record.push(cell));
@@ -469,7 +464,6 @@ impl<'a> Sheet<'a> {
     }
 
     /// Whether the first row shares its line with the second, as the header of JSON lines does.
-    #[doc(hidden)]
     pub fn shares_first_line(&self) -> bool {
         let end = memchr::memchr2(b'\r', b'\n', self.content).map(|at| &self.content[at..]);
         matches!(end, Some([b'\r', next, ..]) if *next != b'\n')

@@ -9,8 +9,8 @@ use std::cmp::Reverse;
 
 use serde::{Deserialize, Serialize};
 
+use crate::citation::Citation;
 use crate::count::Overflow;
-use crate::law::Citation;
 use crate::text::Id;
 
 /// The change to an outcome when a comparison no longer holds.

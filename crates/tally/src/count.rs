@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::accounts::Accounts;
+pub use crate::accounts::Accounts;
 use crate::rules::ranked::Path;
 use crate::text::Id;
 

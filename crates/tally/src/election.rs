@@ -3,7 +3,6 @@
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-use crate::law::Edition;
 use crate::rules::ranked::{self, Reading, Ties};
 use crate::rules::{CustomRule, ListSettings};
 use crate::share::Threshold;
@@ -36,11 +35,6 @@ pub struct Election {
 }
 
 impl Election {
-    /// Returns the edition of the law that the election names, if any.
-    pub fn named_edition(&self) -> Option<&'static Edition> {
-        Edition::named(self.edition.as_ref()?)
-    }
-
     /// Returns the quorum of the contests under a custom rule, which all have the same one.
     pub fn quorum(&self) -> Option<Threshold> {
         self.contests.iter().find_map(|contest| contest.quorum)
@@ -126,7 +120,6 @@ impl Contest {
     }
 
     /// Returns the identifier of the first round, if this contest is a second round that follows another contest.
-    #[doc(hidden)]
     pub fn first_round(&self) -> Option<&Id> {
         match &self.round {
             Round::Second { follows, .. } if *follows != self.id => Some(follows),
@@ -145,7 +138,6 @@ impl Contest {
 
     /// Returns `true` if the contest has party lists, or is a maslikhat contest of unspecified type with a multi-seat
     /// constituency.
-    #[doc(hidden)]
     pub fn may_have_lists(&self) -> bool {
         let is_unspecified = matches!(self.kind, ContestKind::Maslikhat { by: None, .. });
         self.is_of_lists()

@@ -50,7 +50,6 @@ impl Finding {
     }
 
     /// Returns `true` if this finding reports an empty contest whose rows were rejected by one of `others`.
-    #[doc(hidden)]
     pub fn is_caused_by<'f>(&self, mut others: impl Iterator<Item = &'f Self>) -> bool {
         (self.code == Code::ContestWithoutRows || self.code == Code::ConstituencyWithoutStations)
             && others.any(|other| other.contest == self.contest && other.lacks_figures())
@@ -63,7 +62,6 @@ impl Finding {
     }
 
     /// Returns the named value if it is a text or an option.
-    #[doc(hidden)]
     pub fn text(&self, name: &str) -> Option<&str> {
         match self.values.get(name)? {
             Value::Text(text) => Some(text),
@@ -75,7 +73,6 @@ impl Finding {
     /// Returns `true` if an outcome depends on the assumption that this finding reports.
     ///
     /// Signed records have no field for this, so the first words of the English sentence are part of the record format.
-    #[doc(hidden)]
     pub fn is_condition(&self) -> bool {
         ["This outcome holds if ", "These outcomes hold if "]
             .iter()
@@ -84,7 +81,6 @@ impl Finding {
 
     /// Returns `true` if this finding notes that stations of `contest` report no invalid ballots. The matched words are
     /// part of the record format.
-    #[doc(hidden)]
     pub fn says_no_invalid(&self, contest: &Id) -> bool {
         self.contest.as_ref() == Some(contest)
             && self.stored_sentence().contains("no invalid ballots, so none are counted")
@@ -95,13 +91,11 @@ impl Finding {
     }
 
     /// Returns the code of the check that raised this warning about how the files were read, such as `near-names`.
-    #[doc(hidden)]
     pub fn check(&self) -> Option<&str> {
         self.text("check").filter(|_| self.code == Code::ReadingAssumed)
     }
 
     /// Returns the named value if it is a number.
-    #[doc(hidden)]
     pub fn number(&self, name: &str) -> Option<u64> {
         if let Value::Number(number) = self.values.get(name)? { Some(*number) } else { None }
     }

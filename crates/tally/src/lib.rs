@@ -33,24 +33,33 @@
 //! - [`law::decide_election`] decides a whole [`election`] from its [`count`] under the [`law`] in force on election
 //!   day. Each [`outcome`] includes its steps, figures and legal citations.
 
-pub mod accounts;
+mod accounts;
+mod citation;
+#[doc(hidden)]
 pub mod commission;
+#[doc(hidden)]
 pub mod comparisons;
+#[doc(hidden)]
 pub mod correction;
 pub mod count;
 pub mod election;
+#[doc(hidden)]
 pub mod expected;
 pub mod finding;
 mod finding_code;
 mod kind;
 pub mod law;
+#[doc(hidden)]
 pub mod mapping;
 pub mod outcome;
+#[doc(hidden)]
 pub mod parts;
+#[doc(hidden)]
 pub mod relations;
 #[doc(hidden)]
 pub mod replacement;
 pub mod rules;
+#[doc(hidden)]
 pub mod secrecy;
 pub mod share;
 pub mod text;

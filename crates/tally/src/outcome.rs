@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-use crate::law::Citation;
+use crate::citation::Citation;
 use crate::rules::ranked::Inactive;
 use crate::share::Threshold;
 use crate::text::{Id, Text};
@@ -98,7 +98,6 @@ pub enum Outcome {
 
 impl Outcome {
     /// Returns the name of the variant, as used in records, message keys and style sheets.
-    #[doc(hidden)]
     pub fn name(&self) -> &'static str {
         match self {
             Self::Elected { .. } => "elected",

@@ -63,7 +63,6 @@ pub fn are_all_votes(votes: u64, account: impl Fn(Account) -> Option<u64>) -> bo
 ///
 /// This applies if each voter has one vote, and either the blank and overvoted ballots exceed the invalid ones, or the
 /// ballots in the boxes are reported without any invalid ones.
-#[doc(hidden)]
 pub fn invalid_with_parts(count: &Count, votes_each: u64) -> Option<u64> {
     let parts = [Account::Blank, Account::Overvoted].into_iter().filter_map(|part| count.account(part));
     let parts = parts.reduce(u64::saturating_add).filter(|_| votes_each == 1)?;

@@ -144,7 +144,6 @@ pub enum Threshold {
 
 impl Threshold {
     /// Formats the threshold as a parameter value, such as `> 1/2` or `>= 2/3`.
-    #[doc(hidden)]
     pub fn written(self) -> String {
         match self {
             Self::MoreThan(ratio) => format!("> {ratio}"),

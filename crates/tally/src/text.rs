@@ -97,7 +97,6 @@ pub fn visible(text: &str) -> Cow<'_, str> {
 }
 
 /// Returns `true` if `name` is a hidden file that the file manager of macOS or Windows creates.
-#[doc(hidden)]
 pub fn is_of_file_manager(name: &str) -> bool {
     name.starts_with("._")
         || [".DS_Store", "Thumbs.db", "desktop.ini"].iter().any(|known| name.eq_ignore_ascii_case(known))

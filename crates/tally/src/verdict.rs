@@ -44,7 +44,6 @@ pub enum Verdict {
 
 impl Verdict {
     /// Converts the engine's outcome, looking up each identifier with `name`.
-    #[doc(hidden)]
     pub fn new(outcome: &Outcome, name: impl Fn(&Id) -> String) -> Self {
         let names = |ids: &[Id]| ids.iter().map(&name).collect();
         match outcome {

@@ -4,9 +4,9 @@ use std::cmp::Ordering;
 
 use crate::polls::{election, poll};
 use jiff::civil::date;
-use saylau_tally::accounts::Accounts;
 use saylau_tally::commission::{Commission, Member, Role};
 use saylau_tally::correction::{Corrected, Correction};
+use saylau_tally::count::Accounts;
 use saylau_tally::count::{Account, Count, Figure};
 use saylau_tally::election::{BallotOption, Constituency, ContestKind, Round};
 use saylau_tally::finding::{Acceptance, Code, Finding, Severity};

@@ -14,7 +14,5 @@ mod reply;
 mod request;
 mod session;
 
-#[doc(hidden)]
 pub use self::host::Host;
-#[doc(hidden)]
 pub use self::session::Session;

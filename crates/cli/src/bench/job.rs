@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use saylau_i18n::message::say;
 use saylau_i18n::{Phrases, numbers};
+use saylau_ingest::Digests;
 use saylau_ingest::Loaded;
-use saylau_ingest::grouped::Digests;
 use saylau_job::Purpose;
 use saylau_record::staging::Staging;
 use saylau_report::Documents;

@@ -116,9 +116,6 @@ pub enum Column {
 }
 
 impl Column {
-    /// Every column.
-    pub const ALL: [Self; 4] = [Self::Ballot, Self::Station, Self::Contest, Self::Choice];
-
     /// The header.
     pub fn name(self) -> &'static str {
         match self {

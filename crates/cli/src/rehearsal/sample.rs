@@ -73,7 +73,6 @@ impl Sample {
     ///
     /// # Errors
     /// Where `out` fails.
-    #[doc(hidden)]
     pub fn write_in_constituencies(&self, constituencies: u64, out: &mut dyn Write) -> io::Result<()> {
         Self { wide: true, ..*self }.write_rows(Some(constituencies), out)
     }

@@ -112,14 +112,17 @@ impl Count {
     pub fn election_toml(&self) -> &str {
         &self.toml
     }
+}
 
-    #[doc(hidden)]
+/// Methods for `saylau-report`.
+#[doc(hidden)]
+impl Count {
+    /// Returns the count with its outcomes.
     pub fn decided(&self) -> &Arc<Decided> {
         &self.decided
     }
 
     /// Returns each file with its name in the election folder.
-    #[doc(hidden)]
     pub fn files(&self) -> &[(InputPath, String)] {
         &self.files
     }

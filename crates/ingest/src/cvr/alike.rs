@@ -338,7 +338,7 @@ mod tests {
     use saylau_sources::opening::{self, Wanted};
 
     use super::*;
-    use crate::cvr::ExportFile;
+    use crate::cvr::ExportInput;
     use crate::cvr::ballot::{Ballot, Contest};
 
     #[derive(Default)]
@@ -392,10 +392,14 @@ mod tests {
             }
             let opened = opening::of_stream("a.csv", Box::new(Cursor::new(text)), &Wanted::default()).unwrap();
             let (file, mut counted) = (
-                ExportFile { name: "a.csv".to_owned(), path: "a.csv".into(), opened: Some(opened) },
+                ExportInput {
+                    name: "a.csv".to_owned(),
+                    path: saylau_sources::input::InputPath::on_disk("a.csv".as_ref()),
+                    opened: Some(opened),
+                },
                 Counted::default(),
             );
-            crate::cvr::read(vec![file], &Wanted::default(), None, &mut counted).unwrap().unwrap();
+            crate::cvr::read_by(None, vec![file], &Wanted::default(), None, &mut counted).unwrap().unwrap();
             assert!(counted.numbers == numbers.as_bytes());
             counted.read
         };

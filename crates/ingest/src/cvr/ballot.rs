@@ -106,7 +106,6 @@ pub enum Verdict {
 }
 
 /// The columns that a consumer reads from a table row in addition to the marks.
-#[doc(hidden)]
 #[derive(Default)]
 pub struct Needs {
     /// The columns whose values distinguish places, such as the precinct.
@@ -124,7 +123,6 @@ impl Needs {
 }
 
 /// A row whose place and paper were cached by [`Take::remember`].
-#[doc(hidden)]
 pub struct CachedRow<'r> {
     /// The id of its place.
     pub place: usize,
@@ -148,7 +146,6 @@ pub trait Take {
     fn ballot(&mut self, contests: &[Contest], ballot: &Ballot) -> Result<(), Error>;
 
     /// Opts in to the row cache by naming the columns that this consumer reads. With `None`, every row is parsed.
-    #[doc(hidden)]
     fn needs(&self) -> Option<Needs> {
         None
     }
@@ -157,19 +154,16 @@ pub trait Take {
     /// Each id is either known or the next unused one.
     ///
     /// Returns the bytes stored for the paper, or `None` if such rows must still be parsed in full.
-    #[doc(hidden)]
     fn remember(&mut self, _place: usize, _paper: usize) -> Option<usize> {
         None
     }
 
     /// Counts a ballot from the cache. Returns `false` if the row must be parsed in full instead.
-    #[doc(hidden)]
     fn again(&mut self, _row: &CachedRow) -> Result<bool, Error> {
         Ok(false)
     }
 
     /// Whether the consumer needs a table's SHA-256 digest. If not, hashing is skipped.
-    #[doc(hidden)]
     fn needs_digest(&self) -> bool {
         true
     }
@@ -180,13 +174,11 @@ pub trait Take {
     }
 
     /// Whether every ballot of a form or a typed list has all contests, so that one without a mark is blank.
-    #[doc(hidden)]
     fn has_all_contests(&self) -> bool {
         false
     }
 
     /// Receives a warning about the file that the user should see before an election is drafted from it.
-    #[doc(hidden)]
     fn doubt(&mut self, _: Message) {}
 
     /// Called after each block of table rows: the last chance to resolve their positions in this sheet, whose text is

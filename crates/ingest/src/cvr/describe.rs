@@ -4,7 +4,7 @@ use csv::{Writer, WriterBuilder};
 
 use super::ballot::{Ballot, CachedRow, Contest, Needs, Take};
 use super::sums::{Beside, Sums, SumsBuilder};
-use super::{ExportFile, ExportInput, System, read_by};
+use super::{ExportInput, System, read_by};
 use saylau_i18n::message::Message;
 use saylau_sources::error::Error;
 use saylau_sources::folder::ReadFile;
@@ -50,19 +50,9 @@ pub const WRITE_IN: &str = "Write-in";
 /// The header of the running ballot number that is generated when an export has no origin columns.
 const NUMBER_HEADER: &str = "№";
 
-/// Reads a whole export and summarises it, keeping about `most` bytes of the ballots' origin columns. Returns `None` if
-/// the files are not cast vote records.
-pub fn describe(files: Vec<ExportFile>, wanted: &Wanted, most: u64) -> Result<Option<Described>, Error> {
-    let read = |take: &mut dyn Take| read_by(None, super::export::on_disk(files), wanted, None, take);
-    Ok(run_survey(read, (most, true), &|_, _| Vec::new())?.map(|survey| survey.described))
-}
-
-/// An export's summary together with its ballot count, vote sums and warnings.
-#[doc(hidden)]
+/// An export's summary together with its vote sums and warnings.
 pub struct Survey {
     pub described: Described,
-    /// The number of ballot records, including those beyond the sample in [`Described::members`].
-    pub ballots: u64,
     pub sums: Sums,
     /// The (contest, choice) names for each entry of [`Sums::choices`]. The choice is empty for "no vote".
     pub names: Vec<(String, String)>,
@@ -70,23 +60,14 @@ pub struct Survey {
     pub doubts: Vec<Message>,
 }
 
-/// Summarises an export or a form like [`describe`], and also sums its votes grouped by the columns that `beside`
-/// selects. A table's digest is left empty.
-#[doc(hidden)]
+/// Reads a whole export or form and summarises it, keeping about `most` bytes of the ballots' origin columns. Sums its
+/// votes by the columns that `beside` selects. A table's digest is left empty. Returns `None` if the files are not cast
+/// vote records.
 pub fn survey(
     form: Option<&Form>,
     files: Vec<ExportInput>,
     wanted: &Wanted,
     most: u64,
-    beside: Beside,
-) -> Result<Option<Survey>, Error> {
-    run_survey(|take| read_by(form, files, wanted, None, take), (most, false), beside)
-}
-
-/// Implements [`describe`] and [`survey`]: reads all ballots and builds the summary.
-fn run_survey(
-    read: impl FnOnce(&mut dyn Take) -> Result<Option<(System, Vec<ReadFile>)>, Error>,
-    (most, needs_digest): (u64, bool),
     beside: Beside,
 ) -> Result<Option<Survey>, Error> {
     let most = usize::try_from(most).unwrap_or(usize::MAX);
@@ -95,7 +76,6 @@ fn run_survey(
         members: Vec::new(),
         table,
         most,
-        needs_digest,
         ballots: 0,
         was_read: false,
         filled: Vec::new(),
@@ -105,8 +85,8 @@ fn run_survey(
         summing: SumsBuilder::default(),
         doubts: Vec::new(),
     };
-    let Some((system, read)) = read(&mut surveyor)? else { return Ok(None) };
-    let Surveyor { table, contests, seen_contests, ballots, doubts, summing: SumsBuilder { sums, .. }, .. } = surveyor;
+    let Some((system, read)) = read_by(form, files, wanted, None, &mut surveyor)? else { return Ok(None) };
+    let Surveyor { table, contests, seen_contests, doubts, summing: SumsBuilder { sums, .. }, .. } = surveyor;
     let members = table.into_inner().map_err(|_| Error::internal("a table cannot be written to memory"))?;
     let namesakes = |name: &str| contests.iter().filter(|contest| contest.name == name).count();
     // An export may list a whole state's contests; drop those that are on none of these ballots.
@@ -122,7 +102,7 @@ fn run_survey(
     let names = sums.choices.iter().map(names).collect();
     let contests =
         on_ballots.map(|(_, contest)| summarise_contest(system, contest, namesakes(&contest.name) == 1)).collect();
-    Ok(Some(Survey { described: Described { system, contests, members, read }, ballots, sums, names, doubts }))
+    Ok(Some(Survey { described: Described { system, contests, members, read }, sums, names, doubts }))
 }
 
 /// Builds the summary of a contest. `only` says that its name is unique; otherwise its identifier serves as the name.
@@ -158,7 +138,6 @@ struct Surveyor<'b> {
     members: Vec<usize>,
     table: Writer<Vec<u8>>,
     most: usize,
-    needs_digest: bool,
     ballots: u64,
     /// Whether the last ballot was readable.
     was_read: bool,
@@ -240,7 +219,7 @@ impl Take for Surveyor<'_> {
     }
 
     fn needs_digest(&self) -> bool {
-        self.needs_digest
+        false
     }
 
     fn end(&mut self, _: &Sheet, contests: &[Contest]) -> Result<(), Error> {

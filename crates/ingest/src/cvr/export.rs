@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 use std::io::{self, Read};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use saylau_i18n::message::{Message, say};
 use saylau_sources::error::{Error, ErrorKind};
-use saylau_sources::input::{InputPath, Store};
+use saylau_sources::input::InputPath;
 use saylau_sources::opening::{self, Members, Opened, Wanted};
 
 use super::position::{PositionHandle, TrackingReader};
@@ -17,41 +17,18 @@ use saylau_sources::folder::ReadFile;
 const SAMPLE_BYTES: u64 = 4096;
 
 /// A file of an export.
-pub struct ExportFile {
+pub struct ExportInput {
     /// The file's name in messages.
     pub name: String,
-    /// The file's path on disk.
-    pub path: PathBuf,
+    pub path: InputPath,
     /// The file's stream, positioned at the start, if it is already open.
     pub opened: Option<Opened>,
-}
-
-/// An [`ExportFile`] that need not be on disk.
-#[doc(hidden)]
-pub struct ExportInput {
-    pub name: String,
-    pub path: InputPath,
-    pub opened: Option<Opened>,
-}
-
-/// Converts files on disk to [`ExportInput`]s.
-pub(crate) fn on_disk(files: Vec<ExportFile>) -> Vec<ExportInput> {
-    let store = Store::default();
-    files
-        .into_iter()
-        .map(|ExportFile { name, path, opened }| ExportInput { name, path: store.at(path), opened })
-        .collect()
 }
 
 /// Groups `paths` into exports, as lists of indices ordered by their first file.
 ///
 /// Hart and NIST exports may have one file per ballot, and Dominion and Clear Ballot put lookup files next to the
 /// ballots. Any other file is an export by itself.
-pub fn sets(paths: &[&Path]) -> Vec<Vec<usize>> {
-    sets_of(&paths.iter().copied().map(InputPath::on_disk).collect::<Vec<_>>())
-}
-
-#[doc(hidden)]
 pub fn sets_of(paths: &[InputPath]) -> Vec<Vec<usize>> {
     let mut sets: Vec<Vec<usize>> = Vec::new();
     let mut begun: BTreeMap<(Option<&Path>, System), usize> = BTreeMap::new();

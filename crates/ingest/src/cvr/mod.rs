@@ -1,18 +1,8 @@
 //! Reads cast vote records (CVRs), the ballot-by-ballot exports of voting systems, from CSV, JSON, XML or an archive,
 //! and detects the format from the content, not the file name. It streams each ballot, with its origin and its marks,
 //! to a [`ballot::Take`], and leaves it to that consumer to decide whether the marks are a valid vote. Begin with
-//! [`read`], which dispatches to one module per format, or with [`describe`](describe()), which lists the contests of
-//! an export.
-//!
-//! ```
-//! use saylau_ingest::cvr::{ExportFile, describe};
-//!
-//! let path = "../../fixtures/inputs/ballots-of-clear-ballot/cvr.csv";
-//! let export = vec![ExportFile { name: path.to_owned(), path: path.into(), opened: None }];
-//! let found = describe(export, &Default::default(), 1 << 20)?.expect("these are cast vote records");
-//! assert_eq!((found.system.name(), found.contests.len()), ("Clear Ballot", 2));
-//! # Ok::<(), saylau_sources::error::Error>(())
-//! ```
+//! [`read_by`], which dispatches to one module per format, or with [`describe::survey`], which lists the contests of an
+//! export.
 
 mod alike;
 pub mod ballot;
@@ -37,7 +27,6 @@ mod position;
 mod ranks;
 mod redaction;
 mod rows;
-#[doc(hidden)]
 pub mod sums;
 mod table;
 pub mod words;
@@ -52,15 +41,10 @@ use saylau_sources::opening::{self, Opened, Wanted, explain};
 use saylau_sources::sheet::RowPlace;
 
 use self::ballot::Take;
-pub use self::describe::{Described, describe};
-pub use self::export::{ExportFile, sets};
-#[doc(hidden)]
 pub use self::export::{ExportInput, sets_of};
 use self::export::{Parts, is_archive, is_lookup_table};
-#[doc(hidden)]
 use self::position::Position;
 use self::rows::Rows;
-pub use saylau_sources::titles::votes_in;
 
 /// The voting system that a file of cast vote records comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -118,20 +102,6 @@ const NOTATION_BYTES: usize = 64;
 
 /// How many bytes at the start of a file are sampled to detect its format.
 const SAMPLE_BYTES: u64 = 256 << 10;
-
-/// Streams the ballots of an export to `take`. Returns the detected system and the digests of the files read, or `None`
-/// if the files are not cast vote records.
-///
-/// `blank_without` applies to NIST files, when a record omits a contest: `true` means that the voter left the contest
-/// blank, `false` that it was not on the ballot.
-pub fn read(
-    files: Vec<ExportFile>,
-    wanted: &Wanted,
-    blank_without: Option<bool>,
-    take: &mut dyn Take,
-) -> Result<Option<(System, Vec<ReadFile>)>, Error> {
-    read_export(export::on_disk(files), wanted, blank_without, take)
-}
 
 /// Implements [`read`] for inputs that need not be on disk.
 fn read_export(
@@ -194,9 +164,11 @@ fn read_export(
     Ok(Some((system, parts.finish()?)))
 }
 
-/// Reads a single file of form responses as `form` describes it. Without a description, or with several files, detects
-/// the format as [`read`] does.
-#[doc(hidden)]
+/// Streams the ballots of an export, or of a `form`, to `take`. Returns the detected system and the digests of the files read, or `None`
+/// if the files are not cast vote records.
+///
+/// `blank_without` applies to NIST files, when a record omits a contest: `true` means that the voter left the contest
+/// blank, `false` that it was not on the ballot.
 pub fn read_by(
     form: Option<&Form>,
     files: Vec<ExportInput>,

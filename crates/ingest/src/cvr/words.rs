@@ -38,15 +38,6 @@ pub(crate) fn no_choice(cell: &str) -> Option<NoChoice> {
     }
 }
 
-/// The `[source.marks]` key (`blank`, `overvoted` or `invalid`) that `cell` means; `None` if it names a choice.
-pub fn mark(cell: &str) -> Option<&'static str> {
-    no_choice(cell).map(|said| match said {
-        NoChoice::Overvote => "overvoted",
-        NoChoice::Invalid => "invalid",
-        NoChoice::NotOnBallot | NoChoice::Undervote => "blank",
-    })
-}
-
 /// Whether `cell` is redacted: only symbols such as `***`, or a word such as `Redacted`.
 pub fn is_hidden(cell: &str) -> bool {
     if cell.starts_with(|c: char| c.is_ascii_digit()) {
@@ -209,7 +200,6 @@ pub(crate) fn is_answer(cell: &str) -> bool {
 }
 
 /// Whether `cell` records an abstention or absence, such as `Abstain` or `Not voting`.
-#[doc(hidden)]
 pub fn is_abstention(cell: &str) -> bool {
     let letters = normalised(cell);
     list_words("abstention").any(|word| word == letters)

@@ -33,9 +33,9 @@ pub(crate) use self::select::match_wildcard;
 pub(crate) use self::stations::readings;
 pub(crate) use self::totals::PendingMismatch;
 
+use crate::Options;
 use crate::grouped::DraftHints;
 use crate::inputs::Inputs;
-use crate::load::Options;
 
 /// The figures extracted from all described files.
 #[derive(Default)]

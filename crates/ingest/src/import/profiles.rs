@@ -13,8 +13,10 @@ use saylau_tally::finding::{Code, Finding, Severity};
 use super::contests::{BallotPaper, Contest};
 use super::manifest::{Draft, id};
 use super::{Answer, Argument, ByProfile, Described, ImportError, Question, Reading, Request, files, words};
+use crate::Loaded;
 use crate::checks::Check;
-use crate::{Loaded, load_inputs_by_profile, matching_profiles};
+use crate::described::matching_profiles;
+use crate::load::load_inputs_by_profile;
 use saylau_tally::Kind;
 
 macro_rules! shipped {

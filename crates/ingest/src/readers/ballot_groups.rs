@@ -16,9 +16,9 @@ use saylau_sources::folder::{Bytes, Folder, ReadFile};
 use saylau_sources::row_rules::{Cells, Fits};
 use saylau_sources::sheet::Sheet;
 
+use crate::Options;
 use crate::grouped::{BallotFile, DraftHints, Grouped};
 use crate::inputs::Inputs;
-use crate::load::Options;
 use crate::readers::ballot_rows::{GroupOutcome, GroupedRows};
 use crate::readers::ballot_source::{cannot_count, head};
 use crate::readers::selection::Selection;

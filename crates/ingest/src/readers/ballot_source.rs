@@ -16,9 +16,9 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 use toml::Spanned;
 
+use crate::Options;
 use crate::grouped::Digests;
 use crate::inputs::{InputFile, Inputs};
-use crate::load::Options;
 use crate::readers::mapping;
 use crate::readers::source_rows::{Origin, SetAsideRow, SourceRows, Tally};
 use crate::readers::unpacked::Unpacked;

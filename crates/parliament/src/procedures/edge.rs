@@ -3,7 +3,7 @@
 use crate::term::Term;
 use crate::votes::condition::Condition;
 use crate::votes::motion::Motion;
-use saylau_tally::law::citation::Act;
+use saylau_tally::law::Act;
 
 /// One row of a procedure's table: in a state, an event, and where it leads.
 #[derive(Clone, Copy, Debug)]

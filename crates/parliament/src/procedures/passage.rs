@@ -6,7 +6,7 @@ use crate::term::When;
 use crate::votes::chamber::{self, Decision, VoteOutcome, facts_step};
 use crate::votes::condition::Answer;
 use crate::votes::motion::Motion;
-use saylau_tally::law::citation::Citation;
+use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Step, Value};
 use saylau_tally::share::Threshold;
 

@@ -21,7 +21,7 @@ use crate::votes::chamber::Decision;
 use crate::votes::condition::{Condition, Facts};
 use crate::votes::motion::Motion;
 use crate::votes::roll::{Body, BodyCount};
-use saylau_tally::law::citation::Citation;
+use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Step, Value};
 
 /// An enum whose values have names in files and documents.

@@ -17,7 +17,7 @@ use super::roll::{Body, BodyCount, Choice, DO_NOT_ADD_UP, TotalNumber, word};
 use crate::term::When;
 use saylau_i18n::message::ToMessage;
 use saylau_tally::finding::{Finding, Severity};
-use saylau_tally::law::citation::Citation;
+use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Comparison, Step, Value};
 use saylau_tally::share::Threshold;
 

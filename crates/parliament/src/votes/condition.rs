@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use super::roll::{Body, BodyCount, TotalNumber};
 use crate::named::named;
 use crate::term::{Term, When};
-use saylau_tally::law::citation::Citation;
+use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Step, Value};
 use saylau_tally::share::{Ratio, Threshold};
 

@@ -18,8 +18,8 @@ use saylau_tally::share::Threshold;
 use saylau_tally::text::Id;
 
 use crate::corrections::Corrections;
-use crate::reading::is_later;
 use crate::record::{Edition, FORMAT, Record};
+use crate::release::is_later;
 use crate::{canonical, digest};
 
 /// The format of releases up to 0.6.

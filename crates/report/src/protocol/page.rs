@@ -85,7 +85,6 @@ impl Documents {
     /// # Errors
     ///
     /// Returns an error if the page cannot be rendered.
-    #[doc(hidden)]
     pub fn protocol_page(&self, language: Language) -> Result<Vec<u8>, Error> {
         let signatures = Signatures { commission: self.record().commission.clone(), ..Signatures::default() };
         render_html(&Protocol::new(self.record(), &self.record_sha256(), &signatures, language))

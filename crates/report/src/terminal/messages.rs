@@ -29,7 +29,6 @@ pub struct FindingMessage<'a> {
 
 impl FindingMessage<'_> {
     /// Returns the message, appending the station unless the message already names it.
-    #[doc(hidden)]
     pub fn with_station(&self, language: Language) -> String {
         // A file without a station column is a single station named after the file.
         let file = self.finding.place.as_ref().and_then(|place| Path::new(&place.file).file_stem()?.to_str());

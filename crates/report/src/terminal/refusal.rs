@@ -64,7 +64,6 @@ pub fn render_doubts(certification: &Certification, language: Language, render_s
 }
 
 /// A refusal to certify, with advice on how to proceed.
-#[doc(hidden)]
 pub struct Refusal<'a> {
     /// The certification that is refused.
     pub certification: &'a Certification<'a>,

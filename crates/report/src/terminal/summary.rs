@@ -25,7 +25,6 @@ use crate::view::parts::PartsTable;
 use crate::view::{accounts, assumptions, contest, law, rounds, standing, status, titles};
 
 /// The parts of a result summary. No line contains control characters.
-#[doc(hidden)]
 pub struct Summary {
     /// The title and dates of the election.
     pub title: String,
@@ -42,7 +41,6 @@ pub struct Summary {
 }
 
 /// The input that the user supplied, which determines what a [`Summary`] can omit.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Origin {
     /// A record. The user has seen no other output.
@@ -256,7 +254,6 @@ fn certainty_lines(
 }
 
 /// Returns a headline, followed by a line for each contest if there are several.
-#[doc(hidden)]
 pub fn who_won(record: &Record, words: &Words) -> Vec<String> {
     let headline = Headline::new(record, Chamber::new(record, words).as_ref(), words);
     let several = record.election.contests.iter().filter(|contest| contest.first_round().is_none()).count() > 1;
@@ -272,7 +269,6 @@ pub fn who_won(record: &Record, words: &Words) -> Vec<String> {
 }
 
 /// Returns the command that creates the protocol of the result in `folder`.
-#[doc(hidden)]
 pub fn protocol_command(folder: &Path, language: Language) -> String {
     // The protocol is in Kazakh by default.
     let lang = if language == Language::Kazakh { String::new() } else { format!(" --lang {}", language.code()) };

@@ -33,7 +33,6 @@ pub(super) fn lines(rows: &[Vec<String>], columns: &[Align]) -> Vec<String> {
 }
 
 /// Lines with a label on the left, such as `Law` or `Report`.
-#[doc(hidden)]
 #[derive(Default)]
 pub struct Rows(Vec<Vec<String>>);
 

@@ -72,12 +72,10 @@ mod choice_cache;
 mod differential;
 mod duplicates;
 mod error;
-#[doc(hidden)]
 pub mod groups;
 mod hashed;
 mod layout;
 pub mod limit;
-#[doc(hidden)]
 pub mod lines;
 mod names;
 mod number_check;

@@ -197,7 +197,7 @@ impl Members {
         Self::names_in(name, &InputPath::on_disk(path), wanted)
     }
 
-    #[doc(hidden)]
+    /// Returns the names of the members, or `None` if the input is not an archive.
     pub fn names_in(name: &str, path: &InputPath, wanted: &Wanted) -> Result<Option<Vec<String>>, Error> {
         path.read_once(wanted, || Ok((Self::read_names(name, path, wanted)?, 0)))
     }
@@ -219,7 +219,7 @@ impl Members {
         Self::open_input(name, &InputPath::on_disk(path), wanted)
     }
 
-    #[doc(hidden)]
+    /// Opens the archive at `path`. `name` is used in errors.
     pub fn open_input(name: &str, path: &InputPath, wanted: &Wanted) -> Result<Self, Error> {
         let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
         let mut content = Vec::new();

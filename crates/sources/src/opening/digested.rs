@@ -32,7 +32,6 @@ impl Stamp {
     }
 
     /// Says that nobody will see the digest. Unless the file has been read already, it is left empty and only the length is taken.
-    #[doc(hidden)]
     pub fn forgo(&self) {
         self.0.1.store(true, Ordering::Relaxed);
     }

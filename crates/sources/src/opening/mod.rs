@@ -38,7 +38,6 @@ pub use self::failure::explain;
 use self::gzip::Gzip;
 use self::kind::Kind;
 pub(crate) use self::workbook::Workbooks;
-#[doc(hidden)]
 pub use self::workbook::unseen::Unseen;
 use self::zstd::Frames;
 use crate::early_copy::{Copying, EarlyCopy};
@@ -211,7 +210,6 @@ impl InputPath {
     }
 
     /// The names of the visible sheets of a workbook. Empty for any other file, and if it cannot be read.
-    #[doc(hidden)]
     pub fn sheet_names(&self, wanted: &Wanted) -> Vec<String> {
         let names = || {
             let (length, mut raw) = (self.length()?, self.open().ok()?);

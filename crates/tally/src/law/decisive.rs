@@ -3,9 +3,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::citation::{Act, Citation};
 use super::constituency_count::ConstituencyCount;
 use super::weights::{LineCounts, SparseComparison};
+use crate::citation::{Act, Citation};
 use crate::comparisons::{Change, Decisive};
 use crate::count::Account;
 use crate::election::ContestKind;

@@ -10,8 +10,8 @@ use jiff::civil::Date;
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
-use super::citation::{Act, Citation};
-use crate::election::ContestKind;
+use crate::citation::{Act, Citation};
+use crate::election::{ContestKind, Election};
 use crate::rules::Base;
 use crate::share::{Ratio, Threshold};
 
@@ -244,7 +244,6 @@ static FORMER_EDITIONS: LazyLock<Vec<Edition>> = LazyLock::new(|| {
 
 impl Edition {
     /// The key of the parameter that says what follows a tie in a Majilis constituency.
-    #[doc(hidden)]
     pub const CONSTITUENCY_TIE: &str = "constituency-tie";
 
     /// Returns the edition in force on `date`, or `None` if `date` precedes the first edition.
@@ -260,7 +259,6 @@ impl Edition {
 
     /// Returns the named edition as releases up to 0.6 applied it: a lot or a ruling settles a tie in a Majilis
     /// constituency. Their stored results are verified against it.
-    #[doc(hidden)]
     pub fn former(name: &str) -> Option<&'static Self> {
         let current = Self::named(name)?;
         FORMER_EDITIONS.iter().find(|edition| edition.name == current.name)
@@ -628,6 +626,13 @@ impl Reader<'_> {
             ratio => Some(Some(Threshold::NotLessThan(ratio.parse().ok()?))),
         })?;
         Ok(value.map(|value| Provision { value, at, source }))
+    }
+}
+
+impl Election {
+    /// Returns the edition of the law that the election names, if any.
+    pub fn named_edition(&self) -> Option<&'static Edition> {
+        Edition::named(self.edition.as_ref()?)
     }
 }
 

@@ -63,7 +63,6 @@ pub fn effect(
 /// # Errors
 ///
 /// Returns an error if a correction is inconsistent with the sums.
-#[doc(hidden)]
 pub fn former_effect(
     election: &Election,
     after: &[ContestSums],
@@ -75,7 +74,6 @@ pub fn former_effect(
 }
 
 /// Returns the `decisions` that still answer an open question under `sums`, in their original order.
-#[doc(hidden)]
 pub fn standing_decisions(
     election: &Election,
     sums: &[ContestSums],

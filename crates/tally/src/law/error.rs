@@ -229,7 +229,6 @@ fn format_ids(ids: &[Id]) -> String {
 
 impl Error {
     /// Returns `true` if the error is in the election's definition, rather than in its kind or its runoff candidates.
-    #[doc(hidden)]
     pub fn is_in_definition(&self) -> bool {
         !matches!(self, Self::KindUnknown { .. } | Self::PairDiffers { .. } | Self::NoPair { .. })
     }

@@ -7,13 +7,13 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use super::citation::Citation;
 use super::constituency_count::ConstituencyCount;
 use super::decide::{Case, ContestResult, decide};
 use super::decisive::{OutcomeComparisons, outcome_comparisons};
 use super::edition::{Edition, SingleList};
 use super::maslikhat::list_rules;
 use super::referendum;
+use crate::citation::Citation;
 use crate::comparisons::{Change, Group, fewest_in_groups};
 use crate::count::{Account, ContestSums, Count};
 use crate::election::{Constituency, Contest, ContestKind, Election, Role, Round};

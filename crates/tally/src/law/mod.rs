@@ -7,12 +7,10 @@
 mod assertions;
 mod base;
 mod certainty;
-pub mod citation;
-mod constituency_count;
+pub mod constituency_count;
 mod custom;
 mod decide;
 mod decisive;
-#[doc(hidden)]
 pub mod deputies;
 mod edition;
 mod effect;
@@ -37,16 +35,15 @@ mod senate;
 mod vectors;
 mod weights;
 
+pub use crate::citation::{Act, Citation};
 pub use assertions::{Assertion, NoAssertions, assertions};
 pub use certainty::{Certainty, OptionStanding, Standing, certainty};
-pub use citation::{Act, Citation};
 pub use decide::{Case, ContestResult, decide, decide_election};
 pub use edition::{
     ConstituencyRule, DataError, Edition, Evidence, Known, LaidDownIn, MaslikhatLists, MaslikhatSeats, Parameter,
     Provision, SecondRoundTie, SenateQuorum, SingleList,
 };
 pub use effect::{ChangedOutcome, Effect, effect};
-#[doc(hidden)]
 pub use effect::{former_effect, standing_decisions};
 pub use error::Error;
 pub use margins::{Closeness, Margin, closeness};

@@ -1,7 +1,7 @@
 //! Sparse comparisons, whose size does not depend on the length of the ballot paper. Each weights at most two options
 //! individually, and all other lines by class.
 
-use super::citation::Citation;
+use crate::citation::Citation;
 use crate::comparisons::{Change, Decisive};
 
 /// The class that determines the default weight of a line.

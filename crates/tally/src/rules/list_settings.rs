@@ -108,7 +108,6 @@ impl ListSettings {
 
 impl Threshold {
     /// Returns `true` for "at least 0 %".
-    #[doc(hidden)]
     pub fn exempts(self) -> bool {
         matches!(self, Self::NotLessThan(ratio) if ratio.numerator() == 0)
     }
@@ -116,14 +115,12 @@ impl Threshold {
 
 impl BallotOption {
     /// Returns `true` if `name` is the option's identifier, or its name in any language.
-    #[doc(hidden)]
     pub fn is_called(&self, name: &str) -> bool {
         self.id.as_str() == name || Language::ALL.iter().any(|language| self.name.get(*language) == name)
     }
 
     /// Returns the key that identifies a list across constituencies: its party, or else its name. Option identifiers
     /// are unsuitable, because they may be positions on a ballot paper.
-    #[doc(hidden)]
     pub fn list_key(&self) -> &str {
         self.party.as_ref().map_or_else(|| self.name.get(Language::English), |party| party.as_str())
     }

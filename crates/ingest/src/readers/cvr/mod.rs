@@ -13,10 +13,10 @@ use saylau_i18n::message::say;
 
 use self::counter::CvrCounter;
 use self::numbers::{NumberFilter, NumberRetention};
+use crate::Options;
 use crate::cvr::{ExportInput, read_by, sets_of};
 use crate::grouped::{Digests, DraftHints, NUMBERS_IN_MEMORY};
 use crate::inputs::Inputs;
-use crate::load::Options;
 use crate::readers::ballot_source::cannot_count;
 use crate::readers::source_rows::SourceRows;
 use crate::scope::Scope;

@@ -2,8 +2,6 @@
 //!
 //! This crate verifies no signature. The caller opens the results in [`Options::open_signed`](crate::Options).
 
-pub(crate) mod stations;
-
 use std::collections::BTreeMap;
 
 use saylau_i18n::message::say;

@@ -10,8 +10,8 @@ use saylau_tally::outcome::Value;
 use saylau_tally::parts::PartRow;
 use saylau_tally::text::Id;
 
-use super::finding;
 use crate::assemble::{Assembled, SourceGroup};
+use crate::below::finding;
 use crate::inputs::Inputs;
 use crate::readers::source_rows::{SetAsideRow, SourceRows};
 use crate::scope::{Located, Scope};
