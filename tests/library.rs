@@ -462,7 +462,7 @@ fn outcome_serialises_with_names() {
     let election = Election::new(Kind::President, date(2005, 12, 4)).ballots(Input::bytes("votes.csv", TIE));
     let result = election.option("lot", "Fir").certify().unwrap();
     let expected = serde_json::json!([{
-        "contest": "president",
+        "contest": "contest",
         "constituency": "nation",
         "votes": [["Ash", 40], ["Elm", 30], ["Fir", 30]],
         "verdict": {"runoff": ["Ash", "Fir"]},

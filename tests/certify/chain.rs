@@ -138,7 +138,7 @@ fn the_summary_table_is_in_every_document_and_must_add_up() {
     }
     desk.said("export total-result --out tables");
     assert!(desk.read("tables/parts.csv").contains(",nation,B,Elm,850\n"));
-    desk.save("turned/record.json", desk.read("turned/record.json").replace("70 850 70", "71 850 70"));
+    desk.save("turned/record.json", desk.read("turned/record.json").replace("[70,850,70]", "[71,850,70]"));
     assert!(record_at(&desk.path().join("turned")).unwrap_err().to_string().contains("add up to the totals"));
 }
 

@@ -44,7 +44,7 @@ fn in_2004_the_order_decides_and_a_short_list_leaves_seats_vacant() {
     for text in [said, desk.read("protocol.html"), desk.read("out/report.html"), desk.read("tables/deputies.csv")] {
         assert!(text.contains("Pine") && !text.contains("Alder"));
     }
-    desk.save("out/record.json", desk.read("out/record.json").replace("\"Reed\"", "\"Rush\""));
+    desk.save("out/record.json", desk.read("out/record.json").replace(r#""name":"Reed""#, r#""name":"Rush""#));
     assert!(record_at(&desk.path().join("out")).unwrap_err().to_string().contains("names that follow from the lists"));
 }
 

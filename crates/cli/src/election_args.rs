@@ -3,7 +3,6 @@
 use crate::options::{WithOptions, enum_parser};
 use std::path::PathBuf;
 
-use clap::builder::TypedValueParser;
 use jiff::civil::Date;
 use saylau_ingest::import::DraftChoices;
 use saylau_job::Election;
