@@ -17,13 +17,10 @@ use saylau_tally::text::Id;
 
 use crate::inputs::Inputs;
 use crate::rankings;
-use crate::readers::long::{ProtocolLine, duplicate_figure_reason};
-use crate::readers::source_rows::{
-    IdentifiedBy, LongProtocol, NumberedBallot, Origin, Protocol, SetAsideRow, SourceRows, Tally, is_placeholder,
-};
+use crate::readers::source_rows::{IdentifiedBy, NumberedBallot, Origin, Protocol, SetAsideRow, SourceRows, Tally};
 use crate::readers::versions::select_version;
 use crate::scope::{Located, Scope};
-use saylau_manifest::{FILE, Purpose, Rank, Version};
+use saylau_manifest::{FILE, Purpose, Version};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::form::Keep;
 use saylau_sources::reason::Reason;
@@ -86,7 +83,7 @@ pub(crate) struct Assembled {
     pub findings: Vec<Finding>,
 }
 
-/// Merges the rows read from all files into one count per station, setting duplicates and incomplete protocols aside.
+/// Merges the rows read from all files into one count per station, setting duplicates aside.
 pub(crate) fn assemble(scope: &Scope, inputs: &Inputs, readings: Vec<SourceRows>) -> Result<Assembled, Error> {
     let assembled = Assembled {
         stations: BTreeMap::new(),
@@ -126,20 +123,16 @@ impl Assembler<'_> {
         readings.sort_by_key(|reading| reading.usage);
         self.remove_duplicate_ballots(&mut readings)?;
         let mut protocols = Vec::new();
-        let mut long = Vec::new();
         let mut tallies = Vec::new();
         let mut entries = BTreeMap::new();
         protocols.reserve_exact(readings.iter().map(|reading| reading.protocols.len()).sum());
         for mut reading in readings {
             protocols.append(&mut reading.protocols);
-            long.append(&mut reading.long);
             entries.append(&mut reading.stations);
             self.assembled.rows_counted[reading.usage] +=
                 reading.rows_counted.unwrap_or_else(|| reading.tallies.iter().map(ballots).sum());
             tallies.append(&mut reading.tallies);
         }
-        let long = self.merge_long(long);
-        protocols.extend(self.complete_protocols(long));
         entries.append(&mut self.deduplicate_protocols(protocols));
         if group == SourceGroup::Count {
             for tally in &mut tallies {
@@ -265,109 +258,6 @@ impl Assembler<'_> {
             (source.ballots.form.is_some() && source.ballots.flags.orders_answers_by_line).then_some(origin.place.line),
             origin,
         )
-    }
-
-    /// Merges the partial long-layout protocols of the same station and version across files.
-    fn merge_long(&mut self, mut long: Vec<LongProtocol>) -> Vec<LongProtocol> {
-        fn key(protocol: &LongProtocol) -> (usize, &Id, Option<Rank>) {
-            let Located { contest, station, .. } = &protocol.located;
-            (*contest, station, protocol.version.as_ref().map(|version| version.rank))
-        }
-        // The sort is stable, so equal keys stay in file order.
-        long.sort_by(|a, b| key(a).cmp(&key(b)));
-        let mut merged: Vec<LongProtocol> = Vec::new();
-        for protocol in long {
-            match merged.last_mut() {
-                Some(first) if key(first) == key(&protocol) => {
-                    self.merge_into(first, &protocol);
-                }
-                _ => merged.push(protocol),
-            }
-        }
-        merged
-    }
-
-    /// Adds the figures of `later` to `first`. Rejects rows with a duplicate figure or a different region or
-    /// constituency.
-    fn merge_into(&mut self, first: &mut LongProtocol, later: &LongProtocol) {
-        let Located { contest, ref station, .. } = later.located;
-        if let Some(reason) = location_conflict(&first.located, &later.located) {
-            return self.reject(&later.rows(), contest, station, &reason);
-        }
-        first.empty_is_zero |= later.empty_is_zero;
-        first.error_code = first.error_code.or(later.error_code);
-        let options = later.votes.iter().enumerate();
-        let options = options.filter_map(|(option, figure)| Some((ProtocolLine::Option(option), (*figure)?)));
-        let accounts = later.accounts.iter().map(|(account, figure)| (ProtocolLine::Account(*account), *figure));
-        for (line, figure) in options.chain(accounts) {
-            let extra_rows: Vec<Origin> = later
-                .extra_rows
-                .iter()
-                .filter(|(other_line, _)| *other_line == line)
-                .map(|(_, origin)| *origin)
-                .collect();
-            if let Some(earlier) = first.add(line, figure, &later.parts) {
-                let place = self.format_location(earlier);
-                let rows: Vec<Origin> = [figure.origin].into_iter().chain(extra_rows).collect();
-                self.reject(
-                    &rows,
-                    contest,
-                    station,
-                    &duplicate_figure_reason(self.scope, &later.located, &line, place),
-                );
-            } else {
-                first.extra_rows.extend(extra_rows.into_iter().map(|origin| (line, origin)));
-            }
-        }
-    }
-
-    /// Returns the long-layout protocols that have a figure for every option. Incomplete protocols are rejected
-    /// entirely, because a protocol is never counted in part.
-    fn complete_protocols(&mut self, long: Vec<LongProtocol>) -> Vec<Protocol> {
-        let mut protocols = Vec::new();
-        for mut protocol in long {
-            protocol.accounts.sort_by_key(|(account, _)| *account);
-            let mut rows = protocol.rows();
-            rows.sort();
-            let missing = protocol.votes.iter().position(|figure| figure.is_none() && !protocol.empty_is_zero);
-            let located = protocol.located;
-            if let Some(code) = protocol.error_code {
-                let about = (Some(located.contest), Some(located.station));
-                let aside =
-                    rows.into_iter().map(|origin| SetAsideRow { origin, code, about: about.clone(), row: None });
-                self.assembled.aside.extend(aside);
-                continue;
-            }
-            let accounts: Vec<(Account, u64)> =
-                protocol.accounts.iter().filter_map(|(account, figure)| Some((*account, figure.number?))).collect();
-            match (missing, rows.first()) {
-                (_, None) => {}
-                (_, Some(_)) if is_placeholder(protocol.votes.iter().flatten().next().is_some(), &accounts) => {
-                    let reason = Reason::new(Code::ProtocolWithoutFigures);
-                    let reason = reason.text("station", located.station.as_str());
-                    self.reject(&rows, located.contest, &located.station, &reason);
-                }
-                (Some(option), Some(_)) => {
-                    let option = &self.scope.ballot_paper(located.contest, located.ballot)[option].id;
-                    let reason = Reason::new(Code::CellEmpty);
-                    let reason = reason.text("column", option.as_str());
-                    self.reject(&rows, located.contest, &located.station, &reason);
-                }
-                (None, Some(&origin)) => {
-                    let number =
-                        |figure: &Option<crate::readers::source_rows::Figure>| figure.and_then(|figure| figure.number);
-                    protocols.push(Protocol {
-                        origin,
-                        extra_rows: rows.split_off(1),
-                        located,
-                        version: protocol.version,
-                        votes: protocol.votes.iter().map(|figure| number(figure).unwrap_or(0)).collect(),
-                        accounts,
-                    });
-                }
-            }
-        }
-        protocols
     }
 
     /// Keeps one protocol per station, rejects the others and returns the stations by contest index. The version
@@ -568,21 +458,6 @@ fn vote_difference(left: &[u64], right: &[u64]) -> u64 {
 /// Returns the file and line of a row, for use in a finding.
 pub(crate) fn place(inputs: &Inputs, origin: Origin) -> Place {
     Place { file: inputs.path(origin.usage).to_owned(), line: origin.place.line, column: None }
-}
-
-/// Returns the reason to reject a station's later row if its constituency or region differs from the first row's.
-pub(crate) fn location_conflict(first: &Located, later: &Located) -> Option<Reason> {
-    let differs = |code, name, found: &Id, expected: &Id| {
-        let reason = Reason::new(code);
-        Some(reason.text(name, found.as_str()).text("register", expected.as_str()))
-    };
-    if first.constituency != later.constituency {
-        return differs(Code::ConstituencyDiffers, "constituency", &later.constituency, &first.constituency);
-    }
-    match (&later.region, &first.region) {
-        (Some(found), Some(expected)) if found != expected => differs(Code::RegionDiffers, "region", found, expected),
-        _ => None,
-    }
 }
 
 /// Returns the number of ballots in a tally.

@@ -16,7 +16,7 @@ use crate::load::Options;
 use crate::readers::mapping::MappingCache;
 use crate::readers::selection::rows_read;
 use crate::readers::source_rows::{Origin, SetAsideRow, SourceRows};
-use crate::readers::{ballot_groups, ballot_source, choice, cvr, long, marks, part, transposed, wide};
+use crate::readers::{ballot_groups, ballot_source, choice, cvr, marks, part};
 use crate::scope::Scope;
 use saylau_manifest::{ElectionFile, Layout, Settings};
 use saylau_sources::column_name::ColumnName;
@@ -114,14 +114,14 @@ impl Inputs {
         scope: &Scope,
         folder: &Folder,
         options: &Options,
-        described: Described,
+        mut described: Described,
         hints: DraftHints,
     ) -> Result<(Vec<ReadFile>, Vec<SourceRows>), Error> {
         let scanned = ballot_source::build_plans(scope, folder, self, options)?;
         let sources = || (0..scope.settings.sources.len()).zip(&scope.settings.sources);
         let cvr_sources = sources().filter(|(_, source)| matches!(source.layout, Layout::Cvr { .. }));
         let cvr_sources: Vec<usize> = cvr_sources.map(|(source, _)| source).collect();
-        let described_sources = sources().filter(|(_, source)| matches!(source.layout, Layout::Described(_)));
+        let described_sources = sources().filter(|(_, source)| source.layout.free_form().is_some());
         let described_sources: Vec<usize> = described_sources.map(|(source, _)| source).collect();
         let excluded = scanned.iter().flat_map(ballot_source::ScanPlan::usages);
         let mut excluded = excluded
@@ -136,7 +136,7 @@ impl Inputs {
             files.push(file);
             readings.extend(file_readings);
         }
-        streamed.extend(described::readings(scope, self, described));
+        streamed.append(&mut described.readings);
         for plan in scanned {
             streamed.extend(plan.count(scope, folder, self, options, hints.digests_for(self))?);
         }
@@ -150,6 +150,7 @@ impl Inputs {
         readings.sort_by_key(|reading| reading.usage);
         let files =
             files.into_iter().collect::<Option<Vec<_>>>().ok_or_else(|| Error::internal("a file was not read"))?;
+        described.build_protocols(scope, self, &files, &mut readings);
         self.reject_duplicate_files(scope, &files, &readings)?;
         reject_shared_stations(scope, self, &mut readings);
         Ok((files, readings))
@@ -223,20 +224,16 @@ impl Inputs {
             Sheet::open_by(bytes, source.shape(), &source.rules, scope.file)?.with_min_cells(source.ballots.min_cells);
         let mut reading = SourceRows { usage, ..SourceRows::default() };
         match &source.layout {
-            Layout::Wide(_) => match scope.parts.get(&self.usages[usage].source) {
+            Layout::Described(description) => match scope.parts.get(&self.usages[usage].source) {
                 Some(signed) => {
                     ensure_unchanged(&bytes.path, &signed.results_sha256, &bytes.sha256)?;
                     part::read(scope, source, signed, &mut sheet, &mut reading)?;
                 }
-                None => wide::read(scope, source, &mut sheet, &mut reading)?,
+                None => reading = described::read_strictly(scope, source, description, usage, &mut sheet)?,
             },
-            Layout::Columns { .. } => transposed::read(scope, source, bytes, &mut sheet, &mut reading)?,
-            Layout::Long { .. } => long::read(scope, source, &mut sheet, &mut reading)?,
             Layout::Choice { .. } => choice::read(scope, source, &mut sheet, &mut reading)?,
             Layout::Marks { .. } => marks::read(scope, source, &mut sheet, &mut reading)?,
-            Layout::Described(_) | Layout::Cvr { .. } => {
-                return Err(Error::internal("this layout has a dedicated reader"));
-            }
+            Layout::Cvr { .. } => return Err(Error::internal("this layout has a dedicated reader")),
         }
         reading.mapping = reading.mapping.map(|mapping| cache.intern(mapping));
         reading.skipped = sheet.skipped();

@@ -11,6 +11,8 @@ use saylau_sources::column_name::{ColumnName, FileCell};
 use saylau_sources::error::Error;
 use saylau_sources::opening::Encoding;
 use saylau_sources::row_rules::{Cells, RowRules};
+use saylau_tally::count::Account;
+use saylau_tally::mapping;
 use serde::de::Visitor;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use toml::Spanned;
@@ -18,7 +20,7 @@ use toml::de::DeTable;
 
 use super::format::{DelimiterFormat, EmptyVotes, NumbersFormat, OtherContests, Purpose, VersionsFormat};
 use super::row_rules::numbers;
-use super::sources::{Layout, Reading, SourceSettings, wanted};
+use super::sources::{ColumnOfOption, Layout, Reading, SourceSettings, wanted};
 use super::values::{OneOrMany, many, unspanned};
 use super::versions;
 
@@ -146,7 +148,7 @@ pub struct ColumnsFormat {
 }
 
 /// Lines of a file as an editor counts them: `3`, `"3-5"`, or `"7-"` for all from the seventh.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Lines {
     /// The first one.
     pub first: u64,
@@ -194,9 +196,29 @@ impl<'de> Deserialize<'de> for Lines {
 /// A column, and the texts of which a cell in it must be one; `*` stands for any characters.
 pub type Rule = (Spanned<ColumnName>, Vec<String>);
 
+/// The columns of a table with one column per station, 0 for the first.
+#[derive(Clone, Copy)]
+pub struct StationColumns {
+    /// The column that names the lines.
+    pub line: usize,
+    /// The column of the first station.
+    pub first: usize,
+    /// The column of the last station; the last of the table if absent.
+    pub last: Option<usize>,
+}
+
 /// Where the figures of a table stand.
+#[derive(Default)]
 pub struct Description {
-    /// The lines of the header; there is none where the first is 0.
+    /// The `layout` that this description was converted from, if any.
+    pub layout: Option<mapping::Layout>,
+    /// The column of each option in `wide` and `columns`; columns named like options if absent.
+    pub options: Option<ColumnOfOption>,
+    /// The columns of each account in `wide` and `columns`; columns named like accounts if absent.
+    pub accounts: Option<BTreeMap<Account, Vec<Spanned<ColumnName>>>>,
+    /// Where the stations are in `columns`.
+    pub stations: Option<StationColumns>,
+    /// The lines of the header. If the first is 0, only the source's `header_rows` apply.
     pub header: Lines,
     /// The lines of the data; all below the header where absent.
     pub lines: Option<Lines>,
@@ -228,6 +250,19 @@ pub struct Description {
     pub empty_is_zero: bool,
     /// Spellings of choices and accounts.
     pub choices: BTreeMap<String, String>,
+}
+
+impl Description {
+    /// Returns `true` if the source has a `layout`. Its names are then matched exactly, and it must state each figure
+    /// exactly once.
+    pub fn is_strict(&self) -> bool {
+        self.layout.is_some()
+    }
+
+    /// Returns the option or account that a spelling stands for.
+    pub fn meaning<'a>(&'a self, spelling: &'a str) -> &'a str {
+        self.choices.get(spelling).map_or(spelling, String::as_str)
+    }
 }
 
 /// The meaning of a source without a layout.
@@ -287,6 +322,7 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
         empty_is_zero: format.empty_votes == Some(EmptyVotes::Zero),
         figures: format.figures.into_iter().map(|(name, columns)| (name, columns.0)).collect(),
         choices,
+        ..Description::default()
     };
     Ok(SourceSettings {
         files: files.into_inner().0,

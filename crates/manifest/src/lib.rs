@@ -59,7 +59,7 @@ use toml::Spanned;
 use toml::value::Datetime;
 
 pub use self::commission::announced;
-pub use self::described::{Description, Lines, Rule};
+pub use self::described::{Description, Lines, Rule, StationColumns};
 #[doc(hidden)]
 pub use self::earlier::Earlier;
 use self::format::BelowFormat;
@@ -78,7 +78,6 @@ pub use self::premises::{ControlFigures, Premises};
 pub use self::revision::{ElectionFlags, PartFlags, SourceFlags};
 pub use self::sources::{
     BallotRules, ColumnOfOption, ContestOf, ContestsInFile, Layout, MarkSpellings, RegisterSettings, SourceSettings,
-    WideLayout,
 };
 pub use self::unstated::Unstated;
 pub use self::values::{ForContests, Name};

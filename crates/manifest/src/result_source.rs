@@ -3,9 +3,10 @@
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::opening::Wanted;
 use saylau_sources::row_rules::{Cells, RowRules};
+use saylau_tally::mapping;
 use toml::Spanned;
 
-use crate::{BallotRules, ContestOf, Layout, Purpose, SourceSettings, WideLayout};
+use crate::{BallotRules, ContestOf, Description, Layout, Purpose, SourceSettings};
 
 impl SourceSettings {
     /// Returns settings that read the station rows of `file` as protocols. `options` has the identifier and the header of
@@ -28,11 +29,11 @@ impl SourceSettings {
             only: vec![(spanned("level"), vec![spanned("station")])],
             not_votes: Vec::new(),
             versions: None,
-            layout: Layout::Wide(WideLayout {
-                accounts: None,
+            layout: Layout::Described(Box::new(Description {
+                layout: Some(mapping::Layout::Wide),
                 options: Some(options.map(|(id, header)| (spanned(&id), column(&header))).collect()),
-                empty_is_zero: false,
-            }),
+                ..Description::default()
+            })),
             columns_at: file.span(),
             is_result: true,
             ballots: BallotRules::default(),

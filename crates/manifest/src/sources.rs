@@ -143,32 +143,6 @@ pub enum ContestOf {
 pub enum Layout {
     /// Figures wherever the description says.
     Described(Box<Description>),
-    /// The protocol of a station.
-    Wide(WideLayout),
-    /// A line of the protocols, with a column for each station.
-    Columns {
-        /// The lines of a protocol; what is a column elsewhere is a row here.
-        protocol: WideLayout,
-        /// The column that names the lines, 0 for the first.
-        line: usize,
-        /// The columns of the stations, 0 for the first; to the last one where the end is absent.
-        stations: (usize, Option<usize>),
-        /// Rows in which an empty cell has the value of the one before it.
-        merged: Vec<Spanned<ColumnName>>,
-    },
-    /// One figure of a protocol.
-    Long {
-        /// The columns that together name the option or account.
-        option: Vec<Spanned<ColumnName>>,
-        /// The columns of the figure, which is their sum.
-        votes: Vec<Spanned<ColumnName>>,
-        /// Spellings of options and accounts.
-        choices: BTreeMap<String, String>,
-        /// The columns in which the rows of one figure may differ: such rows are parts of it, and are added up.
-        parts: Vec<Spanned<ColumnName>>,
-        /// Whether an option without a row has no votes.
-        empty_is_zero: bool,
-    },
     /// A ballot that names its choice.
     Choice {
         /// The column of the ballot's number.
@@ -207,18 +181,16 @@ pub enum Layout {
 impl Layout {
     /// Whether a row is one ballot, or part of one.
     pub fn is_of_ballots(&self) -> bool {
-        !matches!(self, Self::Described(_) | Self::Wide(_) | Self::Columns { .. } | Self::Long { .. })
+        !matches!(self, Self::Described(_))
     }
-}
 
-/// What a protocol holds that stands in one row, or one column.
-pub struct WideLayout {
-    /// The columns of each account; columns named like accounts where absent.
-    pub accounts: Option<BTreeMap<Account, Vec<Spanned<ColumnName>>>>,
-    /// The column of each option; columns named like options where absent.
-    pub options: Option<ColumnOfOption>,
-    /// Whether an empty cell of an option is a zero.
-    pub empty_is_zero: bool,
+    /// Returns the description of a source that is written without a `layout`.
+    pub fn free_form(&self) -> Option<&Description> {
+        match self {
+            Self::Described(description) if !description.is_strict() => Some(description),
+            _ => None,
+        }
+    }
 }
 
 /// `[source.contests]`: the contests of a file by their names there.
@@ -464,8 +436,7 @@ fn refuse_unknown_options(
         ContestOf::Columns(_) | ContestOf::File => true,
     };
     for (at, _) in contests.iter().enumerate().filter(|(_, contest)| contest.options_as_found) {
-        let others =
-            sources.iter().filter(|source| !matches!(source.layout, Layout::Described(_)) && about(source, at));
+        let others = sources.iter().filter(|source| source.layout.free_form().is_none() && about(source, at));
         if let Some(source) = others.into_iter().next() {
             let id = &election.contests[at].id;
             return Err(file

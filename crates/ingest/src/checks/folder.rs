@@ -109,7 +109,7 @@ fn check_empty_cells(loaded: &Loaded, sources: &[&SourceSettings], asker: &mut A
     for finding in loaded.findings.iter().filter(|finding| finding.code == Code::EmptyTakenForZero) {
         let (Some(place), Some(Value::Option(name))) = (&finding.place, finding.values.get("option")) else { continue };
         let is_undeclared = |source: &&SourceSettings| {
-            matches!(&source.layout, Layout::Described(description) if !description.empty_is_zero)
+            source.layout.free_form().is_some_and(|description| !description.empty_is_zero)
                 && source.files.iter().any(|pattern| is_meant(pattern.get_ref(), &place.file))
         };
         if sources.iter().any(is_undeclared) {
@@ -141,10 +141,9 @@ fn open(
         {
             return Ok(None);
         }
-        Layout::Described(description) => Some(description),
+        Layout::Described(description) if description.stations.is_some() => return Ok(None),
         Layout::Cvr { .. } if source.ballots.form.is_none() => return Ok(None),
-        Layout::Columns { .. } => return Ok(None),
-        _ => None,
+        layout => layout.free_form(),
     };
     let mut head =
         Head::open(path, &options.with_limit(&source.opening), Some(source.opening.delimiter), Some(&(0..=0)))?;
@@ -187,7 +186,7 @@ fn open(
 /// Leaves out the rows that `sources` do not count, and gives the columns that select them a role.
 fn select_rows(table: &mut Table, sources: &[&SourceSettings]) {
     let source = sources[0];
-    let description = if let Layout::Described(description) = &source.layout { Some(description) } else { None };
+    let description = source.layout.free_form();
     let find = |table: &Table, name: &ColumnName| {
         match name {
             ColumnName::Header(header) => table.headers[..table.width()]

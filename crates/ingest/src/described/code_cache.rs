@@ -79,7 +79,7 @@ impl CodeCache {
     /// Creates an empty cache. Returns `None` if rows have several figures, or versions.
     pub fn new(columns: &DescribedColumns, dictionaries: &[Dictionary]) -> Option<Self> {
         let ([group], []) = (&columns.groups[..], &columns.sums[..]) else { return None };
-        let [(votes, _)] = group.votes[..] else { return None };
+        let [votes] = group.votes[..] else { return None };
         let PlaceColumns { contest, station, region, constituency, version: None } = &columns.place else {
             return None;
         };
@@ -121,7 +121,7 @@ impl CodeCache {
             choice: choice.get(codes)?,
             part: part.get(codes)?,
             number: self.votes.get(codes)?,
-            repeats: false,
+            ..Figure::default()
         };
         let kind = |column: usize| self.kinds[column][codes.code(column) as usize];
         self.others.iter().all(|&column| kind(column).is_some()).then(|| {

@@ -38,8 +38,7 @@ impl PlaceColumns {
 /// The columns that together name one choice, and the columns that contain its votes.
 pub(super) struct ChoiceColumns {
     pub choice: Vec<usize>,
-    /// Each vote column with its "subtract" flag, which is always `false` here.
-    pub votes: Vec<(usize, bool)>,
+    pub votes: Vec<usize>,
 }
 
 /// A choice or account whose figure is a sum of columns; a column flagged `true` is subtracted.
@@ -64,19 +63,27 @@ pub(super) struct DescribedColumns {
     pub keep: Vec<(usize, Vec<String>)>,
     pub drop: Vec<(usize, Vec<String>)>,
     pub total: Vec<(usize, Vec<String>)>,
+    /// The further columns that a layout reads.
+    pub of_layout: Vec<usize>,
 }
 
 impl DescribedColumns {
     /// Returns the indices of all columns that are read, including `merged`.
     pub(super) fn used(&self, merged: &[usize]) -> Vec<usize> {
         let PlaceColumns { contest, station, region, constituency, version } = &self.place;
-        let votes = |group: &ChoiceColumns| group.votes.iter().map(|(column, _)| *column).collect::<Vec<_>>();
-        let groups: Vec<usize> =
-            self.groups.iter().flat_map(|group| [group.choice.clone(), votes(group)].concat()).collect();
+        let groups = self.groups.iter().flat_map(|group| group.choice.iter().chain(&group.votes));
         let sums = self.sums.iter().flat_map(|sum| sum.columns.iter().map(|(column, _)| column));
         let rules = [&self.keep, &self.drop, &self.total].into_iter().flatten().map(|(column, _)| column);
         let place = contest.iter().chain(station).chain(region).chain(constituency).chain(version);
-        place.chain(&groups).chain(sums).chain(rules).chain(&self.parts).chain(merged).copied().collect()
+        place
+            .chain(groups)
+            .chain(sums)
+            .chain(rules)
+            .chain(&self.parts)
+            .chain(&self.of_layout)
+            .chain(merged)
+            .copied()
+            .collect()
     }
 }
 
@@ -106,7 +113,8 @@ pub(super) fn columns(
         Some(VersionOf::Column(name)) => Some(first_column(sheet, name, file)?),
         Some(VersionOf::Source(_)) | None => None,
     };
-    let place = PlaceColumns { contest, station: resolve_all(&source.station)?, region, constituency, version };
+    let station = [resolve_all(&source.station)?, resolve_all(&source.station_else)?].concat();
+    let place = PlaceColumns { contest, station, region, constituency, version };
     let parts = resolve_all(&description.parts)?;
     let groups = resolve_groups(given, sheet)?;
     let rules = |rules: &[Rule]| {
@@ -114,14 +122,14 @@ pub(super) fn columns(
         rules.iter().map(rule).collect::<Result<Vec<_>, Error>>()
     };
     let layout = if groups.is_empty() { mapping::Layout::Wide } else { mapping::Layout::Long };
-    let mut mapping = Mapping::new(layout);
+    let mut mapping = Mapping::new(description.layout.unwrap_or(layout));
     mapping.check = source.purpose == Purpose::Check;
     if let ContestOf::Source(contest) = source.contest {
         mapping.contest = Some(settings.election.contests[contest].id.clone());
     }
     let mapped =
         |columns: &mut dyn Iterator<Item = usize>| columns.map(|column| sheet.mapped(column)).collect::<Vec<_>>();
-    let votes = &mut groups.iter().flat_map(|group| group.votes.iter().map(|(column, _)| *column));
+    let votes = &mut groups.iter().flat_map(|group| group.votes.iter().copied());
     let choice = &mut groups.iter().flat_map(|group| group.choice.iter().copied());
     for (meaning, columns) in [
         (Meaning::Contest, mapped(&mut place.contest.iter().copied())),
@@ -146,6 +154,7 @@ pub(super) fn columns(
         groups,
         width: 0,
         sums: Vec::new(),
+        of_layout: Vec::new(),
         empty: description.empty.clone(),
         empty_is_zero: description.empty_is_zero,
         allows_empty_choice: description.choices.contains_key(""),
@@ -176,10 +185,7 @@ fn resolve_groups(given: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, 
         && !description.choice.iter().any(|name| name.get_ref().is_pattern(sheet.headers()))
     {
         let all = |columns: &[Vec<MatchedColumn>]| columns.concat().into_iter().map(|(_, column)| column);
-        return Ok(vec![ChoiceColumns {
-            choice: all(&choice).collect(),
-            votes: all(&votes).map(|column| (column, false)).collect(),
-        }]);
+        return Ok(vec![ChoiceColumns { choice: all(&choice).collect(), votes: all(&votes).collect() }]);
     }
     let captures: Vec<&str> = match choice.iter().chain(&votes).find(|columns| columns.len() > 1) {
         Some(matches) => matches.iter().map(|(star, _)| star.as_str()).collect(),
@@ -199,7 +205,7 @@ fn resolve_groups(given: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, 
         columns.iter().zip(names).map(column).collect::<Result<Vec<_>, Error>>()
     };
     let group = |star: &&str| {
-        let votes = columns_for(&votes, star, &description.votes)?.into_iter().map(|column| (column, false)).collect();
+        let votes = columns_for(&votes, star, &description.votes)?;
         Ok(ChoiceColumns { choice: columns_for(&choice, star, &description.choice)?, votes })
     };
     captures.iter().map(group).collect()

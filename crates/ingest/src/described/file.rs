@@ -15,6 +15,7 @@ use super::rows::{Context, Extract, TableReader};
 use super::shape;
 use crate::grouped::{Digests, DraftHints};
 use crate::inputs::InputFile;
+use crate::readers::source_rows::SourceRows;
 
 /// A file larger than this many bytes is streamed in blocks instead of being kept in memory.
 const STREAMING_THRESHOLD: usize = 2 << 20;
@@ -30,7 +31,7 @@ pub(super) fn read(
     input: &InputFile,
     hints: DraftHints,
     texts: &mut Interner,
-) -> Result<Extract, Error> {
+) -> Result<(ReadFile, SourceRows, Extract), Error> {
     let Description { each, tables, turned, .. } = given.description;
     if each.is_none()
         && tables.is_none()
@@ -49,13 +50,11 @@ pub(super) fn read(
     let mut bytes = folder.read_text(&input.path, &input.opening)?;
     mend_line_ends(&mut bytes.content);
     let reshaped = shape::reshape(&bytes, given.source, given.description)?;
-    let (mut table, mut sheet) = TableReader::open(given, &bytes, reshaped.as_ref(), texts)?;
+    let (mut table, mut sheet) = TableReader::open(given, usage, &bytes, reshaped.as_ref(), texts)?;
     table.read(&mut sheet, 0)?;
-    let file =
-        ReadFile { sha256: bytes.sha256.clone(), length: bytes.length, read_as: bytes.read_as.clone(), bytes: None };
-    let mut extract = table.into_extract(&sheet, usage, file);
-    extract.file.bytes = Some(bytes);
-    Ok(extract)
+    let (reading, extract) = table.finish(&sheet);
+    let (sha256, length, read_as) = (bytes.sha256.clone(), bytes.length, bytes.read_as.clone());
+    Ok((ReadFile { sha256, length, read_as, bytes: Some(bytes) }, reading, extract))
 }
 
 /// Streams a large file block by block. Returns `None` if the header or encoding cannot be determined from the first
@@ -67,13 +66,13 @@ fn read_in_blocks(
     opened: Opened,
     coded: Option<&CodedFile>,
     texts: &mut Interner,
-) -> Result<Option<Extract>, Error> {
+) -> Result<Option<(ReadFile, SourceRows, Extract)>, Error> {
     let Opened { text, read_as, stamp } = opened;
     let mut blocks = Blocks::new(text, given.source.opening.delimiter);
     let mut fill = |block: &mut Vec<u8>| blocks.read(block, BLOCK_BYTES).map_err(|error| explain(path, error));
     let mut first = Bytes { path: path.to_owned(), ..Bytes::default() };
     fill(&mut first.content)?;
-    let Ok((mut table, mut sheet)) = TableReader::open(given, &first, None, texts) else { return Ok(None) };
+    let Ok((mut table, mut sheet)) = TableReader::open(given, usage, &first, None, texts) else { return Ok(None) };
     if sheet.lines() as u64 <= given.description.header.last
         || (first.content.is_ascii() && read_as.as_ref().is_some_and(|read_as| read_as.encoding.is_some()))
     {
@@ -82,14 +81,16 @@ fn read_in_blocks(
     table.read(&mut sheet, 0)?;
     let prefix = first.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&first.content);
     let mut offset = prefix.len();
-    let to_read_file = |Digest { sha256, length }| ReadFile { sha256, length, read_as, bytes: None };
+    let with_file = |(reading, extract), Digest { sha256, length }| {
+        (ReadFile { sha256, length, read_as, bytes: None }, reading, extract)
+    };
     if let Some(coded) = coded.filter(|coded| coded.rows.stand_for(prefix, given.source.opening.delimiter)) {
         if table.read_coded(&mut sheet, &coded.rows, offset) {
-            return Ok(Some(table.into_extract(&sheet, usage, to_read_file(coded.digest.clone()))));
+            return Ok(Some(with_file(table.finish(&sheet), coded.digest.clone())));
         }
         // Rejected rows are quoted verbatim, so fall back to parsing the text.
         drop(table);
-        (table, sheet) = TableReader::open(given, &first, None, texts)?;
+        (table, sheet) = TableReader::open(given, usage, &first, None, texts)?;
         table.read(&mut sheet, 0)?;
     }
     let (mut block, mut next) = (Vec::new(), Vec::new());
@@ -101,5 +102,5 @@ fn read_in_blocks(
         std::mem::swap(&mut block, &mut next);
     }
 
-    Ok(stamp.take().filter(|_| sheet.is_utf8()).map(|digest| table.into_extract(&sheet, usage, to_read_file(digest))))
+    Ok(stamp.take().filter(|_| sheet.is_utf8()).map(|digest| with_file(table.finish(&sheet), digest)))
 }

@@ -13,22 +13,34 @@ pub(crate) struct Interner {
     strings: Vec<Arc<str>>,
     /// For each id, the id that most recently followed it.
     next: Vec<u32>,
+    /// Whether only identical strings share an id.
+    is_exact: bool,
 }
 
 impl Default for Interner {
     fn default() -> Self {
         let empty: Arc<str> = "".into();
-        Self { ids: HashMap::from([(Arc::clone(&empty), 0)]), strings: vec![empty], next: vec![0] }
+        Self { ids: HashMap::from([(Arc::clone(&empty), 0)]), strings: vec![empty], next: vec![0], is_exact: false }
     }
 }
 
 impl Interner {
+    /// Creates an interner that keeps canonically equivalent strings apart.
+    pub(super) fn exact() -> Self {
+        Self { is_exact: true, ..Self::default() }
+    }
+
+    /// Interns all strings of `other`. Returns their new ids, indexed by the old ones.
+    pub(super) fn merge(&mut self, other: &Self) -> Vec<u32> {
+        other.strings.iter().map(|text| self.intern(text)).collect()
+    }
+
     /// Interns a string and returns its id.
     pub(super) fn intern(&mut self, text: &str) -> u32 {
         if let Some(id) = self.ids.get(text) {
             return *id;
         }
-        let composed = (!text.is_ascii() && !is_nfc(text)).then(|| text.nfc().collect::<String>());
+        let composed = (!self.is_exact && !text.is_ascii() && !is_nfc(text)).then(|| text.nfc().collect::<String>());
         let shared: Arc<str> = text.into();
         let known = composed.as_deref().and_then(|composed| self.lookup(composed));
         let id = known.unwrap_or_else(|| {

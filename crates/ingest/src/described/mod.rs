@@ -1,8 +1,10 @@
-//! Reads tables without a fixed layout, using a description in `election.toml` that specifies where their figures are.
+//! Reads tables of totals, using a description in `election.toml` that specifies where their figures are.
 //!
 //! Every table is treated as a list of figures, each with a place, a contest and a choice. `shape` converts the file
 //! into a plain table, `columns` resolves its columns, `rows` extracts the figures and `packed` stores them. `papers`
 //! then builds ballot papers from the options found, and `stations` groups the rows by station for `protocol`.
+//!
+//! The layouts `wide`, `long` and `columns` are descriptions too. `strict` has the rules in which they differ.
 
 mod code_cache;
 mod columns;
@@ -17,25 +19,29 @@ mod rows;
 mod select;
 mod shape;
 mod stations;
+mod strict;
 mod totals;
+mod transposed;
 
 use std::collections::BTreeSet;
 
-use saylau_manifest::{ElectionFile, Layout, Settings, SourceSettings};
+use saylau_manifest::{ElectionFile, Settings, SourceSettings};
 use saylau_sources::error::Error;
-use saylau_sources::folder::Folder;
+use saylau_sources::folder::{Folder, ReadFile};
 
 pub(crate) use self::interner::Interner;
 pub(crate) use self::papers::fill_in_options;
 pub use self::profiles::matching_profiles;
 pub(crate) use self::rows::Extract;
 pub(crate) use self::select::match_wildcard;
-pub(crate) use self::stations::readings;
+pub(crate) use self::strict::read_strictly;
 pub(crate) use self::totals::PendingMismatch;
 
 use crate::grouped::DraftHints;
 use crate::inputs::Inputs;
 use crate::load::Options;
+use crate::readers::source_rows::SourceRows;
+use crate::scope::Scope;
 
 /// The figures extracted from all described files.
 #[derive(Default)]
@@ -44,6 +50,8 @@ pub(crate) struct Described {
     pub texts: Interner,
     /// The data extracted from each usage of a described file, in usage order.
     pub extracts: Vec<Extract>,
+    /// The usage, file and reading of each extract. The readings have no protocols yet.
+    pub readings: Vec<(usize, ReadFile, SourceRows)>,
 }
 
 impl Described {
@@ -53,16 +61,32 @@ impl Described {
         let named = self.extracts.iter().flat_map(|extract| &extract.found.runs).map(|run| run.place.contest);
         named.filter(|contest| seen.insert(*contest)).map(|contest| self.texts.text(contest).to_owned()).collect()
     }
+
+    /// Adds the stations' protocols to `readings`, which is indexed by usage. Tables with and without a layout never
+    /// contribute to the same protocol.
+    pub(crate) fn build_protocols(
+        self,
+        scope: &Scope,
+        inputs: &Inputs,
+        files: &[ReadFile],
+        readings: &mut [SourceRows],
+    ) {
+        stations::build(scope, inputs, files, &self.texts, &self.extracts, readings);
+        let mut strict = readings.iter_mut().filter_map(|reading| reading.extract.take()).map(|extract| *extract);
+        let Some((first, mut texts)) = strict.next() else { return };
+        let mut extracts = vec![first];
+        extracts.extend(strict.map(|(extract, own)| extract.renumbered(&texts.merge(&own))));
+        stations::build(scope, inputs, files, &texts, &extracts, readings);
+    }
 }
 
 /// Returns `true` if a source can be read before the contests are known. This excludes wide tables, whose unused
 /// columns are summed per contest, and sources that filter out other contests.
 pub(crate) fn can_read_without_contests(source: &SourceSettings) -> bool {
-    matches!(&source.layout, Layout::Described(description) if !description.votes.is_empty())
-        && !source.leaves_out_others
+    source.layout.free_form().is_some_and(|description| !description.votes.is_empty()) && !source.leaves_out_others
 }
 
-/// Reads every file that has a description.
+/// Reads every file of totals whose source has no layout.
 pub(crate) fn read(
     folder: &Folder,
     file: &ElectionFile,
@@ -75,13 +99,15 @@ pub(crate) fn read(
     let hints = DraftHints { digests: hints.digests_for(inputs), ..hints };
     for (usage, entry) in inputs.usages.iter().enumerate() {
         let source = &settings.sources[entry.source];
-        let Layout::Described(description) = &source.layout else { continue };
+        let Some(description) = source.layout.free_form() else { continue };
         let given = rows::Context { file, settings, source, description };
-        let extract = file::read(&given, usage, folder, &inputs.files[entry.file], hints, &mut described.texts)?;
+        let (read, reading, extract) =
+            file::read(&given, usage, folder, &inputs.files[entry.file], hints, &mut described.texts)?;
         if let Some(progress) = options.progress {
-            progress(extract.file.length);
+            progress(read.length);
         }
         described.extracts.push(extract);
+        described.readings.push((usage, read, reading));
     }
     Ok(described)
 }

@@ -16,7 +16,7 @@ pub(super) struct PlaceKey {
 }
 
 /// A number read from a row: the votes of a choice, or a ballot account.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Figure {
     /// The interned name of the choice or account, as spelt in the file.
     pub choice: u32,
@@ -25,6 +25,8 @@ pub(super) struct Figure {
     pub number: u64,
     /// Whether the figure is repeated in every row of its station and counts only once.
     pub repeats: bool,
+    /// Whether a row of the layout `long` has no number, because a cell is empty or unreadable.
+    pub is_unreported: bool,
 }
 
 /// A choice with the contest and constituency it appears in, as interned string ids.
@@ -73,12 +75,15 @@ impl PackedRows {
             (location.start - self.last.end) as u64,
             (location.end - location.start) as u64,
         );
-        if let (1, 1..4, [Figure { choice, part: 0, number, repeats: false }]) = (lines, gap, figures) {
+        if let (1, 1..4, [Figure { choice, part: 0, number, repeats: false, is_unreported: false }]) =
+            (lines, gap, figures)
+        {
             self.put_varints([length << 2 | gap, (*choice).into(), *number]);
         } else {
             self.put_varints([length << 2, lines, gap, figures.len() as u64]);
-            for &Figure { choice, part, number, repeats } in figures {
-                self.put_varints([choice.into(), u64::from(part) << 1 | u64::from(repeats), number]);
+            for &Figure { choice, part, number, repeats, is_unreported } in figures {
+                let flags = u64::from(is_unreported) << 1 | u64::from(repeats);
+                self.put_varints([choice.into(), u64::from(part) << 2 | flags, number]);
             }
         }
         for &Figure { choice, .. } in figures {
@@ -160,9 +165,10 @@ impl RunCursor<'_> {
             };
             figures.push(Figure {
                 choice: u32::try_from(choice).ok()?,
-                part: u32::try_from(part >> 1).ok()?,
+                part: u32::try_from(part >> 2).ok()?,
                 number,
-                repeats: part & 1 == 1,
+                repeats: part & 1 != 0,
+                is_unreported: part & 2 != 0,
             });
         }
         Some(self.last)
@@ -203,7 +209,7 @@ mod tests {
         let rows =
             [(1, 0, 0, 0), (2, 132, 0, 300), (3, 400, 1, 128), (1, 5, 1, u64::MAX), (90_000, 1 << 30, u32::MAX, 127)];
         let rows = rows.map(|(line, start, part, number)| {
-            let figure = Figure { choice: 300, part, number, repeats: line == 3 };
+            let figure = Figure { choice: 300, part, number, repeats: line == 3, is_unreported: line == 2 };
             (PlaceKey { station: part, ..PlaceKey::default() }, RowPlace { line, start, end: start + 130 }, figure)
         });
         let (mut packed, mut decoded) = (PackedRows::default(), Vec::new());

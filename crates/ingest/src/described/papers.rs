@@ -106,7 +106,7 @@ fn new_constituency(id: Id, options: Vec<BallotOption>) -> Constituency {
 fn collect_options(
     settings: &Settings,
     inputs: &Inputs,
-    Described { texts, extracts }: &Described,
+    Described { texts, extracts, .. }: &Described,
     contest: usize,
     choices: &[(usize, usize)],
 ) -> BTreeMap<Id, Vec<BallotOption>> {
@@ -123,7 +123,7 @@ fn collect_options(
             continue;
         }
         let spelling = texts.text(named.choice);
-        let canonical = description.choices.get(spelling).map_or(spelling, String::as_str);
+        let canonical = description.meaning(spelling);
         let place = match &settings.election.contests[contest].constituencies[..] {
             // With only one constituency, rows need not name it.
             [only] if constituency == 0 => Ok(only.id.clone()),

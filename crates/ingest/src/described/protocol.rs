@@ -2,23 +2,29 @@
 
 use std::collections::BTreeMap;
 
+use rustc_hash::FxHashSet;
+use saylau_manifest::Description;
 use saylau_sources::reason::Reason;
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 
 use super::packed::Figure;
 use super::stations::UsageReader;
-use crate::readers::long::{ProtocolLine, duplicate_figure_reason};
 use crate::readers::source_rows::{Origin, is_placeholder};
 use crate::scope::{Located, Scope};
+
+/// A line of a protocol: the votes of one option, or one ballot account.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum ProtocolLine {
+    /// The option at this index on the ballot paper.
+    Option(usize),
+    Account(Account),
+}
 
 /// A figure entered in a protocol, with the spelling and part of its first occurrence.
 #[derive(Clone, Copy)]
 struct EnteredFigure {
-    number: u64,
-    choice: u32,
-    part: u32,
-    repeats: bool,
+    figure: Figure,
     /// The index of its row among the station's rows.
     row: u32,
 }
@@ -33,7 +39,7 @@ pub(super) struct ProtocolBuilder<'a> {
     votes: Vec<Option<EnteredFigure>>,
     accounts: BTreeMap<Account, EnteredFigure>,
     /// The (line, spelling, part) of each figure that was added to an earlier one, used to detect duplicates.
-    added: Vec<(ProtocolLine, u32, u32)>,
+    added: FxHashSet<(ProtocolLine, u32, u32)>,
     /// The accepted rows, in file order.
     pub rows: Vec<Origin>,
     /// The code of a rejected row of this station, if any. That row is reported separately.
@@ -49,7 +55,7 @@ impl<'a> ProtocolBuilder<'a> {
             lines: vec![None; readers.first().map_or(0, |reader| reader.texts.count())],
             votes: Vec::new(),
             accounts: BTreeMap::new(),
-            added: Vec::new(),
+            added: FxHashSet::default(),
             rows: Vec::new(),
             error_code: None,
             empty_is_zero: false,
@@ -69,7 +75,7 @@ impl<'a> ProtocolBuilder<'a> {
 
     /// Returns the votes in the order of the ballot paper.
     pub fn votes(&self) -> Vec<u64> {
-        self.votes.iter().map(|entered| entered.map_or(0, |entered| entered.number)).collect()
+        self.votes.iter().map(|entered| entered.map_or(0, |entered| entered.figure.number)).collect()
     }
 
     /// Returns the ballot paper indices of the options that have no figure.
@@ -78,7 +84,8 @@ impl<'a> ProtocolBuilder<'a> {
     }
 
     pub fn accounts(&self) -> Vec<(Account, u64)> {
-        self.accounts.iter().map(|(account, entered)| (*account, entered.number)).collect()
+        let reported = self.accounts.iter().filter(|(_, entered)| !entered.figure.is_unreported);
+        reported.map(|(account, entered)| (*account, entered.figure.number)).collect()
     }
 
     /// Returns the reason to reject the protocol (a rejected row or missing figures), or `None` if it is complete.
@@ -124,13 +131,14 @@ impl<'a> ProtocolBuilder<'a> {
     ) -> Result<(), Reason> {
         self.empty_is_zero |= self.readers[reader_index].description.empty_is_zero;
         // Fast path: nearly every row of a long table is the first figure for a known option.
-        if let [Figure { choice, part, number, repeats }] = *figures
-            && let Some((cached_reader, cached_paper, ProtocolLine::Option(option))) = self.lines[choice as usize]
+        if let [figure @ Figure { is_unreported: false, .. }] = *figures
+            && let Some((cached_reader, cached_paper, ProtocolLine::Option(option))) =
+                self.lines[figure.choice as usize]
             && (cached_reader, cached_paper) == (reader_index, (located.contest, located.ballot))
             && let slot @ None = &mut self.votes[option]
         {
             let row = u32::try_from(self.rows.len()).unwrap_or(u32::MAX);
-            *slot = Some(EnteredFigure { number, choice, part, repeats, row });
+            *slot = Some(EnteredFigure { figure, row });
             self.rows.push(origin);
             return Ok(());
         }
@@ -148,13 +156,18 @@ impl<'a> ProtocolBuilder<'a> {
         // A runoff table may still contain zeros for eliminated candidates.
         let reader = &self.readers[reader_index];
         let is_relevant = |figure: &&Figure| figure.number > 0 || reader.resolve_choice(located, figure.choice).is_ok();
-        let is_runoff = reader.scope.settings.contests[located.contest].second_round;
+        let is_runoff = reader.scope.settings.contests[located.contest].second_round && !reader.description.is_strict();
         let relevant: Option<Vec<Figure>> = is_runoff.then(|| figures.iter().filter(is_relevant).copied().collect());
         let figures = relevant.as_deref().unwrap_or(figures);
         // Fast path: most rows have one figure and need no allocation.
         if let [figure] = figures {
             let line = self.resolve_line(reader_index, located, figure.choice)?;
-            self.add_figure(line, figure)
+            if let Some(reason) = reader.figures.unreadable.get(&origin.place) {
+                // Unreadable votes make the protocol incomplete, even if a missing row means zero.
+                self.error_code = matches!(line, ProtocolLine::Option(_)).then_some(reason.code).or(self.error_code);
+                return Err(reason.clone());
+            }
+            self.add_figure(reader.description, line, *figure)
                 .map_err(|first| self.duplicate_reason(reader_index, located, line, first, origin))?;
             self.rows.push(origin);
             return Ok(());
@@ -164,7 +177,7 @@ impl<'a> ProtocolBuilder<'a> {
             lines.push(self.resolve_line(reader_index, located, figure.choice)?);
         }
         for (index, (figure, line)) in figures.iter().zip(lines).enumerate() {
-            if let Err(first) = self.add_figure(line, figure) {
+            if let Err(first) = self.add_figure(reader.description, line, *figure) {
                 // The row's earlier figures are already added and either row could be the correct one, so reject the
                 // whole protocol.
                 if index > 0 {
@@ -175,6 +188,41 @@ impl<'a> ProtocolBuilder<'a> {
         }
         self.rows.push(origin);
         Ok(())
+    }
+
+    /// Adds the `rows` that another file's builder, `later`, has accepted for the same station. Returns the groups of
+    /// rows that are rejected: all rows of a line are, if any of them repeats a figure.
+    pub fn merge(
+        &mut self,
+        later: &Self,
+        reader_index: usize,
+        located: &Located,
+        rows: &[(ProtocolLine, Figure, Origin)],
+    ) -> Vec<(Reason, Vec<Origin>)> {
+        self.empty_is_zero |= later.empty_is_zero;
+        self.error_code = self.error_code.or(later.error_code);
+        let (description, mut rejected) = (self.readers[reader_index].description, Vec::new());
+        for rows in rows.chunk_by(|previous, next| previous.0 == next.0) {
+            let (line, accepted) = (rows[0].0, self.rows.len());
+            let before = self.entered(line);
+            let result = rows.iter().try_for_each(|&(line, figure, origin)| {
+                self.add_figure(description, line, figure)
+                    .map_err(|first| self.duplicate_reason(reader_index, located, line, first, origin))?;
+                self.rows.push(origin);
+                Ok(())
+            });
+            if let Err(reason) = result {
+                if let Some(before) = before {
+                    self.enter(line, before);
+                    for (_, figure, _) in &rows[..self.rows.len() - accepted] {
+                        self.added.remove(&(line, before.figure.choice, figure.part));
+                    }
+                }
+                self.rows.truncate(accepted);
+                rejected.push((reason, rows.iter().map(|(.., origin)| *origin).collect()));
+            }
+        }
+        rejected
     }
 
     /// Returns the reason to reject a row that duplicates a figure from the row at index `first`, which may be the same
@@ -188,57 +236,55 @@ impl<'a> ProtocolBuilder<'a> {
         origin: Origin,
     ) -> Reason {
         let first = self.rows.get(first as usize).copied().unwrap_or(origin);
-        duplicate_figure_reason(
-            self.readers[reader_index].scope,
-            located,
-            &line,
-            self.readers[reader_index].format_location(first),
-        )
+        let reader = &self.readers[reader_index];
+        let reason = Reason { column: reader.figures.choice_column, ..Reason::new(Code::FigureRepeated) };
+        let reason = match line {
+            ProtocolLine::Option(option) => {
+                reason.option("option", reader.scope.ballot_paper(located.contest, located.ballot)[option].id.clone())
+            }
+            ProtocolLine::Account(account) => reason.text("option", account.name()),
+        };
+        reason.text("first", reader.format_location(first))
     }
 
-    /// Adds a figure to a protocol line. Parts of a figure are summed, as are two spellings of an account. If the
-    /// figure is a duplicate, returns the index of the earlier row as the error.
+    /// Adds a figure to a protocol line. Parts of a figure are summed, as are two spellings of an account in a source
+    /// without a layout. On a duplicate or an overflow, returns the index of the earlier row as the error.
     #[inline]
-    fn add_figure(&mut self, line: ProtocolLine, figure: &Figure) -> Result<(), u32> {
-        let Figure { choice, part, number, repeats } = *figure;
-        let row = u32::try_from(self.rows.len()).unwrap_or(u32::MAX);
-        let new = EnteredFigure { number, choice, part, repeats, row };
-        let slot = match line {
-            ProtocolLine::Option(option) => &mut self.votes[option],
-            ProtocolLine::Account(account) => {
-                let mut vacant = true;
-                let entered = self.accounts.entry(account).and_modify(|_| vacant = false).or_insert(new);
-                if vacant {
-                    return Ok(());
-                }
-                return merge_figure(entered, new, line, &mut self.added);
-            }
+    fn add_figure(&mut self, description: &Description, line: ProtocolLine, mut new: Figure) -> Result<(), u32> {
+        let Some(EnteredFigure { figure: first, row }) = self.entered(line) else {
+            self.enter(line, EnteredFigure { figure: new, row: u32::try_from(self.rows.len()).unwrap_or(u32::MAX) });
+            return Ok(());
         };
-        if let Some(entered) = slot {
-            return merge_figure(entered, new, line, &mut self.added);
+        if description.is_strict() {
+            if description.parts.is_empty() {
+                return Err(row);
+            }
+            new.choice = first.choice;
         }
-        *slot = Some(new);
+        let same = first.choice == new.choice && first.part == new.part;
+        if same && first.repeats && new.repeats {
+            return if first.number == new.number { Ok(()) } else { Err(row) };
+        }
+        let another_spelling = matches!(line, ProtocolLine::Account(_)) && first.choice != new.choice && !new.repeats;
+        let is_part = first.part != new.part || another_spelling;
+        let key = (line, new.choice, new.part);
+        let number = first.number.checked_add(new.number).filter(|_| is_part && self.added.insert(key)).ok_or(row)?;
+        let figure = Figure { number, is_unreported: first.is_unreported || new.is_unreported, ..first };
+        self.enter(line, EnteredFigure { figure, row });
         Ok(())
     }
-}
 
-/// Merges `new` into the figure already on its line. On a conflict or overflow, returns the earlier row's index as the
-/// error.
-fn merge_figure(
-    first: &mut EnteredFigure,
-    new: EnteredFigure,
-    line: ProtocolLine,
-    added: &mut Vec<(ProtocolLine, u32, u32)>,
-) -> Result<(), u32> {
-    let same = first.choice == new.choice && first.part == new.part;
-    if same && first.repeats && new.repeats {
-        return if first.number == new.number { Ok(()) } else { Err(first.row) };
+    fn entered(&self, line: ProtocolLine) -> Option<EnteredFigure> {
+        match line {
+            ProtocolLine::Option(option) => self.votes[option],
+            ProtocolLine::Account(account) => self.accounts.get(&account).copied(),
+        }
     }
-    let another_spelling = matches!(line, ProtocolLine::Account(_)) && first.choice != new.choice && !new.repeats;
-    let is_part = first.part != new.part || another_spelling;
-    let key = (line, new.choice, new.part);
-    let sum = first.number.checked_add(new.number).filter(|_| is_part && !same && !added.contains(&key));
-    first.number = sum.ok_or(first.row)?;
-    added.push(key);
-    Ok(())
+
+    fn enter(&mut self, line: ProtocolLine, entered: EnteredFigure) {
+        match line {
+            ProtocolLine::Option(option) => self.votes[option] = Some(entered),
+            ProtocolLine::Account(account) => _ = self.accounts.insert(account, entered),
+        }
+    }
 }

@@ -63,7 +63,7 @@ impl RowCache {
     /// use the votes cell for anything other than a number.
     pub fn new(columns: &DescribedColumns, delimiter: u8) -> Option<Self> {
         let ([group], []) = (&columns.groups[..], &columns.sums[..]) else { return None };
-        let ([(votes, _)], place) = (&group.votes[..], columns.place.last()) else { return None };
+        let ([votes], place) = (&group.votes[..], columns.place.last()) else { return None };
         let is_supported = group.choice.iter().chain(&columns.parts).chain([votes]).all(|column| *column > place)
             && columns.used(&[]).iter().filter(|column| *column == votes).count() == 1
             && !columns.empty.iter().any(|empty| empty.parse::<u64>().is_ok());
@@ -104,7 +104,7 @@ impl RowCache {
                 break;
             };
             location = RowPlace { line: location.line + 1, start, end: start + place.len() + length };
-            *figure = Figure { choice: suffix.choice, part: suffix.part, number, repeats: false };
+            *figure = Figure { choice: suffix.choice, part: suffix.part, number, ..Figure::default() };
             unused.observe_similar(&suffix.unused);
             visit(location, *figure);
             (self.last, self.misses_left) = (next, MAX_MISSES);

@@ -1,17 +1,18 @@
 //! Extracts the figures from each row of a described table.
 
+use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
+use std::sync::Arc;
 
 use saylau_manifest::{ContestOf, Description, ElectionFile, Settings, SourceSettings};
 use saylau_sources::coded::CodedRows;
 use saylau_sources::error::Error;
-use saylau_sources::folder::{Bytes, ReadFile};
+use saylau_sources::folder::Bytes;
 use saylau_sources::reason::Reason;
 use saylau_sources::reshaped::Reshaped;
-use saylau_sources::sheet::{Malformed, Row, RowPlace, Shape, Sheet, Skipped, one_line, text};
+use saylau_sources::sheet::{Malformed, Row, RowPlace, Shape, Sheet, one_line, text};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
-use saylau_tally::mapping::Mapping;
 use saylau_tally::text::Id;
 
 use super::code_cache::{CodeCache, CodedRow};
@@ -23,8 +24,9 @@ use super::packed::{Figure, PackedRows, PlaceKey};
 use super::row_cache::RowCache;
 use super::select::match_wildcard;
 use super::shape;
-use crate::readers::source_rows::{CellPlace, malformed, not_a_number};
-use crate::readers::unused::{UnusedColumns, UnusedTracker};
+use super::strict::StrictRules;
+use crate::readers::source_rows::{CellPlace, SourceRows, malformed, not_a_number};
+use crate::readers::unused::UnusedTracker;
 use crate::readers::versions::parse_version;
 
 /// The settings needed to read one described source.
@@ -35,28 +37,57 @@ pub(super) struct Context<'a> {
     pub description: &'a Description,
 }
 
-/// A row that cannot be counted, with its location, its text and the reason.
+/// Why a row cannot be counted, and its place if known.
+pub(super) struct Rejection {
+    pub place: Option<PlaceKey>,
+    pub reason: Reason,
+}
+
+/// A row that cannot be counted, with its location and its text.
 pub(super) struct RejectedRow {
     pub location: RowPlace,
     pub cell: CellPlace,
-    pub place: Option<PlaceKey>,
-    pub reason: Reason,
+    pub rejection: Rejection,
     pub text: String,
 }
 
-/// Everything extracted from one described file for one source.
+/// The rows extracted from one described file for one source.
 pub(crate) struct Extract {
     pub(super) usage: usize,
-    pub(super) file: ReadFile,
-    pub(super) mapping: Mapping,
     pub(super) columns: PlaceColumns,
+    /// The first column that names a choice, if any does.
+    pub(super) choice_column: Option<usize>,
     pub(super) found: PackedRows,
     /// The total and subtotal rows.
     pub(super) totals: PackedRows,
     pub(super) rejected: Vec<RejectedRow>,
-    pub(super) skipped: Skipped,
-    pub(super) selected: Option<Vec<bool>>,
-    pub(super) unused: UnusedColumns,
+    /// The rows in `found` whose figure is unreadable. Faults of their place or choice are reported first.
+    pub(super) unreadable: BTreeMap<RowPlace, Reason>,
+}
+
+impl Extract {
+    /// Replaces each interned id by its entry in `ids`. Each row must have one figure, and none may be a total.
+    pub(super) fn renumbered(mut self, ids: &[u32]) -> Self {
+        let id = |old: u32| ids[old as usize];
+        let renumber = |place: PlaceKey| PlaceKey {
+            contest: id(place.contest),
+            constituency: id(place.constituency),
+            region: id(place.region),
+            station: id(place.station),
+            version: id(place.version),
+        };
+        std::mem::take(&mut self.found).for_each_figure(|place, row, figure| {
+            self.found.push(
+                row,
+                renumber(place),
+                &[Figure { choice: id(figure.choice), part: id(figure.part), ..*figure }],
+            );
+        });
+        for RejectedRow { rejection, .. } in &mut self.rejected {
+            rejection.place = rejection.place.map(renumber);
+        }
+        self
+    }
 }
 
 /// The maximum number of skipped rows whose line numbers are listed in a finding.
@@ -69,65 +100,88 @@ fn place_in_file(reshaped: Option<&Reshaped>, location: RowPlace) -> RowPlace {
 }
 
 /// The outcome of processing a row.
-enum RowOutcome {
+pub(super) enum RowOutcome {
+    /// The row's figures were added to those of this place.
     Counted(PlaceKey),
-    /// The row is rejected. If its place is known, its whole station is rejected too.
-    Rejected(Option<PlaceKey>, Reason),
-    /// The row is a total, is skipped, or belongs to another source.
-    Ignored,
+    Rejected(Rejection),
+    /// The row is a whole protocol or a total, is skipped, or belongs to another source.
+    Done,
 }
 
 /// Reads the rows of one described table and accumulates their figures.
 pub(super) struct TableReader<'a> {
-    given: &'a Context<'a>,
-    columns: DescribedColumns,
-    mapping: Mapping,
+    pub given: &'a Context<'a>,
+    pub columns: DescribedColumns,
+    strict: Option<&'a StrictRules<'a>>,
     reshaped: Option<&'a Reshaped>,
-    texts: &'a mut Interner,
-    unused: UnusedTracker,
+    pub texts: &'a mut Interner,
+    pub unused: UnusedTracker,
     row_cache: Option<RowCache>,
-    found: PackedRows,
+    pub reading: SourceRows,
+    pub found: PackedRows,
     totals: PackedRows,
-    rejected: Vec<RejectedRow>,
-    skipped: Skipped,
-    selected: Option<Vec<bool>>,
+    pub rejected: Vec<RejectedRow>,
+    pub unreadable: BTreeMap<RowPlace, Reason>,
     /// The place of the previous row. `figures` contains the figures of the last row that had any.
-    previous: PlaceKey,
-    figures: Vec<Figure>,
+    pub previous: PlaceKey,
+    pub figures: Vec<Figure>,
     /// A scratch buffer for names that span several cells.
-    name: String,
+    pub name: String,
 }
 
 impl<'a> TableReader<'a> {
+    /// Opens the file of a source without a layout.
     pub fn open(
         given: &'a Context<'a>,
+        usage: usize,
         bytes: &'a Bytes,
         reshaped: Option<&'a Reshaped>,
         texts: &'a mut Interner,
     ) -> Result<(Self, Sheet<'a>), Error> {
         let sheet = open(given, bytes, reshaped)?;
-        let (columns, mapping) = columns(given, &sheet, texts)?;
-        let merged = given.description.merged.iter().map(|name| first_column(&sheet, name, given.file));
-        let merged = merged.collect::<Result<Vec<_>, _>>()?;
-        let is_plain = reshaped.is_none() && merged.is_empty() && given.description.lines.is_none();
-        let table = Self {
-            row_cache: RowCache::new(&columns, given.source.opening.delimiter).filter(|_| is_plain),
-            unused: UnusedTracker::new(&sheet, &[columns.used(&merged), non_vote_columns(given, &sheet)?].concat()),
-            selected: (!columns.keep.is_empty() || given.source.leaves_out_others).then(Vec::new),
+        let mut table = Self::new(given, usage, &sheet, None, texts)?;
+        table.row_cache.take_if(|_| reshaped.is_some());
+        let merged = merged_columns(given, &sheet)?;
+        Ok((Self { reshaped, ..table }, sheet.with_merged(merged)))
+    }
+
+    /// Creates a reader for rows under the header of `sheet`.
+    pub fn new(
+        given: &'a Context<'a>,
+        usage: usize,
+        sheet: &Sheet,
+        strict: Option<&'a StrictRules<'a>>,
+        texts: &'a mut Interner,
+    ) -> Result<Self, Error> {
+        let Context { source, description, .. } = *given;
+        let (mut columns, mut mapping) = columns(given, sheet, texts)?;
+        if let Some(strict) = strict {
+            strict.add_columns(description, sheet, &mut columns, &mut mapping);
+        }
+        let merged = merged_columns(given, sheet)?;
+        let is_plain = merged.is_empty()
+            && description.lines.is_none()
+            && source.rules.merged.is_empty()
+            && source.rules.skip.is_empty();
+        let is_filtered = !columns.keep.is_empty() || !source.only.is_empty() || source.leaves_out_others;
+        let (mapping, selected) = (Some(Arc::new(mapping)), is_filtered.then(Vec::new));
+        Ok(Self {
+            row_cache: RowCache::new(&columns, source.opening.delimiter).filter(|_| is_plain),
+            unused: UnusedTracker::new(sheet, &[columns.used(&merged), non_vote_columns(given, sheet)?].concat()),
+            reading: SourceRows { usage, mapping, selected, ..SourceRows::default() },
             found: PackedRows::default(),
             totals: PackedRows::default(),
             rejected: Vec::new(),
-            skipped: Skipped::default(),
+            unreadable: BTreeMap::new(),
             previous: PlaceKey::default(),
             figures: Vec::new(),
             name: String::new(),
+            reshaped: None,
             given,
             columns,
-            mapping,
-            reshaped,
+            strict,
             texts,
-        };
-        Ok((table, sheet.with_merged(merged)))
+        })
     }
 
     /// Reads every row of `sheet`, which starts at byte `offset` in its file.
@@ -156,24 +210,23 @@ impl<'a> TableReader<'a> {
                     if let (Some(known), [figure]) = (&mut self.row_cache, &mut self.figures[..]) {
                         known.read_cached_rows(sheet, location, figure, &mut self.unused, |location, figure| {
                             self.found.push(in_file(location), place, &[figure]);
-                            record_selection(&mut self.selected, true);
+                            record_selection(&mut self.reading.selected, true);
                         });
                     }
                 }
-                RowOutcome::Rejected(place, reason) => {
-                    let mut cell = CellPlace::new(sheet, location, reason.column);
+                RowOutcome::Rejected(rejection) => {
+                    let mut cell = CellPlace::new(sheet, location, rejection.reason.column);
                     if reshaped.is_some() {
                         (cell.place.line, cell.place.column) = (in_file(location).line, None);
                     }
                     self.rejected.push(RejectedRow {
                         location: in_file(location),
                         cell,
-                        place,
-                        reason,
+                        rejection,
                         text: sheet.text(location),
                     });
                 }
-                RowOutcome::Ignored => {}
+                RowOutcome::Done => {}
             }
         }
         Ok(())
@@ -194,7 +247,7 @@ impl<'a> TableReader<'a> {
                 let known = known.as_mut().filter(|_| is_data && Some(width) == usual_width);
                 if let Some((place, figure)) = known.as_ref().and_then(|known| known.lookup(codes, &mut self.unused)) {
                     self.found.push(location, place, &[figure]);
-                    record_selection(&mut self.selected, true);
+                    record_selection(&mut self.reading.selected, true);
                     continue;
                 }
                 let cells = (0..width).map(|column| dictionaries[column].cell(codes.code(column)));
@@ -215,7 +268,10 @@ impl<'a> TableReader<'a> {
     }
 
     /// Extracts the figures from the row at `location`. `place` is the row's place key, if already known.
-    fn process_row(&mut self, row: &mut Row, location: RowPlace, place: Option<PlaceKey>) -> RowOutcome {
+    pub fn process_row(&mut self, row: &mut Row, location: RowPlace, place: Option<PlaceKey>) -> RowOutcome {
+        if let Some(strict) = self.strict {
+            return strict.process_row(self, row, place).unwrap_or_else(RowOutcome::Rejected);
+        }
         let Context { settings, source, .. } = *self.given;
         let Self { columns, texts, name, figures, .. } = self;
         if row.malformed.is_some() && source.ballots.flags.tolerates_unused_cells && has_used_cells(row, columns.width)
@@ -239,10 +295,10 @@ impl<'a> TableReader<'a> {
             || find_contest(settings, texts.text(place.contest)).is_some();
         let is_selected = (columns.keep.iter().all(|rule| matches_rule(rule, row)) && known) || row.malformed.is_some();
         if !is_total {
-            record_selection(&mut self.selected, is_selected);
+            record_selection(&mut self.reading.selected, is_selected);
         }
         if !is_selected {
-            return if is_total { self.skip(location) } else { RowOutcome::Ignored };
+            return if is_total { self.skip(location) } else { RowOutcome::Done };
         }
         let result = match malformed(row) {
             Some(reason) => Err((None, reason)),
@@ -278,26 +334,34 @@ impl<'a> TableReader<'a> {
             Err(_) if is_total && !source.ballots.flags.checks_total_rows => self.skip(location),
             Err((place, reason)) => {
                 if is_total {
-                    record_selection(&mut self.selected, true);
+                    record_selection(&mut self.reading.selected, true);
                 }
-                RowOutcome::Rejected(place, reason)
+                RowOutcome::Rejected(Rejection { place, reason })
             }
         }
     }
 
     fn skip(&mut self, row: RowPlace) -> RowOutcome {
-        self.skipped.rows += 1;
-        if self.skipped.first.len() < MAX_LISTED_LINES {
-            self.skipped.first.push(row.line);
+        self.reading.skipped.rows += 1;
+        if self.reading.skipped.first.len() < MAX_LISTED_LINES {
+            self.reading.skipped.first.push(row.line);
         }
-        RowOutcome::Ignored
+        RowOutcome::Done
     }
 
-    pub fn into_extract(self, sheet: &Sheet, usage: usize, file: ReadFile) -> Extract {
-        let Self { columns, mapping, unused, found, totals, rejected, skipped, selected, .. } = self;
-        let (columns, unused) = (columns.place, unused.columns(sheet));
-        Extract { usage, file, mapping, columns, found, totals, rejected, skipped, selected, unused }
+    /// Returns the reading, and the rows that are yet to be grouped by station.
+    pub fn finish(self, sheet: &Sheet) -> (SourceRows, Extract) {
+        let Self { columns, unused, mut reading, found, totals, rejected, unreadable, .. } = self;
+        reading.rows = found.rows + (rejected.len() + reading.protocols.len()) as u64;
+        reading.unused = Some(unused.columns(sheet));
+        let (usage, choice_column) = (reading.usage, columns.groups.first().map(|group| group.choice[0]));
+        (reading, Extract { usage, columns: columns.place, choice_column, found, totals, rejected, unreadable })
     }
+}
+
+/// Returns the columns in which an empty cell has the value of the one above it.
+pub(super) fn merged_columns(given: &Context, sheet: &Sheet) -> Result<Vec<usize>, Error> {
+    given.description.merged.iter().map(|name| first_column(sheet, name, given.file)).collect()
 }
 
 /// Records whether a row belongs to the source. Does nothing if the source has no row filter.
@@ -346,8 +410,7 @@ fn assess_unused(
     let constituency = Id::new(texts.text(place.constituency)).unwrap_or_else(|_| Id::nation());
     let (mut votes, mut accounts) = (0_u64, Vec::new());
     for figure in figures {
-        let spelling = texts.text(figure.choice);
-        match Account::from_name(given.description.choices.get(spelling).map_or(spelling, String::as_str)) {
+        match Account::from_name(given.description.meaning(texts.text(figure.choice))) {
             Some(account) => accounts.push((account, figure.number)),
             None => votes = votes.saturating_add(figure.number),
         }
@@ -369,8 +432,8 @@ fn matches_rule((column, texts): &(usize, Vec<String>), row: &Row) -> bool {
 }
 
 impl DescribedColumns {
-    /// Interns a row's contest, constituency, region and station; the station is 0 if the row names none.
-    fn place(&self, row: &Row, previous: PlaceKey, texts: &mut Interner, name: &mut String) -> PlaceKey {
+    /// Interns a row's contest, constituency, region, version and station; the station is 0 if the row names none.
+    pub fn place(&self, row: &Row, previous: PlaceKey, texts: &mut Interner, name: &mut String) -> PlaceKey {
         let PlaceColumns { contest, station, region, constituency, version } = &self.place;
         let mut cell = |previous: u32, column: &Option<usize>| {
             let Some(column) = column else { return 0 };
@@ -401,21 +464,22 @@ impl DescribedColumns {
         let part = if self.parts.is_empty() { 0 } else { intern_cells(row, &self.parts, last.0, texts, name) };
         for ChoiceColumns { choice, votes } in &self.groups {
             let choice_id = intern_cells(row, choice, last.1, texts, name);
-            let Some(number) = self.sum(row, votes, false)? else {
+            let Some(number) = self.sum(row, votes.iter().map(|column| (*column, false)), false)? else {
                 if self.groups.len() == 1 && !self.empty_is_zero && !is_total {
-                    return Err(Reason::at(Code::CellEmpty, votes[0].0));
+                    return Err(Reason::at(Code::CellEmpty, votes[0]));
                 }
                 continue;
             };
             if choice_id == 0 && !self.allows_empty_choice && !is_total {
                 return Err(Reason::at(Code::CellEmpty, choice[0]));
             }
-            figures.push(Figure { choice: choice_id, part, number, repeats: false });
+            figures.push(Figure { choice: choice_id, part, number, ..Figure::default() });
         }
         let repeats = !self.groups.is_empty();
         for SummedColumns { choice, is_account, columns } in &self.sums {
-            if let Some(number) = self.sum(row, columns, *is_account)? {
-                figures.push(Figure { choice: *choice, part: if repeats { 0 } else { part }, number, repeats });
+            if let Some(number) = self.sum(row, columns.iter().copied(), *is_account)? {
+                let part = if repeats { 0 } else { part };
+                figures.push(Figure { choice: *choice, part, number, repeats, is_unreported: false });
             }
         }
         Ok(())
@@ -423,7 +487,12 @@ impl DescribedColumns {
 
     /// Sums the cells in `columns`, subtracting the flagged ones. Returns `None` if all cells are empty or, for an
     /// account, if any cell is empty, since a partial sum would be misleading.
-    fn sum(&self, row: &Row, columns: &[(usize, bool)], is_account: bool) -> Result<Option<u64>, Reason> {
+    fn sum(
+        &self,
+        row: &Row,
+        mut columns: impl ExactSizeIterator<Item = (usize, bool)>,
+        is_account: bool,
+    ) -> Result<Option<u64>, Reason> {
         let number = |column: usize| {
             let cell = row.cell(column);
             if cell.is_empty() || self.empty.iter().any(|empty| empty.as_bytes() == cell) {
@@ -431,19 +500,21 @@ impl DescribedColumns {
             }
             row.whole_number(cell).map(Some).ok_or_else(|| not_a_number(column, cell))
         };
-        if let [(column, false)] = columns {
-            return number(*column);
+        let count = columns.len();
+        let Some(first) = columns.next() else { return Ok(None) };
+        if let (1, (column, false)) = (count, first) {
+            return number(column);
         }
         let (mut sum, mut filled) = (0_i128, 0);
-        for &(column, minus) in columns {
+        for (column, minus) in std::iter::once(first).chain(columns) {
             let Some(number) = number(column)? else { continue };
             sum += if minus { -i128::from(number) } else { i128::from(number) };
             filled += 1;
         }
-        if filled == 0 || (is_account && filled < columns.len()) {
+        if filled == 0 || (is_account && filled < count) {
             return Ok(None);
         }
-        let out_of_range = || Reason::at(Code::VotesNotANumber, columns[0].0).text("cell", sum.to_string());
+        let out_of_range = || Reason::at(Code::VotesNotANumber, first.0).text("cell", sum.to_string());
         u64::try_from(sum).map(Some).map_err(|_| out_of_range())
     }
 }

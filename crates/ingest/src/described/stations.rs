@@ -1,14 +1,14 @@
 //! Builds one protocol per station from all described files. Several sources may contribute figures to the same
 //! contest.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_manifest::{ContestOf, Description, Layout, Purpose, Rank, SourceSettings, Version, VersionOf};
-use saylau_sources::folder::ReadFile;
+use saylau_sources::folder::{Bytes, ReadFile};
 use saylau_sources::reason::Reason;
-use saylau_sources::sheet::RowPlace;
+use saylau_sources::sheet::{RowPlace, Sheet};
 use saylau_tally::correction::Corrected;
 use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
@@ -16,12 +16,11 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
 use super::packed::{Figure, PlaceKey};
-use super::protocol::ProtocolBuilder;
-use super::rows::{Extract, RejectedRow};
-use super::{Described, Interner, totals};
-use crate::assemble::{StationEntry, location_conflict, place};
+use super::protocol::{ProtocolBuilder, ProtocolLine};
+use super::rows::{Extract, RejectedRow, Rejection};
+use super::{Interner, totals};
+use crate::assemble::{StationEntry, Usage, place};
 use crate::inputs::Inputs;
-use crate::readers::long::ProtocolLine;
 use crate::readers::source_rows::{CellPlace, Origin, Protocol, SetAsideRow, SourceRows};
 use crate::readers::versions::select_version;
 use crate::scope::{Located, PlaceCells, Scope};
@@ -29,43 +28,40 @@ use crate::scope::{Located, PlaceCells, Scope};
 /// The sources that form one count: `None` for all counted sources, or the index of one cross-check source.
 type SourceGroup = Option<usize>;
 
-/// Builds the station protocols from all described files. Returns (usage, file, rows) for each usage.
-pub(crate) fn readings(scope: &Scope, inputs: &Inputs, described: Described) -> Vec<(usize, ReadFile, SourceRows)> {
-    let Described { texts, extracts: uses } = described;
+/// Builds the station protocols from `extracts` and adds them to `readings`, which is indexed by usage.
+pub(super) fn build(
+    scope: &Scope,
+    inputs: &Inputs,
+    files: &[ReadFile],
+    texts: &Interner,
+    extracts: &[Extract],
+    readings: &mut [SourceRows],
+) {
     let mut groups: BTreeMap<SourceGroup, Vec<Vec<StationRun>>> = BTreeMap::new();
-    let (mut readers, mut readings) = (Vec::new(), Vec::new());
-    for figures in &uses {
-        let source_index = inputs.usages[figures.usage].source;
+    let mut readers = Vec::new();
+    for figures in extracts {
+        let Usage { file, source: source_index } = inputs.usages[figures.usage];
         let source = &scope.settings.sources[source_index];
         let Layout::Described(description) = &source.layout else { continue };
-        let mut reading = SourceRows {
-            usage: figures.usage,
-            rows: figures.found.rows + figures.rejected.len() as u64,
-            selected: figures.selected.clone(),
-            skipped: figures.skipped.clone(),
-            unused: Some(figures.unused.clone()),
-            mapping: Some(Arc::new(figures.mapping.clone())),
-            ..SourceRows::default()
-        };
+        let (bytes, sheet) = (files[file].bytes.as_ref().filter(|_| description.is_strict()), OnceCell::new());
         let fixed_contest = match source.contest {
             ContestOf::Source(contest) => Some(contest),
             ContestOf::Columns(_) | ContestOf::File => None,
         };
-        let reader = UsageReader { scope, inputs, texts: &texts, source, description, figures, fixed_contest };
+        let reader = UsageReader { scope, inputs, texts, source, description, figures, fixed_contest, bytes, sheet };
         let group = (source.purpose == Purpose::Check).then_some(source_index);
         let contests = groups.entry(group).or_insert_with(|| vec![Vec::new(); scope.settings.contests.len()]);
-        reader.distribute(readers.len(), contests, &mut reading);
+        reader.distribute(readers.len(), contests, &mut readings[figures.usage]);
         readers.push(reader);
-        readings.push(reading);
     }
-    let has_layout =
-        |source: &SourceSettings| source.purpose == Purpose::Count && !matches!(source.layout, Layout::Described(_));
+    let has_layout = |source: &SourceSettings| source.purpose == Purpose::Count && source.layout.free_form().is_none();
     let mut stations = StationAssembler {
         scope,
         readers: &readers,
-        readings: &mut readings,
+        readings,
         only_described: !scope.settings.sources.iter().any(|source| has_layout(source) || source.versions.is_some()),
         builder: ProtocolBuilder::new(&readers),
+        spare: None,
         figures: Vec::new(),
         location_cache: FxHashMap::default(),
         ids: vec![None; texts.count()],
@@ -75,13 +71,15 @@ pub(crate) fn readings(scope: &Scope, inputs: &Inputs, described: Described) -> 
         stations.build_contest(contest, runs);
     }
     let aside = stations.aside;
-    for (reader, reading) in readers.iter().zip(&mut readings).filter(|(_, reading)| reading.aside.is_empty()) {
-        reader.compare_totals(reading);
+    for reader in &readers {
+        let reading = &mut readings[reader.figures.usage];
+        if reading.aside.is_empty() {
+            reader.compare_totals(reading);
+        }
     }
     for row in aside {
-        reading_mut(&mut readings, row.origin.usage).aside.push(row);
+        readings[row.origin.usage].aside.push(row);
     }
-    uses.into_iter().zip(readings).map(|(figures, reading)| (figures.usage, figures.file, reading)).collect()
 }
 
 /// The rows extracted for one usage, with the settings and interner needed to interpret them.
@@ -91,9 +89,12 @@ pub(super) struct UsageReader<'a> {
     pub texts: &'a Interner,
     source: &'a SourceSettings,
     pub description: &'a Description,
-    figures: &'a Extract,
+    pub figures: &'a Extract,
     /// The contest of all rows, if the source has a fixed contest.
     fixed_contest: Option<usize>,
+    /// The file, if findings point at its cells, and its sheet once one does.
+    bytes: Option<&'a Bytes>,
+    sheet: OnceCell<Option<Box<Sheet<'a>>>>,
 }
 
 impl UsageReader<'_> {
@@ -114,9 +115,11 @@ impl UsageReader<'_> {
                 Err(reason) => self.reject_run(reading, run, reason),
             }
         }
-        for (RejectedRow { location, cell, place, reason, text }, run) in rejected.iter().zip(found.runs.len()..) {
+        for (RejectedRow { location, cell, rejection, text }, run) in rejected.iter().zip(found.runs.len()..) {
+            let Rejection { place, reason } = rejection;
             reject(self, reading, cell.clone(), *location, *place, reason, Some(text.clone()));
-            if let Some(place) = *place
+            // Without a layout, the other rows of the station are rejected too.
+            if let Some(place) = place.filter(|_| !self.description.is_strict())
                 && let Ok(contest) = self.contest(place)
             {
                 contests[contest].push(station_run(place, run));
@@ -153,7 +156,12 @@ impl UsageReader<'_> {
     /// Resolves an interned choice name to an account or to an option on the station's ballot paper.
     pub fn resolve_choice(&self, located: &Located, choice: u32) -> Result<ProtocolLine, Reason> {
         let spelling = self.texts.text(choice);
-        let canonical = self.description.choices.get(spelling).map_or(spelling, String::as_str);
+        let reason = |code| Reason { column: self.figures.choice_column, ..Reason::new(code) };
+        // A layout joins all cells with `/`, so a spelling this short means that all are empty.
+        if self.description.is_strict() && spelling.len() < self.description.choice.len() {
+            return Err(reason(Code::CellEmpty));
+        }
+        let canonical = self.description.meaning(spelling);
         if let Some(account) = Account::from_name(canonical) {
             return Ok(ProtocolLine::Account(account));
         }
@@ -161,17 +169,22 @@ impl UsageReader<'_> {
             return Ok(ProtocolLine::Option(option));
         }
         Err(match self.scope.option(located.contest, canonical) {
-            Some(option) => Reason::new(Code::OptionNotOnBallot)
+            Some(option) => reason(Code::OptionNotOnBallot)
                 .option("option", option.clone())
                 .text("constituency", located.constituency.as_str()),
-            None => Reason::new(Code::OptionUnknown).text("option", spelling),
+            None => reason(Code::OptionUnknown).text("option", spelling),
         })
     }
 
     /// Rejects one row and reports a finding for the contest and station in `place`.
     fn reject(&self, reading: &mut SourceRows, row: RowPlace, place: PlaceKey, reason: &Reason) {
-        let location = Place { file: self.inputs.path(reading.usage).to_owned(), line: row.line, column: None };
-        let location = CellPlace { place: location, column: None, sheet_cell: None };
+        let open = || Sheet::open_by(self.bytes?, self.source.shape(), &self.source.rules, self.scope.file).ok();
+        let location = if let Some(sheet) = self.sheet.get_or_init(|| open().map(Box::new)) {
+            CellPlace::new(sheet, row, reason.column)
+        } else {
+            let place = Place { file: self.inputs.path(reading.usage).to_owned(), line: row.line, column: None };
+            CellPlace { place, column: None, sheet_cell: None }
+        };
         reject(self, reading, location, row, Some(place), reason, None);
     }
 
@@ -253,14 +266,16 @@ struct StationRun {
 }
 
 /// Builds the protocols of all stations, one contest at a time.
-struct StationAssembler<'a> {
+struct StationAssembler<'a, 'r> {
     scope: &'a Scope<'a>,
     readers: &'a [UsageReader<'a>],
-    readings: &'a mut [SourceRows],
+    readings: &'r mut [SourceRows],
     /// Whether all counted sources are described tables without versions. If so, each station has only one protocol,
     /// so a protocol's row locations need not be kept.
     only_described: bool,
     builder: ProtocolBuilder<'a>,
+    /// The builder for a station's rows in further files.
+    spare: Option<ProtocolBuilder<'a>>,
     figures: Vec<Figure>,
     /// Cache of resolved locations, keyed by reader index and place without the station.
     location_cache: FxHashMap<(usize, PlaceKey), Located>,
@@ -270,7 +285,7 @@ struct StationAssembler<'a> {
     aside: Vec<SetAsideRow>,
 }
 
-impl StationAssembler<'_> {
+impl StationAssembler<'_, '_> {
     /// Builds the protocol of each station of a contest and stores it in the readings.
     fn build_contest(&mut self, contest: usize, mut runs: Vec<StationRun>) {
         // The runs are usually sorted already.
@@ -281,24 +296,28 @@ impl StationAssembler<'_> {
         // For each (ballot paper, option) that lacks a figure: the first such row and the number of stations.
         let mut empty: BTreeMap<(usize, usize), (Origin, u64)> = BTreeMap::new();
         for runs in stations() {
-            let Some(located) = self.add_runs(runs) else { continue };
+            let Some(located) = self.add_station(runs) else { continue };
             self.builder.rows.sort_unstable();
             let Some(&origin) = self.builder.rows.first() else { continue };
             if let Some(reason) = self.builder.rejection_reason(self.scope, &located) {
-                self.set_aside(origin, &located, &reason);
+                // A rejected row has already been reported.
+                if self.builder.error_code.is_none() {
+                    self.report(origin, &located, &reason);
+                }
+                self.aside.extend(set_aside(&self.builder.rows, &located, reason.code));
                 continue;
             }
             // In a long table, a choice with no votes often has no row, so this needs no warning.
             let description = self.readers[runs[0].reader_index as usize].description;
-            if description.choice.is_empty() || description.empty_is_zero {
+            if (description.choice.is_empty() || description.empty_is_zero) && !description.is_strict() {
                 self.builder
                     .options_without_figure()
                     .for_each(|option| empty.entry((located.ballot, option)).or_insert((origin, 0)).1 += 1);
             }
             let (votes, accounts) = (self.builder.votes(), self.builder.accounts());
-            if self.only_described {
+            if self.only_described && !description.is_strict() {
                 for rows in self.builder.rows.chunk_by(|previous, next| previous.usage == next.usage) {
-                    *reading_mut(self.readings, rows[0].usage).rows_counted.get_or_insert(0) += rows.len() as u64;
+                    *self.readings[rows[0].usage].rows_counted.get_or_insert(0) += rows.len() as u64;
                 }
                 let Located { station, region, constituency, .. } = located;
                 let count = StationCount { station, region, constituency, count: Count::of_station(votes, accounts) };
@@ -309,7 +328,7 @@ impl StationAssembler<'_> {
                 let version =
                     reader.figures.found.runs.get(runs[0].run).and_then(|run| reader.version(run.place.version));
                 let protocol = Protocol { origin, extra_rows, located, version, votes, accounts };
-                reading_mut(self.readings, origin.usage).protocols.push(protocol);
+                self.readings[origin.usage].protocols.push(protocol);
             }
         }
         let severity =
@@ -320,27 +339,75 @@ impl StationAssembler<'_> {
                 .about(self.scope.contest_id(contest))
                 .with("option", self.scope.ballot_paper(contest, ballot)[option].id.clone())
                 .with("stations", stations);
-            reading_mut(self.readings, first.usage).findings.push(finding);
+            self.readings[first.usage].findings.push(finding);
         }
         if !entries.is_empty() {
-            self.readings[runs[0].reader_index as usize].stations.insert(contest, entries);
+            self.readings[self.readers[runs[0].reader_index as usize].figures.usage].stations.insert(contest, entries);
         }
     }
 
-    /// Adds all runs of one station to the protocol builder and returns the station's location.
+    /// Adds all runs of one station to the protocol builder and returns the station's location. With a layout, the rows
+    /// of each file are checked on their own first, and then against those of earlier files.
+    fn add_station(&mut self, runs: &[StationRun]) -> Option<Located> {
+        let is_strict = self.readers[0].description.is_strict();
+        let mut files = runs.chunk_by(|previous, next| !is_strict || previous.reader_index == next.reader_index);
+        let first = self.add_runs(files.next()?)?;
+        for runs in files {
+            let mut later = self.spare.take().unwrap_or_else(|| ProtocolBuilder::new(self.readers));
+            std::mem::swap(&mut self.builder, &mut later);
+            let located = self.add_runs(runs);
+            std::mem::swap(&mut self.builder, &mut later);
+            let Some(located) = located else { continue };
+            let rows = self.accepted_rows(runs, &located, &later.rows);
+            let rejected = match location_conflict(&first, &located) {
+                Some(reason) => vec![(reason, rows.iter().map(|(.., origin)| *origin).collect())],
+                None => self.builder.merge(&later, runs[0].reader_index as usize, &located, &rows),
+            };
+            for (reason, rows) in rejected.iter().filter(|(_, rows)| !rows.is_empty()) {
+                self.report(rows[0], &located, reason);
+                self.aside.extend(set_aside(rows, &located, reason.code));
+            }
+            self.spare = Some(later);
+        }
+        Some(first)
+    }
+
+    /// Returns the `accepted` rows among one file's runs, with their figures, sorted by protocol line.
+    fn accepted_rows(
+        &mut self,
+        runs: &[StationRun],
+        located: &Located,
+        accepted: &[Origin],
+    ) -> Vec<(ProtocolLine, Figure, Origin)> {
+        let (reader, mut found) = (&self.readers[runs[0].reader_index as usize], Vec::new());
+        for run in runs {
+            let mut rows = reader.figures.found.run_rows(run.run);
+            while let Some(place) = rows.next(&mut self.figures) {
+                let (origin, figure) = (Origin { usage: reader.figures.usage, place }, self.figures[0]);
+                if accepted.binary_search(&origin).is_ok() {
+                    found.extend(reader.resolve_choice(located, figure.choice).map(|line| (line, figure, origin)));
+                }
+            }
+        }
+        found.sort_by_key(|(line, ..)| *line);
+        found
+    }
+
+    /// Resets the protocol builder, adds runs of one station to it and returns the station's location.
     fn add_runs(&mut self, runs: &[StationRun]) -> Option<Located> {
         let mut first: Option<(Located, (usize, PlaceKey))> = None;
         for &StationRun { reader_index, run, .. } in runs {
             let (index, reader) = (reader_index as usize, &self.readers[reader_index as usize]);
             let Extract { usage, found, rejected, .. } = reader.figures;
-            let rejected = run.checked_sub(found.runs.len()).map(|location| &rejected[location]);
+            let rejected = run.checked_sub(found.runs.len()).map(|location| &rejected[location].rejection);
             let place = rejected.and_then(|row| row.place).unwrap_or_else(|| found.runs[run].place);
             let located = match &mut first {
                 // In an unsorted table, each row of a station is a run.
                 Some((first, key)) if *key == (index, place) => Ok(&*first),
-                Some((first, _)) => self
-                    .locate(index, place)
-                    .and_then(|other| location_conflict(first, &other).map_or(Ok(&*first), Err)),
+                Some((first, _)) => self.locate(index, place).and_then(|other| {
+                    let column = reader.figures.columns.station.first().copied();
+                    location_conflict(first, &other).map_or(Ok(&*first), |reason| Err(Reason { column, ..reason }))
+                }),
                 slot => self.locate(index, place).map(|located| {
                     self.builder.reset(self.scope, &located);
                     &slot.insert((located, (index, place))).0
@@ -350,7 +417,7 @@ impl StationAssembler<'_> {
                 Ok(located) => located,
                 Err(reason) => {
                     if rejected.is_none() {
-                        reader.reject_run(&mut self.readings[index], run, &reason);
+                        reader.reject_run(&mut self.readings[*usage], run, &reason);
                     }
                     continue;
                 }
@@ -364,7 +431,7 @@ impl StationAssembler<'_> {
                 if let Err(reason) =
                     self.builder.add_row(index, located, &self.figures, Origin { usage: *usage, place: location })
                 {
-                    reader.reject(&mut self.readings[index], location, place, &reason);
+                    reader.reject(&mut self.readings[*usage], location, place, &reason);
                 }
             }
         }
@@ -393,28 +460,33 @@ impl StationAssembler<'_> {
         Ok(located)
     }
 
-    /// Rejects all rows of the current protocol. Reports a finding at `first`, unless a rejected row has already been
-    /// reported.
-    fn set_aside(&mut self, first: Origin, located: &Located, reason: &Reason) {
-        if self.builder.error_code.is_none() {
-            let mut finding = Finding::new(reason.code, Severity::Blocking).at(place(self.readers[0].inputs, first));
-            finding = finding.about(self.scope.contest_id(located.contest)).station(&located.station);
-            finding.values.extend(reason.values.iter().map(|(name, value)| ((*name).to_owned(), value.clone())));
-            reading_mut(self.readings, first.usage).findings.push(finding);
-        }
-        let about = || (Some(located.contest), Some(located.station.clone()));
-        self.aside.extend(self.builder.rows.iter().map(|&origin| SetAsideRow {
-            origin,
-            code: reason.code,
-            about: about(),
-            row: None,
-        }));
+    /// Reports a blocking finding about a station at the row `first`.
+    fn report(&mut self, first: Origin, located: &Located, reason: &Reason) {
+        let mut finding = Finding::new(reason.code, Severity::Blocking).at(place(self.readers[0].inputs, first));
+        finding = finding.about(self.scope.contest_id(located.contest)).station(&located.station);
+        finding.values.extend(reason.values.iter().map(|(name, value)| ((*name).to_owned(), value.clone())));
+        self.readings[first.usage].findings.push(finding);
     }
 }
 
-/// Finds the reading of a usage by binary search; `readings` is sorted by usage.
-fn reading_mut(readings: &mut [SourceRows], usage: usize) -> &mut SourceRows {
-    &mut readings[readings.partition_point(|reading| reading.usage < usage)]
+fn set_aside(rows: &[Origin], located: &Located, code: Code) -> impl Iterator<Item = SetAsideRow> {
+    let about = || (Some(located.contest), Some(located.station.clone()));
+    rows.iter().map(move |&origin| SetAsideRow { origin, code, about: about(), row: None })
+}
+
+/// Returns the reason to reject a station's later row if its constituency or region differs from the first row's.
+fn location_conflict(first: &Located, later: &Located) -> Option<Reason> {
+    let differs = |code, name, found: &Id, expected: &Id| {
+        let reason = Reason::new(code);
+        Some(reason.text(name, found.as_str()).text("register", expected.as_str()))
+    };
+    if first.constituency != later.constituency {
+        return differs(Code::ConstituencyDiffers, "constituency", &later.constituency, &first.constituency);
+    }
+    match (&later.region, &first.region) {
+        (Some(found), Some(expected)) if found != expected => differs(Code::RegionDiffers, "region", found, expected),
+        _ => None,
+    }
 }
 
 fn reject(

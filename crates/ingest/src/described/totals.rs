@@ -89,10 +89,7 @@ pub(super) fn mismatches<'t>(
     if extract.totals.runs.is_empty() {
         return Vec::new();
     }
-    let canonical = |choice: u32| {
-        let spelling = texts.text(choice);
-        description.choices.get(spelling).map_or(spelling, String::as_str)
-    };
+    let canonical = |choice: u32| description.meaning(texts.text(choice));
     let mut rows: BTreeMap<(u32, u32), Vec<Entry>> = BTreeMap::new();
     let (mut repeated, mut constituencies) = (FxHashSet::default(), FxHashSet::default());
     extract.found.for_each_figure(|place, row, figure| {

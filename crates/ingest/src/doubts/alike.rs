@@ -80,9 +80,9 @@ fn station_names(scope: &Scope, counts: &[ContestCount]) -> Vec<NamedItem> {
 /// Finds spellings within one source that look alike but map to different options.
 fn confusable_spellings(scope: &Scope) -> Vec<String> {
     let choices = scope.settings.sources.iter().filter_map(|source| match &source.layout {
-        Layout::Long { choices, .. } | Layout::Choice { choices, .. } | Layout::Cvr { choices, .. } => Some(choices),
+        Layout::Choice { choices, .. } | Layout::Cvr { choices, .. } => Some(choices),
         Layout::Described(description) => Some(&description.choices),
-        Layout::Wide(_) | Layout::Columns { .. } | Layout::Marks { .. } => None,
+        Layout::Marks { .. } => None,
     });
     let mut found = Vec::new();
     for choices in choices {

@@ -7,11 +7,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::count::Account;
 use saylau_tally::finding::{Code, Finding};
+use saylau_tally::mapping;
 use saylau_tally::outcome::Value;
 
 use crate::inputs::Inputs;
-use crate::readers::wide::WideColumns;
-use crate::scope::Scope;
+use crate::readers::figures::account_columns;
+use crate::scope::{Locator, Scope};
 use saylau_manifest::Layout;
 use saylau_sources::folder::ReadFile;
 use saylau_sources::sheet::Sheet;
@@ -55,24 +56,29 @@ pub(crate) fn add_columns(scope: &Scope, inputs: &Inputs, files: &[ReadFile], fi
     }
     for usage in &inputs.usages {
         let (source, read) = (&scope.settings.sources[usage.source], &files[usage.file]);
-        let (Layout::Wide(layout), Some(bytes)) = (&source.layout, &read.bytes) else { continue };
+        let (Layout::Described(description), Some(bytes)) = (&source.layout, &read.bytes) else { continue };
+        if description.layout != Some(mapping::Layout::Wide) || scope.parts.contains_key(&usage.source) {
+            continue;
+        }
         let Some(findings) = by_file.get_mut(&inputs.files[usage.file].path) else { continue };
         // The file has already been parsed, so this should not fail. If it does, the finding is left without a cell.
         let Ok(sheet) = Sheet::open_by(bytes, source.shape(), &source.rules, scope.file) else { continue };
-        let Ok(columns) = WideColumns::new(scope, source, layout, &sheet) else { continue };
+        let Ok(locator) = Locator::new(source, &sheet, scope.file) else { continue };
+        let Ok(accounts) = account_columns(scope, description.accounts.as_ref(), &sheet) else { continue };
         let lines: BTreeSet<u64> = findings.iter().filter_map(|finding| Some(finding.place.as_ref()?.line)).collect();
         let rows = sheet.rows_at(&lines);
         for finding in findings {
             let Some(place) = finding.place.as_ref().filter(|place| place.column.is_none()) else { continue };
             let column = match target_cell(&finding.code) {
-                Some(TargetCell::Station) => columns.station_column(),
-                Some(TargetCell::Account(account)) => columns.account(account),
+                Some(TargetCell::Station) => locator.station_column(),
+                Some(TargetCell::Account(account)) => {
+                    accounts.iter().find(|(other, _)| *other == account).map(|(_, columns)| columns[0])
+                }
                 None => None,
             };
             let contest_index = finding.contest.as_ref().and_then(|contest| scope.contest(contest.as_str()));
-            let (Some(column), Some(row)) =
-                (column.filter(|_| columns.may_contain_contest(contest_index)), rows.get(&place.line))
-            else {
+            let is_own = locator.fixed_contest().is_none_or(|only| contest_index == Some(only));
+            let (Some(column), Some(row)) = (column.filter(|_| is_own), rows.get(&place.line)) else {
                 continue;
             };
             finding.place = Some(sheet.place(*row, Some(column)));

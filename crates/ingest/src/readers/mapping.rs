@@ -16,10 +16,8 @@ use saylau_sources::sheet::Sheet;
 
 /// Creates a source's mapping with its layout and its contest, station, region and constituency columns.
 pub(crate) fn new(scope: &Scope, source: &SourceSettings, sheet: &Sheet, locator: &Locator) -> Mapping {
-    let mut mapping = Mapping::new(match source.layout {
-        Layout::Described(_) | Layout::Wide(_) => mapping::Layout::Wide,
-        Layout::Columns { .. } => mapping::Layout::Columns,
-        Layout::Long { .. } => mapping::Layout::Long,
+    let mut mapping = Mapping::new(match &source.layout {
+        Layout::Described(description) => description.layout.unwrap_or(mapping::Layout::Wide),
         Layout::Choice { .. } => mapping::Layout::Choice,
         Layout::Marks { .. } => mapping::Layout::Marks,
         Layout::Cvr { .. } => mapping::Layout::Cvr,

@@ -72,13 +72,7 @@ fn parse_marks(
     votes_each: u64,
     is_marked: impl Fn(usize) -> Result<bool, Reason>,
 ) -> Result<Mark, Reason> {
-    columns.require_complete()?;
-    for (column, option) in &columns.off_paper {
-        if is_marked(*column)? {
-            let reason = Reason::at(Code::OptionNotOnBallot, *column).option("option", option.clone());
-            return Err(reason.text("constituency", located.constituency.as_str()));
-        }
-    }
+    columns.check(located, &is_marked)?;
     let mut marked = Vec::new();
     for (option, &column) in columns.on_paper.iter().enumerate() {
         if is_marked(column)? {

@@ -1,21 +1,18 @@
-//! One reader per file layout, and their shared types.
+//! The readers of ballots and of lower commissions' results, and what all readers share.
 
 pub(crate) mod ballot_groups;
 pub(crate) mod ballot_rows;
 pub(crate) mod ballot_source;
 pub(crate) mod choice;
 pub(crate) mod cvr;
-pub(crate) mod long;
+pub(crate) mod figures;
 pub(crate) mod mapping;
 pub(crate) mod marks;
 pub(crate) mod option_columns;
 pub(crate) mod part;
 pub(crate) mod selection;
 pub(crate) mod source_rows;
-pub(crate) mod stated_total;
 mod terms;
-pub(crate) mod transposed;
 pub(crate) mod unpacked;
 pub(crate) mod unused;
 pub(crate) mod versions;
-pub(crate) mod wide;

@@ -7,7 +7,7 @@ use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::text::Id;
 
-use crate::scope::{Locator, Scope};
+use crate::scope::{Located, Locator, Scope};
 use saylau_manifest::{ColumnOfOption, FILE, SourceSettings};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::nearest::did_you_mean;
@@ -25,10 +25,22 @@ pub(crate) struct OptionColumns {
 }
 
 impl OptionColumns {
-    /// Returns the reason to reject a row if an option on this ballot paper has no column.
-    pub(crate) fn require_complete(&self) -> Result<(), Reason> {
-        let Some(option) = &self.missing else { return Ok(()) };
-        Err(Reason::new(Code::CellEmpty).text("column", option.as_str()))
+    /// Rejects a row if an option on this ballot paper has no column, or if one that is not on it `has_votes`.
+    pub(crate) fn check(
+        &self,
+        located: &Located,
+        has_votes: impl Fn(usize) -> Result<bool, Reason>,
+    ) -> Result<(), Reason> {
+        if let Some(option) = &self.missing {
+            return Err(Reason::new(Code::CellEmpty).text("column", option.as_str()));
+        }
+        for (column, option) in &self.off_paper {
+            if has_votes(*column)? {
+                let reason = Reason::at(Code::OptionNotOnBallot, *column).option("option", option.clone());
+                return Err(reason.text("constituency", located.constituency.as_str()));
+            }
+        }
+        Ok(())
     }
 }
 

@@ -16,8 +16,8 @@ use saylau_tally::text::Id;
 use crate::below::papers::Paper;
 use crate::below::parts::Part;
 use crate::readers::selection::Selection;
-use crate::readers::source_rows::{Origin, Protocol, SourceRows, malformed};
-use crate::readers::{mapping, wide};
+use crate::readers::source_rows::{Origin, Protocol, SourceRows, malformed, not_a_number};
+use crate::readers::{figures, mapping};
 use crate::scope::{DEFAULT_STATION, Locator, PlaceCells, Scope};
 
 const CONTEST: usize = 0;
@@ -40,7 +40,7 @@ pub(crate) fn read(
     reading: &mut SourceRows,
 ) -> Result<(), Error> {
     let reader =
-        Reader { scope, part, accounts: wide::account_columns(scope, None, sheet)?, width: sheet.headers().len() };
+        Reader { scope, part, accounts: figures::account_columns(scope, None, sheet)?, width: sheet.headers().len() };
     let selection = Selection::new(scope, source, sheet, reading)?;
     reading.mapping = Some(Arc::new(Mapping { only: selection.conditions(sheet), ..reader.mapping(source, sheet)? }));
     while let Some(row) = sheet.next_row()? {
@@ -102,9 +102,9 @@ impl Reader<'_> {
             region: Some((REGION, settings.spelt(text(row.cell(REGION))))),
         };
         let columns = paper.columns.iter().map(|column| column.map(|index| self.column(index)));
-        let votes = columns.map(|column| column.map_or(Ok(0), |index| wide::parse_number(row, index, row.cell(index))));
-        let votes = votes.collect::<Result<_, _>>()?;
-        let mut accounts = wide::parse_accounts(&self.accounts, row)?;
+        let number = |index| row.whole_number(row.cell(index)).ok_or_else(|| not_a_number(index, row.cell(index)));
+        let votes = columns.map(|column| column.map_or(Ok(0), number)).collect::<Result<_, _>>()?;
+        let mut accounts = figures::parse_accounts(&self.accounts, row)?;
         // Drop the lower commission's assumed zero so that it is assumed again here. The combined result then reports
         // whether the outcome depends on it.
         let is_assumed = paper.assumes_no_invalid && scope.file.unstated()[paper.contest].invalid_is_zero;

@@ -13,8 +13,8 @@ use saylau_tally::rules::ranked::{End, Ranking};
 use saylau_tally::text::Id;
 
 use crate::assemble::StationEntry;
+use crate::described::{Extract, Interner};
 use crate::readers::ballot_rows::GroupedRows;
-use crate::readers::long::ProtocolLine;
 use crate::readers::unused::UnusedColumns;
 use crate::scope::{Located, Locator, Scope};
 use saylau_manifest::Version;
@@ -80,82 +80,6 @@ pub(crate) struct Protocol {
     pub votes: Vec<u64>,
     /// The reported ballot accounts, sorted by account.
     pub accounts: Vec<(Account, u64)>,
-}
-
-/// One figure of a long-layout protocol, with the row it came from.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Figure {
-    /// The row's location.
-    pub origin: Origin,
-    /// The value, or `None` if an account's cell is empty.
-    pub number: Option<u64>,
-}
-
-/// A station's protocol being collected from a long-layout table, one row per figure.
-pub(crate) struct LongProtocol {
-    /// The station and its location.
-    pub located: Located,
-    /// The protocol's version, if the source has versions.
-    pub version: Option<Version>,
-    /// The figure of each option in the order of the ballot paper.
-    pub votes: Vec<Option<Figure>>,
-    /// The account figures, in input order.
-    pub accounts: Vec<(Account, Figure)>,
-    /// The parts already added to each line, for figures that are split over several rows.
-    pub parts: BTreeSet<(ProtocolLine, Vec<String>)>,
-    /// The rows of the additional parts of each line.
-    pub extra_rows: Vec<(ProtocolLine, Origin)>,
-    /// Whether an option without a row has no votes.
-    pub empty_is_zero: bool,
-    /// The error code if an option's votes could not be parsed. That row is reported separately.
-    pub error_code: Option<Code>,
-}
-
-impl LongProtocol {
-    /// Returns the figure entered for a protocol line, if any.
-    pub(crate) fn figure(&mut self, line: ProtocolLine) -> Option<&mut Figure> {
-        match line {
-            ProtocolLine::Option(option) => self.votes[option].as_mut(),
-            ProtocolLine::Account(account) => {
-                self.accounts.iter_mut().find(|(other, _)| *other == account).map(|(_, figure)| figure)
-            }
-        }
-    }
-
-    /// Adds a figure to a line, summing it with an existing figure if they are different parts. On a duplicate or an
-    /// overflow, returns the earlier figure's row instead.
-    pub(crate) fn add(
-        &mut self,
-        line: ProtocolLine,
-        figure: Figure,
-        parts: &BTreeSet<(ProtocolLine, Vec<String>)>,
-    ) -> Option<Origin> {
-        let new: Vec<_> = parts.iter().filter(|(part_line, _)| *part_line == line).cloned().collect();
-        let is_new_part = !new.is_empty() && new.iter().all(|part| !self.parts.contains(part));
-        let Some(earlier) = self.figure(line) else {
-            match line {
-                ProtocolLine::Option(option) => self.votes[option] = Some(figure),
-                ProtocolLine::Account(account) => self.accounts.push((account, figure)),
-            }
-            self.parts.extend(new);
-            return None;
-        };
-        // If any part of an account is unreported, treat the whole account as unreported.
-        let sum = earlier.number.zip(figure.number).map(|(sum, addend)| sum.checked_add(addend));
-        if !is_new_part || sum == Some(None) {
-            return Some(earlier.origin);
-        }
-        earlier.number = sum.flatten();
-        self.extra_rows.push((line, figure.origin));
-        self.parts.extend(new);
-        None
-    }
-
-    /// Returns all rows that contributed a figure or a part of one.
-    pub(crate) fn rows(&self) -> Vec<Origin> {
-        let figures = self.votes.iter().flatten().chain(self.accounts.iter().map(|(_, figure)| figure));
-        figures.map(|figure| figure.origin).chain(self.extra_rows.iter().map(|(_, origin)| *origin)).collect()
-    }
 }
 
 /// A ballot's vote in one contest, or the reason it has none.
@@ -315,12 +239,12 @@ pub(crate) struct SourceRows {
     pub rows: u64,
     /// For each data row, whether it belongs to the source; `None` if all do.
     pub selected: Option<Vec<bool>>,
-    /// The protocols that each come from a single row.
+    /// The complete protocols, of which a station may have several.
     pub protocols: Vec<Protocol>,
     /// Finished stations by contest index, for contests in which no other reading has stations.
     pub stations: BTreeMap<usize, Vec<StationEntry>>,
-    /// Long-layout protocols, with one row per figure.
-    pub long: Vec<LongProtocol>,
+    /// The rows of a table with a layout that are yet to be grouped by station, and the names in them.
+    pub extract: Option<Box<(Extract, Interner)>>,
     /// Station tallies counted from ballots.
     pub tallies: Vec<Tally>,
     /// The number of rows counted, if it cannot be derived from the tallies. One reading may contain the tallies of all

@@ -4,16 +4,15 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::count::Account;
-use saylau_tally::mapping::Column;
+use saylau_tally::mapping::{Column, Layout};
 use saylau_tally::relations::are_all_votes;
 use saylau_tally::text::Id;
 
 use crate::cvr::words::names_a_thing;
 use crate::inputs::Inputs;
-use crate::readers::source_rows::{Protocol, SourceRows};
+use crate::readers::source_rows::SourceRows;
 use crate::readers::terms::has_only_election_terms;
-use crate::scope::{Located, Scope};
-use saylau_manifest::Layout;
+use crate::scope::Scope;
 use saylau_sources::sheet::{Row, Sheet};
 
 /// Collects statistics on the columns of a protocol file that its source does not use.
@@ -102,14 +101,6 @@ impl UnusedTracker {
             column.filled += u64::from(filled);
             column.numbers += u64::from(number);
         }
-    }
-
-    /// Updates the evidence on whether a row's unused numbers could be votes missing from its protocol, assuming one
-    /// vote per voter.
-    pub(crate) fn assess_protocol(&mut self, row: &Row, protocol: &Protocol) {
-        let votes = protocol.votes.iter().fold(0, |sum: u64, votes| sum.saturating_add(*votes));
-        let Located { contest, constituency, .. } = &protocol.located;
-        self.assess_figures(row, *contest, constituency, votes, &protocol.accounts);
     }
 
     /// Updates the evidence on whether a row's unused numbers could be votes, given its total `votes` and accounts.
@@ -218,9 +209,9 @@ pub(crate) fn merge_across_files<'a>(
             *votes = votes.take().filter(|_| other.is_some_and(Option::is_some));
             other.is_some()
         });
-        file.is_transposed |= matches!(scope.settings.sources[usage.source].layout, Layout::Columns { .. });
         let position = |column: &Column| column.position.and_then(|position| usize::try_from(position).ok());
         let mapping = reading.mapping.as_deref();
+        file.is_transposed |= mapping.is_some_and(|mapping| mapping.layout == Layout::Columns);
         file.counted[0].extend(mapping.iter().flat_map(|mapping| mapping.options.values()).filter_map(position));
         let accounts = mapping.iter().flat_map(|mapping| mapping.accounts.values().flatten());
         file.counted[1].extend(accounts.filter_map(position));

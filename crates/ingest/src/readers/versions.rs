@@ -3,43 +3,10 @@
 //! A station may submit a corrected protocol. The valid version is never guessed: `election.toml` specifies the version
 //! column, the order of its values and the selection rule. The other versions remain in the record as uncounted rows.
 
-use crate::scope::Scope;
-use saylau_manifest::{Choose, SourceSettings, Version, VersionOf, VersionSettings};
-use saylau_sources::error::Error;
+use saylau_manifest::{Choose, Version, VersionSettings};
 use saylau_sources::reason::Reason;
-use saylau_sources::sheet::{Row, Sheet, text};
+use saylau_sources::sheet::{Row, text};
 use saylau_tally::finding::Code;
-
-/// Reads a row's protocol version, from a column or from the source's settings.
-pub(crate) struct Versions<'a> {
-    settings: Option<(&'a VersionSettings, Option<usize>)>,
-}
-
-impl<'a> Versions<'a> {
-    /// Resolves the source's version column, if any, in a sheet.
-    pub(crate) fn new(scope: &Scope, source: &'a SourceSettings, sheet: &Sheet) -> Result<Self, Error> {
-        let Some(settings) = &source.versions else { return Ok(Self { settings: None }) };
-        let column = match &settings.of {
-            VersionOf::Column(name) => Some(sheet.column(name, scope.file)?),
-            VersionOf::Source(_) => None,
-        };
-        Ok(Self { settings: Some((settings, column)) })
-    }
-
-    /// Returns the index of the version column, if there is one.
-    pub(crate) fn column(&self) -> Option<usize> {
-        self.settings.and_then(|(_, column)| column)
-    }
-
-    /// Parses a row's version. Returns `None` if the source has no versions.
-    pub(crate) fn read_version(&self, row: &Row) -> Result<Option<Version>, Reason> {
-        match self.settings {
-            None | Some((VersionSettings { of: VersionOf::Column(_), .. }, None)) => Ok(None),
-            Some((VersionSettings { of: VersionOf::Source(version), .. }, _)) => Ok(Some(version.clone())),
-            Some((settings, Some(column))) => parse_version(settings, row, column).map(Some),
-        }
-    }
-}
 
 /// Parses the version in a column of a row.
 pub(crate) fn parse_version(settings: &VersionSettings, row: &Row, column: usize) -> Result<Version, Reason> {

@@ -1,4 +1,4 @@
-//! The layouts of protocols.
+//! The layouts of protocols, each of which is converted into a [`Description`].
 
 use std::collections::BTreeMap;
 use std::mem::take;
@@ -7,11 +7,13 @@ use saylau_i18n::message::say;
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
 use saylau_tally::count::Account;
+use saylau_tally::mapping;
 use toml::Spanned;
 
 use super::{Spellings, Within, lacks};
+use crate::described::{Description, StationColumns};
 use crate::format::{EmptyVotes, VersionsFormat};
-use crate::sources::{ColumnOfOption, ContestOf, Layout, Reading, SourceSettings, WideLayout};
+use crate::sources::{ColumnOfOption, ContestOf, Layout, Reading, SourceSettings};
 use crate::values::{OneOrMany, many};
 use crate::versions;
 
@@ -34,7 +36,7 @@ layout! {
 pub(super) fn wide((reading, span): Within, mut format: Wide) -> Result<SourceSettings, Error> {
     let mut source = format.settings((reading, span), |format, contest| {
         let options = reading.options(format.options.take(), contest)?;
-        Ok(Layout::Wide(protocol(format.accounts.take(), options, format.empty_votes)))
+        Ok(Layout::Described(Box::new(protocol(format.accounts.take(), options, format.empty_votes))))
     })?;
     (source.rules.merged, source.rules.of_stations) = (many(format.columns.into_inner().merged), true);
     of_protocols(reading, source, format.not_votes, format.versions)
@@ -81,8 +83,12 @@ pub(super) fn turned((reading, span): Within, mut format: Turned) -> Result<Sour
             return Err(file.complain(written.span(), say!("the column that names the lines is among the stations")));
         }
         let options = reading.options(format.options.take(), contest)?;
-        let protocol = protocol(format.accounts.take(), options, format.empty_votes);
-        Ok(Layout::Columns { protocol, line, stations: (first, last), merged: many(columns.merged.take()) })
+        Ok(Layout::Described(Box::new(Description {
+            layout: Some(mapping::Layout::Columns),
+            stations: Some(StationColumns { line, first, last }),
+            merged: many(columns.merged.take()),
+            ..protocol(format.accounts.take(), options, format.empty_votes)
+        })))
     })?;
     of_protocols(reading, source, format.not_votes, format.versions)
 }
@@ -108,21 +114,24 @@ pub(super) fn long((reading, span): Within, mut format: Long) -> Result<SourceSe
     let mut source = format.settings((reading, span), |format, contest| {
         let (columns_at, columns) = (format.columns.span(), format.columns.get_mut());
         let missing = |key| lacks((reading, columns_at.clone()), key);
-        Ok(Layout::Long {
-            option: columns.option.take().ok_or_else(|| missing("option"))?.0,
+        Ok(Layout::Described(Box::new(Description {
+            layout: Some(mapping::Layout::Long),
+            choice: columns.option.take().ok_or_else(|| missing("option"))?.0,
             votes: columns.votes.take().ok_or_else(|| missing("votes"))?.0,
             choices: reading.choices(&format.choices, contest, true)?,
             parts: many(columns.parts.take()),
             empty_is_zero: format.empty_votes == Some(EmptyVotes::Zero),
-        })
+            ..Description::default()
+        })))
     })?;
     (source.rules.merged, source.rules.of_stations) = (many(format.columns.into_inner().merged), true);
     of_protocols(reading, source, format.not_votes, format.versions)
 }
 
-fn protocol(accounts: Option<Accounts>, options: Option<ColumnOfOption>, empty: Option<EmptyVotes>) -> WideLayout {
+fn protocol(accounts: Option<Accounts>, options: Option<ColumnOfOption>, empty: Option<EmptyVotes>) -> Description {
     let accounts = accounts.map(|table| table.into_iter().map(|(account, columns)| (account, columns.0)).collect());
-    WideLayout { accounts, options, empty_is_zero: empty == Some(EmptyVotes::Zero) }
+    let (layout, empty_is_zero) = (Some(mapping::Layout::Wide), empty == Some(EmptyVotes::Zero));
+    Description { layout, options, accounts, empty_is_zero, ..Description::default() }
 }
 
 /// A source with what all layouts of protocols may say.
