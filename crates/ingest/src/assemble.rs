@@ -413,33 +413,10 @@ impl Assembler<'_> {
 
     /// Excludes `rows` from the count and reports a single finding at the first row.
     fn reject(&mut self, rows: &[Origin], contest: usize, station: &Id, reason: &Reason) {
-        let Some(first) = rows.first() else { return };
-        // These are only notes, because `election.toml` explicitly selects another version or response.
-        let severity = if matches!(reason.code, Code::VersionNotCounted | Code::AnswerNotCounted) {
-            Severity::Note
-        } else {
-            Severity::Blocking
-        };
-        let mut finding = Finding::new(reason.code, severity)
-            .at(self.place(*first))
-            .about(self.scope.contest_id(contest))
-            .station(station);
-        for (name, value) in &reason.values {
-            finding.values.insert((*name).to_owned(), value.clone());
-        }
-        self.assembled.findings.push(finding);
-        let about = (Some(contest), Some(station.clone()));
-        let aside = rows.iter().map(|origin| SetAsideRow {
-            origin: *origin,
-            code: reason.code,
-            about: about.clone(),
-            row: None,
-        });
-        self.assembled.aside.extend(aside);
-    }
-
-    fn place(&self, origin: Origin) -> Place {
-        place(self.inputs, origin)
+        let findings =
+            rows.first().map(|first| station_finding(self.scope, self.inputs, *first, (contest, station), reason));
+        self.assembled.findings.extend(findings);
+        self.assembled.aside.extend(set_aside(rows, (contest, station), reason.code));
     }
 
     /// Formats a row's location as `path:line`.
@@ -453,6 +430,36 @@ fn vote_difference(left: &[u64], right: &[u64]) -> u64 {
     let options = 0..left.len().max(right.len());
     let votes = |votes: &[u64], option: usize| votes.get(option).copied().unwrap_or(0);
     options.fold(0_u64, |sum, option| sum.saturating_add(votes(left, option).abs_diff(votes(right, option))))
+}
+
+/// Builds the finding for a station's rows that are set aside, at the `first` of them.
+pub(crate) fn station_finding(
+    scope: &Scope,
+    inputs: &Inputs,
+    first: Origin,
+    (contest, station): (usize, &Id),
+    reason: &Reason,
+) -> Finding {
+    // These are only notes, because `election.toml` explicitly selects another version or response.
+    let is_note = matches!(reason.code, Code::VersionNotCounted | Code::AnswerNotCounted);
+    let finding = Finding::new(reason.code, if is_note { Severity::Note } else { Severity::Blocking });
+    let mut finding = finding.at(place(inputs, first)).about(scope.contest_id(contest)).station(station);
+    finding.values.extend(reason.values.iter().map(|(name, value)| ((*name).to_owned(), value.clone())));
+    finding
+}
+
+/// Lists a station's `rows` as set aside.
+pub(crate) fn set_aside(
+    rows: &[Origin],
+    (contest, station): (usize, &Id),
+    code: Code,
+) -> impl Iterator<Item = SetAsideRow> {
+    rows.iter().map(move |&origin| SetAsideRow {
+        origin,
+        code,
+        about: (Some(contest), Some(station.clone())),
+        row: None,
+    })
 }
 
 /// Returns the file and line of a row, for use in a finding.

@@ -16,6 +16,7 @@ use toml::Spanned;
 use super::interner::Interner;
 use super::rows::Context;
 use super::select::{MatchedColumn, select};
+use crate::readers::mapping::{add_columns, spellings};
 
 /// The indices of the columns that name a row's contest, station, region, constituency and version.
 #[derive(Clone, Debug)]
@@ -127,24 +128,14 @@ pub(super) fn columns(
     if let ContestOf::Source(contest) = source.contest {
         mapping.contest = Some(settings.election.contests[contest].id.clone());
     }
-    let mapped =
-        |columns: &mut dyn Iterator<Item = usize>| columns.map(|column| sheet.mapped(column)).collect::<Vec<_>>();
-    let votes = &mut groups.iter().flat_map(|group| group.votes.iter().copied());
-    let choice = &mut groups.iter().flat_map(|group| group.choice.iter().copied());
-    for (meaning, columns) in [
-        (Meaning::Contest, mapped(&mut place.contest.iter().copied())),
-        (Meaning::Station, mapped(&mut place.station.iter().copied())),
-        (Meaning::Region, mapped(&mut place.region.into_iter())),
-        (Meaning::Constituency, mapped(&mut place.constituency.into_iter())),
-        (Meaning::Version, mapped(&mut place.version.into_iter())),
-        (Meaning::Option, mapped(choice)),
-        (Meaning::Votes, mapped(votes)),
-    ] {
-        if !columns.is_empty() {
-            mapping.columns.insert(meaning, columns);
-        }
-    }
-    mapping.choices = crate::readers::mapping::spellings(&description.choices);
+    add_columns(&mut mapping, sheet, Meaning::Contest, place.contest.iter().copied());
+    add_columns(&mut mapping, sheet, Meaning::Station, place.station.iter().copied());
+    add_columns(&mut mapping, sheet, Meaning::Region, place.region);
+    add_columns(&mut mapping, sheet, Meaning::Constituency, place.constituency);
+    add_columns(&mut mapping, sheet, Meaning::Version, place.version);
+    add_columns(&mut mapping, sheet, Meaning::Option, groups.iter().flat_map(|group| &group.choice).copied());
+    add_columns(&mut mapping, sheet, Meaning::Votes, groups.iter().flat_map(|group| &group.votes).copied());
+    mapping.choices = spellings(&description.choices);
     let mut columns = DescribedColumns {
         keep: rules(&description.keep)?,
         drop: rules(&description.drop)?,
@@ -248,10 +239,10 @@ fn resolve_sums(
             terms.extend(select(sheet, &term, file, &BTreeSet::new())?.into_iter().map(|(_, column)| (column, minus)));
         }
         used.extend(terms.iter().map(|(column, _)| *column));
-        let label = description.choices.get(name.get_ref()).unwrap_or(name.get_ref());
+        let label = description.meaning(name.get_ref());
         let account = Account::from_name(label);
         let mapped: Vec<Column> = terms.iter().map(|(column, _)| sheet.mapped(*column)).collect();
-        match (account, Id::new(label.as_str()), mapped.as_slice()) {
+        match (account, Id::new(label), mapped.as_slice()) {
             (Some(account), ..) => drop(mapping.accounts.insert(account, mapped)),
             (None, Ok(id), [only]) => drop(mapping.options.insert(id, only.clone())),
             _ => {}
@@ -266,8 +257,8 @@ fn resolve_sums(
         for (star, column) in select(sheet, name, file, &used)?.into_iter().filter(|(_, column)| !used.contains(column))
         {
             let label = if star.is_empty() { sheet.column_name(column) } else { star };
-            let canonical = description.choices.get(&label).unwrap_or(&label);
-            if let Ok(id) = Id::new(canonical.as_str()) {
+            let canonical = description.meaning(&label);
+            if let Ok(id) = Id::new(canonical) {
                 mapping.options.entry(id).or_insert_with(|| sheet.mapped(column));
             }
             let is_account = Account::from_name(canonical).is_some();

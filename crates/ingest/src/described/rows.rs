@@ -219,12 +219,8 @@ impl<'a> TableReader<'a> {
                     if reshaped.is_some() {
                         (cell.place.line, cell.place.column) = (in_file(location).line, None);
                     }
-                    self.rejected.push(RejectedRow {
-                        location: in_file(location),
-                        cell,
-                        rejection,
-                        text: sheet.text(location),
-                    });
+                    let text = sheet.text(location);
+                    self.rejected.push(RejectedRow { location: in_file(location), cell, rejection, text });
                 }
                 RowOutcome::Done => {}
             }

@@ -19,7 +19,7 @@ use super::packed::{Figure, PlaceKey};
 use super::protocol::{ProtocolBuilder, ProtocolLine};
 use super::rows::{Extract, RejectedRow, Rejection};
 use super::{Interner, totals};
-use crate::assemble::{StationEntry, Usage, place};
+use crate::assemble::{StationEntry, Usage, place, set_aside, station_finding};
 use crate::inputs::Inputs;
 use crate::readers::source_rows::{CellPlace, Origin, Protocol, SetAsideRow, SourceRows};
 use crate::readers::versions::select_version;
@@ -304,7 +304,7 @@ impl StationAssembler<'_, '_> {
                 if self.builder.error_code.is_none() {
                     self.report(origin, &located, &reason);
                 }
-                self.aside.extend(set_aside(&self.builder.rows, &located, reason.code));
+                self.aside.extend(set_aside(&self.builder.rows, (located.contest, &located.station), reason.code));
                 continue;
             }
             // In a long table, a choice with no votes often has no row, so this needs no warning.
@@ -365,7 +365,7 @@ impl StationAssembler<'_, '_> {
             };
             for (reason, rows) in rejected.iter().filter(|(_, rows)| !rows.is_empty()) {
                 self.report(rows[0], &located, reason);
-                self.aside.extend(set_aside(rows, &located, reason.code));
+                self.aside.extend(set_aside(rows, (located.contest, &located.station), reason.code));
             }
             self.spare = Some(later);
         }
@@ -462,16 +462,10 @@ impl StationAssembler<'_, '_> {
 
     /// Reports a blocking finding about a station at the row `first`.
     fn report(&mut self, first: Origin, located: &Located, reason: &Reason) {
-        let mut finding = Finding::new(reason.code, Severity::Blocking).at(place(self.readers[0].inputs, first));
-        finding = finding.about(self.scope.contest_id(located.contest)).station(&located.station);
-        finding.values.extend(reason.values.iter().map(|(name, value)| ((*name).to_owned(), value.clone())));
+        let finding =
+            station_finding(self.scope, self.readers[0].inputs, first, (located.contest, &located.station), reason);
         self.readings[first.usage].findings.push(finding);
     }
-}
-
-fn set_aside(rows: &[Origin], located: &Located, code: Code) -> impl Iterator<Item = SetAsideRow> {
-    let about = || (Some(located.contest), Some(located.station.clone()));
-    rows.iter().map(move |&origin| SetAsideRow { origin, code, about: about(), row: None })
 }
 
 /// Returns the reason to reject a station's later row if its constituency or region differs from the first row's.
