@@ -273,6 +273,27 @@ fn missing_rows_can_mean_zero() {
     assert_eq!((votes(&loaded), rows(&loaded, "p.csv")), (vec![10, 0, 0], (2, 2, 0)));
 }
 
+#[test]
+fn later_file_adds_all_parts_of_a_figure_or_none() {
+    let toml = long_toml("").replace("votes = \"votes\"", "votes = \"votes\", parts = \"way\"");
+    let one = "station,party,way,votes\n1,a,post,1\n1,b,post,2\n1,c,post,3\n1,invalid,post,4\n";
+    let two = "station,way,party,votes\n1,box,a,10\n1,post,Отан,20\n1,box,b,30\n1,box,invalid,\n";
+    let loaded = loaded(&[("election.toml", &toml), ("1.csv", one), ("2.csv", two)]);
+    assert_eq!(findings(&loaded), [("figure-repeated", 2, 0)]);
+    assert_eq!((votes(&loaded), rows(&loaded, "2.csv")), (vec![1, 32, 3], (4, 2, 2)));
+    assert_eq!(loaded.counts[0].stations[0].count.account(Account::Invalid), None);
+}
+
+#[test]
+fn conflicting_region_is_reported_before_figures_and_once_per_later_file() {
+    let toml = long_toml("").replace("votes = \"votes\"", "votes = \"votes\", region = \"region\"");
+    let one = "station,region,party,votes\n1,N,a,1\n1,S,b,x\n1,N,b,2\n1,N,c,3\n";
+    let two = "station,region,party,votes\n1,S,a,4\n1,S,b,5\n";
+    let loaded = loaded(&[("election.toml", &toml), ("1.csv", one), ("2.csv", two)]);
+    assert_eq!(findings(&loaded), [("region-differs", 3, 1), ("region-differs", 2, 0)]);
+    assert_eq!((votes(&loaded), rows(&loaded, "2.csv")), (vec![1, 2, 3], (2, 0, 2)));
+}
+
 /// An election with two constituencies: `1` with options a and b, and `2` with b and c.
 const CONSTITUENCIES: &str = r#"id = "test"
 date = 2004-09-19
