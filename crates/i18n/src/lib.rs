@@ -8,7 +8,7 @@
 //! use saylau_i18n::numbers;
 //! use saylau_tally::text::Language;
 //!
-//! assert_eq!(numbers::whole(12_345, Language::English), "12,345");
+//! assert_eq!(numbers::whole(12_345_u64, Language::English), "12,345");
 //! ```
 
 #![forbid(unsafe_code)]

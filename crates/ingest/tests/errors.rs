@@ -29,12 +29,18 @@ fn error_after_replace(from: &str, to: &str) -> Error {
 }
 
 #[test]
-fn error_underlines_offending_text() {
+fn whole_majilis_is_not_a_kind_of_contest() {
     let error = error_after_replace("\"majilis-list\"", "\"majilis\"");
+    assert_eq!(error.help_text(), Some("write one of: majilis-list, majilis-constituency"));
+}
+
+#[test]
+fn error_underlines_offending_text() {
+    let error = error_after_replace("\"majilis-list\"", "\"majlisi\"");
     let lines: Vec<String> = error.render(false).lines().map(|line| line.trim_end().to_owned()).collect();
-    assert_eq!(lines[1..5], [" --> election.toml:6:8", "  |", "6 | kind = \"majilis\"", "  |        ^^^^^^^^^"]);
-    assert_eq!(lines[0], "error[syntax]: `majilis` is not a known value");
-    assert_eq!(error.to_string(), "election.toml:6:8: `majilis` is not a known value");
+    assert_eq!(lines[1..5], [" --> election.toml:6:8", "  |", "6 | kind = \"majlisi\"", "  |        ^^^^^^^^^"]);
+    assert_eq!(lines[0], "error[syntax]: `majlisi` is not a known value");
+    assert_eq!(error.to_string(), "election.toml:6:8: `majlisi` is not a known value");
     assert!(lines[6].contains("write one of: president, majilis-list, kurultai-list, "), "{}", lines[6]);
     assert!(error.render(true).contains("\u{1b}["));
 }

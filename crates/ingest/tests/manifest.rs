@@ -89,7 +89,7 @@ kind = "custom"
 
 [contest.rule]
 rule = "question"
-bar = { more_than = "1/2" }
+bar = { more_than = "50" }
 
 [[source]]
 kind = "ballots"

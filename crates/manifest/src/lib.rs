@@ -60,7 +60,7 @@ use toml::Spanned;
 use toml::value::Datetime;
 
 pub use self::commission::StatedKey;
-pub use self::described::{Description, Lines, Rule};
+pub use self::described::{Description, Lines, Rule, StationColumns};
 pub use self::earlier::earlier_toml;
 use self::format::BelowFormat;
 pub use self::format::CalendarFormat;
@@ -72,7 +72,6 @@ pub use self::premises::{ControlFigures, Premises};
 pub use self::revision::{ElectionFlags, PartFlags, SourceFlags};
 pub use self::sources::{
     BallotRules, ColumnOfOption, ContestOf, ContestsInFile, Layout, MarkSpellings, RegisterSettings, SourceSettings,
-    WideLayout,
 };
 pub use self::unstated::Unstated;
 pub use self::values::{ForContests, Name};

@@ -130,11 +130,11 @@ proptest! {
         ballots in prop::collection::vec(0_u64..5, 4),
     ) {
         let (mut election, law) = (election(&rule), edition("2004"));
-election.contests[0].lists = settings;
+        election.contests[0].lists = settings;
         let ballots = &ballots[..=election.contests[0].constituencies[0].options.len()];
-        let results = decide_ballots(&election, &law, ballots);
+        let results = decide_ballots(&election, law, ballots);
         let current = &results[0].determinations[0];
-        let found = closeness(&election, &sums(ballots), &results, &law);
+        let found = closeness(&election, &sums(ballots), &results, law);
         if found.is_empty() {
             let no_turnout = current.steps.iter().any(|step| step.key == "nobody-took-part");
             let votes: u64 = ballots[..ballots.len() - 1].iter().sum();
@@ -143,7 +143,7 @@ election.contests[0].lists = settings;
         }
         let distance = |other: &Vec<u64>| ballots.iter().zip(other).map(|(from, to)| from.saturating_sub(*to)).sum::<u64>();
         let others = markings(ballots.len(), ballots.iter().sum());
-        let others = others.iter().filter(|other| normalised_outcome(&decide_ballots(&election, &law, other)[0].determinations[0]) != normalised_outcome(current));
+        let others = others.iter().filter(|other| normalised_outcome(&decide_ballots(&election, law, other)[0].determinations[0]) != normalised_outcome(current));
         let nearest = others.map(distance).min();
         let margins = &found[0].margins;
         prop_assert_eq!(margins.first().map(|margin| margin.ballots), nearest, "{:?} {:?}", rule, margins);
@@ -151,7 +151,7 @@ election.contests[0].lists = settings;
         for margin in margins {
             // The outcome stored in a margin must be the outcome for its votes.
             let invalid = ballots.iter().sum::<u64>() - margin.votes.iter().sum::<u64>();
-            let changed = decide_ballots(&election, &law, &[margin.votes.clone(), vec![invalid]].concat());
+            let changed = decide_ballots(&election, law, &[margin.votes.clone(), vec![invalid]].concat());
             prop_assert_eq!(&changed[0].determinations[0].outcome, &margin.outcome);
             prop_assert_ne!(normalised_outcome(&changed[0].determinations[0]), normalised_outcome(current));
         }
@@ -164,9 +164,9 @@ election.contests[0].lists = settings;
         lists in prop::collection::vec(0_u64..4, 1..3),
     ) {
         let (mut election, law) = (election(&rule), edition("2004"));
-election.contests[0].lists = settings;
+        election.contests[0].lists = settings;
         let ballots = &ballots[..=election.contests[0].constituencies[0].options.len()];
-        let results = decide_ballots(&election, &law, ballots);
+        let results = decide_ballots(&election, law, ballots);
         let missing = lists.iter().enumerate().map(|(place, voters)| MissingStation {
             constituency: Some(Id::nation()),
             station: id(&format!("missing {place}")),
@@ -181,12 +181,12 @@ election.contests[0].lists = settings;
             missing: missing.collect(),
             regions: Vec::new(),
         };
-        let found = certainty(&election, &sums(ballots), &results, &[expected], &law);
+        let found = certainty(&election, &sums(ballots), &results, &[expected], law);
         let voters: u64 = lists.iter().sum();
         let reports = (0..=voters).flat_map(|cast| markings(ballots.len(), cast));
         let possible = reports.map(|report| {
             let all: Vec<u64> = ballots.iter().zip(report).map(|(counted, extra)| counted + extra).collect();
-            decide_ballots(&election, &law, &all).remove(0).determinations.remove(0)
+            decide_ballots(&election, law, &all).remove(0).determinations.remove(0)
         });
         let possible: Vec<Determination> = possible.collect();
         let current = normalised_outcome(&results[0].determinations[0]);

@@ -16,6 +16,7 @@ use toml::Spanned;
 use super::interner::Interner;
 use super::rows::Context;
 use super::select::{MatchedColumn, select};
+use crate::readers::mapping::{add_columns, spellings};
 
 /// The indices of the columns that name a row's contest, station, region, constituency and version.
 #[derive(Clone, Debug)]
@@ -38,8 +39,7 @@ impl PlaceColumns {
 /// The columns that together name one choice, and the columns that contain its votes.
 pub(super) struct ChoiceColumns {
     pub choice: Vec<usize>,
-    /// Each vote column with its "subtract" flag, which is always `false` here.
-    pub votes: Vec<(usize, bool)>,
+    pub votes: Vec<usize>,
 }
 
 /// A choice or account whose figure is a sum of columns; a column flagged `true` is subtracted.
@@ -64,19 +64,27 @@ pub(super) struct DescribedColumns {
     pub keep: Vec<(usize, Vec<String>)>,
     pub drop: Vec<(usize, Vec<String>)>,
     pub total: Vec<(usize, Vec<String>)>,
+    /// The further columns that a layout reads.
+    pub of_layout: Vec<usize>,
 }
 
 impl DescribedColumns {
     /// Returns the indices of all columns that are read, including `merged`.
     pub(super) fn used(&self, merged: &[usize]) -> Vec<usize> {
         let PlaceColumns { contest, station, region, constituency, version } = &self.place;
-        let votes = |group: &ChoiceColumns| group.votes.iter().map(|(column, _)| *column).collect::<Vec<_>>();
-        let groups: Vec<usize> =
-            self.groups.iter().flat_map(|group| [group.choice.clone(), votes(group)].concat()).collect();
+        let groups = self.groups.iter().flat_map(|group| group.choice.iter().chain(&group.votes));
         let sums = self.sums.iter().flat_map(|sum| sum.columns.iter().map(|(column, _)| column));
         let rules = [&self.keep, &self.drop, &self.total].into_iter().flatten().map(|(column, _)| column);
         let place = contest.iter().chain(station).chain(region).chain(constituency).chain(version);
-        place.chain(&groups).chain(sums).chain(rules).chain(&self.parts).chain(merged).copied().collect()
+        place
+            .chain(groups)
+            .chain(sums)
+            .chain(rules)
+            .chain(&self.parts)
+            .chain(&self.of_layout)
+            .chain(merged)
+            .copied()
+            .collect()
     }
 }
 
@@ -106,7 +114,8 @@ pub(super) fn columns(
         Some(VersionOf::Column(name)) => Some(first_column(sheet, name, file)?),
         Some(VersionOf::Source(_)) | None => None,
     };
-    let place = PlaceColumns { contest, station: resolve_all(&source.station)?, region, constituency, version };
+    let station = [resolve_all(&source.station)?, resolve_all(&source.station_else)?].concat();
+    let place = PlaceColumns { contest, station, region, constituency, version };
     let parts = resolve_all(&description.parts)?;
     let groups = resolve_groups(given, sheet)?;
     let rules = |rules: &[Rule]| {
@@ -114,29 +123,19 @@ pub(super) fn columns(
         rules.iter().map(rule).collect::<Result<Vec<_>, Error>>()
     };
     let layout = if groups.is_empty() { mapping::Layout::Wide } else { mapping::Layout::Long };
-    let mut mapping = Mapping::new(layout);
+    let mut mapping = Mapping::new(description.layout.unwrap_or(layout));
     mapping.check = source.purpose == Purpose::Check;
     if let ContestOf::Source(contest) = source.contest {
         mapping.contest = Some(settings.election.contests[contest].id.clone());
     }
-    let mapped =
-        |columns: &mut dyn Iterator<Item = usize>| columns.map(|column| sheet.mapped(column)).collect::<Vec<_>>();
-    let votes = &mut groups.iter().flat_map(|group| group.votes.iter().map(|(column, _)| *column));
-    let choice = &mut groups.iter().flat_map(|group| group.choice.iter().copied());
-    for (meaning, columns) in [
-        (Meaning::Contest, mapped(&mut place.contest.iter().copied())),
-        (Meaning::Station, mapped(&mut place.station.iter().copied())),
-        (Meaning::Region, mapped(&mut place.region.into_iter())),
-        (Meaning::Constituency, mapped(&mut place.constituency.into_iter())),
-        (Meaning::Version, mapped(&mut place.version.into_iter())),
-        (Meaning::Option, mapped(choice)),
-        (Meaning::Votes, mapped(votes)),
-    ] {
-        if !columns.is_empty() {
-            mapping.columns.insert(meaning, columns);
-        }
-    }
-    mapping.choices = crate::readers::mapping::spellings(&description.choices);
+    add_columns(&mut mapping, sheet, Meaning::Contest, place.contest.iter().copied());
+    add_columns(&mut mapping, sheet, Meaning::Station, place.station.iter().copied());
+    add_columns(&mut mapping, sheet, Meaning::Region, place.region);
+    add_columns(&mut mapping, sheet, Meaning::Constituency, place.constituency);
+    add_columns(&mut mapping, sheet, Meaning::Version, place.version);
+    add_columns(&mut mapping, sheet, Meaning::Option, groups.iter().flat_map(|group| &group.choice).copied());
+    add_columns(&mut mapping, sheet, Meaning::Votes, groups.iter().flat_map(|group| &group.votes).copied());
+    mapping.choices = spellings(&description.choices);
     let mut columns = DescribedColumns {
         keep: rules(&description.keep)?,
         drop: rules(&description.drop)?,
@@ -146,6 +145,7 @@ pub(super) fn columns(
         groups,
         width: 0,
         sums: Vec::new(),
+        of_layout: Vec::new(),
         empty: description.empty.clone(),
         empty_is_zero: description.empty_is_zero,
         allows_empty_choice: description.choices.contains_key(""),
@@ -176,10 +176,7 @@ fn resolve_groups(given: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, 
         && !description.choice.iter().any(|name| name.get_ref().is_pattern(sheet.headers()))
     {
         let all = |columns: &[Vec<MatchedColumn>]| columns.concat().into_iter().map(|(_, column)| column);
-        return Ok(vec![ChoiceColumns {
-            choice: all(&choice).collect(),
-            votes: all(&votes).map(|column| (column, false)).collect(),
-        }]);
+        return Ok(vec![ChoiceColumns { choice: all(&choice).collect(), votes: all(&votes).collect() }]);
     }
     let captures: Vec<&str> = match choice.iter().chain(&votes).find(|columns| columns.len() > 1) {
         Some(matches) => matches.iter().map(|(star, _)| star.as_str()).collect(),
@@ -199,7 +196,7 @@ fn resolve_groups(given: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, 
         columns.iter().zip(names).map(column).collect::<Result<Vec<_>, Error>>()
     };
     let group = |star: &&str| {
-        let votes = columns_for(&votes, star, &description.votes)?.into_iter().map(|column| (column, false)).collect();
+        let votes = columns_for(&votes, star, &description.votes)?;
         Ok(ChoiceColumns { choice: columns_for(&choice, star, &description.choice)?, votes })
     };
     captures.iter().map(group).collect()
@@ -242,10 +239,10 @@ fn resolve_sums(
             terms.extend(select(sheet, &term, file, &BTreeSet::new())?.into_iter().map(|(_, column)| (column, minus)));
         }
         used.extend(terms.iter().map(|(column, _)| *column));
-        let label = description.choices.get(name.get_ref()).unwrap_or(name.get_ref());
+        let label = description.meaning(name.get_ref());
         let account = Account::from_name(label);
         let mapped: Vec<Column> = terms.iter().map(|(column, _)| sheet.mapped(*column)).collect();
-        match (account, Id::new(label.as_str()), mapped.as_slice()) {
+        match (account, Id::new(label), mapped.as_slice()) {
             (Some(account), ..) => drop(mapping.accounts.insert(account, mapped)),
             (None, Ok(id), [only]) => drop(mapping.options.insert(id, only.clone())),
             _ => {}
@@ -260,8 +257,8 @@ fn resolve_sums(
         for (star, column) in select(sheet, name, file, &used)?.into_iter().filter(|(_, column)| !used.contains(column))
         {
             let label = if star.is_empty() { sheet.column_name(column) } else { star };
-            let canonical = description.choices.get(&label).unwrap_or(&label);
-            if let Ok(id) = Id::new(canonical.as_str()) {
+            let canonical = description.meaning(&label);
+            if let Ok(id) = Id::new(canonical) {
                 mapping.options.entry(id).or_insert_with(|| sheet.mapped(column));
             }
             let is_account = Account::from_name(canonical).is_some();

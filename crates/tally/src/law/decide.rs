@@ -89,7 +89,9 @@ pub struct ContestResult {
 ///     kind: ContestKind::Referendum { amends_constitution: Some(true), announced_regions: None },
 ///     round: Round::First,
 ///     votes_each: 1,
-///     quorum: None, lists: crate::ListSettings::new(), ranked: false,
+///     quorum: None,
+///     lists: Default::default(),
+///     ranked: false,
 ///     constituencies: vec![nation],
 /// };
 /// let station = StationCount {
@@ -103,7 +105,8 @@ pub struct ContestResult {
 ///     id: Id::new("referendum-1995")?,
 ///     title: Text::same("Referendum"),
 ///     date: "1995-08-30".parse()?,
-///     edition: None, part: None,
+///     edition: None,
+///     part: None,
 ///     regions: vec![],
 ///     parties: vec![],
 ///     contests: vec![contest],

@@ -213,8 +213,8 @@ impl<'a> Reevaluator<'a> {
             kind: case.contest.kind.clone(),
             round: case.contest.round.clone(),
             votes_each: case.contest.votes_each,
-            quorum: None,
-            lists: crate::ListSettings::new(),
+            quorum: case.contest.quorum,
+            lists: case.contest.lists.clone(),
             ranked: case.contest.ranked,
             constituencies: vec![tally.constituency.clone()],
         };
