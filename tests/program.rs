@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 /// What one run of the program left behind.
-pub struct Run {
+pub(crate) struct Run {
     /// The exit code.
     pub code: Option<i32>,
     /// What it printed.
@@ -15,7 +15,7 @@ pub struct Run {
 }
 
 /// Runs `saylau` with these arguments.
-pub fn saylau<A: AsRef<OsStr>>(arguments: impl IntoIterator<Item = A>) -> Run {
+pub(crate) fn saylau<A: AsRef<OsStr>>(arguments: impl IntoIterator<Item = A>) -> Run {
     // In the language of the tests, whatever that of the machine is.
     let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
     let output = program.env("LC_ALL", "C").args(arguments).output().expect("saylau can be started");
@@ -33,6 +33,6 @@ impl From<Output> for Run {
 }
 
 /// The folder of fixtures.
-pub fn fixtures() -> PathBuf {
+pub(crate) fn fixtures() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures")
 }

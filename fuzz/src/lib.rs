@@ -22,7 +22,7 @@ mod scratch;
 
 /// Something to throw bytes at.
 #[derive(Clone, Copy)]
-pub struct Target {
+pub(crate) struct Target {
     /// Its name, by which the fuzzer calls it.
     pub name: &'static str,
     /// Panics where something is wrong.
@@ -36,7 +36,7 @@ pub struct Target {
 }
 
 /// Every target.
-pub const TARGETS: &[Target] = &[
+pub(crate) const TARGETS: &[Target] = &[
     ballots::SCANNERS,
     folders::ELECTION_TOML,
     folders::TABLES,
@@ -63,7 +63,7 @@ pub const TARGETS: &[Target] = &[
 /// # Panics
 /// Where there is no such target.
 #[allow(dead_code, reason = "the tests run all of them")]
-pub fn fuzz(name: &str, bytes: &[u8]) {
+pub(crate) fn fuzz(name: &str, bytes: &[u8]) {
     static ONCE: std::sync::Once = std::sync::Once::new();
     ONCE.call_once(|| std::panic::set_hook(Box::new(|panic| eprintln!("{panic}"))));
     let target = TARGETS.iter().find(|target| target.name == name).unwrap();

@@ -13,14 +13,14 @@ use crate::work::files;
 const SAYLAU: &str = env!("CARGO_BIN_EXE_saylau");
 const FIRST: &str = "certify first.csv --kind majilis-constituency --date 2004-09-19 --commission members.csv --out o";
 const NAMES: [[&str; 3]; 3] = [["Ash", "Elm", "Fir"], ["Oak", "Bay", "Yew"], ["Pine", "Lime", "Teak"]];
-pub const FAULTS: [&str; 2] = ["signal=KILL", "error=ENOSPC"];
+pub(crate) const FAULTS: [&str; 2] = ["signal=KILL", "error=ENOSPC"];
 
 /// The folder in which a commission works.
-pub struct Office(tempfile::TempDir);
+pub(crate) struct Office(tempfile::TempDir);
 
 impl Office {
     /// With the result `o` of a first round, in which every constituency voted 40, 30 and 20.
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         let (office, seven) = (Self(tempfile::tempdir().unwrap()), fixtures().join("oddities/a-commission-of-seven"));
         fs::copy(seven.join("keys/aigul"), office.at("aigul")).unwrap();
         let toml = fs::read_to_string(seven.join("election.toml")).unwrap();
@@ -32,11 +32,11 @@ impl Office {
         office
     }
 
-    pub fn at(&self, name: &str) -> PathBuf {
+    pub(crate) fn at(&self, name: &str) -> PathBuf {
         self.0.path().join(name)
     }
 
-    pub fn save(&self, name: &str, text: &str) {
+    pub(crate) fn save(&self, name: &str, text: &str) {
         fs::write(self.at(name), text).unwrap();
     }
 
@@ -45,13 +45,13 @@ impl Office {
     }
 
     #[track_caller]
-    pub fn does(&self, line: &str) {
+    pub(crate) fn does(&self, line: &str) {
         let run = self.run(&mut Command::new(SAYLAU), line);
         assert_eq!(run.code, Some(0), "{line}\n{}{}", run.stdout, run.stderr);
     }
 
     /// Runs with a fault at the call of this number, and says whether it came that far. An error changes nothing.
-    pub fn is_interrupted(&self, line: &str, call: &str, fault: &str, number: usize) -> bool {
+    pub(crate) fn is_interrupted(&self, line: &str, call: &str, fault: &str, number: usize) -> bool {
         let (before, log) = (files(self.0.path()), tempfile::NamedTempFile::new().unwrap());
         let (trace, inject) = (format!("trace={call}"), format!("inject={call}:{fault}:when={number}"));
         let run = self.run(
@@ -67,7 +67,7 @@ impl Office {
         self.does(&format!("verify {result} --inputs o-election"));
     }
 
-    pub fn record(&self, result: &str) -> Vec<u8> {
+    pub(crate) fn record(&self, result: &str) -> Vec<u8> {
         fs::read(self.at(result).join("record.json")).unwrap()
     }
 
@@ -143,10 +143,10 @@ fn a_recount_from_the_files_names_the_signed_result_beside_them() {
     office.does("verify p --former o --inputs p-election");
 }
 
-pub struct Dice(pub u64);
+pub(crate) struct Dice(pub u64);
 
 impl Dice {
-    pub fn below(&mut self, sides: usize) -> usize {
+    pub(crate) fn below(&mut self, sides: usize) -> usize {
         self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         usize::try_from(self.0 >> 33).unwrap() % sides
     }

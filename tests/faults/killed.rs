@@ -58,7 +58,7 @@ fn at_every_call(work: &'static Work, what: &str) {
 }
 
 /// Whether the machine has a `strace` that may look at other programs.
-pub fn there_is_strace() -> bool {
+pub(crate) fn there_is_strace() -> bool {
     let works = std::process::Command::new("strace").args(["-o", "/dev/null", "true"]).output();
     let works = works.is_ok_and(|run| run.status.success());
     if !works {

@@ -12,7 +12,7 @@ use tempfile::TempDir;
 use crate::program::fixtures;
 
 /// A command that writes. Words that begin with `@` are files of the fixtures.
-pub struct Work {
+pub(crate) struct Work {
     /// The command.
     pub command: &'static str,
     /// What must have been run before.
@@ -24,7 +24,7 @@ pub struct Work {
 }
 
 /// Every command that writes files, `protocol` aside, which writes its one file as `calendar` does.
-pub const WORKS: [Work; 9] = [
+pub(crate) const WORKS: [Work; 9] = [
     Work {
         command: "certify @history/majilis-2004-lists --out out",
         needs: &[],
@@ -88,10 +88,10 @@ pub const WORKS: [Work; 9] = [
 ];
 
 /// All files below a folder but those of runs that did not end.
-pub type Files = BTreeMap<PathBuf, Vec<u8>>;
+pub(crate) type Files = BTreeMap<PathBuf, Vec<u8>>;
 
 /// A folder in which a command is run again and again.
-pub struct Place {
+pub(crate) struct Place {
     folder: TempDir,
     work: &'static Work,
     old: Files,
@@ -102,13 +102,13 @@ pub struct Place {
 
 impl Place {
     /// A folder without a former result, and one with it where the command can replace something.
-    pub fn all_of(work: &'static Work) -> Vec<Self> {
+    pub(crate) fn all_of(work: &'static Work) -> Vec<Self> {
         let formers = if work.former.is_empty() { vec![""] } else { vec!["", work.former] };
         formers.into_iter().map(|former| Self::new(work, former)).collect()
     }
 
     /// The last of them: the one with a former result, where there can be one.
-    pub fn of(work: &'static Work) -> Self {
+    pub(crate) fn of(work: &'static Work) -> Self {
         Self::new(work, work.former)
     }
 
@@ -128,14 +128,14 @@ impl Place {
     }
 
     /// The command, ready to be run.
-    pub fn command(&self) -> Command {
+    pub(crate) fn command(&self) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
         command.args(words(self.work.command));
         self.here(command)
     }
 
     /// The command run by another program.
-    pub fn run_by<'w>(&self, program: &str, arguments: impl IntoIterator<Item = &'w str>) -> Command {
+    pub(crate) fn run_by<'w>(&self, program: &str, arguments: impl IntoIterator<Item = &'w str>) -> Command {
         let mut command = Command::new(program);
         command.args(arguments).arg(env!("CARGO_BIN_EXE_saylau")).args(words(self.work.command));
         self.here(command)
@@ -148,7 +148,7 @@ impl Place {
     }
 
     /// Makes sure that everything is as before the run or as after it, whole, and makes it as before. Whether it was as after it.
-    pub fn look(&self, how: &str) -> bool {
+    pub(crate) fn look(&self, how: &str) -> bool {
         let found = files(self.folder.path());
         let is = |files: &Files| {
             let others = || files.iter().filter(|(path, _)| *path != Path::new(self.work.between));
@@ -170,7 +170,7 @@ impl Place {
     }
 
     /// Makes sure that the exit code says what there is, after a run that ended by itself.
-    pub fn look_after(&self, status: ExitStatus, stderr: &[u8], how: &str) {
+    pub(crate) fn look_after(&self, status: ExitStatus, stderr: &[u8], how: &str) {
         let is_new = self.look(how);
         let stderr = String::from_utf8_lossy(stderr);
         let expected = match status.code() {
@@ -183,7 +183,7 @@ impl Place {
     }
 
     /// Makes sure that nothing is in the way of the next run, and that nothing stays beside its result.
-    pub fn ends_well(&self) {
+    pub(crate) fn ends_well(&self) {
         done(self.folder.path(), self.work.command);
         assert_eq!(files(self.folder.path()), self.new, "{}", self.work.command);
         let left = fs::read_dir(self.folder.path()).unwrap().map(|entry| entry.unwrap().file_name());
@@ -192,7 +192,7 @@ impl Place {
     }
 
     /// The lengths of the files that a run writes, each of them once.
-    pub fn lengths(&self) -> Vec<u64> {
+    pub(crate) fn lengths(&self) -> Vec<u64> {
         let written = self.new.iter().filter(|(path, bytes)| self.old.get(*path) != Some(*bytes));
         let mut lengths: Vec<u64> = written.map(|(_, bytes)| u64::try_from(bytes.len()).unwrap()).collect();
         lengths.sort_unstable();
@@ -239,7 +239,7 @@ fn done(folder: &Path, command: &str) {
 }
 
 /// All files below a folder.
-pub fn files(folder: &Path) -> Files {
+pub(crate) fn files(folder: &Path) -> Files {
     let (mut files, mut folders) = (Files::new(), vec![folder.to_owned()]);
     while let Some(next) = folders.pop() {
         for entry in fs::read_dir(&next).unwrap() {

@@ -35,6 +35,6 @@ pub(crate) fn rule_description(rule: Rule) -> Option<&'static str> {
         Rule::Question => "Yes or no",
         Rule::InstantRunoff => "Ranked ballots fill one seat",
         Rule::Stv => "Ranked ballots fill several seats",
-        _ => return None,
+        Rule::Count => return None,
     })
 }

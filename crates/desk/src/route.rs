@@ -4,7 +4,7 @@ use crate::evening::Role;
 
 /// What a request asks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Route<'a> {
+pub(crate) enum Route<'a> {
     /// Anybody gets it.
     Open(Open),
     /// The screen in the hall gets it, which was opened by somebody who may see [`Page::Count`].
@@ -17,7 +17,7 @@ pub enum Route<'a> {
 
 /// What tells nothing of the evening.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Open {
+pub(crate) enum Open {
     Style,
     Script,
     Icon,
@@ -29,14 +29,14 @@ pub enum Open {
 
 /// What the screen in the hall asks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Hall {
+pub(crate) enum Hall {
     Page,
     Now,
 }
 
 /// What can be looked at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Page<'a> {
+pub(crate) enum Page<'a> {
     Board,
     Receive,
     Type,
@@ -59,7 +59,7 @@ pub enum Page<'a> {
 
 /// What can be done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
+pub(crate) enum Form {
     Begin,
     Invite,
     Slips,
@@ -85,7 +85,7 @@ pub enum Form {
 
 /// Who may send a form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sender {
+pub(crate) enum Sender {
     /// Whoever is signed in with this role or a higher one.
     From(Role),
     /// The chair, who types the code again: an unlocked screen decides nothing for the commission.
@@ -94,7 +94,7 @@ pub enum Sender {
 
 impl<'a> Route<'a> {
     /// The route of a request. Looking at the address of a form shows the page that it stands on.
-    pub fn of(post: bool, path: &'a str) -> Self {
+    pub(crate) fn of(post: bool, path: &'a str) -> Self {
         match (post, path, Form::at(path)) {
             (_, "/desk.css", _) => Self::Open(Open::Style),
             (_, "/desk.js", _) => Self::Open(Open::Script),
@@ -112,7 +112,7 @@ impl<'a> Route<'a> {
     }
 
     /// Whether it goes on being shown though nobody touches the screen.
-    pub fn outlasts_the_lock(self) -> bool {
+    pub(crate) fn outlasts_the_lock(self) -> bool {
         matches!(self, Self::Open(Open::Now) | Self::Page(Page::Board | Page::Count))
     }
 }
@@ -134,7 +134,7 @@ impl<'a> Page<'a> {
     }
 
     /// The least role that may look at it. Typists see no figure that is not public.
-    pub fn least(self) -> Role {
+    pub(crate) fn least(self) -> Role {
         match self {
             Self::Board
             | Self::Receive
@@ -178,7 +178,7 @@ impl Form {
     }
 
     /// Who may send it.
-    pub fn sender(self) -> Sender {
+    pub(crate) fn sender(self) -> Sender {
         match self {
             Self::Receive | Self::Type | Self::Say => Sender::From(Role::Typist),
             Self::SendBack | Self::Correct => Sender::From(Role::Secretary),
@@ -201,7 +201,7 @@ impl Form {
     }
 
     /// The page that it stands on.
-    pub fn page(self) -> Page<'static> {
+    pub(crate) fn page(self) -> Page<'static> {
         match self {
             Self::Begin => Page::Begin,
             Self::Invite | Self::Slips => Page::People,
@@ -224,7 +224,7 @@ impl Form {
 
 impl Sender {
     /// The least role that may.
-    pub fn least(self) -> Role {
+    pub(crate) fn least(self) -> Role {
         match self {
             Self::From(role) => role,
             Self::ChairWithCode => Role::Chair,

@@ -4,7 +4,7 @@ use std::io::{self, Read, Write};
 use std::net::TcpStream;
 
 /// Somebody's browser.
-pub struct Browser {
+pub(crate) struct Browser {
     pub host: String,
     pub cookie: String,
     /// The code on the slip.
@@ -13,7 +13,7 @@ pub struct Browser {
 
 /// What came back.
 #[derive(Debug)]
-pub struct Page {
+pub(crate) struct Page {
     pub status: u16,
     pub head: String,
     pub body: String,
@@ -21,13 +21,13 @@ pub struct Page {
 
 impl Page {
     /// The value of a header; empty where there is none.
-    pub fn header(&self, name: &str) -> &str {
+    pub(crate) fn header(&self, name: &str) -> &str {
         let line = self.head.lines().find(|line| line.to_lowercase().starts_with(&format!("{}:", name.to_lowercase())));
         line.and_then(|line| line.split_once(": ")).map_or("", |(_, value)| value)
     }
 
     /// The hidden fields of the form that is sent to `action`.
-    pub fn hidden(&self, action: &str) -> Vec<(String, String)> {
+    pub(crate) fn hidden(&self, action: &str) -> Vec<(String, String)> {
         let form = self.body.split(&format!("action=\"{action}\"")).nth(1).unwrap_or_default();
         let form = form.split("</form>").next().unwrap_or_default();
         let inputs = form.split("<input type=\"hidden\" name=\"").skip(1);
@@ -41,21 +41,21 @@ impl Page {
 }
 
 impl Browser {
-    pub fn new(host: &str) -> Self {
+    pub(crate) fn new(host: &str) -> Self {
         Self { host: host.to_owned(), cookie: "language=en".to_owned(), code: String::new() }
     }
 
-    pub fn get(&mut self, path: &str) -> Page {
+    pub(crate) fn get(&mut self, path: &str) -> Page {
         self.ask(&format!("GET {path} HTTP/1.1\r\n"), "")
     }
 
     /// Sends fields as a page of the desk does.
-    pub fn post(&mut self, path: &str, fields: &[(&str, &str)]) -> Page {
+    pub(crate) fn post(&mut self, path: &str, fields: &[(&str, &str)]) -> Page {
         self.try_to_post(path, fields).unwrap()
     }
 
     /// The same; an error where the program is gone before it has answered.
-    pub fn try_to_post(&mut self, path: &str, fields: &[(&str, &str)]) -> io::Result<Page> {
+    pub(crate) fn try_to_post(&mut self, path: &str, fields: &[(&str, &str)]) -> io::Result<Page> {
         let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
         let head = format!(
             "POST {path} HTTP/1.1\r\nOrigin: http://{}\r\nContent-Type: application/x-www-form-urlencoded\r\nContent-Length: {}\r\n",
@@ -66,7 +66,7 @@ impl Browser {
     }
 
     /// Fills in the form of a page and sends it.
-    pub fn send(&mut self, page: &Page, action: &str, fields: &[(&str, &str)]) -> Page {
+    pub(crate) fn send(&mut self, page: &Page, action: &str, fields: &[(&str, &str)]) -> Page {
         let hidden = page.hidden(action);
         assert!(!hidden.is_empty(), "no form for {action}: {}", page.body);
         let hidden = hidden.iter().map(|(name, value)| (name.as_str(), value.as_str()));
@@ -75,7 +75,7 @@ impl Browser {
     }
 
     /// Sends a request whose head lacks only what is the same for all.
-    pub fn ask(&mut self, head: &str, body: &str) -> Page {
+    pub(crate) fn ask(&mut self, head: &str, body: &str) -> Page {
         self.try_to_ask(head, body).unwrap()
     }
 

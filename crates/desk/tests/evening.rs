@@ -8,12 +8,13 @@ use crate::browser::{Browser, Page};
 use crate::{Desk, PROGRAM};
 
 /// An election whose commission has keys for tests.
-pub const COMMISSION: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../fixtures/oddities/a-commission-of-seven");
+pub(crate) const COMMISSION: &str =
+    concat!(env!("CARGO_MANIFEST_DIR"), "/../../fixtures/oddities/a-commission-of-seven");
 
 const BALLOT: &str = "1; A. Akhmetov\n1; B. Berik\n2; V. Vali\n2; G. Gali\n3\tD. Dosova\n3\tE. Erkin\n3\tAgainst all";
 
 /// The figures of a protocol that adds up: so many for the first candidate, and so many for each other line of the ballot.
-pub fn figures(page: &Page, first: u64) -> Vec<(String, String)> {
+pub(crate) fn figures(page: &Page, first: u64) -> Vec<(String, String)> {
     let fields = page.body.split("name=\"line ").skip(1).map(|rest| rest.split('"').next().unwrap().to_owned());
     let fields: Vec<String> = fields.collect();
     let accounts = ["on_list", "received", "issued", "unused", "in_boxes", "invalid"];
@@ -37,14 +38,14 @@ fn send(browser: &mut Browser, page: &Page, typed: &[(String, String)]) -> Page 
 }
 
 /// Somebody types a station's protocol as it adds up.
-pub fn reads(browser: &mut Browser, station: &str, first: u64) {
+pub(crate) fn reads(browser: &mut Browser, station: &str, first: u64) {
     let page = browser.get(&format!("/type?station={station}"));
     let typed = figures(&page, first);
     let done = send(browser, &page, &typed);
     assert_eq!(done.status, 303, "{}", done.body);
 }
 
-pub fn receives(browser: &mut Browser, station: &str) {
+pub(crate) fn receives(browser: &mut Browser, station: &str) {
     let page = browser.get(&format!("/receive?station={station}"));
     assert_eq!(browser.send(&page, "/receive", &[("contest", "maslikhat")]).status, 303);
 }
@@ -54,7 +55,7 @@ fn saylau(arguments: &[&str]) -> Output {
 }
 
 /// The chair begins the evening; the three people come in with the codes of their slips.
-pub fn begin(desk: &Desk) -> [Browser; 3] {
+pub(crate) fn begin(desk: &Desk) -> [Browser; 3] {
     let mut chair = desk.browser(&desk.code);
     let stations: Vec<String> =
         (1..=12).map(|number| format!("{number:03}; School No {number}; 500; {}", (number - 1) / 4 + 1)).collect();
@@ -239,7 +240,7 @@ fn correct(chair: &mut Browser, secretary: &mut Browser) {
 }
 
 /// A member signs a result with their key.
-pub fn sign(result: &Path, name: &str) {
+pub(crate) fn sign(result: &Path, name: &str) {
     let output = saylau(&["sign", result.to_str().unwrap(), "--key", &format!("{COMMISSION}/keys/{name}")]);
     assert!(output.status.success(), "{output:?}");
 }

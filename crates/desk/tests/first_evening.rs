@@ -7,7 +7,7 @@ use crate::browser::{Browser, Page};
 use crate::evening::{begin, figures, receives};
 
 /// An evening of one vote, begun with these lists.
-pub fn small(desk: &Desk, kind: &str, ballot: &str, stations: &str) -> [Browser; 2] {
+pub(crate) fn small(desk: &Desk, kind: &str, ballot: &str, stations: &str) -> [Browser; 2] {
     begun(desk, &lists(kind, ballot, stations))
 }
 
@@ -20,21 +20,21 @@ fn begun(desk: &Desk, form: &[(&str, &str)]) -> [Browser; 2] {
     [chair, desk.browser(second)]
 }
 
-pub fn lists<'a>(kind: &'a str, ballot: &'a str, stations: &'a str) -> Vec<(&'a str, &'a str)> {
+pub(crate) fn lists<'a>(kind: &'a str, ballot: &'a str, stations: &'a str) -> Vec<(&'a str, &'a str)> {
     let people = [("chair", "Aigul"), ("secretary", "Bolat"), ("typists", "Elena")];
     let election = [("title", "Town"), ("date", "2026-12-20"), ("kind1", kind), ("ballot1", ballot)];
     [&election[..], &[("stations", stations)], &people].concat()
 }
 
 /// Types lines into the form that a page has, and sends it.
-pub fn types(reader: &mut Browser, page: &Page, lines: &[(&str, &str)]) -> Page {
+pub(crate) fn types(reader: &mut Browser, page: &Page, lines: &[(&str, &str)]) -> Page {
     let lines: Vec<(String, &str)> = lines.iter().map(|(line, figure)| (format!("line {line}"), *figure)).collect();
     let lines: Vec<(&str, &str)> = lines.iter().map(|(line, figure)| (line.as_str(), *figure)).collect();
     reader.send(page, "/type", &lines)
 }
 
 /// A protocol of 200 voters: 100 ballots, one of them invalid, A 60 and B 39.
-pub const SOUND: [(&str, &str); 8] = [
+pub(crate) const SOUND: [(&str, &str); 8] = [
     ("on_list", "200"),
     ("received", "200"),
     ("issued", "100"),
@@ -45,7 +45,7 @@ pub const SOUND: [(&str, &str); 8] = [
     ("B", "39"),
 ];
 
-pub fn with(change: &[(&'static str, &'static str)]) -> Vec<(&'static str, &'static str)> {
+pub(crate) fn with(change: &[(&'static str, &'static str)]) -> Vec<(&'static str, &'static str)> {
     let changed = |(line, figure): (&'static str, &'static str)| {
         let other = change.iter().find(|(changed, _)| *changed == line);
         (line, other.map_or(figure, |(_, figure)| *figure))
@@ -53,13 +53,13 @@ pub fn with(change: &[(&'static str, &'static str)]) -> Vec<(&'static str, &'sta
     SOUND.into_iter().map(changed).collect()
 }
 
-pub fn reads(reader: &mut Browser, station: &str, lines: &[(&str, &str)]) {
+pub(crate) fn reads(reader: &mut Browser, station: &str, lines: &[(&str, &str)]) {
     let page = reader.get(&format!("/type?station={station}"));
     let done = types(reader, &page, lines);
     assert_eq!(done.status, 303, "{}", done.body);
 }
 
-pub fn certifies(chair: &mut Browser) {
+pub(crate) fn certifies(chair: &mut Browser) {
     for action in ["/close", "/certify"] {
         let page = chair.get("/close");
         let done = chair.send(&page, action, &[]);
@@ -288,7 +288,7 @@ fn an_akim_is_elected_by_the_most_votes() {
     assert!(protocol.contains("A is elected") && protocol.contains("class=\"sign\""), "{protocol}");
 }
 
-pub fn receives_of(browser: &mut Browser, station: &str, contest: &str) {
+pub(crate) fn receives_of(browser: &mut Browser, station: &str, contest: &str) {
     let page = browser.get(&format!("/receive?station={station}"));
     assert_eq!(browser.send(&page, "/receive", &[("contest", contest)]).status, 303);
 }

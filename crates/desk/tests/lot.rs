@@ -72,7 +72,7 @@ fn certify(chair: &mut Browser) {
 }
 
 #[track_caller]
-pub fn proves(folder: &Path, results: usize) {
+pub(crate) fn proves(folder: &Path, results: usize) {
     for number in 1..=results {
         let result = Unverified::at(&folder.join(format!("result-{number}"))).unwrap();
         let (checks, error, _) =

@@ -60,7 +60,7 @@ fn certified(desk: &Desk) -> [Browser; 2] {
 }
 
 /// Proposes to correct a figure, and answers the desk's question if the protocol would no longer add up.
-pub fn propose(secretary: &mut Browser, station: &str, line: &str, new: &str) {
+pub(crate) fn propose(secretary: &mut Browser, station: &str, line: &str, new: &str) {
     let page = secretary.get(&format!("/correct?station={station}"));
     let fields = [("line", line), ("new", new), ("reason", "act 7")];
     let asked = secretary.send(&page, "/correct", &fields);

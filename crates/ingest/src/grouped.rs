@@ -22,7 +22,7 @@ use crate::readers::unpacked::{self, Unpacked};
 pub(crate) const NUMBERS_IN_MEMORY: usize = 256 << 20;
 
 /// A ballot file whose identical rows are to be grouped.
-pub struct BallotFile {
+pub(crate) struct BallotFile {
     /// The file's location.
     pub path: InputPath,
     /// The options for opening the file, such as its encoding and delimiter.
@@ -44,7 +44,7 @@ pub enum Digests {
 
 /// Data passed from generating `election.toml` to loading it, so that no file is read twice.
 #[derive(Clone, Copy)]
-pub struct DraftHints<'a> {
+pub(crate) struct DraftHints<'a> {
     pub(crate) grouped: Option<&'a Grouped>,
     pub(crate) coded: &'a [Arc<CodedFile>],
     pub(crate) digests: Digests,
@@ -52,11 +52,11 @@ pub struct DraftHints<'a> {
 
 impl<'a> DraftHints<'a> {
     /// Empty hints: all files are read and all digests are computed.
-    pub const NONE: Self = Self { grouped: None, coded: &[], digests: Digests::Wanted };
+    pub(crate) const NONE: Self = Self { grouped: None, coded: &[], digests: Digests::Wanted };
 
     /// Creates hints from `grouped` ballots and dictionary-encoded tables. If `grouped` is present, its digest setting
     /// overrides `digests`.
-    pub fn new(grouped: Option<&'a Grouped>, coded: &'a [Arc<CodedFile>], digests: Digests) -> Self {
+    pub(crate) fn new(grouped: Option<&'a Grouped>, coded: &'a [Arc<CodedFile>], digests: Digests) -> Self {
         Self { grouped, coded, digests: grouped.map_or(digests, |grouped| grouped.digests) }
     }
 
@@ -67,7 +67,7 @@ impl<'a> DraftHints<'a> {
 }
 
 /// Ballot files together with their grouped rows.
-pub struct Grouped {
+pub(crate) struct Grouped {
     /// The files, in the order of the input indices of `groups`.
     pub files: Vec<BallotFile>,
     /// The grouped rows of all files.
@@ -83,7 +83,7 @@ impl Grouped {
     /// # Errors
     ///
     /// Returns an error if a file cannot be read or changes while it is read, or if the scanner's limits are exceeded.
-    pub fn of(files: Vec<BallotFile>, options: &Options, digests: Digests) -> Result<Self, Error> {
+    pub(crate) fn of(files: Vec<BallotFile>, options: &Options, digests: Digests) -> Result<Self, Error> {
         let digests = if may_have_duplicates(&files) { Digests::Wanted } else { digests };
         let input = |BallotFile { path, opening, head, grouping }: &BallotFile| {
             let (reopen, unpacked) = if head.read_as.is_none() {
@@ -129,7 +129,7 @@ impl Grouped {
     /// # Errors
     ///
     /// Returns an internal error if a compressed or re-encoded file was not read to the end.
-    pub fn read(&self, input: usize) -> Result<ReadFile, Error> {
+    pub(crate) fn read(&self, input: usize) -> Result<ReadFile, Error> {
         let file = match (&self.unpacked[input], self.groups.digest(input)) {
             (Some(unpacked), _) => unpacked.file(),
             (None, (sha256, length)) => {

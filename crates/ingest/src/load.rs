@@ -3,6 +3,7 @@
 //! `scope` indexes the contests, options and stations, `inputs` resolves the files, `described` and `readers` read them,
 //! `assemble` builds one count per station, and `doubts` checks for contradictions and missing data.
 
+use crate::part_stations;
 use crate::{Loaded, Options};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -91,7 +92,7 @@ impl DraftHints<'_> {
     /// # Errors
     ///
     /// Returns an error under the same conditions as [`load()`].
-    pub fn load(self, toml: &str, files: &[(InputPath, String)], options: &Options) -> Result<Loaded, Error> {
+    pub(crate) fn load(self, toml: &str, files: &[(InputPath, String)], options: &Options) -> Result<Loaded, Error> {
         with_thread_pool(options, || {
             let folder = Folder::of_inputs(files);
             let (sha256, length) = (digest(toml.as_bytes()), toml.len() as u64);
@@ -172,10 +173,7 @@ fn run_pipeline(
     let registered = load_register(folder, file, &settings, options, (&mut mappings, &mut sources, &mut findings))?;
 
     let inputs = Inputs::new(folder, file, &settings, options)?;
-    let described = match read {
-        Some(read) => read,
-        None => described::read(folder, file, &settings, &inputs, hints, options)?,
-    };
+    let described = read.map_or_else(|| described::read(folder, file, &settings, &inputs, hints, options), Ok)?;
     described::fill_in_options(&mut settings, file, &inputs, &described)?;
     let mut scope = Scope::new(&settings, file, registered.as_ref());
     scope.parts = parts;
@@ -207,7 +205,7 @@ fn run_pipeline(
     findings.extend(protocol_contradictions(&scope, &inputs, &assembled)?);
     findings.extend(cross_check::compare(&scope, &inputs, &assembled));
     findings.extend(duplicates::check(&scope, &inputs, &assembled));
-    acts.figures = crate::part_stations::summary(&scope, &inputs, &assembled).unwrap_or_default();
+    acts.figures = part_stations::summary(&scope, &inputs, &assembled).unwrap_or_default();
     sources.extend(inputs.sources(&files, &rows, &selected, &assembled.rows_counted, &assembled.aside));
     add_originals(folder, file, &mut sources)?;
     inputs.reload_for_quoting(&scope, folder, &mut files, &assembled.aside)?;

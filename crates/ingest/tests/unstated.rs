@@ -6,11 +6,11 @@ use saylau_tally::count::Account;
 use saylau_tally::finding::Severity;
 use saylau_tally::outcome::Value;
 
-pub const PAIR: &str = "option = [{ id = \"a\" }, { id = \"b\" }]\n";
-pub const ANSWERS: &str = "option = [{ id = \"a\", role = \"yes\" }, { id = \"b\", role = \"no\" }]\n";
+pub(crate) const PAIR: &str = "option = [{ id = \"a\" }, { id = \"b\" }]\n";
+pub(crate) const ANSWERS: &str = "option = [{ id = \"a\", role = \"yes\" }, { id = \"b\", role = \"no\" }]\n";
 
 /// Returns an `election.toml` with one contest and a source for the columns in the header of `table`.
-pub fn toml(date: &str, contest: &str, table: &str) -> String {
+pub(crate) fn toml(date: &str, contest: &str, table: &str) -> String {
     let headers = table.lines().next().unwrap().split(',');
     let (locations, figures): (Vec<_>, Vec<_>) =
         headers.partition(|name| ["station", "region", "constituency"].contains(name));
@@ -24,7 +24,7 @@ pub fn toml(date: &str, contest: &str, table: &str) -> String {
     )
 }
 
-pub fn read(date: &str, contest: &str, table: &str) -> Loaded {
+pub(crate) fn read(date: &str, contest: &str, table: &str) -> Loaded {
     loaded(&[("election.toml", &toml(date, contest, table)), ("p.csv", table)])
 }
 

@@ -127,7 +127,7 @@ impl Settings {
             "second-round" => self.named_files.push((InputKind::SecondRound, owned)),
             "second-date" => hints.second_date = Some(value.parse_day()?),
             "round" => {
-                hints.is_runoff = value.parse_choice(&[false, true], |is_runoff| if is_runoff { "2" } else { "1" })?
+                hints.is_runoff = value.parse_choice(&[false, true], |is_runoff| if is_runoff { "2" } else { "1" })?;
             }
             "withdrawn" => hints.withdrawn.push(owned),
             "voters" => match words::figure(text) {

@@ -201,6 +201,8 @@ fn every_article_that_the_code_cites_can_be_looked_up() {
         for entry in fs::read_dir(folder).unwrap() {
             let path = entry.unwrap().path();
             match path.is_dir() {
+                // The readers of files have spellings of votes, such as "1", and cite nothing.
+                true if path.ends_with("files") => {}
                 true => sources(&path, texts),
                 false if path.extension().is_some_and(|end| end == "rs") => texts.push(read(&path)),
                 false => {}

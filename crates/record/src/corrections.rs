@@ -136,8 +136,7 @@ pub fn check(record: &Record, counts: &[ContestCount]) -> Option<Difference> {
         return Some(difference("record.json", "corrections.withheld", say!("a merged row"), unknown.row.as_str()));
     }
     let edition = record.edition.law();
-    let recomputed =
-        Corrections::by(&corrections, &record.election, &record.sums, &record.decisions, edition.as_deref());
+    let recomputed = Corrections::by(&corrections, &record.election, &record.sums, &record.decisions, edition);
     match recomputed.map(|recomputed| Corrections { withheld: stored.withheld.clone(), ..recomputed }) {
         Ok(recomputed) if recomputed == *stored => None,
         Ok(recomputed) => json_difference("corrections", &recomputed, stored),

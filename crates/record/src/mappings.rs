@@ -12,7 +12,7 @@ use crate::difference::difference;
 use crate::record::Record;
 
 /// Validates the mappings against the rest of the record and returns the first inconsistency.
-pub fn misfit(record: &Record) -> Option<Difference> {
+pub(crate) fn misfit(record: &Record) -> Option<Difference> {
     if let Some(mismatch) = validate_numbering(record) {
         return Some(mismatch);
     }

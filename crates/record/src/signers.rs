@@ -66,7 +66,7 @@ pub fn commission_sha256(commission: &Commission) -> Result<String, Error> {
 
 /// Returns the fingerprint of a key, as printed by `ssh-keygen -l`.
 pub fn fingerprint(key: &PublicKey) -> String {
-    format!("SHA256:{}", base64::encode(&Sha256::digest(&key.to_wire())).trim_end_matches('='))
+    format!("SHA256:{}", base64::encode(&Sha256::digest(key.to_wire())).trim_end_matches('='))
 }
 
 /// Returns the fingerprint of a member's key, or `None` if the member has no usable key.

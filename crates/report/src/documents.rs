@@ -66,7 +66,7 @@ pub struct Documents {
 const RESULTS: &str = "results.csv";
 
 /// Shared ownership of an election's counts.
-pub type SharedCounts = Arc<dyn AsRef<[ContestCount]> + Send + Sync + RefUnwindSafe>;
+pub(crate) type SharedCounts = Arc<dyn AsRef<[ContestCount]> + Send + Sync + RefUnwindSafe>;
 
 /// The data from which `results.csv` is rendered on demand. Keeping its text would double the memory use of a national
 /// count.

@@ -10,7 +10,7 @@ use saylau_record::cell;
 use saylau_record::error::Error;
 
 /// The header row.
-pub const HEADER: [&str; 5] = ["body", "deputy", "vote", "file", "line"];
+pub(crate) const HEADER: [&str; 5] = ["body", "deputy", "vote", "file", "line"];
 /// The `vote` value for a member who has no row in the input.
 const NO_ROW: &str = "no-row";
 /// The `vote` value for a vote that cannot be determined.
@@ -21,7 +21,7 @@ const UNKNOWN_VOTE: &str = "not-known";
 /// # Errors
 ///
 /// Returns [`Error::Document`] if the CSV writer fails.
-pub fn write(members: &[CountedMember]) -> Result<Vec<u8>, Error> {
+pub(crate) fn write(members: &[CountedMember]) -> Result<Vec<u8>, Error> {
     let csv_error = |error: &dyn std::fmt::Display| Error::Document { file: "votes.csv", reason: error.to_string() };
     let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(Vec::new());
     writer.write_record(HEADER).map_err(|error| csv_error(&error))?;
@@ -49,7 +49,7 @@ pub fn write(members: &[CountedMember]) -> Result<Vec<u8>, Error> {
 ///
 /// Returns an error if the CSV is malformed, a body or vote is unrecognised, or a member is out of order or repeated. A
 /// repeated member could otherwise vote in another's place.
-pub fn counts(bytes: &[u8], recorded: &[BodyCount]) -> Result<Vec<BodyCount>, String> {
+pub(crate) fn counts(bytes: &[u8], recorded: &[BodyCount]) -> Result<Vec<BodyCount>, String> {
     let mut counts: Vec<BodyCount> = Vec::new();
     let mut last = String::new();
     for row in csv::Reader::from_reader(bytes).records() {

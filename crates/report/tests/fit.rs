@@ -9,7 +9,7 @@ static RECORD: LazyLock<Value> =
     LazyLock::new(|| serde_json::from_str(include_str!("../../../docs/record.schema.json")).unwrap());
 
 /// Validates `value` against `schema` and returns the first violation.
-pub fn misfit(value: &Value, schema: &Value, root: &Value, at: &str) -> Option<String> {
+pub(crate) fn misfit(value: &Value, schema: &Value, root: &Value, at: &str) -> Option<String> {
     let rules = schema.as_object().unwrap();
     rules.iter().find_map(|(keyword, rule)| validate_keyword(value, keyword, rule, schema, root, at))
 }

@@ -17,7 +17,7 @@ use saylau_tally::text::{Id, Text};
 
 /// Owns the data that a certification borrows.
 #[derive(Clone)]
-pub struct Sample {
+pub(crate) struct Sample {
     pub election: Election,
     pub edition: &'static Edition,
     pub counts: Vec<ContestCount>,
@@ -38,7 +38,7 @@ pub struct Sample {
 static NO_PARTS: std::sync::LazyLock<saylau_tally::parts::Parts> = std::sync::LazyLock::new(Default::default);
 
 impl Sample {
-    pub fn certification(&self) -> Certification<'_> {
+    pub(crate) fn certification(&self) -> Certification<'_> {
         Certification {
             election: &self.election,
             edition: saylau_record::record::Edition::of(self.edition).unwrap(),
@@ -70,15 +70,15 @@ impl Sample {
     }
 }
 
-pub fn id(text: &str) -> Id {
+pub(crate) fn id(text: &str) -> Id {
     Id::new(text).unwrap()
 }
 
-pub fn text(kk: &str, ru: &str, en: &str) -> Text {
+pub(crate) fn text(kk: &str, ru: &str, en: &str) -> Text {
     Text { kk: Some(kk.to_owned()), ru: Some(ru.to_owned()), en: Some(en.to_owned()) }
 }
 
-pub fn option(name: &str, kk: &str, ru: &str, en: &str) -> BallotOption {
+pub(crate) fn option(name: &str, kk: &str, ru: &str, en: &str) -> BallotOption {
     BallotOption {
         id: id(name),
         name: text(kk, ru, en),
@@ -89,12 +89,12 @@ pub fn option(name: &str, kk: &str, ru: &str, en: &str) -> BallotOption {
     }
 }
 
-pub fn nation(options: Vec<BallotOption>) -> Vec<Constituency> {
+pub(crate) fn nation(options: Vec<BallotOption>) -> Vec<Constituency> {
     let name = text("Республика", "Республика", "The Republic");
     vec![Constituency { id: Id::nation(), name, region: None, seats: None, entitled: None, options }]
 }
 
-pub const REGIONS: [(&str, &str, &str, &str, u64); 16] = [
+pub(crate) const REGIONS: [(&str, &str, &str, &str, u64); 16] = [
     ("AKM", "Ақмола облысы", "Акмолинская область", "Akmola Region", 6),
     ("AKT", "Ақтөбе облысы", "Актюбинская область", "Aktobe Region", 5),
     ("ALM", "Алматы облысы", "Алматинская область", "Almaty Region", 11),
@@ -113,13 +113,13 @@ pub const REGIONS: [(&str, &str, &str, &str, u64); 16] = [
     ("ALA", "Алматы қаласы", "город Алматы", "Almaty", 9),
 ];
 
-pub fn regions() -> Vec<Region> {
+pub(crate) fn regions() -> Vec<Region> {
     REGIONS.iter().map(|(code, kk, ru, en, _)| Region { id: id(code), name: text(kk, ru, en) }).collect()
 }
 
 /// Distributes national figures over the regions by weight, with three stations per region. The last station takes the
 /// remainder, so the sums equal the national figures. Every station's protocol is consistent.
-pub fn spread(votes: &[u64], accounts: &[(Account, u64)]) -> Vec<StationCount> {
+pub(crate) fn spread(votes: &[u64], accounts: &[(Account, u64)]) -> Vec<StationCount> {
     let weights: u64 = REGIONS.iter().map(|(.., weight)| weight * 3).sum();
     let mut left: Vec<u64> = votes.to_vec();
     let parts = account_increments(votes, accounts);
@@ -175,7 +175,7 @@ fn account_increments(votes: &[u64], accounts: &[(Account, u64)]) -> Vec<(Accoun
     parts
 }
 
-pub fn source(path: &str, rows: u64, set_aside: u64) -> Source {
+pub(crate) fn source(path: &str, rows: u64, set_aside: u64) -> Source {
     Source {
         path: path.to_owned(),
         sha256: "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad".to_owned(),
@@ -188,7 +188,7 @@ pub fn source(path: &str, rows: u64, set_aside: u64) -> Source {
 }
 
 /// Returns a column mapping with the station, the accounts and the options, in that order.
-pub fn mapping(contest: &Contest, accounts: &[Account]) -> Mapping {
+pub(crate) fn mapping(contest: &Contest, accounts: &[Account]) -> Mapping {
     let mut position = 0;
     let mut next = |header: &str| {
         position += 1;
@@ -204,7 +204,7 @@ pub fn mapping(contest: &Contest, accounts: &[Account]) -> Mapping {
 }
 
 /// Returns the Majilis party-list election of 19 September 2004, with the official national figures.
-pub fn majilis_2004() -> Sample {
+pub(crate) fn majilis_2004() -> Sample {
     let lists = [
         ("otan", "«Отан» РСП", "РПП «Отан»", "Otan", 2_883_706),
         ("ak-zhol", "«Ақ жол» ҚДП", "ДПК «Ақ жол»", "Ak Zhol", 572_672),
@@ -264,7 +264,7 @@ pub fn majilis_2004() -> Sample {
 }
 
 /// Decides an election and returns it as a sample without findings.
-pub fn decided(election: Election, edition: &str, counts: Vec<ContestCount>) -> Sample {
+pub(crate) fn decided(election: Election, edition: &str, counts: Vec<ContestCount>) -> Sample {
     let edition = Edition::named(edition).unwrap();
     let sums: Vec<_> = counts.iter().map(|count| count.sums().unwrap()).collect();
     let results = decide_election(&election, &sums, &[], edition).unwrap();
@@ -290,7 +290,7 @@ pub fn decided(election: Election, edition: &str, counts: Vec<ContestCount>) -> 
 }
 
 /// Returns a commission of three members, one of whom has no key.
-pub fn commission() -> Commission {
+pub(crate) fn commission() -> Commission {
     let key = |line: &str| Some(line.split_whitespace().take(2).collect::<Vec<_>>().join(" "));
     let member = |name: &str, role, key| Member { id: id(name), name: Text::same(name), role, key };
     let members = vec![
@@ -306,7 +306,7 @@ pub fn commission() -> Commission {
 }
 
 /// Returns the 2004 election with blocking findings (one of them accepted), a warning and a rejected row.
-pub fn provisional() -> Sample {
+pub(crate) fn provisional() -> Sample {
     let mut sample = majilis_2004();
     let place = |line| Place { file: "protocols.csv".to_owned(), line, column: None };
     let stations = &mut sample.counts[0].stations;
@@ -365,7 +365,7 @@ fn contradiction_findings(count: &ContestCount, rows: impl IntoIterator<Item = (
 }
 
 /// Returns a fictional presidential election that goes to a runoff.
-pub fn president_runoff() -> Sample {
+pub(crate) fn president_runoff() -> Sample {
     let candidates = |names: &[&str]| -> Vec<BallotOption> {
         let option = |letter: &&str| {
             option(
@@ -433,7 +433,7 @@ pub fn president_runoff() -> Sample {
 }
 
 /// Returns the referendum of 5 June 2022, with the final official figures.
-pub fn referendum_2022() -> Sample {
+pub(crate) fn referendum_2022() -> Sample {
     let mut options =
         vec![option("yes", "Иә, жақтаймын", "Да, за", "Yes"), option("no", "Жоқ, қарсымын", "Нет, против", "No")];
     options[0].role = Role::Yes;
@@ -479,7 +479,7 @@ pub fn referendum_2022() -> Sample {
 
 /// Returns the 2004 election with 67 added constituencies, each with four candidates, six stations and synthetic
 /// figures.
-pub fn constituencies() -> Sample {
+pub(crate) fn constituencies() -> Sample {
     let seats = 67_u64;
     let mut constituencies = Vec::new();
     let mut stations = Vec::new();
@@ -540,7 +540,7 @@ pub fn constituencies() -> Sample {
 }
 
 /// Returns a first round with a tie for second place, which the law does not resolve.
-pub fn unresolved() -> Sample {
+pub(crate) fn unresolved() -> Sample {
     let mut sample = president_runoff();
     sample.election.contests.truncate(1);
     sample.counts.truncate(1);
@@ -556,7 +556,7 @@ pub fn unresolved() -> Sample {
 }
 
 /// Returns every sample with its name.
-pub fn all() -> Vec<(&'static str, Sample)> {
+pub(crate) fn all() -> Vec<(&'static str, Sample)> {
     vec![
         ("majilis-2004", majilis_2004()),
         ("provisional", provisional()),

@@ -4,7 +4,7 @@ use saylau_record::base64;
 use serde_json::Value;
 
 /// Decodes the rows in the layout of `results.csv`: contest, region, constituency, station, then every reported figure.
-pub fn rows(page: &str) -> Vec<Vec<String>> {
+pub(crate) fn rows(page: &str) -> Vec<Vec<String>> {
     let element = |id: &str| {
         let (_, rest) = page.split_once(&format!(" id=\"{id}\">")).unwrap();
         rest.split_once("</script>").unwrap().0

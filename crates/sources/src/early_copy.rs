@@ -143,7 +143,7 @@ mod system {
 
     use super::{File, Path, io, mode};
 
-    pub fn create(folder: &Path, original: &Path) -> io::Result<File> {
+    pub(super) fn create(folder: &Path, original: &Path) -> io::Result<File> {
         let original = File::open(original)?;
         let mode = Mode::from_raw_mode(mode(&original.metadata()?));
         let file = open(folder, OFlags::TMPFILE | OFlags::WRONLY | OFlags::CLOEXEC, mode)?;
@@ -151,16 +151,16 @@ mod system {
         if ioctl_ficlone(&file, &original).is_ok() { Err(io::ErrorKind::Unsupported.into()) } else { Ok(file.into()) }
     }
 
-    pub fn write(file: &File, offset: u64, bytes: &[u8]) -> io::Result<()> {
+    pub(super) fn write(file: &File, offset: u64, bytes: &[u8]) -> io::Result<()> {
         file.write_all_at(bytes, offset)
     }
 
     /// This also frees the pages that are on the disk by now, so that the copy does not push its original out of memory.
-    pub fn start_writeback(file: &File) {
+    pub(super) fn start_writeback(file: &File) {
         let _ = fadvise(file, 0, None, Advice::DontNeed);
     }
 
-    pub fn link(file: &File, path: &Path) -> io::Result<()> {
+    pub(super) fn link(file: &File, path: &Path) -> io::Result<()> {
         Ok(linkat(CWD, format!("/proc/self/fd/{}", file.as_raw_fd()), CWD, path, AtFlags::SYMLINK_FOLLOW)?)
     }
 }

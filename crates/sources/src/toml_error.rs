@@ -41,7 +41,7 @@ static EXPECTED: [(&str, Message, Message); 9] = [
 ];
 
 /// The error of a TOML file as a person can use it.
-pub fn explain(name: &str, text: &str, error: &toml::de::Error) -> Error {
+pub(crate) fn explain(name: &str, text: &str, error: &toml::de::Error) -> Error {
     let span = error.span().unwrap_or(0..0);
     let said = error.message().replace('\n', "; ");
     let known = missing(text, &span, &said)

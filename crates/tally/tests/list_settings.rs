@@ -137,7 +137,7 @@ fn engine_count(parliament: &Parliament) -> Vec<Option<Vec<u64>>> {
         Outcome::NotDistributed => Some(vec![0; LISTS]),
         _ => None,
     };
-    decide(case, &law).unwrap().into_iter().map(|determination| determination.outcome).enumerate().map(seats).collect()
+    decide(case, law).unwrap().into_iter().map(|determination| determination.outcome).enumerate().map(seats).collect()
 }
 
 proptest! {

@@ -6,10 +6,10 @@ use std::collections::BTreeSet;
 
 /// An unreduced fraction, compared by cross-multiplication.
 #[derive(Clone, Copy, Debug)]
-pub struct Fraction(pub i128, pub i128);
+pub(super) struct Fraction(pub i128, pub i128);
 
 impl Fraction {
-    pub fn compare(self, other: Self) -> Ordering {
+    pub(super) fn compare(self, other: Self) -> Ordering {
         (self.0 * other.1).cmp(&(other.0 * self.1))
     }
 
@@ -20,7 +20,7 @@ impl Fraction {
 
 /// The seats of each list, and any lists that are tied for the remaining seats.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Distribution {
+pub(super) struct Distribution {
     pub seats: Vec<u64>,
     pub tied: BTreeSet<usize>,
     pub left: usize,
@@ -30,7 +30,7 @@ pub struct Distribution {
 ///
 /// The quota is the total votes divided by the seats. A list gets one seat for each full quota, and the remaining seats
 /// go to the largest remainders one at a time.
-pub fn largest_remainders(votes: &[u64], seats: u64) -> Option<Distribution> {
+pub(super) fn largest_remainders(votes: &[u64], seats: u64) -> Option<Distribution> {
     let sum: i128 = votes.iter().map(|votes| i128::from(*votes)).sum();
     if sum == 0 || seats == 0 {
         return (sum > 0).then(|| empty_distribution(votes.len()));
@@ -67,7 +67,7 @@ pub fn largest_remainders(votes: &[u64], seats: u64) -> Option<Distribution> {
 
 /// Allocates seats from a table of all averages, using `divisor(1)` for the first seat, `divisor(2)` for the second,
 /// and so on.
-pub fn highest_averages(votes: &[u64], seats: u64, divisor: impl Fn(u64) -> u64) -> Option<Distribution> {
+pub(super) fn highest_averages(votes: &[u64], seats: u64, divisor: impl Fn(u64) -> u64) -> Option<Distribution> {
     if votes.iter().all(|votes| *votes == 0) {
         return None;
     }
@@ -103,7 +103,7 @@ fn empty_distribution(lists: usize) -> Distribution {
 
 /// The outcome of a first round.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Round {
+pub(super) enum Round {
     NobodyTookPart,
     Elected(usize),
     Pair(BTreeSet<usize>),
@@ -114,7 +114,7 @@ pub enum Round {
 
 /// Decides a first round by Art. 41(4): more than fifty per cent of those who took part wins, and otherwise the top two
 /// advance.
-pub fn first_round(votes: &[u64], took_part: u64) -> Round {
+pub(super) fn first_round(votes: &[u64], took_part: u64) -> Round {
     if took_part == 0 {
         return Round::NobodyTookPart;
     }

@@ -11,27 +11,28 @@ use saylau_tally::law::{self, Case, Edition, Error};
 use saylau_tally::outcome::{DecisionKind, Determination, Outcome, QuestionKind, RecordedDecision, Step, Value};
 use saylau_tally::text::{Id, Text};
 
-pub fn id(text: &str) -> Id {
+pub(super) fn id(text: &str) -> Id {
     Id::new(text).unwrap()
 }
 
 /// A referendum with no further details.
-pub const REFERENDUM: ContestKind = ContestKind::Referendum { amends_constitution: None, announced_regions: None };
+pub(super) const REFERENDUM: ContestKind =
+    ContestKind::Referendum { amends_constitution: None, announced_regions: None };
 
 /// A maslikhat contest with no further details.
-pub const MASLIKHAT: ContestKind = ContestKind::Maslikhat { level: None, by: None };
+pub(super) const MASLIKHAT: ContestKind = ContestKind::Maslikhat { level: None, by: None };
 
-pub fn ids(texts: &[&str]) -> Vec<Id> {
+pub(super) fn ids(texts: &[&str]) -> Vec<Id> {
     texts.iter().map(|text| id(text)).collect()
 }
 
-pub fn edition(name: &str) -> &'static Edition {
+pub(super) fn edition(name: &str) -> &'static Edition {
     Edition::named(name).unwrap()
 }
 
 /// A nationwide contest that is counted at a single station.
 #[derive(Clone, Debug)]
-pub struct Poll {
+pub(super) struct Poll {
     pub kind: ContestKind,
     pub options: Vec<BallotOption>,
     pub votes: Vec<u64>,
@@ -42,7 +43,7 @@ pub struct Poll {
 }
 
 /// Creates a poll from names and votes. The names `against-all`, `yes` and `no` get the corresponding roles.
-pub fn poll(kind: ContestKind, votes: &[(&str, u64)]) -> Poll {
+pub(super) fn poll(kind: ContestKind, votes: &[(&str, u64)]) -> Poll {
     let options = votes.iter().map(|(name, _)| option(name)).collect();
     let votes = votes.iter().map(|(_, votes)| *votes).collect();
     Poll { kind, options, votes, accounts: Vec::new(), seats: None, entitled: None, decisions: Vec::new() }
@@ -59,40 +60,40 @@ fn option(name: &str) -> BallotOption {
 }
 
 impl Poll {
-    pub fn account(mut self, account: Account, number: u64) -> Self {
+    pub(super) fn account(mut self, account: Account, number: u64) -> Self {
         self.accounts.push((account, number));
         self
     }
 
-    pub fn entitled(mut self, entitled: u64) -> Self {
+    pub(super) fn entitled(mut self, entitled: u64) -> Self {
         self.entitled = Some(entitled);
         self
     }
 
-    pub fn seats(mut self, seats: u64) -> Self {
+    pub(super) fn seats(mut self, seats: u64) -> Self {
         self.seats = Some(seats);
         self
     }
 
     /// Sets the registration rank of each option, in ballot order.
-    pub fn registered(mut self, order: &[u64]) -> Self {
+    pub(super) fn registered(mut self, order: &[u64]) -> Self {
         for (option, place) in self.options.iter_mut().zip(order) {
             option.registered = Some(*place);
         }
         self
     }
 
-    pub fn candidates(mut self, option: &str, number: u64) -> Self {
+    pub(super) fn candidates(mut self, option: &str, number: u64) -> Self {
         self.options.iter_mut().find(|other| other.id.as_str() == option).unwrap().candidates = Some(number);
         self
     }
 
-    pub fn with_decision(mut self, question: QuestionKind, among: &[&str], chosen: &[&str]) -> Self {
+    pub(super) fn with_decision(mut self, question: QuestionKind, among: &[&str], chosen: &[&str]) -> Self {
         self.decisions.push(decision("contest", question, among, chosen));
         self
     }
 
-    pub fn contest(&self, name: &str, round: Round) -> Contest {
+    pub(super) fn contest(&self, name: &str, round: Round) -> Contest {
         let constituency = Constituency {
             id: Id::nation(),
             name: Text::same("nation"),
@@ -114,14 +115,14 @@ impl Poll {
         }
     }
 
-    pub fn sums(&self, name: &str) -> ContestSums {
+    pub(super) fn sums(&self, name: &str) -> ContestSums {
         let count = Count::of_station(self.votes.clone(), self.accounts.clone());
         let station = StationCount { station: id("station"), region: None, constituency: Id::nation(), count };
         ContestCount { contest: id(name), stations: vec![station] }.sums().unwrap()
     }
 
     /// Decides the poll under the named edition.
-    pub fn decide(&self, name: &str) -> Result<Determination, Error> {
+    pub(super) fn decide(&self, name: &str) -> Result<Determination, Error> {
         let (contest, sums) = (self.contest("contest", Round::First), self.sums("contest"));
         let case = Case { contest: &contest, sums: &sums, first_round: None, regions: &[], decisions: &self.decisions };
         let mut determinations = law::decide(case, edition(name))?;
@@ -129,13 +130,18 @@ impl Poll {
         Ok(determinations.remove(0))
     }
 
-    pub fn outcome(&self, name: &str) -> Outcome {
+    pub(super) fn outcome(&self, name: &str) -> Outcome {
         self.decide(name).unwrap().outcome
     }
 }
 
 /// Decides both rounds and returns the determination of the second.
-pub fn second_round(first: &Poll, second: &Poll, dropped_out: &[&str], name: &str) -> Result<Determination, Error> {
+pub(super) fn second_round(
+    first: &Poll,
+    second: &Poll,
+    dropped_out: &[&str],
+    name: &str,
+) -> Result<Determination, Error> {
     let dropped_out =
         dropped_out.iter().map(|out| DroppedOut { constituency: Id::nation(), option: id(out) }).collect();
     let rounds = [
@@ -155,7 +161,7 @@ pub fn second_round(first: &Poll, second: &Poll, dropped_out: &[&str], name: &st
     Ok(results.remove(0).determinations.remove(0))
 }
 
-pub fn election(contests: Vec<Contest>) -> Election {
+pub(super) fn election(contests: Vec<Contest>) -> Election {
     Election {
         id: id("election"),
         title: Text::same("election"),
@@ -168,7 +174,7 @@ pub fn election(contests: Vec<Contest>) -> Election {
     }
 }
 
-pub fn decision(contest: &str, question: QuestionKind, among: &[&str], chosen: &[&str]) -> RecordedDecision {
+pub(super) fn decision(contest: &str, question: QuestionKind, among: &[&str], chosen: &[&str]) -> RecordedDecision {
     RecordedDecision {
         contest: id(contest),
         constituency: Id::nation(),
@@ -184,7 +190,7 @@ pub fn decision(contest: &str, question: QuestionKind, among: &[&str], chosen: &
 
 /// Asserts that every step is in `STEPS` and every flag in `FLAGS`, with exactly the listed values, and that every word
 /// is in `WORDS`.
-pub fn assert_steps_are_listed(determination: &Determination) {
+pub(super) fn assert_steps_are_listed(determination: &Determination) {
     assert!(!determination.steps.is_empty(), "outcome has no steps: {:?}", determination.outcome);
     let both = determination.steps.iter().map(|step| (step, STEPS));
     for (step, list) in both.chain(determination.flags.iter().map(|flag| (flag, FLAGS))) {
@@ -209,24 +215,24 @@ fn assert_comparison_is_correct(step: &Step) {
     }
 }
 
-pub fn keys(steps: &[Step]) -> Vec<&str> {
+pub(super) fn keys(steps: &[Step]) -> Vec<&str> {
     steps.iter().map(|step| step.key.as_str()).collect()
 }
 
-pub fn elected(names: &[&str]) -> Outcome {
+pub(super) fn elected(names: &[&str]) -> Outcome {
     Outcome::Elected { elected: ids(names) }
 }
 
-pub fn runoff(first: &str, second: &str) -> Outcome {
+pub(super) fn runoff(first: &str, second: &str) -> Outcome {
     Outcome::Runoff { between: ids(&[first, second]) }
 }
 
-pub fn unresolved(kind: QuestionKind, among: &[&str], choose: u64) -> Outcome {
+pub(super) fn unresolved(kind: QuestionKind, among: &[&str], choose: u64) -> Outcome {
     Outcome::Unresolved { question: saylau_tally::outcome::Question { kind, among: ids(among), choose } }
 }
 
 /// Returns the lists that have seats, with their seat counts, and the number of vacant seats.
-pub fn seats(outcome: &Outcome) -> (Vec<(&str, u64)>, u64) {
+pub(super) fn seats(outcome: &Outcome) -> (Vec<(&str, u64)>, u64) {
     let Outcome::Seats { seats, vacant } = outcome else { panic!("no seats: {outcome:?}") };
     let lists = seats.iter().filter(|list| list.seats > 0).map(|list| (list.option.as_str(), list.seats));
     (lists.collect(), *vacant)

@@ -10,7 +10,7 @@ use saylau_tally::text::{Id, IdError};
 /// Why a folder could not be generated. Nothing is left behind.
 #[derive(Debug, ToMessage, thiserror::Error)]
 #[non_exhaustive]
-pub enum GenerateError {
+pub(crate) enum GenerateError {
     /// The folder to write exists already.
     #[error("{} exists already; generated files never replace others, so name a folder that does not exist", _0.display())]
     Exists(PathBuf),

@@ -17,7 +17,7 @@ const PROTOCOL_FAULTS: u64 = 9;
 
 /// A kind of fault that can be planted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Fault {
+pub(crate) enum Fault {
     /// A row that repeats the number of an earlier ballot, with a vote for the first option on the ballot paper.
     Duplicates,
     /// A ballot of a station that is not in the register.
@@ -44,7 +44,7 @@ pub enum Fault {
 
 impl Fault {
     /// Every kind of fault.
-    pub const ALL: [Self; 11] = [
+    pub(crate) const ALL: [Self; 11] = [
         Self::Duplicates,
         Self::UnknownStations,
         Self::UnknownChoices,
@@ -59,7 +59,7 @@ impl Fault {
     ];
 
     /// The name used on the command line and in `faults.csv`.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Duplicates => "duplicates",
             Self::UnknownStations => "unknown-stations",
@@ -76,7 +76,7 @@ impl Fault {
     }
 
     /// The code of the finding it must lead to.
-    pub fn code(self) -> Code {
+    pub(crate) fn code(self) -> Code {
         match self {
             Self::Duplicates => Code::BallotRepeated,
             Self::UnknownStations => Code::StationUnknown,
@@ -122,11 +122,11 @@ impl FromStr for Fault {
 }
 
 /// How many faults of each kind to plant.
-pub type Faults = BTreeMap<Fault, u64>;
+pub(crate) type Faults = BTreeMap<Fault, u64>;
 
 /// A fault as `faults.csv` lists it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Planted {
+pub(crate) struct Planted {
     /// The file, relative to the folder.
     pub file: String,
     /// The line it stands in, 1 for the first; for a missing protocol and a missing station the line of the register.

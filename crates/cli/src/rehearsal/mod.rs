@@ -18,7 +18,7 @@ mod fixture_tests;
 mod folder;
 pub(crate) mod random;
 mod regions;
-pub mod sample;
+pub(crate) mod sample;
 mod stations;
 mod tables;
 #[cfg(test)]
@@ -33,8 +33,8 @@ use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::election::Election;
 use saylau_tally::outcome::RecordedDecision;
 
-pub use error::GenerateError;
-pub use faults::{Fault, Faults, Planted};
+pub(crate) use error::GenerateError;
+pub(crate) use faults::{Fault, Faults, Planted};
 
 use ballots::{Ballots, Content, Form};
 use figures::Protocol;
@@ -44,7 +44,7 @@ use stations::Nation;
 
 /// The result to rehearse.
 #[derive(Clone, Copy, Debug)]
-pub struct Given<'a> {
+pub(crate) struct Given<'a> {
     /// The election.
     pub election: &'a Election,
     /// The count of each of its contests.
@@ -55,7 +55,7 @@ pub struct Given<'a> {
 
 /// What to generate.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Settings {
+pub(crate) struct Settings {
     /// What all made-up figures follow from.
     pub seed: u64,
     /// How many stations; about one for each 490 ballots and at most 10,000 where absent.
@@ -70,7 +70,7 @@ pub struct Settings {
 
 /// How to write the ballots.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BallotSettings {
+pub(crate) struct BallotSettings {
     /// The order of the rows.
     pub order: Order,
     /// How many rows in a hundred have their cells in quotes.
@@ -90,7 +90,7 @@ impl Default for BallotSettings {
 
 /// The order of the ballots in a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Order {
+pub(crate) enum Order {
     /// Station by station.
     Grouped,
     /// Station by station, but for some rows that stand among those of another station.
@@ -104,7 +104,7 @@ pub enum Order {
 
 /// A column of a file of ballots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Column {
+pub(crate) enum Column {
     /// The ballot's number.
     Ballot,
     /// The station.
@@ -117,7 +117,7 @@ pub enum Column {
 
 impl Column {
     /// The header.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Ballot => "ballot",
             Self::Station => "station",
@@ -129,7 +129,7 @@ impl Column {
 
 /// What was generated.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Generated {
+pub(crate) struct Generated {
     /// How many stations there are, those that sent nothing not counted.
     pub stations: u64,
     /// How many ballots are in the boxes of all contests.
@@ -143,7 +143,7 @@ pub struct Generated {
 /// Writes a new election folder `out` whose count is the given result `scale` times.
 ///
 /// The folder is written under another name beside it and renamed when it is complete; an existing one is never touched.
-pub fn generate(given: Given, settings: &Settings, out: &Path) -> Result<Generated, GenerateError> {
+pub(crate) fn generate(given: Given, settings: &Settings, out: &Path) -> Result<Generated, GenerateError> {
     check(settings)?;
     let nation = stations::nation(given.election, given.counts, settings.seed, settings.stations, settings.scale)?;
     let contests = 0..given.election.contests.len();

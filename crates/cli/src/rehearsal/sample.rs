@@ -24,7 +24,7 @@ const CHOICES: [(&str, u64); 10] = [
 
 /// What a file of ballots is to look like.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Sample {
+pub(crate) struct Sample {
     /// How many ballots; every one has a number of its own.
     pub ballots: u64,
     /// How many stations share them evenly, 1 to 159,984.
@@ -65,7 +65,7 @@ impl Sample {
     ///
     /// # Errors
     /// Where `out` fails.
-    pub fn write(&self, out: &mut dyn Write) -> io::Result<()> {
+    pub(crate) fn write(&self, out: &mut dyn Write) -> io::Result<()> {
         self.write_rows(None, out)
     }
 
@@ -73,7 +73,7 @@ impl Sample {
     ///
     /// # Errors
     /// Where `out` fails.
-    pub fn write_in_constituencies(&self, constituencies: u64, out: &mut dyn Write) -> io::Result<()> {
+    pub(crate) fn write_in_constituencies(&self, constituencies: u64, out: &mut dyn Write) -> io::Result<()> {
         Self { wide: true, ..*self }.write_rows(Some(constituencies), out)
     }
 
@@ -120,7 +120,7 @@ impl Sample {
     }
 
     /// The plan that counts the file; `numbered` looks for repeated numbers, `known` checks the stations against a register.
-    pub fn plan(&self, numbered: bool, known: bool) -> Plan {
+    pub(crate) fn plan(&self, numbered: bool, known: bool) -> Plan {
         let spellings =
             CHOICES.iter().enumerate().map(|(option, (choice, _))| ((*choice).to_owned(), option)).collect();
         let paper = BallotPlan { constituency: "nation".to_owned(), options: CHOICES.len(), spellings };

@@ -16,7 +16,7 @@ const IN_THE_HALL: usize = 8;
 
 /// Who looks at the count, which says how much of an outcome is told.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Watcher {
+pub(crate) enum Watcher {
     /// The chair or the secretary: an outcome is told once no missing station can change it.
     Commission,
     /// The chair, who is about to decide: the outcome is told as the figures are.
@@ -27,7 +27,7 @@ pub enum Watcher {
 
 /// The count in words.
 #[derive(Default)]
-pub struct Count {
+pub(crate) struct Count {
     pub(super) standings: Vec<Standing>,
     /// Whether the last result is of these figures.
     pub(super) is_result: bool,
@@ -59,7 +59,7 @@ pub(super) struct Line {
 /// The count for the chair and the secretary.
 #[derive(Template)]
 #[template(path = "count.html")]
-pub struct CountPage<'a> {
+pub(crate) struct CountPage<'a> {
     pub frame: Frame<'a>,
     pub count: Count,
 }
@@ -67,25 +67,25 @@ pub struct CountPage<'a> {
 /// The count for a projector.
 #[derive(Template)]
 #[template(path = "hall.html")]
-pub struct HallPage<'a> {
+pub(crate) struct HallPage<'a> {
     pub frame: Frame<'a>,
     pub count: Count,
 }
 
 impl Count {
     /// The count as somebody is told it.
-    pub fn of(races: &[Race], is_result: bool, watcher: Watcher, words: &Words) -> Self {
+    pub(crate) fn of(races: &[Race], is_result: bool, watcher: Watcher, words: &Words) -> Self {
         let standings = races.iter().map(|race| Standing::of(race, is_result, watcher, words)).collect();
         Self { standings, is_result, failed: None }
     }
 
     /// No count, and why.
-    pub fn failed(why: String) -> Self {
+    pub(crate) fn failed(why: String) -> Self {
         Self { failed: Some(why), ..Self::default() }
     }
 
     /// Whether stations that are missing may change an outcome.
-    pub fn is_open(&self) -> bool {
+    pub(crate) fn is_open(&self) -> bool {
         self.standings.iter().any(|standing| standing.is_open)
     }
 }

@@ -18,18 +18,18 @@ fn random<const N: usize>() -> Result<[u8; N], NoRandom> {
 }
 
 /// A new code of 60 random bits, as it stands on a slip.
-pub fn new_code() -> Result<String, NoRandom> {
+pub(super) fn new_code() -> Result<String, NoRandom> {
     let letters = random::<12>()?.map(|byte| char::from(LETTERS[usize::from(byte % 32)]));
     Ok(letters.chunks(4).map(|part| part.iter().collect::<String>()).collect::<Vec<_>>().join("-"))
 }
 
 /// A new secret of 256 random bits: a cookie, or the number of a request.
-pub fn new_secret() -> Result<String, NoRandom> {
+pub(super) fn new_secret() -> Result<String, NoRandom> {
     Ok(sha256(&random::<32>()?))
 }
 
 /// The digest of a code however it is typed: small letters, without dashes, with an O for a nought.
-pub fn digest_of_code(typed: &str) -> String {
+pub(super) fn digest_of_code(typed: &str) -> String {
     let letters = typed.to_uppercase().replace('O', "0").replace(['I', 'L'], "1");
     sha256(letters.chars().filter(char::is_ascii_alphanumeric).collect::<String>().as_bytes())
 }

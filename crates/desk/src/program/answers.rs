@@ -29,7 +29,7 @@ const LANGUAGE: &str = "language";
 const HALL: &str = "hall";
 
 /// The answer to a request. What goes wrong is said on the page it was asked from.
-pub fn answer(desk: &mut Desk, asked: &Asked) -> Answer {
+pub(super) fn answer(desk: &mut Desk, asked: &Asked) -> Answer {
     let chosen = asked.query.get("lang");
     let code = if chosen.is_empty() { asked.cookie(LANGUAGE).unwrap_or_default() } else { chosen };
     let language = Language::ALL.into_iter().find(|language| language.code() == code);

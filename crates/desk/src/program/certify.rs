@@ -22,16 +22,16 @@ use crate::pages::Typed;
 use crate::pages::close::{Asked, Stop, Written};
 
 /// The first argument by which this program is `saylau`.
-pub const AS_SAYLAU: &str = "--as-saylau";
+pub(super) const AS_SAYLAU: &str = "--as-saylau";
 
 impl Desk {
     /// The folder of a result, 1 for the first.
-    pub fn result(&self, number: usize) -> PathBuf {
+    pub(super) fn result(&self, number: usize) -> PathBuf {
         self.folder.join(format!("result-{number}"))
     }
 
     /// Certifies what is counted. What stands against it is given back, and then there is no result.
-    pub fn certify(&mut self, person: &Id, request: &str, language: Language) -> Result<Vec<Stop>, Failed> {
+    pub(super) fn certify(&mut self, person: &Id, request: &str, language: Language) -> Result<Vec<Stop>, Failed> {
         if self.store.has_answered(request)? {
             return Ok(Vec::new());
         }
@@ -49,7 +49,7 @@ impl Desk {
     }
 
     /// The questions that are still open once the commission has answered one. Nothing is written.
-    pub fn open_questions(&self, language: Language) -> Vec<Stop> {
+    pub(super) fn open_questions(&self, language: Language) -> Vec<Stop> {
         if !self.evening.is_closed() || self.evening.is_certified() || self.evening.decisions().is_empty() {
             return Vec::new();
         }
@@ -60,7 +60,7 @@ impl Desk {
     }
 
     /// Refuses a decision that does not answer a question of the figures, as with two names ticked for one seat.
-    pub fn answers_a_question(&self, deed: Deed) -> Result<Deed, Failed> {
+    pub(super) fn answers_a_question(&self, deed: Deed) -> Result<Deed, Failed> {
         let Deed::Decide { contest, constituency, question, among, chosen, .. } = &deed else { return Ok(deed) };
         let counted = Election::stored(Input::path(&self.folder)).option("provisional", true).count();
         let decided = counted.map_err(|error| Failed::Other(error.message().clone()))?.decided;
@@ -78,7 +78,7 @@ impl Desk {
     }
 
     /// The acceptance of what stands against a result, as a form names it. One of nothing would stand against the result itself.
-    pub fn accepts_found(&self, form: &Typed, reason: String) -> Result<Deed, Failed> {
+    pub(super) fn accepts_found(&self, form: &Typed, reason: String) -> Result<Deed, Failed> {
         let loaded = load(&self.folder, &saylau_job::load_options()).map_err(FolderError::from)?;
         let is_it = |name, id: &Option<Id>| form.get(name) == id.as_ref().map_or("", Id::as_str);
         let found = loaded.findings.into_iter().find(|finding| {
@@ -92,7 +92,7 @@ impl Desk {
     }
 
     /// The last result; nothing where there is none, or where somebody took its folder away.
-    pub fn written(&self) -> Option<Written> {
+    pub(super) fn written(&self) -> Option<Written> {
         let number = self.evening.records().len();
         let digest = self.evening.records().last()?.clone();
         let out = self.result(number);
@@ -114,7 +114,7 @@ impl Desk {
     }
 
     /// The protocol of the last result, to be printed and signed.
-    pub fn protocol(&self, language: Language) -> Result<Vec<u8>, Failed> {
+    pub(super) fn protocol(&self, language: Language) -> Result<Vec<u8>, Failed> {
         let cannot = |error: std::io::Error| Failed::Other(say!("cannot write the protocol: {error}"));
         let folder = tempfile::tempdir().map_err(cannot)?;
         let (result, pdf) = (self.result(self.evening.records().len()), folder.path().join("protocol.pdf"));

@@ -12,7 +12,7 @@ use saylau_record::staging::parent;
 use crate::folder::FolderError;
 
 /// Another folder that gets all of it too.
-pub struct Copy {
+pub(super) struct Copy {
     /// That folder. It is not made anew: where a stick is out, its files must not land on the laptop.
     pub to: PathBuf,
     /// Whether it was on another disk than the election when the program started.
@@ -24,7 +24,7 @@ pub struct Copy {
 impl Copy {
     /// A copy of `folder` that has nothing yet. Its own folder is made only on another disk: the place of a stick that is not there is no
     /// folder, or an empty one of the laptop.
-    pub fn of(folder: &Path, to: PathBuf) -> Result<Self, Message> {
+    pub(super) fn of(folder: &Path, to: PathBuf) -> Result<Self, Message> {
         let there = if to.is_dir() { to.as_path() } else { parent(&to) };
         let is_elsewhere = are_on_two_disks(there, folder);
         if !to.is_dir() {
@@ -41,13 +41,13 @@ impl Copy {
     }
 
     /// An error where the stick is out, and its place is a folder of the laptop now.
-    pub fn is_there(&self, folder: &Path) -> Result<(), Message> {
+    pub(super) fn is_there(&self, folder: &Path) -> Result<(), Message> {
         let is_gone = self.is_elsewhere && !are_on_two_disks(&self.to, folder);
         if is_gone { Err(say!("there is no stick at {} any more", self.to.display())) } else { Ok(()) }
     }
 
     /// Copies what is new: the tables, the election's file, its history, and each result as it stands.
-    pub fn bring(&mut self, folder: &Path) -> Result<(), FolderError> {
+    pub(super) fn bring(&mut self, folder: &Path) -> Result<(), FolderError> {
         let cannot = |source| FolderError::Read { path: folder.to_owned(), source };
         let mut files = Vec::new();
         for entry in fs::read_dir(folder).map_err(cannot)? {

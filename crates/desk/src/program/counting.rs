@@ -20,12 +20,12 @@ use crate::words::Words;
 
 impl Desk {
     /// The count as somebody is told it.
-    pub fn count(&self, watcher: Watcher, words: &Words) -> Count {
+    pub(super) fn count(&self, watcher: Watcher, words: &Words) -> Count {
         self.count_of(&self.preview(), watcher, words)
     }
 
     /// The count before a decision, and all that a result of it would warn of.
-    pub fn count_with_warnings(&self, words: &Words) -> (Count, Vec<Remark>) {
+    pub(super) fn count_with_warnings(&self, words: &Words) -> (Count, Vec<Remark>) {
         let preview = self.preview();
         let mut warnings = match &preview {
             Ok((record, findings)) if !self.evening.is_certified() => self.warnings(record, findings, words),
@@ -36,7 +36,7 @@ impl Desk {
     }
 
     /// The digest of all figures that are counted.
-    pub fn counted(&self) -> String {
+    pub(super) fn counted(&self) -> String {
         let figures: Vec<_> = self.evening.sheets().keys().map(|sheet| (sheet, self.evening.figures(sheet))).collect();
         sha256(format!("{figures:?}").as_bytes())
     }

@@ -14,7 +14,7 @@ use crate::folder::{self, FolderError};
 use crate::words::Words;
 
 /// The chair, who begins the evening and is the first in the log.
-pub const CHAIR: &str = "1";
+pub(super) const CHAIR: &str = "1";
 
 /// So many wrong codes within a minute make whoever typed them wait.
 const WRONG_CODES: usize = 5;
@@ -66,7 +66,7 @@ impl From<askama::Error> for Failed {
 }
 
 /// An evening in its folder.
-pub struct Desk {
+pub(super) struct Desk {
     /// The election's folder.
     pub folder: PathBuf,
     /// Its database.
@@ -89,7 +89,7 @@ pub struct Desk {
 
 impl Desk {
     /// The evening of a folder, as far as it had come; what it had collected is in the files again.
-    pub fn open(folder: PathBuf, copy: Option<PathBuf>, port: u16, first_code: String) -> Result<Self, Failed> {
+    pub(super) fn open(folder: PathBuf, copy: Option<PathBuf>, port: u16, first_code: String) -> Result<Self, Failed> {
         let copy = copy.map(|to| Copy::of(&folder, to)).transpose().map_err(Failed::Other)?;
         let store = Store::open(&folder)?;
         let events = store.events()?;
@@ -113,7 +113,7 @@ impl Desk {
     }
 
     /// Brings the copy up to date: members sign beside the desk, and a stick that was out comes back, without anybody doing a step here.
-    pub fn copy(&mut self) {
+    pub(super) fn copy(&mut self) {
         let Some(copy) = &mut self.copy else { return };
         let copied = copy.is_there(&self.folder);
         let copied = copied.and_then(|()| self.store.write_log(&copy.to).map_err(|error| error.to_message()));
@@ -122,12 +122,12 @@ impl Desk {
     }
 
     /// Whether there is a copy that would be lost together with the election.
-    pub fn copies_to_its_own_disk(&self) -> bool {
+    pub(super) fn copies_to_its_own_disk(&self) -> bool {
         self.copy.as_ref().is_some_and(|copy| !copy.is_elsewhere)
     }
 
     /// Does something for a person, once for each number of a request.
-    pub fn does(&mut self, person: &Id, request: &str, deed: Deed) -> Result<(), Failed> {
+    pub(super) fn does(&mut self, person: &Id, request: &str, deed: Deed) -> Result<(), Failed> {
         if self.store.has_answered(request)? {
             return Ok(());
         }
@@ -139,12 +139,12 @@ impl Desk {
     }
 
     /// Whether a code is that of a person who is signed in: an unlocked screen decides nothing.
-    pub fn knows(&self, person: &Id, code: &str) -> Result<bool, Failed> {
+    pub(super) fn knows(&self, person: &Id, code: &str) -> Result<bool, Failed> {
         Ok(self.owner(code)?.as_deref() == Some(person.as_str()))
     }
 
     /// Returns the person whom a code belongs to.
-    pub fn owner(&self, code: &str) -> Result<Option<String>, Failed> {
+    pub(super) fn owner(&self, code: &str) -> Result<Option<String>, Failed> {
         let digest = digest_of_code(code);
         Ok(if self.first_code.as_ref() == Some(&digest) {
             Some(CHAIR.to_owned())
@@ -154,7 +154,7 @@ impl Desk {
     }
 
     /// Who somebody is in this evening; before it begins there is the chair alone.
-    pub fn person(&self, id: &str) -> Option<Person> {
+    pub(super) fn person(&self, id: &str) -> Option<Person> {
         let known = self.evening.people().iter().find(|person| person.id.as_str() == id);
         let nobody_yet = self.evening.definition().is_none() && id == CHAIR;
         let chair = || Some(Person { id: Id::new(CHAIR).ok()?, name: String::new(), role: Role::Chair });
@@ -162,13 +162,13 @@ impl Desk {
     }
 
     /// Whether somebody typed too many wrong codes a moment ago, and has to wait; others do not.
-    pub fn must_wait(&mut self, who: &str) -> bool {
+    pub(super) fn must_wait(&mut self, who: &str) -> bool {
         self.wrong_codes.retain(|(_, at)| at.elapsed() < Duration::from_secs(60));
         self.wrong_codes.iter().filter(|(typed, _)| typed == who).count() >= WRONG_CODES
     }
 
     /// Remembers that somebody typed a wrong code.
-    pub fn was_wrong(&mut self, who: &str) {
+    pub(super) fn was_wrong(&mut self, who: &str) {
         self.wrong_codes.push((who.to_owned(), Instant::now()));
     }
 }

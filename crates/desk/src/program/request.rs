@@ -11,7 +11,7 @@ use crate::pages::Typed;
 const LARGEST: u64 = 1 << 20;
 
 /// A request.
-pub struct Asked {
+pub(super) struct Asked {
     /// Whether something is to be done, and not only looked at.
     pub post: bool,
     /// The path of its address.
@@ -29,7 +29,7 @@ pub struct Asked {
 
 impl Asked {
     /// The request, or the status of the refusal. `hosts` are the names by which this desk may be called.
-    pub fn read(request: &mut tiny_http::Request, hosts: &[String]) -> Result<Self, u16> {
+    pub(super) fn read(request: &mut tiny_http::Request, hosts: &[String]) -> Result<Self, u16> {
         let header = |name: &'static str| {
             let found = request.headers().iter().find(|header| header.field.equiv(name));
             found.map(|header| header.value.as_str().to_owned())
@@ -65,13 +65,13 @@ impl Asked {
     }
 
     /// The same browser with a form that it sent before.
-    pub fn again(&self, path: String, form: Typed) -> Self {
+    pub(super) fn again(&self, path: String, form: Typed) -> Self {
         let (cookies, languages) = (self.cookies.clone(), self.languages.clone());
         Self { post: true, path, query: Typed::default(), form, follows: false, cookies, languages }
     }
 
     /// The language of ours that the browser likes best.
-    pub fn liked(&self) -> Option<Language> {
+    pub(super) fn liked(&self) -> Option<Language> {
         let liked = self.languages.split(',').filter_map(|one| {
             let (tag, weight) = one.split_once(';').unwrap_or((one, "q=1"));
             let code = tag.trim().split('-').next()?.to_lowercase();
@@ -84,7 +84,7 @@ impl Asked {
     }
 
     /// The value of a cookie.
-    pub fn cookie(&self, name: &str) -> Option<&str> {
+    pub(super) fn cookie(&self, name: &str) -> Option<&str> {
         let cookies = self.cookies.split(';').filter_map(|cookie| cookie.trim().split_once('='));
         cookies.into_iter().find(|(known, _)| *known == name).map(|(_, value)| value)
     }
@@ -95,7 +95,7 @@ fn typed(encoded: &[u8]) -> Typed {
 }
 
 /// An answer.
-pub struct Answer {
+pub(super) struct Answer {
     /// The status of HTTP.
     pub status: u16,
     /// What the body is.
@@ -108,19 +108,19 @@ pub struct Answer {
 
 impl Answer {
     /// Some bytes.
-    pub fn of(status: u16, kind: &'static str, body: impl Into<Vec<u8>>) -> Self {
+    pub(super) fn of(status: u16, kind: &'static str, body: impl Into<Vec<u8>>) -> Self {
         Self { status, kind, body: body.into(), headers: Vec::new() }
     }
 
     /// The way to another page, so that loading it again does nothing again.
-    pub fn see(path: impl Into<String>) -> Self {
+    pub(super) fn see(path: impl Into<String>) -> Self {
         let headers = vec![("Location", path.into())];
         Self { headers, ..Self::of(303, "text/plain; charset=utf-8", "") }
     }
 
     /// The same answer with a cookie that no script can read and no other site can send.
     #[must_use]
-    pub fn with_cookie(mut self, name: &str, value: &str) -> Self {
+    pub(super) fn with_cookie(mut self, name: &str, value: &str) -> Self {
         self.headers.push(("Set-Cookie", format!("{name}={value}; Path=/; HttpOnly; SameSite=Strict")));
         self
     }

@@ -14,7 +14,7 @@ use crate::evening::Refusal;
 
 impl Desk {
     /// Signs the result of this digest with the text of a file: a private key, or a signature that was made elsewhere.
-    pub fn sign(&mut self, file: &str, digest: &str) -> Result<(), Failed> {
+    pub(super) fn sign(&mut self, file: &str, digest: &str) -> Result<(), Failed> {
         self.evening.check_signable()?;
         let out = self.result(self.evening.records().len());
         let to_sign = ToSign::read(&out).map_err(Failed::of)?;

@@ -18,7 +18,7 @@ use crate::evening::{Deed, Event, SheetId};
 const FILE: &str = "evening.db";
 
 /// The same log as text, a line an entry: a folder without a database goes on from it.
-pub const LOG: &str = "evening.log";
+pub(super) const LOG: &str = "evening.log";
 
 /// The version of the tables below, in the database's `user_version`. The first release left it at 0.
 const SCHEMA: i64 = 1;
@@ -93,7 +93,7 @@ struct Entry<E> {
 }
 
 /// The database.
-pub struct Store {
+pub(super) struct Store {
     db: Connection,
     last: (u64, String),
     /// The whole log as text.
@@ -102,7 +102,7 @@ pub struct Store {
 
 impl Store {
     /// Opens the database of a folder, and makes it where there is none. No other program can write it meanwhile.
-    pub fn open(folder: &Path) -> Result<Self, StoreError> {
+    pub(super) fn open(folder: &Path) -> Result<Self, StoreError> {
         let db = Connection::open(folder.join(FILE))?;
         db.busy_timeout(std::time::Duration::ZERO)?;
         db.execute_batch("PRAGMA locking_mode = EXCLUSIVE")?;
@@ -123,7 +123,7 @@ impl Store {
     }
 
     /// The events with their numbers, in their order.
-    pub fn events(&self) -> Result<Vec<(u64, Event)>, StoreError> {
+    pub(super) fn events(&self) -> Result<Vec<(u64, Event)>, StoreError> {
         let mut events = Vec::new();
         read(&self.db, |number, _, event| events.push((number, event)))?;
         Ok(events)
@@ -154,7 +154,7 @@ impl Store {
     }
 
     /// Adds to the log in a folder what it lacks.
-    pub fn write_log(&self, folder: &Path) -> Result<(), StoreError> {
+    pub(super) fn write_log(&self, folder: &Path) -> Result<(), StoreError> {
         let path = folder.join(LOG);
         let name = || path.display().to_string();
         let there = match fs::read(&path) {
@@ -181,18 +181,18 @@ impl Store {
     }
 
     /// The last number of the log and its digest.
-    pub fn last(&self) -> &(u64, String) {
+    pub(super) fn last(&self) -> &(u64, String) {
         &self.last
     }
 
     /// Whether a request has made its event already: then its answer was lost, and it is given again.
-    pub fn has_answered(&self, request: &str) -> Result<bool, StoreError> {
+    pub(super) fn has_answered(&self, request: &str) -> Result<bool, StoreError> {
         let found = self.db.query_row("SELECT 1 FROM event WHERE request = ?1", [request], |_| Ok(())).optional()?;
         Ok(found.is_some())
     }
 
     /// Adds an event. Once this returns, the event survives whatever happens to the machine.
-    pub fn add(&mut self, request: &str, event: &Event) -> Result<(), StoreError> {
+    pub(super) fn add(&mut self, request: &str, event: &Event) -> Result<(), StoreError> {
         let (last, before) = self.last.clone();
         let version = Some(env!("CARGO_PKG_VERSION").to_owned());
         let entry = Entry { seq: last + 1, before, request: request.to_owned(), version, event };
@@ -214,7 +214,7 @@ impl Store {
     }
 
     /// The time on the clock of the laptop; SQLite knows where it stands.
-    pub fn now(&self) -> Result<DateTime, StoreError> {
+    pub(super) fn now(&self) -> Result<DateTime, StoreError> {
         let now: String =
             self.db.query_row("SELECT strftime('%Y-%m-%dT%H:%M:%S', 'now', 'localtime')", [], |row| row.get(0))?;
         now.parse().map_err(|error| {
@@ -232,7 +232,7 @@ impl Store {
     }
 
     /// Keeps what a person has typed so far from a paper.
-    pub fn keep_draft(&self, person: &Id, sheet: &SheetId, paper: usize, typed: &str) -> Result<(), StoreError> {
+    pub(super) fn keep_draft(&self, person: &Id, sheet: &SheetId, paper: usize, typed: &str) -> Result<(), StoreError> {
         let paper = i64::try_from(paper).unwrap_or(i64::MAX);
         let place = [person.as_str(), sheet.station.as_str(), sheet.contest.as_str()];
         self.db.execute(
@@ -243,7 +243,7 @@ impl Store {
     }
 
     /// What a person has typed so far from a paper.
-    pub fn draft(&self, person: &Id, sheet: &SheetId, paper: usize) -> Result<Option<String>, StoreError> {
+    pub(super) fn draft(&self, person: &Id, sheet: &SheetId, paper: usize) -> Result<Option<String>, StoreError> {
         let paper = i64::try_from(paper).unwrap_or(i64::MAX);
         let sql = "SELECT typed FROM draft WHERE person = ?1 AND station = ?2 AND contest = ?3 AND paper = ?4";
         let place = [person.as_str(), sheet.station.as_str(), sheet.contest.as_str()];
@@ -251,25 +251,25 @@ impl Store {
     }
 
     /// Keeps the form that the evening is begun with, for a chair who takes the beginning back.
-    pub fn keep_beginning(&self, typed: &str) -> Result<(), StoreError> {
+    pub(super) fn keep_beginning(&self, typed: &str) -> Result<(), StoreError> {
         self.db.execute("INSERT OR REPLACE INTO draft VALUES ('', '', '', 0, ?1)", [typed])?;
         Ok(())
     }
 
     /// The form that the evening was begun with; nothing where somebody made the folder by hand.
-    pub fn beginning(&self) -> Result<Option<String>, StoreError> {
+    pub(super) fn beginning(&self) -> Result<Option<String>, StoreError> {
         Ok(self.db.query_row("SELECT typed FROM draft WHERE person = ''", [], |row| row.get(0)).optional()?)
     }
 
     /// Lets nobody in any more but this person: the others are other people now.
-    pub fn keep_out_all_but(&self, person: &Id) -> Result<(), StoreError> {
+    pub(super) fn keep_out_all_but(&self, person: &Id) -> Result<(), StoreError> {
         self.db.execute("DELETE FROM account WHERE person != ?1", [person.as_str()])?;
         self.db.execute("DELETE FROM session WHERE person != ?1", [person.as_str()])?;
         Ok(())
     }
 
     /// Gives a person a new code, by its digest. Ends the former code, and all their sessions except `keep_session`.
-    pub fn set_code(&self, person: &Id, digest: &str, keep_session: Option<&str>) -> Result<(), StoreError> {
+    pub(super) fn set_code(&self, person: &Id, digest: &str, keep_session: Option<&str>) -> Result<(), StoreError> {
         let sessions = "DELETE FROM session WHERE person = ?1 AND cookie IS NOT ?2";
         self.db.execute(sessions, params![person.as_str(), keep_session])?;
         self.db.execute("DELETE FROM account WHERE person = ?1", [person.as_str()])?;
@@ -278,32 +278,32 @@ impl Store {
     }
 
     /// Whose code has this digest.
-    pub fn owner(&self, digest: &str) -> Result<Option<String>, StoreError> {
+    pub(super) fn owner(&self, digest: &str) -> Result<Option<String>, StoreError> {
         let found = self.db.query_row("SELECT person FROM account WHERE code = ?1", [digest], |row| row.get(0));
         Ok(found.optional()?)
     }
 
     /// Lets somebody in with a cookie of this digest.
-    pub fn sign_in(&self, digest: &str, who: &str) -> Result<(), StoreError> {
+    pub(super) fn sign_in(&self, digest: &str, who: &str) -> Result<(), StoreError> {
         let now = self.seconds()?;
         self.db.execute("INSERT INTO session VALUES (?1, ?2, ?3)", params![digest, who, now])?;
         Ok(())
     }
 
     /// Ends the session of a cookie.
-    pub fn sign_out(&self, digest: &str) -> Result<(), StoreError> {
+    pub(super) fn sign_out(&self, digest: &str) -> Result<(), StoreError> {
         self.db.execute("DELETE FROM session WHERE cookie = ?1", [digest])?;
         Ok(())
     }
 
     /// Who came in with a cookie, and when it was last used.
-    pub fn session(&self, digest: &str) -> Result<Option<(String, i64)>, StoreError> {
+    pub(super) fn session(&self, digest: &str) -> Result<Option<(String, i64)>, StoreError> {
         let row = |row: &rusqlite::Row| Ok((row.get(0)?, row.get(1)?));
         Ok(self.db.query_row("SELECT person, used FROM session WHERE cookie = ?1", [digest], row).optional()?)
     }
 
     /// Who came in with a cookie, if it was used within the last `idle` seconds; a page that only follows what others do does not use it.
-    pub fn signed_in(&self, digest: &str, idle: i64, follows: bool) -> Result<Option<String>, StoreError> {
+    pub(super) fn signed_in(&self, digest: &str, idle: i64, follows: bool) -> Result<Option<String>, StoreError> {
         let now = self.seconds()?;
         let found = self.session(digest)?;
         let Some((person, used)) = found.filter(|(_, used)| now.saturating_sub(*used) <= idle) else { return Ok(None) };

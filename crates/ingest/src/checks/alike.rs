@@ -23,7 +23,7 @@ fn transliterate(letter: char) -> Option<&'static str> {
 }
 
 impl Spelling {
-    pub fn new(name: &str) -> Self {
+    pub(crate) fn new(name: &str) -> Self {
         let latin = |word: &str| {
             let letter = |letter: char| transliterate(letter).map_or_else(|| letter.to_string(), str::to_owned);
             // These are written in several ways: `Sarsenbayev`, `Sarsenbaev`, `Akhmetov`, `Ahmetov`.
@@ -60,7 +60,7 @@ impl Spelling {
     }
 
     /// Returns `true` if both names may be spellings of one. If one `is_rare`, a larger slip is likely.
-    pub fn is_like(&self, other: &Self, is_rare: bool) -> bool {
+    pub(crate) fn is_like(&self, other: &Self, is_rare: bool) -> bool {
         if self.words.len() == other.words.len() {
             let differing: Vec<usize> =
                 (0..self.words.len()).filter(|index| self.words[*index] != other.words[*index]).collect();

@@ -49,12 +49,12 @@ pub(crate) fn column_subject(table: &Table, column: usize) -> String {
 }
 
 impl Asker {
-    pub fn new(confirmed: Vec<String>) -> Self {
+    pub(crate) fn new(confirmed: Vec<String>) -> Self {
         Self { confirmed, ..Self::default() }
     }
 
     /// Creates an asker that knows what `--confirm`, `--same`, `--others` and `--only` confirm.
-    pub fn for_options(request: &Request) -> Self {
+    pub(crate) fn for_options(request: &Request) -> Self {
         let reading = request.reading;
         let mut asker = Self { finds_header: reading.header.is_none(), ..Self::new(reading.confirmed.clone()) };
         let names = reading.same.iter().filter(|(spelling, name)| key(spelling) == key(name)).map(|(_, name)| name);
@@ -65,18 +65,18 @@ impl Asker {
         asker
     }
 
-    pub fn confirm(&mut self, entry: String) {
+    pub(crate) fn confirm(&mut self, entry: String) {
         if !self.confirmed.contains(&entry) {
             self.confirmed.push(entry);
         }
     }
 
-    pub fn confirmed(&self) -> &[String] {
+    pub(crate) fn confirmed(&self) -> &[String] {
         &self.confirmed
     }
 
     /// Returns `true` if an entry is confirmed, ignoring case and punctuation after its `=`.
-    pub fn is_confirmed(&self, entry: &str) -> bool {
+    pub(crate) fn is_confirmed(&self, entry: &str) -> bool {
         let (kind, subject) = entry.split_once('=').unwrap_or((entry, ""));
         let matches = |known: &String| {
             known == kind || known.split_once('=').is_some_and(|(own, other)| own == kind && key(other) == key(subject))
@@ -84,12 +84,12 @@ impl Asker {
         self.confirmed.iter().any(matches)
     }
 
-    pub fn is_confirmed_name(&self, name: &str) -> bool {
+    pub(crate) fn is_confirmed_name(&self, name: &str) -> bool {
         !self.confirmed.is_empty() && self.is_confirmed(&format!("name={name}"))
     }
 
     /// Asks a question, unless the same was asked about another place or the check has asked enough.
-    pub fn push(&mut self, mut question: Question) {
+    pub(crate) fn push(&mut self, mut question: Question) {
         if question.place.is_empty() {
             question.place.clone_from(&self.default_place);
         }
@@ -107,12 +107,18 @@ impl Asker {
     }
 
     /// Asks a question that only another reading or another file settles.
-    pub fn ask(&mut self, check: Check, place: String, text: Message, answers: impl IntoIterator<Item = Answer>) {
+    pub(crate) fn ask(
+        &mut self,
+        check: Check,
+        place: String,
+        text: Message,
+        answers: impl IntoIterator<Item = Answer>,
+    ) {
         self.push(Question::new(check, place, text, answers));
     }
 
     /// Asks a question that the `entry` of `confirmed` dismisses. One of the `answers` writes that entry.
-    pub fn ask_unless(
+    pub(crate) fn ask_unless(
         &mut self,
         entry: String,
         check: Check,
@@ -124,7 +130,7 @@ impl Asker {
     }
 
     /// Asks a question whose last answer is `--confirm CODE=SUBJECT`, with this `meaning`.
-    pub fn doubt(
+    pub(crate) fn doubt(
         &mut self,
         check: Check,
         place: String,
@@ -138,27 +144,27 @@ impl Asker {
         self.ask_unless(entry, check, place, text, answers.into_iter().chain([confirmation]));
     }
 
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.questions.len()
     }
 
-    pub fn has_asked(&self, checks: &[Check]) -> bool {
+    pub(crate) fn has_asked(&self, checks: &[Check]) -> bool {
         self.questions.iter().any(|question| checks.contains(&question.check))
     }
 
     /// Returns `true` if it is a question how to read this table.
-    pub fn has_asked_about(&self, table: &Table) -> bool {
+    pub(crate) fn has_asked_about(&self, table: &Table) -> bool {
         self.questions.iter().any(|question| {
             question.check == Check::Reading && [&table.head.name, &table.header_place()].contains(&&question.place)
         })
     }
 
-    pub fn into_questions(self) -> Vec<Question> {
+    pub(crate) fn into_questions(self) -> Vec<Question> {
         self.questions
     }
 
     /// Fails if there are questions.
-    pub fn finish(&mut self) -> Result<(), ImportError> {
+    pub(crate) fn finish(&mut self) -> Result<(), ImportError> {
         if self.questions.is_empty() {
             Ok(())
         } else {

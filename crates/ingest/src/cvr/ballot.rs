@@ -9,7 +9,7 @@ use saylau_sources::reason::Reason;
 
 /// A contest as an export defines it.
 #[derive(Clone, Debug, Default)]
-pub struct Contest {
+pub(crate) struct Contest {
     /// The contest's name.
     pub name: String,
     /// The full title or identifier, which distinguishes contests of the same name.
@@ -30,7 +30,7 @@ pub struct Contest {
 
 /// A candidate or option in a contest.
 #[derive(Clone, Debug, Default)]
-pub struct Choice {
+pub(crate) struct Choice {
     /// The choice's name; empty for an unnamed write-in line.
     pub name: String,
     /// The choice's identifier in the file; empty if it has none.
@@ -41,13 +41,13 @@ pub struct Choice {
 
 impl Choice {
     /// Creates a choice without an identifier, flagged as a write-in if `name` is a write-in label.
-    pub fn named(name: &str) -> Self {
+    pub(crate) fn named(name: &str) -> Self {
         Self { name: name.to_owned(), id: String::new(), write_in: is_write_in(name) }
     }
 }
 
 /// A ballot, or one sheet of it.
-pub struct Ballot<'a> {
+pub(crate) struct Ballot<'a> {
     /// The index, among the export's files, of the file that contains the ballot.
     pub file: usize,
     /// The row with the ballot's origin cells (number, precinct and so on) and its position in the file.
@@ -62,7 +62,7 @@ pub struct Ballot<'a> {
 
 /// A ballot's marks in one of its contests.
 #[derive(Clone, Debug)]
-pub struct Answer {
+pub(crate) struct Answer {
     /// The index of the contest in the export's contest list.
     pub contest: usize,
     /// The marks, or the reason why they are unreadable.
@@ -71,7 +71,7 @@ pub struct Answer {
 
 /// The marks of one ballot in one contest.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Marks {
+pub(crate) struct Marks {
     /// The marks that count as votes.
     pub votes: Vec<Vote>,
     /// Ranked marks that the file does not count but a ranked tabulation must see, as (rank, choice index). The choice
@@ -87,7 +87,7 @@ pub struct Marks {
 
 /// A mark that counts as a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Vote {
+pub(crate) struct Vote {
     /// The index of the choice in its contest.
     pub choice: usize,
     /// The rank: 1 for a first preference, and in unranked contests.
@@ -98,7 +98,7 @@ pub struct Vote {
 
 /// Why a voting system rejected a ballot's marks in a contest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// The voter marked more choices than allowed.
     Overvoted,
     /// An election rule voids the marks.
@@ -107,7 +107,7 @@ pub enum Verdict {
 
 /// The columns that a consumer reads from a table row in addition to the marks.
 #[derive(Default)]
-pub struct Needs {
+pub(crate) struct Needs {
     /// The columns whose values distinguish places, such as the precinct.
     pub columns: Vec<usize>,
     /// The column with the ballot number.
@@ -123,7 +123,7 @@ impl Needs {
 }
 
 /// A row whose place and paper were cached by [`Take::remember`].
-pub struct CachedRow<'r> {
+pub(crate) struct CachedRow<'r> {
     /// The id of its place.
     pub place: usize,
     /// The id of its paper.
@@ -137,7 +137,7 @@ pub struct CachedRow<'r> {
 }
 
 /// A consumer that receives the ballots of an export one at a time.
-pub trait Take {
+pub(crate) trait Take {
     /// Called before the first ballot. `sheet` has the headers, and `members` indexes the origin columns, which say
     /// where a ballot comes from (number, precinct and so on).
     fn begin(&mut self, sheet: &Sheet, members: &[usize]) -> Result<(), Error>;
@@ -190,7 +190,7 @@ pub trait Take {
 }
 
 /// Whether `name` is a generic write-in label such as `Write-in 2` or `UWI`, rather than a candidate's name.
-pub fn is_write_in(name: &str) -> bool {
+pub(crate) fn is_write_in(name: &str) -> bool {
     let letters: String = name.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect();
     let letters = letters.trim_end_matches(|c: char| c.is_ascii_digit());
     let begins = ["undeclared", "uncertified", "unqualified", "unresolved", "other"];
@@ -199,7 +199,7 @@ pub fn is_write_in(name: &str) -> bool {
 }
 
 /// Trims `text` and collapses each run of whitespace, including line breaks, into one space.
-pub fn folded(text: &str) -> String {
+pub(crate) fn folded(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 

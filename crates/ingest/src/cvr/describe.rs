@@ -14,7 +14,7 @@ use saylau_sources::opening::Wanted;
 use saylau_sources::sheet::Sheet;
 
 /// A summary of an export's contents.
-pub struct Described {
+pub(crate) struct Described {
     /// The voting system that wrote the export.
     pub system: System,
     /// The contests and their choices.
@@ -27,7 +27,7 @@ pub struct Described {
 
 /// A summary of one contest that appears on an export's ballots.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FileContest {
+pub(crate) struct FileContest {
     /// The contest's name in the file, or its identifier if several contests share the name.
     pub name: String,
     /// How many votes each voter may cast.
@@ -45,13 +45,13 @@ pub struct FileContest {
 }
 
 /// The name of the single choice under which all write-ins are grouped.
-pub const WRITE_IN: &str = "Write-in";
+pub(crate) const WRITE_IN: &str = "Write-in";
 
 /// The header of the running ballot number that is generated when an export has no origin columns.
 const NUMBER_HEADER: &str = "№";
 
 /// An export's summary together with its vote sums and warnings.
-pub struct Survey {
+pub(crate) struct Survey {
     pub described: Described,
     pub sums: Sums,
     /// The (contest, choice) names for each entry of [`Sums::choices`]. The choice is empty for "no vote".
@@ -63,7 +63,7 @@ pub struct Survey {
 /// Reads a whole export or form and summarises it, keeping about `most` bytes of the ballots' origin columns. Sums its
 /// votes by the columns that `beside` selects. A table's digest is left empty. Returns `None` if the files are not cast
 /// vote records.
-pub fn survey(
+pub(crate) fn survey(
     form: Option<&Form>,
     files: Vec<ExportInput>,
     wanted: &Wanted,

@@ -17,7 +17,7 @@ use saylau_sources::folder::ReadFile;
 const SAMPLE_BYTES: u64 = 4096;
 
 /// A file of an export.
-pub struct ExportInput {
+pub(crate) struct ExportInput {
     /// The file's name in messages.
     pub name: String,
     pub path: InputPath,
@@ -29,7 +29,7 @@ pub struct ExportInput {
 ///
 /// Hart and NIST exports may have one file per ballot, and Dominion and Clear Ballot put lookup files next to the
 /// ballots. Any other file is an export by itself.
-pub fn sets_of(paths: &[InputPath]) -> Vec<Vec<usize>> {
+pub(crate) fn sets_of(paths: &[InputPath]) -> Vec<Vec<usize>> {
     let mut sets: Vec<Vec<usize>> = Vec::new();
     let mut begun: BTreeMap<(Option<&Path>, System), usize> = BTreeMap::new();
     let mut names = Vec::new();

@@ -5,11 +5,11 @@
 //! export.
 
 mod alike;
-pub mod ballot;
+pub(crate) mod ballot;
 mod blt;
-pub mod boxes;
+pub(crate) mod boxes;
 mod clear_ballot;
-pub mod describe;
+pub(crate) mod describe;
 mod dominion_csv;
 mod dominion_json;
 mod elements;
@@ -27,9 +27,9 @@ mod position;
 mod ranks;
 mod redaction;
 mod rows;
-pub mod sums;
+pub(crate) mod sums;
 mod table;
-pub mod words;
+pub(crate) mod words;
 mod xml;
 
 use std::io::Read;
@@ -41,7 +41,7 @@ use saylau_sources::opening::{self, Opened, Wanted, explain};
 use saylau_sources::sheet::RowPlace;
 
 use self::ballot::Take;
-pub use self::export::{ExportInput, sets_of};
+pub(crate) use self::export::{ExportInput, sets_of};
 use self::export::{Parts, is_archive, is_lookup_table};
 use self::position::Position;
 use self::rows::Rows;
@@ -49,7 +49,7 @@ use self::rows::Rows;
 /// The voting system that a file of cast vote records comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
-pub enum System {
+pub(crate) enum System {
     /// The NIST SP 1500-103 common data format, in JSON or XML.
     Nist,
     /// Dominion's CSV export.
@@ -72,7 +72,7 @@ pub enum System {
 
 impl System {
     /// The system's display name.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Nist => "NIST SP 1500-103",
             Self::DominionCsv | Self::DominionJson => "Dominion",
@@ -86,13 +86,13 @@ impl System {
     }
 
     /// Whether the format has records with named fields rather than table columns.
-    pub fn has_members(self) -> bool {
+    pub(crate) fn has_members(self) -> bool {
         matches!(self, Self::Nist | Self::DominionJson | Self::Hart | Self::Blt)
     }
 }
 
 /// Returns `true` if `head`, the start of the file `name`, is BLT or in the format of a vendor of voting systems.
-pub fn is_export(name: &str, head: &[u8]) -> bool {
+pub(crate) fn is_export(name: &str, head: &[u8]) -> bool {
     let text = String::from_utf8_lossy(head);
     export::detect_system(name, &text).is_some() || blt::is_blt(&text) || table::is_of_vendor(head)
 }
@@ -169,7 +169,7 @@ fn read_export(
 ///
 /// `blank_without` applies to NIST files, when a record omits a contest: `true` means that the voter left the contest
 /// blank, `false` that it was not on the ballot.
-pub fn read_by(
+pub(crate) fn read_by(
     form: Option<&Form>,
     files: Vec<ExportInput>,
     wanted: &Wanted,

@@ -14,11 +14,11 @@ const MAX_DISTINCT_VALUES: usize = 12;
 
 /// A callback that picks the columns to group by, given the headers and the origin columns. It returns each column's
 /// index and whether to keep all its values, however many.
-pub type Beside<'b> = &'b dyn Fn(&[String], &[usize]) -> Vec<(usize, bool)>;
+pub(crate) type Beside<'b> = &'b dyn Fn(&[String], &[usize]) -> Vec<(usize, bool)>;
 
 /// Ballot and vote counts per choice, grouped by the values of selected columns.
 #[derive(Clone, Default)]
-pub struct Sums {
+pub(crate) struct Sums {
     /// All headers of the sheet.
     pub headers: Vec<String>,
     /// The indices of the origin columns, which say where a ballot comes from.
@@ -33,7 +33,7 @@ pub struct Sums {
 
 /// The distinct values of one grouping column.
 #[derive(Clone)]
-pub struct Cells {
+pub(crate) struct Cells {
     /// The column's zero-based index.
     pub at: usize,
     /// The distinct values in order of appearance; empty if there were too many.
@@ -44,7 +44,7 @@ pub struct Cells {
 
 /// The counts for one group of ballots that agree in all grouping columns.
 #[derive(Clone)]
-pub struct Place {
+pub(crate) struct Place {
     /// For each grouping column, the index of this group's value in [`Cells::values`].
     pub codes: Vec<usize>,
     /// The number of ballot records in the group, ignoring their weights.

@@ -39,7 +39,7 @@ pub(crate) fn no_choice(cell: &str) -> Option<NoChoice> {
 }
 
 /// Whether `cell` is redacted: only symbols such as `***`, or a word such as `Redacted`.
-pub fn is_hidden(cell: &str) -> bool {
+pub(crate) fn is_hidden(cell: &str) -> bool {
     if cell.starts_with(|c: char| c.is_ascii_digit()) {
         return false;
     }
@@ -47,7 +47,7 @@ pub fn is_hidden(cell: &str) -> bool {
 }
 
 /// Whether `cell` starts with `redacted`, `suppressed` or `withheld`, ignoring case and punctuation.
-pub fn says_that_it_hides(cell: &str) -> bool {
+pub(crate) fn says_that_it_hides(cell: &str) -> bool {
     begins_with_any(cell, &REDACTION_WORDS)
 }
 
@@ -94,7 +94,7 @@ pub(crate) fn is_in_word_list(header: &str, sort: &str) -> bool {
 }
 
 /// Whether `header` is empty or names an identifier column (id, station, region, contest), which must not be summed.
-pub fn names_a_thing(header: &str) -> bool {
+pub(crate) fn names_a_thing(header: &str) -> bool {
     let plain = header.trim().to_lowercase().replace([' ', '-'], "_");
     plain.is_empty()
         || plain.ends_with("_id")
@@ -116,7 +116,7 @@ fn list_words(sort: &str) -> impl Iterator<Item = &'static str> {
 
 /// Whether `header` consists only of words for ballot or voter metadata, as `Voter Name` and `Email Address` do. An
 /// empty header does not.
-pub fn is_beside(header: &str) -> bool {
+pub(crate) fn is_beside(header: &str) -> bool {
     !header.is_empty()
         && is_concatenation(&normalised(&header.replace('/', " ")), &["record", "voter", "beside", "remarks"])
 }
@@ -126,7 +126,7 @@ pub(crate) fn is_remarks_header(header: &str) -> bool {
 }
 
 /// Whether `header` names a ballot status such as `Spoiled`, whose marks fall in rows where no candidate is marked.
-pub fn is_fate(header: &str) -> bool {
+pub(crate) fn is_fate(header: &str) -> bool {
     is_beside(header) && list_words("fate").any(|word| normalised(header).contains(word))
 }
 
@@ -200,7 +200,7 @@ pub(crate) fn is_answer(cell: &str) -> bool {
 }
 
 /// Whether `cell` records an abstention or absence, such as `Abstain` or `Not voting`.
-pub fn is_abstention(cell: &str) -> bool {
+pub(crate) fn is_abstention(cell: &str) -> bool {
     let letters = normalised(cell);
     list_words("abstention").any(|word| word == letters)
 }

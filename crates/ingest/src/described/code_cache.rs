@@ -21,7 +21,7 @@ pub(super) struct CodedRow<'b> {
 
 impl CodedRow<'_> {
     #[inline]
-    pub fn code(self, column: usize) -> u32 {
+    pub(super) fn code(self, column: usize) -> u32 {
         self.columns[column].get(self.row).copied().unwrap_or(0)
     }
 }
@@ -77,7 +77,7 @@ pub(super) struct CodeCache {
 
 impl CodeCache {
     /// Creates an empty cache. Returns `None` if rows have several figures, or versions.
-    pub fn new(columns: &DescribedColumns, dictionaries: &[Dictionary]) -> Option<Self> {
+    pub(super) fn new(columns: &DescribedColumns, dictionaries: &[Dictionary]) -> Option<Self> {
         let ([group], []) = (&columns.groups[..], &columns.sums[..]) else { return None };
         let [votes] = group.votes[..] else { return None };
         let PlaceColumns { contest, station, region, constituency, version: None } = &columns.place else {
@@ -97,7 +97,7 @@ impl CodeCache {
     }
 
     /// Caches the resolved values of a counted row.
-    pub fn insert(&mut self, codes: CodedRow, row: &Row, place: PlaceKey, figure: Figure) {
+    pub(super) fn insert(&mut self, codes: CodedRow, row: &Row, place: PlaceKey, figure: Figure) {
         let names = [place.contest, place.constituency, place.region, place.station, figure.choice, figure.part];
         self.names.iter_mut().zip(names).for_each(|(map, name)| map.set(codes, name));
         self.votes.set(codes, figure.number);
@@ -108,7 +108,7 @@ impl CodeCache {
 
     /// Returns the place and figure of a row if all of its codes are cached, and records its unused cells in `unused`.
     #[inline]
-    pub fn lookup(&self, codes: CodedRow, unused: &mut UnusedTracker) -> Option<(PlaceKey, Figure)> {
+    pub(super) fn lookup(&self, codes: CodedRow, unused: &mut UnusedTracker) -> Option<(PlaceKey, Figure)> {
         let [contest, constituency, region, station, choice, part] = &self.names;
         let place = PlaceKey {
             contest: contest.get(codes)?,

@@ -31,7 +31,7 @@ use saylau_sources::folder::{Folder, ReadFile};
 
 pub(crate) use self::interner::Interner;
 pub(crate) use self::papers::fill_in_options;
-pub use self::profiles::matching_profiles;
+pub(crate) use self::profiles::matching_profiles;
 pub(crate) use self::rows::Extract;
 pub(crate) use self::select::match_wildcard;
 pub(crate) use self::strict::read_strictly;

@@ -63,7 +63,7 @@ pub(super) struct PackedRows {
 
 impl PackedRows {
     /// Appends a row with its location in the file and its figures.
-    pub fn push(&mut self, location: RowPlace, place: PlaceKey, figures: &[Figure]) {
+    pub(super) fn push(&mut self, location: RowPlace, place: PlaceKey, figures: &[Figure]) {
         // The rows of a reshaped table need not be in file order.
         let follows = location.line >= self.last.line && location.start >= self.last.end;
         if !follows || self.runs.last().is_none_or(|last| last.place != place) {
@@ -121,13 +121,13 @@ impl PackedRows {
     }
 
     /// Returns a cursor over the rows of the run with this index.
-    pub fn run_rows(&self, run: usize) -> RunCursor<'_> {
+    pub(super) fn run_rows(&self, run: usize) -> RunCursor<'_> {
         let end = self.runs.get(run + 1).map_or(self.bytes.len(), |next| next.start);
         RunCursor { bytes: self.bytes[self.runs[run].start..end].iter(), last: RowPlace::default() }
     }
 
     /// Calls `visit` for every figure, with its row's place key and location in the file.
-    pub fn for_each_figure(&self, mut visit: impl FnMut(PlaceKey, RowPlace, &Figure)) {
+    pub(super) fn for_each_figure(&self, mut visit: impl FnMut(PlaceKey, RowPlace, &Figure)) {
         let mut figures = Vec::new();
         for (index, run) in self.runs.iter().enumerate() {
             let mut rows = self.run_rows(index);
@@ -150,7 +150,7 @@ impl RunCursor<'_> {
     /// Decodes the next row into `figures` and returns its location in the file.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "a few instructions for each of millions of rows")]
-    pub fn next(&mut self, figures: &mut Vec<Figure>) -> Option<RowPlace> {
+    pub(super) fn next(&mut self, figures: &mut Vec<Figure>) -> Option<RowPlace> {
         let [head] = self.read_varints()?;
         let is_plain = head & 3 > 0;
         let [lines, gap, count] = if is_plain { [1, head & 3, 1] } else { self.read_varints()? };

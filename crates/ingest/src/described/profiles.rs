@@ -27,7 +27,7 @@ const MIN_NAMED_COLUMNS: usize = 4;
 
 /// Returns the names of the profiles that match a file. Each profile is a (name, TOML text) pair. A profile matches if
 /// the file has all of its columns and it names enough columns to rule out a coincidence.
-pub fn matching_profiles<'p>(profiles: &[(&'p str, &'p str)], path: &InputPath) -> Vec<&'p str> {
+pub(crate) fn matching_profiles<'p>(profiles: &[(&'p str, &'p str)], path: &InputPath) -> Vec<&'p str> {
     let mut opened = BTreeMap::new();
     let is_match = |(name, profile): &&(&str, &str)| matches_profile(name, profile, path, &mut opened).unwrap_or(false);
     profiles.iter().filter(is_match).map(|(name, _)| *name).collect()

@@ -49,7 +49,7 @@ pub(super) struct ProtocolBuilder<'a> {
 }
 
 impl<'a> ProtocolBuilder<'a> {
-    pub fn new(readers: &'a [UsageReader<'a>]) -> Self {
+    pub(super) fn new(readers: &'a [UsageReader<'a>]) -> Self {
         Self {
             readers,
             lines: vec![None; readers.first().map_or(0, |reader| reader.texts.count())],
@@ -63,7 +63,7 @@ impl<'a> ProtocolBuilder<'a> {
     }
 
     /// Resets the builder for the next station.
-    pub fn reset(&mut self, scope: &Scope, located: &Located) {
+    pub(super) fn reset(&mut self, scope: &Scope, located: &Located) {
         self.votes.clear();
         self.votes.resize(scope.ballot_paper(located.contest, located.ballot).len(), None);
         self.accounts.clear();
@@ -74,22 +74,22 @@ impl<'a> ProtocolBuilder<'a> {
     }
 
     /// Returns the votes in the order of the ballot paper.
-    pub fn votes(&self) -> Vec<u64> {
+    pub(super) fn votes(&self) -> Vec<u64> {
         self.votes.iter().map(|entered| entered.map_or(0, |entered| entered.figure.number)).collect()
     }
 
     /// Returns the ballot paper indices of the options that have no figure.
-    pub fn options_without_figure(&self) -> impl Iterator<Item = usize> {
+    pub(super) fn options_without_figure(&self) -> impl Iterator<Item = usize> {
         self.votes.iter().enumerate().filter(|(_, entered)| entered.is_none()).map(|(option, _)| option)
     }
 
-    pub fn accounts(&self) -> Vec<(Account, u64)> {
+    pub(super) fn accounts(&self) -> Vec<(Account, u64)> {
         let reported = self.accounts.iter().filter(|(_, entered)| !entered.figure.is_unreported);
         reported.map(|(account, entered)| (*account, entered.figure.number)).collect()
     }
 
     /// Returns the reason to reject the protocol (a rejected row or missing figures), or `None` if it is complete.
-    pub fn rejection_reason(&self, scope: &Scope, located: &Located) -> Option<Reason> {
+    pub(super) fn rejection_reason(&self, scope: &Scope, located: &Located) -> Option<Reason> {
         if let Some(code) = self.error_code {
             return Some(Reason::new(code));
         }
@@ -122,7 +122,7 @@ impl<'a> ProtocolBuilder<'a> {
 
     /// Adds a row's figures to the protocol. Returns an error on an unknown choice or a repeated figure.
     #[inline]
-    pub fn add_row(
+    pub(super) fn add_row(
         &mut self,
         reader_index: usize,
         located: &Located,
@@ -192,7 +192,7 @@ impl<'a> ProtocolBuilder<'a> {
 
     /// Adds the `rows` that another file's builder, `later`, has accepted for the same station. Returns the groups of
     /// rows that are rejected: all rows of a line are, if any of them repeats a figure.
-    pub fn merge(
+    pub(super) fn merge(
         &mut self,
         later: &Self,
         reader_index: usize,

@@ -61,7 +61,7 @@ pub(super) struct RowCache {
 impl RowCache {
     /// Creates an empty cache. Returns `None` if rows have several figures, do not start with their place columns, or
     /// use the votes cell for anything other than a number.
-    pub fn new(columns: &DescribedColumns, delimiter: u8) -> Option<Self> {
+    pub(super) fn new(columns: &DescribedColumns, delimiter: u8) -> Option<Self> {
         let ([group], []) = (&columns.groups[..], &columns.sums[..]) else { return None };
         let ([votes], place) = (&group.votes[..], columns.place.last()) else { return None };
         let is_supported = group.choice.iter().chain(&columns.parts).chain([votes]).all(|column| *column > place)
@@ -80,7 +80,7 @@ impl RowCache {
 
     /// Caches the row just counted. Then calls `visit` for each following row that has the same place and matches the
     /// cache, and advances `sheet` past those rows.
-    pub fn read_cached_rows(
+    pub(super) fn read_cached_rows(
         &mut self,
         sheet: &mut Sheet,
         mut location: RowPlace,

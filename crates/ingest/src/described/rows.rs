@@ -131,7 +131,7 @@ pub(super) struct TableReader<'a> {
 
 impl<'a> TableReader<'a> {
     /// Opens the file of a source without a layout.
-    pub fn open(
+    pub(super) fn open(
         given: &'a Context<'a>,
         usage: usize,
         bytes: &'a Bytes,
@@ -146,7 +146,7 @@ impl<'a> TableReader<'a> {
     }
 
     /// Creates a reader for rows under the header of `sheet`.
-    pub fn new(
+    pub(super) fn new(
         given: &'a Context<'a>,
         usage: usize,
         sheet: &Sheet,
@@ -185,7 +185,7 @@ impl<'a> TableReader<'a> {
     }
 
     /// Reads every row of `sheet`, which starts at byte `offset` in its file.
-    pub fn read(&mut self, sheet: &mut Sheet, offset: usize) -> Result<(), Error> {
+    pub(super) fn read(&mut self, sheet: &mut Sheet, offset: usize) -> Result<(), Error> {
         let (reshaped, last_place_column) = (self.reshaped, self.columns.place.last());
         let in_file = |location: RowPlace| {
             place_in_file(reshaped, RowPlace { start: offset + location.start, end: offset + location.end, ..location })
@@ -230,7 +230,7 @@ impl<'a> TableReader<'a> {
 
     /// Reads the rows of a dictionary-encoded `table`, starting at byte `offset`. Stops and returns `false` if a row
     /// has to be rejected.
-    pub fn read_coded(&mut self, sheet: &mut Sheet, table: &CodedRows, offset: usize) -> bool {
+    pub(super) fn read_coded(&mut self, sheet: &mut Sheet, table: &CodedRows, offset: usize) -> bool {
         let (description, dictionaries) = (self.given.description, table.dictionaries());
         let (lines, usual_width) = (self.lines(description.header.last), sheet.width());
         let mut known = CodeCache::new(&self.columns, dictionaries).filter(|_| description.merged.is_empty());
@@ -264,7 +264,7 @@ impl<'a> TableReader<'a> {
     }
 
     /// Extracts the figures from the row at `location`. `place` is the row's place key, if already known.
-    pub fn process_row(&mut self, row: &mut Row, location: RowPlace, place: Option<PlaceKey>) -> RowOutcome {
+    pub(super) fn process_row(&mut self, row: &mut Row, location: RowPlace, place: Option<PlaceKey>) -> RowOutcome {
         if let Some(strict) = self.strict {
             return strict.process_row(self, row, place).unwrap_or_else(RowOutcome::Rejected);
         }
@@ -346,7 +346,7 @@ impl<'a> TableReader<'a> {
     }
 
     /// Returns the reading, and the rows that are yet to be grouped by station.
-    pub fn finish(self, sheet: &Sheet) -> (SourceRows, Extract) {
+    pub(super) fn finish(self, sheet: &Sheet) -> (SourceRows, Extract) {
         let Self { columns, unused, mut reading, found, totals, rejected, unreadable, .. } = self;
         reading.rows = found.rows + (rejected.len() + reading.protocols.len()) as u64;
         reading.unused = Some(unused.columns(sheet));
@@ -429,7 +429,7 @@ fn matches_rule((column, texts): &(usize, Vec<String>), row: &Row) -> bool {
 
 impl DescribedColumns {
     /// Interns a row's contest, constituency, region, version and station; the station is 0 if the row names none.
-    pub fn place(&self, row: &Row, previous: PlaceKey, texts: &mut Interner, name: &mut String) -> PlaceKey {
+    pub(super) fn place(&self, row: &Row, previous: PlaceKey, texts: &mut Interner, name: &mut String) -> PlaceKey {
         let PlaceColumns { contest, station, region, constituency, version } = &self.place;
         let mut cell = |previous: u32, column: &Option<usize>| {
             let Some(column) = column else { return 0 };

@@ -154,7 +154,7 @@ impl UsageReader<'_> {
     }
 
     /// Resolves an interned choice name to an account or to an option on the station's ballot paper.
-    pub fn resolve_choice(&self, located: &Located, choice: u32) -> Result<ProtocolLine, Reason> {
+    pub(super) fn resolve_choice(&self, located: &Located, choice: u32) -> Result<ProtocolLine, Reason> {
         let spelling = self.texts.text(choice);
         let reason = |code| Reason { column: self.figures.choice_column, ..Reason::new(code) };
         // A layout joins all cells with `/`, so a spelling this short means that all are empty.
@@ -188,7 +188,7 @@ impl UsageReader<'_> {
         reject(self, reading, location, row, Some(place), reason, None);
     }
 
-    pub fn format_location(&self, origin: Origin) -> String {
+    pub(super) fn format_location(&self, origin: Origin) -> String {
         format!("{}:{}", self.inputs.path(origin.usage), origin.place.line)
     }
 

@@ -62,7 +62,7 @@ pub(super) struct StrictRules<'a> {
 
 impl<'a> StrictRules<'a> {
     /// Resolves the columns against a sheet's header. Patterns, and columns that would count twice, are errors.
-    pub fn new(scope: &'a Scope<'a>, given: &Context<'a>, sheet: &Sheet) -> Result<Self, Error> {
+    pub(super) fn new(scope: &'a Scope<'a>, given: &Context<'a>, sheet: &Sheet) -> Result<Self, Error> {
         let Context { source, description, .. } = *given;
         let locator = Locator::new(source, sheet, scope.file)?;
         let (mut options, mut accounts) = (Vec::new(), Vec::new());
@@ -84,7 +84,7 @@ impl<'a> StrictRules<'a> {
     }
 
     /// Records these columns as read, in `columns` and in `mapping`.
-    pub fn add_columns(
+    pub(super) fn add_columns(
         &self,
         description: &Description,
         sheet: &Sheet,
@@ -112,7 +112,7 @@ impl<'a> StrictRules<'a> {
     }
 
     /// Adds a row to `table`. `place` is the row's place key, if already known.
-    pub fn process_row(
+    pub(super) fn process_row(
         &self,
         table: &mut TableReader,
         row: &Row,
@@ -177,7 +177,7 @@ impl<'a> StrictRules<'a> {
 
     /// Reports a finding if the single total among the uncounted `rows` differs from the sum of the protocols. `place`
     /// locates a cell. Does nothing unless all rows were counted, on one ballot paper and without a version column.
-    pub fn compare_total<'r, Location>(
+    pub(super) fn compare_total<'r, Location>(
         &self,
         table: &mut TableReader,
         rows: impl Iterator<Item = (Location, Row<'r>)>,

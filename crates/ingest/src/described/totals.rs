@@ -35,7 +35,11 @@ pub(crate) struct PendingMismatch {
 }
 
 impl Mismatch<'_> {
-    pub fn with_names(self, finding: Finding, name: impl Fn(PlaceKey, u32) -> Option<FigureName>) -> PendingMismatch {
+    pub(super) fn with_names(
+        self,
+        finding: Finding,
+        name: impl Fn(PlaceKey, u32) -> Option<FigureName>,
+    ) -> PendingMismatch {
         let named = |rows: Vec<Entry>| rows.into_iter().map(|row| (row, name(row.place, row.choice))).collect();
         PendingMismatch { finding, totals: self.totals, candidates: self.candidates.into_iter().map(named).collect() }
     }
@@ -43,7 +47,7 @@ impl Mismatch<'_> {
 
 impl PendingMismatch {
     /// Returns `true` if the corrected figures add up to this total and to every subtotal that matched before.
-    pub fn is_resolved_by(&self, corrections: &[Correction]) -> bool {
+    pub(crate) fn is_resolved_by(&self, corrections: &[Correction]) -> bool {
         let name = |correction: &Correction| {
             (
                 [&correction.contest, &correction.constituency, &correction.station].map(Id::clone),

@@ -1,6 +1,6 @@
 //! Checks that produce findings about contradictions, missing data and confusable names.
 
-pub mod alike;
+pub(crate) mod alike;
 pub(crate) mod assumptions;
 pub(crate) mod calendar;
 pub(crate) mod cells;

@@ -7,7 +7,7 @@ pub(super) struct Numbering(Option<String>);
 
 impl Numbering {
     /// The numbering of these labels.
-    pub fn of<'l>(labels: impl Iterator<Item = &'l str>) -> Self {
+    pub(super) fn of<'l>(labels: impl Iterator<Item = &'l str>) -> Self {
         let mut forms: BTreeMap<Option<String>, usize> = BTreeMap::new();
         labels.for_each(|label| *forms.entry(letters(label)).or_default() += 1);
         let all: usize = forms.values().sum();
@@ -15,7 +15,7 @@ impl Numbering {
     }
 
     /// Whether a label is a number, bare or with the usual letters.
-    pub fn has(&self, label: &str) -> bool {
+    pub(super) fn has(&self, label: &str) -> bool {
         letters(label).is_some_and(|own| own.is_empty() || Some(own) == self.0)
     }
 }

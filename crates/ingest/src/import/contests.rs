@@ -40,17 +40,17 @@ pub(crate) struct Part<'t> {
 }
 
 impl Part<'_> {
-    pub fn is_of_ballots(&self) -> bool {
+    pub(crate) fn is_of_ballots(&self) -> bool {
         self.table.shape == Some(Shape::Ballots)
     }
 
     /// Returns the columns that tell the protocols apart: those of the station, and that of the version.
-    pub fn protocol(&self) -> Vec<usize> {
+    pub(crate) fn protocol(&self) -> Vec<usize> {
         self.station.iter().copied().chain(self.table.column(Role::Version)).collect()
     }
 
     /// Returns the name of the option that a label stands for.
-    pub fn name(&self, label: usize) -> Option<&str> {
+    pub(crate) fn name(&self, label: usize) -> Option<&str> {
         match self.labels.get(&label)? {
             (Meaning::Option(name), _) => Some(name),
             _ => None,
@@ -58,13 +58,13 @@ impl Part<'_> {
     }
 
     /// Returns the names of the candidates and lists that have votes.
-    pub fn contenders(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn contenders(&self) -> impl Iterator<Item = &str> {
         let with_votes = self.labels.iter().filter(|(_, (_, votes))| *votes > 0);
         with_votes.filter_map(|(label, _)| self.name(*label)).filter(|name| is_contender(name))
     }
 
     /// Returns the file and line where a label first occurs.
-    pub fn place_of(&self, label: usize) -> String {
+    pub(crate) fn place_of(&self, label: usize) -> String {
         if label < self.vote.question.candidates.len() {
             return self.table.header_place();
         }

@@ -54,12 +54,12 @@ pub(crate) struct Form {
 
 impl Form {
     /// Returns the cells that the platform writes for no answer.
-    pub fn blank(&self) -> Vec<String> {
+    pub(crate) fn blank(&self) -> Vec<String> {
         Vec::from_iter((self.platform == Platform::Qualtrics).then(|| UNANSWERED.to_owned()))
     }
 
     /// Returns `true` if a cell has a separator of ticked names that only the platform would write.
-    pub fn has_ticks(&self, cell: &str, separator: &str) -> bool {
+    pub(crate) fn has_ticks(&self, cell: &str, separator: &str) -> bool {
         match separator {
             ";" => cell.ends_with(';'),
             "," => self.platform == Platform::Qualtrics && cell.split(',').skip(1).any(|name| !name.starts_with(' ')),
@@ -67,7 +67,7 @@ impl Form {
         }
     }
 
-    pub fn is_written_in(&self, column: usize) -> bool {
+    pub(crate) fn is_written_in(&self, column: usize) -> bool {
         self.written_in.values().any(|marker| marker.column.0 == column)
     }
 }

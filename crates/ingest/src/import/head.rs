@@ -33,7 +33,7 @@ pub(crate) struct Row {
 }
 
 impl Row {
-    pub fn filled(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn filled(&self) -> impl Iterator<Item = &str> {
         self.cells.iter().map(String::as_str).filter(|cell| !cell.is_empty())
     }
 }
@@ -92,7 +92,7 @@ pub(crate) fn encoding(name: &str) -> Result<Encoding, Error> {
 
 impl Head {
     /// Reads the start of a file. `delimiter` and `header` are found unless they are given.
-    pub fn open(
+    pub(crate) fn open(
         path: &InputPath,
         wanted: &Wanted,
         delimiter: Option<u8>,
@@ -146,7 +146,7 @@ impl Head {
     }
 
     /// Takes these `lines` for the header, or finds it.
-    pub fn set_header(&mut self, lines: Option<&RangeInclusive<u64>>) {
+    pub(crate) fn set_header(&mut self, lines: Option<&RangeInclusive<u64>>) {
         let above = lines.map_or(0, |lines| usize::try_from(*lines.end()).unwrap_or(usize::MAX));
         let mut rows: Vec<Row> =
             parse_rows(&self.text, self.opening.delimiter).take(above.saturating_add(SAMPLE_ROWS)).collect();
@@ -175,18 +175,18 @@ impl Head {
     }
 
     /// Returns `true` if the file consists of `label: figure` lines.
-    pub fn has_labelled_lines(&self) -> bool {
+    pub(crate) fn has_labelled_lines(&self) -> bool {
         self.opening.delimiter == b':'
     }
 
     /// Returns the first and last line of the header.
-    pub fn header_lines(&self) -> Option<(u64, u64)> {
+    pub(crate) fn header_lines(&self) -> Option<(u64, u64)> {
         Some((self.header.first()?.line, self.header.last()?.line))
     }
 
     /// Returns the header of each column. Of several rows, it is the lowest filled cell, after the one above it if it
     /// would be ambiguous.
-    pub fn headers(&self) -> Vec<String> {
+    pub(crate) fn headers(&self) -> Vec<String> {
         let cell = |row: &Row, column: usize| row.cells.get(column).filter(|cell| !cell.is_empty()).cloned();
         let lowest: Vec<String> = (0..self.width)
             .map(|column| self.header.iter().rev().find_map(|row| cell(row, column)).unwrap_or_default())
@@ -204,7 +204,7 @@ impl Head {
     }
 
     /// Opens the whole text, without a byte order mark.
-    pub fn stream(&self) -> Result<Opened, Error> {
+    pub(crate) fn stream(&self) -> Result<Opened, Error> {
         let Opened { mut text, read_as, stamp } = self.path.stream_to_count(&self.name, &self.opening)?;
         let mut start = Vec::new();
         (&mut text)
@@ -216,7 +216,7 @@ impl Head {
     }
 
     /// Returns `true` if the text is XML, HTML or JSON rather than a table.
-    pub fn is_markup(&self) -> bool {
+    pub(crate) fn is_markup(&self) -> bool {
         match self.text.trim_ascii_start().split_first() {
             Some((b'<', rest)) => {
                 rest.starts_with(b"?") || rest.starts_with(b"!") || memchr::memmem::find(rest, b"</").is_some()
@@ -227,7 +227,7 @@ impl Head {
     }
 
     /// Returns the file and a line, as a question names them.
-    pub fn at(&self, line: u64) -> String {
+    pub(crate) fn at(&self, line: u64) -> String {
         format!("{}:{line}", self.name)
     }
 }

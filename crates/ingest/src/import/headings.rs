@@ -35,7 +35,7 @@ fn tokens(text: &str) -> Vec<Range<usize>> {
 
 impl Numbered {
     /// Finds a number beside a word for a rank or a choice, alone in brackets, or an ordinal by itself.
-    pub fn parse(header: &str) -> Option<Self> {
+    pub(super) fn parse(header: &str) -> Option<Self> {
         let tokens = tokens(header);
         let word = |at: usize| tokens.get(at).map_or("", |token| &header[token.clone()]);
         let at_token = |at: usize| {

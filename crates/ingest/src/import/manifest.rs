@@ -53,7 +53,7 @@ pub(crate) fn sentence(message: &Message) -> Spanned<Name> {
 
 impl Draft {
     /// Drafts an election with these contests, and no sources yet. `file` names it, unless it has a kind and a day.
-    pub fn new(request: &Request, contests: &[Contest], file: &str, is_inferred: bool) -> Result<Self, Message> {
+    pub(crate) fn new(request: &Request, contests: &[Contest], file: &str, is_inferred: bool) -> Result<Self, Message> {
         let choices = &request.choices;
         let stand_in =
             if choices.kind == Kind::KurultaiList { Date::constant(2026, 7, 1) } else { Date::constant(2000, 1, 1) };
@@ -100,7 +100,7 @@ impl Draft {
     }
 
     /// Makes the result repeat an assumption, as a sentence.
-    pub fn assume(&mut self, assumption: &Message) {
+    pub(crate) fn assume(&mut self, assumption: &Message) {
         let sentence = sentence(assumption);
         if self.format.assumption.iter().all(|known| known.text.get_ref().0 != sentence.get_ref().0) {
             self.format.assumption.push(AssumptionFormat { text: sentence });
@@ -112,12 +112,12 @@ impl Draft {
     }
 
     /// Returns the text to count. A result has its digest, so unless a setting is open it is the one that is stored.
-    pub fn counted_toml(&self) -> String {
+    pub(crate) fn counted_toml(&self) -> String {
         if self.open.is_empty() { self.to_toml() } else { self.format.to_toml() }
     }
 
     /// Returns the text of `election.toml`, in which the stand-ins of open settings are comments.
-    pub fn to_toml(&self) -> String {
+    pub(crate) fn to_toml(&self) -> String {
         let line = |line: &str| match line {
             _ if line.starts_with("date = ") && self.open.contains(&Open::Date) => {
                 "# date = YYYY-MM-DD  # OPEN: the day of voting\n".to_owned()

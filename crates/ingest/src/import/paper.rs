@@ -54,7 +54,7 @@ pub(crate) fn is_mixed_case(name: &str) -> bool {
 }
 
 impl<'r> Paper<'r> {
-    pub fn new(request: &'r Request<'r>) -> Self {
+    pub(crate) fn new(request: &'r Request<'r>) -> Self {
         let codes = request.paper.iter().rev().filter_map(|line| Some((key(line.code.as_ref()?), line)));
         let lines: FxHashMap<_, _> =
             codes.clone().chain(request.paper.iter().rev().map(|line| (key(&line.name), line))).collect();
@@ -67,21 +67,21 @@ impl<'r> Paper<'r> {
         Self { request, local_codes: local.collect(), look_alikes, lines }
     }
 
-    pub fn has_local_codes(&self) -> bool {
+    pub(crate) fn has_local_codes(&self) -> bool {
         !self.local_codes.is_empty()
     }
 
     /// Returns the line that has a code in one constituency.
-    pub fn local_code(&self, code: &str, constituency: &str) -> Option<&'r Candidate> {
+    pub(crate) fn local_code(&self, code: &str, constituency: &str) -> Option<&'r Candidate> {
         self.local_codes.get(&[key(code), key(constituency)]).copied()
     }
 
-    pub fn is_given(&self) -> bool {
+    pub(crate) fn is_given(&self) -> bool {
         !self.lines.is_empty()
     }
 
     /// Returns the line that has this name or code, after `--same`.
-    pub fn line(&self, name: &str) -> Option<&'r Candidate> {
+    pub(crate) fn line(&self, name: &str) -> Option<&'r Candidate> {
         let name = self.is_given().then(|| self.renamed(name).unwrap_or(name))?;
         // A code may have been saved as a decimal number.
         let by_code = || self.lines.get(&key(name.strip_suffix(".0")?));
@@ -89,7 +89,7 @@ impl<'r> Paper<'r> {
     }
 
     /// Returns the name that `--same` gives to a spelling.
-    pub fn renamed(&self, spelling: &str) -> Option<&'r str> {
+    pub(crate) fn renamed(&self, spelling: &str) -> Option<&'r str> {
         let same = &self.request.reading.same;
         let exact = same.iter().find(|(written, _)| written == spelling);
         let is_alike = |(written, name): &&(String, String)| {
@@ -98,16 +98,16 @@ impl<'r> Paper<'r> {
         exact.or_else(|| same.iter().find(is_alike)).map(|(_, name)| name.as_str())
     }
 
-    pub fn is_invalid(&self, label: &str) -> bool {
+    pub(crate) fn is_invalid(&self, label: &str) -> bool {
         self.request.reading.invalid.iter().any(|word| word.to_lowercase() == label.to_lowercase())
     }
 
-    pub fn is_others(&self, name: &str) -> bool {
+    pub(crate) fn is_others(&self, name: &str) -> bool {
         self.request.others.iter().any(|others| key(others) == key(name))
     }
 
     /// Returns what `label` stands for on a ballot, or else in a table of totals.
-    pub fn meaning(&self, label: &str, is_ballot: bool) -> Meaning {
+    pub(crate) fn meaning(&self, label: &str, is_ballot: bool) -> Meaning {
         let renamed = self.renamed(label);
         let name = renamed.unwrap_or(label);
         if self.is_invalid(label) || self.is_invalid(name) {

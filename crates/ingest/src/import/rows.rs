@@ -14,21 +14,21 @@ pub(crate) struct Column {
 
 impl Column {
     /// Creates a column with the same value in all `rows`.
-    pub fn constant(value: String, rows: usize) -> Self {
+    pub(crate) fn constant(value: String, rows: usize) -> Self {
         Self { codes: vec![u32::from(!value.is_empty()); rows], values: vec![String::new(), value] }
     }
 
-    pub fn code(&self, row: usize) -> usize {
+    pub(crate) fn code(&self, row: usize) -> usize {
         self.codes[row] as usize
     }
 
-    pub fn cell(&self, row: usize) -> &str {
+    pub(crate) fn cell(&self, row: usize) -> &str {
         &self.values[self.code(row)]
     }
 
     /// Returns the column whose cells are the filled cells of both, with `/` between them.
     #[must_use]
-    pub fn joined(&self, other: &Self) -> Self {
+    pub(crate) fn joined(&self, other: &Self) -> Self {
         let mut known: FxHashMap<(u32, u32), u32> = [((0, 0), 0)].into_iter().collect();
         let mut values = vec![String::new()];
         let code = |(left, right): (&u32, &u32)| {
@@ -63,7 +63,7 @@ pub(crate) struct Rows {
 
 impl Rows {
     /// Takes the rows from line `first` on, with `width` columns.
-    pub fn new(coded: &CodedRows, first: u64, width: usize) -> Self {
+    pub(crate) fn new(coded: &CodedRows, first: u64, width: usize) -> Self {
         let mut rows = Self::default();
         let mut recoded: Vec<Vec<u32>> = Vec::new();
         for column in 0..width {
@@ -99,11 +99,11 @@ impl Rows {
         rows
     }
 
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.counts.len()
     }
 
-    pub fn cell(&self, row: usize, column: usize) -> &str {
+    pub(crate) fn cell(&self, row: usize, column: usize) -> &str {
         self.columns[column].cell(row)
     }
 }

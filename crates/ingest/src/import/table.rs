@@ -90,7 +90,7 @@ pub(crate) struct Table {
 
 impl Table {
     /// Creates a table with the rows of the sample.
-    pub fn new(head: Head) -> Result<Self, Error> {
+    pub(crate) fn new(head: Head) -> Result<Self, Error> {
         let headers: Vec<String> = head.headers().into_iter().chain(["file", "folder"].map(str::to_owned)).collect();
         let mut table = Self {
             stored_name: super::files::file_name(&head.path),
@@ -124,13 +124,13 @@ impl Table {
         Ok(table)
     }
 
-    pub fn parse(&self, text: impl Read + Send) -> Result<CodedRows, Error> {
+    pub(crate) fn parse(&self, text: impl Read + Send) -> Result<CodedRows, Error> {
         CodedRows::read(text, self.head.opening.delimiter, |block| Cow::Borrowed(block))
             .map_err(|error| explain(&self.head.name, error))
     }
 
     /// Reads all rows, and returns them for the engine unless the sample had them already.
-    pub fn read_all(&mut self) -> Result<Option<Arc<CodedFile>>, Error> {
+    pub(crate) fn read_all(&mut self) -> Result<Option<Arc<CodedFile>>, Error> {
         if self.head.is_whole {
             return Ok(None);
         }
@@ -141,7 +141,7 @@ impl Table {
     }
 
     /// Replaces the rows. All count that are filled and are not the header again.
-    pub fn set_rows(&mut self, rows: Rows) {
+    pub(crate) fn set_rows(&mut self, rows: Rows) {
         self.rows = rows;
         self.name_rows();
         let width = self.width();
@@ -156,7 +156,7 @@ impl Table {
     }
 
     /// Fills the columns of the file's name and folder.
-    pub fn name_rows(&mut self) {
+    pub(crate) fn name_rows(&mut self) {
         let sheet =
             self.head.opening.sheet.as_ref().filter(|_| self.is_one_of_sheets).map(|sheet| sheet.trim().to_owned());
         let name = sheet.or_else(|| FileCell::NAME.of(&self.stored_name).ok()).unwrap_or_default();
@@ -165,12 +165,12 @@ impl Table {
         self.rows.columns.extend([name, folder].map(|value| Column::constant(value, self.rows.counts.len())));
     }
 
-    pub fn update_counted(&mut self) {
+    pub(crate) fn update_counted(&mut self) {
         self.counted = (0..self.kinds.len()).filter(|row| self.kinds[*row] == RowKind::Counted).collect();
     }
 
     /// Gives the counted rows whose cell in `column` `matches` another kind, and notes those cells for the engine.
-    pub fn exclude(&mut self, column: usize, kind: RowKind, matches: impl Fn(&str) -> bool) {
+    pub(crate) fn exclude(&mut self, column: usize, kind: RowKind, matches: impl Fn(&str) -> bool) {
         let cells = &self.rows.columns[column];
         let matching: Vec<bool> = cells.values.iter().map(|value| matches(value)).collect();
         if !matching.contains(&true) {
@@ -190,7 +190,7 @@ impl Table {
     }
 
     /// Returns `true` if `--only` or `--skip` leaves out a row that has `cell` in `column`.
-    pub fn leaves_out(&self, column: usize, cell: &str) -> bool {
+    pub(crate) fn leaves_out(&self, column: usize, cell: &str) -> bool {
         let filters =
             |is_only| self.filters.iter().filter(move |(at, filter)| *at == column && filter.is_only == is_only);
         let matches = |is_only| filters(is_only).any(|(_, filter)| filter.matches(cell));
@@ -198,7 +198,7 @@ impl Table {
     }
 
     /// Leaves out the rows that `--only` and `--skip` name, and marks repeated headers for the engine.
-    pub fn apply_filters(&mut self) {
+    pub(crate) fn apply_filters(&mut self) {
         for Marker { column, equals } in self.not_ballots.clone() {
             self.exclude(column.0, RowKind::LeftOut, |cell| cell == equals);
         }
@@ -222,41 +222,41 @@ impl Table {
     }
 
     /// Returns the number of columns in the file. It is also the index of the column of the file's name.
-    pub fn width(&self) -> usize {
+    pub(crate) fn width(&self) -> usize {
         self.head.width
     }
 
     /// Returns the columns with this role.
-    pub fn columns(&self, role: Role) -> Vec<usize> {
+    pub(crate) fn columns(&self, role: Role) -> Vec<usize> {
         (0..self.roles.len()).filter(|column| self.roles[*column] == Some(role)).collect()
     }
 
     /// Returns the first column with this role.
-    pub fn column(&self, role: Role) -> Option<usize> {
+    pub(crate) fn column(&self, role: Role) -> Option<usize> {
         self.roles.iter().position(|own| *own == Some(role))
     }
 
-    pub fn has(&self, role: Role) -> bool {
+    pub(crate) fn has(&self, role: Role) -> bool {
         self.column(role).is_some()
     }
 
     /// Returns the columns whose role is `wanted`.
-    pub fn columns_where(&self, wanted: impl Fn(Role) -> bool) -> Vec<usize> {
+    pub(crate) fn columns_where(&self, wanted: impl Fn(Role) -> bool) -> Vec<usize> {
         (0..self.roles.len()).filter(|column| self.roles[*column].is_some_and(&wanted)).collect()
     }
 
     /// Returns the columns of the file that have no role.
-    pub fn open_columns(&self) -> Vec<usize> {
+    pub(crate) fn open_columns(&self) -> Vec<usize> {
         (0..self.width()).filter(|column| self.roles[*column].is_none()).collect()
     }
 
     /// Gives a column a role that nobody stated.
-    pub fn infer(&mut self, column: usize, role: Role) {
+    pub(crate) fn infer(&mut self, column: usize, role: Role) {
         (self.roles[column], self.is_inferred[column]) = (Some(role), true);
     }
 
     /// Returns the distinct cells of the counted rows, the empty one too, in the order of the file.
-    pub fn values(&self, column: usize) -> Vec<Value<'_>> {
+    pub(crate) fn values(&self, column: usize) -> Vec<Value<'_>> {
         if let Some(values) = self.reduced.get(&column) {
             return values.clone();
         }
@@ -268,43 +268,43 @@ impl Table {
     }
 
     /// Like [`values`](Self::values), without empty cells and dashes.
-    pub fn filled(&self, column: usize) -> Vec<Value<'_>> {
+    pub(crate) fn filled(&self, column: usize) -> Vec<Value<'_>> {
         let mut values = self.values(column);
         values.retain(|value| !is_nothing(&value.text));
         values
     }
 
     /// Returns `true` if at least half of a column's filled cells satisfy `test`, and there is one.
-    pub fn mostly(&self, column: usize, test: impl Fn(&str) -> bool) -> bool {
+    pub(crate) fn mostly(&self, column: usize, test: impl Fn(&str) -> bool) -> bool {
         let (fitting, others): (Vec<_>, Vec<_>) = self.filled(column).into_iter().partition(|value| test(&value.text));
         let rows = |values: &[Value]| values.iter().map(|value| value.rows).sum::<u64>();
         !fitting.is_empty() && rows(&fitting) >= rows(&others)
     }
 
-    pub fn has_numbers(&self, column: usize) -> bool {
+    pub(crate) fn has_numbers(&self, column: usize) -> bool {
         self.mostly(column, is_numeric)
     }
 
     /// Returns the figure in a cell.
-    pub fn figure(&self, row: usize, column: usize) -> Option<u64> {
+    pub(crate) fn figure(&self, row: usize, column: usize) -> Option<u64> {
         self.numbers.whole_number(self.rows.cell(row, column).as_bytes())
     }
 
     /// Returns `true` if counted rows that agree in `cause` always agree in `effect`.
-    pub fn determines(&self, cause: &Column, effect: &Column) -> bool {
+    pub(crate) fn determines(&self, cause: &Column, effect: &Column) -> bool {
         let mut effects = vec![None; cause.values.len()];
         self.counted.iter().all(|row| *effects[cause.code(*row)].get_or_insert(effect.code(*row)) == effect.code(*row))
     }
 
     /// Returns the cells of `columns` as one column, joined by `/`.
-    pub fn joined(&self, columns: &[usize]) -> Cow<'_, Column> {
+    pub(crate) fn joined(&self, columns: &[usize]) -> Cow<'_, Column> {
         let mut columns = columns.iter().map(|column| &self.rows.columns[*column]);
         let Some(first) = columns.next() else { return Cow::Owned(Column::constant(String::new(), self.rows.len())) };
         columns.fold(Cow::Borrowed(first), |all, next| Cow::Owned(all.joined(next)))
     }
 
     /// Returns a column as a message names it.
-    pub fn label(&self, column: usize) -> Message {
+    pub(crate) fn label(&self, column: usize) -> Message {
         match &self.headers[column] {
             header if header.is_empty() => say!("column {}", column + 1),
             header => say!("“{header}”"),
@@ -312,7 +312,7 @@ impl Table {
     }
 
     /// Returns a column as an option names it: by its header if that is short and unambiguous.
-    pub fn reference(&self, column: usize) -> String {
+    pub(crate) fn reference(&self, column: usize) -> String {
         let header = &self.headers[column];
         let is_plain = header.contains(char::is_alphabetic)
             && header.chars().count() <= 30
@@ -326,7 +326,7 @@ impl Table {
     }
 
     /// Returns the option `--column ROLE=COLUMNS`.
-    pub fn column_option(&self, role: Role, columns: &[usize]) -> Argument {
+    pub(crate) fn column_option(&self, role: Role, columns: &[usize]) -> Argument {
         let run = |run: &[usize]| match run {
             [first, .., last] => format!("{}-{}", first + 1, last + 1),
             _ => self.reference(run[0]),
@@ -337,12 +337,12 @@ impl Table {
     }
 
     /// Returns the option that leaves out the rows with `value` in `column`.
-    pub fn skip_option(&self, column: usize, value: &str) -> Argument {
+    pub(crate) fn skip_option(&self, column: usize, value: &str) -> Argument {
         RowFilter::skip(&self.reference(column), value).option()
     }
 
     /// Returns the option that leaves out the whole table.
-    pub fn skip_table(&self) -> Argument {
+    pub(crate) fn skip_table(&self) -> Argument {
         match &self.head.opening.sheet {
             Some(sheet) => RowFilter::skip("sheet", sheet).option(),
             None => RowFilter::skip("file", &super::files::file_name(&self.head.path)).option(),
@@ -350,13 +350,13 @@ impl Table {
     }
 
     /// Returns the file and line of the header.
-    pub fn header_place(&self) -> String {
+    pub(crate) fn header_place(&self) -> String {
         let lines = self.head.header_lines().filter(|_| !self.is_turned);
         lines.map_or_else(|| self.head.name.clone(), |(_, line)| self.head.at(line))
     }
 
     /// Returns the file and line of a row.
-    pub fn place(&self, row: usize) -> String {
+    pub(crate) fn place(&self, row: usize) -> String {
         match self.rows.lines.get(row) {
             Some(_) if self.is_turned => self.head.name.clone(),
             Some(line) => self.head.at(*line),
@@ -371,7 +371,7 @@ impl Table {
     }
 
     /// Returns the file and line of the first row whose cell in `column` satisfies `test`.
-    pub fn place_of(&self, column: usize, test: impl Fn(&str) -> bool + Sync) -> String {
+    pub(crate) fn place_of(&self, column: usize, test: impl Fn(&str) -> bool + Sync) -> String {
         if self.reduced.contains_key(&column) {
             return self.find(|record| test(&clean(record.get(column).unwrap_or_default())));
         }
@@ -386,7 +386,7 @@ impl Table {
     }
 
     /// Passes each row below the header and its line to `visit`, on all threads. Returns a state for each block of rows.
-    pub fn scan<T: Default + Send>(&self, visit: impl Fn(&mut T, &Record, u64) + Sync) -> Result<Vec<T>, Error> {
+    pub(crate) fn scan<T: Default + Send>(&self, visit: impl Fn(&mut T, &Record, u64) + Sync) -> Result<Vec<T>, Error> {
         let (Head { name, path, opening, data, .. }, failure) = (&self.head, Mutex::new(None));
         let opened = path.stream(name, opening)?;
         opened.stamp.forgo();

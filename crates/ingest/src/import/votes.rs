@@ -31,7 +31,7 @@ pub(crate) struct Vote {
 
 impl Vote {
     /// Reads the vote in the columns of `question`.
-    pub fn new(table: &Table, title: String, question: Question) -> Self {
+    pub(crate) fn new(table: &Table, title: String, question: Question) -> Self {
         let columns: Vec<usize> = question.columns.iter().map(|column| column.0).collect();
         let (mut labels, mut known) = (question.candidates.clone(), FxHashMap::default());
         let mut label = |name: &str| {
@@ -74,18 +74,18 @@ impl Vote {
     }
 
     /// Returns the index of each label in a row, with its figure. The figure is `None` if its cell is empty.
-    pub fn entries(&self, row: usize) -> impl Iterator<Item = (usize, Option<u64>)> {
+    pub(crate) fn entries(&self, row: usize) -> impl Iterator<Item = (usize, Option<u64>)> {
         let entries = self.cells.iter().flat_map(move |(column, by_code)| &by_code[column.code(row)]);
         entries.map(move |(label, figure)| (*label, self.factors[row].map(|factor| factor.saturating_mul(*figure))))
     }
 
     /// Returns the columns that hold the vote.
-    pub fn columns(&self) -> Vec<usize> {
+    pub(crate) fn columns(&self) -> Vec<usize> {
         self.question.columns.iter().map(|column| column.0).collect()
     }
 
     /// Returns the column that has a label: the one that it heads, or else the first of the vote.
-    pub fn column_of(&self, label: usize) -> usize {
+    pub(crate) fn column_of(&self, label: usize) -> usize {
         self.question.columns[if label < self.question.candidates.len() { label } else { 0 }].0
     }
 }

@@ -471,7 +471,7 @@ fn locate_station(scope: &Scope, contest: usize, ballot: usize, name: &str) -> R
 }
 
 /// Converts an error of the ballot scanner into this crate's error type.
-pub fn cannot_count(error: saylau_sources::ballots::Error) -> Error {
+pub(crate) fn cannot_count(error: saylau_sources::ballots::Error) -> Error {
     let help = say!("try again when the file is no longer being written");
     match error {
         saylau_sources::ballots::Error::Read { input, source } => explain(&input, source),

@@ -330,7 +330,7 @@ fn rejection_finding(
 
 /// Returns the reason to reject a row whose cell is not a valid count: it uses another number format, is too large, or
 /// is not a number.
-pub fn not_a_number(column: usize, cell: &[u8]) -> Reason {
+pub(crate) fn not_a_number(column: usize, cell: &[u8]) -> Reason {
     let digits = !cell.is_empty() && cell.iter().all(u8::is_ascii_digit);
     if let Some(setting) = Numbers::setting_for(cell) {
         return Reason::at(Code::VotesWrittenOtherwise, column).text("cell", text(cell)).text("setting", setting);

@@ -24,7 +24,7 @@ pub(crate) fn plain(path: &InputPath) -> Again {
 
 /// Collects the digest and encoding of a file that is decompressed or decoded while the scanner reads it.
 #[derive(Default)]
-pub struct Unpacked(Mutex<Option<(Stamp, Option<ReadAs>)>>);
+pub(crate) struct Unpacked(Mutex<Option<(Stamp, Option<ReadAs>)>>);
 
 impl Unpacked {
     /// Returns a function that opens the file, and a handle that receives its digest if `digests` asks for one. `name`
@@ -51,7 +51,7 @@ impl Unpacked {
     }
 
     /// Returns the file's digest, length and encoding, or `None` if it was not read to the end.
-    pub fn file(&self) -> Option<ReadFile> {
+    pub(crate) fn file(&self) -> Option<ReadFile> {
         let found = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let (stamp, read_as) = found.as_ref()?;
         let digest = stamp.take()?;

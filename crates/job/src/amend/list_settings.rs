@@ -131,7 +131,7 @@ impl ElectionText {
 pub fn with_settings_of(toml: &str, loaded: &Loaded) -> Result<String, ImportError> {
     let mut text = ElectionText::parse(toml)?;
     text.append(&section(|manifest| {
-        manifest.law = law_format(loaded.election.named_edition(), loaded.election.quorum())
+        manifest.law = law_format(loaded.election.named_edition(), loaded.election.quorum());
     }))?;
     for contest in &loaded.election.contests {
         text.add_list_settings(&contest.id, &contest.lists);

@@ -40,7 +40,7 @@ fn heading(answer: &Answer, verdict: Option<Verdict>, words: &Words) -> String {
 }
 
 /// The lawful time in words.
-pub fn time(answer: &Answer, words: &Words) -> String {
+pub(super) fn time(answer: &Answer, words: &Words) -> String {
     let Some(range) = answer.allowed.filter(|_| answer.not_applicable.is_none()) else {
         let key = if answer.not_applicable.is_some() { "calendar-not-applicable" } else { "calendar-unknown" };
         return words.plain(key);

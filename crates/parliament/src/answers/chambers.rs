@@ -340,7 +340,7 @@ fn event(name: &str, words: &Words) -> String {
 
 /// Formats a day in words, with the time if it is known.
 pub fn moment(when: When, language: Language) -> String {
-    wording::moment(when.date, when.hour.map(|hour| hour.time()), language)
+    wording::moment(when.date, when.hour.map(jiff::civil::DateTime::time), language)
 }
 
 fn put(text: &mut String, indent: usize, line: &str) {

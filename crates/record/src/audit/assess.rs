@@ -84,6 +84,10 @@ pub enum Because {
 }
 
 /// Assesses what was found. Nothing found yet gives the stations to begin with.
+///
+/// # Errors
+///
+/// Returns an error if a sum overflows.
 pub fn assess(frame: &Frame, seed: &Seed, limit: Ratio, found: &Found) -> Result<Assessment, Overflow> {
     let of = |draws, risk, conclusion, last| {
         Ok(Assessment { draws, risk, conclusion, stations: in_order(frame, seed, last) })

@@ -19,11 +19,19 @@ pub struct Compared {
 
 impl Compared {
     /// By how much a station with these ballots overstates the comparison if it truly has `found`; less than zero where it understates it.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a sum overflows.
     pub fn overstated(&self, reported: &[u64], found: &[u64]) -> Result<i128, Overflow> {
         weigh(&self.weights, reported)?.checked_sub(weigh(&self.weights, found)?).ok_or(Overflow)
     }
 
     /// The error bound of a station: the largest part of the lead that it can overstate if it has at most `most` ballots, in billionths.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a sum overflows.
     pub fn bound(&self, reported: &[u64], most: u64) -> Result<u128, Overflow> {
         let worst =
             self.weights.iter().copied().min().unwrap_or(0).min(0).checked_mul(i128::from(most)).ok_or(Overflow)?;
@@ -35,6 +43,10 @@ impl Compared {
 }
 
 /// The sum of some ballots, each by the weight of its class.
+///
+/// # Errors
+///
+/// Returns an error if a sum overflows.
 pub fn weigh(weights: &[i128], ballots: &[u64]) -> Result<i128, Overflow> {
     weights.iter().zip(ballots).try_fold(0_i128, |sum, (weight, ballots)| {
         weight.checked_mul(i128::from(*ballots)).and_then(|part| sum.checked_add(part)).ok_or(Overflow)
@@ -45,6 +57,10 @@ pub fn weigh(weights: &[i128], ballots: &[u64]) -> Result<i128, Overflow> {
 ///
 /// `bound` is in billionths; `errors` has for each comparison what the station overstates, and the comparison's lead. Nothing where an error is as large
 /// as the bound: then no further draw can confirm the outcome.
+///
+/// # Errors
+///
+/// Returns an error if a sum overflows.
 pub fn left(bound: u128, errors: &[(i128, i128)]) -> Result<Option<(u128, u128)>, Overflow> {
     let mut least = (1_u128, 1_u128);
     for (overstated, lead) in errors {

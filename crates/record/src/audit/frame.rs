@@ -144,6 +144,10 @@ impl From<Overflow> for Refusal {
 
 impl Frame {
     /// The stations of a result and what they have to confirm. `counts` are the rows of its `results.csv`.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a sample cannot confirm the outcome; see [`Refusal`].
     pub fn new(record: &Record, counts: &[ContestCount], scope: &Scope) -> Result<Self, Refusal> {
         let contests = contests(record, scope)?;
         let (mut found, mut of_contests) = (Vec::new(), Vec::new());
@@ -230,6 +234,10 @@ impl Frame {
     }
 
     /// For each comparison that a row is in, what it overstates if its ballots truly are `found`, and the comparison's lead.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a sum overflows.
     pub fn errors(&self, row: usize, found: &[u64]) -> Result<Vec<(i128, i128)>, Overflow> {
         let row = &self.rows[row];
         let error = |place: &usize| {
@@ -261,13 +269,13 @@ fn asserted(record: &Record, contest: &Id, scope: &Scope) -> Result<Vec<Assertio
     if record.provisional {
         return Err(Refusal::Provisional);
     }
-    if record.election.contest(contest).is_some_and(|contest| contest.has_national_threshold()) {
+    if record.election.contest(contest).is_some_and(saylau_tally::election::Contest::has_national_threshold) {
         return Err(Refusal::NationalThreshold(contest.clone()));
     }
     let edition = record.edition.law();
     let edition = edition.ok_or_else(|| Refusal::Edition(record.edition.name.clone()))?;
     let wanted = (contest, scope.constituency.as_ref());
-    let found = assertions(&record.election, &record.sums, &record.results, &edition, wanted);
+    let found = assertions(&record.election, &record.sums, &record.results, edition, wanted);
     let found = found.map_err(|reason| Refusal::NoAssertions { contest: contest.clone(), reason })?;
     if found.is_empty() { Err(Refusal::nothing(contest, scope)) } else { Ok(found) }
 }
@@ -310,6 +318,10 @@ fn classes(count: &Count) -> Result<Vec<u64>, Overflow> {
 }
 
 /// All ballots of a station.
+///
+/// # Errors
+///
+/// Returns an error if a sum overflows.
 pub fn sum(classes: &[u64]) -> Result<u64, Overflow> {
     classes.iter().try_fold(0_u64, |sum, ballots| sum.checked_add(*ballots)).ok_or(Overflow)
 }

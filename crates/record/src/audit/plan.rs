@@ -36,6 +36,10 @@ pub struct Plan {
 
 impl Plan {
     /// What confirms the outcome of these stations at a risk limit.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a sum overflows.
     pub fn new(frame: &Frame, limit: Ratio) -> Result<Self, Overflow> {
         let draws = Risk::whole().draws(limit, clean(frame.total), MOST_DRAWS);
         let (mut stations, mut in_them, mut all_ballots) = (0_u128, 0_u128, 0_u64);
@@ -77,6 +81,10 @@ fn missed(weight: u128, total: u128, draws: u64) -> Result<u128, Overflow> {
 }
 
 /// The comparison that makes an audit dear: the one that gives most of the error bounds.
+///
+/// # Errors
+///
+/// Returns an error if a sum overflows.
 pub fn dearest(frame: &Frame) -> Result<Option<&Assertion>, Overflow> {
     let mut sums: BTreeMap<(&Id, &Id, &Change), (u128, usize)> = BTreeMap::new();
     for station in &frame.stations {

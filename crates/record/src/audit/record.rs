@@ -123,6 +123,10 @@ pub struct Audit {
 
 impl Audit {
     /// Assesses a filled sheet; nothing filled in gives the stations to begin with.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the result cannot be audited or the sheet is invalid.
     pub fn new(audited: &Audited, terms: &Terms, sheet: Option<&[u8]>) -> Result<Self, Refusal> {
         let Terms { scope, risk_limit, seed } = terms;
         let frame = Frame::new(&audited.record, &audited.counts, scope)?;
@@ -180,6 +184,10 @@ impl AuditRecord {
     }
 
     /// The record as it stands in `audit.json`.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a number is too large for a record.
     pub fn to_bytes(&self) -> Result<Vec<u8>, Error> {
         canonical::to_bytes(self, FILE)
     }

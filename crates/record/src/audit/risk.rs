@@ -89,6 +89,10 @@ impl fmt::Display for Risk {
 }
 
 /// A risk limit as people write it: `5%`, `2.5%`.
+///
+/// # Errors
+///
+/// Returns an error if `text` is not such a limit.
 pub fn limit(text: &str) -> Result<Ratio, &'static str> {
     let parse = || {
         let digits = text.strip_suffix('%')?.trim_end();

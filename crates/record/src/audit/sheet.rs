@@ -109,6 +109,10 @@ impl<'a> Columns<'a> {
 }
 
 /// The sheet of these rows, with what was found in them so far.
+///
+/// # Errors
+///
+/// Returns an error if the rows cannot be written as CSV.
 pub fn write(frame: &Frame, election: &Election, rows: &[usize], found: &Found) -> Result<Vec<u8>, SheetError> {
     let columns = Columns::of(frame, election);
     let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(Vec::new());
@@ -132,6 +136,10 @@ pub fn write(frame: &Frame, election: &Election, rows: &[usize], found: &Found) 
 }
 
 /// What a filled sheet says was found. Rows without any figure are of stations that are not counted yet.
+///
+/// # Errors
+///
+/// Returns an error if a column is missing, or a row has an invalid station or figure.
 pub fn read(bytes: &[u8], frame: &Frame, election: &Election) -> Result<Found, SheetError> {
     let columns = Columns::of(frame, election);
     // Spreadsheets of many countries write semicolons between cells.

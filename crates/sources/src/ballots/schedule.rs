@@ -15,7 +15,7 @@ use super::source::{RawBlock, Source, StreamError};
 const DIGEST_BATCH_SIZE: usize = 2;
 
 /// An input that is ready to be read.
-pub struct OpenedInput {
+pub(super) struct OpenedInput {
     pub name: String,
     pub bytes: Source,
     pub reader: BlockReader,

@@ -75,7 +75,7 @@ pub(super) struct Parsed {
 }
 
 impl Parsed {
-    pub fn new(text: &[u8], delimiter: u8) -> io::Result<Self> {
+    pub(super) fn new(text: &[u8], delimiter: u8) -> io::Result<Self> {
         let mut block = Self { bytes: text.len(), is_damaged: std::str::from_utf8(text).is_err(), ..Self::default() };
         let (mut records, mut record) = (Records::new(text, delimiter, 1), Record::default());
         let mut last = RowPlace::default();
@@ -118,7 +118,7 @@ impl Parsed {
     }
 
     /// Translates the codes to those of the table's `dictionaries`. The table has come to `before`.
-    pub fn into_block(self, dictionaries: &mut Vec<Dictionary>, before: RowPlace) -> Block {
+    pub(super) fn into_block(self, dictionaries: &mut Vec<Dictionary>, before: RowPlace) -> Block {
         dictionaries.resize_with(dictionaries.len().max(self.columns.len()), Dictionary::default);
         let columns = self.columns.into_iter().zip(dictionaries).map(|((own, codes), all)| {
             let in_table: Vec<u32> = (0..).take(own.count()).map(|code| all.code(own.cell(code))).collect();

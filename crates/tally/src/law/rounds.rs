@@ -233,7 +233,7 @@ impl SecondRoundRule {
 }
 
 /// The first round of the same constituency.
-pub struct PreviousRound<'a> {
+pub(super) struct PreviousRound<'a> {
     /// The ballot paper and sums of the first round.
     pub(super) tally: ConstituencyCount<'a>,
     /// The determination of the first round.

@@ -27,7 +27,7 @@ fn seats(form: &Typed, number: usize) -> Option<u64> {
 }
 
 /// The name and the part of the commission, and who of its members are the secretary and the deputy chair.
-pub fn signatories(form: &Typed) -> Signatories {
+pub(super) fn signatories(form: &Typed) -> Signatories {
     let field = |name| form.get(name).trim().to_owned();
     Signatories {
         commission: field("commission-name"),
@@ -57,7 +57,7 @@ fn new_station(cells: Vec<String>) -> NewStation {
 }
 
 /// The election that a form describes.
-pub fn election(form: &Typed, words: &Words) -> Result<Beginning, Failed> {
+pub(super) fn election(form: &Typed, words: &Words) -> Result<Beginning, Failed> {
     let date: Date = form.get("date").parse().map_err(|_| Refusal::Impossible(form.get("date").to_owned()))?;
     let title = form.get("title").trim().to_owned();
     let contest = |number: usize| {
@@ -92,7 +92,7 @@ pub fn election(form: &Typed, words: &Words) -> Result<Beginning, Failed> {
 }
 
 /// What cannot be so in the pasted lists, by the lines that the person sees.
-pub fn mistakes(form: &Typed, words: &Words) -> Vec<String> {
+pub(super) fn mistakes(form: &Typed, words: &Words) -> Vec<String> {
     let mut mistakes = Vec::new();
     let (mut constituencies, mut whole) = (BTreeSet::new(), false);
     for number in CONTESTS {
@@ -165,7 +165,7 @@ fn of_stations(text: &str, known: &BTreeSet<&str>, place: impl Fn(&str) -> bool,
 }
 
 /// Stations that may be none: lines of totals, and headings.
-pub fn odd(stations: &[Station], words: &Words) -> Vec<String> {
+pub(super) fn odd(stations: &[Station], words: &Words) -> Vec<String> {
     let voters = |station: &Station| station.on_list.unwrap_or(0);
     let all: u64 = stations.iter().map(voters).sum();
     let has_digits = |station: &&Station| station.id.as_str().bytes().any(|byte| byte.is_ascii_digit());
@@ -183,7 +183,7 @@ pub fn odd(stations: &[Station], words: &Words) -> Vec<String> {
 }
 
 /// Stations that come onto the register of an evening under way; what cannot be so in them.
-pub fn more_stations(
+pub(super) fn more_stations(
     text: &str,
     election: &Election,
     there: &[Station],
@@ -211,7 +211,7 @@ pub fn more_stations(
 }
 
 /// The people that a form names, the chair first.
-pub fn people(form: &Typed) -> Vec<Person> {
+pub(super) fn people(form: &Typed) -> Vec<Person> {
     let typists = form.get("typists").lines().map(|name| (name, Role::Typist));
     let all = [(form.get("chair"), Role::Chair), (form.get("secretary"), Role::Secretary)].into_iter().chain(typists);
     let named = all.filter(|(name, _)| !name.trim().is_empty()).enumerate();
@@ -219,7 +219,7 @@ pub fn people(form: &Typed) -> Vec<Person> {
 }
 
 /// The next person at the desk, after so many others.
-pub fn person(others: usize, name: &str, role: Role) -> Option<Person> {
+pub(super) fn person(others: usize, name: &str, role: Role) -> Option<Person> {
     let id = if others == 0 { CHAIR.to_owned() } else { (others + 1).to_string() };
     Some(Person { id: Id::new(id).ok()?, name: name.trim().to_owned(), role })
 }

@@ -43,7 +43,7 @@ fn admitted(desk: &mut Desk, sent: Form, form: &Typed, who: &Person) -> Result<(
 }
 
 /// Does what a form asks for.
-pub fn done(desk: &mut Desk, asked: &Asked, sent: Form, who: &Person, words: &Words) -> Result<Answer, Failed> {
+pub(super) fn done(desk: &mut Desk, asked: &Asked, sent: Form, who: &Person, words: &Words) -> Result<Answer, Failed> {
     let form = &asked.form;
     admitted(desk, sent, form, who)?;
     let reason = || form.get("reason").trim().to_owned();

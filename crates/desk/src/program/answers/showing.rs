@@ -29,7 +29,7 @@ use crate::route::Page;
 const SANDBOX: &str = "sandbox allow-scripts allow-downloads allow-modals allow-popups";
 
 /// A page, for whoever may look at it.
-pub fn page(screen: &Screen, page: Page, told: Option<Told>) -> Result<Answer, Failed> {
+pub(super) fn page(screen: &Screen, page: Page, told: Option<Told>) -> Result<Answer, Failed> {
     let evening = &screen.desk.evening;
     if evening.definition().is_none() {
         return begin(screen, told, Vec::new());
@@ -96,12 +96,12 @@ fn nothing(screen: &Screen) -> Answer {
 }
 
 /// Whether the folder holds an election that nobody typed here.
-pub fn is_made_by_hand(desk: &Desk) -> Result<bool, Failed> {
+pub(super) fn is_made_by_hand(desk: &Desk) -> Result<bool, Failed> {
     Ok(folder::holds_election(&desk.folder) && desk.store.beginning()?.is_none())
 }
 
 /// The form of the beginning with what was typed into it, now or when the evening was begun with it.
-pub fn begin(screen: &Screen, told: Option<Told>, mistakes: Vec<String>) -> Result<Answer, Failed> {
+pub(super) fn begin(screen: &Screen, told: Option<Told>, mistakes: Vec<String>) -> Result<Answer, Failed> {
     let desk = screen.desk;
     let mut typed = Typed(screen.fields.0.clone());
     if !typed.has("title") && desk.evening.definition().is_some() {
@@ -117,7 +117,7 @@ pub fn begin(screen: &Screen, told: Option<Told>, mistakes: Vec<String>) -> Resu
 }
 
 /// The register during the evening, with what cannot be so in stations that were typed.
-pub fn stations(screen: &Screen, told: Option<Told>, mistakes: Vec<String>) -> Result<Answer, Failed> {
+pub(super) fn stations(screen: &Screen, told: Option<Told>, mistakes: Vec<String>) -> Result<Answer, Failed> {
     let (typed, request) = (screen.fields.get("stations"), numbered()?);
     let page = Stations::of(framed(screen, told), &screen.desk.evening, typed, mistakes, request);
     Ok(Answer::of(200, HTML, page.render()?))
@@ -176,7 +176,7 @@ fn typing(screen: &Screen, told: Option<Told>) -> Result<Answer, Failed> {
 }
 
 /// The form of a sheet with what was typed before.
-pub fn form(screen: &Screen, sheet: &SheetId, before: Before, told: Option<Told>) -> Result<Answer, Failed> {
+pub(super) fn form(screen: &Screen, sheet: &SheetId, before: Before, told: Option<Told>) -> Result<Answer, Failed> {
     // A refused form keeps its number: if its answer was lost, it still counts once.
     let request = match screen.fields.get("request") {
         "" => new_secret()?,
@@ -198,7 +198,7 @@ fn kept(screen: &Screen, sheet: &SheetId) -> Result<Typed, Failed> {
 }
 
 /// The fields that hold lines of a paper.
-pub fn typed_lines(typed: &Typed) -> Vec<(String, String)> {
+pub(super) fn typed_lines(typed: &Typed) -> Vec<(String, String)> {
     typed.0.iter().filter(|(name, _)| name.starts_with(LINE)).cloned().collect()
 }
 
@@ -209,7 +209,7 @@ fn numbered() -> Result<impl Fn() -> String, Failed> {
 }
 
 /// The end of the evening, with what `saylau certify` said.
-pub fn close(screen: &Screen, told: Option<Told>, stops: Vec<Stop>) -> Result<Answer, Failed> {
+pub(super) fn close(screen: &Screen, told: Option<Told>, stops: Vec<Stop>) -> Result<Answer, Failed> {
     let desk = screen.desk;
     let (count, warnings) = desk.count_with_warnings(screen.words);
     let result = (stops, desk.written());
@@ -224,7 +224,7 @@ pub fn close(screen: &Screen, told: Option<Told>, stops: Vec<Stop>) -> Result<An
 }
 
 /// The corrections; `asks` is what a new one would make doubtful.
-pub fn correct(screen: &Screen, told: Option<Told>, asks: (String, String)) -> Result<Answer, Failed> {
+pub(super) fn correct(screen: &Screen, told: Option<Told>, asks: (String, String)) -> Result<Answer, Failed> {
     let definition = screen.desk.evening.definition().ok_or(Refusal::NotBegun)?;
     let asked = screen.fields.get("station");
     let contest = match (screen.fields.get("contest"), definition.election.contests.first()) {
