@@ -169,17 +169,17 @@ mod system {
 mod system {
     use super::{File, Path, io};
 
-    pub fn create(_: &Path, _: &Path) -> io::Result<File> {
+    pub(super) fn create(_: &Path, _: &Path) -> io::Result<File> {
         Err(io::ErrorKind::Unsupported.into())
     }
 
-    pub fn write(_: &File, _: u64, _: &[u8]) -> io::Result<()> {
+    pub(super) fn write(_: &File, _: u64, _: &[u8]) -> io::Result<()> {
         Err(io::ErrorKind::Unsupported.into())
     }
 
-    pub fn start_writeback(_: &File) {}
+    pub(super) fn start_writeback(_: &File) {}
 
-    pub fn link(_: &File, _: &Path) -> io::Result<()> {
+    pub(super) fn link(_: &File, _: &Path) -> io::Result<()> {
         Err(io::ErrorKind::Unsupported.into())
     }
 }
