@@ -219,6 +219,16 @@ test("a status column is settled by a click, and the answer can be taken back", 
   assert.equal(await page.has("#save-result"), false);
 });
 
+test("giving a column the role Status still asks about cancelled ballots", async () => {
+  await page.add(file("box.csv", BOX.replace("status", "remark")));
+  await page.fill(PRESIDENT);
+  await page.set("#role-0-3", "status");
+  await page.awaits(".question");
+  assert.equal(await page.has("#save-result"), false);
+  await answer("--skip remark=cancelled");
+  assert.deepEqual(await votes(), ["Ash 2", "Beech 1"]);
+});
+
 test("the menu above a column, and the answer to a loose end, count again", async () => {
   const rows = Array.from({ length: 100 }, (_, at) => `${at + 1},${at % 5 < 3 ? "Ash" : "Elm"},${"ab"[at % 2]}\n`);
   await page.add(file("the box.csv", `ballot,choice,batch\n${rows.join("")}`));

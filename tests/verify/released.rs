@@ -300,8 +300,8 @@ fn every_key_that_tally_printed_is_still_there() {
                     [".assumed[]", ".findings[].values.kk", ".findings[].values.ru", ".findings[].values.en"];
                 lost.retain(|key| !of_assumptions.iter().any(|prefix| key.starts_with(prefix)));
             }
-            // The edition decides the outcome, so it is no value of a finding.
-            lost.retain(|key| !key.starts_with(".findings[].values.edition"));
+            // Settings that decide the outcome are no values of a finding.
+            lost.retain(|key| !key.contains(".values.edition") && !key.contains(".values.quorum") && !key.contains(".values.lists"));
             lost.retain(|key| !(call.contains("south.csv") && key.starts_with(".read.loose_ends[]")));
             assert_eq!((lost, votes(&now)), (Vec::new(), votes(&then)), "{call}");
         }

@@ -2,7 +2,8 @@
 
 use saylau_sources::row_rules::Numbers;
 use saylau_sources::values::formats;
-pub use saylau_sources::values::{day_part, days, figure};
+pub(crate) use saylau_sources::values::day_part;
+pub use saylau_sources::values::{days, figure};
 
 use super::words;
 
