@@ -190,7 +190,7 @@ for (const [kind, expected] of [["majilis", "seats"], ["senate", "elected"]]) {
     run(`saylau example ${kind}`);
     await page.click(`#example-${kind}`);
     await clickOn("#confirm-paper");
-    assert.equal(await page.has(".fate [value=out]"), kind !== "majilis");
+    assert.ok(await page.has(".fate [value=out]"));
     const { outcomes } = await sameAsTheCommand();
     assert.ok([expected, "runoff"].every(wanted => outcomes.some(outcome => outcome.kind === wanted)));
   });
@@ -199,8 +199,8 @@ for (const [kind, expected] of [["majilis", "seats"], ["senate", "elected"]]) {
 test("a workbook of totals", async () => {
   await page.add(fixture("inputs/a-workbook/protocols.xlsx", "protocols.xlsx"));
   await page.fill(PRESIDENT);
-  await answer("--date 2004-09-19");
-  assert.equal(await page.value("document.querySelector('#field-date').value"), "2004-09-19");
+  assert.match(await page.text(".question p"), /dated “2004-09-19”/);
+  await page.fill({ date: "2004-09-19" });
   assert.ok(await page.has(".scroll option[value=option][selected]") && await page.has(".scroll tbody td"));
   assert.deepEqual(await votes(), ["a 540", "b 300", "c 160"]);
   await sameAsTheCommand();
@@ -210,7 +210,7 @@ test("a status column is settled by a click, and the answer can be taken back", 
   await page.add(file("box.csv", BOX));
   await page.fill(PRESIDENT);
   assert.equal(await page.has("#save-result"), false);
-  assert.equal(await page.text(".scroll tbody tr:nth-child(2)"), "2Beechcancelled");
+  assert.equal(await page.text(".scroll tbody tr:nth-child(2)"), "3 2Beechcancelled");
   await answer("--skip status=cancelled");
   assert.deepEqual(await votes(), ["Ash 2", "Beech 1"]);
   assert.match((await sameAsTheCommand()).outcomes[0].elected[0], /ash/i);
@@ -223,18 +223,17 @@ test("giving a column the role Status still asks about cancelled ballots", async
   await page.add(file("box.csv", BOX.replace("status", "remark")));
   await page.fill(PRESIDENT);
   await page.set("#role-0-3", "status");
-  await page.awaits(".question");
+  await page.idle();
   assert.equal(await page.has("#save-result"), false);
   await answer("--skip remark=cancelled");
   assert.deepEqual(await votes(), ["Ash 2", "Beech 1"]);
 });
 
-test("the menu above a column, and the answer to a loose end, count again", async () => {
+test("the menu above a column counts again", async () => {
   const rows = Array.from({ length: 100 }, (_, at) => `${at + 1},${at % 5 < 3 ? "Ash" : "Elm"},${"ab"[at % 2]}\n`);
   await page.add(file("the box.csv", `ballot,choice,batch\n${rows.join("")}`));
   await page.fill(PRESIDENT);
-  await answer("--column none=3");
-  assert.ok(await page.has(".choices li"));
+  assert.match(await cards(), /the column “batch” is not used/);
   await page.set("#role-0-3", "station");
   const { command, written } = await sameAsTheCommand();
   assert.match(command, /^saylau certify 'the box.csv' .* 1999-01-10 --column station=batch --out/);
@@ -250,6 +249,8 @@ for (const [shape, text] of Object.entries({
   test(`the ballot paper of ${shape} is set right by its menus, confirmed, and held to control figures`, async () => {
     await page.add(file("votes.csv", `${text.join("\n")}\n`));
     await page.fill(PRESIDENT);
+    if (shape === "rows") await answer("--missing zero");
+    await answer("--same Никто=Никто");
     assert.match(await page.text("#basis"), /Names were not checked.*Totals were not checked/);
     await sayOf("Петренко", "spoilt");
     await sayOf("Петренко", "out");
@@ -296,6 +297,7 @@ test("“Yes, the runoff” takes the file that is there, and a cell is correcte
   file("both/b.csv", "station,candidate,votes\n1,Ash,400\n1,Elm,310\n2,Ash,215\n2,Elm,260\n");
   await page.add(join(work, "both"));
   await page.fill(PRESIDENT);
+  await page.set(".question select", "both/b.csv");
   await page.set(".question input[type=date]", "1999-01-24");
   await answer("--second-round");
   await page.click(cell(1, 2, 3));
@@ -330,11 +332,12 @@ test("what was said of the first round does not touch other columns of a runoff 
   assert.deepEqual(await votes(), ["Ash 600", "Elm 500", "Fir 205", "Ash 635", "Elm 640"]);
 });
 
-test("“Yes, the runoff” finds its file of ballots", async () => {
+test("a file of ballots is made the runoff by its menu", async () => {
   await page.add(fixture("examples/president/second.csv", "second.csv"), fixture("examples/president/ballots.csv", "ballots.csv"));
   await page.fill(PRESIDENT);
-  await page.set(".question input[type=date]", "1999-01-24");
-  await answer("--second-round");
+  assert.equal(await page.has("#save-result"), false);
+  await page.set("#use-0", "second-round");
+  await page.fill({ "second-date": "1999-01-24" });
   assert.match((await sameAsTheCommand()).outcomes[1].elected[0], /berikova/i);
 });
 
@@ -389,8 +392,8 @@ for (const [language, kind, areas, figures, expected] of [
 test("electors that the law asks for are taken from a column, and a row that stands twice is left out", async () => {
   await page.add(file("senate.csv", "region,A1,candidate,votes\nAkmola,150,Ash,61\nAkmola,150,Elm,27\nAktobe,210,Oak,83\nAktobe,210,Fir,44\n"));
   await page.fill({ kind: "senate", date: "1999-09-17" });
-  await page.set(".question select", "A1");
-  await answer("--column on_list");
+  assert.match(await page.text(".question p"), /“A1” has figures, and no role/);
+  await page.set("#role-0-2", "on_list");
   assert.deepEqual((await sameAsTheCommand()).outcomes.flatMap(({ elected }) => elected), ["Ash", "Oak"]);
   await page.begin();
   await page.add(file("twice.csv", "station,Ash,Elm\n1,50,30\n2,41,75\n2,75,41\n3,20,22\n"));
@@ -427,14 +430,14 @@ test("required fields are marked, and a result is offered without scrolling", as
   await eventually(async () => !await page.value(isInSight), "the bar to go");
 });
 
-test("a button names the column that it counts", async () => {
+test("a column of votes that an option does not name is still counted", async () => {
   await page.add(file("protocols.csv", "station,Ash,Elm,Против всех\n1,50,40,30\n2,45,44,20\n"));
   await page.fill({ ...PRESIDENT, date: "2005-12-04" });
   await page.click("#more summary");
   await page.set("#option-name", "");
   await page.set("#option-value", "--column option=2-3");
   await clickOn("#option-apply");
-  assert.equal(await page.text("[data-code=columns-may-be-votes] .answer"), "Count “Против всех”");
+  assert.deepEqual(await votes(), ["Ash 95", "Elm 84", "Против всех 50"]);
 });
 
 test("districts certify their parts, and their signed results add up", async () => {
@@ -449,7 +452,9 @@ test("districts certify their parts, and their signed results add up", async () 
     await page.add(file("votes.csv", `station,registered,invalid,Ash,Elm\n${rows}\n`), file("members.csv", `name,role,key\n${member}\n`));
     await page.set("#use-1", "commission");
     await page.fill({ ...PRESIDENT, part });
-    cpSync((await sameAsTheCommand()).result.folder, join(work, part), { recursive: true });
+    const { result, written } = await sameAsTheCommand();
+    cpSync(result.folder, join(work, part), { recursive: true });
+    cpSync(written.replace(/result$/, "election"), join(work, `${part}-election`), { recursive: true });
     assert.match(await page.text("#headline"), /only a part/);
   }
   run("saylau sign North --key aigul");
@@ -474,7 +479,7 @@ test("districts certify their parts, and their signed results add up", async () 
   assert.ok(await page.has("#verdict.verified"));
 
   file("recount.csv", "date,author,reason,station,figure,old,new\n1999-01-12,Chair,Recount,4,Ash,20,25\n");
-  run("saylau certify votes-South-election --corrections recount.csv --key bolat --out again");
+  run("saylau certify South-election --corrections recount.csv --key bolat --out again");
   cpSync(election.folder, join(work, "nation"), { recursive: true });
   await page.begin();
   await page.add(join(work, "nation"), join(work, "again"));
@@ -549,7 +554,7 @@ test("other lists, seats by district, a national threshold and a coalition's own
 });
 
 test("a rule of one's own, a spelling set right, a provisional count, and two names drawn at once", async () => {
-  await page.add(file("board.csv", "candidate,votes\nAsh,47\nOak,3\nElm,47\nPine,5\nFir,47\n"));
+  await page.add(file("board.csv", "station,candidate,votes\n1,Ash,27\n1,Oak,3\n1,Elm,20\n1,Fir,22\n2,Ash,20\n2,Elm,27\n2,Pine,5\n2,Fir,25\n"));
   await page.fill({ kind: "custom", rule: "plurality", seats: "2", date: "2024-06-09" });
   await page.set("#option-name", "same");
   await page.set("#option-left", "Pine");

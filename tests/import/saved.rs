@@ -193,3 +193,11 @@ fn key_may_have_any_comment_but_must_be_on_its_curve() {
     folder.ends("certify out-election --out=again", 2, "is damaged");
     folder.and("chair.pub", key('I')).ends(&line, 2, "not an OpenSSH public key");
 }
+
+#[test]
+fn files_with_the_same_stations_may_be_two_rounds() {
+    let folder = Folder::with("a.csv", "station,Ash,Elm,Fir\n1,40,35,25\n").and("b.csv", "station,Ash,Elm\n1,44,56\n");
+    let line = "tally a.csv b.csv --kind=president --date=1999-01-10";
+    folder.ends(line, 2, "--second-round FILE --second-date DAY");
+    folder.ends(&format!("{line} --second-round=b.csv --second-date=1999-01-24"), 0, "Read a.csv, b.csv: ");
+}

@@ -301,7 +301,9 @@ fn every_key_that_tally_printed_is_still_there() {
                 lost.retain(|key| !of_assumptions.iter().any(|prefix| key.starts_with(prefix)));
             }
             // Settings that decide the outcome are no values of a finding.
-            lost.retain(|key| !key.contains(".values.edition") && !key.contains(".values.quorum") && !key.contains(".values.lists"));
+            lost.retain(|key| {
+                !key.contains(".values.edition") && !key.contains(".values.quorum") && !key.contains(".values.lists")
+            });
             lost.retain(|key| !(call.contains("south.csv") && key.starts_with(".read.loose_ends[]")));
             assert_eq!((lost, votes(&now)), (Vec::new(), votes(&then)), "{call}");
         }

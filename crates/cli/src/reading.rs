@@ -1,5 +1,6 @@
 //! Formats how input files were interpreted, and questions about them, as text and as JSON.
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::path::PathBuf;
 
@@ -31,6 +32,9 @@ pub(crate) fn detailed_lines(reading: &Reading, language: Language) -> Vec<Strin
 
 /// Returns a one-sentence summary such as "Read ballots.csv: 500 ballots from 4 polling stations."
 pub(crate) fn input_summary(files: &[PathBuf], reading: &Reading, record: &Record, language: Language) -> String {
+    // The file of a runoff may also be among those of the first round.
+    let mut seen = BTreeSet::new();
+    let files: Vec<&PathBuf> = files.iter().filter(|file| seen.insert(*file)).collect();
     let count = files.len();
     let files = match files.iter().map(|file| file.display().to_string()).collect::<Vec<_>>() {
         names if count <= MAX_NAMED_FILES => Message::same(names.join(", ")),

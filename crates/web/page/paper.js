@@ -43,6 +43,9 @@ function leavingOut(name, tables) {
   return [...new Map(all.map(setting => [setting.join(), setting])).values()];
 }
 
+/** Whether an answer confirms a name or takes it off the ballot paper. @param {Choice} choice @param {string} name */
+const isAbout = (choice, name) => fateOf(choice)?.name === name || choice.options.some(([option, value]) => option === "same" && value === `${name}=${name}`);
+
 /** @param {string} name @param {string} is @param {Table[]} tables */
 function giveFate(name, is, tables) {
   const against = state.reply?.reading?.papers.flatMap(optionsOf).find(({ role }) => role === "against-all")?.name.en ?? words().headers.against;
@@ -51,7 +54,7 @@ function giveFate(name, is, tables) {
   /** @param {string} one @returns {Setting[]} */
   const said = one => is === "candidate" ? [] : is === "spoilt" ? [["invalid", one]] : is === "out" ? leavingOut(one, tables)
     : [["same", `${one}=${is === "against-all" ? against : is.slice(1)}`]];
-  reread(names.map(one => ({ options: said(one), fate: { name: one, is } })), choice => names.some(one => one === fateOf(choice)?.name));
+  reread(names.map(one => ({ options: said(one), fate: { name: one, is } })), choice => names.some(one => isAbout(choice, one)));
 }
 
 /** @param {string} is */

@@ -1,5 +1,6 @@
 //! Checks that the tables of a contest hold different votes of one kind, and that a ballot has one choice.
 
+use saylau_tally::Rule;
 use std::collections::BTreeMap;
 use std::hash::{BuildHasher, Hash, Hasher};
 
@@ -178,6 +179,9 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
     }
     let is_stated = |table: &Table| table.roles[table.width()..].iter().any(Option::is_some);
     let has_places = |part: &Part| part.station.iter().any(|column| *column < part.table.width());
+    let has_runoffs = matches!(contest.kind, Kind::President | Kind::MajilisConstituency | Kind::Senate)
+        || request.choices.rule == Some(Rule::Majority);
+    let may_lack_runoff = has_runoffs && !contest.is_runoff && request.second_round.is_empty();
     let mut ask = |earlier: &Part, later: &Part, text: Message, meaning: Message| {
         let skipped = [later, earlier]
             .map(|part| Answer::new([part.table.skip_table()], say!("leave out {}", part.table.head.name)));
@@ -185,7 +189,10 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
         let apart = (contest.kind == Kind::Custom || contest.kind == Kind::Referendum)
             .then(|| Answer::new([Argument::new("column", "contest=file")], say!("each is a vote of its own")));
         let added = Answer::new([Argument::new("column", "station=file")], say!("each is a station; add them up"));
-        let answers = skipped.into_iter().chain(apart);
+        let runoff = [Argument::placeholder("second-round", "FILE"), Argument::placeholder("second-date", "DAY")];
+        let runoff = (may_lack_runoff && later.table.head.path != earlier.table.head.path)
+            .then(|| Answer::new(runoff, say!("one of them is the runoff")));
+        let answers = skipped.into_iter().chain(apart).chain(runoff);
         if meaning == Message::default() {
             asker.ask(
                 Check::PartsOverlap,

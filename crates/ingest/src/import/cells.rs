@@ -1,8 +1,8 @@
 //! Figures, marks and days in cells.
 
 use saylau_sources::row_rules::Numbers;
-use saylau_sources::values::formats;
 pub(crate) use saylau_sources::values::day_part;
+use saylau_sources::values::formats;
 pub use saylau_sources::values::{days, figure};
 
 use super::words;
