@@ -201,3 +201,10 @@ fn files_with_the_same_stations_may_be_two_rounds() {
     folder.ends(line, 2, "--second-round FILE --second-date DAY");
     folder.ends(&format!("{line} --second-round=b.csv --second-date=1999-01-24"), 0, "Read a.csv, b.csv: ");
 }
+
+#[test]
+fn renamed_column_is_against_all_beside_a_given_paper() {
+    let folder = Folder::with("a.csv", "station,Ash,Elm,Nobody\n1,400,300,11\n");
+    let line = "tally a.csv --kind=president --date=1999-01-10 --candidates=Ash,Elm --same=Nobody=against-all";
+    folder.ends(line, 0, "356 votes were needed");
+}

@@ -276,8 +276,10 @@ fn votes(printed: &Value) -> BTreeSet<BTreeSet<String>> {
 
 #[test]
 fn every_key_that_tally_printed_is_still_there() {
+    // `bench` writes beside its inputs.
+    let copy = released();
     for (release, lines) in [("a50d1edf", 10), ("54a2a695", 11), ("b5242833", 9), ("4bcaa01f", 7), ("32fabe17", 4)] {
-        let folder = fixtures().join("released").join(release).join("json");
+        let folder = copy.path().join(release).join("json");
         let calls = fs::read_to_string(folder.join("calls.txt")).unwrap();
         assert_eq!(calls.lines().count(), lines);
         for (call, printed) in calls.lines().map(|line| line.split_once(" > ").unwrap()) {

@@ -572,6 +572,7 @@ impl Export {
             header: None,
             shape: Some(Shape::Ballots),
             is_turned: false,
+            is_runoff: false,
             columns: self.surveys[0].sums.members.iter().enumerate().map(column).collect(),
             rows: Vec::new(),
         }

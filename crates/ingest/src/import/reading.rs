@@ -55,6 +55,8 @@ pub struct TableReading {
     pub shape: Option<Shape>,
     /// Whether the rows shown are the columns of the file.
     pub is_turned: bool,
+    /// Whether the files were given as those of the runoff.
+    pub is_runoff: bool,
     /// The columns.
     pub columns: Vec<ColumnReading>,
     /// The first rows of the first file, and its last uncounted ones.
@@ -93,7 +95,7 @@ impl Reading {
         let mut reading = Self::default();
         for table in tables {
             let has_same_columns = |known: &&mut TableReading| {
-                known.shape == table.shape
+                (known.shape, known.is_runoff) == (table.shape, table.is_runoff)
                     && known.columns.iter().map(|column| (&column.header, column.role)).eq(table
                         .headers
                         .iter()
@@ -237,6 +239,7 @@ impl TableReading {
             header: head.header_lines(),
             shape: table.shape,
             is_turned: table.is_turned,
+            is_runoff: table.is_runoff,
             columns: (0..table.width()).map(column).collect(),
             rows,
         }

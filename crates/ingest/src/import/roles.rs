@@ -158,7 +158,8 @@ fn by_answers(table: &mut Table) {
 /// Finds the columns that a line of the ballot paper heads.
 fn by_names(table: &mut Table, request: &Request, paper: &Paper) {
     let open = table.open_columns();
-    let roles: Vec<OptionRole> = open.iter().map(|column| words::option_role(&table.headers[*column])).collect();
+    let role = |header: &str| words::option_role(paper.renamed(header).filter(|_| paper.is_given()).unwrap_or(header));
+    let roles: Vec<OptionRole> = open.iter().map(|column| role(&table.headers[*column])).collect();
     // `No` also heads the numbers of rows, which come first.
     let answer = |wanted| open.iter().zip(&roles).rfind(|(_, role)| **role == wanted).map(|(column, _)| *column);
     let answers = answer(OptionRole::Yes).zip(answer(OptionRole::No)).filter(|_| !table.has(Role::Option));
