@@ -171,6 +171,15 @@ fn layout(table: &Table) -> (Option<Shape>, Vec<Role>) {
     (table.shape, roles)
 }
 
+/// Returns the answer that one of the files is the runoff, if the contest may have one and none is given.
+fn runoff_answer(contest: &Contest, request: &Request) -> Option<Answer> {
+    let has_runoffs = matches!(contest.kind, Kind::President | Kind::MajilisConstituency | Kind::Senate)
+        || request.choices.rule == Some(Rule::Majority);
+    let options = [Argument::placeholder("second-round", "FILE"), Argument::placeholder("second-date", "DAY")];
+    (has_runoffs && !contest.is_runoff && request.second_round.is_empty())
+        .then(|| Answer::new(options, say!("one of them is the runoff")))
+}
+
 /// Asks about tables that may hold the same votes again, or other votes.
 fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
     let parts: Vec<&Part> = contest.parts.iter().filter(|part| !part.is_spoilt).collect();
@@ -179,9 +188,6 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
     }
     let is_stated = |table: &Table| table.roles[table.width()..].iter().any(Option::is_some);
     let has_places = |part: &Part| part.station.iter().any(|column| *column < part.table.width());
-    let has_runoffs = matches!(contest.kind, Kind::President | Kind::MajilisConstituency | Kind::Senate)
-        || request.choices.rule == Some(Rule::Majority);
-    let may_lack_runoff = has_runoffs && !contest.is_runoff && request.second_round.is_empty();
     let mut ask = |earlier: &Part, later: &Part, text: Message, meaning: Message| {
         let skipped = [later, earlier]
             .map(|part| Answer::new([part.table.skip_table()], say!("leave out {}", part.table.head.name)));
@@ -189,9 +195,7 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
         let apart = (contest.kind == Kind::Custom || contest.kind == Kind::Referendum)
             .then(|| Answer::new([Argument::new("column", "contest=file")], say!("each is a vote of its own")));
         let added = Answer::new([Argument::new("column", "station=file")], say!("each is a station; add them up"));
-        let runoff = [Argument::placeholder("second-round", "FILE"), Argument::placeholder("second-date", "DAY")];
-        let runoff = (may_lack_runoff && later.table.head.path != earlier.table.head.path)
-            .then(|| Answer::new(runoff, say!("one of them is the runoff")));
+        let runoff = runoff_answer(contest, request).filter(|_| later.table.head.path != earlier.table.head.path);
         let answers = skipped.into_iter().chain(apart).chain(runoff);
         if meaning == Message::default() {
             asker.ask(
@@ -257,9 +261,8 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
                 let other = *by_station.entry(key(station)).or_insert(part);
                 (!std::ptr::eq(other.table, table)).then(|| (station.to_owned(), other))
             };
-            if let Some((station, other)) =
-                distinct(part, &stations).into_iter().filter_map(repeated).collect::<Vec<_>>().into_iter().next()
-            {
+            let shared: Vec<_> = distinct(part, &stations).into_iter().filter_map(repeated).collect();
+            if let Some((station, other)) = shared.into_iter().next() {
                 ask(
                     other,
                     part,
