@@ -208,3 +208,20 @@ fn renamed_column_is_against_all_beside_a_given_paper() {
     let line = "tally a.csv --kind=president --date=1999-01-10 --candidates=Ash,Elm --same=Nobody=against-all";
     folder.ends(line, 0, "356 votes were needed");
 }
+
+#[test]
+fn line_break_in_a_cell_does_not_change_which_rows_count() {
+    let ballots = "choice,status\nAsh,cast\nAsh,cast\nElm,cast\nElm,\"was\nvoid\"\nElm,\"was\nvoid\"\n";
+    let totals = "station,status,Ash,Elm\n1,cast,20,10\n2,\"was\nvoid\",5,40\n";
+    for text in [ballots, totals] {
+        Folder::with("a.csv", text).ends(&format!("tally a.csv {PLURALITY} --only=status=cast"), 0, "Ash is elected");
+    }
+    let contests = "contest,choice\n\"Mayor\n(north)\",Ash\nClerk,Oak\n";
+    Folder::with("a.csv", contests).ends(&format!("tally a.csv {PLURALITY}"), 0, "Ash");
+}
+
+#[test]
+fn votes_with_units_are_asked_about() {
+    let folder = Folder::with("a.csv", "party,winner_votes\nAsh,48 票\nElm,40 票\nAsh,7 票\n");
+    folder.ends("tally a.csv", 2, "may hold votes");
+}

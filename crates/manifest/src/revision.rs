@@ -25,6 +25,8 @@ pub struct ElectionFlags {
     pub asks_about_reading: bool,
     /// Text boxes and values under merged cells are not cell content.
     pub ignores_unseen_content: bool,
+    /// Rules that select or skip rows take a line break in a cell for a space, as the importer does.
+    pub joins_lines: bool,
     /// Neighbouring stations with equal protocols are reported at any number of stations.
     pub compares_neighbours: bool,
 }
@@ -42,6 +44,7 @@ impl ElectionFlags {
             warns_of_cut_line: revision == 2,
             asks_about_reading: revision >= 3,
             ignores_unseen_content: revision >= 3,
+            joins_lines: revision >= 3,
             compares_neighbours: revision >= 3,
         }
     }

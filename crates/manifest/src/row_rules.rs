@@ -59,6 +59,9 @@ fn skip_rule(file: &ElectionFile, rule: Spanned<SkipFormat>) -> Result<SkipRule,
     let SkipFormat { column, equals, starts_with, empty } = rule.into_inner();
     let texts = |texts: OneOrMany<String>| texts.0.into_iter().map(|text| text.into_inner().trim().to_owned());
     let fits = match (equals, starts_with, empty) {
+        (Some(equals), None, None) if file.premises().flags.joins_lines => {
+            Fits::EqualsInOneLine(texts(equals).collect())
+        }
         (Some(equals), None, None) => Fits::Equals(texts(equals).collect()),
         (None, Some(starts), None) => Fits::StartsWith(texts(starts).collect()),
         (None, None, Some(true)) => Fits::Empty,
@@ -68,7 +71,8 @@ fn skip_rule(file: &ElectionFile, rule: Spanned<SkipFormat>) -> Result<SkipRule,
                 .help(say!("write several rules for several ways to tell such rows")));
         }
     };
-    if matches!(&fits, Fits::Equals(texts) | Fits::StartsWith(texts) if texts.iter().any(String::is_empty)) {
+    if matches!(&fits, Fits::Equals(texts) | Fits::EqualsInOneLine(texts) | Fits::StartsWith(texts) if texts.iter().any(String::is_empty))
+    {
         return Err(file
             .complain(span, say!("an empty text would skip every row"))
             .help(say!("use `empty = true` for an empty cell")));

@@ -79,6 +79,8 @@ pub struct SkipRule {
 pub enum Fits {
     /// One of these texts.
     Equals(Vec<String>),
+    /// One of these texts, if each line break is taken for a space.
+    EqualsInOneLine(Vec<String>),
     /// A text that begins with one of these.
     StartsWith(Vec<String>),
     /// Nothing, or not there.
@@ -90,6 +92,11 @@ impl Fits {
     pub fn fits(&self, cell: &[u8]) -> bool {
         match self {
             Self::Equals(texts) => texts.iter().any(|text| text.as_bytes() == cell),
+            Self::EqualsInOneLine(texts) => {
+                let cell = crate::sheet::text(cell);
+                let joined = crate::sheet::one_line(cell);
+                texts.iter().any(|text| text == cell || text == joined.trim())
+            }
             Self::StartsWith(texts) => texts.iter().any(|text| cell.starts_with(text.as_bytes())),
             Self::Empty => cell.is_empty(),
         }

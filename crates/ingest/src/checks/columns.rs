@@ -414,7 +414,8 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
 fn has_odd_figures(table: &Table, column: usize) -> bool {
     let is_odd =
         |cell: &str| cell.starts_with(|first: char| first.is_numeric() || first == '#') && days(cell).is_empty();
-    !table.has_numbers(column) && !is_descriptive(table, column) && table.mostly(column, is_odd)
+    let may_be_votes = words::has(&table.headers[column], "votes") && table.shape == Some(Shape::Ballots);
+    !table.has_numbers(column) && (may_be_votes || !is_descriptive(table, column)) && table.mostly(column, is_odd)
 }
 
 /// Returns how to count an unused column whose header or place suggests votes, whatever the pattern of its cells.

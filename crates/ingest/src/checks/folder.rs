@@ -201,7 +201,9 @@ fn select_rows(table: &mut Table, sources: &[&SourceSettings]) {
     for rule in &source.rules.skip {
         let Some(column) = find(table, rule.column.get_ref()) else { continue };
         match &rule.fits {
-            Fits::Equals(cells) => table.filters.extend(cells.iter().map(|cell| (column, RowFilter::skip("", cell)))),
+            Fits::Equals(cells) | Fits::EqualsInOneLine(cells) => {
+                table.filters.extend(cells.iter().map(|cell| (column, RowFilter::skip("", cell))));
+            }
             Fits::Empty => table.filters.push((column, RowFilter::skip("", ""))),
             Fits::StartsWith(starts) => {
                 table.roles[column] = table.roles[column].or(Some(Role::None));

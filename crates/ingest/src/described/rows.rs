@@ -268,13 +268,15 @@ impl<'a> TableReader<'a> {
         if let Some(strict) = self.strict {
             return strict.process_row(self, row, place).unwrap_or_else(RowOutcome::Rejected);
         }
-        let Context { settings, source, .. } = *self.given;
+        let Context { file, settings, source, .. } = *self.given;
+        let joins_lines = file.premises().flags.joins_lines;
         let Self { columns, texts, name, figures, .. } = self;
         if row.malformed.is_some() && source.ballots.flags.tolerates_unused_cells && has_used_cells(row, columns.width)
         {
             row.malformed = None;
         }
-        let matches_any = |rules: &[(usize, Vec<String>)]| rules.iter().any(|rule| matches_rule(rule, row));
+        let matches_any =
+            |rules: &[(usize, Vec<String>)]| rules.iter().any(|rule| matches_rule(rule, row, joins_lines));
         let is_dropped = matches_any(&columns.drop);
         let is_total = !is_dropped && matches_any(&columns.total);
         if is_dropped || (is_total && row.malformed.is_some() && !source.ballots.flags.checks_total_rows) {
@@ -289,7 +291,8 @@ impl<'a> TableReader<'a> {
         let known = !source.leaves_out_others
             || matches!(source.contest, ContestOf::Source(_))
             || find_contest(settings, texts.text(place.contest)).is_some();
-        let is_selected = (columns.keep.iter().all(|rule| matches_rule(rule, row)) && known) || row.malformed.is_some();
+        let is_selected =
+            (columns.keep.iter().all(|rule| matches_rule(rule, row, joins_lines)) && known) || row.malformed.is_some();
         if !is_total {
             record_selection(&mut self.reading.selected, is_selected);
         }
@@ -422,9 +425,12 @@ fn find_contest(settings: &Settings, name: &str) -> Option<usize> {
 }
 
 /// Returns `true` if the row's cell in the rule's column matches one of the rule's `*` patterns.
-fn matches_rule((column, texts): &(usize, Vec<String>), row: &Row) -> bool {
+fn matches_rule((column, texts): &(usize, Vec<String>), row: &Row, joins_lines: bool) -> bool {
     let cell = text(row.cell(*column));
-    texts.iter().any(|text| match_wildcard(text, cell).is_some())
+    let joined = if joins_lines { one_line(cell) } else { cell.into() };
+    texts.iter().any(|text| {
+        match_wildcard(text, cell).is_some() || (joined != cell && match_wildcard(text, joined.trim()).is_some())
+    })
 }
 
 impl DescribedColumns {

@@ -117,7 +117,7 @@ fn grouping<'s>(
         needed.extend(Selection::new(scope, source, &sheet, &mut SourceRows::default())?.columns());
         for rule in &source.rules.skip {
             let has_digit = |text: &String| text.contains(|letter: char| letter.is_ascii_digit());
-            let is_word = matches!(&rule.fits, Fits::Equals(texts) if !texts.iter().any(has_digit));
+            let is_word = matches!(&rule.fits, Fits::Equals(texts) | Fits::EqualsInOneLine(texts) if !texts.iter().any(has_digit));
             match column(&rule.column)? {
                 index if Some(index) == number && (is_word || rule.fits == Fits::Empty) => keeps_words |= is_word,
                 index => drop(needed.insert(index)),

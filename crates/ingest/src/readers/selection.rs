@@ -14,7 +14,7 @@ use crate::scope::{Locator, Scope};
 use saylau_manifest::SourceSettings;
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
-use saylau_sources::sheet::{Row, Sheet, text};
+use saylau_sources::sheet::{Row, Sheet, one_line, text};
 
 /// A row filter that decides which rows of a file belong to a source.
 pub(crate) struct Selection<'a> {
@@ -22,6 +22,8 @@ pub(crate) struct Selection<'a> {
     columns: Vec<(usize, BTreeSet<&'a str>)>,
     /// The scope and contest columns, if rows of contests outside the election are filtered out.
     contests: Option<(&'a Scope<'a>, Locator)>,
+    /// Whether a line break in a cell is taken for a space.
+    joins_lines: bool,
 }
 
 impl<'a> Selection<'a> {
@@ -48,13 +50,20 @@ impl<'a> Selection<'a> {
         if !columns.is_empty() || locator.is_some() {
             reading.selected.get_or_insert_default();
         }
-        Ok(Self { columns, contests: locator.map(|locator| (scope, locator)) })
+        Ok(Self {
+            columns,
+            contests: locator.map(|locator| (scope, locator)),
+            joins_lines: scope.file.premises().flags.joins_lines,
+        })
     }
 
     /// Returns `true` if a row belongs to the source. A malformed row belongs to every source, since its cells cannot
     /// be located.
     pub(crate) fn matches(&self, row: &Row) -> bool {
-        let is_accepted = |(column, values): &(usize, BTreeSet<&str>)| values.contains(text(row.cell(*column)));
+        let is_accepted = |(column, values): &(usize, BTreeSet<&str>)| {
+            let cell = text(row.cell(*column));
+            values.contains(cell) || (self.joins_lines && values.contains(one_line(cell).trim()))
+        };
         row.malformed.is_some() || (self.columns.iter().all(is_accepted) && self.has_known_contest(row))
     }
 
