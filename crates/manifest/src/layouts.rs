@@ -180,7 +180,7 @@ impl SourceFormat {
             layout: Spanned<Name>,
         }
         if table.get_ref().as_table().is_some_and(described::is_described) {
-            return Box::deserialize(table.into_deserializer()).map(Self::Described);
+            return Deserialize::deserialize(table.into_deserializer()).map(Self::Described);
         }
         // A misspelt `layout` is told where it stands: any layout refuses it.
         let is_misspelt = |key: &str| nearest(key, ["layout"]).is_some();
@@ -189,7 +189,7 @@ impl SourceFormat {
             && keys.keys().any(|key| is_misspelt(key.get_ref()))
         {
             *keys = std::mem::take(keys).into_iter().filter(|(key, _)| is_misspelt(key.get_ref())).collect();
-            return Box::deserialize(table.into_deserializer()).map(Self::Wide);
+            return Deserialize::deserialize(table.into_deserializer()).map(Self::Wide);
         }
         let Head { kind, layout } = Head::deserialize(table.clone().into_deserializer())?;
         let of_ballots = matches!(layout.get_ref(), Name::Choice | Name::Marks | Name::Cvr | Name::Form);
@@ -198,13 +198,13 @@ impl SourceFormat {
         }
         let table = table.into_deserializer();
         match layout.into_inner() {
-            Name::Wide => Box::deserialize(table).map(Self::Wide),
-            Name::Columns => Box::deserialize(table).map(Self::Columns),
-            Name::Long => Box::deserialize(table).map(Self::Long),
-            Name::Choice => Box::deserialize(table).map(Self::Choice),
-            Name::Marks => Box::deserialize(table).map(Self::Marks),
-            Name::Cvr => Box::deserialize(table).map(Self::Cvr),
-            Name::Form => Box::deserialize(table).map(Self::Form),
+            Name::Wide => Deserialize::deserialize(table).map(Self::Wide),
+            Name::Columns => Deserialize::deserialize(table).map(Self::Columns),
+            Name::Long => Deserialize::deserialize(table).map(Self::Long),
+            Name::Choice => Deserialize::deserialize(table).map(Self::Choice),
+            Name::Marks => Deserialize::deserialize(table).map(Self::Marks),
+            Name::Cvr => Deserialize::deserialize(table).map(Self::Cvr),
+            Name::Form => Deserialize::deserialize(table).map(Self::Form),
         }
     }
 
