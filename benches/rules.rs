@@ -66,6 +66,7 @@ fn contest(id: &str, kind: ContestKind, constituencies: u64, votes: &[u64]) -> (
         quorum: None,
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
+        annulments: Vec::new(),
         constituencies: (1..=constituencies).map(constituency).collect(),
     };
     let count = || Count::of_station(votes.to_vec(), [(Account::Invalid, 0)]);

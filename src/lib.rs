@@ -42,6 +42,8 @@ pub use saylau_job::{
     Outcome, Question, Reading, Verification, verify, verify_with_inputs,
 };
 pub use saylau_sources::input::ReadAt;
+#[doc(inline)]
+pub use saylau_tally::annulment::Area;
 pub use saylau_tally::share::Ratio;
 pub use saylau_tally::text::Language;
 pub use saylau_tally::{Base, Method, Threshold, ThresholdIn, Verdict};

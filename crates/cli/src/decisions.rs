@@ -9,7 +9,8 @@ use crate::options::WithOptions;
 use saylau_job::Election;
 
 #[derive(Clone, Debug, clap::Args)]
-#[command(group(clap::ArgGroup::new("decided").args(["lot", "ruling", "accept"]).multiple(true)))]
+#[command(group(clap::ArgGroup::new("decided").args(["lot", "ruling", "accept", "annul"]).multiple(true)))]
+#[command(group(clap::ArgGroup::new("reasoned").args(["accept", "annul"]).multiple(true)))]
 pub(crate) struct DecisionArgs {
     /// The winner of a tie drawn by lot. Repeat for each tie, in order
     #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
@@ -20,8 +21,17 @@ pub(crate) struct DecisionArgs {
     /// Certify despite the errors with this code, in all stations
     #[arg(long, value_name = "CODE", requires = "reason")]
     accept: Vec<String>,
-    /// The reason for --accept, recorded in the result
-    #[arg(long, value_name = "TEXT", requires = "accept", value_parser = clap::builder::NonEmptyStringValueParser::new())]
+    /// Annul the vote in station=NAME, region=NAME or constituency=NAME. Its figures stay visible, but are not counted
+    #[arg(long, value_name = "PLACE", requires_all = ["reason", "decided_by", "decided_on"])]
+    annul: Vec<String>,
+    /// The contest or round that --annul is about, or "all"
+    #[arg(long, value_name = "CONTEST", requires = "annul")]
+    annul_in: Vec<String>,
+    /// Whether the annulled places vote again, where the law leaves that open
+    #[arg(long, value_name = "ANSWER", value_parser = ["yes", "no"], requires = "annul")]
+    votes_again: Option<String>,
+    /// The reason for --accept or --annul, recorded in the result
+    #[arg(long, value_name = "TEXT", requires = "reasoned", value_parser = clap::builder::NonEmptyStringValueParser::new())]
     reason: Option<String>,
     /// The date of these decisions; without it, they have no date
     #[arg(long, value_name = "DAY", value_parser = parse_date, requires = "decided")]
@@ -41,6 +51,9 @@ impl DecisionArgs {
             .with("lot", &self.lot)
             .with("ruling", &self.ruling)
             .with("accept", &self.accept)
+            .with("annul", &self.annul)
+            .with("annul-in", &self.annul_in)
+            .with("votes-again", &self.votes_again)
             .with("reason", &self.reason)
             .with("decided-on", self.decided_on)
             .with("decided-by", &self.decided_by)
@@ -48,6 +61,10 @@ impl DecisionArgs {
     }
 
     pub(crate) fn has_any(&self) -> bool {
-        !(self.lot.is_empty() && self.ruling.is_empty() && self.accept.is_empty() && self.corrections.is_none())
+        !(self.lot.is_empty()
+            && self.ruling.is_empty()
+            && self.accept.is_empty()
+            && self.annul.is_empty()
+            && self.corrections.is_none())
     }
 }

@@ -39,7 +39,7 @@ const PROGRAM_TEMPLATE: &str = "{usage-heading} {usage}\n\n{before-help}Options:
 const COMMAND_TEMPLATE: &str = "{about-with-newline}\n{usage-heading} {usage}{after-help}\n\n{all-args}";
 
 /// The options of the counting commands, grouped by task, with the most common first.
-const OPTION_GROUPS: [(&str, &[&str]); 7] = [
+const OPTION_GROUPS: [(&str, &[&str]); 8] = [
     (
         "What is elected",
         &[
@@ -83,6 +83,7 @@ const OPTION_GROUPS: [(&str, &[&str]); 7] = [
         ],
     ),
     ("Decisions of the commission", &["lot", "ruling", "accept", "reason", "decided-on", "decided-by", "corrections"]),
+    ("Annulment", &["annul", "annul-in", "votes-again"]),
     (
         "The commission and its signatures",
         &["commission", "commission-name", "key", "part", "lower-commissions", "lists"],

@@ -44,7 +44,7 @@ pub use phrases::Phrases;
 macro_rules! files_of {
     ($language:literal) => {
         files_of!(
-            $language, "audit", "calendar", "chambers", "checks", "comparison", "composition", "corrections", "documents",
+            $language, "annulments", "audit", "calendar", "chambers", "checks", "comparison", "composition", "corrections", "documents",
             "eligibility", "files", "findings", "law", "page", "proof", "protocol", "ranked", "signatures", "states", "steps"
         )
     };

@@ -60,13 +60,26 @@ impl StationEntry {
     }
 }
 
-/// The sources whose rows are merged into one count: all counted sources, or a single cross-check source.
+/// The sources whose rows are merged into one count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum SourceGroup {
     /// All sources that are counted.
     Count,
     /// One cross-check source, by its index in `election.toml`.
     Check(usize),
+    /// All sources of a repeat voting.
+    Repeat,
+}
+
+impl SourceGroup {
+    /// Returns the group of the source with this index.
+    pub(crate) fn of(scope: &Scope, source: usize) -> Self {
+        match scope.settings.sources[source].purpose {
+            Purpose::Count => Self::Count,
+            Purpose::Check => Self::Check(source),
+            Purpose::Repeat => Self::Repeat,
+        }
+    }
 }
 
 /// The merged counts of all stations, together with the excluded rows and the findings.
@@ -97,12 +110,7 @@ pub(crate) fn assemble(scope: &Scope, inputs: &Inputs, readings: Vec<SourceRows>
     for mut reading in readings {
         state.assembled.aside.append(&mut reading.aside);
         state.assembled.findings.append(&mut reading.findings);
-        let source = inputs.usages[reading.usage].source;
-        let group = match scope.settings.sources[source].purpose {
-            Purpose::Count => SourceGroup::Count,
-            Purpose::Check => SourceGroup::Check(source),
-        };
-        groups.entry(group).or_default().push(reading);
+        groups.entry(SourceGroup::of(scope, inputs.usages[reading.usage].source)).or_default().push(reading);
     }
     for (group, readings) in groups {
         state.assemble_group(group, readings)?;
@@ -134,8 +142,15 @@ impl Assembler<'_> {
             tallies.append(&mut reading.tallies);
         }
         entries.append(&mut self.deduplicate_protocols(protocols));
-        if group == SourceGroup::Count {
-            for tally in &mut tallies {
+        for tally in &mut tallies {
+            let Located { contest, station, region, constituency, .. } = &tally.located;
+            let annulment = self.scope.annulment_of(*contest, station, region.as_ref(), constituency);
+            let is_counted = match group {
+                SourceGroup::Count => annulment.is_none(),
+                SourceGroup::Repeat => annulment.is_none_or(|annulment| annulment.repeat_date.is_some()),
+                SourceGroup::Check(_) => false,
+            };
+            if is_counted {
                 self.assembled.rankings.add_tally(self.scope, tally);
             }
         }

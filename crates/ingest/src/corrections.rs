@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 
+use jiff::civil::Date;
 use saylau_i18n::message::{Message, ToMessage, say};
 use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::Account;
@@ -101,7 +102,7 @@ fn apply_row(
     line: u64,
 ) -> Result<Correction, InvalidCorrection> {
     let [date, author, reason, contest, station, figure, old, new, constituency] = cells;
-    let date = date.parse().map_err(|_| {
+    let date: Date = date.parse().map_err(|_| {
         InvalidCorrection::at(0, say!("`{date}` is not a valid date")).help(say!("use the format 2004-09-25"))
     })?;
     let parse_text = |column: usize, text: &str| match text {
@@ -127,8 +128,7 @@ fn apply_row(
         )
         .help(say!("correct the ballots, and certify again with `replaces` in election.toml")));
     }
-    let entries = assembled.stations.get_mut(&(SourceGroup::Count, contest_index));
-    let entry = find_station(entries.map_or_default(Vec::as_mut_slice), station, constituency)?;
+    let (entry, region) = corrected_station(scope, assembled, contest_index, (station, constituency), date)?;
     let options = ballot_options(scope, contest_index, &entry.count.constituency);
     let figure = parse_figure_name(figure, options)?;
     let (old, new) = (parse_figure(6, old, &figure)?, parse_figure(7, new, &figure)?);
@@ -153,7 +153,7 @@ fn apply_row(
         reason,
         contest: scope.contest_id(contest_index).clone(),
         constituency: entry.count.constituency.clone(),
-        region: entry.count.region.clone(),
+        region,
         station: entry.count.station.clone(),
         figure,
         // Confirming the assumed figure only changes it from unreported to reported.
@@ -162,6 +162,38 @@ fn apply_row(
     };
     set_figure(entry, &correction.figure, options, new);
     Ok(correction)
+}
+
+/// Returns the figures that a correction of `date` changes, and the station's region. From the day of a repeat voting
+/// on, these are the figures of that vote.
+fn corrected_station<'a>(
+    scope: &Scope,
+    assembled: &'a mut Assembled,
+    contest: usize,
+    (station, constituency): (&str, &str),
+    date: Date,
+) -> Result<(&'a mut StationEntry, Option<Id>), InvalidCorrection> {
+    let (mut counted, mut repeated): (&mut [StationEntry], &mut [StationEntry]) = Default::default();
+    for (key, entries) in &mut assembled.stations {
+        match *key {
+            (SourceGroup::Count, index) if index == contest => counted = entries,
+            (SourceGroup::Repeat, index) if index == contest => repeated = entries,
+            _ => {}
+        }
+    }
+    let again = find_station(repeated, station, constituency).ok();
+    let first = match find_station(counted, station, constituency) {
+        Ok(first) => first,
+        Err(error) => {
+            let again = again.filter(|_| !station.is_empty()).ok_or(error)?;
+            let region = again.count.region.clone();
+            return Ok((again, region));
+        }
+    };
+    let region = first.count.region.clone();
+    let annulment = scope.annulment_of(contest, &first.count.station, region.as_ref(), &first.count.constituency);
+    let is_later = annulment.and_then(|annulment| annulment.repeat_date).is_some_and(|day| date >= day);
+    Ok((again.filter(|_| is_later).unwrap_or(first), region))
 }
 
 /// Builds the error for an unknown name, suggesting the closest `known` name.
@@ -210,7 +242,7 @@ fn find_station<'a>(
 }
 
 /// Returns the options on a constituency's ballot paper.
-fn ballot_options<'a>(scope: &'a Scope, contest: usize, constituency: &Id) -> &'a [BallotOption] {
+pub(crate) fn ballot_options<'a>(scope: &'a Scope, contest: usize, constituency: &Id) -> &'a [BallotOption] {
     let settings = &scope.settings.contests[contest];
     if settings.constituencies == Constituencies::AsFound {
         return &settings.shared;

@@ -31,6 +31,7 @@
 #![deny(unsafe_code)]
 #![warn(clippy::missing_errors_doc)]
 
+mod annulments;
 mod assemble;
 #[doc(hidden)]
 pub mod below;

@@ -11,6 +11,7 @@ use std::sync::Arc;
 
 use saylau_i18n::message::say;
 use saylau_sources::input::{InputPath, Store};
+use saylau_tally::annulment::Annulment;
 use saylau_tally::correction::Correction;
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Constituency, Election, Region};
@@ -33,7 +34,9 @@ use crate::readers::mapping::Mappings;
 use crate::readers::source_rows::SourceRows;
 use crate::readers::{selection, unused};
 use crate::scope::Scope;
-use crate::{corrections, described, list_settings, lists, premises, register, secrecy, unstated, withdrawals};
+use crate::{
+    annulments, corrections, described, list_settings, lists, premises, register, secrecy, unstated, withdrawals,
+};
 use saylau_manifest::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Purpose, RegisterSettings, Settings};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::{Bytes, Folder, digest};
@@ -196,14 +199,12 @@ fn run_pipeline(
     check_row_accounting(&inputs, &rows, &assembled)?;
     unstated::fill_in_present(&scope, &mut assembled)?;
     findings.extend(unstated::add_blank_to_invalid(&scope, &mut assembled));
-    let corrections = apply_corrections(folder, file, &scope, &mut assembled, &mut sources)?;
-    let filled = unstated::fill_in_invalid(&scope, &mut assembled, corrections.as_deref().unwrap_or_default());
-    let previous = read_previous(folder, file, &settings, &mut sources)?;
-
+    let mut corrections = apply_corrections(folder, file, &scope, &mut assembled, &mut sources)?;
     totals.retain(|total| !total.is_resolved_by(corrections.as_deref().unwrap_or_default()));
     findings.extend(totals.into_iter().map(|total| total.finding).chain(assembled.findings.drain(..)));
-    findings.extend(protocol_contradictions(&scope, &inputs, &assembled)?);
-    findings.extend(cross_check::compare(&scope, &inputs, &assembled));
+    let (annulled, filled) = annul_and_fill_in(&scope, &inputs, &mut assembled, &mut corrections, &mut findings)?;
+    let previous = read_previous(folder, file, &settings, &mut sources)?;
+
     findings.extend(duplicates::check(&scope, &inputs, &assembled));
     acts.figures = part_stations::summary(&scope, &inputs, &assembled).unwrap_or_default();
     sources.extend(inputs.sources(&files, &rows, &selected, &assembled.rows_counted, &assembled.aside));
@@ -212,7 +213,9 @@ fn run_pipeline(
     let set_aside = inputs.set_aside(&scope, &files, &assembled.aside);
 
     let counts = take_counts(&scope, &mut assembled);
-    let mut election = complete_election(&scope, &counts);
+    let first_counts = annulments::first_counts(&scope, &counts, &annulled);
+    let mut election = complete_election(&scope, &first_counts, annulled);
+    findings.extend(annulments::findings(&scope, &election));
     findings.extend(withdrawals::apply(file, &mut election)?);
     let lists = lists::apply(file, &mut election)?;
     list_settings::apply(file, &mut election)?;
@@ -220,7 +223,7 @@ fn run_pipeline(
     let rankings = assembled.rankings.finish(&scope, &ranked);
     findings.extend(mark_first_preferences(&scope, &ranked, &mut election));
     let (incomplete, alike) = rayon::join(
-        || completeness::check(&scope, &election, &counts, &assembled.aside),
+        || completeness::check(&scope, &election, &first_counts, &assembled.aside),
         || alike::check(&scope, &election, &counts),
     );
     findings.extend(incomplete.into_iter().chain(alike));
@@ -229,10 +232,10 @@ fn run_pipeline(
     counts.iter().try_for_each(check_no_overflow)?;
     findings.extend(impossible::check(&election, &counts, file.premises().flags.checks_station_voters));
     let ballot_files = truncation::BallotFiles { folder, inputs: &inputs, files: &files, mappings: &columns };
-    findings.extend(ballot_files.check(&scope, &election, &counts));
+    findings.extend(ballot_files.check(&scope, &election, &first_counts));
     findings.extend(invalid::check(&scope, &election, &counts, &filled));
-    premises::check(&scope, &election, &counts, &mut findings);
-    findings.extend(uncounted::findings(&unused, &settings, &election, &counts));
+    premises::check(&scope, &election, &first_counts, &mut findings);
+    findings.extend(uncounted::findings(&unused, &settings, &election, &first_counts));
     let acceptances = validated_acceptances(file, &settings.acceptances, &findings)?;
     let expected = expected::expected(&scope, &election, &counts, &findings, &acceptances);
     findings.extend(assumptions::findings(&scope, &election, &expected));
@@ -272,6 +275,30 @@ fn run_pipeline(
     })
 }
 
+/// The annulments of each contest, and the indices of its stations whose invalid ballots are assumed.
+type Adjustments = (Vec<Vec<Annulment>>, Vec<Vec<usize>>);
+
+/// Applies the annulments, fills in unstated figures, and checks the protocols that remain.
+fn annul_and_fill_in(
+    scope: &Scope,
+    inputs: &Inputs,
+    assembled: &mut Assembled,
+    corrections: &mut Option<Vec<Correction>>,
+    findings: &mut Vec<Finding>,
+) -> Result<Adjustments, Error> {
+    let mut none = Vec::new();
+    let corrections = corrections.as_mut().unwrap_or(&mut none);
+    // A cross-check source confirms the first vote, so it is compared before any station is taken out.
+    let has_annulments = !scope.file.premises().annulments.is_empty();
+    findings.extend(has_annulments.then(|| cross_check::compare(scope, inputs, assembled)).into_iter().flatten());
+    let annulled = annulments::apply(scope, inputs, assembled, corrections)?;
+    annulments::drop_findings(scope, inputs, &annulled, findings);
+    let filled = unstated::fill_in_invalid(scope, assembled, corrections);
+    findings.extend(protocol_contradictions(scope, inputs, assembled)?);
+    findings.extend((!has_annulments).then(|| cross_check::compare(scope, inputs, assembled)).into_iter().flatten());
+    Ok((annulled, filled))
+}
+
 /// Returns the earlier results. If `replaces` was edited, the stored outcomes and figures belong to another result and
 /// are left out.
 fn earlier_results(file: &ElectionFile, replaces: Option<&String>) -> Option<Earlier> {
@@ -300,7 +327,7 @@ fn load_register(
 /// Returns the indices of the contests whose counted sources contain ranked ballots.
 fn ranked_contests(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -> BTreeSet<usize> {
     let counted =
-        |reading: &&SourceRows| scope.settings.sources[inputs.usages[reading.usage].source].purpose == Purpose::Count;
+        |reading: &&SourceRows| scope.settings.sources[inputs.usages[reading.usage].source].purpose != Purpose::Check;
     readings.iter().filter(counted).flat_map(|reading| reading.ranked.iter().copied()).collect()
 }
 
@@ -501,10 +528,11 @@ fn take_counts(scope: &Scope, assembled: &mut Assembled) -> Vec<ContestCount> {
         .collect()
 }
 
-/// Returns the election with unlisted regions and constituencies filled in from the counts.
-fn complete_election(scope: &Scope, counts: &[ContestCount]) -> Election {
+/// Returns the election with its `annulments`, and with unlisted regions and constituencies filled in from the counts.
+fn complete_election(scope: &Scope, counts: &[ContestCount], annulments: Vec<Vec<Annulment>>) -> Election {
     let mut election = scope.settings.election.clone();
-    for (index, count) in counts.iter().enumerate() {
+    for (index, (count, annulments)) in counts.iter().zip(annulments).enumerate() {
+        election.contests[index].annulments = annulments;
         if scope.settings.contests[index].constituencies == Constituencies::AsFound {
             election.contests[index].constituencies = found_constituencies(scope, index, count);
         }

@@ -9,6 +9,7 @@ use saylau_i18n::message::Message;
 use saylau_ingest::import::invalid_value;
 use saylau_sources::ballots::Scanner;
 use saylau_tally::Kind;
+use saylau_tally::annulment::Area;
 
 use crate::contradictions::Claims;
 use crate::request::Voters;
@@ -90,6 +91,24 @@ impl Election {
     /// Sets the table of corrected figures.
     pub fn corrections(self, input: Input) -> Self {
         self.replace(InputKind::Corrections, input)
+    }
+
+    /// Annuls the vote in a station, a region or a constituency, by the [`decision`](Self::decision) of a commission or
+    /// a court. The annulled figures stay in the result, but are not counted.
+    ///
+    /// If the law does not say whether the place votes again, [`certify`](Self::certify) asks.
+    pub fn annul(self, area: Area, place: &str) -> Self {
+        self.option("annul", format_args!("{}={place}", area.name()))
+    }
+
+    /// Sets who made the decision to [`annul`](Self::annul) a vote, on which date, and why.
+    pub fn decision(self, author: &str, date: Date, reason: &str) -> Self {
+        self.option("decided-by", author).option("decided-on", date).option("reason", reason)
+    }
+
+    /// Adds a file or folder with the repeat voting of `date`. Its figures replace those of the annulled stations.
+    pub fn repeat_voting(self, input: Input, date: Date) -> Self {
+        self.add(InputKind::RepeatVoting, input).option("repeat-date", date)
     }
 
     /// Sets the table of commission members, with their roles and public keys.

@@ -21,13 +21,20 @@ const BALLOTS_PER_DUPLICATE: u64 = 10;
 pub(crate) fn validate_option_combinations(resolved: &ResolvedElection) -> Result<(), Error> {
     let ResolvedElection { settings, hints, decisions, .. } = resolved;
     let has_second_round = !hints.second_round.is_empty() || hints.second_date.is_some();
+    let (annuls, repeats) = (!decisions.annulled.is_empty(), !decisions.repeat_voting.is_empty());
     let has_decisions =
-        [&decisions.lots, &decisions.rulings, &decisions.accepted].iter().any(|names| !names.is_empty());
+        annuls || [&decisions.lots, &decisions.rulings, &decisions.accepted].iter().any(|names| !names.is_empty());
+    let is_attributed = decisions.reason.is_some() && decisions.author.is_some() && decisions.day.is_some();
     let requirements = [
+        ("--annul", "--reason, --decided-by, --decided-on", annuls && !is_attributed),
+        ("--annul-in", "--annul", !decisions.annulled_in.is_empty() && !annuls),
+        ("--votes-again", "--annul", decisions.votes_again.is_some() && !annuls),
+        ("--repeat-voting", "--repeat-date", repeats && decisions.repeat_date.is_none()),
+        ("--repeat-date", "--repeat-voting", !repeats && decisions.repeat_date.is_some()),
         ("--accept", "--reason", !decisions.accepted.is_empty() && decisions.reason.is_none()),
-        ("--reason", "--accept", decisions.accepted.is_empty() && decisions.reason.is_some()),
-        ("--decided-on", "--lot, --ruling, --accept", decisions.day.is_some() && !has_decisions),
-        ("--decided-by", "--lot, --ruling, --accept", decisions.author.is_some() && !has_decisions),
+        ("--reason", "--accept, --annul", decisions.accepted.is_empty() && !annuls && decisions.reason.is_some()),
+        ("--decided-on", "--lot, --ruling, --accept, --annul", decisions.day.is_some() && !has_decisions),
+        ("--decided-by", "--lot, --ruling, --accept, --annul", decisions.author.is_some() && !has_decisions),
         ("--commission-name", "--commission", settings.commission_name.is_some() && resolved.members.is_none()),
     ];
     if let Some((option, other, _)) = requirements.into_iter().find(|(.., is_missing)| *is_missing) {
@@ -61,7 +68,10 @@ pub(crate) fn can_amend_folder(
         && levels.lower_commissions.is_empty()
         && settings.choices == DraftChoices::default()
         && !hints.is_runoff
-        && !(has_read_options && hints.second_round.is_empty() && files.len() == 1)
+        && !(has_read_options
+            && hints.second_round.is_empty()
+            && resolved.decisions.repeat_voting.is_empty()
+            && files.len() == 1)
 }
 
 /// Checks that the options needed to decide an election are set.

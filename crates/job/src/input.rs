@@ -118,6 +118,7 @@ impl Input {
 pub(crate) enum InputKind {
     Votes,
     SecondRound,
+    RepeatVoting,
     Voters,
     Candidates,
     Controls,

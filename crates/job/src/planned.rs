@@ -75,7 +75,11 @@ impl Election {
             },
             ..settings.hints.clone()
         };
-        let decisions = Decisions { corrections: paths(InputKind::Corrections).pop(), ..settings.decisions.clone() };
+        let decisions = Decisions {
+            corrections: paths(InputKind::Corrections).pop(),
+            repeat_voting: paths(InputKind::RepeatVoting),
+            ..settings.decisions.clone()
+        };
         let (files, members) = (paths(InputKind::Votes), paths(InputKind::Commission).pop());
         let edition = settings.edition;
         let controls = Controls { tables: paths(InputKind::Controls), ..settings.controls.clone() };

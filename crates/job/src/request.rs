@@ -11,6 +11,7 @@ use saylau_ingest::import::{Answer, Argument, DraftChoices, ImportError, Questio
 use saylau_manifest::manifest::{CommissionFormat, LawFormat, unspanned};
 use saylau_sources::input::InputPath;
 use saylau_tally::Kind;
+use saylau_tally::annulment::Area;
 use saylau_tally::election::Role;
 use saylau_tally::law::Edition;
 use saylau_tally::{Threshold, ThresholdIn};
@@ -102,6 +103,15 @@ pub(crate) struct Decisions {
     pub author: Option<String>,
     /// The table of corrected figures.
     pub corrections: Option<InputPath>,
+    /// The places whose vote is annulled.
+    pub annulled: Vec<(Area, String)>,
+    /// The contests that the annulments are limited to.
+    pub annulled_in: Vec<String>,
+    /// Whether the annulled places vote again.
+    pub votes_again: Option<bool>,
+    /// The files of a repeat voting.
+    pub repeat_voting: Vec<InputPath>,
+    pub repeat_date: Option<Date>,
 }
 
 /// The figures that a count must have.
@@ -120,6 +130,13 @@ pub(crate) struct Levels {
     pub lower_commissions: Vec<InputPath>,
     /// The table of the party lists' candidates.
     pub lists: Option<InputPath>,
+}
+
+impl Decisions {
+    /// Returns `true` if a decision changes the figures that are counted.
+    pub(crate) fn changes_figures(&self) -> bool {
+        self.corrections.is_some() || !self.annulled.is_empty() || !self.repeat_voting.is_empty()
+    }
 }
 
 impl Hints {

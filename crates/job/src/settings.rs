@@ -10,6 +10,7 @@ use saylau_manifest::threshold;
 use saylau_sources::ballots::Scanner;
 use saylau_sources::values;
 use saylau_tally::Threshold;
+use saylau_tally::annulment::Area;
 use saylau_tally::law::Edition;
 use saylau_tally::rules::ranked::SkippedRanks;
 use saylau_tally::{Kind, Rule};
@@ -158,6 +159,19 @@ impl Settings {
             "decided-on" => decisions.day = Some(value.parse_day()?),
             "decided-by" => decisions.author = Some(value.non_empty()?),
             "corrections" => self.named_files.push((InputKind::Corrections, owned)),
+            "annul" => {
+                let place = text.split_once('=').and_then(|(area, place)| {
+                    let area = Area::ALL.into_iter().find(|known| known.name() == area.trim())?;
+                    (!place.trim().is_empty()).then(|| (area, place.trim().to_owned()))
+                });
+                decisions.annulled.push(place.ok_or_else(|| {
+                    say!("--annul takes station=NAME, region=NAME or constituency=NAME, not “{text}”")
+                })?);
+            }
+            "annul-in" => decisions.annulled_in.push(value.non_empty()?),
+            "votes-again" => decisions.votes_again = Some(value.parse_bool()?),
+            "repeat-voting" => self.named_files.push((InputKind::RepeatVoting, owned)),
+            "repeat-date" => decisions.repeat_date = Some(value.parse_day()?),
             "commission" => self.named_files.push((InputKind::Commission, owned)),
             "commission-name" => self.commission_name = Some(value.non_empty()?),
 

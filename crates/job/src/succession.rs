@@ -77,7 +77,8 @@ pub(crate) fn find_for_folder(
     let corrections = loaded.corrections.as_deref().unwrap_or_default();
     let has_new_part = has_additions && has_new_part(folder, loaded)?;
     // Two results must not replace the same earlier result, as that would fork the history.
-    let extends_chain = has_additions && (loaded.replaces.is_some() || has_new_part);
+    let has_annulments = loaded.election.contests.iter().any(|contest| !contest.annulments.is_empty());
+    let extends_chain = has_annulments || (has_additions && (loaded.replaces.is_some() || has_new_part));
     if corrections.is_empty() && !extends_chain {
         return Ok(None);
     }

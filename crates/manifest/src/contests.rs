@@ -101,6 +101,7 @@ fn read_contest(
             quorum: None,
             lists: saylau_tally::ListSettings::new(),
             ranked: false,
+            annulments: Vec::new(),
             constituencies: listed,
         },
         settings,

@@ -60,6 +60,8 @@ pub struct ElectionFormat {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub acceptance: Vec<AcceptanceFormat>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub annulment: Vec<Spanned<AnnulmentFormat>>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub assumption: Vec<AssumptionFormat>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub warning: Vec<WarningFormat>,
@@ -108,6 +110,7 @@ impl ElectionFormat {
             original: Vec::new(),
             decision: Vec::new(),
             acceptance: Vec::new(),
+            annulment: Vec::new(),
             assumption: Vec::new(),
             warning: Vec::new(),
             notice: Vec::new(),
@@ -533,6 +536,8 @@ pub enum Purpose {
     Count,
     /// Its figures are held against those that are counted.
     Check,
+    /// Its figures are those of a repeat voting, and replace the annulled ones.
+    Repeat,
 }
 
 /// Which preferences of ranked ballots decide.
@@ -580,6 +585,20 @@ pub struct DecisionFormat {
     pub by: DecisionKind,
     pub author: Option<Spanned<Name>>,
     pub date: Option<Spanned<Datetime>>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct AnnulmentFormat {
+    pub contest: Spanned<String>,
+    pub station: Option<Spanned<String>>,
+    pub region: Option<Spanned<String>>,
+    pub constituency: Option<Spanned<String>>,
+    pub author: Spanned<Name>,
+    pub date: Spanned<Datetime>,
+    pub reason: Spanned<Name>,
+    pub votes_again: Option<bool>,
+    pub repeat_date: Option<Spanned<Datetime>>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]

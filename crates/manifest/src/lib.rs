@@ -15,6 +15,7 @@
 
 #![forbid(unsafe_code)]
 
+mod annulments;
 mod commission;
 mod contests;
 mod decisions;
@@ -59,6 +60,7 @@ use saylau_tally::text::{Id, Text, is_control};
 use toml::Spanned;
 use toml::value::Datetime;
 
+pub use self::annulments::StatedAnnulment;
 pub use self::commission::StatedKey;
 pub use self::described::{Description, Lines, Rule, StationColumns};
 pub use self::earlier::earlier_toml;

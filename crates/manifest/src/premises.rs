@@ -12,7 +12,9 @@ use crate::commission::{self, StatedKey};
 use crate::format::{BarFormat, ElectionFormat};
 use crate::revision::{self, ElectionFlags};
 use crate::values::OneOrMany;
-use crate::{ElectionFile, LowerCommission, PartSettings, StatedLists, levels, list_settings, lists};
+use crate::{
+    ElectionFile, LowerCommission, PartSettings, StatedAnnulment, StatedLists, annulments, levels, list_settings, lists,
+};
 use saylau_tally::law::deputies::PartyList;
 use saylau_tally::replacement::Earlier;
 
@@ -38,6 +40,8 @@ pub struct Premises {
     pub earlier: Option<Earlier>,
     /// The candidates of the party lists.
     pub lists: Vec<Spanned<PartyList>>,
+    /// The annulments, in the order of the file.
+    pub annulments: Vec<StatedAnnulment>,
     /// The list settings of each contest.
     pub list_settings: Vec<StatedLists>,
     /// Whether the file states that an input shows who cast each ballot.
@@ -144,6 +148,7 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
         keys: format.commission.iter().flat_map(commission::keys).chain(lower_keys).collect(),
         parts: levels::parts(file, format)?,
         lists: lists::read(file, format)?,
+        annulments: annulments::read(file, format, election)?,
         list_settings: format
             .contest
             .iter()

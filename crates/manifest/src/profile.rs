@@ -136,6 +136,7 @@ fn contest(id: Id, constituencies: Constituencies) -> Contest {
         quorum: None,
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
+        annulments: Vec::new(),
         constituencies: listed,
     }
 }

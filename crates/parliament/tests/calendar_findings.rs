@@ -18,6 +18,7 @@ fn election(kind: ContestKind, day: Date) -> Election {
         quorum: None,
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
+        annulments: Vec::new(),
         constituencies: Vec::new(),
     };
     let second = Round::Second { follows: id("contest"), dropped_out: Vec::new() };

@@ -1,6 +1,7 @@
 //! Validates a record's internal consistency, beyond what deserialisation checks. Other code relies on these
 //! invariants.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use serde::Serialize;
@@ -44,11 +45,17 @@ pub fn program(name: &str) -> Option<Difference> {
 
 /// Rejects control characters. Free text, such as the reason for an acceptance, may contain line breaks and tabs.
 fn validate_text(record: &Record) -> Option<Difference> {
-    let names = names("election", &record.election).or_else(|| names("edition.name", &record.edition.name));
+    let mut election = Cow::Borrowed(&record.election);
+    let mut annulments = Vec::new();
+    if election.contests.iter().any(|contest| !contest.annulments.is_empty()) {
+        annulments.extend(election.to_mut().contests.iter_mut().flat_map(|contest| contest.annulments.drain(..)));
+    }
+    let names = names("election", &election).or_else(|| names("edition.name", &record.edition.name));
     if names.is_some() {
         return names;
     }
-    let statements = serde_json::to_value((&record.acceptances, &record.decisions, &record.corrections)).ok()?;
+    let statements =
+        serde_json::to_value((&record.acceptances, &record.decisions, &record.corrections, annulments)).ok()?;
     let invalid = find_forbidden(&statements, &|c| is_control(c) && !matches!(c, '\n' | '\r' | '\t'))?;
     Some(difference("record.json", "", NO_CONTROL_CHARACTERS, invalid))
 }

@@ -19,6 +19,7 @@
 #![forbid(unsafe_code)]
 #![warn(clippy::missing_errors_doc)]
 
+pub mod annulments;
 pub mod audit;
 pub mod base64;
 pub mod below;

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+use saylau_tally::annulment::AnnulledStation;
 use saylau_tally::count::{Account, ContestCount, Figure, Overflow};
 use saylau_tally::election::Contest;
 use saylau_tally::finding::{Finding, Source};
@@ -27,13 +28,16 @@ pub struct Secrecy {
     /// Whether an input shows who cast each ballot.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub names_voters: bool,
+    /// Whether annulled figures are left out because they could reveal a vote.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub withholds_annulled: bool,
 }
 
 impl Secrecy {
     /// Returns `true` if the inputs contain more about individual votes than the result does. Their digests and the text
     /// of rejected rows are then withheld.
     pub fn withholds_inputs(&self) -> bool {
-        self.names_voters || !self.merged.is_empty()
+        self.names_voters || self.withholds_annulled || !self.merged.is_empty()
     }
 }
 
@@ -92,7 +96,8 @@ impl Record {
     /// Returns how the rows of each contest were merged, so that a recount can merge them in the same way.
     pub fn merging(&self) -> Vec<Merging> {
         let merging = |contest: &Contest| {
-            if self.secrecy.merged.iter().all(|row| row.contest != contest.id) {
+            let withholds_annulled = contest.annulled_stations().any(AnnulledStation::is_withheld);
+            if !withholds_annulled && self.secrecy.merged.iter().all(|row| row.contest != contest.id) {
                 Merging::Off
             } else if is_later(&self.program, "saylau 0.6.0") {
                 Merging::widest_for(contest)

@@ -110,10 +110,13 @@ impl Record {
                 || !expected.regions.is_empty()
                 || expected.stations.is_some_and(|stations| stations > counted)
         });
-        let constituencies = self.election.contest(contest).map_or(0, |contest| contest.constituencies.len());
-        let lacks_constituency = self.provisional && sums.constituencies.len() < constituencies;
+        let (constituencies, annulled) = self.election.contest(contest).map_or((0, 0), |contest| {
+            let annulled = contest.constituencies.iter().filter(|paper| contest.is_annulled_in(&paper.id, sums));
+            (contest.constituencies.len(), if contest.annulments.is_empty() { 0 } else { annulled.count() })
+        });
+        let lacks_rows = sums.constituencies.len() + annulled < constituencies || (counted == 0 && annulled == 0);
         let stations = expected.and_then(|expected| expected.stations).filter(|stations| *stations > counted);
-        (missing || lacks_constituency || (self.provisional && counted == 0)).then_some(Progress { counted, stations })
+        (missing || (self.provisional && lacks_rows)).then_some(Progress { counted, stations })
     }
 
     /// Returns the progress of one constituency.
@@ -128,10 +131,10 @@ impl Record {
         }
         let sums = self.sums.iter().find(|sums| sums.contest == *contest)?;
         let counted = sums.constituencies.get(constituency).map_or(0, |count| count.stations);
+        let unreported =
+            (counted == 0 && !self.is_annulled(contest, constituency)).then_some(Progress { counted, stations: None });
         let expected = self.expected.iter().find(|expected| expected.contest == *contest);
-        let Some(expected) = expected else {
-            return (counted == 0).then_some(Progress { counted, stations: None });
-        };
+        let Some(expected) = expected else { return unreported };
         let to_u64 = |stations: usize| u64::try_from(stations).unwrap_or(u64::MAX);
         // Missing stations are sorted by constituency, with `None` first.
         let boundary = |inclusive: bool| {
@@ -145,7 +148,7 @@ impl Record {
             && expected.regions.is_empty()
             && expected.stations.is_none_or(|stations| stations <= overall.counted.saturating_add(listed));
         match (all_listed, missing_here) {
-            (true, 0) => (counted == 0).then_some(Progress { counted, stations: None }),
+            (true, 0) => unreported,
             (true, _) => Some(Progress { counted, stations: Some(counted.saturating_add(missing_here)) }),
             (false, _) => Some(Progress { counted, stations: None }),
         }

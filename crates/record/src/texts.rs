@@ -1,6 +1,9 @@
 //! The error messages of this crate, in English, Kazakh and Russian.
 
 saylau_i18n::message::texts! {
+    "no votes of an annulled station in `{}`, other than those of its repeat voting"
+        "`{}` сайлауында дауыс беруі жарамсыз деп танылған учаскеден тек қайта дауыс беру деректері"
+        "в выборах `{}` по участку с недействительным голосованием — только данные повторного голосования"
     "rows that add up to the totals"
         "қосындысы қорытындыға тең жолдар"
         "строки, сумма которых равна итогу"

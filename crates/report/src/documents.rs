@@ -8,6 +8,7 @@ use std::path::Path;
 
 use base16ct::lower::encode_string as hexadecimal;
 use saylau_i18n::message::{ToMessage, say};
+use saylau_tally::annulment::AnnulledStation;
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::Contest;
 use saylau_tally::finding::{Code, Finding, SetAside, Severity};
@@ -28,7 +29,7 @@ use saylau_record::record::{Digests, FORMAT, Record, record_at};
 use saylau_record::result_file::result_file;
 use saylau_record::secrecy::{self, MergedRow, Secrecy};
 use saylau_record::write::{Pieces, Streamed, Written};
-use saylau_record::{digest, overwrite, parts, rejected_csv, replaced, results_csv, tree};
+use saylau_record::{annulments, digest, overwrite, parts, rejected_csv, replaced, results_csv, tree};
 
 /// The folder layout of an election result.
 pub(crate) static ELECTION: Form = Form {
@@ -153,7 +154,10 @@ impl Documents {
         let parts = parts::publish(certification.parts, &merged);
         findings.extend(late_findings.iter().cloned());
         let min_ballots = certification.bounds().map(|(_, bound)| bound).collect();
-        let secrecy = Secrecy { merged, min_ballots, names_voters: policy.names_voters };
+        let election = annulments::publish(certification.election, policy, &merged);
+        let withholds_annulled =
+            election.contests.iter().flat_map(Contest::annulled_stations).any(AnnulledStation::is_withheld);
+        let secrecy = Secrecy { merged, min_ballots, names_voters: policy.names_voters, withholds_annulled };
         let ordered = findings_csv::sort_findings(&findings, certification.acceptances);
         let findings = findings_csv::write(&ordered, Some(certification.election))?;
         let rejected = if secrecy.withholds_inputs() {
@@ -181,7 +185,7 @@ impl Documents {
             format: FORMAT.to_owned(),
             program: certification.program.clone(),
             provisional: certification.provisional,
-            election: certification.election.clone(),
+            election,
             edition: certification.edition.clone(),
             sums,
             expected: certification.expected.to_vec(),

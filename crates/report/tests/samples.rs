@@ -241,6 +241,7 @@ pub(crate) fn majilis_2004() -> Sample {
         quorum: None,
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
+        annulments: Vec::new(),
         constituencies: nation(options),
     };
     decided(
@@ -386,6 +387,7 @@ pub(crate) fn president_runoff() -> Sample {
         quorum: None,
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
+        annulments: Vec::new(),
         constituencies: nation(candidates(&["A", "B", "C", "D"])),
     };
     let second = Contest {
@@ -457,6 +459,7 @@ pub(crate) fn referendum_2022() -> Sample {
         quorum: None,
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
+        annulments: Vec::new(),
         constituencies: nation(options),
     };
     let election = Election {
@@ -531,6 +534,7 @@ pub(crate) fn constituencies() -> Sample {
         quorum: None,
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
+        annulments: Vec::new(),
         constituencies,
     };
     let mut whole = majilis_2004();

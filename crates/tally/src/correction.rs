@@ -201,6 +201,7 @@ mod tests {
             quorum: None,
             lists: crate::ListSettings::new(),
             ranked: false,
+            annulments: Vec::new(),
             constituencies: vec![nation],
         };
         Election {

@@ -3,6 +3,7 @@
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
+use crate::annulment::Annulment;
 use crate::rules::ranked::{self, Reading, Ties};
 use crate::rules::{CustomRule, ListSettings};
 use crate::share::Threshold;
@@ -100,6 +101,9 @@ pub struct Contest {
     pub lists: ListSettings,
     /// The constituencies. A nationwide contest has exactly one, [`Id::nation`].
     pub constituencies: Vec<Constituency>,
+    /// The decisions that annul the vote in some places, in the order in which they apply.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub annulments: Vec<Annulment>,
 }
 
 fn default_votes_each() -> u64 {

@@ -34,9 +34,10 @@ pub struct Finding {
 }
 
 /// The codes of findings about unreadable or missing figures.
-const MISSING_FIGURE_CODES: [Code; 5] = [
+const MISSING_FIGURE_CODES: [Code; 6] = [
     Code::CellEmpty,
     Code::ProtocolWithoutFigures,
+    Code::RepeatVotingPending,
     Code::VotesNotANumber,
     Code::VotesTooLarge,
     Code::VotesWrittenOtherwise,

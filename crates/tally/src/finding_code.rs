@@ -42,6 +42,7 @@ codes! {
     VoterRepeated = "voter-repeated", AnswerNotCounted = "answer-not-counted", FigureRepeated = "figure-repeated",
     BallotRepeated = "ballot-repeated", ChoiceUnknown = "choice-unknown", OptionNotOnBallot = "option-not-on-ballot",
     MarkUnknown = "mark-unknown", QuoteUnclosed = "quote-unclosed", StationMissing = "station-missing",
+    RepeatVotingPending = "repeat-voting-pending",
     ConstituencyWithoutStations = "constituency-without-stations", RegionWithoutStations = "region-without-stations",
     RegionsNotListed = "regions-not-listed", StationsNotAsStated = "stations-not-as-stated",
     ProtocolWithoutFigures = "protocol-without-figures", StationSumOfOthers = "station-sum-of-others",

@@ -34,6 +34,8 @@
 //!   day. Each [`outcome`] includes its steps, figures and legal citations.
 
 mod accounts;
+#[doc(hidden)]
+pub mod annulment;
 mod citation;
 #[doc(hidden)]
 pub mod commission;

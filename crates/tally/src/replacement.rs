@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::correction::Corrected;
 use crate::count::{Account, Count};
-use crate::election::Constituency;
+use crate::election::{BallotOption, Constituency};
 use crate::law::ChangedOutcome;
 use crate::text::Id;
 
@@ -89,15 +89,24 @@ pub struct Figures {
 impl Figures {
     /// Names the figures of a count in `constituency`. `None` is a count without stations.
     pub fn new(constituency: &Constituency, count: Option<&Count>) -> Self {
-        let empty = Count::empty(constituency.options.len());
-        let count = count.unwrap_or(&empty);
+        Self::with_options(&constituency.options, count.unwrap_or(&Count::empty(constituency.options.len())))
+    }
+
+    /// Names the figures of a count whose ballot paper has `options`.
+    pub fn with_options(options: &[BallotOption], count: &Count) -> Self {
         let accounts = count.accounts.iter().filter_map(|(account, _)| Some((*account, count.account(*account)?)));
-        let options = constituency.options.iter().map(|option| option.id.clone());
+        let options = options.iter().map(|option| option.id.clone());
         Self {
             stations: count.stations,
             accounts: accounts.collect(),
             votes: options.zip(count.votes.iter().copied()).collect(),
         }
+    }
+
+    /// Returns the figures of a single station as a count whose ballot paper has `options`.
+    pub fn to_station_count(&self, options: &[BallotOption]) -> Count {
+        let votes = options.iter().map(|option| self.votes.get(&option.id).copied().unwrap_or(0));
+        Count::of_station(votes.collect(), self.accounts.clone())
     }
 
     /// Returns the value of a figure, or `None` if it was not reported.

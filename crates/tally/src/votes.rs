@@ -159,6 +159,7 @@ impl Votes {
             quorum: None,
             lists: self.settings.clone(),
             ranked: false,
+            annulments: Vec::new(),
             constituencies: vec![constituency],
         };
         let case = Case { contest: &contest, sums: &sums, first_round: None, regions: &[], decisions: &[] };

@@ -111,6 +111,7 @@ impl Poll {
             quorum: None,
             lists: saylau_tally::ListSettings::new(),
             ranked: false,
+            annulments: Vec::new(),
             constituencies: vec![constituency],
         }
     }

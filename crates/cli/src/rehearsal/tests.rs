@@ -52,6 +52,7 @@ fn contest(name: &str, kind: ContestKind, constituencies: Vec<Constituency>) -> 
         quorum: None,
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
+        annulments: Vec::new(),
         constituencies,
     }
 }

@@ -49,6 +49,7 @@ fn town() -> Definition {
         quorum: None,
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
+        annulments: Vec::new(),
         constituencies: vec![constituency],
     };
     let station = |name: &str| Station {

@@ -56,4 +56,5 @@ checks! {
     SeveralVotes "several-votes" "The files may hold several votes, where one is to be decided."
     Rounds "rounds" "The rounds cannot be told apart or do not fit together, or the runoff has no day."
     ListsOrPeople "lists-or-people" "A table for the Majilis or a maslikhat does not show which vote it holds."
+    Annulment "annulment" "An annulment does not say which vote it is about, or whether the place votes again."
 }

@@ -19,14 +19,11 @@ use super::packed::{Figure, PlaceKey};
 use super::protocol::{ProtocolBuilder, ProtocolLine};
 use super::rows::{Extract, RejectedRow, Rejection};
 use super::{Interner, totals};
-use crate::assemble::{StationEntry, Usage, place, set_aside, station_finding};
+use crate::assemble::{SourceGroup, StationEntry, Usage, place, set_aside, station_finding};
 use crate::inputs::Inputs;
 use crate::readers::source_rows::{CellPlace, Origin, Protocol, SetAsideRow, SourceRows};
 use crate::readers::versions::select_version;
 use crate::scope::{Located, PlaceCells, Scope};
-
-/// The sources that form one count: `None` for all counted sources, or the index of one cross-check source.
-type SourceGroup = Option<usize>;
 
 /// Builds the station protocols from `extracts` and adds them to `readings`, which is indexed by usage.
 pub(super) fn build(
@@ -49,12 +46,12 @@ pub(super) fn build(
             ContestOf::Columns(_) | ContestOf::File => None,
         };
         let reader = UsageReader { scope, inputs, texts, source, description, figures, fixed_contest, bytes, sheet };
-        let group = (source.purpose == Purpose::Check).then_some(source_index);
+        let group = SourceGroup::of(scope, source_index);
         let contests = groups.entry(group).or_insert_with(|| vec![Vec::new(); scope.settings.contests.len()]);
         reader.distribute(readers.len(), contests, &mut readings[figures.usage]);
         readers.push(reader);
     }
-    let has_layout = |source: &SourceSettings| source.purpose == Purpose::Count && source.layout.free_form().is_none();
+    let has_layout = |source: &SourceSettings| source.purpose != Purpose::Check && source.layout.free_form().is_none();
     let mut stations = StationAssembler {
         scope,
         readers: &readers,

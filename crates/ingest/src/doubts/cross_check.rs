@@ -16,7 +16,7 @@ use saylau_manifest::{ContestOf, Purpose};
 pub(crate) fn compare(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (source_index, source) in scope.settings.sources.iter().enumerate() {
-        if source.purpose == Purpose::Count {
+        if source.purpose != Purpose::Check {
             continue;
         }
         for contest in 0..scope.settings.contests.len() {

@@ -58,9 +58,17 @@ fn expected_in_contest(
         scope.register.is_some() || finding.code == Code::StationMissing || !is_counted_from_ballots(scope, contest)
     };
     let absent = open.iter().filter(names_stations).filter_map(|finding| finding.station.as_ref());
-    let absent = absent.filter(|station| !counted.contains(station));
-    let missing: BTreeSet<MissingStation> =
-        absent.filter_map(|station| missing_station(scope, contest, station)).collect();
+    let awaited = election.contests[contest].awaited_stations().map(|entry| MissingStation {
+        constituency: Some(entry.constituency.clone()),
+        station: entry.station.clone(),
+        region: entry.region.clone(),
+        on_list: entry.voters,
+    });
+    let awaited: Vec<MissingStation> = awaited.collect();
+    let annulled: HashSet<&Id> = awaited.iter().map(|entry| &entry.station).collect();
+    let absent = absent.filter(|station| !counted.contains(station) && !annulled.contains(station));
+    let absent = absent.filter_map(|station| missing_station(scope, contest, station));
+    let missing: BTreeSet<MissingStation> = absent.chain(awaited.iter().cloned()).collect();
     let regions = open.iter().filter(|finding| finding.code == Code::RegionWithoutStations);
     // The number of stations in a missing part is unknown, so the part is listed like a missing region.
     let parts = open.iter().filter(|finding| finding.code == Code::PartMissing);
@@ -81,6 +89,8 @@ fn expected_in_contest(
         reported = scope.settings.reported;
         let total = reported.map_or(total, |reported| reported.saturating_add(to_u64(missing.len())));
         let differs = open.iter().any(|finding| finding.code == Code::StationsNotAsStated);
+        let excluded = election.contests[contest].annulments.iter().filter(|annulment| !annulment.votes_again);
+        let stations = stations.saturating_sub(to_u64(excluded.map(|annulment| annulment.stations.len()).sum()));
         (StatedBy::Number, Some(if differs { stations.max(total) } else { total }))
     } else if missing.is_empty() && regions.is_empty() {
         return None;

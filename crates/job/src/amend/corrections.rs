@@ -101,7 +101,9 @@ impl Editor<'_> {
 
     /// The corrections that the election has in its table of this name.
     fn corrections_in(&self, name: &str) -> Result<Vec<Row>, ImportError> {
-        let has_any = self.loaded.corrections.as_ref().is_some_and(|made| !made.is_empty());
+        let mut annulled = self.loaded.election.contests.iter().flat_map(Contest::annulled_stations);
+        let has_any = self.loaded.corrections.as_ref().is_some_and(|made| !made.is_empty())
+            || annulled.any(|station| !station.corrections.is_empty());
         let own = self.plan.files.iter().find(|(_, other)| has_any && other == name);
         let Some((path, _)) = own else { return Ok(Vec::new()) };
         Ok(rows(&SideTable::read_as(path, None)?, &self.loaded.election)?)

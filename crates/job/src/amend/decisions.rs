@@ -139,7 +139,7 @@ impl Editor<'_> {
 }
 
 /// Returns the keys `author` and `date`, each only if the user stated it.
-fn author_and_date(decisions: &Decisions) -> impl Iterator<Item = (&'static str, Item)> {
+pub(super) fn author_and_date(decisions: &Decisions) -> impl Iterator<Item = (&'static str, Item)> {
     let author = decisions.author.as_ref().map(|author| ("author", value(author)));
     author.into_iter().chain(decisions.day.map(|date| ("date", day(date))))
 }

@@ -59,7 +59,7 @@ impl Editor<'_> {
     /// Without corrections or new results, a decision that answers nothing is a mistake, and stays to be refused.
     pub(super) fn end_lapsed_decisions(&mut self) -> Result<(), ImportError> {
         let is_corrected =
-            self.request.decisions.corrections.is_some() || (self.plan.is_stored && self.request.paths.len() > 1);
+            self.request.decisions.changes_figures() || (self.plan.is_stored && self.request.paths.len() > 1);
         let Some(edition) = self.edition().filter(|_| is_corrected) else {
             return Ok(());
         };

@@ -4,6 +4,7 @@
 //! This works alike for a fresh draft, from ballots or from totals, and for an election stored in a folder. Each step
 //! inspects the count, edits the text, and has the engine recount.
 
+mod annulments;
 mod candidates;
 mod controls;
 mod corrections;
@@ -78,6 +79,7 @@ impl<'r> Editor<'r> {
         editor.enter_lists()?;
         editor.enter_corrections()?;
         editor.enter_voters()?;
+        editor.enter_annulments()?;
         editor.enter_withdrawals(&left)?;
         editor.enter_controls()?;
         editor.end_lapsed_decisions()?;

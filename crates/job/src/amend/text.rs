@@ -35,7 +35,7 @@ impl ElectionText {
 
     /// Appends TOML text with further tables to the end of the document.
     pub(crate) fn append(&mut self, toml: &str) -> Result<(), ImportError> {
-        for key in MERGEABLE_KEYS.into_iter().chain(["decision", "acceptance", "notice"]) {
+        for key in MERGEABLE_KEYS.into_iter().chain(["decision", "acceptance", "annulment", "notice"]) {
             if self.0.contains_key(key) {
                 tables(self.root(), key);
             }

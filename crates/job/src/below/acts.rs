@@ -1,9 +1,11 @@
-//! Copies the corrections and accepted findings of a lower commission into the combined result.
+//! Copies the corrections, annulments and accepted findings of a lower commission into the combined result.
 
 use saylau_ingest::below::Paper;
+use saylau_manifest::{LowerCommission, PartSettings};
 use saylau_record::parts::{acceptances_of, corrections_of};
 use saylau_record::places::are_stations;
 use saylau_record::record::Record;
+use saylau_tally::annulment::{Annulment, Area};
 use saylau_tally::correction::Corrected;
 use saylau_tally::election::Election;
 use saylau_tally::outcome::Value;
@@ -51,6 +53,53 @@ pub(super) fn of(part: &str, record: &Record, papers: &[Paper], election: &Elect
         not_stations: not_stations.collect(),
         ..Parts::default()
     }
+}
+
+/// Returns the annulments in the `record` of `commission`, each with the index of its contest in the combined `election`.
+pub(super) fn annulments(
+    commission: &LowerCommission,
+    settings: &PartSettings,
+    record: &Record,
+    papers: &[Paper],
+    election: &Election,
+) -> Vec<(usize, Annulment)> {
+    let respelt = |id: &Id| Id::new(settings.spelt(id.as_str())).unwrap_or_else(|_| id.clone());
+    let station_id = |id: &Id| {
+        let prefixed = commission.own_numbers.then(|| Id::new(format!("{}/{id}", commission.part)).ok());
+        prefixed.flatten().unwrap_or_else(|| id.clone())
+    };
+    let mut all = Vec::new();
+    for contest in &record.election.contests {
+        let papers = || papers.iter().filter(|paper| paper.source_ids.0 == contest.id);
+        let Some(target) = papers().next().map(|paper| paper.contest) else { continue };
+        for mut annulment in contest.annulments.iter().cloned() {
+            annulment.place =
+                if annulment.area == Area::Station { station_id(&annulment.place) } else { respelt(&annulment.place) };
+            let lower = annulment.part.map_or_default(|lower| format!(" / {lower}"));
+            annulment.part = Some(format!("{}{lower}", commission.part));
+            for station in &mut annulment.stations {
+                let paper = papers().find(|paper| paper.source_ids.1 == station.constituency);
+                (station.station, station.constituency) =
+                    (station_id(&station.station), respelt(&station.constituency));
+                station.region = station.region.as_ref().map(respelt);
+                for votes in station.figures.iter_mut().map(|figures| &mut figures.votes) {
+                    let translated = std::mem::take(votes).into_iter().map(|(mut option, number)| {
+                        translate_option_id(&mut option, paper);
+                        (option, number)
+                    });
+                    *votes = translated.collect();
+                }
+                for correction in &mut station.corrections {
+                    correction.contest = election.contests[target].id.clone();
+                    if let Corrected::Option(option) = &mut correction.figure {
+                        translate_option_id(option, paper);
+                    }
+                }
+            }
+            all.push((target, annulment));
+        }
+    }
+    all
 }
 
 /// Replaces a lower commission's option identifier with the corresponding identifier in the combined election.

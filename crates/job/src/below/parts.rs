@@ -8,6 +8,7 @@ use saylau_record::below::Below;
 use saylau_record::record::Record;
 use saylau_sources::error::Error;
 use saylau_sources::folder::Folder;
+use saylau_tally::annulment::Annulment;
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
@@ -27,6 +28,8 @@ struct Verified<'f> {
     warning_codes: Vec<String>,
     /// The commission's corrections and accepted findings.
     acts: Parts,
+    /// Its annulments, each with the index of its contest.
+    annulments: Vec<(usize, Annulment)>,
 }
 
 /// Adds a source to `settings` for each accepted result, and a finding for each rejected result.
@@ -58,6 +61,9 @@ pub(super) fn import<'f>(
     for entry in signed {
         findings.extend(entry.findings(&settings.election));
         let rows = Spanned::new(entry.part.settings.result.span(), format!("{}/results.csv", entry.below.path));
+        for (contest, annulment) in entry.annulments {
+            settings.election.contests[contest].annulments.push(annulment);
+        }
         acts.corrections.extend(entry.acts.corrections);
         acts.acceptances.extend(entry.acts.acceptances);
         acts.not_stations.extend(entry.acts.not_stations);
@@ -94,9 +100,10 @@ impl<'f> Verified<'f> {
         } else {
             Parts::default()
         };
+        let annulments = acts::annulments(commission, settings, record, &papers, &combined.election);
         let results_sha256 = received.results_sha256().to_owned();
         let part = Part { commission, settings, record_sha256: below.sha256.clone(), results_sha256, papers };
-        Ok(Self { part, below, warning_codes: warning_codes(record), acts })
+        Ok(Self { part, below, warning_codes: warning_codes(record), acts, annulments })
     }
 
     /// Returns a finding if another result of the same part covers one of the same ballot papers. There is no way to

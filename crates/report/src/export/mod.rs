@@ -18,7 +18,7 @@ use saylau_tally::text::{Id, Language};
 use crate::documents::ELECTION;
 use crate::verify::{StoredResult, verify_stored};
 use crate::verify_vote::is_vote;
-use crate::view::status;
+use crate::view::{annulments, status};
 use saylau_i18n::{Values, Words};
 use saylau_record::bundle::{Bundle, Form};
 use saylau_record::error::Error;
@@ -37,9 +37,18 @@ static EXPORT: Form = Form {
     name: say!("export"),
     key_file: PACKAGE,
     format: "saylau-export-1",
-    // Exports are never checked for completeness. `deputies.csv` and `parts.csv` exist only if the result has that
-    // data.
-    files: &["ballots.csv", PACKAGE, "deputies.csv", nist::FILE, "options.csv", "parts.csv", "votes.csv"],
+    // Exports are never checked for completeness. `annulled.csv`, `deputies.csv` and `parts.csv` exist only if the
+    // result has that data.
+    files: &[
+        "annulled.csv",
+        "ballots.csv",
+        PACKAGE,
+        "deputies.csv",
+        nist::FILE,
+        "options.csv",
+        "parts.csv",
+        "votes.csv",
+    ],
     sometimes: Some(rctab::FILE_PATTERN),
     signed: false,
 };
@@ -155,14 +164,15 @@ impl Source<'_> {
         own.filter_map(|mapping| mapping.weight_decimals).max()
     }
 
-    /// Returns the status of the result, followed by the message `key` for each contest with weighted ballots.
+    /// Returns the status of the result, its annulments, and the message `key` for each contest with weighted ballots.
     fn notes(&self, key: &str) -> String {
         let weighted = self.record.election.contests.iter().filter_map(|contest| {
             let one = format!("1{}", "0".repeat(self.weight_decimals(&contest.id)?.into()));
             let values = Values::default().text("contest", contest.id.as_str()).text("one", one);
             Some(self.join_translations(|words| words.say(key, &values)))
         });
-        [self.status_label()].into_iter().chain(weighted).collect::<Vec<_>>().join("\n")
+        let annulments = self.words.iter().flat_map(|words| annulments::lines(self.record, words));
+        [self.status_label()].into_iter().chain(annulments).chain(weighted).collect::<Vec<_>>().join("\n")
     }
 
     /// Joins the translations of a text, for fields that take a single string.

@@ -6,10 +6,12 @@ use csv::{Terminator, Writer, WriterBuilder};
 use saylau_record::cell;
 use saylau_record::record::Record;
 use saylau_record::results_csv::heading;
+use saylau_tally::annulment::AnnulledStation;
 use saylau_tally::count::{Account, StationCount};
 use saylau_tally::election::{Contest, Role};
 use saylau_tally::law::deputies::{Deputy, ListDeputies};
 use saylau_tally::parts::PartRow;
+use saylau_tally::replacement::Figures;
 use saylau_tally::text::Id;
 
 use crate::export::Source;
@@ -79,7 +81,49 @@ pub(super) fn build_all(source: &Source) -> Result<Vec<Table>, Error> {
     let mut tables = vec![votes_table(source), ballots_table(source), options_table(source)];
     tables.extend((!source.record.parts.figures.is_empty()).then(|| parts_table(source.record)));
     tables.extend((!source.record.deputies.is_empty()).then(|| deputies_table(source.record)));
+    let has_annulments = source.record.election.contests.iter().any(|contest| !contest.annulments.is_empty());
+    tables.extend(has_annulments.then(|| annulled_table(source.record)));
     tables.into_iter().collect()
+}
+
+/// Builds `annulled.csv`, with a row for each figure of an annulled station. No other table has these figures.
+fn annulled_table(record: &Record) -> Result<Table, Error> {
+    let mut columns = station_columns();
+    columns.extend([
+        Column::number("annulment", "column-annulment"),
+        Column::text("figure", "column-figure"),
+        Column::number("number", "column-number"),
+    ]);
+    let (mut table, election) = (TableWriter::new("annulled.csv", &columns)?, &record.election);
+    for contest in &election.contests {
+        for (annulment, position) in contest.annulments.iter().zip(1_u64..) {
+            for AnnulledStation { station, region, constituency, figures, .. } in &annulment.stations {
+                let mut rows = vec![("stations".to_owned(), 1)];
+                if let Some(Figures { accounts, votes, .. }) = figures {
+                    rows.extend(accounts.iter().map(|(account, sum)| (account.name().to_owned(), *sum)));
+                    rows.extend(votes.iter().map(|(option, votes)| (heading(option), *votes)));
+                }
+                let region = region.as_ref().map_or_default(Id::as_str);
+                let [id, contest, constituency, station] =
+                    [&election.id, &contest.id, constituency, station].map(Id::as_str);
+                for (figure, number) in rows {
+                    table.row([
+                        id,
+                        contest,
+                        region,
+                        constituency,
+                        station,
+                        &position.to_string(),
+                        &figure,
+                        &number.to_string(),
+                    ])?;
+                }
+            }
+        }
+    }
+    let (key, bytes) =
+        (&["election", "contest", "constituency", "station", "annulment", "figure"], table.into_bytes()?);
+    Ok(Table { file: "annulled.csv", title: "section-annulled", columns, key, foreign_keys: &[], bytes })
 }
 
 /// Returns the columns that identify a ballot paper.

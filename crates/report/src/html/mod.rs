@@ -22,6 +22,7 @@ use saylau_tally::text::{Id, Language, is_control};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind};
 
+use crate::view::annulments::AnnulledFigures;
 use crate::view::chamber::Chamber;
 use crate::view::closeness::{self, Certain, MarginView};
 use crate::view::commission::{CommissionView, signs_by_hand};
@@ -112,6 +113,7 @@ struct Part<'a> {
     commission: Option<CommissionView>,
     /// The corrections, if any.
     corrections: Option<CorrectionsView>,
+    annulled: Vec<AnnulledFigures>,
     accepted_below: Vec<AcceptedRow>,
     inputs: InputsView,
     record_sha256: &'a str,
@@ -375,6 +377,7 @@ fn render_part(
         reasons: reasons(record, words),
         commission: record.commission.as_ref().map(|commission| CommissionView::new(commission, signed, words)),
         corrections: CorrectionsView::new(record, words),
+        annulled: AnnulledFigures::all(record, words),
         accepted_below: lower_commissions::accepted_rows(record, words),
         inputs,
         record_sha256,

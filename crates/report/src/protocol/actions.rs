@@ -1,4 +1,4 @@
-//! The commission's actions other than counting: new protocols, corrections, accepted findings, lots and rulings.
+//! The commission's actions other than counting: new protocols, corrections, annulments, accepted findings, lots and rulings.
 
 use std::collections::BTreeMap;
 
@@ -11,6 +11,7 @@ use saylau_tally::text::Id;
 use super::blocks::{Block, Column, Section, prepend_heading};
 use super::reading::strip_advice;
 use crate::findings_csv;
+use crate::view::annulments::AnnulledFigures;
 use crate::view::corrections::{CorrectionRow, CorrectionsView};
 use crate::view::lower_commissions::{self, AcceptedRow};
 use crate::view::replacement::ProtocolView;
@@ -22,6 +23,7 @@ pub(super) fn sections(record: &Record, words: &Words) -> Vec<Section> {
         [(view.title(), change_sections(record, view, words)), ("section-earlier-corrections", earlier)]
     });
     let others = [
+        ("section-annulled", annulled_sections(record, words)),
         ("section-accepted-below", lower_acceptance_sections(record, words)),
         ("section-acceptances", acceptance_sections(record, words)),
         ("protocol-lots", lot_sections(record, words)),
@@ -58,6 +60,14 @@ const PLACE: (Column, &str) = (Column::Text, "column-question");
 const FIGURE: (Column, &str) = (Column::Text, "column-figure");
 const OLD: (Column, &str) = (Column::Number, "column-old");
 const NEW: (Column, &str) = (Column::Figure, "column-new");
+
+fn annulled_sections(record: &Record, words: &Words) -> Vec<Section> {
+    let to_section = |AnnulledFigures { heading, rows, notes }| {
+        let table = Block::table([FIGURE, (Column::Number, "column-number")], rows, words);
+        Section::new([Block::text(heading)].into_iter().chain(table).chain(notes.into_iter().map(Block::note)))
+    };
+    AnnulledFigures::all(record, words).into_iter().map(to_section).collect()
+}
 
 fn new_protocol_section(protocol: ProtocolView, words: &Words) -> Section {
     let figures = Block::table([FIGURE, OLD, NEW], protocol.lines, words);

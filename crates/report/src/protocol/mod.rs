@@ -24,7 +24,7 @@ use saylau_record::signatures::Signatures;
 use saylau_record::state::State;
 use saylau_tally::text::Language;
 
-use crate::view::{rounds, status, titles};
+use crate::view::{lower_commissions, notices, rounds, status, titles};
 use annexes::Annexes;
 use blocks::{Block, Section};
 use contest::ContestPart;
@@ -83,8 +83,8 @@ impl Protocol {
     }
 }
 
-/// Returns the opening section: the part of the election covered, the status (unless only signatures are missing), and
-/// the result that this one replaces.
+/// Returns the opening section: the part of the election covered, the status (unless only signatures are missing), the
+/// annulments, withdrawals and corrections, and the result that this one replaces.
 fn status_section(record: &Record, signatures: &Signatures, words: &Words) -> Section {
     let part = record.election.part.iter().map(|part| part.get(words.language()));
     let mut blocks: Vec<Block> =
@@ -94,6 +94,9 @@ fn status_section(record: &Record, signatures: &Signatures, words: &Words) -> Se
         blocks.push(Block::title(status::label(record, &state, words)));
         blocks.extend(status::reasons(record, words).iter().map(Block::text));
     }
+    blocks.extend(
+        notices::lines(record, words).into_iter().chain(lower_commissions::lines(record, words)).map(Block::text),
+    );
     if let Some(former) = &record.replaces {
         blocks.extend([Block::strong(words.plain("protocol-replaces")), Block::text(former)]);
     }

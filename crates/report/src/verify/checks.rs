@@ -11,7 +11,7 @@ use saylau_record::difference::{Difference, difference, json_difference};
 use saylau_record::error::Error;
 use saylau_record::record::{Edition, FindingsRecord, Record};
 use saylau_record::release::PROGRAM;
-use saylau_record::{cell, corrections, digest, rejected_csv, results_csv, secrecy, tree};
+use saylau_record::{annulments, cell, corrections, digest, rejected_csv, results_csv, secrecy, tree};
 use saylau_tally::count::{ContestCount, ContestSums, StationCount};
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Acceptance, Code, Severity, Source};
@@ -33,7 +33,9 @@ pub(super) fn run_record_check(
         ]),
         CheckKind::Sums => {
             let results = stored.file("results.csv")?;
-            stored.check_counts(record, |counts| check_sums(results, counts, record))?
+            stored.check_counts(record, |counts| {
+                check_sums(results, counts, record).or_else(|| annulments::check(record, counts))
+            })?
         }
         CheckKind::Roots => stored.check_counts(record, |counts| check_roots(counts, record))?,
         CheckKind::Edition => check_edition(&record.edition).into(),

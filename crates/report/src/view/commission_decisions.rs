@@ -14,7 +14,7 @@ use saylau_tally::law::{Edition, certainty};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
-use crate::view::{corrections, lower_commissions, titles};
+use crate::view::{corrections, lower_commissions, notices, titles};
 
 /// The finding code for a station without a count.
 pub(crate) const MISSING: Code = Code::StationMissing;
@@ -121,7 +121,7 @@ fn accepted_count(record: &Record, code: Code) -> u64 {
 
 /// Returns a sentence for each of the commission's decisions about the inputs.
 pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
-    let mut lines = Vec::new();
+    let mut lines = notices::lines(record, words);
     let several = record.election.contests.len() > 1;
     for contest in &record.election.contests {
         let Some(omitted) = OmittedStations::new(record, contest) else { continue };

@@ -4,6 +4,7 @@
 //! contain no markup.
 
 pub(crate) mod accounts;
+pub(crate) mod annulments;
 pub(crate) mod assumptions;
 pub(crate) mod chamber;
 pub(crate) mod closeness;
@@ -23,6 +24,7 @@ pub(crate) mod map;
 pub(crate) mod mappings;
 pub(crate) mod margins;
 pub(crate) mod near_threshold;
+pub(crate) mod notices;
 pub(crate) mod palette;
 pub(crate) mod parts;
 pub(crate) mod previous;

@@ -60,7 +60,7 @@ function readRecord({ files }, format, schema) {
 
 /** Checks that every input has a digest, or that none but the definition has one if a digest would allow hidden votes to be guessed. */
 function checkWithheld({ secrecy, sources }) {
-  const secret = secrecy.merged.length > 0 || secrecy.names_voters === true;
+  const secret = secrecy.merged.length > 0 || secrecy.names_voters === true || secrecy.withholds_annulled === true;
   const valid = ({ path, sha256: digest, bytes }) => digest === undefined ? secret && bytes === 0 : !secret || path === "election.toml";
   const odd = sources.find(source => !valid(source));
   if (odd) fail("digest-withheld", `record.sources (${odd.path})`, secret ? undefined : "…", shown(odd.sha256));
@@ -85,7 +85,8 @@ function checkTexts({ election, edition, acceptances, decisions, corrections }) 
     if (typeof value === "string") { if (STEERING.test(allowed ? value.replace(/[\n\r\t]/g, "") : value)) fail("text-steers", path, undefined, JSON.stringify(value.slice(0, 120))); }
     else if (value !== null && typeof value === "object") for (const key of Object.keys(value)) { if (!Array.isArray(value)) look(key, path, allowed); look(value[key], `${path}.${key}`, allowed); }
   };
-  look(election, "record.election", false);
+  look({ ...election, contests: election.contests.map(contest => ({ ...contest, annulments: [] })) }, "record.election", false);
+  look(election.contests.map(contest => contest.annulments ?? []), "record.election.contests", true);
   look(edition?.name, "record.edition.name", false);
   look({ acceptances, decisions, corrections: corrections ?? null }, "record", true);
 }

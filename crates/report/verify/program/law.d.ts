@@ -1,4 +1,4 @@
-// What checksum.js, derived.js, migration.js and ranked.js use of the other files, for the type checker.
+// What annulments.js, checksum.js, derived.js, migration.js and ranked.js use of the other files, for the type checker.
 
 interface OnBallot { id: string; role: string; at: number; votes: bigint }
 
@@ -32,3 +32,7 @@ declare function canonical(value: unknown): string;
 declare function fail(reason: string, where: string, expected?: string, found?: string): never;
 declare function sha256(bytes: Uint8Array): string;
 declare function groupBy<T>(items: T[], key: (item: T) => string): Map<string, T[]>;
+declare function elections(article: string): object;
+declare function referendumLaw(article: string): object;
+declare function held(part: bigint, whole: bigint, bar: object): boolean;
+declare function quorum(c: object, citation: object, part: bigint, whole: bigint, bar: object): boolean;

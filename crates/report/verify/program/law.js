@@ -501,7 +501,7 @@ function besideTheNextList(c, only, next, rule, won) {
 function entitled(c, citation, first) {
   const stated = c.place.entitled === undefined ? null : BigInt(c.place.entitled);
   const listed = c.account("on_list");
-  if (stated !== null && listed !== null && stated !== listed) c.flag(citation, "entitled-differs", { entitled: value.number(stated), on_list: value.number(listed) });
+  if (stated !== null && listed !== null && stated !== listed + annulledVoters(c)) c.flag(citation, "entitled-differs", { entitled: value.number(stated), on_list: value.number(listed) });
   // A second round on the same day has the electors of the first.
   return stated ?? listed ?? first?.entitled ?? c.missing(citation, "on_list");
 }
@@ -514,7 +514,7 @@ function quorum(c, citation, part, whole, bar) {
 
 /** A question: a quorum of those entitled, then a bar of those who took part (Art. 91(1)). */
 function question(c, whole, rule) {
-  if (rule.quorum && !quorum(c, rule.citation, whole, entitled(c, rule.citation), rule.quorum)) return { kind: "not-valid" };
+  if (rule.quorum && !quorumAfterAnnulments(c, rule.citation, whole, entitled(c, rule.citation), rule.quorum)) return { kind: "not-valid" };
   const yes = c.ballot.find(o => o.role === "yes").votes;
   const met = held(yes, whole, rule.bar);
   c.step(rule.citation, met ? "question-adopted" : "question-not-adopted", { base: value.number(whole), yes: value.number(yes) }, [yes, whole, rule.bar]);
@@ -764,7 +764,7 @@ function withQuorum(rule, stated) {
     const voters = entitled(c, CUSTOM, first), found = ballotsInBoxes(c);
     // Several votes a voter do not say how many ballots there are.
     const cast = found?.stated ?? ((c.contest.votes_each ?? 1) === 1 || c.stations === 0 ? found?.summed : undefined);
-    return quorum(c, CUSTOM, cast ?? c.missing(CUSTOM, "in_boxes"), voters, bar) ? decide(c, first) : { kind: "not-valid" };
+    return quorumAfterAnnulments(c, CUSTOM, cast ?? c.missing(CUSTOM, "in_boxes"), voters, bar) ? decide(c, first) : { kind: "not-valid" };
   };
   return { first: ifQuorate(rule.first), second: rule.second && ifQuorate(rule.second) };
 }
@@ -882,12 +882,14 @@ function decideElection(record) {
     const sum = sums.find(s => s.contest === contest.id) ?? { constituencies: {}, regions: {} };
     const before = contest.round === "first" ? null : results.get(contest.round.second.follows);
     const nation = nationOf(contest, sum);
-    results.set(contest.id, contest.constituencies.map(place => withOthers(contest, place)).map(place => {
+    const since = record.edition.in_force_from;
+    const decideCase = c => {
+      const { place } = c;
       checkPaper(contest, place, parameters.get("list-seats").value);
-      const c = new Case(contest, place, sum.constituencies[place.id], parameters, decisions, sum.regions[place.id] ?? {}, election);
       c.paths = sum.paths?.[place.id];
       c.nation = nation;
       const first = before && before.find(d => d.constituency === place.id);
+      if (isAnnulled(c)) return { constituency: place.id, outcome: leaveOpen(c, since), steps: c.steps, flags: c.flags };
       // Ranked ballots are counted by their first preferences; whom the others elect is not known.
       if (contest.ranked) return determine(c, () => c.missing(CUSTOM, "preferences"));
       if (isRunoffAlone(contest)) {
@@ -896,6 +898,12 @@ function decideElection(record) {
         return determine(c, decide, () => c.flag((c.steps.find(step => step.key === "second-round-pair") ?? c.steps.at(-1)).citation, "first-round-not-given"));
       }
       return determine(c, before ? c_ => decide(c_, first) : decide, before ? undefined : rule.after);
+    };
+    results.set(contest.id, contest.constituencies.map(place => withOthers(contest, place)).map(place => {
+      const c = new Case(contest, place, sum.constituencies[place.id], parameters, decisions, sum.regions[place.id] ?? {}, election);
+      const determination = decideCase(c);
+      explainAnnulments(c, determination.outcome, since);
+      return determination;
     }));
     const seats = parameters.get("maslikhat-seats");
     if (contest.kind.maslikhat?.level === "region" && contest.kind.maslikhat.by !== "by-election" && seats.value === "lists-in-regions" && !election.contests.some(isByLists)) {

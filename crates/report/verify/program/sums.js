@@ -133,6 +133,7 @@ function checkSums(result) {
     if (paths.length) sums.paths = Object.fromEntries(paths);
     const wrong = firstDifference(sums, record.sums[i], `record.sums[${i}]`);
     if (wrong) fail("sum", wrong.path, wrong.expected, wrong.found);
+    checkAnnulments(contest, rows, record.provisional);
     const expected = sumRows(result, contest, sums);
     for (let k = 0; k < Math.max(expected.length, others.length); k++) {
       const found = others[k];

@@ -1,6 +1,7 @@
 //! Contests under a custom rule from the election file. These cover other countries, and local self-administration,
 //! whose election procedure is set locally (Art. 89(2)).
 
+use super::annulment::decide_quorum;
 use super::base::{ballots_in_boxes, build_determination, decide_with_base, outcome_options, resolve_base};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{Provision, SingleList};
@@ -8,7 +9,7 @@ use super::electorate::{eligible_voters, eligible_voters_with_fallback, missing_
 use super::lists::ListRule;
 use super::national::NationalTotals;
 use super::plurality::{elect_by_plurality, report_leaders};
-use super::referendum::{check_adoption, check_quorum};
+use super::referendum::check_adoption;
 use super::replay::Replay;
 use super::rounds::{Fallback, FirstRoundRule, PreviousRound, Replacement, SecondRoundRule, first_round, second_round};
 use super::{Citation, Error, ranked};
@@ -29,8 +30,9 @@ pub(super) fn decide_first_round(
     nation: Option<&NationalTotals>,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    let determination =
-        decide_with_quorum(tally, None, tally.contest.quorum, || apply_rule(tally, rule, nation, replay))?;
+    let determination = decide_with_quorum(tally, None, tally.contest.quorum, replay, |replay| {
+        apply_rule(tally, rule, nation, replay)
+    })?;
     let write_ins: Vec<Id> = tally.with_role(Role::WriteIn).map(|index| tally.id(index)).collect();
     if !outcome_options(&determination.outcome).iter().any(|option| write_ins.contains(option)) {
         return Ok(determination);
@@ -46,22 +48,27 @@ fn decide_with_quorum(
     tally: &ConstituencyCount,
     first: Option<&ConstituencyCount>,
     quorum: Option<Threshold>,
-    decide: impl FnOnce() -> Result<Determination, Error>,
+    replay: &mut Replay,
+    decide: impl FnOnce(&mut Replay) -> Result<Determination, Error>,
 ) -> Result<Determination, Error> {
-    let Some(quorum) = quorum else { return decide() };
+    let Some(quorum) = quorum else { return decide(replay) };
     let (citation, mut trace) = (Citation::custom(), Trace::default());
     let outcome =
         match (eligible_voters_with_fallback(tally, first, &citation, &mut trace), ballots_in_boxes(tally, &citation)?)
         {
             (Err(unresolved), _) => unresolved,
             (_, None) => missing_figure_outcome(Account::InBoxes.name(), &citation, &mut trace),
-            (Ok(entitled), Some(cast)) if check_quorum(cast, entitled, quorum, &citation, &mut trace) => {
-                let mut determination = decide()?;
-                determination.steps.splice(..0, trace.steps);
-                determination.flags.splice(..0, trace.flags);
-                return Ok(determination);
+            (Ok(entitled), Some(cast)) => {
+                match decide_quorum(tally, (cast, entitled), quorum, &citation, &mut trace, replay)? {
+                    Ok(true) => {
+                        let mut determination = decide(replay)?;
+                        determination.steps.splice(..0, trace.steps);
+                        determination.flags.splice(..0, trace.flags);
+                        return Ok(determination);
+                    }
+                    other => other.err().unwrap_or(Outcome::NotValid),
+                }
             }
-            _ => Outcome::NotValid,
         };
     Ok(build_determination(tally, outcome, trace))
 }
@@ -153,14 +160,15 @@ fn decide_question(
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
     let citation = Citation::custom();
-    decide_with_base(tally, base, &citation, replay, |base, trace, _| {
+    decide_with_base(tally, base, &citation, replay, |base, trace, replay| {
         if let Some(quorum) = quorum {
             let entitled = match eligible_voters(tally, &citation, trace) {
                 Ok(entitled) => entitled,
                 Err(unresolved) => return Ok(unresolved),
             };
-            if !check_quorum(base, entitled, quorum, &citation, trace) {
-                return Ok(Outcome::NotValid);
+            match decide_quorum(tally, (base, entitled), quorum, &citation, trace, replay)? {
+                Ok(true) => {}
+                other => return Ok(other.err().unwrap_or(Outcome::NotValid)),
             }
         }
         let adopted = check_adoption(tally, base, threshold, &citation, trace);
@@ -181,7 +189,7 @@ pub(super) fn decide_second_round(
     };
     let is_called = previous.is_none_or(|previous| matches!(previous.determination.outcome, Outcome::Runoff { .. }));
     let first = previous.map(|previous| &previous.tally);
-    decide_with_quorum(tally, first, tally.contest.quorum.filter(|_| is_called), || {
+    decide_with_quorum(tally, first, tally.contest.quorum.filter(|_| is_called), replay, |replay| {
         second_round(tally, previous, &rule, replay)
     })
 }

@@ -14,7 +14,7 @@ use super::national::NationalTotals;
 use super::referendum::Regions;
 use super::replay::{Replay, unused_decision_error};
 use super::rounds::{PreviousRound, validate_ballot};
-use super::{Citation, Edition, Error, custom, majilis, maslikhat, others, president, referendum, senate};
+use super::{Citation, Edition, Error, annulment, custom, majilis, maslikhat, others, president, referendum, senate};
 use crate::count::ContestSums;
 use crate::election::{Constituency, Contest, ContestKind, Election, Region, Role, Round};
 use crate::outcome::{Determination, Outcome, RecordedDecision, Step};
@@ -92,6 +92,7 @@ pub struct ContestResult {
 ///     quorum: None,
 ///     lists: Default::default(),
 ///     ranked: false,
+///     annulments: Vec::new(),
 ///     constituencies: vec![nation],
 /// };
 /// let station = StationCount {
@@ -214,14 +215,19 @@ pub fn decide(case: Case, edition: &Edition) -> Result<Vec<Determination>, Error
     for constituency in &contest.constituencies {
         let tally = ConstituencyCount::new(contest, constituency, case.sums, settings)?;
         let mut replay = Replay::new(case.decisions, &contest.id, &constituency.id);
+        let is_annulled = contest.is_annulled_in(&constituency.id, case.sums);
         let mut determination = match &contest.round {
+            _ if is_annulled => annulment::leave_open(&tally, edition),
             _ if contest.ranked => unresolved_ranked_contest(&tally),
             Round::First => first_round(&tally, &case, nation.as_ref(), edition, &mut replay)?,
             Round::Second { .. } => second_round(&tally, &case, edition, &mut replay)?,
         };
         replay.ensure_all_used()?;
-        flag_unexpected_options(&tally, edition, &mut determination);
-        others::record_steps(&tally, &mut determination);
+        if !is_annulled {
+            flag_unexpected_options(&tally, edition, &mut determination);
+            others::record_steps(&tally, &mut determination);
+        }
+        annulment::record_steps(&tally, case.regions, edition, &mut determination);
         determinations.push(determination);
     }
     Ok(determinations)

@@ -24,8 +24,11 @@ pub(super) fn eligible_voters_with_fallback(
     trace: &mut Trace,
 ) -> Result<u64, Outcome> {
     let on_list = tally.count.account(Account::OnList);
+    let annulled = tally.contest.annulled_stations();
+    let annulled = annulled.filter(|station| !station.repeated && station.constituency == tally.constituency.id);
+    let annulled = annulled.filter_map(|station| station.voters).fold(0, u64::saturating_add);
     match (tally.constituency.entitled, on_list) {
-        (Some(entitled), Some(on_list)) if entitled != on_list => {
+        (Some(entitled), Some(on_list)) if entitled != on_list.saturating_add(annulled) => {
             let step = Step::new(citation.clone(), "entitled-differs");
             trace.add_flag(step.with("entitled", entitled).with("on_list", on_list));
             Ok(entitled)

@@ -58,8 +58,8 @@ pub struct Margin {
 
 /// Returns the margins of every outcome of an election, ordered by contest and constituency.
 ///
-/// An outcome is omitted if it is unresolved, depends on a national threshold, or was decided by a lot, a ruling or an
-/// interpretation of the law.
+/// An outcome is omitted if it is unresolved or annulled, depends on a national threshold or on a quorum without some
+/// annulled stations, or was decided by a lot, a ruling or an interpretation of the law.
 pub fn closeness(
     election: &Election,
     sums: &[ContestSums],
@@ -104,6 +104,13 @@ pub(super) fn independent_count<'a>(case: &Case<'a>, constituency: &'a Constitue
 
 fn constituency_closeness(case: &Case, determination: &Determination, edition: &Edition) -> Option<Closeness> {
     let constituency = case.contest.constituency(&determination.constituency)?;
+    // The distance from a quorum depends on whether annulled voters count.
+    let has_quorum = determination.steps.iter().any(|step| step.key.starts_with("quorum-"));
+    if case.contest.is_annulled_in(&constituency.id, case.sums)
+        || (has_quorum && case.contest.excluded_stations(&constituency.id).next().is_some())
+    {
+        return None;
+    }
     let tally = independent_count(case, constituency)?;
     let conditions = outcome_comparisons(&tally, determination, runner_up_min_seats(case.contest, edition))?;
     let reevaluator = Reevaluator::new(case, &tally, edition);
@@ -216,6 +223,7 @@ impl<'a> Reevaluator<'a> {
             quorum: case.contest.quorum,
             lists: case.contest.lists.clone(),
             ranked: case.contest.ranked,
+            annulments: case.contest.annulments.clone(),
             constituencies: vec![tally.constituency.clone()],
         };
         Self { case, contest: drop_foreign_withdrawals(contest), edition }

@@ -6,6 +6,13 @@
 
 /// Every step key with the names of its values, in the order in which they can occur.
 pub const STEPS: &[(&str, &[&str])] = &[
+    // Annulments, before all other steps. `stations` is a number.
+    ("annulled", &["stations", "date"]),
+    ("repeat-voting-counted", &["stations", "date"]),
+    ("repeat-voting-awaited", &["stations"]),
+    ("annulled-seat-open", &[]),
+    // The quorum depends on whether annulled stations count: one step for each `reading` whose figures are known.
+    ("quorum-by-reading", &["reading", "took_part", "entitled"]),
     // The base of the percentages. `base` is a number of ballots.
     ("base-valid", &["base"]),
     ("base-ballots", &["base"]),
@@ -169,6 +176,9 @@ pub const FLAGS: &[(&str, &[&str])] = &[
     // `other_outcome` are from `WORDS`. `options` and `other_options` are the options that are elected, in the runoff,
     // tied or seated.
     ("base-depends", &["base", "other_base", "outcome", "other_outcome", "options", "other_options"]),
+    // The vote is annulled in `annulled` of `all` stations or regions, which is at least a quarter.
+    ("quarter-of-stations-annulled", &["annulled", "all"]),
+    ("quarter-of-regions-annulled", &["annulled", "all"]),
     // The number of electors present is not reported.
     ("sitting-not-checked", &[]),
     // The election meets the quorum of one law but not of the other.
@@ -198,6 +208,9 @@ pub const WORDS: &[&str] = &[
     "account-present",
     "reading-with-invalid",
     "reading-without-invalid",
+    "reading-without-annulled",
+    "reading-with-annulled-voters",
+    "reading-with-annulled-ballots",
     "reading-constitutional-amendment",
     "reading-other-question",
     "reading-most-votes",

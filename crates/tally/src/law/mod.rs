@@ -4,6 +4,7 @@
 //! outcome and the steps that led to it, each citing the provision it applies. The [`Edition`] selects the version of
 //! the law.
 
+mod annulment;
 mod assertions;
 mod base;
 mod certainty;
@@ -36,6 +37,8 @@ mod vectors;
 mod weights;
 
 pub use crate::citation::{Act, Citation};
+#[doc(hidden)]
+pub use annulment::{RepeatVoting, annulment_rule, repeat_voting_months};
 pub use assertions::{Assertion, NoAssertions, assertions};
 pub use certainty::{Certainty, OptionStanding, Standing, certainty};
 pub use decide::{Case, ContestResult, decide, decide_election};

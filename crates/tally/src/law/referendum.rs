@@ -1,5 +1,6 @@
 //! Republican referendums. Each question is a separate contest.
 
+use super::annulment::decide_quorum;
 use super::base::{ballots_in_boxes, decide_with_base};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::electorate::{eligible_voters, missing_figure_outcome};
@@ -44,8 +45,9 @@ pub(super) fn decide(
             Ok(entitled) => entitled,
             Err(unresolved) => return Ok(unresolved),
         };
-        if !check_quorum(took_part, entitled, Threshold::MAJORITY, &QUORUM_AND_MAJORITY, trace) {
-            return Ok(Outcome::NotValid);
+        match decide_quorum(tally, (took_part, entitled), Threshold::MAJORITY, &QUORUM_AND_MAJORITY, trace, replay)? {
+            Ok(true) => {}
+            other => return Ok(other.err().unwrap_or(Outcome::NotValid)),
         }
         if !check_adoption(tally, took_part, Threshold::MAJORITY, &QUORUM_AND_MAJORITY, trace) {
             return Ok(Outcome::NotAdopted);

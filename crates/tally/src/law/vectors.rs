@@ -89,6 +89,7 @@ impl Case {
                 quorum: None,
                 lists: crate::ListSettings::new(),
                 ranked: false,
+                annulments: Vec::new(),
                 constituencies: vec![constituency],
             },
         }

@@ -74,7 +74,7 @@ fn count_source(
         return Err(Error::internal("expected a source with the CVR layout"));
     };
     let missing_is_blank = without_contest.map(|without| without == WithoutContest::Blank);
-    let series = if settings.purpose == Purpose::Check { source + 1 } else { 0 };
+    let series = if settings.purpose == Purpose::Count { 0 } else { source + 1 };
     let usages = inputs.source_usages(source);
     let paths = usages.iter().map(|&usage| folder.input(inputs.path(usage))).collect::<Result<Vec<_>, _>>()?;
     let form = settings.ballots.form.as_ref();

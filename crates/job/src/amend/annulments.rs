@@ -1,0 +1,212 @@
+//! Records the annulments of `--annul`.
+
+use std::collections::BTreeSet;
+
+use saylau_i18n::message::{Message, say};
+use saylau_i18n::shell::shell_word;
+use saylau_ingest::Loaded;
+use saylau_ingest::checks::Check;
+use saylau_ingest::import::{Answer, Argument, ImportError};
+use saylau_sources::nearest::did_you_mean;
+use saylau_tally::annulment::{Annulment, Area};
+use saylau_tally::election::{Contest, ContestKind};
+use saylau_tally::law::{RepeatVoting, annulment_rule};
+use saylau_tally::text::{Id, Language};
+use toml_edit::{Table, value};
+
+use super::corrections::is_called;
+use super::decisions::author_and_date;
+use super::text::tables;
+use super::{Editor, is_second};
+use crate::names::match_key;
+use crate::request::{ask, refused};
+
+/// The value of `--annul-in` that selects every contest.
+const ALL: &str = "all";
+
+/// A place that `--annul` names, in one contest.
+#[derive(Clone)]
+struct Target<'l> {
+    contest: &'l Contest,
+    area: Area,
+    place: &'l Id,
+    /// The constituency of a station whose name occurs in several.
+    within: Option<&'l Id>,
+}
+
+impl Target<'_> {
+    /// Returns the name that identifies the place within its contest.
+    fn name(&self) -> String {
+        self.within.map_or_else(|| self.place.to_string(), |within| format!("{within}/{}", self.place))
+    }
+
+    fn is_place_of(&self, annulment: &Annulment) -> bool {
+        let is_within = |within: &Id| annulment.stations.iter().any(|station| station.constituency == *within);
+        (annulment.area, &annulment.place) == (self.area, self.place) && self.within.is_none_or(is_within)
+    }
+}
+
+impl Editor<'_> {
+    pub(super) fn enter_annulments(&mut self) -> Result<(), ImportError> {
+        let decisions = self.request.decisions;
+        if decisions.annulled.is_empty() {
+            return Ok(());
+        }
+        self.loaded()?;
+        let (mut new, mut seen) = (Vec::new(), BTreeSet::new());
+        for (area, name) in &decisions.annulled {
+            let option = format!("--annul {}", shell_word(&format!("{}={name}", area.name())));
+            let targets = select(&self.loaded, *area, name, &decisions.annulled_in, &option)?;
+            for target in targets.iter().filter(|target| seen.insert((&target.contest.id, target.area, target.name())))
+            {
+                if !self.is_recorded(target, &option)? {
+                    new.push(self.annulment_table(target, &option)?);
+                }
+            }
+        }
+        if !new.is_empty() {
+            tables(self.text_mut()?.root(), "annulment").extend(new);
+            self.count_corrected()?;
+        }
+        Ok(())
+    }
+
+    /// Returns `true` if the election has this annulment already, as it does when a command is repeated.
+    fn is_recorded(&self, target: &Target, option: &str) -> Result<bool, ImportError> {
+        let Some(known) = target.contest.annulments.iter().find(|known| target.is_place_of(known)) else {
+            return Ok(false);
+        };
+        let given = self.request.decisions;
+        if (Some(known.date), Some(known.reason.get(Language::English))) == (given.day, given.reason.as_deref())
+            && given.votes_again.is_none_or(|votes_again| votes_again == known.votes_again)
+        {
+            return Ok(true);
+        }
+        let why = say!(
+            "this vote was annulled on {}; to change that decision, edit its `[[annulment]]` in election.toml",
+            known.date
+        );
+        Err(refused(option, why))
+    }
+
+    fn annulment_table(&self, target: &Target, option: &str) -> Result<Table, ImportError> {
+        let decisions = self.request.decisions;
+        let rule = self.edition().map(|edition| annulment_rule(&target.contest.kind, target.area, edition).1);
+        let is_repeated = (!decisions.repeat_voting.is_empty()).then_some(true);
+        let Some(votes_again) = decisions.votes_again.or(rule.and_then(RepeatVoting::implied)).or(is_repeated) else {
+            let otherwise = match target.area {
+                Area::Constituency => say!("the seat stays open until a repeat election"),
+                Area::Station | Area::Region => say!("the contest is decided without it"),
+            };
+            let answers = [
+                Answer::new([Argument::new("votes-again", "yes")], say!("the result is provisional until then")),
+                Answer::new([Argument::new("votes-again", "no")], otherwise),
+            ];
+            let question = say!("Does this place vote again? The law leaves that to the decision.");
+            return Err(ask(Check::Annulment, format!("`{option}`"), question, answers));
+        };
+        let mut table =
+            Table::from_iter([("contest", target.contest.id.as_str()), (target.area.name(), target.place.as_str())]);
+        table.extend(target.within.map(|within| ("constituency", within.as_str())));
+        table.extend(author_and_date(decisions));
+        table.extend([
+            ("reason", value(decisions.reason.as_deref().unwrap_or_default())),
+            ("votes_again", value(votes_again)),
+        ]);
+        Ok(table)
+    }
+}
+
+/// Returns the places that `--annul` means, one for each contest. `contests` are the values of `--annul-in`.
+fn select<'l>(
+    loaded: &'l Loaded,
+    area: Area,
+    name: &str,
+    contests: &[String],
+    option: &str,
+) -> Result<Vec<Target<'l>>, ImportError> {
+    let is_named = |contest: &Contest, name: &String| name == ALL || is_called(&contest.id, &contest.title, name);
+    let all = &loaded.election.contests;
+    if let Some(unknown) = contests.iter().find(|name| !all.iter().any(|contest| is_named(contest, name))) {
+        let known = all.iter().map(|contest| contest.id.as_str()).collect::<Vec<_>>().join(", ");
+        return Err(refused(&format!("--annul-in {}", shell_word(unknown)), say!("the contests are {known}")));
+    }
+    let is_selected = |contest: &&Contest| contests.is_empty() || contests.iter().any(|name| is_named(contest, name));
+    let places: Vec<Target> =
+        all.iter().filter(is_selected).flat_map(|contest| places(loaded, contest, area)).collect();
+    let mut targets: Vec<Target> = places.iter().filter(|target| target.name() == name).cloned().collect();
+    if targets.is_empty() {
+        targets.extend(places.iter().filter(|target| is_meant(loaded, target, name)).cloned());
+    }
+    let Some(first) = targets.first() else {
+        let names: Vec<String> = places.iter().map(Target::name).collect();
+        let meant = did_you_mean(name, names.iter().map(String::as_str));
+        return Err(refused(option, say!("{meant}the election has no such place; spell it as in results.csv")));
+    };
+    if targets.windows(2).any(|pair| pair[0].contest.id == pair[1].contest.id) {
+        let names: BTreeSet<String> = targets.iter().map(Target::name).collect();
+        let names = Vec::from_iter(names).join(", ");
+        return Err(refused(option, say!("several places have this name; write one of: {names}")));
+    }
+    // The law's contests of one day share their stations, and a constituency is annulled with all its rounds.
+    let is_one_vote = |target: &Target| {
+        let family = |target: &Target| target.contest.first_round().unwrap_or(&target.contest.id).clone();
+        let is_by_law = !matches!(target.contest.kind, ContestKind::Custom(_));
+        match target.area {
+            Area::Constituency => family(target) == family(first),
+            Area::Station | Area::Region => is_by_law && is_second(target.contest) == is_second(first.contest),
+        }
+    };
+    if contests.is_empty() && targets.len() > 1 && !targets.iter().all(is_one_vote) {
+        let answer = |Target { contest, .. }: &Target| {
+            let title = Message::in_each_language(|language| contest.title.get(language).to_owned());
+            Answer::new([Argument::new("annul-in", &contest.id)], title)
+        };
+        let everywhere = Answer::new([Argument::new("annul-in", ALL)], say!("all of them"));
+        let text = say!("This place voted in several contests or rounds. Which vote is annulled?");
+        return Err(ask(Check::Annulment, format!("`{option}`"), text, targets.iter().map(answer).chain([everywhere])));
+    }
+    Ok(targets)
+}
+
+/// Returns the places of one kind in a contest, whether they are counted, missing or annulled.
+fn places<'l>(loaded: &'l Loaded, contest: &'l Contest, area: Area) -> Vec<Target<'l>> {
+    let target = |area, place| Target { contest, area, place, within: None };
+    // A college of electors is the constituency of its region.
+    if area == Area::Constituency || (area == Area::Region && contest.kind == ContestKind::Senate) {
+        return contest.constituencies.iter().map(|paper| target(Area::Constituency, &paper.id)).collect();
+    }
+    let counted = loaded.counts.iter().filter(|count| count.contest == contest.id).flat_map(|count| &count.stations);
+    let missing = loaded.expected.iter().filter(|entry| entry.contest == contest.id).flat_map(|entry| &entry.missing);
+    let stations = counted
+        .map(|row| (&row.station, row.region.as_ref(), Some(&row.constituency)))
+        .chain(missing.map(|row| (&row.station, row.region.as_ref(), row.constituency.as_ref())))
+        .chain(contest.annulled_stations().map(|row| (&row.station, row.region.as_ref(), Some(&row.constituency))));
+    if area == Area::Region {
+        let regions: BTreeSet<&Id> = stations.filter_map(|(_, region, _)| region).collect();
+        return regions.into_iter().map(|region| target(area, region)).collect();
+    }
+    let stations: BTreeSet<_> = stations.map(|(station, _, constituency)| (station, constituency)).collect();
+    let stations = Vec::from_iter(stations);
+    let namesakes = stations.chunk_by(|a, b| a.0 == b.0).flat_map(|namesakes| {
+        namesakes
+            .iter()
+            .map(|(station, within)| Target { within: within.filter(|_| namesakes.len() > 1), ..target(area, station) })
+    });
+    namesakes.collect()
+}
+
+/// Returns `true` if `name` is another way to name the place: its title, or the end of a station's full name.
+fn is_meant(loaded: &Loaded, Target { contest, area, place, .. }: &Target, name: &str) -> bool {
+    match area {
+        Area::Station => place.as_str().rsplit('/').next() == Some(name),
+        Area::Region => {
+            loaded.election.regions.iter().any(|region| region.id == **place && is_called(place, &region.name, name))
+        }
+        // Under a custom rule, each constituency of a table is a contest.
+        Area::Constituency if **place == Id::nation() => {
+            match_key(contest.first_round().unwrap_or(&contest.id).as_str()) == match_key(name)
+        }
+        Area::Constituency => contest.constituency(place).is_some_and(|paper| is_called(place, &paper.name, name)),
+    }
+}

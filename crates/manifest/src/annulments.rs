@@ -1,0 +1,134 @@
+//! The `[[annulment]]` tables of `election.toml`.
+
+use std::ops::Range;
+
+use saylau_i18n::message::say;
+use saylau_sources::error::Error;
+use saylau_tally::annulment::{Annulment, Area};
+use saylau_tally::election::{ContestKind, Election};
+use saylau_tally::law::{Edition, RepeatVoting, annulment_rule};
+use saylau_tally::text::Id;
+use toml::Spanned;
+
+use crate::ElectionFile;
+use crate::format::{AnnulmentFormat, ElectionFormat};
+
+/// An annulment before the stations are counted.
+#[derive(Debug)]
+pub struct StatedAnnulment {
+    /// The index of the contest.
+    pub contest: usize,
+    /// The decision, without stations.
+    pub annulment: Annulment,
+    /// The constituency of an annulled station, if its name alone does not identify it.
+    pub within: Option<Id>,
+    /// The location of the place's name in the file.
+    pub span: Range<usize>,
+}
+
+impl StatedAnnulment {
+    /// Returns `true` if the annulment applies to a station with this name, region and constituency.
+    pub fn covers(&self, station: &Id, region: Option<&Id>, constituency: &Id) -> bool {
+        let place = match self.annulment.area {
+            Area::Station => Some(station),
+            Area::Region => region,
+            Area::Constituency => Some(constituency),
+        };
+        place == Some(&self.annulment.place) && self.within.as_ref().is_none_or(|within| within == constituency)
+    }
+}
+
+pub(super) fn read(
+    file: &ElectionFile,
+    format: &ElectionFormat,
+    election: &Election,
+) -> Result<Vec<StatedAnnulment>, Error> {
+    let mut all: Vec<StatedAnnulment> = Vec::new();
+    for table in &format.annulment {
+        let stated = read_table(file, table, format, election)?;
+        let key = |entry: &StatedAnnulment| {
+            (entry.contest, entry.annulment.area, entry.annulment.place.clone(), entry.within.clone())
+        };
+        if all.iter().any(|earlier| key(earlier) == key(&stated)) {
+            let error = file.complain(stated.span, say!("the vote in `{}` is annulled twice", stated.annulment.place));
+            return Err(error.help(say!("keep one of the two annulments")));
+        }
+        all.push(stated);
+    }
+    Ok(all)
+}
+
+fn read_table(
+    file: &ElectionFile,
+    table: &Spanned<AnnulmentFormat>,
+    format: &ElectionFormat,
+    election: &Election,
+) -> Result<StatedAnnulment, Error> {
+    let written = table.get_ref();
+    let contest = file.contest(&written.contest, election)?;
+    let (area, place, within) = match (&written.station, &written.region, &written.constituency) {
+        (Some(station), None, within) => (Area::Station, station, within.as_ref()),
+        (None, Some(region), None) => (Area::Region, region, None),
+        (None, None, Some(constituency)) => (Area::Constituency, constituency, None),
+        _ => {
+            return Err(
+                file.complain(table.span(), say!("an annulment names one `station`, `region` or `constituency`"))
+            );
+        }
+    };
+    let kind = &election.contests[contest].kind;
+    if *kind == ContestKind::Senate && area != Area::Constituency {
+        let error = file.complain(place.span(), say!("a senator's election is annulled as a whole"));
+        return Err(error.help(say!("annul the constituency")));
+    }
+    let runoff_date = format.contest[contest].get_ref().date.as_ref();
+    let (voting_day, date) = (runoff_date.map_or(Ok(election.date), |day| file.date(day))?, file.date(&written.date)?);
+    if date < voting_day {
+        let error = file.complain(written.date.span(), say!("the annulment is dated before the vote of {voting_day}"));
+        return Err(error.help(say!("correct the date")));
+    }
+    let repeat_date = written.repeat_date.as_ref().map(|day| file.date(day)).transpose()?;
+    if let Some(day) = written.repeat_date.as_ref().filter(|_| repeat_date < Some(date)) {
+        let error = file.complain(day.span(), say!("the repeat voting is dated before the annulment of {date}"));
+        return Err(error.help(say!("correct the date")));
+    }
+    let annulment = Annulment {
+        area,
+        place: file.id(place)?,
+        author: file.statement(&say!("author"), &written.author)?,
+        date,
+        reason: file.statement(&say!("reason"), &written.reason)?,
+        votes_again: votes_again(file, table, kind, area, election)?,
+        repeat_date,
+        part: None,
+        stations: Vec::new(),
+    };
+    Ok(StatedAnnulment { contest, annulment, within: within.map(|id| file.id(id)).transpose()?, span: place.span() })
+}
+
+/// Returns whether the annulled place votes again, as the table or the law says.
+fn votes_again(
+    file: &ElectionFile,
+    table: &Spanned<AnnulmentFormat>,
+    kind: &ContestKind,
+    area: Area,
+    election: &Election,
+) -> Result<bool, Error> {
+    let AnnulmentFormat { votes_again, repeat_date, .. } = table.get_ref();
+    let edition = election.named_edition().or(Edition::on(election.date)).or(Edition::all().first());
+    let (citation, rule) =
+        annulment_rule(kind, area, edition.ok_or_else(|| Error::internal("the law has no edition"))?);
+    let article = citation.article.to_string();
+    let message = match (votes_again.or(repeat_date.as_ref().map(|_| true)).or(rule.implied()), rule) {
+        (None, _) => say!("the law does not say whether this place votes again; add `votes_again = true` or `false`"),
+        (Some(false), RepeatVoting::Required) => {
+            say!("this place has to vote again (Law on Elections, Art. {article})")
+        }
+        (Some(true), RepeatVoting::Excluded) => say!(
+            "a repeat election follows this annulment, not repeat voting (Law on Elections, Art. {article}); certify it as a new election"
+        ),
+        (Some(false), _) if repeat_date.is_some() => say!("a place that does not vote again has no `repeat_date`"),
+        (Some(votes_again), _) => return Ok(votes_again),
+    };
+    Err(file.complain(table.span(), message))
+}

@@ -1,0 +1,229 @@
+//! Annulments: the sentences that name them at the top of a result, and the annulled figures.
+
+use std::collections::BTreeSet;
+
+use saylau_i18n::wording::{self, Names, capital};
+use saylau_i18n::{Values, Words, citation, numbers};
+use saylau_record::record::Record;
+use saylau_tally::annulment::{AnnulledStation, Annulment, Area};
+use saylau_tally::correction::Corrected;
+use saylau_tally::count::Account;
+use saylau_tally::election::{Constituency, Contest, ContestKind};
+use saylau_tally::law::{Citation, annulment_rule};
+use saylau_tally::outcome::Outcome;
+use saylau_tally::text::{Id, visible};
+
+use crate::view::corrections::{figure_name, format_value};
+use crate::view::{accounts, rounds, titles};
+
+/// The maximum number of places that a sentence at the top names.
+const MAX_NAMED: usize = 10;
+
+/// Joins the first names of a list, for a sentence at the top of a result.
+pub(super) fn first_names(names: impl IntoIterator<Item = String>) -> String {
+    let mut seen = BTreeSet::new();
+    let mut names: Vec<_> = names.into_iter().filter(|name| seen.insert(name.clone())).take(MAX_NAMED + 1).collect();
+    if let Some(more) = names.get_mut(MAX_NAMED) {
+        "…".clone_into(more);
+    }
+    names.join(", ")
+}
+
+/// Returns the sentences about the annulments: each decision, the annulled quarter, the turnout and what is to be
+/// repeated.
+pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
+    let contests = || record.election.contests.iter().filter(|contest| !contest.annulments.is_empty());
+    let mut lines = Vec::new();
+    for contest in contests() {
+        let title = titles::contest(&record.election, contest, words);
+        let title = if record.election.contests.len() > 1 { format!("{title}: ") } else { String::new() };
+        let groups = contest.annulments.chunk_by(is_same_decision);
+        let own = groups.map(|group| describe(record, contest, group, words));
+        let own = own.chain(quarter_lines(record, contest, words)).chain(turnout_line(record, contest, words));
+        lines.extend(own.map(|line| format!("{title}{line}")));
+    }
+    lines.extend(contests().next().map(|_| announced_numbers(record, words)).into_iter().flatten());
+    lines.iter().map(|line| visible(&line.replace(['\n', '\r', '\t'], " ")).into_owned()).collect()
+}
+
+/// Returns `true` if two annulments differ only in their places, and so can share a sentence.
+fn is_same_decision(first: &Annulment, second: &Annulment) -> bool {
+    let key =
+        |entry: &Annulment| (entry.area, entry.date, entry.votes_again, entry.repeat_date, entry.stations.is_empty());
+    key(first) == key(second)
+        && (&first.author, &first.reason, &first.part) == (&second.author, &second.reason, &second.part)
+}
+
+fn place_name(record: &Record, contest: &Contest, annulment: &Annulment, words: &Words) -> String {
+    let place = &annulment.place;
+    let name = match annulment.area {
+        Area::Station => None,
+        Area::Region => record.election.regions.iter().find(|region| region.id == *place).map(|region| &region.name),
+        Area::Constituency => contest.constituency(place).map(|paper| &paper.name),
+    };
+    name.map_or(place.as_str(), |name| name.get(words.language())).to_owned()
+}
+
+/// Describes one decision, which may annul several places, and what follows from it.
+fn describe(record: &Record, contest: &Contest, group: &[Annulment], words: &Words) -> String {
+    let (first, language) = (&group[0], words.language());
+    let is_whole = first.area == Area::Constituency && first.place == Id::nation();
+    let author = first.part.iter().map(String::as_str).chain([first.author.get(language)]);
+    let values = Values::default()
+        .text("area", if is_whole { "whole" } else { first.area.name() })
+        .text("places", first_names(group.iter().map(|annulment| place_name(record, contest, annulment, words))))
+        .text("count", if group.len() == 1 { "one" } else { "other" })
+        .text("author", author.collect::<Vec<_>>().join(": "))
+        .text("date", numbers::date(first.date, language))
+        .text("reason", first.reason.get(language).trim_end_matches('.'));
+    let is_awaited = group.iter().any(|annulment| annulment.awaited_stations().next().is_some());
+    let mut stations = group.iter().flat_map(|annulment| &annulment.stations);
+    let consequence = match first.repeat_date {
+        _ if first.stations.is_empty() => words.plain("annulment-covered"),
+        _ if is_awaited => words.plain("annulment-awaited"),
+        Some(day) => words.say("annulment-repeated", &Values::default().text("date", numbers::date(day, language))),
+        None if stations.all(|station| record.is_annulled(&contest.id, &station.constituency)) => {
+            words.plain("annulment-seat-open")
+        }
+        None => words.plain("annulment-not-counted"),
+    };
+    let law = record.edition.law().filter(|_| !matches!(contest.kind, ContestKind::Custom(_)));
+    let law = law.map(|edition| citation::say(&annulment_rule(&contest.kind, first.area, edition).0, words));
+    format!(
+        "{} {consequence}{}",
+        words.say("annulment-decision", &values),
+        law.map_or_default(|law| format!(" [{law}]"))
+    )
+}
+
+/// Returns the flags about an annulled quarter, which matter even while the repeat voting is awaited.
+fn quarter_lines(record: &Record, contest: &Contest, words: &Words) -> Vec<String> {
+    let results = record.results.iter().filter(|result| result.contest == contest.id);
+    let flags = results.flat_map(|result| &result.determinations).flat_map(|determination| &determination.flags);
+    let flags = flags.filter(|flag| flag.key.starts_with("quarter-of-"));
+    flags.map(|flag| format!("{} [{}]", wording::sentence(flag, words), citation::say(&flag.citation, words))).collect()
+}
+
+/// States the turnout without and with the annulled stations that do not vote again, if both are known.
+fn turnout_line(record: &Record, contest: &Contest, words: &Words) -> Option<String> {
+    let (mut counted, mut annulled) = ([0_u64; 2], [0_u64; 2]);
+    let add = |sums: &mut [u64; 2], ballots: u64, voters: u64| {
+        *sums = [sums[0].checked_add(ballots)?, sums[1].checked_add(voters)?];
+        Some(())
+    };
+    for paper in &contest.constituencies {
+        if let Some(count) = record.count_of(&contest.id, &paper.id) {
+            let ballots = count.account(Account::Issued).or_else(|| accounts::ballots_cast(contest, count));
+            add(&mut counted, ballots?, count.account(Account::OnList)?)?;
+        }
+        for station in contest.excluded_stations(&paper.id) {
+            let issued = station.figures.as_ref().and_then(|figures| figures.accounts.get(&Account::Issued).copied());
+            add(&mut annulled, issued.or(station.ballots)?, station.voters?)?;
+        }
+    }
+    let percent = |[ballots, voters]: [u64; 2]| numbers::percent(ballots, voters, words.language());
+    let mut all = counted;
+    add(&mut all, annulled[0], annulled[1])?;
+    let values = Values::default().text("without", percent(counted)).text("with", percent(all));
+    (counted[1] > 0 && annulled[1] > 0 && record.progress(&contest.id).is_none())
+        .then(|| words.say("annulment-turnout", &values))
+}
+
+/// Returns the numbers that the announcement of the results has to state (Law on Elections, Art. 44(5)).
+fn announced_numbers(record: &Record, words: &Words) -> Vec<String> {
+    let (mut elections, mut votings) = (BTreeSet::new(), BTreeSet::new());
+    for (_, contest, result) in rounds::display_order(record) {
+        if matches!(contest.kind, ContestKind::Custom(_) | ContestKind::Referendum { .. }) {
+            continue;
+        }
+        let repeated = result.determinations.iter().filter(|entry| entry.outcome == Outcome::RepeatElection);
+        let first = &rounds::first_round(&record.election, contest).id;
+        elections.extend(repeated.map(|entry| (first, &entry.constituency)).filter(|(_, id)| **id != Id::nation()));
+        for annulment in &contest.annulments {
+            votings.extend(annulment.awaited_stations().filter_map(|station| match annulment.area {
+                Area::Constituency => Some((Area::Constituency, &station.constituency)),
+                _ if station.constituency == Id::nation() => Some((Area::Region, station.region.as_ref()?)),
+                Area::Region => Some((Area::Region, &annulment.place)),
+                Area::Station => Some((Area::Constituency, &station.constituency)),
+            }));
+        }
+    }
+    let law = citation::say(&Citation::elections("44(5)"), words);
+    let numbers = [("annulment-repeat-elections", elections.len()), ("annulment-repeat-votings", votings.len())];
+    let line = |(key, number)| {
+        format!("{} [{law}]", words.say(key, &Values::default().number("number", number as u64, words)))
+    };
+    numbers.into_iter().filter(|(_, number)| *number > 0).map(line).collect()
+}
+
+/// The annulled figures of one annulment in one constituency.
+pub(crate) struct AnnulledFigures {
+    /// The ballot paper, if the election has several, and the stations.
+    pub(crate) heading: String,
+    /// The name and the sum of each figure.
+    pub(crate) rows: Vec<[String; 2]>,
+    /// Remarks on missing figures, and the corrections that the figures include.
+    pub(crate) notes: Vec<String>,
+}
+
+impl AnnulledFigures {
+    pub(crate) fn all(record: &Record, words: &Words) -> Vec<Self> {
+        let mut tables = Vec::new();
+        for contest in &record.election.contests {
+            for annulment in &contest.annulments {
+                for stations in annulment.stations.chunk_by(|a, b| a.constituency == b.constituency) {
+                    let paper = contest.constituency(&stations[0].constituency);
+                    tables.extend(paper.map(|paper| Self::new(record, contest, paper, stations, words)));
+                }
+            }
+        }
+        tables
+    }
+
+    fn new(
+        record: &Record,
+        contest: &Contest,
+        paper: &Constituency,
+        stations: &[AnnulledStation],
+        words: &Words,
+    ) -> Self {
+        let names = Names::of(&record.election, &contest.id, &paper.id, words);
+        let list = |key: &str, is_listed: fn(&AnnulledStation) -> bool| {
+            let listed: Vec<_> =
+                stations.iter().filter(|entry| is_listed(entry)).map(|entry| entry.station.as_str()).collect();
+            let values = Values::default()
+                .text("list", listed.join(", "))
+                .text("count", if listed.len() == 1 { "one" } else { "other" });
+            (!listed.is_empty()).then(|| words.say(key, &values))
+        };
+        let place =
+            titles::papers(&record.election).nth(1).map(|_| titles::place(&record.election, contest, &paper.id, words));
+        let heading = place.into_iter().chain(list("annulled-stations", |_| true)).collect::<Vec<_>>().join(". ");
+
+        let figures = || stations.iter().filter_map(|station| station.figures.as_ref());
+        let options = paper.options.iter().map(|option| Corrected::Option(option.id.clone()));
+        let row = |figure: Corrected| {
+            figures().next()?;
+            let sum = figures().try_fold(0_u64, |sum, figures| sum.checked_add(figures.get(&figure)?))?;
+            Some([capital(&figure_name(&figure, &names, words)), numbers::whole(sum, words.language())])
+        };
+        let rows = Account::ALL.map(Corrected::Account).into_iter().chain(options).filter_map(row).collect();
+
+        let corrections = stations.iter().flat_map(|station| &station.corrections).map(|correction| {
+            let texts = [
+                ("station", correction.station.to_string()),
+                ("figure", figure_name(&correction.figure, &names, words)),
+                ("old", format_value(correction.old, words)),
+                ("new", format_value(correction.new, words)),
+                ("author", correction.author.clone()),
+                ("date", numbers::date(correction.date, words.language())),
+                ("reason", correction.reason.clone()),
+            ];
+            let values = texts.into_iter().fold(Values::default(), |values, (name, text)| values.text(name, text));
+            words.say("annulled-corrected", &values)
+        });
+        let notes = list("annulled-no-protocol", |station| station.ballots.is_none()).into_iter();
+        let notes = notes.chain(list("annulled-withheld", AnnulledStation::is_withheld)).chain(corrections).collect();
+        Self { heading, rows, notes }
+    }
+}
