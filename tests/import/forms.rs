@@ -464,3 +464,12 @@ fn forms_are_known_in_russian_and_kazakh() {
         assert_eq!(votes(&format!("{header}\n{rows}"), PLURALITY), ["Ash 2; Elm 1"], "{header}");
     }
 }
+
+#[test]
+fn a_person_whose_name_is_also_a_word_for_a_share_is_a_candidate() {
+    let table = |name: &str| format!("station,candidate,votes\n1,Andres Herkel,222\n1,{name},305\n");
+    assert_eq!(votes(&table("TOIVO TASA"), &[]), ["Andres Herkel 222; TOIVO TASA 305"]);
+    for share in ["Tasa", "Tasa paro", "Tasa Participación", "Tasa De Paro"] {
+        asks(&table(share), &[], &["It is a word of protocols"]);
+    }
+}

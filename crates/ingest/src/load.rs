@@ -534,7 +534,7 @@ fn complete_election(scope: &Scope, counts: &[ContestCount], annulments: Vec<Vec
     for (index, (count, annulments)) in counts.iter().zip(annulments).enumerate() {
         election.contests[index].annulments = annulments;
         if scope.settings.contests[index].constituencies == Constituencies::AsFound {
-            election.contests[index].constituencies = found_constituencies(scope, index, count);
+            election.contests[index].constituencies = found_constituencies(scope, index, count).into();
         }
     }
     if election.regions.is_empty() {
@@ -563,7 +563,7 @@ fn found_constituencies(scope: &Scope, contest: usize, count: &ContestCount) -> 
             id,
             seats: None,
             entitled: None,
-            options: settings.shared.clone(),
+            options: settings.shared.clone().into(),
         })
         .collect()
 }

@@ -141,7 +141,7 @@ fn index_own_papers<'a>(
         return BTreeMap::new();
     }
     let constituencies = contest.constituencies.iter().enumerate();
-    let own = constituencies.filter(|(_, constituency)| constituency.options != settings.shared);
+    let own = constituencies.filter(|(_, constituency)| *constituency.options != settings.shared);
     own.map(|(index, constituency)| (index, index_options(&constituency.options))).collect()
 }
 

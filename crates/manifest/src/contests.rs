@@ -102,7 +102,7 @@ fn read_contest(
             lists: saylau_tally::ListSettings::new(),
             ranked: false,
             annulments: Vec::new(),
-            constituencies: listed,
+            constituencies: listed.into(),
         },
         settings,
     ))
@@ -253,7 +253,7 @@ fn nation(file: &ElectionFile, format: &ContestFormat, options: Vec<BallotOption
         return Err(no_options(file, format));
     }
     let (id, entitled) = (Id::nation(), format.entitled.as_ref().map(|entitled| *entitled.get_ref()));
-    Ok(Constituency { name: Text::same(id.as_str()), id, region: None, seats: None, entitled, options })
+    Ok(Constituency { name: Text::same(id.as_str()), id, region: None, seats: None, entitled, options: options.into() })
 }
 
 fn no_options(file: &ElectionFile, format: &ContestFormat) -> Error {
@@ -268,10 +268,10 @@ fn read_constituencies(
     shared: &[BallotOption],
     (election, parties): (&ElectionFormat, &[Party]),
 ) -> Result<Vec<Constituency>, Error> {
-    let mut constituencies: Vec<Constituency> = Vec::new();
+    let (mut constituencies, mut ids) = (Vec::new(), std::collections::BTreeSet::new());
     for format in &contest.constituency {
         let read = read_constituency(file, format, kind, shared, (election, parties))?;
-        if constituencies.iter().any(|other| other.id == read.id) {
+        if !ids.insert(read.id.clone()) {
             return Err(file.complain(format.id.span(), say!("the constituency `{}` is listed twice", read.id)));
         }
         if read.options.is_empty() && contest.options.is_none() {
@@ -297,7 +297,7 @@ fn read_constituency(
         if format.option.is_empty() { shared.to_vec() } else { read_options(file, &format.option, kind, parties)? };
     check_roles(file, &format.option, kind, &options)?;
     let name = file.name_or(format.name.as_ref(), &id)?;
-    Ok(Constituency { id, name, region, seats: format.seats, entitled: format.entitled, options })
+    Ok(Constituency { id, name, region, seats: format.seats, entitled: format.entitled, options: options.into() })
 }
 
 fn read_region(file: &ElectionFile, region: &Spanned<String>, election: &ElectionFormat) -> Result<Id, Error> {

@@ -269,7 +269,7 @@ impl ElectionFile {
             part: format.part.as_ref().map(|part| self.name(part)).transpose()?,
             regions: self.regions(&format)?,
             parties,
-            contests,
+            contests: contests.into(),
         };
         premises::apply_law(self, &format.law, &mut election)?;
         let premises = premises::read(self, &format, &election)?;

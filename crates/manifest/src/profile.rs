@@ -72,7 +72,7 @@ impl ElectionFile {
             part: None,
             regions: Vec::new(),
             parties: Vec::new(),
-            contests: Vec::new(),
+            contests: Vec::new().into(),
         };
         for name in named {
             // What a file calls a contest and cannot be a name is told with its row.
@@ -122,7 +122,7 @@ fn contest(id: Id, constituencies: Constituencies) -> Contest {
         region: None,
         seats: None,
         entitled: None,
-        options: Vec::new(),
+        options: Vec::new().into(),
     };
     let listed = if constituencies == Constituencies::Nation { vec![nation(Id::nation())] } else { Vec::new() };
     let title = Text::same(id.as_str());
@@ -137,7 +137,7 @@ fn contest(id: Id, constituencies: Constituencies) -> Contest {
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
         annulments: Vec::new(),
-        constituencies: listed,
+        constituencies: listed.into(),
     }
 }
 

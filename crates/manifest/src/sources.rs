@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use saylau_i18n::message::say;
 use saylau_tally::count::Account;
-use saylau_tally::election::Election;
+use saylau_tally::election::{Contest, Election};
 use saylau_tally::text::Id;
 use toml::Spanned;
 
@@ -219,7 +219,9 @@ pub(super) fn read(
     contests: &[ContestSettings],
 ) -> Result<(Option<RegisterSettings>, Vec<SourceSettings>), Error> {
     let register = register.map(|format| read_register(file, format, election, contests)).transpose()?;
-    let reading = Reading { file, election, contests, register: register.as_ref() };
+    let option_ids =
+        election.contests.iter().zip(contests).map(|both| option_ids(both).map(Id::as_str).collect()).collect();
+    let reading = Reading { file, election, contests, register: register.as_ref(), option_ids };
     let sources = sources.into_iter().map(|source| source.read(&reading)).collect::<Result<Vec<_>, _>>()?;
     refuse_unknown_options(file, &sources, election, contests)?;
     refuse_two_counts(file, &sources, election)?;
@@ -274,6 +276,8 @@ pub(super) struct Reading<'a> {
     pub(super) election: &'a Election,
     contests: &'a [ContestSettings],
     pub(super) register: Option<&'a RegisterSettings>,
+    /// The identifiers of the options of each contest.
+    option_ids: Vec<BTreeSet<&'a str>>,
 }
 
 impl Reading<'_> {
@@ -345,20 +349,21 @@ impl Reading<'_> {
         }
     }
 
+    /// Returns the positions of the contests that rows of a source may be about.
+    fn positions(&self, contest: &ContestOf) -> Range<usize> {
+        match contest {
+            ContestOf::Source(position) => *position..*position + 1,
+            ContestOf::Columns(_) | ContestOf::File => 0..self.contests.len(),
+        }
+    }
+
     /// The identifiers of the options that rows of this source may be about.
     fn known_options(&self, contest: &ContestOf) -> Vec<&Id> {
-        let all = 0..self.election.contests.len();
-        let positions = match contest {
-            ContestOf::Source(position) => *position..*position + 1,
-            ContestOf::Columns(_) | ContestOf::File => all,
-        };
-        positions
-            .flat_map(|position| {
-                let listed = self.election.contests[position].constituencies.iter().flat_map(|one| &one.options);
-                listed.chain(&self.contests[position].shared)
-            })
-            .map(|option| &option.id)
-            .collect()
+        self.positions(contest).flat_map(|at| option_ids((&self.election.contests[at], &self.contests[at]))).collect()
+    }
+
+    fn has_option(&self, contest: &ContestOf, id: &str) -> bool {
+        self.option_ids[self.positions(contest)].iter().any(|ids| ids.contains(id))
     }
 
     pub(super) fn options(
@@ -367,10 +372,8 @@ impl Reading<'_> {
         contest: &ContestOf,
     ) -> Result<Option<ColumnOfOption>, Error> {
         let Some(options) = written else { return Ok(None) };
-        let known = self.known_options(contest);
-        let names: BTreeSet<&str> = known.iter().map(|id| id.as_str()).collect();
-        match options.keys().find(|option| !names.contains(option.get_ref().as_str())) {
-            Some(option) => Err(self.file.unknown(&say!("option"), option, known)),
+        match options.keys().find(|option| !self.has_option(contest, option.get_ref())) {
+            Some(option) => Err(self.file.unknown(&say!("option"), option, self.known_options(contest))),
             None => Ok(Some(options)),
         }
     }
@@ -385,15 +388,13 @@ impl Reading<'_> {
             ContestOf::Source(contest) => self.contests[*contest].options_as_found,
             ContestOf::Columns(_) | ContestOf::File => self.contests.iter().any(|contest| contest.options_as_found),
         };
-        let known = self.known_options(contest);
-        let names: BTreeSet<&str> = known.iter().map(|id| id.as_str()).collect();
-        let is_known = |name: &str| names.contains(name);
+        let is_known = |name: &str| self.has_option(contest, name);
         let mut choices = BTreeMap::new();
         for (spelling, meaning) in written {
             let account = accounts && Account::from_name(meaning.get_ref()).is_some();
             if !account && !as_found && !is_known(meaning.get_ref()) {
                 let what = if accounts { say!("option or account") } else { say!("option") };
-                return Err(self.file.unknown(&what, meaning, known));
+                return Err(self.file.unknown(&what, meaning, self.known_options(contest)));
             }
             // Among the contests of an export, a spelling in one may be an option of another.
             let is_one = !matches!(contest, ContestOf::File) || self.contests.len() == 1;
@@ -416,6 +417,12 @@ impl Default for MarkSpellings {
             separator: Some("|".to_owned()),
         }
     }
+}
+
+/// Returns the identifiers on the ballot papers of a contest.
+fn option_ids<'a>((contest, settings): (&'a Contest, &'a ContestSettings)) -> impl Iterator<Item = &'a Id> {
+    let listed = contest.constituencies.iter().flat_map(|paper| &paper.options);
+    listed.chain(&settings.shared).map(|option| &option.id)
 }
 
 /// Only a description can find the options of a contest.

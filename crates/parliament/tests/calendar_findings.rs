@@ -19,7 +19,7 @@ fn election(kind: ContestKind, day: Date) -> Election {
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
         annulments: Vec::new(),
-        constituencies: Vec::new(),
+        constituencies: Vec::new().into(),
     };
     let second = Round::Second { follows: id("contest"), dropped_out: Vec::new() };
     let second = Contest { id: id("second"), round: second, ..contest.clone() };
@@ -31,7 +31,7 @@ fn election(kind: ContestKind, day: Date) -> Election {
         part: None,
         regions: Vec::new(),
         parties: Vec::new(),
-        contests: vec![contest, second],
+        contests: vec![contest, second].into(),
     }
 }
 

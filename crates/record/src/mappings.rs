@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::message::{ToMessage, say};
-use saylau_tally::election::Contest;
 use saylau_tally::mapping::{Column, Mapping};
 use saylau_tally::text::Id;
 
@@ -17,6 +16,7 @@ pub(crate) fn misfit(record: &Record) -> Option<Difference> {
         return Some(mismatch);
     }
     let mut seen: BTreeMap<&Mapping, usize> = BTreeMap::new();
+    let mut options = BTreeMap::new();
     record.mappings.iter().enumerate().find_map(|(index, mapping)| {
         if let Some(first) = seen.insert(mapping, index) {
             return Some(mapping_difference(
@@ -26,7 +26,8 @@ pub(crate) fn misfit(record: &Record) -> Option<Difference> {
                 say!("that of mappings[{first}] again"),
             ));
         }
-        validate_ids(record, index, mapping)
+        let options = options.entry(&mapping.contest).or_insert_with(|| option_ids(record, mapping.contest.as_ref()));
+        validate_ids(record, index, mapping, options.as_ref())
             .or_else(|| validate_columns(index, mapping))
             .or_else(|| validate_distinct_columns(index, mapping))
     })
@@ -55,19 +56,26 @@ fn validate_numbering(record: &Record) -> Option<Difference> {
         .then(|| difference("record.json", "mappings", say!("{next}, as many as the sources name"), total.to_string()))
 }
 
+/// Returns the options of one contest or of all, or `None` if some ballot papers are unknown.
+fn option_ids<'r>(record: &'r Record, only: Option<&Id>) -> Option<BTreeSet<&'r Id>> {
+    let contests = record.election.contests.iter().filter(|contest| only.is_none_or(|id| *id == contest.id));
+    let papers = contests.clone().flat_map(|contest| &contest.constituencies);
+    let ids = papers.flat_map(|paper| &paper.options).map(|option| &option.id);
+    contests.clone().all(|contest| !contest.constituencies.is_empty()).then(|| ids.collect())
+}
+
 /// Checks that the mapping refers only to contests and options in the election.
-fn validate_ids(record: &Record, index: usize, mapping: &Mapping) -> Option<Difference> {
+fn validate_ids(
+    record: &Record,
+    index: usize,
+    mapping: &Mapping,
+    options: Option<&BTreeSet<&Id>>,
+) -> Option<Difference> {
     let named = mapping.contest.iter().chain(mapping.contests.values()).chain(mapping.constituencies.keys());
     if let Some(unknown) = named.into_iter().find(|id| record.election.contest(id).is_none()) {
         return Some(mapping_difference(index, "", say!("a contest of the election"), unknown.as_str()));
     }
-    let is_relevant = |contest: &&Contest| mapping.contest.as_ref().is_none_or(|id| *id == contest.id);
-    let contests: Vec<&Contest> = record.election.contests.iter().filter(is_relevant).collect();
-    if contests.iter().any(|contest| contest.constituencies.is_empty()) {
-        return None;
-    }
-    let papers = contests.iter().flat_map(|contest| &contest.constituencies);
-    let options: BTreeSet<&Id> = papers.flat_map(|paper| &paper.options).map(|option| &option.id).collect();
+    let options = options?;
     let unknown = mapping.options.keys().find(|id| !options.contains(id))?;
     Some(mapping_difference(index, ".options", say!("options on a ballot paper"), unknown.as_str()))
 }

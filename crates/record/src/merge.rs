@@ -78,8 +78,7 @@ pub fn merge(
         }
     }
     stations.sort_by(|a, b| (&a.constituency, &a.station).cmp(&(&b.constituency, &b.station)));
-    let position = |id: &Id| contest.constituencies.iter().position(|constituency| constituency.id == *id);
-    merged.sort_by_cached_key(|row| (position(&row.constituency), row.row.clone()));
+    merged.sort_by_cached_key(|row| (contest.constituencies.position(row.constituency.as_str()), row.row.clone()));
     Ok((!merged.is_empty()).then(|| (ContestCount { contest: contest.id.clone(), stations }, merged)))
 }
 

@@ -141,10 +141,10 @@ pub(crate) fn message(finding: &Finding, election: Option<&Election>, words: &Wo
     }
     let contests = election.into_iter().flat_map(|election| &election.contests);
     let contests = contests.filter(|contest| finding.contest.as_ref().is_none_or(|id| *id == contest.id));
-    let constituencies: Vec<_> = contests.flat_map(|contest| &contest.constituencies).collect();
+    let constituencies = contests.flat_map(|contest| &contest.constituencies);
     // Findings have no constituency, so take the name from the first ballot paper that has the option.
     let name = |id: &Id| {
-        let option = constituencies.iter().find_map(|constituency| constituency.option(id));
+        let option = constituencies.clone().find_map(|constituency| constituency.option(id));
         option.map_or_else(|| id.to_string(), |option| option.name.get(words.language()).to_owned())
     };
     let values = Values::of(&finding.values, words, name);

@@ -91,7 +91,7 @@ pub(crate) fn option(name: &str, kk: &str, ru: &str, en: &str) -> BallotOption {
 
 pub(crate) fn nation(options: Vec<BallotOption>) -> Vec<Constituency> {
     let name = text("Республика", "Республика", "The Republic");
-    vec![Constituency { id: Id::nation(), name, region: None, seats: None, entitled: None, options }]
+    vec![Constituency { id: Id::nation(), name, region: None, seats: None, entitled: None, options: options.into() }]
 }
 
 pub(crate) const REGIONS: [(&str, &str, &str, &str, u64); 16] = [
@@ -242,7 +242,7 @@ pub(crate) fn majilis_2004() -> Sample {
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
         annulments: Vec::new(),
-        constituencies: nation(options),
+        constituencies: nation(options).into(),
     };
     decided(
         Election {
@@ -257,7 +257,7 @@ pub(crate) fn majilis_2004() -> Sample {
             part: None,
             regions: regions(),
             parties: Vec::new(),
-            contests: vec![contest],
+            contests: vec![contest].into(),
         },
         "2004",
         vec![ContestCount { contest: id("lists"), stations: spread(&votes, &accounts) }],
@@ -388,13 +388,13 @@ pub(crate) fn president_runoff() -> Sample {
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
         annulments: Vec::new(),
-        constituencies: nation(candidates(&["A", "B", "C", "D"])),
+        constituencies: nation(candidates(&["A", "B", "C", "D"])).into(),
     };
     let second = Contest {
         id: id("second"),
         title: text("Екінші тур", "Второй тур", "Second round"),
         round: Round::Second { follows: id("first"), dropped_out: Vec::new() },
-        constituencies: nation(candidates(&["A", "C"])),
+        constituencies: nation(candidates(&["A", "C"])).into(),
         ..first.clone()
     };
     let accounts = |issued: u64, boxes: u64, invalid: u64| {
@@ -429,7 +429,7 @@ pub(crate) fn president_runoff() -> Sample {
         part: None,
         regions: regions(),
         parties: Vec::new(),
-        contests: vec![first, second],
+        contests: vec![first, second].into(),
     };
     decided(election, "2004", counts)
 }
@@ -460,7 +460,7 @@ pub(crate) fn referendum_2022() -> Sample {
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
         annulments: Vec::new(),
-        constituencies: nation(options),
+        constituencies: nation(options).into(),
     };
     let election = Election {
         id: id("referendum-2022"),
@@ -470,7 +470,7 @@ pub(crate) fn referendum_2022() -> Sample {
         part: None,
         regions: regions(),
         parties: Vec::new(),
-        contests: vec![contest],
+        contests: vec![contest].into(),
     };
     let stations = spread(&[6_163_516, 1_490_470], &accounts);
     let mut sample = decided(election, "2022", vec![ContestCount { contest: id("question"), stations }]);
@@ -535,7 +535,7 @@ pub(crate) fn constituencies() -> Sample {
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
         annulments: Vec::new(),
-        constituencies,
+        constituencies: constituencies.into(),
     };
     let mut whole = majilis_2004();
     whole.election.contests.push(contest);

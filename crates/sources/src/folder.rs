@@ -97,6 +97,12 @@ impl Folder {
     /// Reads a file of rows, whatever it is packed in and however its letters are written.
     pub fn read_text(&self, name: &str, wanted: &Wanted) -> Result<Bytes, Error> {
         let path = self.input(name)?;
+        if let Some(Opened { text, read_as, stamp }) = path.reopen_workbook(name, wanted).transpose()?
+            && let Some(opening::Digest { sha256, length }) = stamp.take()
+        {
+            let content = opening::read_whole(name, text, wanted)?;
+            return Ok(Bytes { path: name.to_owned(), content, sha256, length, read_as });
+        }
         let bytes = read_up_to(&path, name, wanted.max_bytes.unwrap_or(MOST_TEXT))?;
         let text = opening::whole(name, bytes.content, wanted, path.workbooks())?;
         Ok(Bytes { content: text.content, read_as: text.read_as, ..bytes })

@@ -15,6 +15,7 @@ use base16ct::lower::encode_string as hexadecimal;
 use sha2::{Digest, Sha256};
 
 use crate::early_copy::{EarlyCopies, EarlyCopy};
+use crate::file_version::FileVersion;
 use crate::opening::{Wanted, Workbooks};
 use crate::shared::{Shared, Sharing};
 
@@ -182,6 +183,14 @@ impl InputPath {
     /// The length of an ordinary file.
     pub fn length(&self) -> Option<u64> {
         self.metadata().ok().filter(|(entry, _)| *entry == Entry::File).map(|(_, length)| length)
+    }
+
+    /// Returns what identifies the present contents of a file, if anything does.
+    pub(crate) fn version(&self) -> Option<FileVersion> {
+        if self.is_on_disk() {
+            return FileVersion::on_disk(&self.path);
+        }
+        self.store.held.get(&normalised(&self.path)).cloned().map(FileVersion::Held)
     }
 
     /// Whether anything is there.

@@ -26,6 +26,7 @@ pub mod early_copy;
 pub mod elements;
 pub mod error;
 pub mod excerpt;
+mod file_version;
 pub mod folder;
 pub mod form;
 mod header_elsewhere;

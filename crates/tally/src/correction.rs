@@ -190,7 +190,7 @@ mod tests {
             region: None,
             seats: None,
             entitled: None,
-            options: vec![option("a"), option("b")],
+            options: vec![option("a"), option("b")].into(),
         };
         let contest = Contest {
             id: id("lists"),
@@ -202,7 +202,7 @@ mod tests {
             lists: crate::ListSettings::new(),
             ranked: false,
             annulments: Vec::new(),
-            constituencies: vec![nation],
+            constituencies: vec![nation].into(),
         };
         Election {
             id: id("e"),
@@ -212,7 +212,7 @@ mod tests {
             part: None,
             regions: vec![],
             parties: vec![],
-            contests: vec![contest],
+            contests: vec![contest].into(),
         }
     }
 

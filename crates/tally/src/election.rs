@@ -4,6 +4,8 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use crate::annulment::Annulment;
+pub use crate::id_list::{HasId, IdList};
+use crate::outcome::Determination;
 use crate::rules::ranked::{self, Reading, Ties};
 use crate::rules::{CustomRule, ListSettings};
 use crate::share::Threshold;
@@ -32,7 +34,7 @@ pub struct Election {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub parties: Vec<Party>,
     /// The contests, in the order of the results.
-    pub contests: Vec<Contest>,
+    pub contests: IdList<Contest>,
 }
 
 impl Election {
@@ -43,7 +45,7 @@ impl Election {
 
     /// Returns the contest with the given identifier, if any.
     pub fn contest(&self, id: &Id) -> Option<&Contest> {
-        self.contests.iter().find(|contest| &contest.id == id)
+        self.contests.by_id(id)
     }
 
     /// Returns the party of a list or candidate, or `None` if the election file does not specify one.
@@ -100,7 +102,7 @@ pub struct Contest {
     #[serde(default, skip_serializing_if = "ListSettings::is_default")]
     pub lists: ListSettings,
     /// The constituencies. A nationwide contest has exactly one, [`Id::nation`].
-    pub constituencies: Vec<Constituency>,
+    pub constituencies: IdList<Constituency>,
     /// The decisions that annul the vote in some places, in the order in which they apply.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub annulments: Vec<Annulment>,
@@ -174,7 +176,19 @@ impl Contest {
 
     /// Returns the constituency with the given identifier, if any.
     pub fn constituency(&self, id: &Id) -> Option<&Constituency> {
-        self.constituencies.iter().find(|constituency| &constituency.id == id)
+        self.constituencies.by_id(id)
+    }
+
+    /// Returns the determination of a constituency. This takes no search if `all` are in the order of the constituencies.
+    pub fn determination<'d>(&self, all: &'d [Determination], constituency: &str) -> Option<&'d Determination> {
+        let likely = self.constituencies.position(constituency).and_then(|position| all.get(position));
+        likely.into_iter().chain(all).find(|determination| determination.constituency.as_str() == constituency)
+    }
+}
+
+impl HasId for Contest {
+    fn id(&self) -> &Id {
+        &self.id
     }
 }
 
@@ -305,13 +319,19 @@ pub struct Constituency {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub entitled: Option<u64>,
     /// The options, in ballot order.
-    pub options: Vec<BallotOption>,
+    pub options: IdList<BallotOption>,
 }
 
 impl Constituency {
     /// Returns the option with the given identifier, if any.
     pub fn option(&self, id: &Id) -> Option<&BallotOption> {
-        self.options.iter().find(|option| &option.id == id)
+        self.options.by_id(id)
+    }
+}
+
+impl HasId for Constituency {
+    fn id(&self) -> &Id {
+        &self.id
     }
 }
 
@@ -335,6 +355,12 @@ pub struct BallotOption {
     /// The party of the list or candidate, if the election file specifies one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub party: Option<Id>,
+}
+
+impl HasId for BallotOption {
+    fn id(&self) -> &Id {
+        &self.id
+    }
 }
 
 /// The meaning of a vote for an option.

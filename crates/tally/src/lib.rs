@@ -49,6 +49,7 @@ pub mod election;
 pub mod expected;
 pub mod finding;
 mod finding_code;
+mod id_list;
 mod kind;
 pub mod law;
 #[doc(hidden)]

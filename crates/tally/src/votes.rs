@@ -146,8 +146,14 @@ impl Votes {
         if let Some(unknown) = named.find(|name| !options.iter().any(|option| option.is_called(name))) {
             return Err(VotesError::UnknownName(unknown.to_owned()));
         }
-        let constituency =
-            Constituency { id: id.clone(), name: name.clone(), region: None, seats: None, entitled: electors, options };
+        let constituency = Constituency {
+            id: id.clone(),
+            name: name.clone(),
+            region: None,
+            seats: None,
+            entitled: electors,
+            options: options.into(),
+        };
         let station = StationCount { station: id.clone(), region: None, constituency: id.clone(), count };
         let sums = ContestCount { contest: id.clone(), stations: vec![station] }.sums()?;
         let contest = Contest {
@@ -160,7 +166,7 @@ impl Votes {
             lists: self.settings.clone(),
             ranked: false,
             annulments: Vec::new(),
-            constituencies: vec![constituency],
+            constituencies: vec![constituency].into(),
         };
         let case = Case { contest: &contest, sums: &sums, first_round: None, regions: &[], decisions: &[] };
         let edition = Edition::named(SENATE_EDITION).expect("the 1998 edition is built in");

@@ -24,7 +24,7 @@ fn election(entitled: u64) -> Election {
         part: None,
         regions: Vec::new(),
         parties: Vec::new(),
-        contests: vec![referendum.contest("contest", Round::First)],
+        contests: vec![referendum.contest("contest", Round::First)].into(),
     }
 }
 

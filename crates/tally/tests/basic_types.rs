@@ -165,7 +165,7 @@ fn finds_option_by_id() {
         region: None,
         seats: None,
         entitled: None,
-        options: vec![option("a"), option("b")],
+        options: vec![option("a"), option("b")].into(),
     };
     assert_eq!(nation.option(&id("b")), Some(&option("b")));
     assert_eq!(nation.option(&id("c")), None);

@@ -20,7 +20,7 @@ fn contest(name: &str, round: Round, constituencies: &[(&str, Votes)]) -> (Conte
         let paper = poll(MajilisConstituency, votes);
         let mut entry = template.clone();
         entry.id = id(constituency);
-        entry.options.clone_from(&paper.options);
+        entry.options = paper.options.clone().into();
         contest.constituencies.push(entry);
         if paper.votes.iter().any(|votes| *votes > 0) {
             let count = Count::of_station(paper.votes, [(Invalid, 0)]);

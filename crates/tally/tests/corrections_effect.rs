@@ -14,7 +14,7 @@ fn election() -> Election {
     let votes = [("a", 0), ("b", 0), ("c", 0)];
     let president = poll(President, &votes).contest("president", Round::First);
     let mut majilis: Contest = poll(MajilisConstituency, &votes).contest("majilis", Round::First);
-    majilis.constituencies.push(majilis.constituencies[0].clone());
+    majilis.constituencies.extend_from_within(..1);
     for (constituency, name) in majilis.constituencies.iter_mut().zip(["1", "2"]) {
         constituency.id = id(name);
     }

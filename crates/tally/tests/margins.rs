@@ -29,7 +29,7 @@ fn election(rule: &CustomRule) -> Election {
         part: None,
         regions: Vec::new(),
         parties: Vec::new(),
-        contests: vec![contest],
+        contests: vec![contest].into(),
     }
 }
 
@@ -292,7 +292,7 @@ fn amendment() -> Election {
         part: None,
         regions: REGIONS.iter().map(region).collect(),
         parties: Vec::new(),
-        contests: vec![contest],
+        contests: vec![contest].into(),
     }
 }
 
@@ -312,4 +312,31 @@ fn regional_sums(regions: &[(u64, u64, u64)]) -> Vec<ContestSums> {
         regions,
         paths: [].into(),
     }]
+}
+
+/// Lists with equal seats are compared only in part, so check the margins against a comparison of all pairs.
+#[test]
+fn closest_seats_among_many_lists_are_those_of_all_pairs() {
+    let votes: Vec<u64> = (1..=120).map(|list| 1000 + list * 7919 % 3001).collect();
+    let names: Vec<String> = (0..votes.len()).map(|list| format!("list-{list}")).collect();
+    let options: Vec<(&str, u64)> = names.iter().map(|name| (name.as_str(), 0)).collect();
+    let rule = CustomRule::PartyList { seats: 60, bar: None, base: Base::Valid, method: Method::DHondt };
+    let contest = poll(ContestKind::Custom(rule.clone()), &options).contest("contest", Round::First);
+    let election = Election { contests: vec![contest].into(), ..election(&rule) };
+    let (law, ballots) = (edition("2004"), [&votes[..], &[0]].concat());
+    let results = decide_ballots(&election, law, &ballots);
+    let Outcome::Seats { seats, .. } = &results[0].determinations[0].outcome else { panic!("{results:?}") };
+    let won = |list: usize| seats.iter().find(|won| won.option.as_str() == names[list]).map_or(0, |won| won.seats);
+
+    // Moving n votes takes a seat once (from - n) / seats <= (to + n) / (other seats + 1).
+    let mut expected = Vec::new();
+    for from in (0..votes.len()).filter(|list| won(*list) > 0) {
+        for to in (0..votes.len()).filter(|list| *list != from) {
+            let (last, next) = (won(from), won(to) + 1);
+            expected.push((votes[from] * next - votes[to] * last).div_ceil(last + next));
+        }
+    }
+    expected.sort_unstable();
+    let found = closeness(&election, &sums(&ballots), &results, law);
+    assert_eq!(found[0].margins.iter().map(|margin| margin.ballots).collect::<Vec<_>>(), expected[..10]);
 }

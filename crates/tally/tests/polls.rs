@@ -100,7 +100,7 @@ impl Poll {
             region: None,
             seats: self.seats,
             entitled: self.entitled,
-            options: self.options.clone(),
+            options: self.options.clone().into(),
         };
         Contest {
             id: id(name),
@@ -112,7 +112,7 @@ impl Poll {
             lists: saylau_tally::ListSettings::new(),
             ranked: false,
             annulments: Vec::new(),
-            constituencies: vec![constituency],
+            constituencies: vec![constituency].into(),
         }
     }
 
@@ -171,7 +171,7 @@ pub(super) fn election(contests: Vec<Contest>) -> Election {
         part: None,
         regions: Vec::<Region>::new(),
         parties: Vec::new(),
-        contests,
+        contests: contests.into(),
     }
 }
 

@@ -38,7 +38,7 @@ fn constituency(name: &str, region: Option<&str>, names: &[&str]) -> Constituenc
         region: region.map(id),
         seats: None,
         entitled: None,
-        options: options(names),
+        options: options(names).into(),
     }
 }
 
@@ -53,7 +53,7 @@ fn contest(name: &str, kind: ContestKind, constituencies: Vec<Constituency>) -> 
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
         annulments: Vec::new(),
-        constituencies,
+        constituencies: constituencies.into(),
     }
 }
 
@@ -67,7 +67,7 @@ fn election(contests: Vec<Contest>) -> Election {
         part: None,
         regions: Vec::new(),
         parties: Vec::new(),
-        contests,
+        contests: contests.into(),
     }
 }
 

@@ -38,7 +38,7 @@ fn town() -> Definition {
         region: None,
         seats: None,
         entitled: None,
-        options: vec![option("otan"), option("asar")],
+        options: vec![option("otan"), option("asar")].into(),
     };
     let contest = Contest {
         id: id("lists"),
@@ -50,7 +50,7 @@ fn town() -> Definition {
         lists: saylau_tally::ListSettings::new(),
         ranked: false,
         annulments: Vec::new(),
-        constituencies: vec![constituency],
+        constituencies: vec![constituency].into(),
     };
     let station = |name: &str| Station {
         id: id(name),
@@ -67,7 +67,7 @@ fn town() -> Definition {
             part: None,
             regions: Vec::new(),
             parties: Vec::new(),
-            contests: vec![contest],
+            contests: vec![contest].into(),
         },
         accounts: BTreeMap::from([(id("lists"), vec![Account::InBoxes, Account::Invalid])]),
         stations: vec![station("1"), station("2")],

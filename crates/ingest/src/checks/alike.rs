@@ -6,8 +6,8 @@ use crate::import::words::normalise;
 
 /// A name as lower-case Latin words.
 pub(crate) struct Spelling {
-    words: Vec<String>,
-    letters: String,
+    pub(super) words: Vec<String>,
+    pub(super) letters: String,
     is_abbreviation: Vec<bool>,
 }
 
@@ -60,6 +60,8 @@ impl Spelling {
     }
 
     /// Returns `true` if both names may be spellings of one. If one `is_rare`, a larger slip is likely.
+    ///
+    /// [`possible_pairs`](super::alike_index::possible_pairs) must yield every pair that this accepts.
     pub(crate) fn is_like(&self, other: &Self, is_rare: bool) -> bool {
         if self.words.len() == other.words.len() {
             let differing: Vec<usize> =

@@ -5,6 +5,7 @@
 //! `figures` check a count, whatever the shape of its files. `folder` runs them on a stored election.
 
 pub(crate) mod alike;
+mod alike_index;
 mod asker;
 mod check;
 pub(crate) mod columns;

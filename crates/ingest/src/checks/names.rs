@@ -7,6 +7,7 @@ use saylau_tally::election::{Constituency, Role as OptionRole};
 use saylau_tally::mapping::Layout;
 
 use super::alike::Spelling;
+use super::alike_index::possible_pairs;
 use super::{Asker, Check};
 use crate::Loaded;
 use crate::doubts::completeness::stations_in;
@@ -44,9 +45,7 @@ pub(super) fn check(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], 
             };
             let open: Vec<usize> = (0..paper.options.len()).filter(is_open).collect();
             let before = asker.len();
-            for option in &open {
-                names.check_odd(*option, &open, asker);
-            }
+            names.check_odd(&open, asker);
             names.check_alike(&open, asker);
             if names.are_totals && asker.len() == before && contest.votes_each == 1 {
                 names.check_totals(&open, asker);
@@ -72,7 +71,7 @@ fn oddity(name: &str, is_large: bool, are_others_words: bool, is_on_ballots: boo
         () if has_letters
             && is_short
             && (is_term
-                || words::is_share(name)
+                || (words::is_share(name) && !words::is_personal_name(name))
                 || words::has_any(name, &["doubtful", "descriptive-figure", "way", "write-in"])
                 || words::says_total(name))
             || is_line
@@ -129,25 +128,29 @@ impl Names<'_> {
         asker.ask_unless(format!("name={name}"), check, place, text, answers);
     }
 
-    fn check_odd(&self, option: usize, open: &[usize], asker: &mut Asker) {
-        let name = self.name(option);
-        let (words, others): (Vec<usize>, Vec<usize>) = if name.contains(char::is_alphabetic) {
-            Default::default()
-        } else {
-            open.iter().partition(|other| self.name(**other).contains(char::is_alphabetic))
-        };
+    /// Asks about each name that may be no candidate's.
+    fn check_odd(&self, open: &[usize], asker: &mut Asker) {
+        let (words, others): (Vec<usize>, Vec<usize>) =
+            open.iter().partition(|option| self.name(**option).contains(char::is_alphabetic));
         let votes = |options: &[usize]| options.iter().map(|option| self.votes[*option]).sum::<u128>();
         let are_others_words = words.len() >= others.len() || votes(&words) >= votes(&others);
-        let is_large = 20 * self.votes[option] >= self.votes.iter().sum();
-        let is_answer = matches!(words::option_role(name), OptionRole::Yes | OptionRole::No)
-            && open
-                .iter()
-                .any(|other| *other != option && words::option_role(self.name(*other)) != OptionRole::Contender);
-        let Some(why) = oddity(name, is_large, are_others_words, !self.are_totals)
-            .filter(|_| !is_answer && !asker.is_confirmed_name(name))
-        else {
-            return;
-        };
+        let all_votes: u128 = self.votes.iter().sum();
+        for &option in open {
+            let (name, is_large) = (self.name(option), 20 * self.votes[option] >= all_votes);
+            let is_answer = matches!(words::option_role(name), OptionRole::Yes | OptionRole::No)
+                && open
+                    .iter()
+                    .any(|other| *other != option && words::option_role(self.name(*other)) != OptionRole::Contender);
+            if let Some(why) = oddity(name, is_large, are_others_words, !self.are_totals)
+                .filter(|_| !is_answer && !asker.is_confirmed_name(name))
+            {
+                self.ask_about_odd(option, &why, asker);
+            }
+        }
+    }
+
+    fn ask_about_odd(&self, option: usize, why: &Message, asker: &mut Asker) {
+        let name = self.name(option);
         let mut answers = vec![Answer::new([Argument::new("invalid", name)], say!("spoilt ballots"))];
         match words::header_role(name) {
             _ if name.contains(['?', '\u{fffd}']) => {
@@ -177,7 +180,7 @@ impl Names<'_> {
     fn check_alike(&self, open: &[usize], asker: &mut Asker) {
         let spellings: Vec<Spelling> = open.iter().map(|option| Spelling::new(self.name(*option))).collect();
         let before = asker.len();
-        for (index, other) in (0..open.len()).flat_map(|index| (0..index).map(move |other| (index, other))) {
+        for (index, other) in possible_pairs(&spellings) {
             let mut pair = [open[index], open[other]];
             pair.sort_by_key(|option| self.votes[*option]);
             let [rare, usual] = pair;
@@ -207,22 +210,26 @@ impl Names<'_> {
     fn check_totals(&self, open: &[usize], asker: &mut Asker) {
         let stations: Vec<&StationCount> =
             self.stations.iter().filter(|station| station.count.votes.iter().any(|votes| *votes > 0)).collect();
-        let all: Vec<usize> = (0..self.votes.len()).collect();
+        let totals: Vec<u128> =
+            stations.iter().map(|station| station.count.votes.iter().copied().map(u128::from).sum()).collect();
+        let with_votes = self.votes.iter().filter(|votes| **votes > 0).count();
         for &option in open.iter().filter(|option| self.votes[**option] > 0) {
-            let own = |station: &StationCount| u128::from(station.count.votes[option]);
-            let sum = |station: &StationCount, parts: &[usize]| {
-                parts.iter().map(|part| u128::from(station.count.votes[*part])).sum::<u128>()
-            };
-            let is_sum = |parts: &[usize], with_invalid: bool| {
+            let votes = |station: &StationCount, option: usize| u128::from(station.count.votes[option]);
+            let own = |station: &StationCount| votes(station, option);
+            // Each station with the votes of all other options.
+            let with_rest = || stations.iter().zip(&totals).map(|(station, total)| (*station, total - own(station)));
+            let is_sum_of_rest = |with_invalid: bool| {
                 let invalid = |station: &StationCount| {
                     u128::from(station.count.account(Account::Invalid).filter(|_| with_invalid).unwrap_or(0))
                 };
-                parts.iter().filter(|part| self.votes[**part] > 0).count() > 1
-                    && stations.iter().all(|station| own(station) == sum(station, parts) + invalid(station))
+                with_votes > 2 && with_rest().all(|(station, rest)| own(station) == rest + invalid(station))
             };
-            let others: Vec<usize> = all.iter().copied().filter(|other| *other != option).collect();
+            let is_sum_of_pair = |[one, other]: [usize; 2]| {
+                self.votes[one] + self.votes[other] == self.votes[option]
+                    && stations.iter().all(|station| own(station) == votes(station, one) + votes(station, other))
+            };
             let smaller: Vec<usize> =
-                others.iter().copied().filter(|other| self.votes[*other] < self.votes[option]).take(40).collect();
+                (0..self.votes.len()).filter(|other| self.votes[*other] < self.votes[option]).take(40).collect();
             let mut pairs = (0..smaller.len())
                 .flat_map(|index| (0..index).map(move |other| [index, other]))
                 .map(|pair| pair.map(|index| smaller[index]));
@@ -230,12 +237,11 @@ impl Names<'_> {
             let name = self.name(option);
             let text = if stations.len() > 1
                 && !are_round
-                && (is_sum(&others, false) || is_sum(&others, true) || pairs.any(|pair| is_sum(&pair, false)))
+                && (is_sum_of_rest(false) || is_sum_of_rest(true) || pairs.any(is_sum_of_pair))
             {
                 say!("The votes of “{name}” are the sum of others in every place. Is it a candidate?")
             } else if self.is_written_apart(option, open)
-                && stations.iter().all(|station| {
-                    let rest = sum(station, &others);
+                && with_rest().all(|(station, rest)| {
                     [Account::OnList, Account::InBoxes]
                         .iter()
                         .all(|stated| !station.count.accounts.contains_key(stated))
@@ -268,8 +274,10 @@ impl Names<'_> {
             let name = self.name(*option);
             (name.contains(' '), name.contains(char::is_lowercase), name.starts_with(char::is_uppercase))
         };
+        if ![open.first(), open.last()].contains(&Some(&option)) {
+            return false;
+        }
         let others: Vec<_> = open.iter().filter(|other| **other != option).map(style).collect();
-        let is_at_end = [open.first(), open.last()].contains(&Some(&option));
-        is_at_end && others.len() > 1 && others.iter().all(|other| *other == others[0]) && style(&option) != others[0]
+        others.len() > 1 && others.iter().all(|other| *other == others[0]) && style(&option) != others[0]
     }
 }

@@ -88,7 +88,7 @@ pub(crate) fn fill_in_options(
             }
             Constituencies::Listed => {
                 for constituency in constituencies {
-                    constituency.options = papers.get(&constituency.id).cloned().unwrap_or_default();
+                    constituency.options = papers.get(&constituency.id).cloned().unwrap_or_default().into();
                 }
             }
         }
@@ -98,7 +98,14 @@ pub(crate) fn fill_in_options(
 }
 
 fn new_constituency(id: Id, options: Vec<BallotOption>) -> Constituency {
-    Constituency { name: Text::same(id.as_str()), id, region: None, seats: None, entitled: None, options }
+    Constituency {
+        name: Text::same(id.as_str()),
+        id,
+        region: None,
+        seats: None,
+        entitled: None,
+        options: options.into(),
+    }
 }
 
 /// Collects a contest's options by constituency. Each item of `choices` is an index into `extracts` and an index into

@@ -98,7 +98,7 @@ fn warnings(
         let fewest = min_to_change_nationally(baseline, stations, edition);
         return Some(fewest.map(|fewest| warning(election, contest, None, fewest)).into_iter().collect());
     }
-    let template = Contest { constituencies: Vec::new(), ..contest.clone() };
+    let template = Contest { constituencies: Vec::new().into(), ..contest.clone() };
     let messages =
         stations.chunk_by(|previous, next| previous.constituency == next.constituency).filter_map(|stations| {
             let constituency = contest.constituency(&stations.first()?.constituency)?;
@@ -187,7 +187,7 @@ impl<'a> WhatIf<'a> {
         stations: &'a [&'a StationCount],
         edition: &'a Edition,
     ) -> Self {
-        let mut contest = Contest { constituencies: vec![constituency.clone()], ..template.clone() };
+        let mut contest = Contest { constituencies: vec![constituency.clone()].into(), ..template.clone() };
         if let Round::Second { dropped_out, .. } = &mut contest.round {
             dropped_out.retain(|withdrawal| withdrawal.constituency == constituency.id);
         }

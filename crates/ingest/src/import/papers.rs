@@ -54,7 +54,7 @@ pub(crate) fn fill(
         };
         let by_names =
             || {
-                lines.iter().find(has_a_name).filter(|_| constituency.is_empty()).or(lines
+                constituency.is_empty().then(|| lines.iter().find(has_a_name)).flatten().or(lines
                     .first()
                     .filter(|_| lines.len() == 1 && (constituency.is_empty() || lines[0].0.is_empty())))
             };
@@ -74,17 +74,16 @@ pub(crate) fn fill(
             );
             continue;
         }
+        let is_kept = |found: &&Found| found.has_votes || !is_runoff;
+        let in_files: FxHashSet<&str> = names.iter().filter(is_kept).map(|found| found.name).collect();
+        let on_paper: FxHashSet<&str> = own.into_iter().flat_map(|(_, own)| own).copied().collect();
         let mut options: Vec<String> = match own {
-            Some((_, own)) => own
-                .iter()
-                .filter(|name| {
-                    is_whole || names.iter().any(|found| found.name == **name && (found.has_votes || !is_runoff))
-                })
-                .map(|name| (*name).to_owned())
-                .collect(),
+            Some((_, own)) => {
+                own.iter().filter(|name| is_whole || in_files.contains(**name)).map(|name| (*name).to_owned()).collect()
+            }
             None => Vec::new(),
         };
-        for found in names.iter().filter(|found| own.is_none_or(|(_, own)| !own.contains(&found.name))) {
+        for found in names.iter().filter(|found| !on_paper.contains(found.name)) {
             let role = words::option_role(found.name);
             let is_allowed = if request.choices.is_question() {
                 matches!(role, OptionRole::Yes | OptionRole::No) && own.is_none()

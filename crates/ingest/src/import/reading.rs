@@ -1,6 +1,10 @@
 //! How the files were read, for the user to review.
 
+use std::collections::BTreeSet;
+
+use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_i18n::message::{Message, say};
+use saylau_sources::opening::Wanted;
 
 use super::contests::Contest;
 use super::paper::Meaning;
@@ -26,7 +30,7 @@ pub struct Reading {
 }
 
 /// What a row of a table holds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Shape {
     /// One ballot, or one mark of a ballot.
     Ballots,
@@ -43,7 +47,7 @@ pub struct TableReading {
     pub files: Vec<String>,
     /// The sheet of the first file, if it is a workbook.
     pub sheet: Option<String>,
-    /// All visible sheets of that workbook.
+    /// All visible sheets of that workbook. Empty if an earlier entry has them.
     pub sheets: Vec<String>,
     /// The separator of cells.
     pub delimiter: u8,
@@ -93,18 +97,23 @@ pub struct RowReading {
 impl Reading {
     pub(crate) fn new(tables: &[Table], contests: &[Contest], request: &Request) -> Self {
         let mut reading = Self::default();
+        let (mut known, mut listed_files) = (FxHashMap::default(), BTreeSet::new());
         for table in tables {
-            let has_same_columns = |known: &&mut TableReading| {
-                (known.shape, known.is_runoff) == (table.shape, table.is_runoff)
-                    && known.columns.iter().map(|column| (&column.header, column.role)).eq(table
-                        .headers
-                        .iter()
-                        .zip(table.roles.iter().copied())
-                        .take(table.width()))
-            };
-            match reading.tables.iter_mut().find(has_same_columns) {
-                Some(known) => known.files.push(table.head.name.clone()),
-                None => reading.tables.push(TableReading::new(table)),
+            let columns: Vec<_> = table
+                .headers
+                .iter()
+                .zip(table.roles.iter().map(|role| role.map(Role::name)))
+                .take(table.width())
+                .collect();
+            let index = *known.entry((table.shape, table.is_runoff, columns)).or_insert(reading.tables.len());
+            if let Some(same) = reading.tables.get_mut(index) {
+                same.files.push(table.head.name.clone());
+            } else {
+                let (head, mut new) = (&table.head, TableReading::new(table));
+                if listed_files.insert(&*head.path) {
+                    new.sheets = head.path.sheet_names(&Wanted { sheet: None, ..head.opening.clone() });
+                }
+                reading.tables.push(new);
             }
         }
         for filter in &request.reading.filters {
@@ -150,7 +159,7 @@ impl Reading {
 
     /// Returns the short form: the inferred columns, the unused ones, and the notes.
     pub fn summary(&self) -> Vec<Message> {
-        let mut lines: Vec<Message> = Vec::new();
+        let (mut lines, mut seen) = (Vec::new(), FxHashSet::default());
         for table in &self.tables {
             let inferred: Vec<&ColumnReading> = table.columns.iter().filter(|column| column.is_inferred).collect();
             let role = |columns: &[&ColumnReading]| {
@@ -171,7 +180,7 @@ impl Reading {
                 (!inferred.is_empty()).then(|| say!("Read by header or contents: {}.", joined(inferred, "; "))),
                 (!unused.is_empty()).then(|| say!("Not used: {}.", listed(unused))),
             ];
-            lines.extend(own.into_iter().flatten().filter(|line| !lines.contains(line)).collect::<Vec<_>>());
+            lines.extend(own.into_iter().flatten().filter(|line| seen.insert(line.to_string())));
         }
         lines.iter().chain(&self.notes).map(printable).collect()
     }
@@ -233,7 +242,7 @@ impl TableReading {
                 .as_ref()
                 .filter(|read_as| saylau_sources::opening::is_workbook(Some(read_as)))
                 .and_then(|read_as| read_as.part.clone()),
-            sheets: head.path.sheet_names(&saylau_sources::opening::Wanted { sheet: None, ..head.opening.clone() }),
+            sheets: Vec::new(),
             delimiter: head.opening.delimiter,
             encoding: head.read_as.as_ref().and_then(|read_as| read_as.encoding.clone()),
             header: head.header_lines(),

@@ -28,7 +28,9 @@ pub(crate) fn all(contests: &[Contest], request: &Request) -> Vec<SourceFormat> 
         .max();
     let mut sources = Vec::new();
     for contest in contests {
-        let source = |part, files| Source { contest, part, request, files, decimals: decimals.unwrap_or(0) }.format();
+        let listed = &contest.papers.iter().flat_map(|paper| &paper.names).map(String::as_str).collect();
+        let source =
+            |part, files| Source { contest, listed, part, request, files, decimals: decimals.unwrap_or(0) }.format();
         let (mut groups, mut known) = (Vec::<(&Part, Vec<String>)>::new(), BTreeMap::new());
         for part in &contest.parts {
             let settings =
@@ -44,6 +46,8 @@ pub(crate) fn all(contests: &[Contest], request: &Request) -> Vec<SourceFormat> 
 
 struct Source<'a> {
     contest: &'a Contest<'a>,
+    /// The names on the contest's ballot papers.
+    listed: &'a BTreeSet<&'a str>,
     part: &'a Part<'a>,
     request: &'a Request<'a>,
     files: Vec<String>,
@@ -200,11 +204,9 @@ impl Source<'_> {
 
     /// Returns the labels that are not written as the identifier of their option.
     fn spellings(&self) -> Spellings {
-        let listed: BTreeSet<&str> =
-            self.contest.papers.iter().flat_map(|paper| &paper.names).map(String::as_str).collect();
         let spelling = |label: &usize| {
             let (written, name) =
-                (&self.part.vote.labels[*label], id(self.part.name(*label).filter(|name| listed.contains(name))?));
+                (&self.part.vote.labels[*label], id(self.part.name(*label).filter(|name| self.listed.contains(name))?));
             (*written != name).then(|| (unspanned(written.clone()), unspanned(name)))
         };
         self.part.labels.keys().filter_map(spelling).collect()
@@ -269,10 +271,11 @@ impl Source<'_> {
 
     /// Returns the identifier and the column of each option that heads one.
     fn option_columns(&self) -> impl Iterator<Item = (String, usize)> {
-        let listed: BTreeSet<&str> =
-            self.contest.papers.iter().flat_map(|paper| &paper.names).map(String::as_str).collect();
         let option = move |label: &usize| {
-            Some((id(self.part.name(*label).filter(|name| listed.contains(name))?), self.part.vote.column_of(*label)))
+            Some((
+                id(self.part.name(*label).filter(|name| self.listed.contains(name))?),
+                self.part.vote.column_of(*label),
+            ))
         };
         self.part.labels.keys().filter_map(option)
     }

@@ -178,6 +178,21 @@ pub(crate) fn is_share(header: &str) -> bool {
     header.contains('%') || (has(header, "share") && !has(header, "weight"))
 }
 
+/// Returns `true` if `name` is written like a person's, and its only word in the dictionary is one that people are also
+/// called, as in `Toivo Tasa`.
+pub(crate) fn is_personal_name(name: &str) -> bool {
+    let is_known = |word: &str| {
+        let words = normalise(word);
+        let padded = format!(" {words} ");
+        !DICTIONARY.meanings(&words).is_empty() || DICTIONARY.rules.iter().any(|rule| rule.matches(&padded))
+    };
+    let (listed, others): (Vec<&str>, Vec<&str>) = name.split(' ').partition(|word| has(word, "personal-name"));
+    has(name, "personal-name")
+        && listed.len() == 1
+        && !others.is_empty()
+        && others.iter().all(|word| word.starts_with(char::is_uppercase) && !word.contains('%') && !is_known(word))
+}
+
 /// Returns the role that a name has on a ballot paper: against all, write-in, yes, no, or a contender.
 pub fn option_role(name: &str) -> OptionRole {
     // `Yes, I agree` is an answer too.

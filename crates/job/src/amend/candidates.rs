@@ -4,11 +4,11 @@
 use crate::names::{area_key, can_be_id, quoted_names};
 use crate::request::{ask, lacks_day};
 use crate::side_tables::SideTable;
-use crate::side_tables::candidates::Candidate;
+use crate::side_tables::candidates::{Candidate, CandidateIndex};
 use crate::side_tables::facts::{Facts, Withdrawal};
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, ImportError, Question};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::message::say;
 use saylau_sources::alike::fold;
@@ -35,11 +35,12 @@ impl Editor<'_> {
             one.facts.date_withdrawal(self.loaded.election.date);
         }
         self.check_listed_constituencies(&listed, &contests, path.display().to_string())?;
+        let index = CandidateIndex::new(&listed);
         for before in &contests {
             ensure_lists(before, &listed, &path.display().to_string())?;
             let mut contest = before.clone();
             for paper in &mut contest.constituencies {
-                self.enter_facts(paper, &listed)?;
+                self.enter_facts(paper, &index)?;
             }
             if contest != *before {
                 self.list_papers(&contest)?;
@@ -75,10 +76,8 @@ impl Editor<'_> {
         self.request.doubt(Check::FigureMissing.code(), Question::new(Check::FigureMissing, file, text, [advice]))
     }
 
-    fn enter_facts(&mut self, paper: &mut Constituency, listed: &[Candidate]) -> Result<(), ImportError> {
-        // Namesakes may stand in two constituencies; the later entry wins.
-        let own: Vec<&Candidate> = listed.iter().filter(|one| one.stands_in(paper.id.as_str())).collect();
-        let by_name = Candidate::by_name(listed.iter().chain(own));
+    fn enter_facts(&mut self, paper: &mut Constituency, index: &CandidateIndex) -> Result<(), ImportError> {
+        let by_name = index.in_constituency(paper.id.as_str());
         for option in &mut paper.options {
             let Some(one) = by_name(name(option)) else { continue };
             let Facts { withdrawal, registered, length, .. } = one.facts;
@@ -114,10 +113,12 @@ fn ensure_lists(contest: &Contest, listed: &[Candidate], file: &str) -> Result<(
     let is_for_lists =
         matches!(contest.kind, ContestKind::MajilisList | ContestKind::Custom(CustomRule::PartyList { .. }));
     let ([paper], true) = (&contest.constituencies[..], is_for_lists) else { return Ok(()) };
+    let mut by_name: BTreeMap<String, BTreeSet<Option<&str>>> = BTreeMap::new();
+    for one in listed {
+        by_name.entry(fold(&one.name)).or_default().insert(one.constituency.as_deref());
+    }
     let home = |option: &BallotOption| {
-        let folded = fold(name(option));
-        let own = listed.iter().filter(|one| fold(&one.name) == folded);
-        let homes: BTreeSet<Option<&str>> = own.map(|one| one.constituency.as_deref()).collect();
+        let homes = by_name.get(&fold(name(option)))?;
         homes.first().copied().flatten().filter(|_| homes.len() == 1)
     };
     let homes: BTreeSet<&str> = paper.options.iter().filter_map(home).collect();

@@ -127,7 +127,7 @@ impl<'r> Editor<'r> {
     }
 
     fn contests(&mut self) -> Result<Vec<Contest>, Error> {
-        Ok(self.loaded()?.election.contests.clone())
+        Ok(self.loaded()?.election.contests.to_vec())
     }
 
     fn edition(&self) -> Option<&'static Edition> {

@@ -198,7 +198,7 @@ impl Editor<'_> {
             let name = text::name(|language| paper.name.get(language).to_owned());
             tables(table, "constituency").push(Table::from_iter([("id", value(paper.id.as_str())), ("name", name)]));
         }
-        text.list_papers(&Contest { id, constituencies: vec![paper], ..first.clone() });
+        text.list_papers(&Contest { id, constituencies: vec![paper].into(), ..first.clone() });
         Ok(())
     }
 

@@ -116,11 +116,15 @@ impl ElectionText {
         let table = self.contest(&contest.id);
         if table.remove("constituencies").is_some() {
             for constituency in &contest.constituencies {
-                let listed = with_id(tables(table, "constituency"), &constituency.id);
+                let mut listed = Table::from_iter([("id", constituency.id.as_str())]);
                 listed.extend(constituency.region.iter().map(|region| ("region", value(region.as_str()))));
+                tables(table, "constituency").push(listed);
             }
         }
-        if table.contains_key("constituency") { with_id(tables(table, "constituency"), id) } else { table }
+        if !table.contains_key("constituency") {
+            return table;
+        }
+        with_id_near(tables(table, "constituency"), id, contest.constituencies.position(id.as_str()))
     }
 
     /// Writes the ballot options of every constituency of `contest`, replacing those in the text.
@@ -179,7 +183,13 @@ pub(crate) fn tables<'t>(parent: &'t mut Table, key: &str) -> &'t mut ArrayOfTab
 
 /// The table whose `id` matches, appended if there is none.
 pub(super) fn with_id<'t>(tables: &'t mut ArrayOfTables, id: &Id) -> &'t mut Table {
-    let found = tables.iter().position(|table| text_of(table, "id") == Some(id.as_str()));
+    with_id_near(tables, id, None)
+}
+
+/// Like [`with_id`], but tries the `likely` position before it searches.
+fn with_id_near<'t>(tables: &'t mut ArrayOfTables, id: &Id, likely: Option<usize>) -> &'t mut Table {
+    let has_id = |table: &Table| text_of(table, "id") == Some(id.as_str());
+    let found = likely.filter(|at| tables.get(*at).is_some_and(has_id)).or_else(|| tables.iter().position(has_id));
     let at = found.unwrap_or_else(|| {
         tables.push(Table::from_iter([("id", id.as_str())]));
         tables.len() - 1

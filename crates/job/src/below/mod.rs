@@ -82,7 +82,7 @@ fn expected_definition(settings: &Settings, below: &Election) -> Election {
         if contest_settings.constituencies == Constituencies::AsFound {
             let found = below.contest(&contest.id).into_iter().flat_map(|contest| &contest.constituencies);
             let found = found
-                .map(|constituency| Constituency { options: contest_settings.shared.clone(), ..constituency.clone() });
+                .map(|constituency| Constituency { options: contest_settings.shared.clone().into(), ..constituency.clone() });
             contest.constituencies = found.collect();
         }
     }

@@ -1,6 +1,6 @@
 //! Reads the table of `--candidates`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::message::say;
 use saylau_ingest::import::{self, ImportError, Role, words};
@@ -28,19 +28,32 @@ impl From<Candidate> for import::Candidate {
     }
 }
 
-impl Candidate {
-    /// Returns a function that finds a candidate among `all` by name or code. The exact name wins over a similar one.
-    pub(crate) fn by_name<'c, I: Iterator<Item = &'c Self>>(all: I) -> impl Fn(&str) -> Option<&'c Self> + use<'c, I> {
-        let keys = |one: &'c Self| {
-            let names = [match_key(&one.name), one.name.clone()];
-            one.code.as_deref().map(match_key).into_iter().chain(names).map(move |key| (key, one))
-        };
-        let all: BTreeMap<String, &Self> = all.flat_map(keys).collect();
-        move |name| all.get(name).or_else(|| all.get(&match_key(name))).copied()
+/// Finds candidates by name or code.
+pub(crate) struct CandidateIndex<'c> {
+    /// The last candidate with each name or code, in the whole table (`None`) and in each constituency.
+    by_place: BTreeMap<Option<String>, BTreeMap<String, &'c Candidate>>,
+}
+
+impl<'c> CandidateIndex<'c> {
+    pub(crate) fn new(all: &'c [Candidate]) -> Self {
+        let mut by_place: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
+        for one in all {
+            let keys = one.code.as_deref().map(match_key).into_iter().chain([match_key(&one.name), one.name.clone()]);
+            let entries: Vec<_> = keys.map(|key| (key, one)).collect();
+            if let Some(constituency) = &one.constituency {
+                by_place.entry(Some(area_key(constituency))).or_default().extend(entries.clone());
+            }
+            by_place.entry(None).or_default().extend(entries);
+        }
+        Self { by_place }
     }
 
-    pub(crate) fn stands_in(&self, constituency: &str) -> bool {
-        self.constituency.as_deref().map(area_key) == Some(area_key(constituency))
+    /// Returns a function that finds the candidates of a constituency. The exact name wins over a similar one, and then
+    /// a candidate of this constituency over a namesake elsewhere.
+    pub(crate) fn in_constituency(&self, constituency: &str) -> impl Fn(&str) -> Option<&'c Candidate> + use<'_, 'c> {
+        let places = [Some(area_key(constituency)), None].map(|place| self.by_place.get(&place));
+        let find = move |key: &str| places.iter().flatten().find_map(|names| names.get(key)).copied();
+        move |name| find(name).or_else(|| find(&match_key(name)))
     }
 }
 
@@ -85,17 +98,17 @@ impl SideTable {
         if all.is_empty() {
             return Err(self.wrong(say!("the table has no candidates"), say!("write a row for each candidate")).into());
         }
-        let mut namesakes = Vec::new();
+        let (mut names, mut codes) = (BTreeMap::<_, BTreeSet<_>>::new(), BTreeMap::<_, BTreeSet<_>>::new());
         for one in &all {
-            let rivals = || all.iter().filter(|other| other.constituency == one.constituency);
-            if let Some(code) = &one.code
-                && rivals().any(|other| other.code == one.code && other.name != one.name)
-            {
-                let help = say!("give each candidate a code of their own, here and in the files");
-                return Err(self.wrong(say!("the code “{}” stands for two names", code), help).into());
-            }
-            namesakes.push(rivals().any(|other| other.name == one.name && other.code != one.code));
+            names.entry((&one.constituency, &one.code)).or_default().insert(&one.name);
+            codes.entry((&one.constituency, &one.name)).or_default().insert(&one.code);
         }
+        let is_ambiguous = |one: &Candidate| names[&(&one.constituency, &one.code)].len() > 1;
+        if let Some(code) = all.iter().find_map(|one| one.code.as_ref().filter(|_| is_ambiguous(one))) {
+            let help = say!("give each candidate a code of their own, here and in the files");
+            return Err(self.wrong(say!("the code “{}” stands for two names", code), help).into());
+        }
+        let namesakes: Vec<bool> = all.iter().map(|one| codes[&(&one.constituency, &one.name)].len() > 1).collect();
         // Namesakes with different codes are different people.
         for (one, _) in all.iter_mut().zip(namesakes).filter(|(_, is_namesake)| *is_namesake) {
             one.name = format!("{} ({})", one.name, one.code.as_deref().unwrap_or_default());

@@ -211,7 +211,11 @@ fn pack_contest(
         id: contest.id.to_string(),
         title: Name::from_text(&in_all_languages(|words| titles::contest(&record.election, contest, words))),
         accounts: accounts.iter().map(|account| account.name()).collect(),
-        constituencies: contest.constituencies.iter().map(|paper| constituency_names(paper, determinations)).collect(),
+        constituencies: contest
+            .constituencies
+            .iter()
+            .map(|paper| constituency_names(paper, contest.determination(determinations, paper.id.as_str())))
+            .collect(),
         stations: rows.len(),
         columns,
         merged: merged.collect(),
@@ -264,8 +268,7 @@ fn rows<'a>(
     rows
 }
 
-fn constituency_names(constituency: &Constituency, determinations: &[Determination]) -> ConstituencyNames {
-    let decided = determinations.iter().find(|determination| determination.constituency == constituency.id);
+fn constituency_names(constituency: &Constituency, decided: Option<&Determination>) -> ConstituencyNames {
     ConstituencyNames {
         id: constituency.id.to_string(),
         name: Name::from_text(&in_all_languages(|words| titles::constituency(constituency, words))),

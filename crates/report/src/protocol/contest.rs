@@ -11,7 +11,8 @@ use saylau_tally::outcome::{Determination, Step};
 use super::blocks::{Block, Column, Section, prepend_heading, spell_number};
 use super::reading::strip_advice;
 use crate::view::accounts;
-use crate::view::contest::{ConstituencyView, ContestView, ballot_order, format_share, list_seats};
+use crate::view::contest::{ConstituencyView, ContestView, ballot_order, format_share};
+use crate::view::list_results::ListResults;
 use crate::view::ranked::Table;
 
 /// The maximum number of constituencies in the signed text. With more, the figures move to an annex to keep the text
@@ -47,8 +48,7 @@ impl<'r> ContestPart<'r> {
 
     pub(super) fn races(&self) -> impl Iterator<Item = Race<'_>> {
         self.view.constituencies.iter().filter_map(|decided| {
-            let determination =
-                self.result.determinations.iter().find(|entry| entry.constituency.as_str() == decided.id)?;
+            let determination = self.contest.determination(&self.result.determinations, &decided.id)?;
             let paper = self.contest.constituency(&determination.constituency)?;
             let count = accounts::count_with_voters(self.record, self.contest, paper);
             Some(Race {
@@ -128,11 +128,12 @@ impl<'r> ContestPart<'r> {
 
     fn votes(&self, race: &Race) -> Option<Block> {
         let (Race { decided, paper, determination, count }, words) = (race, self.words);
+        let lists = ListResults::new(determination);
         let rows = decided.options.iter().zip(ballot_order(paper, count)).map(|(row, index)| {
             let option = &paper.options[index];
             let name = option.name.get(words.language());
             let name = if row.mark.is_empty() { name.to_owned() } else { format!("{name} — {}", row.mark) };
-            let seats = list_seats(&determination.outcome, &option.id).filter(|list| decided.seats && list.seats > 0);
+            let seats = lists.seats(&option.id).filter(|list| decided.seats && list.seats > 0);
             let seats = seats
                 .map(|list| spell_number(list.taken(), words))
                 .map(|(digits, spelled)| format!("{digits} ({spelled})"));

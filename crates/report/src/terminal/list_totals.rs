@@ -12,6 +12,7 @@ use saylau_tally::share::Threshold;
 use crate::terminal::summary;
 use crate::terminal::table::{self, Align};
 use crate::view::contest;
+use crate::view::list_results::ListResults;
 
 /// The number of lists shown by default. Lists with seats are always shown.
 const MAX_LISTED: usize = 10;
@@ -37,15 +38,16 @@ pub(super) fn lines(record: &Record, all: bool, words: &Words) -> Option<Vec<Str
             return None;
         }
         whole = whole.checked_add(summary::share_base(determination)?)?;
+        let lists = ListResults::new(determination);
         for (option, votes) in paper.options.iter().zip(&count.votes) {
             let total = totals.entry(option.list_key()).or_default();
             total.name =
                 record.election.party_of(option).map_or(&option.name, |party| &party.name).get(words.language());
             total.is_list = option.role == Role::Contender;
             total.votes = total.votes.checked_add(*votes)?;
-            let seats = contest::list_seats(&determination.outcome, &option.id).map_or(0, ListSeats::taken);
+            let seats = lists.seats(&option.id).map_or(0, ListSeats::taken);
             total.seats = total.seats.checked_add(seats)?;
-            total.threshold = contest::list_threshold(determination, &option.id).map(|comparison| comparison.bar);
+            total.threshold = lists.list_threshold(&option.id).map(|comparison| comparison.bar);
         }
     }
     let mut totals: Vec<Total> = totals.into_values().collect();

@@ -12,6 +12,7 @@ use saylau_tally::text::Id;
 
 use crate::terminal::summary::share_base;
 use crate::terminal::table::{self, Align};
+use crate::view::list_results::ListResults;
 use crate::view::quorum::Quorum;
 use crate::view::ranked::Ranked;
 use crate::view::regions::base_is_all_ballots;
@@ -28,6 +29,7 @@ pub(super) struct Round<'r> {
     pub(super) paper: &'r Constituency,
     pub(super) determination: &'r Determination,
     pub(super) count: Count,
+    lists: ListResults<'r>,
     by_option: BTreeMap<&'r Id, u64>,
     pub(super) names: Names<'r>,
     /// Whether all stations have reported, so that the outcome is decided.
@@ -46,6 +48,7 @@ impl<'r> Round<'r> {
         Some(Self {
             by_option: paper.options.iter().map(|option| &option.id).zip(count.votes.iter().copied()).collect(),
             count,
+            lists: ListResults::new(determination),
             names: Names::of(&record.election, &contest.id, &paper.id, words).short(),
             is_complete: record.progress_in(&contest.id, &paper.id).is_none(),
             record,
@@ -91,14 +94,8 @@ impl<'r> Round<'r> {
     }
 
     fn share_of(&self, id: &Id) -> String {
-        let share = |votes| {
-            contest::format_share(
-                votes,
-                self.share_base(),
-                contest::option_threshold(self.determination, id),
-                self.words,
-            )
-        };
+        let share =
+            |votes| contest::format_share(votes, self.share_base(), self.lists.option_threshold(id), self.words);
         self.votes(id).map_or_default(share)
     }
 
@@ -146,14 +143,14 @@ impl<'r> Round<'r> {
 
     /// Formats the seats of a list, or returns `None` if it won none.
     fn seats(&self, id: &Id) -> Option<String> {
-        let list = contest::list_seats(&self.determination.outcome, id).filter(|list| list.seats > 0)?;
+        let list = self.lists.seats(id).filter(|list| list.seats > 0)?;
         let seats = self.words.say("text-seats", &Values::default().number("seats", list.taken(), self.words));
         Some(if list.vacant > 0 { format!("{seats}, {}", contest::vacancy_note(list, self.words)) } else { seats })
     }
 
     /// Formats the shortfall of a list that missed the threshold by at most one per cent of the base.
     fn shortfall_note(&self, id: &Id) -> Option<String> {
-        let Comparison { part, whole, bar, .. } = contest::list_threshold(self.determination, id)?;
+        let Comparison { part, whole, bar, .. } = self.lists.list_threshold(id)?;
         let shortfall =
             bar.least(whole)?.checked_sub(part).filter(|shortfall| (1..=whole / 100).contains(shortfall))?;
         Some(self.words.say("mark-short", &Values::default().number("votes", shortfall, self.words)))

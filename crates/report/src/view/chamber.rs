@@ -7,7 +7,7 @@ use saylau_tally::law::Edition;
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::{Id, Text};
 
-use crate::view::contest::{is_waiting, option_colour};
+use crate::view::contest::{is_waiting, option_colours};
 use crate::view::hemicycle::{self, Hemicycle};
 use crate::view::titles::{self, is_majilis};
 use crate::view::{assumptions, rounds};
@@ -256,10 +256,11 @@ fn tally_seats(
         // A party that was stated after the runoff appears only on the first round's ballot paper.
         let first =
             contest.first_round().and_then(|first| record.election.contest(first)?.constituency(&constituency.id));
+        let colours = count.map_or_default(|count| option_colours(record, contest, constituency, count));
         let ballot = |id: &Id| {
             let option = constituency.option(id)?;
             let earlier = first.and_then(|first| first.option(id)).filter(|_| option.party.is_none());
-            Some((earlier.unwrap_or(option), option_colour(record, contest, constituency, count?, id)))
+            Some((earlier.unwrap_or(option), *colours.get(id)?))
         };
         match &determination.outcome {
             Outcome::Seats { seats, vacant } if count.is_some() => {

@@ -7,6 +7,7 @@ use saylau_tally::outcome::Determination;
 use saylau_tally::text::Id;
 
 use crate::terminal::summary;
+use crate::view::list_results::ListResults;
 use crate::view::margins::{Lead, describe_closest};
 use crate::view::{contest, titles};
 use saylau_i18n::numbers;
@@ -244,6 +245,6 @@ fn describe_standing(prospect: &OptionStanding, determination: &Determination, n
 
 /// Returns the number of votes that a list still needs to reach its threshold.
 fn shortfall(option: &Id, determination: &Determination) -> Option<u64> {
-    let comparison = contest::list_threshold(determination, option).filter(|comparison| !comparison.met)?;
+    let comparison = ListResults::new(determination).list_threshold(option).filter(|comparison| !comparison.met)?;
     comparison.bar.least(comparison.whole)?.checked_sub(comparison.part)
 }

@@ -1,16 +1,19 @@
 //! The view of one contest: its outcome, its votes and the steps that connect them.
 
+use std::collections::BTreeMap;
+
 use saylau_sources::natural::natural;
 use saylau_tally::count::{ContestSums, Count};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Role, Round};
 use saylau_tally::law::ContestResult;
-use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Step, Value};
+use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome};
 use saylau_tally::share::Threshold;
 use saylau_tally::text::Id;
 
 use crate::terminal::summary;
 use crate::view::accounts::{self, AccountRow};
 use crate::view::closeness::{self, Certain};
+use crate::view::list_results::ListResults;
 use crate::view::map::MapView;
 use crate::view::near_threshold::{Lens, NearThreshold};
 use crate::view::quorum::Quorum;
@@ -380,26 +383,6 @@ pub(crate) fn threshold(determination: &Determination) -> Option<Comparison> {
     determination.steps.iter().filter(|step| is_vote_step(&step.key)).find_map(|step| step.comparison)
 }
 
-/// Returns the comparison of one list with its threshold, which may be list-specific or national.
-pub(crate) fn list_threshold(determination: &Determination, list: &Id) -> Option<Comparison> {
-    let is_about = |step: &&Step| matches!(step.values.get("list"), Some(Value::Option(id)) if id == list);
-    determination.steps.iter().filter(is_about).find_map(|step| step.comparison)
-}
-
-/// Returns an option's own threshold comparison if it has one, or else the common one.
-pub(crate) fn option_threshold(determination: &Determination, option: &Id) -> Option<Comparison> {
-    has_list_thresholds(determination)
-        .then(|| list_threshold(determination, option))
-        .flatten()
-        .or_else(|| threshold(determination))
-}
-
-/// Returns `true` if any list has its own threshold or is exempt from the common one.
-fn has_list_thresholds(determination: &Determination) -> bool {
-    let is_own = |key: &str| key.starts_with("own-bar-") || key == "list-admitted-without-bar";
-    determination.steps.iter().any(|step| is_own(&step.key))
-}
-
 /// Formats a share without rounding it onto or across the threshold.
 pub(crate) fn format_share(votes: u64, base: u64, bar: Option<Comparison>, words: &Words) -> String {
     match bar {
@@ -436,22 +419,22 @@ fn option_rows(
     words: &Words,
 ) -> Vec<OptionRow> {
     let language = words.language();
-    let order = ballot_order(constituency, count);
+    let (order, colours) = (ballot_order(constituency, count), option_colours(record, contest, constituency, count));
+    let lists = ListResults::new(row_context.determination);
     let most = count.votes.iter().copied().max().unwrap_or(0);
     let clears = |votes: u64| row_context.bar.is_none_or(|bar| bar.bar.is_met(votes, bar.whole));
     // Draw the line above the first contender that misses the threshold.
     let contender = |index: usize| constituency.options[index].role == Role::Contender;
     let below = order.iter().position(|index| contender(*index) && !clears(count.votes[*index]));
-    let below = below
-        .filter(|place| *place > 0 && row_context.bar.is_some() && !has_list_thresholds(row_context.determination));
+    let below = below.filter(|place| *place > 0 && row_context.bar.is_some() && !lists.has_own_thresholds);
     let row = |(place, index): (usize, usize)| {
         let (option, votes) = (&constituency.options[index], count.votes[index]);
-        let seats = row_context.outcome.and_then(|outcome| list_seats(outcome, &option.id));
+        let seats = row_context.outcome.and_then(|_| lists.seats(&option.id));
         let (mark, won) = match row_context.outcome {
             Some(Outcome::Elected { elected }) if row_context.are_answers => {
                 (String::new(), elected.contains(&option.id))
             }
-            Some(outcome) => outcome_mark(outcome, option, words),
+            Some(outcome) => outcome_mark(outcome, option, seats, words),
             None if votes == most && votes > 0 => (words.plain("mark-leads"), false),
             None => (String::new(), false),
         };
@@ -473,19 +456,10 @@ fn option_rows(
             name: name.to_owned(),
             beside: if name == beside { String::new() } else { beside.to_owned() },
             votes: numbers::whole(votes, language),
-            share: format_share(
-                votes,
-                row_context.base,
-                option_threshold(row_context.determination, &option.id),
-                words,
-            ),
+            share: format_share(votes, row_context.base, lists.option_threshold(&option.id), words),
             // The full track represents the base of the share.
             fill: numbers::permille(votes, row_context.base),
-            colour: if coloured && !row_context.outcome.is_some_and(is_void) {
-                option_colour(record, contest, constituency, count, &option.id)
-            } else {
-                0
-            },
+            colour: if coloured && !row_context.outcome.is_some_and(is_void) { colours[&option.id] } else { 0 },
             below_bar: below == Some(place),
             seats: seats.map_or_default(|list| numbers::whole(list.taken(), language)),
             mark,
@@ -495,16 +469,27 @@ fn option_rows(
     order.into_iter().enumerate().map(row).collect()
 }
 
-/// Returns an option's colour, based on its rank by votes. In a runoff, candidates keep their first-round colour.
-pub(crate) fn option_colour(record: &Record, contest: &Contest, paper: &Constituency, count: &Count, id: &Id) -> usize {
+/// Returns the colour of each option, based on its rank by votes. In a runoff, candidates keep their first-round colour.
+pub(crate) fn option_colours<'r>(
+    record: &'r Record,
+    contest: &Contest,
+    paper: &'r Constituency,
+    count: &'r Count,
+) -> BTreeMap<&'r Id, usize> {
     let first = contest.first_round().and_then(|first| {
         let first_paper = record.election.contest(first)?.constituency(&paper.id)?;
         Some((first_paper, record.count_of(first, &paper.id)?))
     });
-    let (paper, count) = first.filter(|(first, _)| first.option(id).is_some()).unwrap_or((paper, count));
-    let order = ballot_order(paper, count);
-    let place = order.iter().position(|index| paper.options[*index].id == *id);
-    place.map_or(0, |place| palette::colour(&record.election, &paper.options[order[place]], place))
+    let colours = |(paper, count): (&'r Constituency, &Count)| {
+        let options = ballot_order(paper, count).into_iter().map(|index| &paper.options[index]);
+        options.enumerate().map(|(place, option)| (&option.id, palette::colour(&record.election, option, place)))
+    };
+    [(paper, count)].into_iter().chain(first).flat_map(colours).collect()
+}
+
+/// Returns one of the [`option_colours`].
+pub(crate) fn option_colour(record: &Record, contest: &Contest, paper: &Constituency, count: &Count, id: &Id) -> usize {
+    option_colours(record, contest, paper, count).get(id).copied().unwrap_or(0)
 }
 
 /// Returns the option indices in display order, which also determines their colours: by votes, or yes before no for a
@@ -522,25 +507,19 @@ pub(crate) fn ballot_order(constituency: &Constituency, count: &Count) -> Vec<us
     order
 }
 
-/// Returns the seats of an option, if the outcome allocates seats to lists.
-pub(crate) fn list_seats<'a>(outcome: &'a Outcome, option: &Id) -> Option<&'a ListSeats> {
-    let Outcome::Seats { seats, .. } = outcome else { return None };
-    seats.iter().find(|list| &list.option == option)
-}
-
 /// Formats the number of seats that stay vacant because a list is too short.
 pub(crate) fn vacancy_note(list: &ListSeats, words: &Words) -> String {
     words.say("mark-vacant", &Values::default().number("vacant", list.vacant, words))
 }
 
 /// Returns an option's short outcome label and whether it won.
-fn outcome_mark(outcome: &Outcome, option: &BallotOption, words: &Words) -> (String, bool) {
+fn outcome_mark(outcome: &Outcome, option: &BallotOption, seats: Option<&ListSeats>, words: &Words) -> (String, bool) {
     let id = &option.id;
     match outcome {
         Outcome::Elected { elected } if elected.contains(id) => (words.plain("mark-elected"), true),
         Outcome::Runoff { between } if between.contains(id) => (words.plain("mark-runoff"), true),
         Outcome::Seats { .. } => {
-            let won = list_seats(outcome, id).filter(|list| list.seats > 0);
+            let won = seats.filter(|list| list.seats > 0);
             let short = won.filter(|list| list.vacant > 0).map(|list| vacancy_note(list, words));
             (short.unwrap_or_default(), won.is_some())
         }

@@ -1,8 +1,9 @@
 //! Shows which column each figure was read from, so that anyone with the file can check the mapping.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::count::Account;
+use saylau_tally::election::BallotOption;
 use saylau_tally::mapping::{Column, Layout, Mapping};
 use saylau_tally::text::Id;
 
@@ -76,20 +77,23 @@ fn mapping_view(record: &Record, number: u64, mapping: &Mapping, words: &Words) 
             describe_column(column, mapping.layout, words),
         ));
     }
-    for (id, name) in options(record, mapping, words) {
-        let column = mapping.options.get(&id).map(|column| describe_column(column, mapping.layout, words));
-        let texts = mapping.choices.iter().filter(|(_, meaning)| *meaning == id.as_str());
-        let texts = texts.map(|(text, _)| quote(text, words));
-        let read: Vec<String> = column.into_iter().chain(texts).collect();
-        if !read.is_empty() {
-            rows.push(row(name, id.as_str(), read.join("; ")));
-        }
+    let mut spellings: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    for (text, meaning) in &mapping.choices {
+        spellings.entry(meaning).or_default().push(text);
+    }
+    let texts = |meaning: &str| spellings.get(meaning).into_iter().flatten().map(|text| quote(text, words));
+    let is_mapped = |id: &Id| mapping.options.contains_key(id) || spellings.contains_key(id.as_str());
+    let mut seen = BTreeSet::new();
+    for BallotOption { id, name, .. } in
+        options(record, mapping).filter(|option| is_mapped(&option.id) && seen.insert(&option.id))
+    {
+        let column = mapping.options.get(id).map(|column| describe_column(column, mapping.layout, words));
+        let read: Vec<String> = column.into_iter().chain(texts(id.as_str())).collect();
+        rows.push(row(name.get(words.language()).to_owned(), id.as_str(), read.join("; ")));
     }
     for account in Account::ALL {
         let columns = mapping.accounts.get(&account).map(|columns| join_columns(columns, " + "));
-        let texts = mapping.choices.iter().filter(|(_, meaning)| *meaning == account.name());
-        let texts = texts.map(|(text, _)| quote(text, words));
-        let read: Vec<String> = columns.into_iter().chain(texts).collect();
+        let read: Vec<String> = columns.into_iter().chain(texts(account.name())).collect();
         if !read.is_empty() {
             rows.push(row(words.plain(&format!("account-{}", account.name())), account.name(), read.join("; ")));
         }
@@ -97,14 +101,11 @@ fn mapping_view(record: &Record, number: u64, mapping: &Mapping, words: &Words) 
     MappingView { files: describe_files(record, number, words), notes: notes(record, mapping, words), rows }
 }
 
-/// Returns the options that a mapping can refer to, with their names, in ballot order.
-fn options(record: &Record, mapping: &Mapping, words: &Words) -> Vec<(Id, String)> {
+/// Returns the options that a mapping can refer to, in ballot order.
+fn options<'r>(record: &'r Record, mapping: &Mapping) -> impl Iterator<Item = &'r BallotOption> {
     let contests = record.election.contests.iter();
     let contests = contests.filter(|contest| mapping.contest.as_ref().is_none_or(|id| *id == contest.id));
-    let options = contests.flat_map(|contest| &contest.constituencies).flat_map(|paper| &paper.options);
-    let mut seen = BTreeSet::new();
-    let options = options.filter(|option| seen.insert(&option.id));
-    options.map(|option| (option.id.clone(), option.name.get(words.language()).to_owned())).collect()
+    contests.flat_map(|contest| &contest.constituencies).flat_map(|paper| &paper.options)
 }
 
 /// Names the first few files that use a mapping and counts the rest.

@@ -9,7 +9,7 @@ use saylau_tally::law::Margin;
 use saylau_tally::outcome::{Determination, ListSeats, Outcome, QuestionKind};
 use saylau_tally::text::Id;
 
-use crate::view::contest::list_threshold;
+use crate::view::list_results::ListResults;
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words};
 
@@ -94,7 +94,8 @@ pub(crate) fn describe_closest(
 fn distance_to_threshold(determination: &Determination, option: &Id, votes: u64) -> Option<(bool, u64)> {
     let is_vote_step = |key: &str| ["list-", "majority-", "question-"].iter().any(|prefix| key.starts_with(prefix));
     let compared = determination.steps.iter().filter(|step| is_vote_step(&step.key)).filter_map(|step| step.comparison);
-    let comparison = list_threshold(determination, option)
+    let comparison = ListResults::new(determination)
+        .list_threshold(option)
         .into_iter()
         .chain(compared)
         .find(|comparison| comparison.part == votes)?;

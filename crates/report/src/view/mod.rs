@@ -18,6 +18,7 @@ pub(crate) mod headline;
 pub(crate) mod hemicycle;
 pub(crate) mod inputs;
 pub(crate) mod law;
+pub(crate) mod list_results;
 pub(crate) mod live_count;
 pub(crate) mod lower_commissions;
 pub(crate) mod map;

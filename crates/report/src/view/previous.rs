@@ -3,7 +3,8 @@
 use saylau_tally::election::Role;
 use saylau_tally::text::Id;
 
-use crate::view::contest::{self, ballot_order, list_seats, option_colour};
+use crate::view::contest::{self, ballot_order, option_colour};
+use crate::view::list_results::ListResults;
 use crate::view::titles;
 use saylau_i18n::numbers;
 use saylau_i18n::wording::Names;
@@ -65,12 +66,12 @@ fn compare_contest(
     let count = record.count_of(&contest.id, &constituency.id)?;
     let result = record.results.iter().find(|result| result.contest == contest.id)?;
     let determination = result.determinations.first()?;
-    let outcome = &determination.outcome;
+    let lists = ListResults::new(determination);
     let names = Names::of(&record.election, &contest.id, &constituency.id, words).short();
     let cast = count.votes_cast().ok()?;
     let row = |id: &Id, votes: u64| {
         let before = then.options.iter().find(|option| option.option == *id);
-        let seats = list_seats(outcome, id).map(saylau_tally::outcome::ListSeats::taken);
+        let seats = lists.seats(id).map(saylau_tally::outcome::ListSeats::taken);
         let share = |votes: u64, seats: Option<u64>, base: u64| {
             let share = contest::format_share(votes, base, contest::threshold(determination), words);
             match seats {

@@ -30,10 +30,10 @@ pub(crate) fn is_unopposed(determination: &Determination) -> bool {
 
 /// Returns `true` if any votes of `runoff` are counted in `constituency`, or none are needed there.
 pub(crate) fn has_begun(record: &Record, runoff: &Contest, constituency: &Id) -> bool {
-    let results = record.results.iter().filter(|result| result.contest == runoff.id);
-    let mut determinations = results.flat_map(|result| &result.determinations);
-    record.count_of(&runoff.id, constituency).is_some()
-        || determinations.any(|entry| entry.constituency == *constituency && is_unopposed(entry))
+    let result = record.results.iter().find(|result| result.contest == runoff.id);
+    let determination =
+        || runoff.determination(&result?.determinations, runoff.constituency(constituency)?.id.as_str());
+    record.count_of(&runoff.id, constituency).is_some() || determination().is_some_and(is_unopposed)
 }
 
 /// Returns the runoff that follows `first`, if it has begun in `constituency`.

@@ -208,7 +208,7 @@ mod tests {
             part: None,
             regions,
             parties: Vec::new(),
-            contests: Vec::new(),
+            contests: Vec::new().into(),
         }
     }
 

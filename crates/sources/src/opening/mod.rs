@@ -226,6 +226,9 @@ impl InputPath {
     }
 
     fn open_stream(&self, copy: Option<Arc<EarlyCopy>>, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
+        if let Some(opened) = copy.is_none().then(|| self.reopen_workbook(name, wanted)).flatten() {
+            return opened;
+        }
         let mut file = self.open().map_err(|error| explain(name, error))?;
         if let Some(copy) = copy {
             file = Box::new(Copying::new(file, copy));
@@ -235,6 +238,11 @@ impl InputPath {
             (Entry::File, length) => of_seekable(name, file, length, wanted, self.workbooks()),
             _ => of_stream(name, file, wanted),
         }
+    }
+
+    /// Opens a sheet, if this is the workbook that was opened last.
+    pub(crate) fn reopen_workbook(&self, name: &str, wanted: &Wanted) -> Option<Result<Opened, Error>> {
+        workbook::open_again_at(name, self, wanted)
     }
 
     /// Does what [`refuse_long`] does.

@@ -95,7 +95,7 @@ impl<'a> ConstituencyCount<'a> {
 
     /// Returns the index of the option with the given identifier.
     pub(super) fn index_of(&self, id: &Id) -> Option<usize> {
-        self.constituency.options.iter().position(|option| &option.id == id)
+        self.constituency.options.position(id.as_str())
     }
 
     /// Returns the total number of votes, including votes against all.

@@ -81,7 +81,7 @@ pub struct ContestResult {
 ///     region: None,
 ///     seats: None,
 ///     entitled: Some(8_933_225),
-///     options: vec![option("yes", Role::Yes)?, option("no", Role::No)?],
+///     options: vec![option("yes", Role::Yes)?, option("no", Role::No)?].into(),
 /// };
 /// let contest = Contest {
 ///     id: Id::new("constitution")?,
@@ -93,7 +93,7 @@ pub struct ContestResult {
 ///     lists: Default::default(),
 ///     ranked: false,
 ///     annulments: Vec::new(),
-///     constituencies: vec![nation],
+///     constituencies: vec![nation].into(),
 /// };
 /// let station = StationCount {
 ///     station: Id::new("all")?,
@@ -110,7 +110,7 @@ pub struct ContestResult {
 ///     part: None,
 ///     regions: vec![],
 ///     parties: vec![],
-///     contests: vec![contest],
+///     contests: vec![contest].into(),
 /// };
 /// // No edition was in force on that day yet, so select one by name.
 /// let edition = Edition::named("1998").ok_or("no such edition")?;
@@ -346,7 +346,7 @@ fn previous_round<'a>(
         Error::SecondRoundNotCalled { contest, constituency }
     };
     let first_constituency = first.constituency(&constituency.id).ok_or_else(not_called)?;
-    let determination = determinations.iter().find(|earlier| earlier.constituency == constituency.id);
+    let determination = first.determination(determinations, constituency.id.as_str());
     Ok(Some(PreviousRound {
         tally: ConstituencyCount::new(first, first_constituency, sums, &first.lists)?,
         determination: determination.ok_or_else(not_called)?,

@@ -1,9 +1,11 @@
 //! Derives the comparisons that determine an outcome from its steps, so that margins and audits use the same
 //! comparisons that the report shows.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::constituency_count::ConstituencyCount;
+use super::margins::MAX_MARGINS;
 use super::weights::{LineCounts, SparseComparison};
 use crate::citation::{Act, Citation};
 use crate::comparisons::{Change, Decisive};
@@ -16,7 +18,7 @@ use crate::text::Id;
 /// The comparisons that determine an outcome, with the ballot counts they apply to.
 pub(super) struct OutcomeComparisons<'a> {
     pub(super) lines: LineCounts,
-    /// The necessary and sufficient conditions for the outcome.
+    /// The necessary and sufficient conditions for the outcome. Those that many closer ones imply are left out.
     pub(super) comparisons: Vec<SparseComparison<'a>>,
 }
 
@@ -31,7 +33,8 @@ pub(super) fn outcome_comparisons<'a>(
     determination: &'a Determination,
     min_seats: u64,
 ) -> Option<OutcomeComparisons<'a>> {
-    let builder = ComparisonBuilder::new(tally, determination)?;
+    // One more than the margins, because a list is not compared with itself.
+    let builder = ComparisonBuilder { max_rivals: MAX_MARGINS + 1, ..ComparisonBuilder::new(tally, determination)? };
     let comparisons = builder.comparisons(min_seats)?;
     // If any comparison fails, for example because nobody took part, the comparisons do not explain the outcome.
     let holds = |(collapsed, counts): (Decisive, Vec<u64>)| collapsed.slack(&counts).is_ok_and(|slack| slack > 0);
@@ -63,6 +66,8 @@ pub(super) struct ComparisonBuilder<'a> {
     /// The ballots reported in the boxes that are neither votes nor invalid. Negative if the boxes are reported to
     /// contain fewer.
     unaccounted: i128,
+    /// The most options with the same number of seats that are compared with others.
+    max_rivals: usize,
 }
 
 impl<'a> ComparisonBuilder<'a> {
@@ -86,7 +91,16 @@ impl<'a> ComparisonBuilder<'a> {
         let admitted = determination.steps.iter().filter(is_admission).filter_map(step_list);
         let admitted: Vec<usize> = admitted.map(|list| indices.get(list).copied()).collect::<Option<_>>()?;
         let lines = LineCounts::new(tally.votes(), invalid, &admitted)?;
-        Some(Self { tally, determination, lines, indices, admitted, base_is_all_ballots, unaccounted })
+        Some(Self {
+            tally,
+            determination,
+            lines,
+            indices,
+            admitted,
+            base_is_all_ballots,
+            unaccounted,
+            max_rivals: usize::MAX,
+        })
     }
 
     /// Like [`Self::new`], but ignores ballots that are reported in the boxes and otherwise unaccounted for.
@@ -165,14 +179,37 @@ impl<'a> ComparisonBuilder<'a> {
         }
     }
 
+    /// Returns the pairs of one of `holders` and one of `challengers`, in the given order.
+    ///
+    /// Of the options with the same number of `seats`, only the weakest holders and the strongest challengers are kept.
+    /// Their comparisons imply the others and are closer, and all pairs would be quadratic in number.
+    fn rivals(&self, holders: &[usize], challengers: &[usize], seats: impl Fn(usize) -> u64) -> Vec<(usize, usize)> {
+        let strength = |option: &usize| {
+            (self.tally.votes()[*option], Reverse(self.tally.constituency.options[*option].registered))
+        };
+        let closest = |options: &[usize], are_holders: bool| -> Vec<usize> {
+            let mut sorted = options.to_vec();
+            sorted.sort_by(|a, b| {
+                let order = strength(a).cmp(&strength(b));
+                seats(*a).cmp(&seats(*b)).then(if are_holders { order } else { order.reverse() })
+            });
+            let groups = sorted.chunk_by(|a, b| seats(*a) == seats(*b));
+            let kept: BTreeSet<&usize> = groups.flat_map(|group| group.iter().take(self.max_rivals)).collect();
+            options.iter().copied().filter(|option| kept.contains(option)).collect()
+        };
+        let (holders, challengers) = (closest(holders, true), closest(challengers, false));
+        let pairs = holders.iter().flat_map(|from| challengers.iter().map(move |to| (*from, *to)));
+        pairs.filter(|(from, to)| from != to).collect()
+    }
+
     /// Returns the comparisons that each of `leaders` has more votes than every other contender.
     fn lead_comparisons(&self, citation: &'a Citation, leaders: &[Id]) -> Option<Vec<SparseComparison<'a>>> {
-        let contenders = self.tally.contenders();
+        let mut others = self.tally.contenders();
         let leaders: Vec<usize> = leaders.iter().filter_map(|id| self.indices.get(id).copied()).collect();
         let leader_set: BTreeSet<&usize> = leaders.iter().collect();
-        let others = || contenders.iter().filter(|option| !leader_set.contains(option));
-        let pairs = leaders.iter().flat_map(|from| others().map(move |to| (*from, *to)));
-        pairs
+        others.retain(|option| !leader_set.contains(option));
+        self.rivals(&leaders, &others, |_| 0)
+            .into_iter()
             .map(|(from, to)| {
                 let change = Change::Place { from: self.tally.id(from), to: self.tally.id(to) };
                 self.weighted(change, citation, &[(from, 1), (to, -1)], 0, false)
@@ -267,9 +304,8 @@ impl<'a> ComparisonBuilder<'a> {
         for list in seats {
             won[*self.indices.get(&list.option)?] = list.seats;
         }
-        let seated = admitted.iter().filter(|list| won[**list] > 0);
-        let pairs = seated.flat_map(|from| admitted.iter().map(move |to| (*from, *to)));
-        for (from, to) in pairs.filter(|(from, to)| from != to) {
+        let seated: Vec<usize> = admitted.iter().copied().filter(|list| won[*list] > 0).collect();
+        for (from, to) in self.rivals(&seated, admitted, |list| won[list]) {
             comparisons.push(match quota {
                 Some(step) => self.quota_comparison(step, (from, won[from]), (to, won[to]))?,
                 None => self.average_comparison((from, averages[from]?), (to, averages[to]?))?,

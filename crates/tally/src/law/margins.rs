@@ -21,7 +21,7 @@ use crate::outcome::{Determination, Outcome};
 use crate::text::Id;
 
 /// The maximum number of margins reported for a constituency.
-const MAX_MARGINS: usize = 10;
+pub(super) const MAX_MARGINS: usize = 10;
 
 /// The margins of the outcome in one constituency.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -224,7 +224,7 @@ impl<'a> Reevaluator<'a> {
             lists: case.contest.lists.clone(),
             ranked: case.contest.ranked,
             annulments: case.contest.annulments.clone(),
-            constituencies: vec![tally.constituency.clone()],
+            constituencies: vec![tally.constituency.clone()].into(),
         };
         Self { case, contest: drop_foreign_withdrawals(contest), edition }
     }

@@ -90,7 +90,7 @@ impl Case {
                 lists: crate::ListSettings::new(),
                 ranked: false,
                 annulments: Vec::new(),
-                constituencies: vec![constituency],
+                constituencies: vec![constituency].into(),
             },
         }
     }

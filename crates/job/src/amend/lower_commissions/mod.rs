@@ -78,7 +78,7 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, ImportError> {
         part: part.map(Text::same),
         regions: Vec::new(),
         parties: Vec::new(),
-        contests: Vec::new(),
+        contests: Vec::new().into(),
         ..model.clone()
     };
     // A draft is called after its first file, which says nothing of the whole.

@@ -177,7 +177,7 @@ impl<'r> Whole<'r> {
             None => self.counterpart(received, theirs)?,
         };
         let contests = &mut self.election.contests;
-        let mut new = Contest { constituencies: Vec::new(), ..theirs.clone() };
+        let mut new = Contest { constituencies: Vec::new().into(), ..theirs.clone() };
         if let Some(first) = known.map(|at| &contests[at]).filter(|first| is_runoff && !is_second(first)) {
             let day = self.request.hints.second_date.unwrap_or(day).max(self.election.date);
             let is_it = |own: &Contest| own.first_round() == Some(&first.id) && self.days.get(&own.id) == Some(&day);
@@ -257,7 +257,14 @@ impl<'r> Whole<'r> {
         let is_settled = self.is_stored && ours.constituency(&id).is_some();
         let mut paper = ours.constituency(&id).cloned().unwrap_or_else(|| {
             let name = if id == theirs.id { theirs.name.clone() } else { Text::same(id.as_str()) };
-            Constituency { id, name, region: region.clone(), seats: theirs.seats, entitled: None, options: Vec::new() }
+            Constituency {
+                id,
+                name,
+                region: region.clone(),
+                seats: theirs.seats,
+                entitled: None,
+                options: Vec::new().into(),
+            }
         });
         paper.region.take_if(|own| region.as_ref() != Some(own));
         let votes = received.record.count_of(&contest.id, &theirs.id).map_or(&[][..], |count| &count.votes);

@@ -144,7 +144,7 @@ fn collect_papers<'a>(source: &'a Source, units: &mut Units<'a>) -> Vec<Paper<'a
                 let merged = merged.get(&(&contest.id, id, &station.station)).copied();
                 rows.push(Row { unit: units.row(station, merged, district), count: &station.count });
             }
-            let determination = determinations.iter().find(|determination| determination.constituency == *id);
+            let determination = contest.determination(determinations, id.as_str());
             let determination = determination.filter(|_| source.state.is_final());
             papers.push(Paper {
                 contest,

@@ -10,6 +10,8 @@ use super::Format;
 use super::text::SheetText;
 use super::unseen::Unseen;
 use crate::error::Error;
+use crate::file_version::FileVersion;
+use crate::input::InputPath;
 use crate::opening::{Digest, MOST_TEXT, Wanted};
 
 /// No longer file is kept, and no more of its text.
@@ -41,6 +43,8 @@ pub(super) struct Book {
     how: (u8, u64, bool),
     pub taken: Mutex<Taken>,
     unseen: Arc<UnseenSheets>,
+    /// The input that was last found to have its bytes.
+    version: Mutex<Option<FileVersion>>,
 }
 
 #[derive(Default)]
@@ -71,7 +75,8 @@ impl Book {
         books: &Workbooks,
     ) -> Arc<Self> {
         let unseen = Arc::clone(&books.unseen);
-        let book = Arc::new(Self { content, digest, format, how: how(wanted), taken: Mutex::default(), unseen });
+        let (taken, version) = Default::default();
+        let book = Arc::new(Self { content, digest, format, how: how(wanted), taken, unseen, version });
         *books.last.lock().unwrap_or_else(PoisonError::into_inner) =
             (book.content.len() <= KEPT).then(|| Arc::clone(&book));
         book
@@ -79,14 +84,34 @@ impl Book {
 
     /// The last one, if a file of this length has its bytes.
     pub(super) fn last(file: &mut dyn Read, length: u64, wanted: &Wanted, books: &Workbooks) -> Option<Arc<Self>> {
+        Self::last_of_length(length, wanted, books).filter(|book| book.has_bytes_of(file))
+    }
+
+    /// Like [`last`](Self::last), but reads an unchanged input only once, however many of its sheets are opened.
+    pub(super) fn last_at(path: &InputPath, wanted: &Wanted) -> Option<Arc<Self>> {
+        let book = Self::last_of_length(path.length()?, wanted, path.workbooks())?;
+        let (version, mut known) = (path.version(), book.version.lock().unwrap_or_else(PoisonError::into_inner));
+        if version.is_none() || version != *known {
+            if !book.has_bytes_of(&mut path.open().ok()?) {
+                return None;
+            }
+            *known = version;
+        }
+        drop(known);
+        Some(book)
+    }
+
+    fn last_of_length(length: u64, wanted: &Wanted, books: &Workbooks) -> Option<Arc<Self>> {
         let last = books.last.lock().unwrap_or_else(PoisonError::into_inner).clone();
-        let book = last.filter(|book| (book.how, book.digest.length) == (how(wanted), length))?;
+        last.filter(|book| (book.how, book.digest.length) == (how(wanted), length))
+    }
+
+    fn has_bytes_of(&self, file: &mut dyn Read) -> bool {
         let mut room = vec![0; 1 << 16];
-        let is_same = book.content.chunks(room.len()).all(|part| {
+        self.content.chunks(room.len()).all(|part| {
             let room = &mut room[..part.len()];
             file.read_exact(room).is_ok() && room == part
-        });
-        is_same.then_some(book)
+        })
     }
 
     /// The text of a sheet. It is kept where there is room.

@@ -29,6 +29,7 @@ use super::archive::refuse_bomb;
 use super::digested::{Digested, Stamp};
 use super::{MOST_TEXT, Opened, Seekable, Wanted, bounded, explain};
 use crate::error::{Error, ErrorKind};
+use crate::input::InputPath;
 use crate::nearest::did_you_mean;
 use crate::opening::workbook::cell::text;
 use crate::opening::workbook::text::SheetText;
@@ -126,6 +127,11 @@ pub(super) fn open_again(
 ) -> Option<Result<Opened, Error>> {
     Book::last(raw, length, wanted, books)
         .map(|book| refuse_settings(name, wanted).and_then(|()| opened(name, &book, wanted)))
+}
+
+/// Like [`open_again`], without reading an input that is known to be that workbook.
+pub(super) fn open_again_at(name: &str, path: &InputPath, wanted: &Wanted) -> Option<Result<Opened, Error>> {
+    Book::last_at(path, wanted).map(|book| refuse_settings(name, wanted).and_then(|()| opened(name, &book, wanted)))
 }
 
 fn refuse_settings(name: &str, wanted: &Wanted) -> Result<(), Error> {

@@ -1,0 +1,50 @@
+//! The threshold and the seats of each list in one constituency.
+
+use std::collections::BTreeMap;
+
+use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Step, Value};
+use saylau_tally::text::Id;
+
+use super::contest::threshold;
+
+/// An index of a determination by list.
+pub(crate) struct ListResults<'d> {
+    thresholds: BTreeMap<&'d Id, Comparison>,
+    seats: BTreeMap<&'d Id, &'d ListSeats>,
+    common_threshold: Option<Comparison>,
+    /// Whether any list has its own threshold or is exempt from the common one.
+    pub(crate) has_own_thresholds: bool,
+}
+
+impl<'d> ListResults<'d> {
+    pub(crate) fn new(determination: &'d Determination) -> Self {
+        let compared = |step: &'d Step| match step.values.get("list")? {
+            Value::Option(list) => Some((list, step.comparison?)),
+            _ => None,
+        };
+        let seats = if let Outcome::Seats { seats, .. } = &determination.outcome { &seats[..] } else { &[] };
+        let is_own = |step: &Step| step.key.starts_with("own-bar-") || step.key == "list-admitted-without-bar";
+        Self {
+            // Reversed, so that the first comparison of a list is kept.
+            thresholds: determination.steps.iter().rev().filter_map(compared).collect(),
+            seats: seats.iter().map(|list| (&list.option, list)).collect(),
+            common_threshold: threshold(determination),
+            has_own_thresholds: determination.steps.iter().any(is_own),
+        }
+    }
+
+    /// Returns the comparison of one list with its threshold, which may be list-specific or national.
+    pub(crate) fn list_threshold(&self, list: &Id) -> Option<Comparison> {
+        self.thresholds.get(list).copied()
+    }
+
+    /// Returns an option's own threshold comparison if it has one, or else the common one.
+    pub(crate) fn option_threshold(&self, option: &Id) -> Option<Comparison> {
+        self.list_threshold(option).filter(|_| self.has_own_thresholds).or(self.common_threshold)
+    }
+
+    /// Returns the seats of an option, if the outcome allocates seats to lists.
+    pub(crate) fn seats(&self, option: &Id) -> Option<&'d ListSeats> {
+        self.seats.get(option).copied()
+    }
+}
