@@ -17,7 +17,7 @@ const KEYS: [&str; 4] = ["aigul", "bolat", "daniyar", "zhanar"];
 
 impl Desk {
     /// Publishes the commission of a part in a folder. Returns the options with which it signs.
-    fn commission(&self, folder: &str, part: &str) -> String {
+    pub(super) fn commission(&self, folder: &str, part: &str) -> String {
         let [chair, secretary] = [0, 1].map(|next| KEYS[(usize::from(part.as_bytes()[0]) + next) % KEYS.len()]);
         let public = |name: &str| {
             let key = fs::read(fixtures().join("oddities/a-commission-of-seven/keys").join(name)).unwrap();

@@ -18,6 +18,7 @@ mod law_cases;
 mod levels;
 mod made_up;
 mod majilis_ties;
+mod many_constituencies;
 mod many_lists;
 mod named_commission;
 mod observers;

@@ -2,7 +2,7 @@
 
 mod audit;
 mod released;
-mod second_program;
+pub(crate) mod second_program;
 mod secrecy;
 mod signatures;
 mod strangers;

@@ -20,7 +20,7 @@ use crate::program::saylau;
 const OLDEST: u32 = 20;
 
 /// One of the scripts of `tests/second_program/`, and the version of Node.js that runs it; nothing where there is none.
-fn script(name: &str) -> Option<(Command, String)> {
+pub(crate) fn script(name: &str) -> Option<(Command, String)> {
     let Some(version) = node() else {
         assert!(
             std::env::var_os("SECOND_PROGRAM_REQUIRED").is_none(),

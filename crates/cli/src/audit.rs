@@ -311,9 +311,8 @@ fn check_no_counts_lost(path: &Path, audit: &Audit, audited: &Audited) -> Result
     if !path.exists() {
         return Ok(());
     }
-    let election = &audited.record.election;
-    let old = sheet::read(&result_file(path)?, &audit.frame, election);
-    let new = sheet::read(&audit.counts, &audit.frame, election)?;
+    let old = sheet::read(&result_file(path)?, &audit.frame, &audited.record);
+    let new = sheet::read(&audit.counts, &audit.frame, &audited.record)?;
     if old.is_ok_and(|old| old.iter().all(|(station, found)| new.get(station) == Some(found))) {
         return Ok(());
     }

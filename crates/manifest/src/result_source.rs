@@ -9,9 +9,14 @@ use toml::Spanned;
 use crate::{BallotRules, ContestOf, Description, Layout, Purpose, SourceSettings};
 
 impl SourceSettings {
+    /// Returns `true` if the source is a `results.csv` with the pairs of columns `option_N` and `votes_N`.
+    pub fn has_pairs(&self) -> bool {
+        self.is_result && matches!(&self.layout, Layout::Described(description) if description.options.is_none())
+    }
+
     /// Returns settings that read the station rows of `file` as protocols. `options` has the identifier and the header of
-    /// each option.
-    pub fn of_result(file: &Spanned<String>, options: impl Iterator<Item = (String, String)>) -> Self {
+    /// each option, or is `None` if the file has the pairs of columns `option_N` and `votes_N`.
+    pub fn of_result(file: &Spanned<String>, options: Option<impl Iterator<Item = (String, String)>>) -> Self {
         let spanned = |text: &str| Spanned::new(file.span(), text.to_owned());
         let column = |name: &str| Spanned::new(file.span(), ColumnName::Header(name.to_owned()));
         Self {
@@ -31,7 +36,7 @@ impl SourceSettings {
             versions: None,
             layout: Layout::Described(Box::new(Description {
                 layout: Some(mapping::Layout::Wide),
-                options: Some(options.map(|(id, header)| (spanned(&id), column(&header))).collect()),
+                options: options.map(|options| options.map(|(id, header)| (spanned(&id), column(&header))).collect()),
                 ..Description::default()
             })),
             columns_at: file.span(),

@@ -11,6 +11,7 @@ use saylau_tally::outcome::Value;
 use crate::difference::{Difference, difference, json_difference};
 use crate::digest;
 use crate::known::Known;
+use crate::option_columns::OptionColumns;
 use crate::reading::{self, Unread};
 use crate::record::Record;
 use crate::signatures::{SignatureFiles, Signatures, Standing};
@@ -23,6 +24,8 @@ pub struct Below {
     pub path: String,
     /// The SHA-256 digest of the record.
     pub sha256: String,
+    /// Whether its `results.csv` has [pairs of columns](OptionColumns::is_paired).
+    pub is_paired: bool,
     /// The digest of the commission that signed the result.
     commission: String,
     /// The digests of the records that this result supersedes.
@@ -118,6 +121,7 @@ impl Below {
         Ok(Self {
             path: given.path.to_owned(),
             sha256: digest::sha256(given.record),
+            is_paired: OptionColumns::new(record).is_paired(),
             commission: given.commission.to_owned(),
             superseded: record.superseded().map(str::to_owned).collect(),
         })

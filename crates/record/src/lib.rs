@@ -41,6 +41,7 @@ mod mappings;
 pub mod merge;
 mod migration;
 pub mod openssh;
+pub mod option_columns;
 pub mod overwrite;
 pub mod parts;
 pub mod places;

@@ -9,12 +9,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use csv::{ReaderBuilder, Terminator, WriterBuilder};
 
 use saylau_tally::count::{Account, ContestCount, ContestSums, Count, StationCount};
-use saylau_tally::election::{Contest, Election};
+use saylau_tally::election::Contest;
 use saylau_tally::text::Id;
 
 use crate::canonical::put_number;
 use crate::cell;
 use crate::error::Error;
+use crate::option_columns::OptionColumns;
 use crate::record::Record;
 use crate::secrecy::MergedRow;
 use crate::write::Pieces;
@@ -25,19 +26,15 @@ const KEY_COLUMNS: [&str; 6] = ["contest", "level", "region", "constituency", "s
 /// The buffer size at which rows are flushed to the output.
 const CHUNK_SIZE: usize = 256 << 10;
 
-/// Renders `results.csv`. `sums` must contain the sums of `counts`, in the same order.
+/// Renders `results.csv`. The record's sums must be those of `counts`, in the same order.
 ///
 /// # Errors
 ///
 /// Returns [`Error::DoesNotFit`] if a count does not match the election, and [`Error::Overflow`] if a national total
 /// overflows.
-pub fn write(
-    election: &Election,
-    counts: &[impl Borrow<ContestCount>],
-    sums: &[ContestSums],
-) -> Result<Vec<u8>, Error> {
+pub fn write(record: &Record, counts: &[impl Borrow<ContestCount>]) -> Result<Vec<u8>, Error> {
     let mut bytes = Vec::new();
-    write_in_pieces(election, counts, sums, &mut |chunk| {
+    write_in_pieces(record, counts, &mut |chunk| {
         bytes.extend_from_slice(chunk);
         Ok(())
     })?;
@@ -49,18 +46,13 @@ pub fn write(
 /// # Errors
 ///
 /// Returns the same errors as [`write()`], and any error from `out`.
-pub fn write_in_pieces(
-    election: &Election,
-    counts: &[impl Borrow<ContestCount>],
-    sums: &[ContestSums],
-    out: Pieces,
-) -> Result<(), Error> {
-    let columns = Columns::new(election, sums);
+pub fn write_in_pieces(record: &Record, counts: &[impl Borrow<ContestCount>], out: Pieces) -> Result<(), Error> {
+    let columns = Columns::new(record);
     let mut writer = RowWriter { bytes: Vec::new(), columns: &columns, out };
     writer.write_header()?;
-    for (count, sums) in counts.iter().zip(sums) {
+    for (count, sums) in counts.iter().zip(&record.sums) {
         let count: &ContestCount = count.borrow();
-        let contest = election.contest(&count.contest).ok_or_else(|| mismatch_error(&count.contest, None))?;
+        let contest = record.election.contest(&count.contest).ok_or_else(|| mismatch_error(&count.contest, None))?;
         writer.write_contest(contest, count, sums)?;
     }
     (writer.out)(&writer.bytes)
@@ -73,8 +65,7 @@ pub fn write_in_pieces(
 /// Returns an error if a row is malformed or does not match `record`, giving the line, or if one of the record's merged
 /// rows is missing.
 pub fn read(bytes: &[u8], record: &Record) -> Result<Vec<ContestCount>, String> {
-    let Record { election, sums, .. } = record;
-    let columns = Columns::new(election, sums);
+    let (sums, columns) = (&record.sums, Columns::new(record));
     let merged_by_key: BTreeMap<_, _> =
         record.secrecy.merged.iter().map(|row| ((&row.contest, &row.constituency, &row.row), row)).collect();
     let mut merged_found = 0;
@@ -139,42 +130,19 @@ fn restore_merged_row(row: &mut StationCount, merged_row: &MergedRow) -> Result<
 /// The column layout.
 struct Columns<'a> {
     accounts: Vec<Account>,
-    options: Vec<&'a Id>,
-    /// For each contest and constituency, the column of each option, relative to the first option column.
-    ballots: BTreeMap<&'a Id, BTreeMap<&'a Id, Vec<usize>>>,
+    options: OptionColumns<'a>,
 }
 
 impl<'a> Columns<'a> {
-    fn new(election: &'a Election, sums: &[ContestSums]) -> Self {
-        let reported: BTreeSet<Account> = sums
-            .iter()
-            .flat_map(|sums| sums.constituencies.values())
-            .flat_map(|count| count.accounts.keys().copied())
-            .collect();
+    fn new(record: &'a Record) -> Self {
+        let counts = record.sums.iter().flat_map(|sums| sums.constituencies.values());
+        let reported: BTreeSet<Account> = counts.flat_map(|count| count.accounts.keys().copied()).collect();
         let accounts = Account::ALL.into_iter().filter(|account| reported.contains(account)).collect();
-        let mut options = Vec::new();
-        let mut indices = BTreeMap::new();
-        let mut ballots: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
-        for contest in &election.contests {
-            for constituency in &contest.constituencies {
-                let ballot = constituency.options.iter().map(|option| {
-                    *indices.entry(&option.id).or_insert_with(|| {
-                        options.push(&option.id);
-                        options.len() - 1
-                    })
-                });
-                ballots.entry(&contest.id).or_default().insert(&constituency.id, ballot.collect());
-            }
-        }
-        Self { accounts, options, ballots }
+        Self { accounts, options: OptionColumns::new(record) }
     }
 
     fn width(&self) -> usize {
-        KEY_COLUMNS.len() + self.accounts.len() + self.options.len()
-    }
-
-    fn ballot(&self, contest: &Id, constituency: &Id) -> Option<&[usize]> {
-        self.ballots.get(contest)?.get(constituency).map(Vec::as_slice)
+        KEY_COLUMNS.len() + self.accounts.len() + self.options.width()
     }
 
     fn parse_station(&self, contest: &Id, row: &csv::StringRecord) -> Result<StationCount, String> {
@@ -190,10 +158,11 @@ impl<'a> Columns<'a> {
         };
         let constituency = id(3)?;
         let ballot = self
-            .ballot(contest, &constituency)
+            .options
+            .paper(contest, &constituency)
             .ok_or_else(|| format!("the record has no constituency `{constituency}` in contest `{contest}`"))?;
         let first_option = KEY_COLUMNS.len() + self.accounts.len();
-        let votes = ballot.iter().map(|option| number(first_option + option)).collect::<Result<_, _>>()?;
+        let votes = ballot.iter().map(|line| number(first_option + line.column)).collect::<Result<_, _>>()?;
         let mut accounts = Vec::new();
         for (index, account) in self.accounts.iter().enumerate() {
             if !text(KEY_COLUMNS.len() + index).is_empty() {
@@ -212,6 +181,16 @@ struct RowKey<'a> {
     constituency: Option<&'a Id>,
 }
 
+/// The place of an option's votes in a row.
+struct VoteCell {
+    first_column: usize,
+    last_column: usize,
+    /// The cell that names the option, with its comma. Empty unless the columns are pairs.
+    label: Vec<u8>,
+    /// The option's index on the ballot paper.
+    option: usize,
+}
+
 /// A row writer that bypasses the `csv` crate for speed, since there may be 100,000 rows of mostly empty cells.
 struct RowWriter<'a> {
     bytes: Vec<u8>,
@@ -222,7 +201,7 @@ struct RowWriter<'a> {
 impl RowWriter<'_> {
     fn write_header(&mut self) -> Result<(), Error> {
         let accounts = self.columns.accounts.iter().map(|account| account.name().to_owned());
-        let options = self.columns.options.iter().map(|option| cell::defuse(&heading(option)).into_owned());
+        let options = self.columns.options.headers(heading);
         let header = KEY_COLUMNS.into_iter().map(str::to_owned).chain(accounts).chain(options);
         let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(&mut self.bytes);
         writer.write_record(header).map_err(|error| csv_error(&error))?;
@@ -268,7 +247,7 @@ impl RowWriter<'_> {
                 self.write_key(contest, &RowKey { level: "station", region, constituency })?;
                 prefixes.insert(region, self.bytes[start..].to_vec());
             }
-            self.write_text(Some(station))?;
+            write_text(&mut self.bytes, Some(station))?;
             self.write_figures(count, &order)?;
         }
         Ok(())
@@ -308,33 +287,38 @@ impl RowWriter<'_> {
             return Err(mismatch_error(contest, ballot));
         }
         self.write_key(contest, key)?;
-        self.write_text(None)?;
+        write_text(&mut self.bytes, None)?;
         self.write_figures(count, &order)
     }
 
-    /// Returns the `(column, option index)` pairs of a ballot paper, sorted by column.
-    fn column_order(&self, contest: &Id, ballot: Option<&Id>) -> Result<Vec<(usize, usize)>, Error> {
-        let columns: &[usize] = match ballot {
-            Some(ballot) => {
-                self.columns.ballot(contest, ballot).ok_or_else(|| mismatch_error(contest, Some(ballot)))?
+    /// Returns the vote cells of a ballot paper, sorted by column.
+    fn column_order(&self, contest: &Id, ballot: Option<&Id>) -> Result<Vec<VoteCell>, Error> {
+        let Some(ballot) = ballot else { return Ok(Vec::new()) };
+        let options = &self.columns.options;
+        let lines = options.paper(contest, ballot).ok_or_else(|| mismatch_error(contest, Some(ballot)))?;
+        let mut order = Vec::with_capacity(lines.len());
+        for (option, line) in lines.iter().enumerate() {
+            let mut cell = VoteCell { first_column: line.column, last_column: line.column, label: Vec::new(), option };
+            if options.is_paired() {
+                cell.first_column -= 1;
+                write_text(&mut cell.label, Some(line.option))?;
             }
-            None => &[],
-        };
-        let mut order: Vec<_> = columns.iter().copied().zip(0..).collect();
-        order.sort_unstable_by_key(|(column, option)| (*column, std::cmp::Reverse(*option)));
+            order.push(cell);
+        }
+        order.sort_unstable_by_key(|cell| (cell.first_column, std::cmp::Reverse(cell.option)));
         Ok(order)
     }
 
     fn write_key(&mut self, contest: &Id, key: &RowKey) -> Result<(), Error> {
-        self.write_text(Some(contest))?;
+        write_text(&mut self.bytes, Some(contest))?;
         self.bytes.extend_from_slice(key.level.as_bytes());
         self.bytes.push(b',');
-        self.write_text(key.region)?;
-        self.write_text(key.constituency)
+        write_text(&mut self.bytes, key.region)?;
+        write_text(&mut self.bytes, key.constituency)
     }
 
     /// Writes the numeric cells and ends the row.
-    fn write_figures(&mut self, count: &Count, order: &[(usize, usize)]) -> Result<(), Error> {
+    fn write_figures(&mut self, count: &Count, order: &[VoteCell]) -> Result<(), Error> {
         put_number(count.stations, &mut self.bytes);
         for account in &self.columns.accounts {
             self.bytes.push(b',');
@@ -343,17 +327,20 @@ impl RowWriter<'_> {
             }
         }
         let mut written = 0;
-        for &(column, option) in order {
-            match column.checked_sub(written) {
+        for cell in order {
+            match cell.first_column.checked_sub(written) {
                 Some(0) => self.bytes.push(b','),
                 Some(empty) => self.bytes.resize(self.bytes.len() + empty + 1, b','),
                 // A corrupt record may list an option twice.
                 None => continue,
             }
-            put_number(count.votes[option], &mut self.bytes);
-            written = column + 1;
+            if !cell.label.is_empty() {
+                self.bytes.extend_from_slice(&cell.label);
+            }
+            put_number(count.votes[cell.option], &mut self.bytes);
+            written = cell.last_column + 1;
         }
-        self.bytes.resize(self.bytes.len() + self.columns.options.len() - written, b',');
+        self.bytes.resize(self.bytes.len() + self.columns.options.width() - written, b',');
         self.bytes.push(b'\n');
         if self.bytes.len() >= CHUNK_SIZE {
             (self.out)(&self.bytes)?;
@@ -361,23 +348,23 @@ impl RowWriter<'_> {
         }
         Ok(())
     }
+}
 
-    /// Writes a text cell followed by a comma.
-    fn write_text(&mut self, id: Option<&Id>) -> Result<(), Error> {
-        let text = id.map_or_default(|id| cell::defuse(id.as_str()));
-        if !text.bytes().any(|byte| byte == b'"' || byte == b',' || byte.is_ascii_control()) {
-            self.bytes.extend_from_slice(text.as_bytes());
-            self.bytes.push(b',');
-            return Ok(());
-        }
-        let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(&mut self.bytes);
-        writer.write_record([text.as_ref(), ""]).map_err(|error| csv_error(&error))?;
-        writer.flush().map_err(|error| csv_error(&error))?;
-        drop(writer);
-        // Remove the line terminator, since more cells follow.
-        self.bytes.pop();
-        Ok(())
+/// Writes a text cell followed by a comma.
+fn write_text(bytes: &mut Vec<u8>, id: Option<&Id>) -> Result<(), Error> {
+    let text = id.map_or_default(|id| cell::defuse(id.as_str()));
+    if !text.bytes().any(|byte| byte == b'"' || byte == b',' || byte.is_ascii_control()) {
+        bytes.extend_from_slice(text.as_bytes());
+        bytes.push(b',');
+        return Ok(());
     }
+    let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(&mut *bytes);
+    writer.write_record([text.as_ref(), ""]).map_err(|error| csv_error(&error))?;
+    writer.flush().map_err(|error| csv_error(&error))?;
+    drop(writer);
+    // Remove the line terminator, since more cells follow.
+    bytes.pop();
+    Ok(())
 }
 
 /// Returns the header of an option's column: its identifier, with a suffix if that clashes with another column.

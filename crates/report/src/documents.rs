@@ -87,7 +87,7 @@ impl std::fmt::Debug for LazyResults {
 impl LazyResults {
     fn files(&self, record: &Record, others: &Bundle) -> &[(&'static str, Vec<u8>)] {
         self.files.get_or_init(|| {
-            let results = results_csv::write(&record.election, (*self.counts).as_ref(), &record.sums);
+            let results = results_csv::write(record, (*self.counts).as_ref());
             insert_results(
                 others.files.clone(),
                 results.expect("these rows were already serialised to compute their digest"),
@@ -108,7 +108,7 @@ fn render_results(
     keep_bytes: bool,
 ) -> Result<(String, Option<Vec<u8>>), Error> {
     let (mut hasher, mut bytes) = (Sha256::default(), keep_bytes.then(Vec::new));
-    results_csv::write_in_pieces(&record.election, counts, &record.sums, &mut |piece| {
+    results_csv::write_in_pieces(record, counts, &mut |piece| {
         hasher.update(piece);
         if let Some(bytes) = &mut bytes {
             bytes.extend_from_slice(piece);
@@ -464,10 +464,10 @@ impl Documents {
     /// fails.
     pub fn write(&self, out: &Path) -> Result<Written, Error> {
         let decide = &|| overwrite::decide(out, &self.record);
-        let (Some(rows), Record { election, sums, digests, .. }) = (&self.rows, &self.record) else {
+        let (Some(rows), Record { digests, .. }) = (&self.rows, &self.record) else {
             return self.bundle.write_with(out, None, decide);
         };
-        let make = &|out: Pieces| results_csv::write_in_pieces(election, (*rows.counts).as_ref(), sums, out);
+        let make = &|out: Pieces| results_csv::write_in_pieces(&self.record, (*rows.counts).as_ref(), out);
         self.bundle.write_with(out, Some(&Streamed { name: RESULTS, sha256: &digests.results_csv, make }), decide)
     }
 

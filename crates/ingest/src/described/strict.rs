@@ -19,7 +19,7 @@ use super::packed::{Figure, PlaceKey};
 use super::rows::{Context, Rejection, RowOutcome, TableReader};
 use super::transposed;
 use crate::readers::figures::{EmptyCell, account_columns, parse_accounts, resolve_columns, sum};
-use crate::readers::mapping::add_options;
+use crate::readers::mapping::{add_options, add_pairs};
 use crate::readers::option_columns::{OptionColumns, option_columns};
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::{Protocol, SourceRows, is_placeholder, malformed};
@@ -58,6 +58,7 @@ pub(super) struct StrictRules<'a> {
     /// The option columns of each ballot paper, by contest; `None` if the file lacks them. Empty if rows name a choice.
     options: Vec<Option<Vec<OptionColumns>>>,
     accounts: Vec<(Account, Vec<usize>)>,
+    has_pairs: bool,
 }
 
 impl<'a> StrictRules<'a> {
@@ -80,7 +81,7 @@ impl<'a> StrictRules<'a> {
             resolve_columns(scope, sheet, names)?;
         }
         let selection = Selection::new(scope, source, sheet, &mut SourceRows::default())?;
-        Ok(Self { scope, locator, selection, options, accounts })
+        Ok(Self { scope, locator, selection, options, accounts, has_pairs: source.has_pairs() })
     }
 
     /// Records these columns as read, in `columns` and in `mapping`.
@@ -93,8 +94,12 @@ impl<'a> StrictRules<'a> {
     ) {
         mapping.only = self.selection.conditions(sheet);
         columns.of_layout.extend(self.selection.columns());
-        for (contest, papers) in self.options.iter().enumerate() {
-            add_options(mapping, self.scope, sheet, contest, papers.as_deref().unwrap_or_default());
+        if self.has_pairs {
+            add_pairs(mapping, sheet);
+        } else {
+            for (contest, papers) in self.options.iter().enumerate() {
+                add_options(mapping, self.scope, sheet, contest, papers.as_deref().unwrap_or_default());
+            }
         }
         for paper in self.options.iter().flatten().flatten() {
             columns.of_layout.extend(paper.on_paper.iter().chain(paper.off_paper.iter().map(|(column, _)| column)));

@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use saylau_tally::finding::Source;
 use saylau_tally::mapping::{self, Mapping, Meaning};
 
-use crate::readers::option_columns::OptionColumns;
+use crate::readers::option_columns::{OptionColumns, paired_votes};
 use crate::scope::{Locator, Scope};
 use saylau_manifest::{Layout, MarkSpellings, Purpose, SourceSettings};
 use saylau_sources::sheet::Sheet;
@@ -62,6 +62,13 @@ pub(crate) fn add_options(
             }
         }
     }
+}
+
+/// Records the columns of a `results.csv` with pairs of columns, in which no column belongs to one option.
+pub(crate) fn add_pairs(mapping: &mut Mapping, sheet: &Sheet) {
+    let votes = paired_votes(sheet);
+    add_columns(mapping, sheet, Meaning::Option, votes.iter().map(|column| column - 1));
+    add_columns(mapping, sheet, Meaning::Votes, votes);
 }
 
 /// Returns the entries of `choices` whose spelling differs from the identifier it maps to.

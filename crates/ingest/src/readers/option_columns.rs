@@ -53,6 +53,22 @@ pub(crate) fn option_columns(
     locator: &Locator,
     sheet: &Sheet,
 ) -> Result<Vec<Option<Vec<OptionColumns>>>, Error> {
+    if source.has_pairs() {
+        // The result has the ballot papers of this election, so the lines are in the same order.
+        let votes = paired_votes(sheet);
+        let paper = |contest, ballot| {
+            let options = scope.ballot_paper(contest, ballot);
+            let on_paper = votes.iter().copied().take(options.len()).collect();
+            OptionColumns {
+                on_paper,
+                off_paper: Vec::new(),
+                missing: options.get(votes.len()).map(|option| option.id.clone()),
+            }
+        };
+        let papers =
+            |contest| Some((0..scope.ballot_paper_count(contest)).map(|ballot| paper(contest, ballot)).collect());
+        return Ok((0..scope.settings.contests.len()).map(papers).collect());
+    }
     let mut named = BTreeMap::new();
     let mut used = BTreeMap::new();
     for (option, name) in options.into_iter().flatten() {
@@ -108,6 +124,11 @@ pub(crate) fn option_columns(
         }
         _ => Ok(contests),
     }
+}
+
+/// Returns the columns `votes_N` of a `results.csv` with pairs of columns.
+pub(crate) fn paired_votes(sheet: &Sheet) -> Vec<usize> {
+    (1..sheet.headers().len()).filter(|column| sheet.headers()[*column].starts_with("votes_")).collect()
 }
 
 /// Returns help text for an option without a column. It suggests the closest unassigned header and lists all headers.

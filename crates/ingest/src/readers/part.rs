@@ -1,7 +1,7 @@
 //! Reads the stations in a lower commission's `results.csv` and maps them to the ballot papers of the combined
 //! election.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use saylau_manifest::SourceSettings;
@@ -29,6 +29,8 @@ struct Reader<'a> {
     part: &'a Part<'a>,
     accounts: Vec<(Account, Vec<usize>)>,
     width: usize,
+    /// The ballot papers, by the lower commission's contest and constituency.
+    papers: BTreeMap<&'a str, BTreeMap<&'a str, &'a Paper>>,
 }
 
 pub(crate) fn read(
@@ -38,8 +40,12 @@ pub(crate) fn read(
     sheet: &mut Sheet,
     reading: &mut SourceRows,
 ) -> Result<(), Error> {
-    let reader =
-        Reader { scope, part, accounts: figures::account_columns(scope, None, sheet)?, width: sheet.headers().len() };
+    let mut papers: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
+    for paper @ Paper { source_ids: (contest, constituency), .. } in &part.papers {
+        papers.entry(contest.as_str()).or_default().insert(constituency.as_str(), paper);
+    }
+    let (accounts, width) = (figures::account_columns(scope, None, sheet)?, sheet.headers().len());
+    let reader = Reader { scope, part, accounts, width, papers };
     let selection = Selection::new(scope, source, sheet, reading)?;
     reading.mapping = Some(Arc::new(Mapping { only: selection.conditions(sheet), ..reader.mapping(source, sheet)? }));
     while let Some(row) = sheet.next_row()? {
@@ -58,7 +64,7 @@ pub(crate) fn read(
     Ok(())
 }
 
-impl Reader<'_> {
+impl<'a> Reader<'a> {
     fn column(&self, offset_from_end: usize) -> usize {
         self.width.saturating_sub(offset_from_end)
     }
@@ -66,6 +72,10 @@ impl Reader<'_> {
     fn mapping(&self, source: &SourceSettings, sheet: &Sheet) -> Result<Mapping, Error> {
         let mut mapping = mapping::new(self.scope, source, sheet, &Locator::new(source, sheet, self.scope.file)?);
         mapping.accounts.extend(self.accounts.iter().map(|(account, index)| (*account, vec![sheet.mapped(index[0])])));
+        if source.has_pairs() {
+            mapping::add_pairs(&mut mapping, sheet);
+            return Ok(mapping);
+        }
         for paper in &self.part.papers {
             for (option, column) in
                 self.scope.ballot_paper(paper.contest, paper.constituency).iter().zip(&paper.columns)
@@ -76,13 +86,12 @@ impl Reader<'_> {
         Ok(mapping)
     }
 
-    fn paper(&self, row: &Row) -> Result<&Paper, Reason> {
+    fn paper(&self, row: &Row) -> Result<&'a Paper, Reason> {
         if let Some(reason) = malformed(row) {
             return Err(reason);
         }
         let cells = (text(row.cell(CONTEST)), text(row.cell(CONSTITUENCY)));
-        let paper =
-            self.part.papers.iter().find(|Paper { source_ids: ids, .. }| (ids.0.as_str(), ids.1.as_str()) == cells);
+        let paper = self.papers.get(cells.0).and_then(|papers| papers.get(cells.1)).copied();
         paper.ok_or_else(|| Reason::at(Code::ConstituencyUnknown, CONSTITUENCY).text("constituency", cells.1))
     }
 

@@ -5,6 +5,8 @@ mod files;
 mod papers;
 mod parts;
 
+use std::ops::Range;
+
 use saylau_ingest::Options;
 use saylau_ingest::below::Signed;
 use saylau_record::below::Below;
@@ -63,7 +65,7 @@ fn import_results(
                     .flat_map(|constituency| &constituency.options)
                     .chain(&contest_settings.shared)
             });
-            let rows = results_csv_source(options, &Spanned::new(span, format!("{}/results.csv", counted[index].path)));
+            let rows = results_csv_source(&counted[index], span, options);
             settings.sources.push(rows);
         }
     }
@@ -81,8 +83,10 @@ fn expected_definition(settings: &Settings, below: &Election) -> Election {
         }
         if contest_settings.constituencies == Constituencies::AsFound {
             let found = below.contest(&contest.id).into_iter().flat_map(|contest| &contest.constituencies);
-            let found = found
-                .map(|constituency| Constituency { options: contest_settings.shared.clone().into(), ..constituency.clone() });
+            let found = found.map(|constituency| Constituency {
+                options: contest_settings.shared.clone().into(),
+                ..constituency.clone()
+            });
             contest.constituencies = found.collect();
         }
     }
@@ -90,11 +94,14 @@ fn expected_definition(settings: &Settings, below: &Election) -> Election {
     Election { id: id.clone(), date: *date, contests, ..below.clone() }
 }
 
-/// Builds source settings that read the station rows of a `results.csv` as protocols.
+/// Builds source settings that read the station rows of a result's `results.csv` as protocols. `span` locates the result
+/// in `election.toml`.
 fn results_csv_source<'o>(
+    below: &Below,
+    span: Range<usize>,
     options: impl IntoIterator<Item = &'o BallotOption>,
-    file: &Spanned<String>,
 ) -> SourceSettings {
     let options = options.into_iter().map(|option| (option.id.to_string(), heading(&option.id)));
-    SourceSettings::of_result(file, options)
+    let file = Spanned::new(span, format!("{}/results.csv", below.path));
+    SourceSettings::of_result(&file, (!below.is_paired).then_some(options))
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use saylau_i18n::message::say;
 use saylau_manifest::{PartSettings, Settings};
+use saylau_record::option_columns::OptionColumns;
 use saylau_tally::count::Account;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
 use saylau_tally::finding::{Code, Finding};
@@ -36,20 +37,14 @@ pub(super) fn match_papers(
     part: &PartSettings,
     settings: &Settings,
 ) -> Result<Vec<Paper>, Box<Finding>> {
-    let (contests, mut columns) = (&received.record.election.contests, BTreeMap::new());
-    for option in contests.iter().flat_map(|contest| &contest.constituencies).flat_map(|paper| &paper.options) {
-        let next = columns.len();
-        columns.entry(&option.id).or_insert(next);
-    }
+    let (contests, columns) = (&received.record.election.contests, OptionColumns::new(&received.record));
     let mut papers = Vec::new();
     for part_contest in contests {
         let contest = match_contest(received, part_contest, part, settings)?;
         let constituencies = &settings.election.contests[contest].constituencies;
         for paper in &part_contest.constituencies {
-            let has_same_id = |target: &Constituency| target.id.as_str() == part.spelt(paper.id.as_str());
             let constituency = constituencies
-                .iter()
-                .position(has_same_id)
+                .position(part.spelt(paper.id.as_str()))
                 .ok_or_else(|| unknown_value(received, "constituencies", paper.id.as_str()))?;
             let (target, count) =
                 (&constituencies[constituency], received.record.count_of(&part_contest.id, &paper.id));
@@ -57,10 +52,11 @@ pub(super) fn match_papers(
                 return Err(received.mismatch(Code::BelowOtherElection, "seats", local, remote));
             }
             let (mut found, mut options) = (vec![None; target.options.len()], BTreeMap::new());
-            for (index, option) in paper.options.iter().enumerate() {
+            let lines = columns.paper(&part_contest.id, &paper.id).unwrap_or_default();
+            for (index, (option, line)) in paper.options.iter().zip(lines).enumerate() {
                 match match_option(option, target, part).filter(|local| found[*local].is_none()) {
                     Some(local) => {
-                        found[local] = Some(columns.len() - columns[&option.id]);
+                        found[local] = Some(columns.width() - line.column);
                         options.insert(option.id.clone(), target.options[local].id.clone());
                     }
                     None if count.is_none_or(|count| count.votes[index] == 0) => {}

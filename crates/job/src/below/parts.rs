@@ -13,7 +13,6 @@ use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
-use toml::Spanned;
 
 use saylau_ingest::below::{Paper, Part, Signed, finding};
 use saylau_tally::parts::Parts;
@@ -60,7 +59,7 @@ pub(super) fn import<'f>(
     sum_eligible_voters(&signed, &mut settings.election);
     for entry in signed {
         findings.extend(entry.findings(&settings.election));
-        let rows = Spanned::new(entry.part.settings.result.span(), format!("{}/results.csv", entry.below.path));
+        let rows = results_csv_source(&entry.below, entry.part.settings.result.span(), []);
         for (contest, annulment) in entry.annulments {
             settings.election.contests[contest].annulments.push(annulment);
         }
@@ -68,7 +67,7 @@ pub(super) fn import<'f>(
         acts.acceptances.extend(entry.acts.acceptances);
         acts.not_stations.extend(entry.acts.not_stations);
         parts.insert(settings.sources.len(), entry.part);
-        settings.sources.push(results_csv_source([], &rows));
+        settings.sources.push(rows);
     }
     Ok(())
 }

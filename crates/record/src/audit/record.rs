@@ -8,6 +8,7 @@ use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::share::Ratio;
 use saylau_tally::text::Id;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 use crate::audit::assess::{Conclusion, Found, assess};
 use crate::audit::frame::{Frame, Refusal, Scope};
@@ -130,17 +131,16 @@ impl Audit {
     pub fn new(audited: &Audited, terms: &Terms, sheet: Option<&[u8]>) -> Result<Self, Refusal> {
         let Terms { scope, risk_limit, seed } = terms;
         let frame = Frame::new(&audited.record, &audited.counts, scope)?;
-        let election = &audited.record.election;
-        let found = sheet.map_or_else(|| Ok(Found::new()), |sheet| sheet::read(sheet, &frame, election))?;
+        let found = sheet.map_or_else(|| Ok(Found::new()), |sheet| sheet::read(sheet, &frame, &audited.record))?;
         let assessment = assess(&frame, seed, *risk_limit, &found)?;
         let needed =
             assessment.stations.iter().copied().filter(|station| !frame.is_counted(*station, &found)).collect();
         let drawn = assessment.stations.iter().flat_map(|station| &frame.stations[*station].rows);
         let mut rows: Vec<usize> = drawn.copied().collect();
         // Whoever counted more than was drawn keeps it, behind the others.
-        let others: Vec<usize> = found.keys().copied().filter(|row| !rows.contains(row)).collect();
-        rows.extend(others);
-        let counts = sheet::write(&frame, election, &rows, &found)?;
+        let drawn: BTreeSet<usize> = rows.iter().copied().collect();
+        rows.extend(found.keys().filter(|row| !drawn.contains(row)));
+        let counts = sheet::write(&frame, &audited.record, &rows, &found)?;
         let difference = |place: &usize| {
             let (row, found) = (&frame.rows[*place], found.get(place)?);
             (row.reported != *found).then(|| Difference {

@@ -1,16 +1,16 @@
 //! `counts.csv`: the stations in the order in which they are fetched, with an empty cell for each figure that is counted again.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cell;
 use csv::{ReaderBuilder, Terminator, WriterBuilder};
 use saylau_i18n::message::ToMessage;
-use saylau_tally::election::{BallotOption, Election};
-use saylau_tally::law::Assertion;
 use saylau_tally::text::{Id, visible};
 
 use crate::audit::assess::Found;
 use crate::audit::frame::{Frame, Row};
+use crate::option_columns::{Line, OptionColumns};
+use crate::record::Record;
 
 /// The columns that name a station.
 const PLACE: [&str; 4] = ["contest", "region", "constituency", "station"];
@@ -50,6 +50,16 @@ pub enum SheetError {
         /// The station.
         station: String,
     },
+    /// A row does not name the options in the order of its ballot paper.
+    #[error("line {line}, column `{column}`: expected `{option}`; keep the options in the order of the ballot paper")]
+    OtherOption {
+        /// The line.
+        line: u64,
+        /// The column.
+        column: String,
+        /// The option on that line of the ballot paper.
+        option: String,
+    },
     /// A cell is no number.
     #[error(
         "line {line}, column `{column}`: `{found}` is no number of ballots; write digits alone, 0 for none, or leave the whole row empty"
@@ -64,48 +74,15 @@ pub enum SheetError {
     },
 }
 
-/// The columns of the options: each identifier once, in the order of the ballot papers.
-struct Columns<'a> {
-    options: Vec<&'a Id>,
-    /// For each contest and constituency, the column of each line of its ballot paper.
-    ballots: BTreeMap<(&'a Id, &'a Id), Vec<usize>>,
-}
-
-impl<'a> Columns<'a> {
-    fn of(frame: &Frame, election: &'a Election) -> Self {
-        let (mut options, mut places, mut ballots) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
-        let papers =
-            election.contests.iter().flat_map(|contest| contest.constituencies.iter().map(move |one| (contest, one)));
-        for (contest, constituency) in papers {
-            let is_here =
-                |(one, _): &(Assertion, _)| (&one.contest, &one.constituency) == (&contest.id, &constituency.id);
-            if !frame.asserted.iter().any(is_here) {
-                continue;
-            }
-            let place = |option: &'a BallotOption| {
-                *places.entry(&option.id).or_insert_with(|| {
-                    options.push(&option.id);
-                    options.len() - 1
-                })
-            };
-            ballots.insert((&contest.id, &constituency.id), constituency.options.iter().map(place).collect());
-        }
-        Self { options, ballots }
-    }
-
-    /// The columns of a row's ballot paper.
-    fn of_row<'b>(&'b self, row: &'b Row) -> &'b [usize] {
-        self.ballots.get(&(&row.contest, &row.constituency)).map_or(&[][..], Vec::as_slice)
-    }
-
-    fn header(&self) -> Vec<String> {
-        let place = PLACE.into_iter().map(str::to_owned);
-        let heading = |option: &&Id| match option.as_str() {
-            name if PLACE.contains(&name) || name == INVALID => format!("{name} (option)"),
-            name => cell::defuse(name).into_owned(),
-        };
-        place.chain(self.options.iter().map(heading)).chain([INVALID.to_owned()]).collect()
-    }
+/// Returns the option columns of the audited ballot papers, and the header of the sheet.
+fn columns<'a>(frame: &Frame, record: &'a Record) -> (OptionColumns<'a>, Vec<String>) {
+    let audited: BTreeSet<_> = frame.asserted.iter().map(|(one, _)| (&one.contest, &one.constituency)).collect();
+    let columns = OptionColumns::of_papers(record, |contest, paper| audited.contains(&(&contest.id, &paper.id)));
+    let options = columns.headers(|option| match option.as_str() {
+        name if PLACE.contains(&name) || name == INVALID => format!("{name} (option)"),
+        name => name.to_owned(),
+    });
+    (columns, PLACE.map(str::to_owned).into_iter().chain(options).chain([INVALID.to_owned()]).collect())
 }
 
 /// The sheet of these rows, with what was found in them so far.
@@ -113,18 +90,21 @@ impl<'a> Columns<'a> {
 /// # Errors
 ///
 /// Returns an error if the rows cannot be written as CSV.
-pub fn write(frame: &Frame, election: &Election, rows: &[usize], found: &Found) -> Result<Vec<u8>, SheetError> {
-    let columns = Columns::of(frame, election);
+pub fn write(frame: &Frame, record: &Record, rows: &[usize], found: &Found) -> Result<Vec<u8>, SheetError> {
+    let (columns, header) = columns(frame, record);
     let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(Vec::new());
     let unreadable = |error: csv::Error| SheetError::Unreadable(error.to_string());
-    writer.write_record(columns.header()).map_err(unreadable)?;
+    writer.write_record(header).map_err(unreadable)?;
     for place in rows {
         let row = &frame.rows[*place];
         let figure = |class: usize| found.get(place).and_then(|found| found.get(class)).map(u64::to_string);
-        let ballot = columns.of_row(row);
-        let mut cells = vec![NO_LINE.to_owned(); columns.options.len()];
-        for (class, column) in ballot.iter().enumerate() {
-            cells[*column] = figure(class).unwrap_or_default();
+        let ballot = columns.paper(&row.contest, &row.constituency).unwrap_or_default();
+        let mut cells = vec![NO_LINE.to_owned(); columns.width()];
+        for (class, line) in ballot.iter().enumerate() {
+            cells[line.column] = figure(class).unwrap_or_default();
+            if columns.is_paired() {
+                cells[line.column - 1] = cell::defuse(line.option.as_str()).into_owned();
+            }
         }
         let region = row.region.as_ref().map_or("", Id::as_str);
         let names = [row.contest.as_str(), region, row.constituency.as_str(), row.station.as_str()];
@@ -140,17 +120,19 @@ pub fn write(frame: &Frame, election: &Election, rows: &[usize], found: &Found) 
 /// # Errors
 ///
 /// Returns an error if a column is missing, or a row has an invalid station or figure.
-pub fn read(bytes: &[u8], frame: &Frame, election: &Election) -> Result<Found, SheetError> {
-    let columns = Columns::of(frame, election);
+pub fn read(bytes: &[u8], frame: &Frame, record: &Record) -> Result<Found, SheetError> {
+    let (columns, names) = columns(frame, record);
     // Spreadsheets of many countries write semicolons between cells.
     let first = bytes.split(|byte| *byte == b'\n').next().unwrap_or_default();
     let delimiter = if first.contains(&b',') { b',' } else { b';' };
     let mut reader = ReaderBuilder::new().delimiter(delimiter).flexible(true).from_reader(bytes);
     let header = reader.headers().map_err(|error| SheetError::Unreadable(error.to_string()))?.clone();
-    let position = |name: &String| {
-        header.iter().position(|cell| cell.trim() == name).ok_or_else(|| SheetError::NoColumn(name.clone()))
-    };
-    let names = columns.header();
+    let mut positions = BTreeMap::new();
+    for (position, name) in header.iter().enumerate() {
+        positions.entry(name.trim()).or_insert(position);
+    }
+    let position =
+        |name: &String| positions.get(name.as_str()).copied().ok_or_else(|| SheetError::NoColumn(name.clone()));
     let places = names.iter().map(position).collect::<Result<Vec<_>, _>>()?;
     let key = |row: &Row| [&row.contest, &row.constituency, &row.station].map(|id| id.as_str().to_owned());
     let rows: BTreeMap<_, _> = frame.rows.iter().enumerate().map(|(place, row)| (key(row), place)).collect();
@@ -167,11 +149,20 @@ pub fn read(bytes: &[u8], frame: &Frame, election: &Election) -> Result<Found, S
             let [contest, constituency, station] = name.each_ref().map(|text| visible(text).into_owned());
             SheetError::NoStation { line, contest, constituency, station }
         })?;
-        let figures =
-            columns.of_row(&frame.rows[*place]).iter().map(|column| column + PLACE.len()).chain([names.len() - 1]);
-        let figures: Vec<usize> = figures.collect();
+        let Row { contest, constituency, .. } = &frame.rows[*place];
+        let paper = columns.paper(contest, constituency).unwrap_or_default();
+        let figures: Vec<usize> = paper.iter().map(|line| PLACE.len() + line.column).chain([names.len() - 1]).collect();
         if figures.iter().all(|column| cell(*column).is_empty()) {
             continue;
+        }
+        for (Line { option, .. }, votes) in paper.iter().zip(&figures).filter(|_| columns.is_paired()) {
+            if cell::undo(cell(votes - 1)) != option.as_str().trim() {
+                return Err(SheetError::OtherOption {
+                    line,
+                    column: names[votes - 1].clone(),
+                    option: option.to_string(),
+                });
+            }
         }
         let number = |column: &usize| {
             let text = cell(*column);

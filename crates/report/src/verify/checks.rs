@@ -79,7 +79,7 @@ pub(super) fn check_sums(bytes: &[u8], counts: &[ContestCount], record: &Record)
     if added != record.sums {
         return json_difference("sums", &added, &record.sums);
     }
-    match results_csv::write(&record.election, counts, &added) {
+    match results_csv::write(record, counts) {
         Ok(expected) => Difference::of_lines("results.csv", &expected, bytes),
         Err(error) => Some(invalid_counts(&error.to_string())),
     }
@@ -289,7 +289,14 @@ pub(super) fn check_figures(
     check_same_inputs(&record.sources, now.sources)
         .or_else(|| json_difference("election", &rebuilt_record.election, &record.election))
         .or_else(|| json_difference("sums", &rebuilt_record.sums, &record.sums))
-        .or_else(|| Difference::of_lines("results.csv", rebuilt.file("results.csv")?, stored.file("results.csv")?))
+        .or_else(|| {
+            // The other release may have laid out the columns differently.
+            let counts = results_csv::read(rebuilt.file("results.csv")?, rebuilt_record);
+            match counts.and_then(|counts| results_csv::write(record, &counts).map_err(|error| error.to_string())) {
+                Ok(expected) => Difference::of_lines("results.csv", &expected, stored.file("results.csv")?),
+                Err(reason) => Some(invalid_counts(&reason)),
+            }
+        })
         .or_else(|| json_difference("results", &rebuilt_record.results, &record.results))
 }
 

@@ -90,9 +90,9 @@ function auditFrame({ record, contests }, terms) {
   const parameters = new Map(record.edition.parameters.map(p => [p.key, p])), rows = [], asserted = [];
   const inScope = one => terms.constituency === undefined || one.constituency === terms.constituency;
   for (const id of terms.contests) {
-    const { contest, stations } = contests.get(id), within = new Map();
+    const { contest, stations } = contests.get(id), within = new Map(), places = new Map(contest.constituencies.map(place => [place.id, place]));
     for (const one of record.results.find(r => r.contest === id).determinations.filter(inScope)) {
-      const place = contest.constituencies.find(c => c.id === one.constituency);
+      const place = places.get(one.constituency);
       const held_ = comparisonsOf(contest, withOthers(contest, place, parameters), one, parameters).map(comparison => ({ contest: id, constituency: place.id, lead: comparison.constant, ...comparison }));
       within.set(place.id, held_);
       asserted.push(...held_);
@@ -109,8 +109,9 @@ function auditFrame({ record, contests }, terms) {
   for (const { within, reported } of rows) for (const one of within) one.lead += weighed(one.weights, reported);
   const open = asserted.find(one => one.lead <= 0n);
   if (open) fail("audit-unconfirmed", `${open.contest}, ${open.constituency}`);
+  const positions = new Map(rows.map((row, i) => [row, i]));
   const stations = [...groupBy(rows, row => canonical([row.region ?? "", row.station])).values()]
-    .flatMap(same => (new Set(same.map(row => row.contest)).size === same.length ? [same] : same.map(row => [row]))).map(same => ({ rows: same, first: rows.indexOf(same[0]), bound: 0n }));
+    .flatMap(same => (new Set(same.map(row => row.contest)).size === same.length ? [same] : same.map(row => [row]))).map(same => ({ rows: same, first: positions.get(same[0]), bound: 0n }));
   stations.sort((a, b) => a.first - b.first);
   for (const station of stations) for (const { within, reported, most } of station.rows) for (const { weights, lead } of within) {
     const worst = weighed(weights, reported) - most * weights.reduce((a, b) => (b < a ? b : a), 0n), bound = worst > 0n ? (worst * BILLION + lead - 1n) / lead : 0n;
@@ -189,18 +190,15 @@ function planOf(frame, draws) {
 
 /** The columns of the counts, those of a row's figures, and its cells with what was found there, if anything was. */
 function countsOf({ record }, frame) {
-  const places = ["contest", "region", "constituency", "station"], taken = [...places, "invalid"], ballots = new Map();
-  const papers = record.election.contests.flatMap(contest => contest.constituencies.map(place => [canonical([contest.id, place.id]), place.options.map(o => o.id)]));
-  const used = new Set(frame.asserted.map(one => canonical([one.contest, one.constituency])));
-  for (const [key, ids] of papers) if (used.has(key)) ballots.set(key, ids);
-  const options = [...new Set([...ballots.values()].flat())];
-  const idsOf = row => ballots.get(canonical([row.contest, row.constituency]));
+  const places = ["contest", "region", "constituency", "station"], used = new Set(frame.asserted.map(one => canonical([one.contest, one.constituency])));
+  const all = record.election.contests.flatMap(contest => contest.constituencies.map(place => [canonical([contest.id, place.id]), place.options]));
+  const papers = new Map(all.filter(([key]) => used.has(key))), paperOf = row => papers.get(canonical([row.contest, row.constituency]));
+  const options = optionColumns(record, [...papers.values()], [...places, "invalid"], "x"), header = [...places, ...options.headers, "invalid"];
   const cells = (row, there) => {
-    const ids = idsOf(row), names = [row.contest, row.region ?? "", row.constituency, row.station].map(cellOf);
-    return [...names, ...options.map(id => (ids.includes(id) ? `${there?.[ids.indexOf(id)] ?? ""}` : "x")), `${there?.[ids.length] ?? ""}`];
+    const paper = paperOf(row), names = [row.contest, row.region ?? "", row.constituency, row.station].map(cellOf);
+    return [...names, ...options.cellsOf(paper, there), `${there?.[paper.length] ?? ""}`];
   };
-  const header = [...places, ...options.map(id => cellOf(taken.includes(id) ? `${id} (option)` : id)), "invalid"];
-  return { header, figures: row => [...idsOf(row).map(id => places.length + options.indexOf(id)), header.length - 1], cells };
+  return { header, figures: row => [...options.votesOf(paperOf(row)).map(column => places.length + column), header.length - 1], cells };
 }
 
 /** An audit in its folder: `audit.json`, and what was found in `counts.csv`. */

@@ -110,7 +110,7 @@ function checkCommission({ name, members, must_sign: must }) {
 
 /** What the schema cannot say: identifiers that must be there, and none twice. */
 function checkNames({ election, sums, results, roots, secrecy }) {
-  const once = (list, path) => { const twice = list.find((id, i) => list.indexOf(id) !== i); if (twice !== undefined) fail("name-twice", path, undefined, twice); };
+  const once = (list, path) => { const seen = new Set(), twice = list.find(id => seen.size === seen.add(id).size); if (twice !== undefined) fail("name-twice", path, undefined, twice); };
   once(election.regions.map(r => r.id), "record.election.regions");
   once(election.contests.map(c => c.id), "record.election.contests");
   const ids = election.contests.map(c => c.id);
@@ -149,7 +149,7 @@ function checkMappings({ election, mappings, sources }) {
     next = Math.max(next, n + 1);
   }));
   if (next !== mappings.length) fail("mapping-order", "record.mappings", `${next}`, `${mappings.length}`);
-  const forms = new Map();
+  const forms = new Map(), optionsOf = new Map();
   mappings.forEach((mapping, i) => {
     const path = `record.mappings[${i}]`, form = canonical(mapping);
     if (forms.has(form)) fail("mapping-order", path, undefined, forms.get(form));
@@ -159,7 +159,8 @@ function checkMappings({ election, mappings, sources }) {
     if (stranger !== undefined) fail("mapping-name", path, election.contests.map(c => c.id).join(", "), stranger);
     const concerned = election.contests.filter(c => contest === undefined || c.id === contest);
     if (concerned.every(c => c.constituencies.length)) {
-      const papers = new Set(concerned.flatMap(c => c.constituencies.flatMap(place => place.options.map(o => o.id))));
+      if (!optionsOf.has(contest)) optionsOf.set(contest, new Set(concerned.flatMap(c => c.constituencies.flatMap(place => place.options.map(o => o.id)))));
+      const papers = optionsOf.get(contest);
       const option = Object.keys(options).find(id => !papers.has(id));
       if (option !== undefined) fail("mapping-name", `${path}.options`, [...papers].join(", "), option);
     }

@@ -439,17 +439,21 @@ function highestAverages(c, admitted, rule, won) {
   const all = total(admitted.map(list => list.votes)), few = BigInt(admitted.length);
   for (const list of admitted) { const share = all ? (list.votes * rule.seats) / all : 0n; won.set(list.id, share > few ? share - few : 0n); }
   let left = rule.seats - total([...admitted].map(list => won.get(list.id))), tie = null;
+  // The averages votes / divisor are compared by multiplying out. The highest claim is the last one.
+  const claim = (list, at) => ({ list, at, d: divisor(won.get(list.id)) });
+  const order = (a, b) => Number(a.list.votes * b.d - b.list.votes * a.d) || b.at - a.at;
+  const claims = admitted.map(claim).sort(order);
   while (left > 0n) {
-    // The highest of the averages votes / divisor, compared by multiplying out; all lists that have it.
-    let best = [];
-    for (const list of admitted) {
-      const d = divisor(won.get(list.id));
-      const order = best.length ? list.votes * best[0].d - best[0].list.votes * d : 1n;
-      if (order > 0n) best = [{ list, d }];
-      else if (order === 0n) best.push({ list, d });
-    }
+    const best = [claims.pop()], isEqual = other => other.list.votes * best[0].d === best[0].list.votes * other.d;
+    while (claims.length && isEqual(claims.at(-1))) best.push(claims.pop());
     if (BigInt(best.length) > left) { tie = best; break; }
-    for (const { list } of best) won.set(list.id, won.get(list.id) + 1n);
+    for (const { list, at } of best) {
+      won.set(list.id, won.get(list.id) + 1n);
+      const next = claim(list, at);
+      let low = 0, high = claims.length;
+      while (low < high) { const middle = (low + high) >> 1; if (order(claims[middle], next) < 0) low = middle + 1; else high = middle; }
+      claims.splice(low, 0, next);
+    }
     left -= BigInt(best.length);
   }
   for (const list of admitted) {
@@ -800,8 +804,11 @@ function outcomeOf(c, decide) {
 }
 
 /** The options an outcome names: those elected, in the second round, with a seat, or asked about. */
-const named = (c, outcome) => (outcome.elected ?? outcome.between ?? outcome.question?.among ?? (outcome.seats ?? []).filter(s => s.seats > 0).map(s => s.option))
-  .filter(id => c.ballot.some(o => o.id === id));
+function named(c, outcome) {
+  const ids = outcome.elected ?? outcome.between ?? outcome.question?.among ?? (outcome.seats ?? []).filter(s => s.seats > 0).map(s => s.option);
+  const onPaper = new Set(c.ballot.map(o => o.id));
+  return ids.filter(id => onPaper.has(id));
+}
 
 /** A step for each option of those who are not named, after the quorum and the base; and a flag where one of them could be ahead. */
 function explainOthers(c, outcome) {
@@ -831,7 +838,7 @@ function determine(c, decide, after) {
     }
   }
   // Where the names written in would win something together, one of them may, and the count does not say which.
-  if (c.contest.round === "first" && c.contest.kind.custom && named(c, outcome).some(id => c.ballot.find(o => o.id === id).role === "write-in")) {
+  if (c.contest.round === "first" && c.contest.kind.custom && c.ballot.some(o => o.role === "write-in" && named(c, outcome).includes(o.id))) {
     Object.assign(c, { steps: [], flags: [] });
     outcome = outcomeOf(c, () => c.missing(CUSTOM, "written_in"));
   }

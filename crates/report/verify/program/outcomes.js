@@ -1,12 +1,15 @@
 // ---- The edition of the law and the law itself ----------------------------------------------------------------------------------------
 
+/** Whether a release up to 0.6 wrote the record. @param {{ program: string }} record */
+const isBefore070 = ({ program }) => /^saylau 0\.[1-6]\./.test(program);
+
 function checkEdition({ record }) {
   const { edition, election } = record;
   const known = EDITIONS.find(e => e.name === edition.name);
   if (!known) fail("edition-unknown", "record.edition.name", EDITIONS.map(e => e.name).join(", "), edition.name);
   if (edition.in_force_from !== known.from) fail("edition-day", "record.edition.in_force_from", known.from, edition.in_force_from);
   // Releases up to 0.6 lacked this parameter, and left a tie in a Majilis constituency to a lot or a ruling.
-  const applied = known.parameters.filter(({ key }) => key !== "constituency-tie" || !/^saylau 0\.[1-6]\./.test(record.program));
+  const applied = known.parameters.filter(({ key }) => key !== "constituency-tie" || !isBefore070(record));
   const wrong = firstDifference(applied, edition.parameters, "record.edition.parameters");
   if (wrong) fail("parameter", wrong.path, wrong.expected, wrong.found);
   const digest = sha256(utf8(canonical(edition.parameters)));

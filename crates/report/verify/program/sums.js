@@ -26,14 +26,42 @@ const copyOf = count => addTo(noCount(count.votes.length), count, "");
 const isNation = contest => contest.constituencies.length === 1 && contest.constituencies[0].id === "nation";
 const onePaper = contest => contest.constituencies.every(c => sameAs(c.options, contest.constituencies[0].options));
 
-/** The columns that results.csv must have: places, the accounts any station reported, every option as the ballot papers first name it. */
+/** The number of options up to which each one has a column, however short the ballot papers are. */
+const MAX_SPARSE_COLUMNS = 256;
+
+/**
+ * Returns the headers of the option columns, and for a ballot paper the columns of its votes and its cells without them. There is a column for each
+ * option, or a pair `option_N`, `votes_N` for each line of the longest paper.
+ * @param {{ program: string }} record @param {{ id: string }[][]} papers @param {string[]} taken The other headers.
+ * @param {string} absent The cell of an option that is not on the paper.
+ */
+function optionColumns(record, papers, taken, absent) {
+  const ids = [...new Set(papers.flat().map(({ id }) => id))], indices = new Map(ids.map((id, i) => [id, i]));
+  const longest = papers.reduce((most, paper) => Math.max(most, paper.length), 0);
+  const isPaired = ids.length > Math.max(MAX_SPARSE_COLUMNS, 2 * longest) && !isBefore070(record);
+  const headers = isPaired
+    ? Array.from({ length: longest }, (_, i) => [`option_${i + 1}`, `votes_${i + 1}`]).flat()
+    : ids.map(id => cellOf(taken.includes(id) ? `${id} (option)` : id));
+  /** @param {{ id: string }[]} paper */
+  const votesOf = paper => paper.map(({ id }, line) => (isPaired ? 2 * line + 1 : indices.get(id)));
+  /** @param {{ id: string }[]} paper @param {(number | bigint)[]} [votes] */
+  const cellsOf = (paper, votes) => {
+    const cells = new Array(headers.length).fill(absent);
+    votesOf(paper).forEach((column, line) => {
+      cells[column] = `${votes?.[line] ?? ""}`;
+      if (isPaired) cells[column - 1] = cellOf(paper[line].id);
+    });
+    return cells;
+  };
+  return { headers, votesOf, cellsOf };
+}
+
+/** The columns that results.csv must have: places, the accounts any station reported, and the options. */
 function columnsOf(record) {
   const reported = new Set(record.sums.flatMap(s => Object.values(s.constituencies).flatMap(c => Object.keys(c.accounts))));
-  const accounts = ACCOUNTS.filter(name => reported.has(name));
-  const options = [...new Set(record.election.contests.flatMap(c => c.constituencies.flatMap(k => k.options.map(o => o.id))))];
-  const taken = new Set([...PLACE_COLUMNS, ...accounts]);
-  const headers = [...PLACE_COLUMNS, ...accounts, ...options.map(id => cellOf(taken.has(id) ? `${id} (option)` : id))];
-  return { accounts, options, headers };
+  const accounts = ACCOUNTS.filter(name => reported.has(name)), taken = [...PLACE_COLUMNS, ...accounts];
+  const options = optionColumns(record, record.election.contests.flatMap(c => c.constituencies.map(k => k.options)), taken, "");
+  return { accounts, options, headers: [...taken, ...options.headers] };
 }
 
 /** The number in a cell. Most are short, and there are millions. */
@@ -54,10 +82,11 @@ function readResults(result) {
   if (!sameAs(rows[0], headers)) { const wrong = firstDifference(headers, rows[0], "columns"); fail("columns", `${name}:1, ${wrong.path}`, wrong.expected, wrong.found); }
   checkWidth(rows, name);
   const first = PLACE_COLUMNS.length, firstOption = first + accounts.length;
-  const columnOf = new Map(options.map((id, i) => [id, firstOption + i]));
+  // The cells of votes are zeros in `fixed`, and all others are as every row of the constituency must have them.
+  const layoutOf = paper => ({ votes: options.votesOf(paper), fixed: options.cellsOf(paper, paper.map(() => 0)) });
   const contests = new Map(record.election.contests.map(contest => [contest.id, {
     contest, stations: [], others: [],
-    places: new Map(contest.constituencies.map(place => [place.id, place.options.map(o => columnOf.get(o.id))])),
+    places: new Map(contest.constituencies.map(place => [place.id, layoutOf(place.options)])),
   }]));
   const merged = new Map((record.secrecy?.merged ?? []).map(m => [canonical([m.contest, m.constituency, m.row]), m]));
   let last = null;
@@ -77,7 +106,7 @@ function readResults(result) {
     if (!ballot) fail("row-constituency", where, undefined, constituency);
     if (station === "") fail("row-station", where);
     const one = merged.size ? merged.get(canonical([here.contest.id, constituency, station])) : undefined;
-    const count = { accounts: {}, stations: numberOf(row[5], where), votes: ballot.map(column => numberOf(row[column], where, headers[column])) };
+    const count = { accounts: {}, stations: numberOf(row[5], where), votes: ballot.votes.map(column => numberOf(row[firstOption + column], where, headers[firstOption + column])) };
     if (count.stations !== (one ? one.stations.length : 1)) fail("row-stations", where, `${one ? one.stations.length : 1}`, row[5]);
     if (one) { merged.delete(canonical([here.contest.id, constituency, station])); if (one.region !== region) fail("row-region", where, one.region, region); }
     for (let i = 0; i < accounts.length; i++) {
@@ -88,9 +117,9 @@ function readResults(result) {
       if (count.accounts[account]) fail("row-account", `${where}, ${account}`, "", `${count.accounts[account].sum}`);
       count.accounts[account] = one.accounts[account];
     }
-    for (let column = firstOption; column < row.length; column++) {
-      if (row[column] !== "" && !ballot.includes(column)) fail("row-option", `${where}, ${headers[column]}`, "", row[column]);
-    }
+    for (const column of ballot.votes) row[firstOption + column] = "0";
+    const odd = ballot.fixed.findIndex((cell, column) => cell !== row[firstOption + column]);
+    if (odd >= 0) fail("row-option", `${where}, ${options.headers[odd]}`, ballot.fixed[odd], row[firstOption + odd]);
     const before = here.stations.at(-1);
     if (before) {
       const order = byCodePoints(before.constituency, constituency) || byCodePoints(before.station, station);
@@ -102,18 +131,14 @@ function readResults(result) {
   const lost = [...merged.values()][0];
   if (lost) fail("row-merged-missing", `record.secrecy.merged`, lost.row, undefined);
   result.contests = contests;
-  result.tables = { accounts, options, headers, columnOf, firstOption };
+  result.tables = { accounts, options, headers };
 }
 
 /** A sum as its row in results.csv has it: an account only where all its stations reported it. */
-function sumCells(result, place, count, options) {
-  const { accounts, headers, columnOf } = result.tables;
-  const cells = new Array(headers.length).fill("");
-  place.forEach((cell, i) => { cells[i] = cell; });
-  cells[5] = `${count.stations}`;
-  accounts.forEach((name, i) => { const line = count.accounts[name]; if (line && line.stations === count.stations) cells[PLACE_COLUMNS.length + i] = `${line.sum}`; });
-  options?.forEach((option, i) => { cells[columnOf.get(option.id)] = `${count.votes[i]}`; });
-  return cells;
+function sumCells(result, place, count, paper) {
+  const { accounts, options } = result.tables;
+  const figures = accounts.map(name => (count.accounts[name]?.stations === count.stations ? `${count.accounts[name].sum}` : ""));
+  return [...place, `${count.stations}`, ...figures, ...options.cellsOf(paper ?? [], count.votes)];
 }
 
 function checkSums(result) {

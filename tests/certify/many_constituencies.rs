@@ -1,0 +1,121 @@
+//! Elections with so many candidates that `results.csv` has pairs of columns instead of a column for each.
+
+use std::fmt::Write;
+use std::ops::RangeInclusive;
+use std::path::Path;
+
+use saylau_record::record::record_at;
+use saylau_record::results_csv;
+use saylau_record::signers::commission_sha256;
+
+use super::Desk;
+use crate::verify::second_program::script;
+
+const RULE: &str = "--rule plurality --seats 1 --date 2024-06-09";
+const SEED: &str = "--seed 314159265358979323846264";
+
+/// Returns the totals of constituencies with one station and two candidates each. The first has a third candidate.
+fn totals(constituencies: RangeInclusive<u64>) -> String {
+    let mut table = "constituency,station,on_list,candidate,votes\n".to_owned();
+    for at in constituencies {
+        writeln!(table, "{at},{at},900,Ash {at},{}\n{at},{at},900,\"Elm, {at}\",{at}", 500 + at).unwrap();
+        if at == 1 {
+            table += "1,1,900,Oak,30\n";
+        }
+    }
+    table
+}
+
+fn certified(constituencies: u64) -> Desk {
+    let desk = Desk::new();
+    desk.save("votes.csv", totals(1..=constituencies)).said(&format!("certify votes.csv {RULE} --out out"));
+    desk
+}
+
+#[track_caller]
+fn assert_verifies_in_browser(folders: &[&Path]) {
+    let Some((mut command, _)) = script("verify.mjs") else { return };
+    let output = command.args(folders).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+}
+
+#[test]
+fn up_to_256_options_have_a_column_each() {
+    let desk = certified(127);
+    let results = desk.read("out/results.csv");
+    assert!(results.lines().next().unwrap().ends_with(",Ash 127,\"Elm, 127\""));
+    assert_verifies_in_browser(&[&desk.path().join("out")]);
+}
+
+#[test]
+fn more_options_have_pairs_of_columns_that_both_programs_verify() {
+    let desk = certified(128);
+    let results = desk.read("out/results.csv");
+    assert!(results.lines().next().unwrap().ends_with(",option_1,votes_1,option_2,votes_2,option_3,votes_3"));
+    assert!(results.contains(",Ash 1,501,\"Elm, 1\",1,Oak,30\n") && results.contains(",Ash 7,507,\"Elm, 7\",7,,\n"));
+    desk.said("verify out --inputs out-election");
+    assert_verifies_in_browser(&[&desk.path().join("out")]);
+}
+
+#[test]
+fn records_of_earlier_releases_keep_a_column_for_each_option() {
+    let desk = certified(128);
+    let mut record = record_at(&desk.path().join("out")).unwrap();
+    let counts = results_csv::read(desk.read("out/results.csv").as_bytes(), &record).unwrap();
+    record.program = "saylau 0.6.0".to_owned();
+    let results = results_csv::write(&record, &counts).unwrap();
+    assert!(String::from_utf8_lossy(&results).lines().next().unwrap().ends_with(",Ash 128,\"Elm, 128\""));
+    assert_eq!(results_csv::read(&results, &record).unwrap(), counts);
+}
+
+#[test]
+fn audit_sheet_has_pairs_whose_options_must_stay_in_order() {
+    let desk = certified(128);
+    desk.said(&format!("audit draw out {SEED}"));
+    let sheet = desk.read("out-audit/counts.csv");
+    let at: u64 = sheet.lines().nth(1).unwrap().split(',').nth(2).unwrap().parse().unwrap();
+    let (empty, votes) = (format!("Ash {at},,\"Elm, {at}\",,x,x,\n"), 500 + at);
+    let assess = |cells: String| {
+        desk.save("out-audit/counts.csv", sheet.replace(&empty, &cells));
+        desk.run(&format!("audit assess out out-audit/counts.csv {SEED}"), &[])
+    };
+    let swapped = assess(format!("\"Elm, {at}\",{at},Ash {at},{votes},x,x,0\n"));
+    assert!(swapped.stderr.contains(&format!("line 2, column `option_1`: expected `Ash {at}`")), "{}", swapped.stderr);
+    assert_eq!(assess(format!("Ash {at},{},\"Elm, {at}\",{at},x,x,1\n", votes - 1)).code, Some(1));
+    assert!(desk.read("out-audit/audit.json").contains(&format!("\"found\":[{},{at},1]", votes - 1)));
+    assert_verifies_in_browser(&[&desk.path().join("out"), &desk.path().join("out-audit")]);
+}
+
+#[test]
+fn signed_parts_with_and_without_pairs_add_up() {
+    let desk = certified(140);
+    desk.sign_part("A", &totals(1..=130), RULE).sign_part("B", &totals(131..=140), RULE);
+    assert!(desk.read("A/results.csv").contains("votes_1") && !desk.read("B/results.csv").contains("votes_1"));
+    desk.said("certify A B --lower-commissions lower --out whole");
+    desk.said("verify whole --inputs whole-election");
+    assert_eq!(desk.record("whole").sums[0].constituencies, desk.record("out").sums[0].constituencies);
+}
+
+#[test]
+fn result_with_pairs_is_counted_by_the_digest_of_its_commission() {
+    let desk = Desk::new();
+    let signing = desk.save("votes.csv", totals(1..=130)).commission("lower", "A");
+    desk.said(&format!("certify votes.csv {RULE} {signing} --out nation/below"));
+    let below = desk.record("nation/below");
+    let (contest, digest) =
+        (&below.election.contests[0], commission_sha256(below.commission.as_ref().unwrap()).unwrap());
+    let mut toml = format!(
+        "id = '{}'\ndate = 2024-06-09\ntitle = 'Nation'\n[[below]]\nresult = 'below'\ncommission = '{digest}'\n\
+         [[contest]]\nid = '{}'\ntitle = '{}'\nkind = 'custom'\nrule = {{ rule = 'plurality', seats = 1 }}\n",
+        below.election.id,
+        contest.id,
+        contest.title.get(saylau::Language::English)
+    );
+    for paper in &contest.constituencies {
+        let options: Vec<String> = paper.options.iter().map(|option| format!("{{ id = '{}' }}", option.id)).collect();
+        writeln!(toml, "[[contest.constituency]]\nid = '{}'\noption = [{}]", paper.id, options.join(", ")).unwrap();
+    }
+    std::fs::rename(desk.path().join("nation/below-election"), desk.path().join("below-election")).unwrap();
+    desk.save("nation/election.toml", toml).said("certify nation --out whole");
+    assert_eq!(desk.record("whole").sums, below.sums);
+}
