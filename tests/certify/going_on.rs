@@ -160,7 +160,7 @@ fn a_withdrawal_holds_in_its_own_constituency_for_runoffs_on_two_days() {
             format!("certify o-election --second-round b.csv --second-date {day} --out p")
         };
         assert!(desk.said(&runoff("2,Oak,50\n2,Kim,65\n", "2004-10-03")).contains("--second-round FILE"));
-        assert!(desk.ends(2, &runoff("2,Oak,70\n2,Kim,65\n", "2004-10-10")).contains("second round already"));
+        assert!(desk.ends(2, &runoff("2,Oak,70\n2,Kim,65\n", "2004-10-10")).contains("was held on 2004-10-03"));
         assert!(desk.ends(2, &runoff("1,Ash,40\n1,Kim,50\n", "2004-10-10")).contains("“Kim” withdrew"));
         assert!(!desk.said(&runoff("1,Ash,40\n1,Fir,50\n", "2004-10-10")).contains("--second-round FILE"));
         let elected =

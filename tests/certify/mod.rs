@@ -14,6 +14,8 @@ mod deputies;
 mod export;
 mod folders;
 mod going_on;
+mod late_files;
+mod late_order;
 mod law_cases;
 mod levels;
 mod made_up;

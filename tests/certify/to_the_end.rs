@@ -72,7 +72,7 @@ fn a_folder_takes_the_runoff_of_one_constituency_and_refuses_another_election() 
     desk.save("b.csv", "candidate,votes\nAsh,48\nElm,52\n").save("c.csv", "candidate,votes\nAsh,58\nElm,52\n");
     let first = desk.run("certify a.csv --kind majilis --date 2004-09-19", &[]);
     ends(&desk.follow(&first, &[("FILE", "b.csv"), ("DAY", "2004-10-03")], &[]), 0, "Elm is elected");
-    ends(&desk.follow(&first, &[("FILE", "c.csv"), ("DAY", "2004-10-03")], &[]), 2, "has its second round already");
+    ends(&desk.follow(&first, &[("FILE", "c.csv"), ("DAY", "2004-10-03")], &[]), 2, "may be counted already");
     ends(&desk.run("certify a-election --kind president", &[]), 2, "is an election folder");
     desk.said("verify a-result --inputs a-election");
 }

@@ -7,6 +7,7 @@ use saylau_i18n::message::Message;
 use saylau_job::Question;
 use saylau_record::record::Record;
 use saylau_report::shell_word;
+use saylau_tally::election::Round;
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::Outcome;
 use saylau_tally::text::Id;
@@ -16,8 +17,11 @@ pub(crate) fn shell_join(args: &[OsString]) -> String {
     args.iter().map(|arg| shell_word(Path::new(arg))).collect::<Vec<_>>().join(" ")
 }
 
-/// Returns `command` with the options that add a runoff, if the result calls for one.
+/// Returns `command` with the options that add a runoff, if the result calls for one and is not provisional.
 pub(crate) fn runoff_command(record: &Record, command: &str) -> Option<String> {
+    if record.provisional {
+        return None;
+    }
     let contests = &record.election.contests;
     let has_runoff = |first: &Id, constituency: &Id| {
         contests.iter().any(|other| other.first_round() == Some(first) && other.constituency(constituency).is_some())
@@ -30,6 +34,14 @@ pub(crate) fn runoff_command(record: &Record, command: &str) -> Option<String> {
         runoffs.any(|determination| !has_runoff(&result.contest, &determination.constituency))
     };
     record.results.iter().any(needs_runoff).then(|| format!("saylau {command} --second-round FILE --second-date DAY"))
+}
+
+/// Returns the command that adds late files to the election in `folder`, if it is known to lack some. `options` are
+/// appended to it.
+pub(crate) fn late_files_command(record: &Record, folder: &Path, options: &str) -> Option<String> {
+    let incomplete = record.election.contests.iter().find(|contest| record.progress(&contest.id).is_some())?;
+    let files = if incomplete.round == Round::First { "FILE" } else { "--second-round FILE" };
+    Some(format!("saylau certify {} {files} {options}", shell_word(folder)))
 }
 
 /// Returns advice on how to rerun `command` to answer the first question, if there is one.

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use saylau_i18n::message::say;
-use saylau_job::{Counted, ElectionResult, Question, Reading, Written};
+use saylau_job::{Counted, Election, ElectionResult, Question, Reading, Written};
 use saylau_record::certification::Certification;
 use saylau_report::{Origin, Summary, protocol_command, render_signed};
 use saylau_sources::ballots::Scanner;
@@ -18,6 +18,7 @@ use crate::commission::CommissionArgs;
 use crate::election_args::ElectionArgs;
 use crate::exit::{Exit, Failure, check_printed};
 use crate::messages::{FileLines, MessageFormat, print_findings, print_kept, print_refusal};
+use crate::options::WithOptions;
 use crate::output::{eprint, print, quiet, result_text, stdout};
 use crate::reading::{self, assumptions_to_check, detailed_lines, notes, short_lines};
 use crate::secrecy::SecrecyArgs;
@@ -40,12 +41,12 @@ Examples:
 The result is a folder; report.html in it is the page to read and publish. An interrupted run leaves the old result or none.
 
 Given files, the command also writes an election folder next to the result: election.toml and copies of the files. Certify that \
-folder to add a runoff, a lot, corrections or the commission. Until you change it, another run from the files replaces it.";
+folder to add late files, a runoff, a lot, corrections or the commission. Until you change it, another run from the files replaces it.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// Files of ballots or results, or folders of them; an election folder; or signed results of lower commissions
+    /// Files of ballots or results, or folders of them; an election folder, with any late files; or signed results of lower commissions
     #[arg(required = true)]
     pub(crate) files: Vec<PathBuf>,
     /// The output folder; defaults to NAME-result, next to the input. Replaces only an unsigned result of the same
@@ -55,6 +56,12 @@ pub(crate) struct Arguments {
     /// Write the result even if stations are missing or a question is open, and mark it as provisional
     #[arg(long)]
     provisional: bool,
+    /// The result whose open seats this repeat election fills
+    #[arg(long, value_name = "RESULT")]
+    completes: Option<PathBuf>,
+    /// The seats of --completes were filled and have become vacant
+    #[arg(long, requires = "completes")]
+    by_election: bool,
     /// Print how each column is read, every step with its article and its arithmetic, and the margins
     #[arg(long)]
     steps: bool,
@@ -115,6 +122,8 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     let lang = arguments.lang.into();
     let counted = arguments.election_args.with_progress(&arguments.files, |election| {
         let election = election.scanner(arguments.scanner.into());
+        let election =
+            election.with_files(Election::completes, &arguments.completes).option("by-election", arguments.by_election);
         let election = arguments.secrecy.add_to(election.option("provisional", arguments.provisional));
         arguments.commission.add_to(election).count_to_write(arguments.out.as_deref())
     });
@@ -197,11 +206,12 @@ fn render_summary(
     let has_keys =
         record.commission.iter().flat_map(|commission| &commission.members).any(|member| member.key.is_some());
     let mut out = out.components().as_path().as_os_str().to_owned();
-    out.push(if has_keys { "-runoff" } else { "" });
+    out.push(if has_keys && !record.provisional { "-runoff" } else { "" });
     let law = arguments.election_args.law.iter().flat_map(|law| ["--law", law]).chain(arguments.secrecy.flag());
     let rerun_args = [OsStr::new("certify"), folder.as_os_str(), OsStr::new("--out"), &out];
     let rerun_args: Vec<OsString> = rerun_args.into_iter().chain(law.map(OsStr::new)).map(OsStr::to_owned).collect();
     let runoff = advice::runoff_command(record, &advice::shell_join(&rerun_args));
+    let next = runoff.or_else(|| advice::late_files_command(record, folder, &advice::shell_join(&rerun_args[2..])));
     let can_sign = !arguments.provisional && summary.signing.is_some();
     let protocol = can_sign.then(|| protocol_command(&written.folder, lang));
 
@@ -211,10 +221,10 @@ fn render_summary(
     let merged = (merged > 0).then(|| say!("{merged} stations share rows so that no vote is revealed."));
     summary.rows.push(say!("Secrecy").get(lang), merged.map(|merged| merged.get(lang).to_owned()));
     summary.rows.push(say!("Report").get(lang), [path(written.folder.join("report.html")) + &signing]);
-    // Omit the folder if the runoff command already names it.
-    summary.rows.push(say!("Inputs").get(lang), (from_files && runoff.is_none()).then(|| path(folder.join(""))));
+    // Omit the folder if the next command already names it.
+    summary.rows.push(say!("Inputs").get(lang), (from_files && next.is_none()).then(|| path(folder.join(""))));
     summary.rows.push("SHA-256", [result.documents().record_sha256()]);
-    summary.rows.push(say!("Next").get(lang), runoff.or(protocol));
+    summary.rows.push(say!("Next").get(lang), next.or(protocol));
     let text = title.unwrap_or_default() + &result_text(summary);
     match written.signed.as_ref().filter(|_| !quiet()) {
         Some(signed) => format!("{text}\n{}", render_signed(signed, lang)),

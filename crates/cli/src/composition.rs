@@ -1,6 +1,6 @@
 //! `saylau composition`: computes the composition of a Chamber from election results.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::io::{self};
 use std::path::PathBuf;
 
@@ -10,16 +10,16 @@ use saylau_parliament::composition::{
     Affiliations, Composition, Region, appealed, majilis, registration_suspended, senate_of_elections,
 };
 use saylau_parliament::files::read_affiliations;
-use saylau_tally::election::{BallotOption, Contest, ContestKind, Round};
+use saylau_tally::election::ContestKind;
 use saylau_tally::outcome::{Determination, Step};
-use saylau_tally::text::{Id, Text};
+use saylau_tally::text::{Id, Language, visible};
 
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
 use crate::limits::max_bytes;
 use crate::options::WithOptions;
 use crate::output::print_as;
-use saylau_job::{Decided, Election, Input};
+use saylau_job::{Chamber as Seats, Deputy, Election, Input, Race};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -27,13 +27,14 @@ Examples:
   saylau composition majilis-2004  # exits with 3
   saylau composition majilis-2004 --law 1998 --json  # exits with 3
 
-The election determines the chamber. Open seats are listed, and the exit code is 3 if there are any.";
+The election determines the chamber. Open seats are listed, and the exit code is 3 if there are any. A result certified with --completes fills the seats of the one that it names.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// The election folder
-    folder: PathBuf,
+    /// An election folder, or results: that of an election, and those of its repeat elections and by-elections
+    #[arg(required = true, value_name = "FOLDER")]
+    folders: Vec<PathBuf>,
     /// Use this edition of the law instead of the one then in force
     #[arg(long, value_name = "EDITION")]
     law: Option<String>,
@@ -50,7 +51,7 @@ pub(crate) struct Arguments {
     /// all
     #[arg(long, value_name = "CONSTITUENCY", num_args = 0.., value_parser = parse_constituency)]
     appealed: Option<Vec<Id>>,
-    /// Print JSON instead of text: the seats per party and the open seats
+    /// Print JSON instead of text: the seats per party, the open seats and the deputies
     #[arg(long)]
     json: bool,
     /// The output language; defaults to the locale
@@ -63,157 +64,143 @@ fn parse_constituency(name: &str) -> Result<Id, String> {
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
-    let election =
-        Election::stored(Input::path(&arguments.folder)).with("law", &arguments.law).with("max-bytes", max_bytes());
-    let decided = election.count()?.decided;
-    let (chamber, composition) = compose(arguments, &decided)?;
+    let mut seats = read_seats(arguments)?;
+    if let Some(path) = &arguments.parties {
+        set_parties(&mut seats, &read_affiliations(path)?);
+    }
+    let suspended = suspend(&mut seats, arguments.appealed.as_deref())?;
+    let (chamber, mut composition) = compose(arguments, &seats)?;
+    composition.flags.extend(suspended);
+    let (deputies, language) = (seats.deputies(), arguments.lang.into());
     let text = if arguments.json {
-        format!("{}\n", to_json(&composition)?)
+        format!("{}\n", to_json(&composition, &deputies, language)?)
     } else {
-        render_composition(chamber, &composition, &party_names(&decided), arguments.lang.into())
+        render_composition(chamber, &composition, &seats.parties, language) + &render_deputies(&deputies, language)
     };
     print_as(arguments.json, &text)?;
     let has_open_seats = composition.parts.iter().any(|part| part.open > 0);
     Ok(if has_open_seats { Exit::Undecided } else { Exit::Success })
 }
 
-fn compose(arguments: &Arguments, decided: &Decided) -> Result<(Chamber, Composition), Failure> {
-    let edition = decided.edition();
-    let (results, suspended) = collect_results(decided, arguments.appealed.as_deref())?;
-    let colleges = senate_rounds(&results);
-    let constituencies = determinations_by_kind(&results, &ContestKind::MajilisConstituency);
-    let lists = determinations_by_kind(&results, &ContestKind::MajilisList).first().and_then(|list| list.first());
-    let (chamber, mut composition) = match (colleges.is_empty(), constituencies.is_empty() && lists.is_none()) {
-        (true, false) => {
-            let affiliations = match &arguments.parties {
-                Some(path) => read_affiliations(path)?,
-                None => affiliations(decided),
-            };
-            (Chamber::Majilis, majilis(edition, &constituencies, lists, &affiliations)?)
+/// Counts the one election folder, or reads the results.
+fn read_seats(arguments: &Arguments) -> Result<Seats, Failure> {
+    match &arguments.folders[..] {
+        [folder] if !folder.join("record.json").is_file() || folder.join("election.toml").is_file() => {
+            let election = Election::stored(Input::path(folder)).with("law", &arguments.law);
+            Ok(Seats::of_decided(&election.with("max-bytes", max_bytes()).count()?.decided))
         }
-        (false, true) => {
-            let regions = regions(decided, arguments.sitting);
-            let colleges: Vec<_> = colleges.iter().map(Vec::as_slice).collect();
-            (Chamber::Senate, senate_of_elections(edition, &regions, &colleges, arguments.appointed)?)
+        _ if arguments.law.is_some() => {
+            Err(say!("--law applies to an election folder; a result has its own law").into())
         }
-        (true, true) => return Err(say!("the election elects no deputies of Parliament").into()),
-        (false, false) => {
-            return Err(say!("the election elects both Chambers; use a separate folder for each").into());
-        }
-    };
-    composition.flags.extend(suspended);
-    Ok((chamber, composition))
+        results => Seats::new(&results.iter().map(Input::path).collect::<Vec<_>>()),
+    }
 }
 
-/// Each contest with its determinations. First rounds come before second rounds.
-type Results<'a> = Vec<(&'a Contest, Vec<Determination>)>;
+fn set_parties(seats: &mut Seats, affiliations: &Affiliations) {
+    for race in &mut seats.races {
+        let own = affiliations.iter().filter(|((constituency, _), _)| *constituency == race.paper.id);
+        race.parties = own.map(|((_, option), party)| (option.clone(), party.clone())).collect();
+    }
+}
 
-/// Returns the results, with no winner in constituencies under appeal, and a step that explains the suspension. An
-/// empty `under_appeal` means every constituency.
-fn collect_results<'a>(
-    decided: &'a Decided,
-    under_appeal: Option<&[Id]>,
-) -> Result<(Results<'a>, Option<Step>), Failure> {
-    let contests = &decided.election().contests;
-    let known: BTreeSet<&Id> = contests
-        .iter()
-        .flat_map(|contest| contest.constituencies.iter().map(|constituency| &constituency.id))
-        .collect();
+/// Leaves the constituencies under appeal without a winner, and returns a step that says so. An empty `under_appeal`
+/// means every constituency.
+fn suspend(seats: &mut Seats, under_appeal: Option<&[Id]>) -> Result<Option<Step>, Failure> {
+    let known: BTreeSet<Id> = seats.races.iter().map(|race| race.paper.id.clone()).collect();
     let suspended: BTreeSet<&Id> = match under_appeal {
-        None => BTreeSet::new(),
-        Some([]) => known.clone(),
+        None => return Ok(None),
+        Some([]) => known.iter().collect(),
         Some(named) => named.iter().collect(),
     };
-    if let Some(unknown) = suspended.difference(&known).next() {
+    if let Some(unknown) = suspended.iter().find(|id| !known.contains(**id)) {
         return Err(say!("--appealed: the election has no constituency `{unknown}`").into());
     }
-    let apply_appeal = |result: &Determination| {
-        if suspended.contains(&result.constituency) { appealed(result) } else { result.clone() }
-    };
-    let with_determinations = |contest: &'a Contest| {
-        let result = decided.results().iter().find(|result| result.contest == contest.id)?;
-        Some((contest, result.determinations.iter().map(apply_appeal).collect()))
-    };
-    let mut results: Results = contests.iter().filter_map(with_determinations).collect();
-    results.sort_by_key(|(contest, _)| contest.round != Round::First);
-    let step = (!suspended.is_empty()).then(|| registration_suspended(suspended));
-    Ok((results, step))
-}
-
-/// Returns the determinations of each contest of the given kind.
-fn determinations_by_kind<'a>(results: &'a Results, kind: &ContestKind) -> Vec<&'a [Determination]> {
-    let has_kind = |contest: &Contest| std::mem::discriminant(&contest.kind) == std::mem::discriminant(kind);
-    results.iter().filter(|(contest, _)| has_kind(contest)).map(|(_, result)| result.as_slice()).collect()
-}
-
-/// Returns the rounds of each Senate election. If a region elects both senators on the same day, each seat is a
-/// separate contest.
-fn senate_rounds<'a>(results: &'a Results) -> Vec<Vec<&'a [Determination]>> {
-    let first =
-        results.iter().filter(|(contest, _)| contest.kind == ContestKind::Senate && contest.first_round().is_none());
-    let rounds = |(first, _): &(&Contest, _)| {
-        let is_same_seat = |contest: &Contest| match &contest.round {
-            Round::First => contest.id == first.id,
-            Round::Second { follows, .. } => *follows == first.id,
-        };
-        results.iter().filter(|(contest, _)| is_same_seat(contest)).map(|(_, result)| result.as_slice()).collect()
-    };
-    first.map(rounds).collect()
-}
-
-/// Returns the election's regions or, if it lists none, the constituencies of its Senate contests.
-fn regions(decided: &Decided, sitting: u64) -> Vec<Region> {
-    let election = decided.election();
-    let region = |id: &Id| Region { id: id.clone(), sitting };
-    let mut all: Vec<Region> = election.regions.iter().map(|entry| region(&entry.id)).collect();
-    if all.is_empty() {
-        let colleges = election.contests.iter().filter(|contest| contest.kind == ContestKind::Senate);
-        let colleges = colleges.filter(|contest| contest.first_round().is_none());
-        let ids: BTreeSet<&Id> =
-            colleges.flat_map(|contest| contest.constituencies.iter().map(|constituency| &constituency.id)).collect();
-        all = ids.into_iter().map(region).collect();
+    for race in seats.races.iter_mut().filter(|race| suspended.contains(&race.paper.id)) {
+        race.determination = appealed(&race.determination);
     }
-    all
+    Ok(Some(registration_suspended(suspended)))
 }
 
-/// Returns every ballot option in contests of the given kind, with its constituency.
-fn options(decided: &Decided, kind: ContestKind) -> impl Iterator<Item = (&Id, &BallotOption)> {
-    let contests = decided.election().contests.iter().filter(move |contest| contest.kind == kind);
-    let papers = contests.flat_map(|contest| &contest.constituencies);
-    papers.flat_map(|paper| paper.options.iter().map(|option| (&paper.id, option)))
+fn compose(arguments: &Arguments, seats: &Seats) -> Result<(Chamber, Composition), Failure> {
+    let of_kind = |kind: ContestKind| seats.races.iter().filter(|race| race.kind == kind).collect::<Vec<&Race>>();
+    let (colleges, constituencies) = (of_kind(ContestKind::Senate), of_kind(ContestKind::MajilisConstituency));
+    let lists = of_kind(ContestKind::MajilisList).first().map(|race| &race.determination);
+    match (colleges.is_empty(), constituencies.is_empty() && lists.is_none()) {
+        (true, false) => {
+            let parties = constituencies.iter().flat_map(|race| {
+                race.parties.iter().map(|(option, party)| ((race.paper.id.clone(), option.clone()), party.clone()))
+            });
+            let determinations: Vec<_> = constituencies.iter().map(|race| race.determination.clone()).collect();
+            Ok((Chamber::Majilis, majilis(seats.edition, &[&determinations], lists, &parties.collect())?))
+        }
+        (false, true) => {
+            // A region has a race for each of its seats.
+            let races: Vec<[&[Determination]; 1]> =
+                colleges.iter().map(|race| [std::slice::from_ref(&race.determination)]).collect();
+            let races: Vec<&[&[Determination]]> = races.iter().map(|rounds| &rounds[..]).collect();
+            let regions = regions(seats, &colleges, arguments.sitting);
+            Ok((Chamber::Senate, senate_of_elections(seats.edition, &regions, &races, arguments.appointed)?))
+        }
+        (true, true) => Err(say!("the election elects no deputies of Parliament").into()),
+        (false, false) => Err(say!("the election elects both Chambers; use a separate folder for each").into()),
+    }
 }
 
-/// Returns the party of each constituency candidate. A party that has a list is identified by that list, so that its
-/// list and constituency seats add up.
-fn affiliations(decided: &Decided) -> Affiliations {
-    let lists = options(decided, ContestKind::MajilisList);
-    let lists: BTreeMap<&Id, &Id> = lists.filter_map(|(_, list)| Some((list.party.as_ref()?, &list.id))).collect();
-    let affiliation = |(constituency, candidate): (&Id, &BallotOption)| {
-        let party = candidate.party.as_ref()?;
-        Some(((constituency.clone(), candidate.id.clone()), lists.get(party).copied().unwrap_or(party).clone()))
+/// Returns the regions that the elections list or, if there are none, the constituencies of the `colleges`.
+fn regions(seats: &Seats, colleges: &[&Race], sitting: u64) -> Vec<Region> {
+    let mut ids: Vec<&Id> = seats.regions.iter().collect();
+    if ids.is_empty() {
+        ids = colleges.iter().map(|race| &race.paper.id).collect();
+        ids.sort();
+    }
+    let mut seen = BTreeSet::new();
+    ids.into_iter().filter(|id| seen.insert(*id)).map(|id| Region { id: id.clone(), sitting }).collect()
+}
+
+/// Lists the deputies, with the date of their election if there are several. The unnamed seats of a list share a line.
+fn render_deputies(deputies: &[Deputy], language: Language) -> String {
+    let has_several_dates = deputies.iter().any(|deputy| deputy.date() != deputies[0].date());
+    let groups = deputies.chunk_by(|left, right| left.name(language).is_none() && left == right);
+    let row = |group: &[Deputy]| {
+        let (deputy, seats) = (&group[0], group.len() as u64);
+        let (by_list, unnamed) = (say!("Party list"), say!("{seats} {seats|deputy|deputies} not named"));
+        let date = has_several_dates.then(|| deputy.date().to_string());
+        [
+            deputy.constituency(language).unwrap_or(by_list.get(language)),
+            deputy.name(language).unwrap_or(unnamed.get(language)),
+            deputy.party(language).unwrap_or_default(),
+            date.as_deref().unwrap_or_default(),
+        ]
+        .map(|cell| visible(cell).into_owned())
     };
-    options(decided, ContestKind::MajilisConstituency).filter_map(affiliation).collect()
-}
-
-fn party_names(decided: &Decided) -> BTreeMap<Id, Text> {
-    let parties = decided.election().parties.iter().map(|party| (party.id.clone(), party.name.clone()));
-    parties
-        .chain(options(decided, ContestKind::MajilisList).map(|(_, list)| (list.id.clone(), list.name.clone())))
-        .collect()
+    let rows: Vec<[String; 4]> = groups.map(row).collect();
+    let widths = [0, 1, 2].map(|column| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0));
+    let line = |[place, name, party, date]: &[String; 4]| {
+        let [first, second, third] = widths;
+        format!("  {place:first$}  {name:second$}  {party:third$}  {date}").trim_end().to_owned() + "\n"
+    };
+    let lines: String = rows.iter().map(line).collect();
+    if rows.is_empty() { lines } else { format!("\n{}\n{lines}", say!("Deputies").get(language)) }
 }
 
 /// Serialises the composition. Parties are an array, because independents have no name to use as a key.
-fn to_json(composition: &Composition) -> io::Result<String> {
+fn to_json(composition: &Composition, deputies: &[Deputy], language: Language) -> io::Result<String> {
     let parties: Vec<_> = composition
         .parties
         .iter()
         .map(|(party, seats)| serde_json::json!({ "party": party, "seats": seats }))
         .collect();
+    let deputy = |deputy: &Deputy| {
+        let (name, constituency, party) =
+            (deputy.name(language), deputy.constituency(language), deputy.party(language));
+        serde_json::json!({ "name": name, "constituency": constituency, "party": party, "date": deputy.date().to_string() })
+    };
     let value = serde_json::json!({
         "total": composition.total,
         "filled": composition.filled(),
         "parts": composition.parts,
         "parties": parties,
+        "deputies": deputies.iter().map(deputy).collect::<Vec<_>>(),
         "steps": composition.steps,
         "flags": composition.flags,
     });

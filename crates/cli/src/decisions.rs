@@ -9,8 +9,8 @@ use crate::options::WithOptions;
 use saylau_job::Election;
 
 #[derive(Clone, Debug, clap::Args)]
-#[command(group(clap::ArgGroup::new("decided").args(["lot", "ruling", "accept", "annul"]).multiple(true)))]
-#[command(group(clap::ArgGroup::new("reasoned").args(["accept", "annul"]).multiple(true)))]
+#[command(group(clap::ArgGroup::new("decided").args(["lot", "ruling", "accept", "annul", "replace"]).multiple(true)))]
+#[command(group(clap::ArgGroup::new("reasoned").args(["accept", "annul", "replace"]).multiple(true)))]
 pub(crate) struct DecisionArgs {
     /// The winner of a tie drawn by lot. Repeat for each tie, in order
     #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
@@ -30,7 +30,10 @@ pub(crate) struct DecisionArgs {
     /// Whether the annulled places vote again, where the law leaves that open
     #[arg(long, value_name = "ANSWER", value_parser = ["yes", "no"], requires = "annul")]
     votes_again: Option<String>,
-    /// The reason for --accept or --annul, recorded in the result
+    /// Record the new protocols of stations that are already counted as corrections
+    #[arg(long, requires_all = ["reason", "decided_by", "decided_on"])]
+    replace: bool,
+    /// The reason for --accept, --annul or --replace, recorded in the result
     #[arg(long, value_name = "TEXT", requires = "reasoned", value_parser = clap::builder::NonEmptyStringValueParser::new())]
     reason: Option<String>,
     /// The date of these decisions; without it, they have no date
@@ -54,6 +57,7 @@ impl DecisionArgs {
             .with("annul", &self.annul)
             .with("annul-in", &self.annul_in)
             .with("votes-again", &self.votes_again)
+            .option("replace", self.replace)
             .with("reason", &self.reason)
             .with("decided-on", self.decided_on)
             .with("decided-by", &self.decided_by)

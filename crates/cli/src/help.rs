@@ -55,6 +55,8 @@ const OPTION_GROUPS: [(&str, &[&str]); 8] = [
             "base",
             "method",
             "quorum",
+            "completes",
+            "by-election",
             "title",
             "id",
         ],
@@ -82,7 +84,10 @@ const OPTION_GROUPS: [(&str, &[&str]); 8] = [
             "scanner",
         ],
     ),
-    ("Decisions of the commission", &["lot", "ruling", "accept", "reason", "decided-on", "decided-by", "corrections"]),
+    (
+        "Decisions of the commission",
+        &["lot", "ruling", "accept", "replace", "reason", "decided-on", "decided-by", "corrections"],
+    ),
     ("Annulment", &["annul", "annul-in", "votes-again"]),
     (
         "The commission and its signatures",

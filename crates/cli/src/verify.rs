@@ -67,7 +67,7 @@ pub(crate) struct Arguments {
     /// The number of commission members; required with an allowed_signers file
     #[arg(long, value_name = "N", requires_all = ["commission", "result"], conflicts_with_all = ["root", "record"])]
     members: Option<u64>,
-    /// The result folder that this one replaces; repeat for earlier ones, newest first
+    /// The result folder that this one replaces, continues with a runoff, or completes; repeat for earlier ones, newest first
     #[arg(long, value_name = "RESULT", requires = "result", conflicts_with_all = ["root", "record"])]
     former: Vec<PathBuf>,
     /// Fail if --commission is missing

@@ -44,6 +44,7 @@ law-error-nobody = nobody
 law-error-place = `{ $contest }`, constituency `{ $constituency }`
 law-error-kind-unknown = the program has no rule for `{ $kind }` in version { $edition } of the law ({ $at }: { $missing }); check the date and the kind, or decide by the last version that has one: --law { $other }, or by the wording of 1998: --law 1998
 law-error-reading-by-lot = contest `{ $contest }`, constituency `{ $constituency }`: the interpretation of the law cannot be decided by lot; record a ruling with `by = "ruling"`
+law-error-akim-not-elected = contest `{ $contest }`: the voters have elected akims only since 24 May 2021; check the date, or use --rule plurality
 law-error-round-unknown = contest `{ $contest }`: its rule has no runoff
 law-error-first-round-missing = contest `{ $contest }` follows `{ $follows }`, which is not a first round of the same kind
 law-error-second-round-not-called = contest `{ $contest }`, constituency `{ $constituency }`: the first round does not lead to a runoff

@@ -6,6 +6,7 @@ kind-president = Election of the President
 kind-majilis-list = Seats of the Majilis by party lists
 kind-kurultai-list = Seats of the Kurultai by party lists
 kind-majilis-constituency = Seats of the Majilis in single-mandate constituencies
+kind-akim = Election of the akim
 kind-senate = Election of senators
 kind-maslikhat = Election of deputies of maslikhats
 kind-referendum = Republican referendum

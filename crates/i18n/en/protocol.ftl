@@ -18,6 +18,7 @@ protocol-nation = the whole Republic
 office-president = President of the Republic of Kazakhstan
 office-majilis = deputies of the Majilis
 office-kurultai = deputies of the Kurultai
+office-akim = the akim
 office-senate = deputies of the Senate
 office-maslikhat = deputies of the maslikhat
 protocol-figures = The commission established

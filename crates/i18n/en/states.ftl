@@ -35,6 +35,18 @@ decided-station = { $station } ({ $voters } { $voters-plural ->
 })
 decided-could-turn = The voters of the missing stations could have changed an outcome.
 decided-accepted = The commission accepted: { $list }.
+outstanding-places = { $places } { $places-plural ->
+        [one] has
+       *[other] have
+    } not reported.
+outstanding-partly = Stations are missing in { $places }.
+outstanding-stations = { $places-plural ->
+        [one] Station { $places } has
+       *[other] Stations { $places } have
+    } not reported.
+outstanding-more = { $more } more
+completes-repeat = This is a repeat election for seats left open on { $date } (“{ $title }”, SHA-256 { $former }…).
+completes-by-election = This is a by-election for seats that have become vacant since { $date } (“{ $title }”, SHA-256 { $former }…).
 decided-replaces = This result replaces an earlier one, whose SHA-256 begins with { $former }.
 decided-outcome-was = The outcome has changed. It was: { $outcome }.
 decided-outcomes-changed = Outcomes that differ from the replaced result: { $changed }.

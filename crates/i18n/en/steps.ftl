@@ -280,6 +280,7 @@ step-reading-chosen = { $date-any ->
 step-two-candidates-conflict = Two candidates and nobody elected: the Constitution calls for a runoff, the Law on Elections for repeat elections. The Constitution has been followed.
 step-one-candidate = { $option } was the only candidate on the ballot paper.
 step-one-candidate-against-law-on-elections = { $option } was the only candidate on the ballot paper. The law does not foresee such an election: it is put off by up to two months, with new nominations.
+step-akim-election-postponed = The election of an akim with fewer than two candidates is postponed by up to 15 days.
 step-alone-in-second-round = One candidate was left in the runoff. That more than half of those who took part must then vote for them is inferred: the law said so of the Senate until April 2004.
 step-first-round-not-given = The first round was not given, so it is not checked who was entitled to stand in the runoff.
 step-second-quorum-reading = The quorum of electors is applied to the runoff too, because the provision does not distinguish the rounds.

@@ -44,6 +44,7 @@ law-error-nobody = ешкім
 law-error-place = `{ $contest }`, округ `{ $constituency }`
 law-error-kind-unknown = бағдарламада заңның { $edition } редакциясы бойынша `{ $kind }` үшін ереже жоқ ({ $at }: { $missing }); күні мен түрін тексеріңіз немесе ондай ережесі бар соңғы редакцияны қолданыңыз: --law { $other }; 1998 жылғы редакция үшін: --law 1998
 law-error-reading-by-lot = сайлау `{ $contest }`, округ `{ $constituency }`: заңда не айтылғаны жеребемен шешілмейді; шешімді `by = "ruling"` деп жазыңыз
+law-error-akim-not-elected = `{ $contest }` дауыс беруі: әкімдерді сайлаушылар 2021 жылғы 24 мамырдан бастап қана сайлайды; күнді тексеріңіз немесе --rule plurality қолданыңыз
 law-error-round-unknown = сайлау `{ $contest }`: ережесінде екінші тур жоқ
 law-error-first-round-missing = сайлау `{ $contest }`: `{ $follows }` соңынан өтеді, бірақ ол осындай сайлаудың бірінші туры емес
 law-error-second-round-not-called = сайлау `{ $contest }`, округ `{ $constituency }`: бірінші тур мұнда екінші турды тағайындамайды

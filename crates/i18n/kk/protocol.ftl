@@ -12,6 +12,7 @@ protocol-nation = бүкіл республика
 office-president = Қазақстан Республикасының Президенті
 office-majilis = Мәжіліс депутаттары
 office-kurultai = Құрылтай депутаттары
+office-akim = әкім
 office-senate = Сенат депутаттары
 office-maslikhat = мәслихат депутаттары
 protocol-figures = Комиссия анықтады

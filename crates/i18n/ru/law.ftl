@@ -44,6 +44,7 @@ law-error-nobody = никого
 law-error-place = `{ $contest }`, округ `{ $constituency }`
 law-error-kind-unknown = у программы нет правила для `{ $kind }` в редакции закона { $edition } ({ $at }: { $missing }); проверьте дату и вид голосования или примените последнюю редакцию, где оно есть: --law { $other }, либо редакцию 1998 года: --law 1998
 law-error-reading-by-lot = голосование `{ $contest }`, округ `{ $constituency }`: толкование закона нельзя определить жребием; запишите решение с `by = "ruling"`
+law-error-akim-not-elected = голосование `{ $contest }`: избиратели выбирают акимов только с 24 мая 2021 года; проверьте дату или используйте --rule plurality
 law-error-round-unknown = голосование `{ $contest }`: в его правиле нет второго тура
 law-error-first-round-missing = голосование `{ $contest }` следует за `{ $follows }`, а это не первый тур того же вида
 law-error-second-round-not-called = голосование `{ $contest }`, округ `{ $constituency }`: по итогам первого тура второй не проводится

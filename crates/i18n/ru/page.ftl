@@ -6,6 +6,7 @@ kind-president = Выборы Президента
 kind-majilis-list = Мандаты Мажилиса по партийным спискам
 kind-kurultai-list = Мандаты Курултая по партийным спискам
 kind-majilis-constituency = Мандаты Мажилиса по одномандатным округам
+kind-akim = Выборы акима
 kind-senate = Выборы депутатов Сената
 kind-maslikhat = Выборы депутатов маслихатов
 kind-referendum = Республиканский референдум

@@ -20,6 +20,7 @@ protocol-nation = вся республика
 office-president = Президент Республики Казахстан
 office-majilis = депутаты Мажилиса
 office-kurultai = депутаты Курултая
+office-akim = аким
 office-senate = депутаты Сената
 office-maslikhat = депутаты маслихата
 protocol-figures = Комиссия установила

@@ -43,6 +43,15 @@ decided-station = { $station } ({ $voters } { $voters-plural ->
 })
 decided-could-turn = Голоса избирателей недостающих участков могли изменить исход.
 decided-accepted = Комиссия приняла как есть: { $list }.
+outstanding-places = Не поступили данные: { $places }.
+outstanding-partly = Не поступили данные части участков: { $places }.
+outstanding-stations = Не поступили данные { $places-plural ->
+        [one] участка
+       *[other] участков
+    } { $places }.
+outstanding-more = ещё { $more }
+completes-repeat = Это повторные выборы на незамещённые мандаты. Основные выборы: «{ $title }», { $date }, SHA-256 { $former }….
+completes-by-election = Это выборы вместо выбывших. Основные выборы: «{ $title }», { $date }, SHA-256 { $former }….
 decided-replaces = Эти итоги заменяют прежние, SHA-256 которых начинается с { $former }.
 decided-outcome-was = Итог изменился. Прежний: { $outcome }.
 decided-outcomes-changed = Итогов, отличающихся от заменённого результата: { $changed }.

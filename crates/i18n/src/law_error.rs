@@ -64,6 +64,7 @@ fn message(error: &Error, words: &Words) -> String {
         Error::Roles { contest, constituency, expected } => {
             ("roles", at(contest, constituency).text("expected", *expected))
         }
+        Error::AkimNotElected { contest } => ("akim-not-elected", of(contest)),
         Error::NoLists { contest } => ("no-lists", of(contest)),
         Error::SumsMissing { contest } => ("sums-missing", of(contest)),
         Error::BallotLength { contest, constituency, expected, found } => {

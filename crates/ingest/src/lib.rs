@@ -67,7 +67,7 @@ pub use builder::{Column, Count, CsvFile, Import, Outcome, Undecided};
 pub use checks::Check;
 pub use import::{Answer, Argument, ImportError, Question};
 pub use jiff::civil::Date;
-pub use loaded::Loaded;
+pub use loaded::{CompletedRecord, Loaded};
 pub use saylau_sources::error::{Error, ErrorKind};
 pub use saylau_tally::finding::{Finding, Severity};
 pub use saylau_tally::{ContestKind, CustomRule, ListSettings, ThresholdIn, Verdict};

@@ -30,6 +30,7 @@ use crate::doubts::{
 };
 use crate::grouped::{Digests, DraftHints};
 use crate::inputs::{Inputs, RowCounts};
+use crate::loaded::CompletedRecord;
 use crate::readers::mapping::Mappings;
 use crate::readers::source_rows::SourceRows;
 use crate::readers::{selection, unused};
@@ -204,6 +205,7 @@ fn run_pipeline(
     findings.extend(totals.into_iter().map(|total| total.finding).chain(assembled.findings.drain(..)));
     let (annulled, filled) = annul_and_fill_in(&scope, &inputs, &mut assembled, &mut corrections, &mut findings)?;
     let previous = read_previous(folder, file, &settings, &mut sources)?;
+    let completes = read_completed(folder, file, &mut sources)?;
 
     findings.extend(duplicates::check(&scope, &inputs, &assembled));
     acts.figures = part_stations::summary(&scope, &inputs, &assembled).unwrap_or_default();
@@ -268,6 +270,7 @@ fn run_pipeline(
         secrecy,
         replaces,
         previous,
+        completes,
         ignored: file.premises().ignore.clone(),
         confirmed: file.premises().confirmed.clone(),
         counts_copy: !file.originals().is_empty(),
@@ -304,7 +307,7 @@ fn annul_and_fill_in(
 fn earlier_results(file: &ElectionFile, replaces: Option<&String>) -> Option<Earlier> {
     let earlier = file.premises().earlier.clone()?;
     let is_replaced = earlier.results.last() == replaces;
-    Some(if is_replaced { earlier } else { Earlier { results: earlier.results, ..Earlier::default() } })
+    Some(if is_replaced { earlier } else { Earlier { outcomes: None, comparison: None, ..earlier } })
 }
 
 /// Reads the register of stations, if there is one, and adds its file to the sources.
@@ -401,6 +404,19 @@ fn read_previous(
     let bytes = folder.read(&name).map_err(|error| error.spot_in(file, named.span()))?;
     sources.push(source(&bytes, 0, 0));
     Ok(Some((name, bytes.content)))
+}
+
+/// Reads the record that `[completes]` names, if any, and adds it to `sources`.
+fn read_completed(
+    folder: &Folder,
+    file: &ElectionFile,
+    sources: &mut Vec<Source>,
+) -> Result<Option<CompletedRecord>, Error> {
+    let Some(completes) = &file.premises().completes else { return Ok(None) };
+    let bytes =
+        folder.read(completes.record.get_ref()).map_err(|error| error.spot_in(file, completes.record.span()))?;
+    sources.push(source(&bytes, 0, 0));
+    Ok(Some(CompletedRecord { path: bytes.path, record: bytes.content, by_election: completes.by_election }))
 }
 
 /// Adds the files whose figures were copied to `sources`. Returns an error if one has changed, since its copy is then

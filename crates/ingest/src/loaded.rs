@@ -55,6 +55,8 @@ pub struct Loaded {
     pub replaces: Option<String>,
     /// The path and contents of an earlier result's record, if `election.toml` names one.
     pub previous: Option<(String, Vec<u8>)>,
+    /// The result whose seats this election fills, if `election.toml` names one.
+    pub completes: Option<CompletedRecord>,
     /// The patterns of files in the folder that `election.toml` deliberately does not count.
     pub ignored: Vec<String>,
     /// The doubts about the reading that `election.toml` dismisses, such as `name=Kim`.
@@ -65,4 +67,15 @@ pub struct Loaded {
     /// The text of the lines that findings point at, by (file, line number). Covers the first hundred findings of each
     /// code, in files that were held in memory.
     pub lines: BTreeMap<(String, u64), String>,
+}
+
+/// The record that `[completes]` names.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CompletedRecord {
+    /// Its path in the election folder.
+    pub path: String,
+    /// Its contents.
+    pub record: Vec<u8>,
+    /// Whether the seats were filled and have become vacant.
+    pub by_election: bool,
 }

@@ -82,7 +82,7 @@ impl ResolvedElection<'_> {
         match (self.files.iter().find(|path| path.join(TOML).exists()), &self.files[..]) {
             (Some(folder), _) if !guards::can_amend_folder(self) => {
                 let folder = folder.display();
-                Err(say!("{folder} is an election folder, so its election.toml defines what is elected and how the files are read; certify the folder without other files or options, or pass the files in it instead").into())
+                Err(say!("{folder} is an election folder, so its election.toml defines what is elected and how the files are read; leave out the options that say so and any other election folder, or pass the files in it instead").into())
             }
             (None, [only]) if self.settings.is_stored || !(self.has_options() || only.is_file()) => Ok(Some(only)),
             (stored, _) => Ok(stored),
@@ -93,7 +93,9 @@ impl ResolvedElection<'_> {
         let decided = Decided::of_folder(folder, self.edition, &self.options())?;
         self.reject_unread_votes(folder, &decided.loaded)?;
         // The user may have added rows to the folder's corrections table.
-        if !self.settings.is_provisional && succession::find_for_folder(folder, &decided.loaded, false)?.is_some() {
+        if !self.settings.is_provisional
+            && succession::find_for_folder(folder, &decided.loaded, false, false)?.is_some()
+        {
             return self.decide_amended(folder);
         }
         check_stored(folder, &decided.loaded, &self.options())?;
@@ -117,7 +119,9 @@ impl ResolvedElection<'_> {
         let mut planned = self.plan_amendment(folder)?;
         guards::has_every_day(&planned.plan)?;
         let reading = Reading::of(&planned.plan);
-        let loaded = self.take_count(&mut planned, |loaded| succession::find_for_folder(folder, loaded, true));
+        let adds_votes = planned.plan.adds_votes;
+        let loaded =
+            self.take_count(&mut planned, |loaded| succession::find_for_folder(folder, loaded, true, adds_votes));
         let origin = if folder.is_on_disk() { Origin::Amended } else { Origin::Drafted };
         match loaded.and_then(|loaded| Decided::of_loaded(folder, loaded, self.edition)) {
             Ok(decided) => Ok((decided, reading, origin(folder.to_path_buf(), planned, stamps))),

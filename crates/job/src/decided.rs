@@ -7,6 +7,7 @@ use saylau_i18n::message::{Message, say};
 use saylau_i18n::render_law_error;
 use saylau_ingest::{Loaded, Options, load_folder};
 use saylau_record::certification::Certification;
+use saylau_record::completion::Completed;
 use saylau_record::previous::Previous;
 use saylau_sources::input::InputPath;
 use saylau_tally::count::ContestCount;
@@ -21,6 +22,8 @@ pub struct Decided {
     inner: saylau_ingest::Decided,
     /// The result of an earlier election, if `election.toml` names one.
     previous: Option<Previous>,
+    /// The result whose seats this election fills, if `election.toml` names one.
+    completes: Option<Completed>,
 }
 
 impl Deref for Decided {
@@ -63,9 +66,16 @@ impl Decided {
             Previous::of(bytes, &loaded.election).map_err(invalid)
         });
         let previous = previous.transpose()?;
+        let completes = loaded.completes.as_ref().map(|linked| {
+            let invalid = |reason: Message| Error::from(say!("{}: {reason}", folder.join(&linked.path).display()));
+            Completed::of(&linked.record, &loaded.election, linked.by_election).map_err(invalid)
+        });
+        let completes = completes.transpose()?;
         match saylau_ingest::Decided::new(loaded, edition)? {
-            (inner, None) => Ok(Self { inner, previous }),
-            (inner, Some(error)) => Err(law_error(&error, folder).with_undecidable(Self { inner, previous }, folder)),
+            (inner, None) => Ok(Self { inner, previous, completes }),
+            (inner, Some(error)) => {
+                Err(law_error(&error, folder).with_undecidable(Self { inner, previous, completes }, folder))
+            }
         }
     }
 
@@ -75,7 +85,8 @@ impl Decided {
     ///
     /// Returns an error if the edition of the law cannot be serialised for the record.
     pub fn certification(&self, provisional: bool) -> Result<Certification<'_>, Error> {
-        Ok(saylau_report::certification(self, self.previous.as_ref(), provisional)?)
+        let certification = saylau_report::certification(self, self.previous.as_ref(), provisional)?;
+        Ok(Certification { completes: self.completes.clone(), ..certification })
     }
 }
 

@@ -40,8 +40,8 @@ impl Election {
         election.checked(Kind::OF_ELECTION.contains(&kind).ok_or_else(|| invalid_value("kind", kind.name())))
     }
 
-    /// Creates an election from a folder that contains an `election.toml`. You can still add a runoff, decisions,
-    /// corrections and the commission.
+    /// Creates an election from a folder that contains an `election.toml`. You can still add late
+    /// [files of votes](Self::ballots), a runoff, decisions, corrections and the commission.
     pub fn stored(folder: Input) -> Self {
         let mut election = Self::default();
         election.settings.is_stored = true;
@@ -53,7 +53,7 @@ impl Election {
         self.add(InputKind::Votes, input)
     }
 
-    /// Adds a file or folder of votes for the runoff.
+    /// Adds a file or folder of votes for the runoff, which may have begun in a [stored](Self::stored) election.
     pub fn second_round(self, input: Input) -> Self {
         self.add(InputKind::SecondRound, input)
     }
@@ -132,6 +132,12 @@ impl Election {
     /// selects its deputies.
     pub fn lists(self, input: Input) -> Self {
         self.replace(InputKind::Lists, input)
+    }
+
+    /// Makes this a repeat election for the open seats of `result`, the result folder of an earlier election. For seats
+    /// that were filled and have become vacant, also set the `by-election` [option](Self::option).
+    pub fn completes(self, result: Input) -> Self {
+        self.replace(InputKind::Completed, result)
     }
 
     /// Adds a file that is referred to by name, either as a public key in the commission table or as the value of an

@@ -11,6 +11,7 @@ use saylau_tally::mapping::Meaning;
 use saylau_tally::{Kind, Rule};
 
 use crate::contradictions::contradiction;
+use crate::election_folder::TOML;
 use crate::planned::ResolvedElection;
 use crate::{Error, Plan, Question};
 
@@ -22,8 +23,9 @@ pub(crate) fn validate_option_combinations(resolved: &ResolvedElection) -> Resul
     let ResolvedElection { settings, hints, decisions, .. } = resolved;
     let has_second_round = !hints.second_round.is_empty() || hints.second_date.is_some();
     let (annuls, repeats) = (!decisions.annulled.is_empty(), !decisions.repeat_voting.is_empty());
-    let has_decisions =
-        annuls || [&decisions.lots, &decisions.rulings, &decisions.accepted].iter().any(|names| !names.is_empty());
+    let has_decisions = annuls
+        || decisions.replace
+        || [&decisions.lots, &decisions.rulings, &decisions.accepted].iter().any(|names| !names.is_empty());
     let is_attributed = decisions.reason.is_some() && decisions.author.is_some() && decisions.day.is_some();
     let requirements = [
         ("--annul", "--reason, --decided-by, --decided-on", annuls && !is_attributed),
@@ -32,9 +34,15 @@ pub(crate) fn validate_option_combinations(resolved: &ResolvedElection) -> Resul
         ("--repeat-voting", "--repeat-date", repeats && decisions.repeat_date.is_none()),
         ("--repeat-date", "--repeat-voting", !repeats && decisions.repeat_date.is_some()),
         ("--accept", "--reason", !decisions.accepted.is_empty() && decisions.reason.is_none()),
-        ("--reason", "--accept, --annul", decisions.accepted.is_empty() && !annuls && decisions.reason.is_some()),
-        ("--decided-on", "--lot, --ruling, --accept, --annul", decisions.day.is_some() && !has_decisions),
-        ("--decided-by", "--lot, --ruling, --accept, --annul", decisions.author.is_some() && !has_decisions),
+        ("--replace", "--reason, --decided-by, --decided-on", decisions.replace && !is_attributed),
+        (
+            "--reason",
+            "--accept, --annul, --replace",
+            decisions.accepted.is_empty() && !annuls && !decisions.replace && decisions.reason.is_some(),
+        ),
+        ("--decided-on", "--lot, --ruling, --accept, --annul, --replace", decisions.day.is_some() && !has_decisions),
+        ("--decided-by", "--lot, --ruling, --accept, --annul, --replace", decisions.author.is_some() && !has_decisions),
+        ("--by-election", "--completes", settings.is_by_election && resolved.levels.completes.is_none()),
         ("--commission-name", "--commission", settings.commission_name.is_some() && resolved.members.is_none()),
     ];
     if let Some((option, other, _)) = requirements.into_iter().find(|(.., is_missing)| *is_missing) {
@@ -61,16 +69,16 @@ pub(crate) fn validate_option_combinations(resolved: &ResolvedElection) -> Resul
 /// Returns `true` if all the inputs and options can be applied to an existing election folder. Options about reading
 /// files are only allowed if files are being added, such as those of a runoff.
 pub(crate) fn can_amend_folder(
-    resolved @ ResolvedElection { settings, hints, files, levels, .. }: &ResolvedElection,
+    ResolvedElection { settings, hints, files, levels, decisions, .. }: &ResolvedElection,
 ) -> bool {
     let has_read_options = settings.has_file_options() || hints.second_date.is_some() || settings.profile.is_some();
-    (files.len() == 1 || resolved.adds_results())
+    files.iter().filter(|path| path.join(TOML).exists()).count() == 1
         && levels.lower_commissions.is_empty()
         && settings.choices == DraftChoices::default()
         && !hints.is_runoff
         && !(has_read_options
             && hints.second_round.is_empty()
-            && resolved.decisions.repeat_voting.is_empty()
+            && decisions.repeat_voting.is_empty()
             && files.len() == 1)
 }
 

@@ -126,6 +126,7 @@ pub(crate) enum InputKind {
     Commission,
     LowerCommissions,
     Lists,
+    Completed,
     /// A file that another input or an option refers to.
     Attachment,
 }

@@ -10,6 +10,7 @@
 mod amend;
 mod beginning;
 mod below;
+mod chamber;
 mod contradictions;
 mod counted;
 mod decided;
@@ -52,6 +53,7 @@ pub use self::amend::lapsed::lapse_warning;
 pub use self::amend::list_settings::with_settings_of;
 pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
 pub use self::below::load_options;
+pub use self::chamber::{Chamber, Deputy, Race};
 pub use self::contradictions::{contradiction, contradicts};
 pub use self::counted::Counted;
 pub use self::decided::{Decided, edition_named};

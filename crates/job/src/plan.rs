@@ -16,6 +16,7 @@ use crate::election_folder::TOML;
 use crate::request::Request;
 
 /// A drafted or amended election with its count.
+#[expect(clippy::struct_excessive_bools, reason = "each field is an independent fact")]
 pub struct Plan {
     /// The text of `election.toml`.
     pub toml: String,
@@ -34,6 +35,8 @@ pub struct Plan {
     pub(crate) lacks_second_date: bool,
     /// Whether the election was loaded from its folder, so that its files are already in place.
     pub(crate) is_stored: bool,
+    /// Whether files of votes were added to a stored election.
+    pub(crate) adds_votes: bool,
     /// The number of decimal places of the weights, if ballots are weighted.
     pub(crate) weight_decimals: Option<u8>,
     cache: Cache,
@@ -61,6 +64,7 @@ impl Plan {
             is_closed: None,
             lacks_second_date: false,
             is_stored: false,
+            adds_votes: false,
             weight_decimals: None,
             cache: Cache::default(),
             piped: None,

@@ -87,6 +87,8 @@ impl Election {
             part: settings.part.clone(),
             lower_commissions: paths(InputKind::LowerCommissions),
             lists: paths(InputKind::Lists).pop(),
+            completes: paths(InputKind::Completed).pop(),
+            is_by_election: settings.is_by_election,
         };
         let resolved = ResolvedElection {
             election: self,
@@ -135,6 +137,7 @@ impl ResolvedElection<'_> {
             || self.settings.quorum.is_some()
             || self.levels != Levels::default()
             || self.adds_results()
+            || (self.files.len() > 1 && self.files.iter().any(|path| path.join(TOML).exists()))
     }
 
     /// Returns `true` if the votes are signed results, which already specify what is elected and when.
@@ -143,7 +146,7 @@ impl ResolvedElection<'_> {
     }
 
     /// Returns `true` if the inputs are results plus exactly one other path, which may be an election folder.
-    pub(crate) fn adds_results(&self) -> bool {
+    fn adds_results(&self) -> bool {
         self.files.len() > 1 && self.files.iter().filter(|path| results_in(path).is_empty()).take(2).count() == 1
     }
 

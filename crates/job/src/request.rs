@@ -97,6 +97,8 @@ pub(crate) struct Decisions {
     pub rulings: Vec<String>,
     /// The codes of the blocking findings that the commission accepts.
     pub accepted: Vec<String>,
+    /// Whether late files replace the protocols of stations that are already counted.
+    pub replace: bool,
     /// The reason for accepting the findings.
     pub reason: Option<String>,
     pub day: Option<Date>,
@@ -130,6 +132,10 @@ pub(crate) struct Levels {
     pub lower_commissions: Vec<InputPath>,
     /// The table of the party lists' candidates.
     pub lists: Option<InputPath>,
+    /// The result whose seats this election fills.
+    pub completes: Option<InputPath>,
+    /// Whether those seats were filled and have become vacant.
+    pub is_by_election: bool,
 }
 
 impl Decisions {

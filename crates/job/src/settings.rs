@@ -40,6 +40,7 @@ pub(crate) struct Settings {
     pub quorum: Option<Threshold>,
     pub controls: Controls,
     pub is_provisional: bool,
+    pub is_by_election: bool,
     pub merge_small: bool,
     pub no_merge_small: bool,
     pub scanner: Scanner,
@@ -158,6 +159,7 @@ impl Settings {
             "reason" => decisions.reason = Some(value.non_empty()?),
             "decided-on" => decisions.day = Some(value.parse_day()?),
             "decided-by" => decisions.author = Some(value.non_empty()?),
+            "replace" => decisions.replace = value.parse_bool()?,
             "corrections" => self.named_files.push((InputKind::Corrections, owned)),
             "annul" => {
                 let place = text.split_once('=').and_then(|(area, place)| {
@@ -178,6 +180,8 @@ impl Settings {
             "part" => self.part = Some(Value { option, text: text.trim() }.non_empty()?),
             "lower-commissions" => self.named_files.push((InputKind::LowerCommissions, owned)),
             "lists" => self.named_files.push((InputKind::Lists, owned)),
+            "completes" => self.named_files.push((InputKind::Completed, owned)),
+            "by-election" => self.is_by_election = value.parse_bool()?,
             "law" => self.edition = Some(edition_named(text)?),
             "quorum" if text.trim_start_matches(['>', '=', ' ', '0']).starts_with('.') && !text.ends_with('%') => {
                 return Err(say!(

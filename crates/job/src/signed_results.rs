@@ -1,7 +1,32 @@
-//! Finds the results of lower commissions among the paths that the user names.
+//! Finds and reads the results among the paths that the user names.
 
-use saylau_ingest::import::files::is_clutter;
+use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_ingest::import::files::{expand, is_clutter};
+use saylau_record::reading;
+use saylau_record::record::Record;
 use saylau_sources::input::InputPath;
+
+use crate::Files;
+
+/// Reads the record of the result in `folder`, after verifying the result.
+pub(crate) fn verified_record(folder: &InputPath) -> Result<Record, Message> {
+    let name = folder.display().to_string();
+    if !is_result(folder) {
+        return Err(say!("{name} is not a result; name the folder that has its record.json"));
+    }
+    let read = |path: InputPath| {
+        let name = path.strip_prefix(&**folder).ok()?.to_string_lossy().replace('\\', "/");
+        Some((name, path.read().ok()?))
+    };
+    let files: Files = expand(std::slice::from_ref(folder)).unwrap_or_default().into_iter().filter_map(read).collect();
+    let record = reading::read(files.get("record.json").unwrap_or_default());
+    let record = record.map_err(|unread| say!("{}: {reason}", name, reason = unread.to_message()))?;
+    if crate::verify(&files).is_ok_and(|verification| verification.passed()) {
+        Ok(record)
+    } else {
+        Err(say!("{name} does not verify; `saylau verify` says why"))
+    }
+}
 
 /// Whether a path is the folder of a result.
 pub(crate) fn is_result(path: &InputPath) -> bool {

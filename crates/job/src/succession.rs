@@ -39,7 +39,7 @@ impl Succession {
         results.push(summary.record.clone());
         Self {
             replaces: Some(summary.record.clone()),
-            earlier: Earlier { results, outcomes: summary.outcomes.clone(), comparison: None },
+            earlier: Earlier { results, outcomes: summary.outcomes.clone(), ..Earlier::default() },
         }
     }
 }
@@ -68,17 +68,18 @@ fn load_results(mut folders: Vec<PathBuf>) -> Vec<FoundResult> {
 }
 
 /// Returns how the result of `loaded` relates to earlier results from `folder`, or `None` if `election.toml` needs no
-/// update.
+/// update. `adds_votes` says that files of votes are among the additions.
 pub(crate) fn find_for_folder(
     folder: &InputPath,
     loaded: &Loaded,
     has_additions: bool,
+    adds_votes: bool,
 ) -> Result<Option<Succession>, Error> {
     let corrections = loaded.corrections.as_deref().unwrap_or_default();
     let has_new_part = has_additions && has_new_part(folder, loaded)?;
     // Two results must not replace the same earlier result, as that would fork the history.
     let has_annulments = loaded.election.contests.iter().any(|contest| !contest.annulments.is_empty());
-    let extends_chain = has_annulments || (has_additions && (loaded.replaces.is_some() || has_new_part));
+    let extends_chain = has_annulments || (has_additions && (loaded.replaces.is_some() || has_new_part || adds_votes));
     if corrections.is_empty() && !extends_chain {
         return Ok(None);
     }
@@ -112,8 +113,10 @@ pub(crate) fn find_for_folder(
     let listed_results = || loaded.earlier.iter().flat_map(|earlier| &earlier.results).map(String::as_str);
     if only_adds_runoff(summary, loaded) {
         let results = listed_results().chain(loaded.replaces.as_deref().filter(|_| listed_results().next().is_none()));
-        let earlier = Earlier { results: results.map(str::to_owned).collect(), ..Earlier::default() };
-        return Ok(loaded.replaces.is_some().then_some(Succession { replaces: None, earlier }));
+        let (results, continues) = (results.map(str::to_owned).collect(), Some(summary.record.clone()));
+        let earlier = Earlier { results, continues, ..Earlier::default() };
+        let is_new = loaded.replaces.is_some() || loaded.earlier.as_ref() != Some(&earlier);
+        return Ok(is_new.then_some(Succession { replaces: None, earlier }));
     }
     let others = listed_results().chain(valid.iter().map(|(summary, _)| summary.record.as_str()));
     Ok((loaded.replaces.as_ref() != Some(&summary.record)).then(|| Succession::replacing(summary, others)))

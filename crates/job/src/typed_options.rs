@@ -102,6 +102,12 @@ impl Election {
         self.checked(claimed)
     }
 
+    /// Lets late files of a [stored](Self::stored) election replace the protocols of stations that are already counted.
+    /// Each figure that differs is recorded as a correction, with this reason, author and date.
+    pub fn replace_protocols(self, reason: &str, author: &str, date: jiff::civil::Date) -> Self {
+        self.option("replace", true).option("reason", reason).option("decided-by", author).option("decided-on", date)
+    }
+
     /// Enables or disables strict mode, which forbids guessing. In strict mode, every column must have a documented
     /// header and the ballot paper must be set.
     pub fn strict(mut self, is_strict: bool) -> Self {

@@ -67,7 +67,7 @@ impl ResolvedElection<'_> {
         let more = if unread.len() > MAX_NAMES { ", …" } else { "" };
         let (folder, names) = (folder.display(), unread[..unread.len().min(MAX_NAMES)].join(", ") + more);
         Err(say!(
-            "{folder} contains votes that election.toml does not count: {names}; add each file to `files` of a [[source]], or pass a runoff with --second-round; if a file must not count, move it out of the folder or write `ignore = [\"{first}\"]` at the top of election.toml",
+            "{folder} contains votes that election.toml does not count: {names}; name them after the folder to add them, or pass a runoff with --second-round; if a file must not count, move it out of the folder or write `ignore = [\"{first}\"]` at the top of election.toml",
             first = &unread[0]
         )
         .into())

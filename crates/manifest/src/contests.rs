@@ -147,6 +147,7 @@ fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFor
         }
         Kind::MajilisConstituency => ContestKind::MajilisConstituency,
         Kind::Senate => ContestKind::Senate,
+        Kind::Akim => ContestKind::Akim,
         Kind::Maslikhat => maslikhat(format, None),
         Kind::MaslikhatList => maslikhat(format, Some(FilledBy::Lists)),
         Kind::MaslikhatConstituency => maslikhat(format, Some(FilledBy::Constituencies)),
@@ -241,7 +242,7 @@ fn where_from(file: &ElectionFile, format: &ContestFormat) -> Result<Constituenc
         }
         (Some(_), None) => Ok(Constituencies::Listed),
         (None, Some(_)) => Ok(Constituencies::AsFound),
-        (None, None) if of_nation || *format.kind.get_ref() == Kind::Custom => Ok(Constituencies::Nation),
+        (None, None) if of_nation || matches!(format.kind.get_ref(), Kind::Custom | Kind::Akim) => Ok(Constituencies::Nation),
         (None, None) => Err(file
             .complain(format.kind.span(), say!("this kind of contest is held in constituencies, and none is listed"))
             .help(say!("if all stations are of one constituency, write `constituency = [{ id = \"1\" }]` here; else `constituencies = \"as-found\"`, or a table `[[contest.constituency]]` for each"))),

@@ -14,5 +14,6 @@ pub fn earlier_toml(earlier: &Earlier) -> String {
         let (totals, protocols) = (list("totals", totals), list("protocols", protocols));
         format!("\n[earlier.comparison]\ncorrections = {corrections}\n{totals}{protocols}")
     });
-    format!("\n[earlier]\n{}{outcomes}{}", list("results", &earlier.results), comparison.unwrap_or_default())
+    let continues = earlier.continues.as_ref().map_or_default(|record| format!("continues = \"{record}\"\n"));
+    format!("\n[earlier]\n{continues}{}{outcomes}{}", list("results", &earlier.results), comparison.unwrap_or_default())
 }

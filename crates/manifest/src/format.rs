@@ -86,6 +86,7 @@ pub struct ElectionFormat {
     pub replaces: Option<Spanned<String>>,
     pub earlier: Option<saylau_tally::replacement::Earlier>,
     pub previous: Option<Spanned<String>>,
+    pub completes: Option<CompletesFormat>,
 }
 
 impl ElectionFormat {
@@ -127,6 +128,7 @@ impl ElectionFormat {
             replaces: None,
             earlier: None,
             previous: None,
+            completes: None,
         }
     }
 }
@@ -192,6 +194,15 @@ pub struct CorrectionsFormat {
     pub file: Spanned<String>,
     #[serde(default, skip_serializing_if = "crate::values::is_default")]
     pub settle_totals: bool,
+}
+
+/// The result whose seats this election fills.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CompletesFormat {
+    pub record: Spanned<String>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub by_election: bool,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]

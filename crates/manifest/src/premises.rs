@@ -38,6 +38,8 @@ pub struct Premises {
     pub parts: Vec<PartSettings>,
     /// The results that came before this one.
     pub earlier: Option<Earlier>,
+    /// The result whose seats this election fills.
+    pub completes: Option<crate::format::CompletesFormat>,
     /// The candidates of the party lists.
     pub lists: Vec<Spanned<PartyList>>,
     /// The annulments, in the order of the file.
@@ -141,6 +143,7 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
     Ok(Premises {
         flags: ElectionFlags::of(revision::read(file, format.revision.as_ref(), ElectionFlags::LATEST)?),
         earlier: format.earlier.clone(),
+        completes: format.completes.clone(),
         names_voters: format.names_voters,
         ignore: format.ignore.clone(),
         confirmed: format.confirmed.clone(),

@@ -14,6 +14,7 @@ use saylau_tally::parts::Parts;
 use saylau_tally::replacement::Earlier;
 use saylau_tally::secrecy::{Merging, Policy};
 
+use crate::completion::Completed;
 use crate::previous::Previous;
 use crate::record::Edition;
 
@@ -61,6 +62,8 @@ pub struct Certification<'a> {
     pub replaces: Option<&'a str>,
     /// The result of an earlier election, if `election.toml` names one.
     pub previous: Option<&'a Previous>,
+    /// The result whose seats this election fills, if `election.toml` names one.
+    pub completes: Option<Completed>,
     /// Whether the result is provisional rather than certified.
     pub provisional: bool,
     /// The program and its version, such as `saylau 0.2.0`.

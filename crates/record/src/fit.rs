@@ -95,6 +95,8 @@ const CONTAINERS: [&str; 8] = ["gzip", "zstd", "zip", "xlsx", "xlsb", "xls", "od
 fn validate_digests(record: &Record) -> Option<Difference> {
     let is_secret = record.secrecy.withholds_inputs();
     let replaces = record.replaces.iter().map(|digest| ("replaces", digest));
+    let replaces = replaces.chain(record.continues().map(|digest| ("earlier.continues", digest)));
+    let replaces = replaces.chain(record.completes.iter().map(|completed| ("completes.sha256", &completed.sha256)));
     let previous = record.previous.iter().map(|previous| ("previous.sha256", &previous.sha256));
     let roots = record.roots.iter().map(|root| ("roots", &root.sha256));
     if let Some((at, digest)) = replaces.chain(previous).chain(roots).find(|(_, digest)| !is_digest(digest)) {

@@ -28,6 +28,7 @@ pub mod canonical;
 pub mod cell;
 pub mod certification;
 mod closeness;
+pub mod completion;
 pub mod corrections;
 mod deputies;
 pub mod difference;

@@ -22,6 +22,7 @@ use saylau_tally::parts::Parts;
 use saylau_tally::replacement::Earlier;
 use saylau_tally::text::Id;
 
+use crate::completion::Completed;
 use crate::corrections::Corrections;
 use crate::difference::Difference;
 use crate::error::Error;
@@ -110,6 +111,9 @@ pub struct Record {
     /// The result of an earlier election, if `election.toml` names one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub previous: Option<Previous>,
+    /// The result whose seats this election fills, if it is a repeat election or a by-election.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub completes: Option<Completed>,
     /// The corrections to individual figures, if `election.toml` names a corrections file.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub corrections: Option<Corrections>,

@@ -44,6 +44,11 @@ impl Record {
         self.earlier.iter().flat_map(|earlier| &earlier.results).chain(&self.replaces).map(String::as_str)
     }
 
+    /// Returns the digest of the result to which this one adds a runoff.
+    pub fn continues(&self) -> Option<&String> {
+        self.earlier.as_ref()?.continues.as_ref()
+    }
+
     /// Returns the comparison with the figures of the replaced result, if they were compared.
     pub fn comparison(&self) -> Option<&Comparison> {
         self.earlier.as_ref()?.comparison.as_ref()

@@ -40,6 +40,7 @@ pub fn certification<'a>(
         secrecy: loaded.secrecy.clone(),
         replaces: loaded.replaces.as_deref(),
         previous,
+        completes: None,
         provisional,
         program: PROGRAM.to_owned(),
     })

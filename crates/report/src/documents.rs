@@ -204,6 +204,7 @@ impl Documents {
             commission: certification.commission.cloned(),
             replaces: certification.replaces.map(str::to_owned),
             previous: certification.previous.cloned(),
+            completes: certification.completes.clone(),
             corrections,
             sources,
             mappings: certification.mappings.to_vec(),

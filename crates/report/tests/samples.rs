@@ -60,6 +60,7 @@ impl Sample {
             },
             replaces: None,
             previous: None,
+            completes: None,
             set_aside: &self.set_aside,
             sources: &self.sources,
             mappings: &self.mappings,

@@ -214,6 +214,8 @@ pub enum ContestKind {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         by: Option<FilledBy>,
     },
+    /// The akim of a district, town or village (Law on Elections, Art. 113-10).
+    Akim,
     /// One question of a republican referendum (Art. 91).
     Referendum {
         /// Whether the question amends the Constitution, which has stricter requirements since 2008. `None` if

@@ -32,6 +32,8 @@ pub enum Kind {
     Custom,
     /// All elected seats of the Majilis, under the law in force on the day of voting.
     Majilis,
+    /// The akim of a district, town or village.
+    Akim,
 }
 
 impl Kind {
@@ -44,6 +46,7 @@ impl Kind {
         Self::MajilisConstituency,
         Self::Senate,
         Self::Maslikhat,
+        Self::Akim,
         Self::Referendum,
         Self::Custom,
     ];
@@ -76,6 +79,7 @@ impl Kind {
             Self::MaslikhatList => "maslikhat-list",
             Self::MaslikhatConstituency => "maslikhat-constituency",
             Self::MaslikhatByElection => "maslikhat-by-election",
+            Self::Akim => "akim",
             Self::Referendum => "referendum",
             Self::Custom => "custom",
         }

@@ -17,6 +17,9 @@ use crate::text::Id;
 pub struct Earlier {
     /// The SHA-256 digests of their records, oldest first.
     pub results: Vec<String>,
+    /// The SHA-256 digest of the record to which this result adds a runoff. That result stands.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub continues: Option<String>,
     /// The outcomes of the last of them, if they are known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub outcomes: Option<Vec<ChangedOutcome>>,

@@ -4,6 +4,7 @@
 // A failed unwrap is an ordinary test failure.
 #![allow(clippy::unwrap_used)]
 
+mod akims;
 mod assertions;
 mod bases;
 mod basic_types;

@@ -75,6 +75,7 @@ fn contest(out: &mut String, contest: &Contest, kurultai: bool) {
         ContestKind::MajilisList => "majilis-list",
         ContestKind::MajilisConstituency => "majilis-constituency",
         ContestKind::Senate => "senate",
+        ContestKind::Akim => "akim",
         ContestKind::Maslikhat { by: None, .. } => "maslikhat",
         ContestKind::Maslikhat { by: Some(FilledBy::Lists), .. } => "maslikhat-list",
         ContestKind::Maslikhat { by: Some(FilledBy::Constituencies), .. } => "maslikhat-constituency",
@@ -117,7 +118,11 @@ pub(super) fn is_nation(contest: &Contest, constituency: &Constituency) -> bool 
     constituency.id == Id::nation()
         && matches!(
             contest.kind,
-            ContestKind::President | ContestKind::MajilisList | ContestKind::Referendum { .. } | ContestKind::Custom(_)
+            ContestKind::President
+                | ContestKind::Akim
+                | ContestKind::MajilisList
+                | ContestKind::Referendum { .. }
+                | ContestKind::Custom(_)
         )
 }
 

@@ -30,6 +30,7 @@ pub(super) fn table(folder: &Path, toml: &str, evening: &Evening) -> Option<Earl
         protocols: new_protocols(evening, definition, &rows),
     };
     Some(Earlier {
+        continues: None,
         results: evening.records().to_vec(),
         outcomes: record.as_ref().map(replaced::outcomes),
         comparison: Some(comparison),

@@ -30,6 +30,7 @@ impl Import {
             ContestKind::MajilisList => (Kind::MajilisList, None),
             ContestKind::MajilisConstituency => (Kind::MajilisConstituency, None),
             ContestKind::Senate => (Kind::Senate, None),
+            ContestKind::Akim => (Kind::Akim, None),
             ContestKind::Referendum { announced_regions: None, .. } => (Kind::Referendum, None),
             ContestKind::Referendum { .. } | ContestKind::Maslikhat { .. } => return Err(unsupported()),
             ContestKind::Custom(rule) => (Kind::Custom, Some(rule)),

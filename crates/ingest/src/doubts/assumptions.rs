@@ -95,7 +95,7 @@ pub(crate) fn notice(sentence: &Message) -> Finding {
 fn unavailable_law(contest: &Contest, scope: &Scope) -> Option<Finding> {
     let edition = scope.edition().filter(|edition| !edition.knows_law_on_elections())?;
     match contest.kind {
-        ContestKind::Custom(_) | ContestKind::Referendum { .. } => None,
+        ContestKind::Custom(_) | ContestKind::Referendum { .. } | ContestKind::Akim => None,
         ContestKind::Maslikhat { .. } => {
             let article = Value::Text(edition.maslikhat_seats().at.article.to_string());
             Some(Finding::new(Code::RuleNotAvailable, Severity::Warning).with("article", article))

@@ -204,11 +204,14 @@ fn check_constituency_count(scope: &Scope, contest: usize, election: &Election) 
     })
 }
 
-/// Blocks first rounds with a single candidate. The law postpones such an election (Law on Elections, Art. 61, 76, 93),
+/// Blocks first rounds with a single candidate. The law postpones such an election (Law on Elections, Art. 61, 76, 93, 113-7),
 /// so nobody may be declared elected before the commission has reviewed it.
 fn check_sole_candidates(scope: &Scope, contest: usize, election: &Election) -> Vec<Finding> {
     let Contest { id, kind, round, constituencies, .. } = &election.contests[contest];
-    let is_permitted = !matches!(kind, ContestKind::President | ContestKind::MajilisConstituency | ContestKind::Senate);
+    let is_permitted = !matches!(
+        kind,
+        ContestKind::Akim | ContestKind::President | ContestKind::MajilisConstituency | ContestKind::Senate
+    );
     if is_permitted || *round != Round::First {
         return Vec::new();
     }

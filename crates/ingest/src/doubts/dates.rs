@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use jiff::ToSpan;
 use jiff::civil::Date;
 use saylau_i18n::message::say;
 use saylau_manifest::Settings;
@@ -42,14 +43,17 @@ pub(crate) fn findings(settings: &Settings, corrections: &[Correction]) -> Vec<F
 }
 
 fn check_runoff_deadline(runoff: &Contest, first: Date, day: Date) -> Option<Finding> {
-    let matter = match runoff.kind {
-        ContestKind::President => Matter::PresidentRepeatVoting,
-        ContestKind::MajilisConstituency => Matter::MajilisRepeatVoting,
-        ContestKind::Senate => Matter::SenateRepeatVoting,
+    let term = |matter| {
+        let term = answer(matter, &Facts::of([(Fact::VotingDay, first)])).ok()?;
+        Some((term.allowed?.last_day()?, term.citation.article.to_string()))
+    };
+    let (last, article) = match runoff.kind {
+        ContestKind::President => term(Matter::PresidentRepeatVoting)?,
+        ContestKind::MajilisConstituency => term(Matter::MajilisRepeatVoting)?,
+        ContestKind::Senate => term(Matter::SenateRepeatVoting)?,
+        ContestKind::Akim => (first.checked_add(1.month()).ok()?, "113-9".to_owned()),
         _ => return None,
     };
-    let term = answer(matter, &Facts::of([(Fact::VotingDay, first)])).ok()?;
-    let (last, article) = (term.allowed?.last_day()?, term.citation.article.to_string());
     let warning = say!("The runoff is dated {day}, and its term ended on {last} (Law on Elections, Art. {article}).");
     (day > last).then(|| notice(&warning).about(&runoff.id))
 }

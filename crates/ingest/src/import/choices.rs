@@ -145,6 +145,7 @@ pub fn title_of(kind: Kind) -> Option<Message> {
         Kind::MajilisConstituency => say!("Election of the Majilis in constituencies"),
         Kind::KurultaiList => say!("Election of the Kurultai"),
         Kind::Senate => say!("Election of the Senate"),
+        Kind::Akim => say!("Election of the akim"),
         Kind::Maslikhat | Kind::MaslikhatList | Kind::MaslikhatConstituency | Kind::MaslikhatByElection => {
             say!("Election of the maslikhat")
         }

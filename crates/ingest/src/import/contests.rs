@@ -393,10 +393,12 @@ fn by_title<'t>(parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) -> V
 /// Sorts parts into the vote in constituencies and the vote for party lists.
 fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &mut Asker) -> Vec<Contest<'t>> {
     let has_constituencies = request.paper.iter().any(|line| line.constituency.is_some());
+    let known: FxHashMap<String, _> = request.known.iter().map(|line| (key(&line.name), line)).collect();
     let shown: Vec<Option<bool>> = parts
         .iter()
         .map(|part| {
             let line = part.contenders().find_map(|name| paper.line(name)).filter(|_| has_constituencies);
+            let line = line.or_else(|| part.contenders().find_map(|name| known.get(&key(name)).copied()));
             let (says_lists, says_people) = (words::has(&part.title, "lists"), words::has(&part.title, "people"));
             match () {
                 () if line.is_some() => line.map(|line| line.constituency.is_none()),

@@ -31,6 +31,8 @@ pub struct Request<'a> {
     pub reading: &'a ReadOptions,
     /// The ballot paper; empty if it was not given.
     pub paper: &'a [Candidate],
+    /// The lines of the election that `files` are added to. They tell lists from candidates, and close no ballot paper.
+    pub known: &'a [Candidate],
     /// Whether `files` are a runoff and `paper` is that of its first round, so that only the names with votes stand.
     pub is_paper_of_first_round: bool,
     /// Everyone who may vote, each as [`saylau_sources::form::voter`] spells them.
@@ -61,6 +63,7 @@ impl<'a> Request<'a> {
             choices,
             reading,
             paper: &[],
+            known: &[],
             is_paper_of_first_round: false,
             roll: None,
             others: &[],

@@ -1,5 +1,7 @@
 //! Adds a table of `--corrections`, as an office saves it, to the election's own table, which only ever grows.
 
+use std::path::Path;
+
 use crate::history::in_memory_file;
 use crate::names::{match_key, quoted_names};
 use crate::side_tables::SideTable;
@@ -61,9 +63,7 @@ impl Editor<'_> {
         let Some(path) = &self.request.decisions.corrections else { return Ok(()) };
         let list = SideTable::read(path, self.request)?.without_signatures();
         let mut new = rows(&list, &self.loaded()?.election)?;
-        let named =
-            self.text_mut()?.root().get("corrections").and_then(|table| table.get("file")?.as_str()).map(str::to_owned);
-        let name = named.unwrap_or_else(|| self.free_name(&path.with_extension("csv")));
+        let name = self.corrections_name(&path.with_extension("csv"))?;
         let made = self.corrections_in(&name)?;
         for made in &made {
             if let Some(at) = new.iter().position(|row| row.repeats(made)) {
@@ -74,11 +74,8 @@ impl Editor<'_> {
             return Ok(());
         }
         ensure_contests(&list, &new, &self.loaded.election)?;
-        self.plan.files.retain(|(_, other)| *other != name);
-        self.plan.files.push(in_memory_file(&name, table(&made.iter().chain(&new).collect::<Vec<_>>())));
         let has_wrong_total = self.has_wrong_total();
-        let own =
-            self.text_mut()?.root().entry("corrections").or_insert(Item::Table(Table::from_iter([("file", &name)])));
+        let own = self.put_corrections(&name, &made.iter().chain(&new).collect::<Vec<_>>())?;
         if has_wrong_total {
             own["settle_totals"] = toml_edit::value(true);
         }
@@ -93,6 +90,30 @@ impl Editor<'_> {
             tables(self.text_mut()?.root(), "assumption").retain(|table| !is_about_wrong_total(table));
         }
         Ok(())
+    }
+
+    /// Appends rows to the election's table of corrections. Their cells are in the order of its columns.
+    pub(super) fn add_corrections(&mut self, rows: Vec<[String; 9]>) -> Result<(), ImportError> {
+        if rows.is_empty() {
+            return Ok(());
+        }
+        let name = self.corrections_name(Path::new("corrections.csv"))?;
+        let mut all = self.corrections_in(&name)?;
+        all.extend(rows.into_iter().map(|cells| Row { cells, at: 0 }));
+        self.put_corrections(&name, &all.iter().collect::<Vec<_>>()).map(drop)
+    }
+
+    /// Returns the name of the election's table of corrections, or a free name like that of `path`.
+    fn corrections_name(&mut self, path: &Path) -> Result<String, ImportError> {
+        let named = self.text_mut()?.root().get("corrections").and_then(|table| table.get("file")?.as_str());
+        Ok(named.map(str::to_owned).unwrap_or_else(|| self.free_name(path)))
+    }
+
+    /// Replaces the election's table of corrections, and returns the `[corrections]` that names it.
+    fn put_corrections(&mut self, name: &str, rows: &[&Row]) -> Result<&mut Item, ImportError> {
+        self.plan.files.retain(|(_, other)| other != name);
+        self.plan.files.push(in_memory_file(name, table(rows)));
+        Ok(self.text_mut()?.root().entry("corrections").or_insert(Item::Table(Table::from_iter([("file", name)]))))
     }
 
     fn has_wrong_total(&self) -> bool {

@@ -1,4 +1,4 @@
-//! Merges a separately imported runoff into an election.
+//! Merges a separately imported files into an election.
 
 use saylau_ingest::import::ImportError;
 use saylau_tally::text::Id;

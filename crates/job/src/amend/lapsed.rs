@@ -58,8 +58,9 @@ fn notice(text: &Message) -> String {
 impl Editor<'_> {
     /// Without corrections or new results, a decision that answers nothing is a mistake, and stays to be refused.
     pub(super) fn end_lapsed_decisions(&mut self) -> Result<(), ImportError> {
-        let is_corrected =
-            self.request.decisions.changes_figures() || (self.plan.is_stored && self.request.paths.len() > 1);
+        let is_corrected = self.request.decisions.changes_figures()
+            || self.plan.adds_votes
+            || (self.plan.is_stored && self.request.paths.len() > 1);
         let Some(edition) = self.edition().filter(|_| is_corrected) else {
             return Ok(());
         };

@@ -6,11 +6,13 @@
 
 mod annulments;
 mod candidates;
+mod completes;
 mod controls;
 mod corrections;
 mod decisions;
 mod joined;
 pub(crate) mod lapsed;
+mod late;
 pub(crate) mod list_settings;
 mod lists;
 pub(crate) mod lower_commissions;
@@ -68,6 +70,7 @@ impl<'r> Editor<'r> {
         editor.enter_confirmations()?;
         editor.enter_commission()?;
         editor.enter_results()?;
+        editor.enter_late_files()?;
         editor.enter_amendment()?;
         let left = editor.enter_candidates()?;
         editor.enter_others(false)?;
@@ -77,6 +80,7 @@ impl<'r> Editor<'r> {
         editor.enter_others(true)?;
         editor.enter_part()?;
         editor.enter_lists()?;
+        editor.enter_completed()?;
         editor.enter_corrections()?;
         editor.enter_voters()?;
         editor.enter_annulments()?;

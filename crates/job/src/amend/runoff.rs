@@ -10,6 +10,7 @@ use saylau_tally::{Kind, Rule};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
+use jiff::civil::Date;
 use saylau_i18n::message::{Message, ToMessage, say};
 use saylau_sources::nearest::nearest;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
@@ -19,6 +20,7 @@ use saylau_tally::text::{Id, Language};
 use toml_edit::{Array, Item, Table, value};
 
 use super::candidates::name;
+use super::late::Addition;
 use super::text::{self, ElectionText, day, inner, is_of_totals, number, tables, text_of};
 use super::withdrawals::withdrawn_option;
 use super::{Editor, has_gaps, is_second};
@@ -32,6 +34,7 @@ pub(super) fn kind_of_runoff(contest: &Contest) -> Option<(Kind, Option<Rule>)> 
     Some(match contest.kind {
         ContestKind::President => (Kind::President, None),
         ContestKind::Senate => (Kind::Senate, None),
+        ContestKind::Akim => (Kind::Akim, None),
         ContestKind::MajilisConstituency => (Kind::MajilisConstituency, None),
         ContestKind::Maslikhat { .. } if !has_lists => (Kind::MajilisConstituency, None),
         ContestKind::Custom(CustomRule::Majority { .. }) => (Kind::Custom, Some(Rule::Majority)),
@@ -73,22 +76,27 @@ impl Editor<'_> {
         Ok(())
     }
 
-    /// Applies `--second-round` to a stored election, unless it has identical files already.
+    /// Applies `--second-round` to a stored election, leaving out the files that it has already.
     pub(super) fn enter_later_runoff(&mut self) -> Result<(), ImportError> {
         let request = self.request;
         if !self.plan.is_stored || request.hints.second_round.is_empty() || self.plan.has_lower_commissions() {
             return Ok(());
         }
-        let (contests, paths) = (self.contests()?, request.without_side_tables(request.hints.second_round.clone())?);
-        let is_counted = |digest: String| self.loaded.sources.iter().any(|source| source.sha256 == digest);
-        if contests.iter().any(is_second)
-            && files::expand(&paths)?.iter().all(|path| path.sha256().is_ok_and(is_counted))
-        {
-            return Ok(());
+        let contests = self.contests()?;
+        let mut paths = request.without_side_tables(request.hints.second_round.clone())?;
+        if contests.iter().any(is_second) {
+            let is_counted = |digest: String| self.loaded.sources.iter().any(|source| source.sha256 == digest);
+            paths = files::expand(&paths)?;
+            paths.retain(|path| !path.sha256().is_ok_and(is_counted));
+            if paths.is_empty() {
+                return Ok(());
+            }
         }
         let (kind, rule) =
             contests.iter().find_map(kind_of_runoff).ok_or_else(|| refused("--second-round", no_runoff()))?;
-        let date = request.hints.second_date.or(Some(self.loaded.election.date));
+        let begun = contests.iter().rfind(|contest| is_second(contest));
+        let date = request.hints.second_date.or(begun.and_then(|begun| self.day_of(&begun.id)));
+        let date = date.or(Some(self.loaded.election.date));
         let choices = DraftChoices { kind, rule, date, seats: None, ..request.choices.clone() };
         let paper = if request.hints.candidates.is_some() { request.paper()? } else { first_round_paper(&contests) };
         let of_runoff = import::Request {
@@ -116,8 +124,12 @@ impl Editor<'_> {
         let firsts: Vec<&Contest> =
             contests.iter().filter(|contest| !is_second(contest) && kind_of_runoff(contest).is_some()).collect();
         if firsts.is_empty() {
-            return Err(held_already(&Id::nation()));
+            let runoffs: Vec<Contest> = contests.iter().filter(|contest| is_second(contest)).cloned().collect();
+            let mut addition = Addition::new(second, text, loaded);
+            let pairs = self.match_contests(&mut addition, &runoffs)?;
+            return self.continue_runoffs(addition, &pairs);
         }
+        let mut begun = Vec::new();
         for contest in &loaded.election.contests {
             let first = first_round_of(contest, &firsts, loaded.election.contests.len()).ok_or_else(|| {
                 let why = say!(
@@ -127,8 +139,14 @@ impl Editor<'_> {
             })?;
             let id = numbered(&format!("{}-2", first.id), |id| contests.iter().all(|other| other.id.as_str() != id));
             let places = text.adopt_first_round_ids(contest, first, &file, has_gaps(&loaded))?;
-            if let Some(place) = places.iter().find(|place| runoff_in(&contests, &first.id, place).is_some()) {
-                return Err(held_already(place));
+            let runoffs = contests.iter().filter(|other| other.first_round() == Some(&first.id));
+            let mut runoffs = runoffs.filter(|other| places.iter().any(|place| other.constituency(place).is_some()));
+            if let Some(runoff) = runoffs.next() {
+                if runoffs.next().is_some() {
+                    return Err(mixed_runoffs());
+                }
+                begun.push((contest.id.clone(), runoff.id.clone()));
+                continue;
             }
             let title = self.title_rounds(first, &contests)?;
             let of_first = self.text_mut()?.contest(&first.id).clone();
@@ -145,13 +163,36 @@ impl Editor<'_> {
             text.rename_contest(&contest.id, &id);
             self.text_mut()?.extend_register(&first.id, &id);
         }
+        if begun.len() == loaded.counts.len() {
+            let loaded = second.count_by(&text.to_string(), self.request)?;
+            return self.continue_runoffs(Addition::new(second, text, loaded), &begun);
+        }
+        if !begun.is_empty() {
+            return Err(mixed_runoffs());
+        }
         // Each contest now has a source for its own rows, which would pass over those of no contest.
         if loaded.set_aside.is_empty() {
             tables(text.root(), "source").retain(|source| !is_of_totals(source) || source.contains_key("contest"));
         }
         self.plan.lacks_second_date = self.request.hints.second_date.is_none();
-        let folder = self.make_room_for(&second);
+        self.plan.adds_votes = true;
+        let folder = self.make_room_for(&second, FOLDER);
         self.join(second, text, &folder)
+    }
+
+    /// Adds late files to runoffs that have begun. Each of `pairs` is a contest of the files and its runoff.
+    fn continue_runoffs(&mut self, addition: Addition, pairs: &[(Id, Id)]) -> Result<(), ImportError> {
+        let mut days = pairs.iter().filter_map(|(_, runoff)| self.day_of(runoff).zip(self.request.hints.second_date));
+        if let Some((held, _)) = days.find(|(held, given)| held != given) {
+            return Err(refused("--second-date", say!("this runoff was held on {held}; leave the option out")));
+        }
+        self.add_votes(addition, pairs, FOLDER)
+    }
+
+    /// Returns the day of a runoff, if `election.toml` states it.
+    fn day_of(&self, runoff: &Id) -> Option<Date> {
+        let mut text = ElectionText::parse(&self.plan.toml).ok()?;
+        text.contest(runoff).get("date")?.as_datetime()?.to_string().parse().ok()
     }
 
     /// Adds a runoff without files for each constituency where withdrawals leave one candidate, whom the law elects.
@@ -211,14 +252,15 @@ impl Editor<'_> {
         Ok(round_title(first, &say!("Second round"), contests.len()))
     }
 
-    /// Chooses a subfolder for the files of a runoff: a new one, or one with the copies that an interrupted run left.
-    fn make_room_for(&mut self, second: &Plan) -> String {
+    /// Chooses a subfolder named after `folder` for added files: a new one, or one with the copies that an interrupted
+    /// run left.
+    pub(super) fn make_room_for(&mut self, second: &Plan, folder: &str) -> String {
         let files = &mut self.plan.files;
         let is_left = |path: &InputPath, name: &Path| {
             let same = second.files.iter().find(|(_, other)| name == Path::new(other));
             same.is_some_and(|(same, _)| same.sha256().ok() == path.sha256().ok())
         };
-        let folder = numbered(FOLDER, |folder| {
+        let folder = numbered(folder, |folder| {
             files
                 .iter()
                 .all(|(path, name)| Path::new(name).strip_prefix(folder).ok().is_none_or(|name| is_left(path, name)))
@@ -319,17 +361,11 @@ pub(super) fn numbered(name: &str, is_free: impl Fn(&str) -> bool) -> String {
     [name.to_owned()].into_iter().chain(later).find(|name| is_free(name)).unwrap_or_default()
 }
 
-fn held_already(place: &Id) -> ImportError {
-    let why = if *place == Id::nation() {
-        say!(
-            "the election has its second round already; to change a figure, correct it with --corrections FILE, or replace its file in the election's folder"
-        )
-    } else {
-        say!(
-            "constituency “{place}” has its second round already; give only the runoffs that are new, and correct a figure with --corrections FILE"
-        )
-    };
-    refused("--second-round", why)
+fn mixed_runoffs() -> ImportError {
+    refused(
+        "--second-round",
+        say!("these files belong to runoffs that were added separately; add them one runoff at a time"),
+    )
 }
 
 fn no_runoff() -> Message {
@@ -481,11 +517,11 @@ fn first_round_constituency<'f>(paper: &Constituency, first: &'f Contest, alone:
     }
 }
 
-/// The question about a name in the runoff that did not stand in the first round.
-fn unknown_candidate(written: &str, earlier: &Constituency, file: &str) -> ImportError {
-    let names = || earlier.options.iter().map(name);
+/// The answers to a question about a name that `paper` lacks.
+pub(super) fn name_answers(written: &str, paper: &Constituency) -> [Answer; 2] {
+    let names = || paper.options.iter().map(name);
     let meant = names().find(|other| words::are_alike(written, other)).or_else(|| nearest(written, names()));
-    let ways = [
+    [
         match meant {
             Some(meant) => Answer::new([Argument::same(written, meant)], say!("another spelling of this name")),
             None => Answer::new(
@@ -494,14 +530,18 @@ fn unknown_candidate(written: &str, earlier: &Constituency, file: &str) -> Impor
             ),
         },
         Answer::new([Argument::new("invalid", written)], say!("a spoilt ballot")),
-    ];
-    let question =
-        say!("What is “{written}”? It did not stand in the first round, which has {}.", quoted_names(names()));
-    ask(Check::ChoiceUnknown, file.to_owned(), question, ways)
+    ]
+}
+
+/// The question about a name in the runoff that did not stand in the first round.
+fn unknown_candidate(written: &str, earlier: &Constituency, file: &str) -> ImportError {
+    let names = quoted_names(earlier.options.iter().map(name));
+    let question = say!("What is “{written}”? It did not stand in the first round, which has {}.", names);
+    ask(Check::ChoiceUnknown, file.to_owned(), question, name_answers(written, earlier))
 }
 
 /// Rewrites the option ids in a `[[source]]` table. `ids` maps old ids to new ones.
-fn rename_options(source: &mut Table, ids: &BTreeMap<String, String>) {
+pub(super) fn rename_options(source: &mut Table, ids: &BTreeMap<String, String>) {
     let mut in_cells: BTreeSet<&String> = ids.keys().collect();
     for key in ["figures", "options"] {
         let Some(columns) = inner(source, key) else { continue };

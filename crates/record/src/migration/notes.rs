@@ -162,6 +162,7 @@ fn acceptance(note: &Finding) -> Option<PartAcceptance> {
 
 fn earlier(note: &Finding, findings: &FindingsRecord) -> Option<Earlier> {
     Some(Earlier {
+        continues: None,
         results: note.text("records")?.split_whitespace().map(str::to_owned).collect(),
         outcomes: note.number("compared").map(|_| all(findings, "replaced-outcome", outcome)),
         comparison: note.number("corrections").map(|corrections| Comparison {

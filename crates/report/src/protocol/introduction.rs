@@ -100,6 +100,7 @@ impl ContestPart<'_> {
             ContestKind::MajilisList if Edition::has_kurultai(self.record.edition.in_force_from) => "office-kurultai",
             ContestKind::MajilisList | ContestKind::MajilisConstituency => "office-majilis",
             ContestKind::Senate => "office-senate",
+            ContestKind::Akim => "office-akim",
             ContestKind::Maslikhat { .. } => "office-maslikhat",
             ContestKind::Referendum { .. } | ContestKind::Custom(_) => return None,
         })

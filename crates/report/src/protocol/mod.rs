@@ -97,6 +97,7 @@ fn status_section(record: &Record, signatures: &Signatures, words: &Words) -> Se
     blocks.extend(
         notices::lines(record, words).into_iter().chain(lower_commissions::lines(record, words)).map(Block::text),
     );
+    blocks.extend(crate::view::completion::line(record, words).map(Block::text));
     if let Some(former) = &record.replaces {
         blocks.extend([Block::strong(words.plain("protocol-replaces")), Block::text(former)]);
     }

@@ -9,13 +9,18 @@ use saylau_tally::text::{Id, Language};
 
 use crate::findings_csv;
 use crate::terminal::messages::{FindingMessage, message};
-use crate::view::titles;
+use crate::view::{outstanding, titles};
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words};
 use saylau_record::certification::Certification;
 
 /// The number of findings printed in full. The rest are counted by code.
 const MAX_LISTED: usize = 20;
+
+/// The findings about places that have not reported. A sentence sums them up, so only [`MAX_OUTSTANDING`] of each code
+/// are printed.
+const OUTSTANDING: [Code; 3] = [Code::StationMissing, Code::RunoffLacksStation, Code::ConstituencyWithoutStations];
+const MAX_OUTSTANDING: usize = 3;
 
 /// Divides the findings to print among the codes, so that a code with thousands of findings cannot crowd out the
 /// others.
@@ -84,6 +89,12 @@ impl Refusal<'_> {
         let (mut text, words) = (String::new(), &Words::of(language));
         if self.certification.can_be_certified() {
             return text;
+        }
+        let Certification { election, expected, counts, .. } = self.certification;
+        let sums: Vec<_> = counts.iter().filter_map(|count| count.sums().ok()).collect();
+        let outstanding = outstanding::lines(election, expected, &sums, words);
+        if !outstanding.is_empty() {
+            let _ = writeln!(text, "{}\n", outstanding.join("\n"));
         }
         // A misread file may be the cause, and its warning names the option that fixes it.
         let reading_warnings = self.certification.findings.iter().filter(|finding| {
@@ -222,7 +233,11 @@ fn write_by_code<'f>(
 ) -> Vec<Vec<&'f Finding>> {
     open.sort_by(|a, b| cmp_findings(a, b));
     let by_code: Vec<Vec<&Finding>> = open.chunk_by(|a, b| a.code == b.code).map(<[_]>::to_vec).collect();
-    let shares = allocate_limits(&by_code.iter().map(Vec::len).collect::<Vec<_>>());
+    let to_list = |group: &Vec<&Finding>| {
+        let is_outstanding = OUTSTANDING.iter().any(|code| group[0].code == *code);
+        if is_outstanding { group.len().min(MAX_OUTSTANDING) } else { group.len() }
+    };
+    let shares = allocate_limits(&by_code.iter().map(to_list).collect::<Vec<_>>());
     let in_full = by_code.iter().zip(&shares).flat_map(|(group, share)| group[..*share].iter().enumerate());
     for (index_in_code, finding) in in_full {
         // The advice is the same for all findings with one code.

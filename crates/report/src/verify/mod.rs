@@ -172,6 +172,10 @@ impl Verifiable for Record {
         self.is_what_if().then_some(&self.edition.name)
     }
 
+    fn follows(&self) -> Option<&String> {
+        self.replaces.as_ref().or(self.continues()).or(self.completes.as_ref().map(|completed| &completed.sha256))
+    }
+
     fn replaces(&self) -> Option<&str> {
         self.replaces.as_deref()
     }

@@ -62,6 +62,10 @@ pub(crate) trait Verifiable: Stored {
     fn replaces(&self) -> Option<&str> {
         None
     }
+    /// Returns the SHA-256 digest of the record that this one claims to replace, continue or complete.
+    fn follows(&self) -> Option<&String> {
+        None
+    }
     /// Returns the titles of the contests that are decided by a custom rule.
     fn own_rules(&self) -> Vec<Text>;
     /// Returns `true` if the record lists the original of a counted copy.
@@ -259,6 +263,7 @@ impl<R: Verifiable> StoredResult<R> {
             record_sha256: self.file(self.form.key_file).map(digest::sha256),
             provisional: record.is_some_and(Verifiable::is_provisional),
             other_edition: record.and_then(Verifiable::other_edition).map(str::to_owned),
+            follows: record.and_then(Verifiable::follows).cloned(),
             replaces: record.and_then(Verifiable::replaces).map(str::to_owned),
             own_rules: record.map_or_default(Verifiable::own_rules),
             state: None,

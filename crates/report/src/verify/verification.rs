@@ -30,6 +30,8 @@ pub struct Verification {
     pub other_edition: Option<String>,
     /// The SHA-256 digest of the record that this one claims to replace.
     pub replaces: Option<String>,
+    /// The SHA-256 digest of the record that this one claims to replace, to continue with a runoff, or to complete.
+    pub follows: Option<String>,
     /// The titles of the contests that are decided by a custom rule rather than by the law of Kazakhstan.
     pub own_rules: Vec<Text>,
     /// The signatures, if the record names a commission or the result is signed.
@@ -146,7 +148,7 @@ impl Verification {
     ///
     /// Returns an error if a result cannot be read. A broken chain is reported as a failed check.
     pub fn follow(&mut self, out: &Path, formers: &[PathBuf]) -> Result<(), Error> {
-        let mut expected_sha256 = self.replaces.clone();
+        let mut expected_sha256 = self.follows.clone();
         for former in formers {
             let earlier = verify(former, None)?;
             let (file, none) = (former.display().to_string(), || say!("nothing"));
@@ -172,7 +174,7 @@ impl Verification {
                 self.fail(CheckKind::Former, difference(&file, "", expected, found));
                 return Ok(());
             }
-            expected_sha256 = earlier.replaces;
+            expected_sha256 = earlier.follows;
         }
         self.checks.push(Check { kind: CheckKind::Former, status: Status::Passed, difference: None });
         Ok(())

@@ -10,7 +10,7 @@ use saylau_tally::outcome::{DecisionKind, Determination, ListSeats, Outcome, Que
 use crate::view::chamber::Chamber;
 use crate::view::contest::{is_open, option_colour};
 use crate::view::near_threshold::NearThreshold;
-use crate::view::{assumptions, commission_decisions, rounds, standing, titles};
+use crate::view::{assumptions, commission_decisions, outstanding, rounds, standing, titles};
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
@@ -31,6 +31,10 @@ impl Headline {
     /// the commission's decisions.
     pub(crate) fn new(record: &Record, chamber: Option<&Chamber>, words: &Words) -> Self {
         let mut headline = Self::from_outcomes(record, chamber, words);
+        if record.provisional {
+            headline.stand.extend(outstanding::lines(&record.election, &record.expected, &record.sums, words));
+        }
+        headline.stand.extend(super::completion::line(record, words));
         headline.stand.extend(settled_ties(record, &headline.first, words));
         headline.stand.extend(against_all_remarks(record, words));
         headline.stand.extend(assumptions::conditions(record, words));

@@ -84,6 +84,7 @@ fn kind_key(election: &Election, contest: &Contest) -> Option<&'static str> {
         ContestKind::MajilisList => "kind-majilis-list",
         ContestKind::MajilisConstituency => "kind-majilis-constituency",
         ContestKind::Senate => "kind-senate",
+        ContestKind::Akim => "kind-akim",
         ContestKind::Maslikhat { .. } => "kind-maslikhat",
         ContestKind::Referendum { .. } => "kind-referendum",
         ContestKind::Custom(_) => return None,

@@ -45,6 +45,7 @@ function annulmentCitation(c, area, since) {
   const kind = kindName(c.contest), isWhole = area === "constituency";
   if (kind === "custom") return CUSTOM;
   if (kind === "referendum") return referendumLaw("31");
+  if (kind === "akim") return elections("113-11");
   if (kind === "maslikhat" && !isWhole) return elections("14");
   if (!isLawAtHand(c)) return elections("12");
   if (kind === "president") return elections(isWhole ? "64" : "68(3)");
@@ -58,7 +59,7 @@ function annulmentCitation(c, area, since) {
 function leaveOpen(c, since) {
   const kind = kindName(c.contest);
   /** @type {Record<string, string>} */
-  const articles = { president: "64", senate: "80", maslikhat: "110", "majilis-list": since < UNITS_FROM ? "12" : "96", "majilis-constituency": "96" };
+  const articles = { president: "64", senate: "80", maslikhat: "110", akim: "113-9", "majilis-list": since < UNITS_FROM ? "12" : "96", "majilis-constituency": "96" };
   c.step(articles[kind] ? elections(articles[kind]) : annulmentCitation(c, "constituency", since), "annulled-seat-open");
   return { kind: "repeat-election" };
 }

@@ -638,6 +638,36 @@ function maslikhatConstituency(c, citation, repeats) {
 }
 
 /**
+ * The most votes elect. A tie leads to a repeat election, or to repeat voting among all tied leaders.
+ * @param {Case} c @param {object} citation @param {{ repeatElection?: object, repeatVoting?: object }} afterTie
+ */
+function pluralityOrRepeat(c, citation, { repeatElection, repeatVoting }) {
+  const { tied, open } = top(c.contenders, 1);
+  if (!open || c.votes === 0n) return plurality(c, 1, citation);
+  againstAll(c, citation, tied[0]);
+  c.step(citation, "equal-votes-for-seats", { choose: value.number(1), options: value.options(tied), votes: value.number(tied[0].votes) });
+  if (repeatElection) { c.step(repeatElection, "repeat-election"); return { kind: "repeat-election" }; }
+  c.step(repeatVoting, "runoff-of-tied", { options: value.options(tied) });
+  return { kind: "runoff", between: tied.map(o => o.id) };
+}
+
+/**
+ * An akim (Art. 113-7, 113-9, 113-10). The edition that came into force on the day `from` says what follows a tie.
+ * @param {string} from @param {object} dropOut
+ */
+function akim(from, dropOut) {
+  if (from < "2021-05-24") return null;
+  const tie = elections("113-9"), votesAgain = from >= "2026-07-01";
+  /** @param {Case} c */
+  const first = c => {
+    const outcome = pluralityOrRepeat(c, elections("113-10"), votesAgain ? { repeatVoting: tie } : { repeatElection: tie });
+    if (c.contenders.length === 1) c.flag(elections("113-7"), "akim-election-postponed");
+    return outcome;
+  };
+  return { first, second: votesAgain && ((c, before) => secondRound(c, before, { citation: tie, ...dropOut, tieRepeats: null })), followsTie: true };
+}
+
+/**
  * A constituency of the Majilis since 2023: the most votes elect. All tied leaders go to repeat voting (Art. 95(3)), but a tie of the
  * only two candidates leads to a repeat election (Art. 96(1)).
  * @param {object} citation @param {object} repeatVoting
@@ -645,15 +675,7 @@ function maslikhatConstituency(c, citation, repeats) {
 function majilisWithRepeatVoting(citation, repeatVoting) {
   const repeatElection = elections("96(1)");
   /** @param {Case} c */
-  const first = c => {
-    const { tied, open } = top(c.contenders, 1);
-    if (!open || c.votes === 0n) return plurality(c, 1, citation);
-    againstAll(c, citation, tied[0]);
-    c.step(citation, "equal-votes-for-seats", { choose: value.number(1), options: value.options(tied), votes: value.number(tied[0].votes) });
-    if (c.contenders.length === 2) { c.step(repeatElection, "repeat-election"); return { kind: "repeat-election" }; }
-    c.step(repeatVoting, "runoff-of-tied", { options: value.options(tied) });
-    return { kind: "runoff", between: tied.map(o => o.id) };
-  };
+  const first = c => pluralityOrRepeat(c, citation, c.contenders.length === 2 ? { repeatElection } : { repeatVoting });
   const rule = { citation: repeatVoting, replaces: repeatVoting, dropOut: "nobody", tieRepeats: repeatElection };
   return { first, second: (c, before) => secondRound(c, before, rule), followsTie: true };
 }
@@ -700,7 +722,7 @@ function maslikhat(contest, get, at) {
 }
 
 /** The rule of a contest: how it is decided in one constituency, by its kind and the parameters in force, each with its provision. */
-function ruleOf(contest, parameters) {
+function ruleOf(contest, parameters, from) {
   const get = key => parameters.get(key)?.value, at = key => parameters.get(key).citation;
   const { kind } = contest;
   const baseKind = get("base");
@@ -747,6 +769,7 @@ function ruleOf(contest, parameters) {
       },
     };
   }
+  if (kind === "akim") return akim(from, dropOut(elections("113-9"), "113-9"));
   if (kind.maslikhat) return maslikhat(contest, get, at);
   if (kind.referendum && get("referendum-rule") === "majority") {
     const citation = constitution("91(1)");
@@ -882,7 +905,7 @@ function decideElection(record) {
   // A second round looks back at its first, wherever that stands in the file.
   const rounds = [...election.contests.filter(c => c.round === "first"), ...election.contests.filter(c => c.round !== "first")];
   for (const contest of rounds) {
-    const rule = ruleOf(contest, parameters);
+    const rule = ruleOf(contest, parameters, record.edition.in_force_from);
     if (!rule) throw new Impossible("no-rule", { contest: contest.id });
     const decide = contest.round === "first" ? rule.first : rule.second;
     if (!decide) throw new Impossible("no-rule", { contest: contest.id });

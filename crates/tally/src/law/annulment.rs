@@ -52,6 +52,7 @@ pub fn annulment_rule(kind: &ContestKind, area: Area, edition: &Edition) -> (Cit
     let (article, rule) = match (kind, area) {
         (ContestKind::Custom(_), _) => return (Citation::custom(), Unstated),
         (ContestKind::Referendum { .. }, _) => return (referendum::RESULT, Unstated),
+        (ContestKind::Akim, _) => ("113-11", if area == Area::Constituency { Excluded } else { Unstated }),
         (ContestKind::Maslikhat { .. }, Area::Station | Area::Region) => ("14", Unstated),
         _ if !edition.knows_law_on_elections() => ("12", Unstated),
         (ContestKind::President, Area::Constituency) => ("64", Excluded),
@@ -86,6 +87,7 @@ pub(super) fn leave_open(tally: &ConstituencyCount, edition: &Edition) -> Determ
         ContestKind::President => Citation::elections("64"),
         ContestKind::Senate => Citation::elections("80"),
         ContestKind::Maslikhat { .. } => Citation::elections("110"),
+        ContestKind::Akim => Citation::elections("113-9"),
         ContestKind::MajilisList if edition.in_force_from() < REPEAT_VOTING_IN_UNITS => Citation::elections("12"),
         ContestKind::MajilisList | ContestKind::MajilisConstituency => Citation::elections("96"),
     };

@@ -14,7 +14,9 @@ use super::national::NationalTotals;
 use super::referendum::Regions;
 use super::replay::{Replay, unused_decision_error};
 use super::rounds::{PreviousRound, validate_ballot};
-use super::{Citation, Edition, Error, annulment, custom, majilis, maslikhat, others, president, referendum, senate};
+use super::{
+    Citation, Edition, Error, akim, annulment, custom, majilis, maslikhat, others, president, referendum, senate,
+};
 use crate::count::ContestSums;
 use crate::election::{Constituency, Contest, ContestKind, Election, Region, Role, Round};
 use crate::outcome::{Determination, Outcome, RecordedDecision, Step};
@@ -276,6 +278,10 @@ fn first_round(
             tally.validate_seats(1)?;
             senate::decide_first_round(tally, edition, replay)
         }
+        ContestKind::Akim => {
+            tally.validate_seats(1)?;
+            akim::decide_first_round(tally, edition, replay)
+        }
         ContestKind::Maslikhat { level, by } => maslikhat::decide_first_round(tally, (*level, *by), edition, replay),
         ContestKind::Referendum { amends_constitution, announced_regions } => {
             let regions = Regions {
@@ -305,6 +311,7 @@ fn second_round(
         ContestKind::MajilisConstituency => majilis::decide_second_round(tally, previous, edition, replay),
         ContestKind::Senate => senate::decide_second_round(tally, previous, edition, replay),
         ContestKind::Maslikhat { .. } => maslikhat::decide_second_round(tally, previous, edition, replay),
+        ContestKind::Akim => akim::decide_second_round(tally, previous, edition, replay),
         _ => custom::decide_second_round(tally, previous, replay),
     }?;
     let pair = determination.steps.iter().find(|step| step.key == "second-round-pair");
@@ -332,8 +339,8 @@ fn previous_round<'a>(
         return Err(Error::RoundUnknown { contest: contest.id.clone() });
     };
     if contest.first_round().is_none() && dropped_out.is_empty() {
-        let follows_tie =
-            contest.kind == ContestKind::MajilisConstituency && edition.constituency_repeat_voting().is_some();
+        let follows_tie = contest.kind == ContestKind::Akim
+            || (contest.kind == ContestKind::MajilisConstituency && edition.constituency_repeat_voting().is_some());
         return validate_ballot(tally, follows_tie).map(|()| None);
     }
     let missing = || Error::FirstRoundMissing { contest: contest.id.clone(), follows: follows.clone() };
@@ -381,6 +388,10 @@ fn validate_kind(contest: &Contest, edition: &Edition) -> Result<(), Error> {
             }
             true
         }
+        ContestKind::Akim if !akim::is_elected(edition) => {
+            return Err(Error::AkimNotElected { contest: contest.id.clone() });
+        }
+        ContestKind::Akim => akim::has_repeat_voting(edition),
         // Before 2004, a commission may have ruled that a majority is required, with a second round otherwise.
         ContestKind::Maslikhat { .. } => {
             edition.maslikhat_repeat_voting().value || edition.maslikhat_seats().value == MaslikhatSeats::NotAtHand

@@ -118,6 +118,12 @@ pub enum Error {
         /// The number of seats specified for the constituency.
         found: u64,
     },
+    /// The edition has no elections of akims.
+    #[error("contest `{contest}`: the voters have elected akims only since 24 May 2021")]
+    AkimNotElected {
+        /// The contest.
+        contest: Id,
+    },
     /// The contest has party lists, but this maslikhat is not elected by lists.
     #[error(
         "contest `{contest}`: the maslikhats of districts and towns have no party lists; each of their constituencies elects one deputy"

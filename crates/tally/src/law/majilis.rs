@@ -3,16 +3,14 @@
 use super::base::{base_citation, build_determination, decide_with_base};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::lists::ListRule;
-use super::plurality::elect_by_plurality;
+use super::plurality::{elect_by_plurality, tied_leaders};
 use super::replay::Replay;
 use super::rounds::{
-    Fallback, FirstRoundRule, PreviousRound, Replacement, SecondRoundRule, decide_majority_round, flag_against_all,
-    second_round,
+    Fallback, FirstRoundRule, PreviousRound, Replacement, SecondRoundRule, decide_majority_round, second_round,
 };
 use super::{Citation, Edition, Error};
 use crate::outcome::{Determination, Outcome, Step};
 use crate::rules::Method;
-use crate::rules::plurality::plurality;
 use crate::share::Threshold;
 
 /// Art. 97-1: seats are allocated by quota, integer parts and largest remainders. Ties go to the list registered
@@ -97,21 +95,15 @@ pub(super) fn decide_plurality(
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
     let (mut trace, citation) = (Trace::default(), &edition.constituency_rule().at);
-    let (contenders, has_votes) = (tally.contenders(), tally.votes_cast()? > 0);
-    let tie = plurality(tally.votes(), &contenders, 1).tie.filter(|_| has_votes);
-    let Some((tie, repeat_voting)) = tie.zip(edition.constituency_repeat_voting()) else {
+    let tie = match edition.constituency_repeat_voting() {
+        Some(repeat_voting) => tied_leaders(tally, citation, &mut trace)?.map(|leaders| (leaders, repeat_voting)),
+        None => None,
+    };
+    let Some((leaders, repeat_voting)) = tie else {
         let outcome = elect_by_plurality(tally, 1, citation, &mut trace, replay)?;
         return Ok(build_determination(tally, outcome, trace));
     };
-    let leaders = tally.ids(&tie.among);
-    flag_against_all(tally, tie.among[0], citation, &mut trace);
-    trace.add_step(
-        Step::new(citation.clone(), "equal-votes-for-seats")
-            .with("options", leaders.clone())
-            .with("votes", tie.votes)
-            .with("choose", 1),
-    );
-    let outcome = if contenders.len() == 2 {
+    let outcome = if tally.contenders().len() == 2 {
         trace.add_step(Step::new(REPEAT_ELECTION_AFTER_TIE, "repeat-election"));
         Outcome::RepeatElection
     } else {

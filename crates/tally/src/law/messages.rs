@@ -148,6 +148,7 @@ pub const FLAGS: &[(&str, &[&str])] = &[
     ("one-candidate", &["option"]),
     // There is one candidate, and the law requires such an election to be postponed.
     ("one-candidate-against-law-on-elections", &["option"]),
+    ("akim-election-postponed", &[]),
     // Only one candidate is left in the second round. The rule that a majority then elects is inferred.
     ("alone-in-second-round", &[]),
     // A second round has no first round, so its candidates cannot be verified.

@@ -4,6 +4,7 @@
 //! outcome and the steps that led to it, each citing the provision it applies. The [`Edition`] selects the version of
 //! the law.
 
+mod akim;
 mod annulment;
 mod assertions;
 mod base;

@@ -6,6 +6,7 @@ use super::rounds::flag_against_all;
 use super::{Citation, Error};
 use crate::outcome::{Outcome, QuestionKind, Step};
 use crate::rules::plurality::plurality;
+use crate::text::Id;
 
 /// Reports the options with the most votes in a contest that has no rule.
 pub(super) fn report_leaders(tally: &ConstituencyCount, citation: &Citation, trace: &mut Trace) -> Outcome {
@@ -20,6 +21,26 @@ pub(super) fn report_leaders(tally: &ConstituencyCount, citation: &Citation, tra
     }
     trace.add_step(Step::new(citation.clone(), "no-rule"));
     Outcome::Leads { leading: tally.ids(&leading) }
+}
+
+/// Returns the candidates who are tied for the only seat, and records the tie. Returns `None` if there is no tie or
+/// nobody voted.
+pub(super) fn tied_leaders(
+    tally: &ConstituencyCount,
+    citation: &Citation,
+    trace: &mut Trace,
+) -> Result<Option<Vec<Id>>, Error> {
+    let has_votes = tally.votes_cast()? > 0;
+    let Some(tie) = plurality(tally.votes(), &tally.contenders(), 1).tie.filter(|_| has_votes) else { return Ok(None) };
+    let leaders = tally.ids(&tie.among);
+    flag_against_all(tally, tie.among[0], citation, trace);
+    trace.add_step(
+        Step::new(citation.clone(), "equal-votes-for-seats")
+            .with("options", leaders.clone())
+            .with("votes", tie.votes)
+            .with("choose", 1),
+    );
+    Ok(Some(leaders))
 }
 
 /// Elects the `seats` contenders with the most votes. A tie for the last seat needs a recorded decision.

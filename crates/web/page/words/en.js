@@ -49,7 +49,7 @@ export const en = {
   },
   kinds: {
     president: "President", majilis: "Majilis", "majilis-list": "Majilis: party lists only", "kurultai-list": "Kurultai",
-    "majilis-constituency": "Majilis: constituencies only", senate: "Senate", maslikhat: "Maslikhat", referendum: "Referendum", custom: "Another, by your own rule",
+    "majilis-constituency": "Majilis: constituencies only", senate: "Senate", maslikhat: "Maslikhat", akim: "Akim", referendum: "Referendum", custom: "Another, by your own rule",
   },
   rules: {
     "party-list": "Party lists", majority: "More than half wins", plurality: "Most votes win", question: "Yes or no",

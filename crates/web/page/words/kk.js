@@ -50,7 +50,7 @@ export const kk = {
   },
   kinds: {
     president: "Президент", majilis: "Мәжіліс", "majilis-list": "Мәжіліс: тек тізімдер", "kurultai-list": "Құрылтай",
-    "majilis-constituency": "Мәжіліс: тек округтер", senate: "Сенат", maslikhat: "Мәслихат", referendum: "Референдум", custom: "Басқа, өз ережеңізбен",
+    "majilis-constituency": "Мәжіліс: тек округтер", senate: "Сенат", maslikhat: "Мәслихат", akim: "Әкім", referendum: "Референдум", custom: "Басқа, өз ережеңізбен",
   },
   rules: {
     "party-list": "Партиялық тізімдер", majority: "Абсолютті көпшілік", plurality: "Салыстырмалы көпшілік", question: "Иә немесе жоқ",

@@ -53,7 +53,7 @@ export const ru = {
   },
   kinds: {
     president: "Президент", majilis: "Мажилис", "majilis-list": "Мажилис: только списки", "kurultai-list": "Курултай",
-    "majilis-constituency": "Мажилис: только округа", senate: "Сенат", maslikhat: "Маслихат", referendum: "Референдум", custom: "Другие, по своему правилу",
+    "majilis-constituency": "Мажилис: только округа", senate: "Сенат", maslikhat: "Маслихат", akim: "Аким", referendum: "Референдум", custom: "Другие, по своему правилу",
   },
   rules: {
     "party-list": "Партийные списки", majority: "Абсолютное большинство", plurality: "Относительное большинство", question: "Да или нет",

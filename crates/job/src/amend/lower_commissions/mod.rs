@@ -11,6 +11,7 @@ mod write;
 use crate::plan::Plan;
 use crate::request::{Request, ask, law_format, refused};
 use crate::signed_results::is_result;
+use crate::signed_results::results_in;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError};
 use saylau_manifest::manifest::{ElectionFormat, Name, unspanned};
@@ -233,7 +234,11 @@ impl Editor<'_> {
             let why = say!(
                 "this election has no lower commissions; certify the results without its folder, with --lower-commissions FILE"
             );
-            return if paths.is_empty() { Ok(()) } else { Err(ImportError::Usage(why)) };
+            return if paths.iter().all(|path| results_in(path).is_empty()) {
+                Ok(())
+            } else {
+                Err(ImportError::Usage(why))
+            };
         };
         let mut all = arrived::all(&paths, request, &commissions)?;
         if all.is_empty() {

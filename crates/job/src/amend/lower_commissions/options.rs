@@ -57,6 +57,7 @@ pub(super) fn is_meant(contest: &Contest, Request { choices, .. }: &Request) -> 
         | (Kind::Majilis | Kind::MajilisList | Kind::KurultaiList, _, ContestKind::MajilisList)
         | (Kind::Majilis | Kind::MajilisConstituency, _, ContestKind::MajilisConstituency)
         | (Kind::Senate, _, ContestKind::Senate)
+        | (Kind::Akim, _, ContestKind::Akim)
         | (Kind::Maslikhat, _, ContestKind::Maslikhat { .. })
         | (Kind::Referendum, _, ContestKind::Referendum { .. }) => true,
         _ => false,

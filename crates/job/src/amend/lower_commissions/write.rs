@@ -70,6 +70,7 @@ impl Whole<'_> {
             ContestKind::MajilisList => ("majilis-list", None),
             ContestKind::MajilisConstituency => ("majilis-constituency", None),
             ContestKind::Senate => ("senate", None),
+            ContestKind::Akim => ("akim", None),
             ContestKind::Maslikhat { level, by } => {
                 let kind = match by {
                     None => "maslikhat",

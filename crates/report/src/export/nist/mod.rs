@@ -86,7 +86,11 @@ pub(super) fn write(source: &Source) -> Result<Option<Vec<u8>>, Error> {
         gp_unit: reporting_units(&units, &papers, is_national.then(|| country_name(source))),
         party: parties,
         election: [Election {
-            kind: if is_runoff { "runoff" } else { "general" },
+            kind: match (is_runoff, &record.completes) {
+                (true, _) => "runoff",
+                (false, Some(_)) => "special",
+                (false, None) => "general",
+            },
             name: InternationalizedText::from_name(&election.title, election.id.as_str()),
             start_date: election.date.to_string(),
             end_date: last_day.to_string(),

@@ -1,0 +1,94 @@
+//! Links a repeat election or a by-election to the result whose seats it fills.
+
+use std::path::Path;
+
+use jiff::ToSpan;
+use saylau_i18n::message::say;
+use saylau_ingest::checks::Check;
+use saylau_ingest::import::{Answer, Argument, ImportError, Question};
+use saylau_record::completion::Completed;
+use saylau_record::record::Record;
+use saylau_sources::folder::cannot_read;
+use saylau_tally::election::{Contest, ContestKind};
+use saylau_tally::mapping::Meaning;
+use toml_edit::{Item, Table, value};
+
+use super::Editor;
+use super::text::tables;
+use crate::request::{ask, lacks_day, refused};
+use crate::signed_results::verified_record;
+
+impl Editor<'_> {
+    /// Applies `--completes` and `--by-election`.
+    pub(super) fn enter_completed(&mut self) -> Result<(), ImportError> {
+        let levels = self.request.levels;
+        let Some(result) = &levels.completes else { return Ok(()) };
+        if self.request.day != self.request.choices.date {
+            return Err(lacks_day());
+        }
+        let option = format!("--completes {}", result.display());
+        let (earlier, path) = (verified_record(result)?, result.join("record.json"));
+        let bytes = path.read().map_err(|error| cannot_read(&path.display().to_string(), &error))?;
+        self.loaded()?;
+        self.check_constituency_is_named(&earlier)?;
+        Completed::of(&bytes, &self.loaded.election, levels.is_by_election).map_err(|why| refused(&option, why))?;
+        if !levels.is_by_election {
+            self.check_deadline(&earlier, &option)?;
+        }
+        let is_linked = self.loaded.completes.as_ref().filter(|linked| linked.record == bytes);
+        let name = is_linked.map(|linked| linked.path.clone()).unwrap_or_else(|| {
+            let name = self.free_name(Path::new("completes.json"));
+            self.plan.files.push((path, name.clone()));
+            name
+        });
+        let mut table = Table::from_iter([("record", value(name))]);
+        table.extend(levels.is_by_election.then(|| ("by_election", value(true))));
+        let root = self.text_mut()?.root();
+        root.insert("completes", Item::Table(table));
+        // The other constituencies are not missing: they do not vote.
+        for contest in tables(root, "contest").iter_mut() {
+            let assumed = contest.get_mut("assumed").and_then(Item::as_array_mut);
+            assumed.into_iter().for_each(|assumed| assumed.retain(|entry| entry.as_str() != Some("constituencies")));
+        }
+        tables(root, "assumption").retain(|table| !super::late::is_about_one_vote(table));
+        Ok(())
+    }
+
+    /// Asks for the constituency if nothing names it, because the importer then calls it 1.
+    fn check_constituency_is_named(&self, earlier: &Record) -> Result<(), ImportError> {
+        let has_column =
+            self.loaded.mappings.iter().any(|mapping| mapping.columns.contains_key(&Meaning::Constituency));
+        let is_divided = |contest: &Contest| contest.constituencies.len() > 1;
+        let is_first = |contest: &Contest| contest.constituencies.iter().all(|paper| paper.id.as_str() == "1");
+        let is_listed = self.request.paper()?.iter().any(|line| line.constituency.is_some());
+        if has_column
+            || is_listed
+            || self.plan.has_lower_commissions()
+            || !earlier.election.contests.iter().any(is_divided)
+            || !self.loaded.election.contests.iter().any(is_first)
+        {
+            return Ok(());
+        }
+        let file = self.plan.files.first().map_or_default(|(path, _)| path.display().to_string());
+        let answer = Answer::new([Argument::placeholder("column", "constituency=N")], say!("column N names it"));
+        Err(ask(Check::Reading, file, say!("Which constituency do these votes belong to?"), [answer]))
+    }
+
+    /// Asks about a repeat election after its term, which only a decision of the commission can have set.
+    fn check_deadline(&mut self, earlier: &Record, option: &str) -> Result<(), ImportError> {
+        let (day, first) = (self.loaded.election.date, earlier.election.date);
+        let months = match self.loaded.election.contests.first().map(|contest| &contest.kind) {
+            None | Some(ContestKind::Custom(_)) => return Ok(()),
+            Some(ContestKind::Akim) => 1,
+            Some(_) => 2,
+        };
+        let Some(last) = first.checked_add(months.months()).ok().filter(|last| day > *last) else { return Ok(()) };
+        let text = say!("The term for a repeat election ended on {last}. Did a decision of the commission set {day}?");
+        let advice = Answer::advice(say!("If not, correct --date."));
+        self.request.doubt(
+            "other-day=repeat-election",
+            Question::new(Check::OtherDay, format!("`{option}`"), text, [advice]),
+        )?;
+        self.assume(&say!("a decision of the commission set the repeat election for a day after {last}"))
+    }
+}

@@ -1,0 +1,150 @@
+//! Adjusts the `[[source]]` tables of late files, so that they are read together with those of the election.
+
+use std::collections::BTreeSet;
+
+use saylau_i18n::message::say;
+use saylau_ingest::checks::Check;
+use saylau_ingest::import::{Answer, ImportError, Question};
+use saylau_tally::text::Id;
+use toml_edit::{Array, InlineTable, Item, Table, Value, value};
+
+use super::Addition;
+use super::papers::Adopted;
+use crate::amend::Editor;
+use crate::amend::text::{ElectionText, inner, is_of_totals, push_unique, text_of};
+
+/// The value of `--confirm` that says that each station numbers its own ballots.
+const NUMBERS_RESTART: &str = "ballot-repeated=stations";
+
+/// Returns the value of a key of `[source.columns]`.
+pub(super) fn column<'t>(source: &'t Table, key: &str) -> Option<&'t Value> {
+    source.get("columns")?.get(key)?.as_value()
+}
+
+/// Returns the items of a value that may be one item or an array.
+pub(super) fn items(value: Option<&Value>) -> Vec<Value> {
+    match value {
+        Some(Value::Array(array)) => array.iter().cloned().collect(),
+        one => one.into_iter().cloned().collect(),
+    }
+}
+
+pub(super) fn set_columns(source: &mut Table, key: &str, columns: Vec<Value>) {
+    if let Some(table) = inner(source, "columns") {
+        table.insert(key, value(Array::from_iter(columns)));
+    }
+}
+
+fn is_of_ballots(source: &Table) -> bool {
+    text_of(source, "kind") == Some("ballots")
+}
+
+/// Returns the sources that a contest is counted from.
+pub(super) fn counted<'t>(text: &'t mut ElectionText, contest: &'t Id) -> impl Iterator<Item = &'t mut Table> {
+    text.sources(contest).filter(|source| {
+        let named = source.get("contests").and_then(Item::as_table_like);
+        text_of(source, "use").is_none_or(|purpose| purpose == "count")
+            && named.is_none_or(|named| named.iter().any(|(_, id)| id.as_str() == Some(contest.as_str())))
+    })
+}
+
+/// Returns `true` if the contest counts a table of totals.
+pub(super) fn has_totals(text: &mut ElectionText, contest: &Id) -> bool {
+    counted(text, contest).any(|source| !is_of_ballots(source))
+}
+
+/// Makes a source pass over the rows of `stations`. Returns `false` if no single column names its stations.
+pub(super) fn leave_out(source: &mut Table, stations: &BTreeSet<&Id>) -> bool {
+    let [station] = &items(column(source, "station"))[..] else { return false };
+    let Some(key) = station.as_str().map(str::to_owned).or_else(|| Some(station.as_integer()?.to_string())) else {
+        return false;
+    };
+    let names = stations.iter().map(|station| Value::from(station.as_str()));
+    if is_of_totals(source) {
+        drop_rows(source, &key, names);
+    } else {
+        let rule = InlineTable::from_iter([("column", station.clone()), ("equals", Array::from_iter(names).into())]);
+        let earlier = source.remove("skip").and_then(|rules| rules.into_value().ok());
+        source.insert("skip", value(items(earlier.as_ref()).into_iter().chain([rule.into()]).collect::<Array>()));
+    }
+    true
+}
+
+/// Makes a source pass over its rows of totals, which the importer has checked and which include rows that are left out.
+pub(super) fn drop_totals(source: &mut Table) {
+    let Some(totals) = source.remove("total") else { return };
+    for (key, cells) in totals.as_table_like().into_iter().flat_map(toml_edit::TableLike::iter) {
+        drop_rows(source, key, items(cells.as_value()).into_iter());
+    }
+}
+
+fn drop_rows(source: &mut Table, column: &str, cells: impl Iterator<Item = Value>) {
+    source.entry("drop").or_insert(value(InlineTable::new()));
+    if let Some(rules) = inner(source, "drop") {
+        let earlier = items(rules.get(column).and_then(Item::as_value));
+        rules.insert(column, value(earlier.into_iter().chain(cells).collect::<Array>()));
+    }
+}
+
+fn weight_decimals(source: &Table) -> Option<i64> {
+    Some(source.get("weight")?.get("decimals").and_then(Item::as_integer).unwrap_or(0))
+}
+
+impl Editor<'_> {
+    /// Reconciles the settings that must agree in all sources of a contest.
+    pub(super) fn fit_sources(&mut self, addition: &mut Addition, adopted: &Adopted) -> Result<(), ImportError> {
+        let (own, target) = (&adopted.own, &adopted.target.id);
+        let is_restart_confirmed = self.request.reading.confirmed.iter().any(|entry| entry == NUMBERS_RESTART);
+        let text = self.text_mut()?;
+        let stored: Vec<Table> = counted(text, target).map(|source| source.clone()).collect();
+        let numbers_restart = is_restart_confirmed || stored.iter().any(|old| column(old, "ballot_within").is_some());
+        let decimals = stored.iter().find_map(weight_decimals);
+        for source in counted(&mut addition.text, own) {
+            match (weight_decimals(source), decimals) {
+                (Some(own), Some(decimals)) if own <= decimals => source["weight"]["decimals"] = value(decimals),
+                (None, None) => {}
+                _ => {
+                    let file = &addition.file;
+                    return Err(say!(
+                        "{file}: these ballots are not weighted like the election's; certify all files together"
+                    )
+                    .into());
+                }
+            }
+            let stations = items(column(source, "station"));
+            let is_numbered = column(source, "ballot").is_some() && column(source, "ballot_within").is_none();
+            if numbers_restart && is_numbered && !stations.is_empty() {
+                set_columns(source, "ballot_within", stations);
+            }
+        }
+
+        // Totals may stand beside ballots, since the two have no station in common.
+        let has_own_totals = has_totals(&mut addition.text, own);
+        let has_ballots =
+            stored.iter().any(is_of_ballots) || counted(&mut addition.text, own).any(|source| is_of_ballots(source));
+        for source in counted(text, target).chain(counted(&mut addition.text, own)) {
+            if has_ballots && is_of_totals(source) {
+                source.insert("beside_ballots", value(true));
+            }
+        }
+        let (of_files, contest) = (addition.text.contest(own), text.contest(target));
+        if has_own_totals && stored.iter().all(is_of_ballots) {
+            contest.extend(of_files.get("unstated_invalid").cloned().map(|item| ("unstated_invalid", item)));
+        }
+        if items(of_files.get("assumed").and_then(Item::as_value))
+            .iter()
+            .any(|entry| entry.as_str() == Some("no-repeats"))
+        {
+            push_unique(contest, "assumed", "no-repeats");
+        }
+        Ok(())
+    }
+
+    /// Asks about late ballots that have the numbers of others, although they are of other stations.
+    pub(super) fn ask_about_ballot_numbers(&self) -> Result<(), ImportError> {
+        let text = say!("Some of the new ballots have the number of another. Does each station number its own?");
+        let advice = Answer::advice(say!("If they are the same ballots, take them out of the file."));
+        let place = self.plan.files.last().map_or_default(|(path, _)| path.display().to_string());
+        self.request.doubt(NUMBERS_RESTART, Question::new(Check::BallotRepeated, place, text, [advice]))
+    }
+}

@@ -1,0 +1,274 @@
+//! Puts a chamber together from the result of an election and those of its repeat elections and by-elections.
+
+use std::collections::BTreeMap;
+use std::mem::discriminant;
+
+use jiff::civil::Date;
+use saylau_i18n::message::say;
+use saylau_record::completion::{last_round, leaves_open};
+use saylau_record::record::Record;
+use saylau_tally::election::{BallotOption, Constituency, ContestKind, Election};
+use saylau_tally::law::deputies::ListDeputies;
+use saylau_tally::law::{ContestResult, Edition};
+use saylau_tally::outcome::{Determination, Outcome};
+use saylau_tally::text::{Id, Language, Text};
+
+use crate::names::match_key;
+use crate::signed_results::verified_record;
+use crate::{Decided, Error, Input, input};
+
+/// The deputies that several results elect together.
+#[derive(Debug)]
+pub struct Chamber {
+    #[doc(hidden)]
+    pub races: Vec<Race>,
+    /// The names of the parties and lists.
+    #[doc(hidden)]
+    pub parties: BTreeMap<Id, Text>,
+    /// The regions that the elections list.
+    #[doc(hidden)]
+    pub regions: Vec<Id>,
+    /// The law of the latest election that completes no other.
+    #[doc(hidden)]
+    pub edition: &'static Edition,
+}
+
+/// The latest vote for the seats of one constituency.
+#[derive(Debug)]
+pub struct Race {
+    /// The index of the result and the contest of each vote for these seats, oldest first.
+    pub votes: Vec<(usize, Id)>,
+    /// The kind of the latest contest.
+    pub kind: ContestKind,
+    /// Its ballot paper.
+    pub paper: Constituency,
+    /// The outcome of the last round.
+    pub determination: Determination,
+    /// The party of each candidate who has one.
+    pub parties: BTreeMap<Id, Id>,
+    lists: Vec<ListDeputies>,
+    date: Date,
+}
+
+/// The holder of one seat.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Deputy {
+    name: Option<Text>,
+    constituency: Option<Text>,
+    party: Option<Text>,
+    date: Date,
+}
+
+impl Deputy {
+    /// Returns the name, or `None` for the seat of a party list whose deputy the result does not name.
+    pub fn name(&self, language: Language) -> Option<&str> {
+        self.name.as_ref().map(|name| name.get(language))
+    }
+
+    /// Returns the constituency, or `None` for a seat of the whole nation.
+    pub fn constituency(&self, language: Language) -> Option<&str> {
+        self.constituency.as_ref().map(|name| name.get(language))
+    }
+
+    /// Returns the party or list, if the result states one.
+    pub fn party(&self, language: Language) -> Option<&str> {
+        self.party.as_ref().map(|name| name.get(language))
+    }
+
+    /// Returns the date of the election that filled the seat. For a runoff, this is the date of the first round.
+    pub fn date(&self) -> Date {
+        self.date
+    }
+}
+
+impl Chamber {
+    /// Verifies `results`, which are result folders in any order, and puts their seats together. A result that
+    /// [completes](crate::Election::completes) another fills that one's seats. Votes are never added up.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if there is no result, if one cannot be read, does not verify or is provisional, if the result
+    /// that one completes is missing, or if two results fill the same seat.
+    pub fn new(results: &[Input]) -> Result<Self, Error> {
+        let store = input::build_store(results.iter())?;
+        let mut records = Vec::new();
+        for result in results {
+            let (record, name) = (verified_record(&store.at(&result.path))?, result.path.display().to_string());
+            if record.provisional || record.election.part.is_some() {
+                return Err(say!("{name} is provisional or only a part of an election; name the final result").into());
+            }
+            records.push((record, name));
+        }
+        records.sort_by_key(|(record, _)| record.election.date);
+        let whole = records.iter().rfind(|(record, _)| record.completes.is_none()).or(records.first());
+        let edition = whole.and_then(|(record, _)| record.edition.law());
+        let mut chamber = Self::empty(edition.ok_or_else(|| say!("name at least one result"))?);
+        for (index, (record, name)) in records.iter().enumerate() {
+            let races = chamber.races_of(index, &record.election, &record.results, &record.deputies);
+            if record.completes.is_some() {
+                chamber.complete(races, (record, name), &records[..index])?;
+            } else {
+                chamber.add(races, name, &records)?;
+                chamber.regions.extend(record.election.regions.iter().map(|region| region.id.clone()));
+            }
+        }
+        Ok(chamber)
+    }
+
+    /// Returns the deputies: those of constituencies in the order of the results, then those of party lists. An open or
+    /// vacant seat has none.
+    pub fn deputies(&self) -> Vec<Deputy> {
+        let (mut people, mut listed) = (Vec::new(), Vec::new());
+        for Race { paper, determination, parties, lists, date, .. } in &self.races {
+            let constituency = (paper.id != Id::nation()).then(|| paper.name.clone());
+            let deputy = |name, party: Option<&Id>| {
+                let party = party.map(|id| self.parties.get(id).cloned().unwrap_or_else(|| Text::same(id.as_str())));
+                Deputy { name, constituency: constituency.clone(), party, date: *date }
+            };
+            match &determination.outcome {
+                Outcome::Elected { elected } => people.extend(
+                    elected
+                        .iter()
+                        .map(|id| deputy(paper.option(id).map(|option| option.name.clone()), parties.get(id))),
+                ),
+                Outcome::Seats { seats, .. } => {
+                    for list in seats {
+                        let named =
+                            lists.iter().filter(|named| named.option == list.option).flat_map(|named| &named.named);
+                        let mut names = named.map(|deputy| Text::same(&deputy.name));
+                        listed.extend((0..list.taken()).map(|_| deputy(names.next(), Some(&list.option))));
+                    }
+                }
+                _ => {}
+            }
+        }
+        people.extend(listed);
+        people
+    }
+
+    fn empty(edition: &'static Edition) -> Self {
+        Self { races: Vec::new(), parties: BTreeMap::new(), regions: Vec::new(), edition }
+    }
+
+    /// Returns the races of the result with this `index`, and notes the names of its parties.
+    fn races_of(
+        &mut self,
+        index: usize,
+        election: &Election,
+        results: &[ContestResult],
+        lists: &[ListDeputies],
+    ) -> Vec<Race> {
+        let with_lists = election.contests.iter().filter(|contest| contest.may_have_lists());
+        let options: Vec<&BallotOption> =
+            with_lists.flat_map(|contest| &contest.constituencies).flat_map(|paper| &paper.options).collect();
+        self.parties.extend(options.iter().map(|list| (list.id.clone(), list.name.clone())));
+        let mut ids = BTreeMap::new();
+        for party in &election.parties {
+            // A party that has a list is identified by that list, so that its seats add up.
+            let list = options.iter().find(|list| list.party.as_ref() == Some(&party.id));
+            ids.insert(&party.id, list.map_or_else(|| self.party_id(&party.id, &party.name), |list| list.id.clone()));
+        }
+        let mut races = Vec::new();
+        for contest in election.contests.iter().filter(|contest| contest.first_round().is_none()) {
+            for paper in &contest.constituencies {
+                let Some(determination) = last_round(election, results, &contest.id, &paper.id) else { continue };
+                let party = |option: &BallotOption| {
+                    let party = option.party.as_ref()?;
+                    Some((option.id.clone(), ids.get(party).unwrap_or(party).clone()))
+                };
+                let is_own = |list: &&ListDeputies| (&list.contest, &list.constituency) == (&contest.id, &paper.id);
+                races.push(Race {
+                    votes: vec![(index, contest.id.clone())],
+                    kind: contest.kind.clone(),
+                    paper: paper.clone(),
+                    determination: determination.clone(),
+                    parties: paper.options.iter().filter_map(party).collect(),
+                    lists: lists.iter().filter(is_own).cloned().collect(),
+                    date: election.date,
+                });
+            }
+        }
+        races
+    }
+
+    /// Returns the id of the party called `name`. Each election has its own ids, so `id` may be that of another party.
+    fn party_id(&mut self, id: &Id, name: &Text) -> Id {
+        let key = |name: &Text| match_key(name.get(Language::English));
+        if let Some((known, _)) = self.parties.iter().find(|(_, known)| key(known) == key(name)) {
+            return known.clone();
+        }
+        let by_name = Id::new(name.get(Language::English)).ok().filter(|_| self.parties.contains_key(id));
+        let id = by_name.unwrap_or_else(|| id.clone());
+        self.parties.insert(id.clone(), name.clone());
+        id
+    }
+
+    /// Adds the races of an election that completes no other. Only the Senate has several for one constituency.
+    fn add(&mut self, races: Vec<Race>, name: &str, records: &[(Record, String)]) -> Result<(), Error> {
+        for race in &races {
+            let is_same_seat = |other: &&Race| {
+                discriminant(&other.kind) == discriminant(&race.kind)
+                    && other.paper.id == race.paper.id
+                    && (race.kind != ContestKind::Senate || other.date == race.date)
+            };
+            if let Some(other) = self.races.iter().find(is_same_seat) {
+                return Err(same_seat(name, other, records));
+            }
+        }
+        self.races.extend(races);
+        Ok(())
+    }
+
+    /// Puts the races of a repeat election or a by-election in the place of those that it completes.
+    fn complete(
+        &mut self,
+        races: Vec<Race>,
+        (record, name): (&Record, &str),
+        earlier: &[(Record, String)],
+    ) -> Result<(), Error> {
+        let Some(completed) = &record.completes else { return Ok(()) };
+        // That result may have been corrected since, or gained a runoff.
+        let is_completed = |(other, _): &(Record, String)| {
+            let mut former = other.superseded().chain(other.continues().map(String::as_str));
+            other.sha256().is_ok_and(|digest| digest == completed.sha256)
+                || former.any(|digest| digest == completed.sha256)
+        };
+        let Some(index) = earlier.iter().position(is_completed) else {
+            let (date, digest) = (completed.date, &completed.sha256);
+            return Err(
+                say!("{name} completes a result of {date} with the SHA-256 {digest}; name that result too").into()
+            );
+        };
+        for mut race in races {
+            let Some(contest) = record.election.contest(&race.votes[0].1) else { continue };
+            let seat = earlier[index].0.seat_for(contest, &race.paper, completed.by_election);
+            let vote = (index, seat.map_err(|why| say!("{name} completes {}: {why}", earlier[index].1))?.clone());
+            let mut known = self.races.iter_mut();
+            let Some(old) = known.find(|old| old.paper.id == race.paper.id && old.votes.contains(&vote)) else {
+                continue;
+            };
+            if old.date == race.date || !(completed.by_election || leaves_open(&old.determination.outcome)) {
+                return Err(same_seat(name, old, earlier));
+            }
+            race.votes.splice(..0, old.votes.drain(..));
+            *old = race;
+        }
+        Ok(())
+    }
+
+    /// Returns the chamber of one counted election.
+    #[doc(hidden)]
+    pub fn of_decided(decided: &Decided) -> Self {
+        let (election, results, edition) = (decided.election(), decided.results(), decided.edition());
+        let lists = ListDeputies::all(election, edition.in_force_from(), results, &decided.loaded.lists);
+        let mut chamber = Self::empty(edition);
+        chamber.races = chamber.races_of(0, election, results, &lists);
+        chamber.regions = election.regions.iter().map(|region| region.id.clone()).collect();
+        chamber
+    }
+}
+
+fn same_seat(name: &str, other: &Race, records: &[(Record, String)]) -> Error {
+    let other = other.votes.last().map_or("", |(index, _)| &records[*index].1);
+    say!("{other} and {name} fill the same seat; name only the latest result of each election, and certify a repeat election with --completes").into()
+}

@@ -1,0 +1,137 @@
+//! The link from a repeat election or a by-election to the result whose seats it fills.
+
+use std::mem::discriminant;
+
+use jiff::civil::{Date, date};
+use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_tally::election::{Constituency, Contest, ContestKind, Election};
+use saylau_tally::law::{Citation, ContestResult};
+use saylau_tally::outcome::{Determination, Outcome};
+use saylau_tally::text::{Id, Text};
+use serde::{Deserialize, Serialize};
+
+use crate::record::Record;
+use crate::{digest, reading};
+
+/// The first day of the earliest available wording of the Law on Elections.
+const LAW_KNOWN_FROM: Date = date(2004, 4, 14);
+
+/// The result of an earlier election whose seats this election fills.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Completed {
+    /// The title of the earlier election.
+    pub title: Text,
+    /// The date of the earlier election.
+    pub date: Date,
+    /// The SHA-256 digest of its record.
+    pub sha256: String,
+    /// Whether the seats were filled and have become vacant. Otherwise that election left them open.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub by_election: bool,
+}
+
+impl Completed {
+    /// Parses an earlier `record.json` and checks that `election` can fill its seats.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the record is invalid, or if [`Record::seat_for`] fails for any constituency.
+    pub fn of(bytes: &[u8], election: &Election, by_election: bool) -> Result<Self, Message> {
+        let record: Record = reading::read(bytes).map_err(|unread| unread.to_message())?;
+        let (title, date) = (record.election.title.clone(), record.election.date);
+        if record.provisional {
+            return Err(say!("that result is provisional; name the final one"));
+        }
+        if date >= election.date {
+            return Err(say!("that election was held on {}, which is not before this one", date));
+        }
+        for contest in election.contests.iter().filter(|contest| contest.first_round().is_none()) {
+            contest
+                .constituencies
+                .iter()
+                .try_for_each(|paper| record.seat_for(contest, paper, by_election).map(drop))?;
+        }
+        Ok(Self { title, date, sha256: digest::sha256(bytes), by_election })
+    }
+
+    /// Returns the article that calls this election, if its text is available.
+    pub fn citation(&self, election: &Election) -> Option<Citation> {
+        let article = match (&election.contests.first()?.kind, self.by_election) {
+            (ContestKind::President, false) => "64",
+            (ContestKind::Senate, false) => "80",
+            (ContestKind::Senate, true) => "83",
+            (ContestKind::MajilisConstituency | ContestKind::MajilisList, false) => "96",
+            (ContestKind::MajilisConstituency, true) => "99",
+            (ContestKind::Maslikhat { .. }, false) => "110",
+            (ContestKind::Akim, false) => "113-9",
+            _ => return None,
+        };
+        (election.date >= LAW_KNOWN_FROM).then(|| Citation::elections(article))
+    }
+}
+
+/// Returns `true` if an outcome leaves its seats to a repeat election.
+pub fn leaves_open(outcome: &Outcome) -> bool {
+    matches!(outcome, Outcome::RepeatElection | Outcome::NotElected | Outcome::NotValid | Outcome::NotDistributed)
+}
+
+/// Returns the determination of a constituency in the last round of the contest `first`.
+pub fn last_round<'r>(
+    election: &Election,
+    results: &'r [ContestResult],
+    first: &Id,
+    constituency: &Id,
+) -> Option<&'r Determination> {
+    let in_contest = |contest: &Id| {
+        let result = results.iter().find(|result| result.contest == *contest)?;
+        result.determinations.iter().find(|determination| determination.constituency == *constituency)
+    };
+    let mut runoffs = election.contests.iter().filter(|contest| contest.first_round() == Some(first));
+    runoffs.find_map(|runoff| in_contest(&runoff.id)).or_else(|| in_contest(first))
+}
+
+impl Record {
+    /// Returns the contest of this result whose seat a later election fills in the constituency `paper` of `contest`.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if this result has no such seat or several, or if the seat is not open. In a `by_election`, it
+    /// may be filled.
+    pub fn seat_for(&self, contest: &Contest, paper: &Constituency, by_election: bool) -> Result<&Id, Message> {
+        let place =
+            if paper.id == Id::nation() { say!("this office") } else { say!("constituency “{}”", paper.id) };
+        let is_same_office = |other: &&Contest| {
+            other.first_round().is_none()
+                && discriminant(&other.kind) == discriminant(&contest.kind)
+                && other.may_have_lists() == contest.may_have_lists()
+                && !matches!(other.kind, ContestKind::Referendum { .. })
+        };
+        let mut seats: Vec<(&Id, &Outcome)> = (self.election.contests.iter().filter(is_same_office))
+            .filter_map(|other| {
+                Some((&other.id, &last_round(&self.election, &self.results, &other.id, &paper.id)?.outcome))
+            })
+            .collect();
+        // A region may have elected two senators.
+        if seats.iter().any(|(id, _)| **id == contest.id) {
+            seats.retain(|(id, _)| **id == contest.id);
+        } else if !by_election && seats.iter().any(|(_, outcome)| leaves_open(outcome)) {
+            seats.retain(|(_, outcome)| leaves_open(outcome));
+        }
+        match seats[..] {
+            [] => Err(say!("that result has no seat of this kind for {place}")),
+            [(id, outcome)] if leaves_open(outcome) => Ok(id),
+            [(id, Outcome::Elected { .. })] if by_election => Ok(id),
+            [(_, Outcome::Elected { .. })] => {
+                Err(say!("that result fills the seat for {place}; if it has become vacant since, add --by-election"))
+            }
+            [(_, Outcome::Runoff { .. })] => {
+                Err(say!("that result calls a runoff for {place}; add it to that election with --second-round"))
+            }
+            [_] => Err(say!("that result leaves no seat open for {place}")),
+            _ => Err(say!(
+                "that result has several seats for {place}; name the contest as it does, in a column `contest`"
+            )),
+        }
+    }
+}
