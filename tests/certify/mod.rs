@@ -1,5 +1,6 @@
 //! From files of ballots to a certified result, with nothing but the command line.
 
+mod annulments;
 mod as_saved;
 mod chain;
 mod chambers;

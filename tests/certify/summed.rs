@@ -12,10 +12,10 @@ const PARTIES: [&str; 4] = ["Altyn", "Bereke", "Dala", "Zhol"];
 /// The region, the constituency, the station and the choice.
 type Ballot = [String; 4];
 
-struct Seeded(usize);
+pub(super) struct Seeded(pub(super) usize);
 
 impl Seeded {
-    fn below(&mut self, bound: usize) -> usize {
+    pub(super) fn below(&mut self, bound: usize) -> usize {
         self.0 = (self.0 * 1_103_515_245 + 12_345) % (1 << 31);
         (self.0 >> 8) % bound
     }

@@ -35,6 +35,12 @@ pub(crate) fn script(name: &str) -> Option<(Command, String)> {
     Some((command, version))
 }
 
+/// Returns whether the second program accepts a result, and what it prints. Returns `None` without Node.js.
+pub(crate) fn check(result: &Path) -> Option<(bool, String)> {
+    let output = script("verify.mjs")?.0.arg(result).output().expect("Node.js can be started");
+    Some((output.status.success(), String::from_utf8_lossy(&output.stdout).into_owned()))
+}
+
 /// Runs one group of the tests of `tests/second_program/run.mjs`.
 fn run(group: &str) {
     let Some((mut command, version)) = script("run.mjs") else { return };

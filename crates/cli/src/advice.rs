@@ -40,7 +40,11 @@ pub(crate) fn runoff_command(record: &Record, command: &str) -> Option<String> {
 /// appended to it.
 pub(crate) fn late_files_command(record: &Record, folder: &Path, options: &str) -> Option<String> {
     let incomplete = record.election.contests.iter().find(|contest| record.progress(&contest.id).is_some())?;
-    let files = if incomplete.round == Round::First { "FILE" } else { "--second-round FILE" };
+    let files = match incomplete.round {
+        _ if incomplete.awaited_stations().next().is_some() => "--repeat-voting FILE --repeat-date DAY",
+        Round::First => "FILE",
+        Round::Second { .. } => "--second-round FILE",
+    };
     Some(format!("saylau certify {} {files} {options}", shell_word(folder)))
 }
 

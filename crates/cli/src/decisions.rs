@@ -30,6 +30,12 @@ pub(crate) struct DecisionArgs {
     /// Whether the annulled places vote again, where the law leaves that open
     #[arg(long, value_name = "ANSWER", value_parser = ["yes", "no"], requires = "annul")]
     votes_again: Option<String>,
+    /// The ballots or totals of the repeat voting, which replace the annulled figures
+    #[arg(long, value_name = "FILE", requires = "repeat_date")]
+    repeat_voting: Vec<PathBuf>,
+    /// The day of the repeat voting
+    #[arg(long, value_name = "DAY", value_parser = parse_date, requires = "repeat_voting")]
+    repeat_date: Option<Date>,
     /// Record the new protocols of stations that are already counted as corrections
     #[arg(long, requires_all = ["reason", "decided_by", "decided_on"])]
     replace: bool,
@@ -62,6 +68,8 @@ impl DecisionArgs {
             .with("decided-on", self.decided_on)
             .with("decided-by", &self.decided_by)
             .with_files(Election::corrections, &self.corrections)
+            .with_files(Election::repeat_voting, &self.repeat_voting)
+            .with("repeat-date", self.repeat_date)
     }
 
     pub(crate) fn has_any(&self) -> bool {
@@ -69,6 +77,7 @@ impl DecisionArgs {
             && self.ruling.is_empty()
             && self.accept.is_empty()
             && self.annul.is_empty()
+            && self.repeat_voting.is_empty()
             && self.corrections.is_none())
     }
 }

@@ -88,7 +88,7 @@ const OPTION_GROUPS: [(&str, &[&str]); 8] = [
         "Decisions of the commission",
         &["lot", "ruling", "accept", "replace", "reason", "decided-on", "decided-by", "corrections"],
     ),
-    ("Annulment", &["annul", "annul-in", "votes-again"]),
+    ("Annulment and repeat voting", &["annul", "annul-in", "votes-again", "repeat-voting", "repeat-date"]),
     (
         "The commission and its signatures",
         &["commission", "commission-name", "key", "part", "lower-commissions", "lists"],

@@ -22,10 +22,27 @@ use crate::corrections::ballot_options;
 use crate::doubts::assumptions::notice;
 use crate::doubts::completeness::rejected_stations;
 use crate::inputs::Inputs;
-use crate::scope::{DEFAULT_STATION, Scope};
+use crate::scope::{DEFAULT_STATION, Located, Scope};
 use crate::unstated::ballots_cast;
 
+/// Whether the first vote of a station counts.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) enum Standing {
+    Valid,
+    Annulled,
+    /// Annulled and replaced by a repeat voting.
+    Repeated,
+}
+
 impl Scope<'_> {
+    pub(crate) fn standing(&self, Located { contest, station, region, constituency, .. }: &Located) -> Standing {
+        match self.annulment_of(*contest, station, region.as_ref(), constituency) {
+            None => Standing::Valid,
+            Some(Annulment { repeat_date: None, .. }) => Standing::Annulled,
+            Some(_) => Standing::Repeated,
+        }
+    }
+
     /// Returns the annulments that `election.toml` states for a contest, in order.
     fn annulments(&self, contest: usize) -> impl DoubleEndedIterator<Item = &StatedAnnulment> {
         self.file.premises().annulments.iter().filter(move |stated| stated.contest == contest)

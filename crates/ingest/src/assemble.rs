@@ -15,6 +15,7 @@ use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
+use crate::annulments::Standing;
 use crate::inputs::Inputs;
 use crate::rankings;
 use crate::readers::source_rows::{IdentifiedBy, NumberedBallot, Origin, Protocol, SetAsideRow, SourceRows, Tally};
@@ -143,11 +144,10 @@ impl Assembler<'_> {
         }
         entries.append(&mut self.deduplicate_protocols(protocols));
         for tally in &mut tallies {
-            let Located { contest, station, region, constituency, .. } = &tally.located;
-            let annulment = self.scope.annulment_of(*contest, station, region.as_ref(), constituency);
+            let standing = self.scope.standing(&tally.located);
             let is_counted = match group {
-                SourceGroup::Count => annulment.is_none(),
-                SourceGroup::Repeat => annulment.is_none_or(|annulment| annulment.repeat_date.is_some()),
+                SourceGroup::Count => standing == Standing::Valid,
+                SourceGroup::Repeat => standing != Standing::Annulled,
                 SourceGroup::Check(_) => false,
             };
             if is_counted {

@@ -106,9 +106,14 @@ impl Election {
         self.option("decided-by", author).option("decided-on", date).option("reason", reason)
     }
 
-    /// Adds a file or folder with the repeat voting of `date`. Its figures replace those of the annulled stations.
-    pub fn repeat_voting(self, input: Input, date: Date) -> Self {
-        self.add(InputKind::RepeatVoting, input).option("repeat-date", date)
+    /// Adds a file or folder of a repeat voting. Its figures replace those of the annulled stations.
+    pub fn repeat_voting(self, input: Input) -> Self {
+        self.add(InputKind::RepeatVoting, input)
+    }
+
+    /// Sets the date of the repeat voting.
+    pub fn repeat_date(self, date: Date) -> Self {
+        self.option("repeat-date", date)
     }
 
     /// Sets the table of commission members, with their roles and public keys.

@@ -210,10 +210,10 @@ impl Request<'_> {
         self.edition.or_else(|| self.choices.date.and_then(Edition::on))
     }
 
-    /// Returns the tables that options name. They hold no votes, though they may lie among the files that do.
+    /// Returns the tables that options name. They hold none of the first votes, though they may lie among the files that do.
     pub(crate) fn side_tables(&self) -> impl Iterator<Item = InputPath> {
         let others = self.controls.tables.iter().chain(&self.levels.lists).chain(&self.decisions.corrections);
-        self.hints.tables().chain(others.cloned())
+        self.hints.tables().chain(others.chain(&self.decisions.repeat_voting).cloned())
     }
 
     /// Returns `true` if an option has to be written into `election.toml` after the count.

@@ -1,6 +1,21 @@
 //! The error messages of this crate, in English, Kazakh and Russian.
 
 saylau_i18n::message::texts! {
+    "no station awaits repeat voting; record its annulment first, with --annul and --votes-again yes"
+        "бірде-бір учаскеде қайта дауыс беру күтілмейді; алдымен --annul және --votes-again yes арқылы жарамсыз деп тану шешімін енгізіңіз"
+        "ни на одном участке повторное голосование не ожидается; сначала внесите решение о недействительности: --annul и --votes-again yes"
+    "the files also have a contest in which no station awaits repeat voting"
+        "файлдарда қайта дауыс беру күтілмейтін сайлау да бар"
+        "в файлах есть и выборы, где повторное голосование не ожидается"
+    "pass either the ballots or the totals, not both"
+        "не бюллетеньдерді, не қорытындыларды ғана беріңіз"
+        "передайте либо бюллетени, либо итоги, но не то и другое"
+    "the files have votes of {others}, but only these stations await repeat voting: {awaited}"
+        "файлдарда {others} дауыстары бар, ал қайта дауыс беру тек мына учаскелерде күтіледі: {awaited}"
+        "в файлах есть голоса {others}, а повторное голосование ожидается только на участках: {awaited}"
+    "the repeat voting in `{}` was held on {earlier}"
+        "`{}` бойынша қайта дауыс беру {earlier} күні өткен"
+        "повторное голосование в `{}` прошло {earlier}"
     "this vote was annulled on {}; to change that decision, edit its `[[annulment]]` in election.toml"
         "бұл дауыс беру {} күні жарамсыз деп танылған; шешімді өзгерту үшін election.toml файлындағы `[[annulment]]` кестесін түзетіңіз"
         "это голосование признано недействительным {}; чтобы изменить решение, исправьте его `[[annulment]]` в election.toml"

@@ -5,6 +5,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod akims;
+mod annulments;
 mod assertions;
 mod bases;
 mod basic_types;

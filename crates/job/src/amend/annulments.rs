@@ -93,7 +93,7 @@ impl Editor<'_> {
         let decisions = self.request.decisions;
         let rule = self.edition().map(|edition| annulment_rule(&target.contest.kind, target.area, edition).1);
         let is_repeated = (!decisions.repeat_voting.is_empty()).then_some(true);
-        let Some(votes_again) = decisions.votes_again.or(rule.and_then(RepeatVoting::implied)).or(is_repeated) else {
+        let Some(votes_again) = decisions.votes_again.or(is_repeated).or(rule.and_then(RepeatVoting::implied)) else {
             let otherwise = match target.area {
                 Area::Constituency => say!("the seat stays open until a repeat election"),
                 Area::Station | Area::Region => say!("the contest is decided without it"),

@@ -17,6 +17,7 @@ pub(crate) mod list_settings;
 mod lists;
 pub(crate) mod lower_commissions;
 mod part;
+mod repeat_voting;
 mod runoff;
 pub(crate) mod text;
 mod voters;
@@ -84,6 +85,7 @@ impl<'r> Editor<'r> {
         editor.enter_corrections()?;
         editor.enter_voters()?;
         editor.enter_annulments()?;
+        editor.enter_repeat_voting()?;
         editor.enter_withdrawals(&left)?;
         editor.enter_controls()?;
         editor.end_lapsed_decisions()?;

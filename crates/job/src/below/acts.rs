@@ -55,6 +55,12 @@ pub(super) fn of(part: &str, record: &Record, papers: &[Paper], election: &Elect
     }
 }
 
+/// Returns an annulment from the result of `part`, as the commission above lists it.
+pub(super) fn recorded_by(part: &str, annulment: &Annulment) -> Annulment {
+    let lower = annulment.part.as_ref().map_or_default(|lower| format!(" / {lower}"));
+    Annulment { part: Some(format!("{part}{lower}")), ..annulment.clone() }
+}
+
 /// Returns the annulments in the `record` of `commission`, each with the index of its contest in the combined `election`.
 pub(super) fn annulments(
     commission: &LowerCommission,
@@ -72,11 +78,10 @@ pub(super) fn annulments(
     for contest in &record.election.contests {
         let papers = || papers.iter().filter(|paper| paper.source_ids.0 == contest.id);
         let Some(target) = papers().next().map(|paper| paper.contest) else { continue };
-        for mut annulment in contest.annulments.iter().cloned() {
+        for mut annulment in contest.annulments.iter().map(|annulment| recorded_by(commission.part.as_str(), annulment))
+        {
             annulment.place =
                 if annulment.area == Area::Station { station_id(&annulment.place) } else { respelt(&annulment.place) };
-            let lower = annulment.part.map_or_default(|lower| format!(" / {lower}"));
-            annulment.part = Some(format!("{}{lower}", commission.part));
             for station in &mut annulment.stations {
                 let paper = papers().find(|paper| paper.source_ids.1 == station.constituency);
                 (station.station, station.constituency) =

@@ -15,6 +15,7 @@ use saylau_sources::error::Error;
 use saylau_sources::folder::Folder;
 use saylau_tally::election::{BallotOption, Constituency, Election};
 use saylau_tally::finding::{Finding, Source};
+use saylau_tally::text::Language;
 use toml::Spanned;
 
 pub(crate) use self::files::{Received, ResultFiles};
@@ -45,15 +46,24 @@ fn import_results(
     let (mut counted, mut spans, mut findings) = (Vec::new(), Vec::new(), Vec::new());
     for BelowSettings { result, commission } in &settings.below {
         let files = ResultFiles::open_named(folder, file, result, sources)?;
-        match Below::of(&files.to_given(commission), |below| expected_definition(settings, below)) {
+        let mut annulments = Vec::new();
+        let expected = |below: &Election| {
+            let part = below.part.as_ref().map_or(result.get_ref().as_str(), |part| part.get(Language::English));
+            for (index, contest) in below.contests.iter().enumerate() {
+                annulments
+                    .extend(contest.annulments.iter().map(|annulment| (index, acts::recorded_by(part, annulment))));
+            }
+            expected_definition(settings, below)
+        };
+        match Below::of(&files.to_given(commission), expected) {
             Ok(below) => {
                 counted.push(below);
-                spans.push(result.span());
+                spans.push((result.span(), annulments));
             }
             Err(finding) => findings.push(finding.at(file.place(result.span()))),
         }
     }
-    for (index, span) in spans.into_iter().enumerate() {
+    for (index, (span, annulments)) in spans.into_iter().enumerate() {
         if let Some(finding) = Below::beside(&counted, index) {
             findings.push(finding.at(file.place(span)));
         } else {
@@ -67,6 +77,9 @@ fn import_results(
             });
             let rows = results_csv_source(&counted[index], span, options);
             settings.sources.push(rows);
+            for (contest, annulment) in annulments {
+                settings.election.contests[contest].annulments.push(annulment);
+            }
         }
     }
     Ok(findings)
@@ -80,6 +93,7 @@ fn expected_definition(settings: &Settings, below: &Election) -> Election {
         if let Some(theirs) = below.contest(&contest.id) {
             // These decide the outcome of the whole, and do not change the figures of a part.
             (contest.quorum, contest.lists) = (theirs.quorum, theirs.lists.clone());
+            contest.annulments.clone_from(&theirs.annulments);
         }
         if contest_settings.constituencies == Constituencies::AsFound {
             let found = below.contest(&contest.id).into_iter().flat_map(|contest| &contest.constituencies);

@@ -9,6 +9,7 @@ const DECIDED_OTHERWISE = ["decided-by-lot", "decided-by-ruling", "reading-chose
 function comparisonsOf(contest, place, { outcome, steps }, parameters) {
   const { options } = place, step = (...keys) => steps.find(s => keys.includes(s.key)), at = id => options.findIndex(o => o.id === id);
   const unconfirmed = () => fail("audit-unconfirmed", `${contest.id}, ${place.id}`);
+  if (step("annulled-seat-open")) return [];
   if ((contest.votes_each ?? 1) > 1 || contest.ranked || isRanked(contest) || ["unresolved", "leads"].includes(outcome.kind) || step(...DECIDED_OTHERWISE, "nation-base")) unconfirmed();
   const ofValid = (steps.find(s => s.key.startsWith("base-"))?.key ?? "base-valid") === "base-valid";
   const weigh = (parts, ofBase = 0n, constant = 0n) => {

@@ -80,7 +80,8 @@ pub fn assertions(
     };
     let mut found = Vec::new();
     for (case, determination) in collect_cases(election, sums, results) {
-        if selected(&case, determination) {
+        // An annulled constituency has no outcome to confirm.
+        if selected(&case, determination) && !case.contest.is_annulled_in(&determination.constituency, case.sums) {
             found.extend(constituency_assertions(&case, determination, edition)?);
         }
     }

@@ -272,7 +272,7 @@ impl<'a> CvrCounter<'a> {
             Some(reading) => {
                 let read = || ranking(marks, (reading, scope.ballot_paper(contest, located.ballot)), option_index);
                 let (mark, ranking_ref) =
-                    self.rankings.add((tally, &self.tallies[tally]), (marks, ballot.times), read)?;
+                    self.rankings.add(scope, (tally, &self.tallies[tally]), (marks, ballot.times), read)?;
                 (mark, Some(ranking_ref))
             }
             None => (classify_marks(marks, election_contest.votes_each, option_index)?, None),

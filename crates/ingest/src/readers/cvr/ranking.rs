@@ -10,12 +10,15 @@ use saylau_tally::finding::Code;
 use saylau_tally::rules::ranked::{AtRank, End, Ranking, Reading};
 use saylau_tally::text::Id;
 
+use crate::annulments::Standing;
 use crate::readers::source_rows::{Mark, Tally};
+use crate::scope::Scope;
 
 /// Ballot counts per constituency and pattern of marks, so that each ranking is computed and stored once.
 #[derive(Default)]
 pub(super) struct Rankings {
-    constituencies: FxHashMap<(usize, Id), usize>,
+    /// Annulled stations are kept apart from the rest of their constituency, so that they can be left out.
+    constituencies: FxHashMap<(usize, Id, Standing), usize>,
     /// For each tally that has rankings, the index of its constituency in `by_constituency`.
     tally_constituencies: Vec<Option<usize>>,
     by_constituency: Vec<ConstituencyRankings>,
@@ -41,6 +44,7 @@ impl Rankings {
     /// is called only for marks not seen before.
     pub(super) fn add(
         &mut self,
+        scope: &Scope,
         (tally_index, tally): (usize, &Tally),
         (marks, ballots): (&Marks, u64),
         read: impl FnOnce() -> Result<Ranking, Reason>,
@@ -49,16 +53,15 @@ impl Rankings {
             self.tally_constituencies.resize(tally_index + 1, None);
         }
         let constituency_index = *self.tally_constituencies[tally_index].get_or_insert_with(|| {
-            *self.constituencies.entry((tally.located.contest, tally.located.constituency.clone())).or_insert_with(
-                || {
-                    self.by_constituency.push(ConstituencyRankings {
-                        tally: tally_index,
-                        known: FxHashMap::default(),
-                        ballots: Vec::new(),
-                    });
-                    self.by_constituency.len() - 1
-                },
-            )
+            let key = (tally.located.contest, tally.located.constituency.clone(), scope.standing(&tally.located));
+            *self.constituencies.entry(key).or_insert_with(|| {
+                self.by_constituency.push(ConstituencyRankings {
+                    tally: tally_index,
+                    known: FxHashMap::default(),
+                    ballots: Vec::new(),
+                });
+                self.by_constituency.len() - 1
+            })
         });
         let ConstituencyRankings { known, ballots: all, .. } = &mut self.by_constituency[constituency_index];
         let index = known.get(marks).copied().unwrap_or(all.len());

@@ -1,5 +1,6 @@
 //! Finds the contests of an election that late files belong to.
 
+use jiff::civil::Date;
 use saylau_i18n::message::say;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, Candidate, DraftChoices, ImportError};
@@ -43,7 +44,11 @@ pub(in crate::amend) fn is_about_one_vote(assumption: &Table) -> bool {
 
 impl Editor<'_> {
     /// Returns the options with which the importer reads more votes of `contests`, and their rule if it is custom.
-    pub(super) fn choices_for(&self, contests: &[Contest]) -> Result<(DraftChoices, Option<RuleFormat>), ImportError> {
+    pub(super) fn choices_for(
+        &self,
+        contests: &[Contest],
+        date: Date,
+    ) -> Result<(DraftChoices, Option<RuleFormat>), ImportError> {
         let Some(first) = contests.first() else {
             return Err(say!("this election has only a second round; pass its files with --second-round").into());
         };
@@ -72,7 +77,7 @@ impl Editor<'_> {
             rule: rule.as_ref().map(|rule| *rule.rule.get_ref()),
             seats: lists.and_then(|lists| lists.constituencies.first()?.seats),
             votes_each: contests.iter().map(|contest| contest.votes_each).max().filter(|each| *each > 1),
-            date: Some(self.loaded.election.date),
+            date: Some(date),
             ..DraftChoices::default()
         };
         Ok((choices, rule))

@@ -11,6 +11,7 @@ mod stations;
 
 use std::path::Path;
 
+use jiff::civil::Date;
 use saylau_i18n::message::say;
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{self, ImportError, files};
@@ -72,25 +73,26 @@ impl Editor<'_> {
         }
         let mut contests = self.contests()?;
         contests.retain(|contest| !is_second(contest));
-        let mut addition = self.import_addition(&paths, &contests)?;
+        let mut addition = self.import_addition(&paths, &contests, self.loaded.election.date)?;
         let pairs = self.match_contests(&mut addition, &contests)?;
         self.add_votes(addition, &pairs, FOLDER)
     }
 
     /// Returns `true` if the election counts a file with the same name and contents.
-    fn counts_file(&self, path: &InputPath) -> bool {
+    pub(super) fn counts_file(&self, path: &InputPath) -> bool {
         let mut namesakes =
             self.loaded.sources.iter().filter(|source| Path::new(&source.path).file_name() == path.file_name());
         namesakes.any(|source| path.sha256().is_ok_and(|digest| digest == source.sha256))
     }
 
-    /// Imports `paths` by the law or the rule of `contests`.
+    /// Imports `paths`, a vote of `date`, by the law or the rule of `contests`.
     pub(super) fn import_addition(
         &mut self,
         paths: &[InputPath],
         contests: &[Contest],
+        date: Date,
     ) -> Result<Addition, ImportError> {
-        let (choices, rule) = self.choices_for(contests)?;
+        let (choices, rule) = self.choices_for(contests, date)?;
         let known = contests::candidates(contests);
         let is_closed = match contests {
             [only] if only.constituencies.len() == 1 => !self.has_open_paper(&only.id)? && !self.may_grow(&only.id)?,
