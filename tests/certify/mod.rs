@@ -33,6 +33,7 @@ mod prompt;
 mod protocol;
 mod questions;
 mod ranked;
+mod repeat_elections;
 mod reports;
 mod secrecy;
 mod societies;

@@ -179,6 +179,11 @@ fn import_totals() {
 }
 
 #[test]
+fn continue_after_election_night() {
+    follow("docs/guides/after-election-night.md");
+}
+
+#[test]
 fn use_a_custom_rule() {
     follow("docs/guides/custom-rules.md");
 }
@@ -237,6 +242,7 @@ fn election_toml_is_explained_to_the_last_key() {
         "[[list]]",
         "[[assumption]]",
         "[calendar]",
+        "[completes]",
         "[corrections]",
         "[commission]",
         "[commission]\n[[commission.member]]",

@@ -134,6 +134,34 @@ fn second_program_verifies_records_of_format_1() {
     }
 }
 
+#[test]
+fn second_program_verifies_akims_and_linked_results() {
+    let folder = tempfile::tempdir().unwrap();
+    let save = |name: &str, text: &str| std::fs::write(folder.path().join(name), text).unwrap();
+    save("tie.csv", "station,Ash,Elm,Oak\n1,300,200,40\n2,150,250,41\n");
+    save("pair.csv", "station,Ash,Elm\n1,310,220\n2,150,270\n");
+    save("late.csv", "station,Ash,Elm\n3,90,20\n");
+    for (out, line) in [
+        ("tie", "tie.csv --kind akim --date 2023-11-05"),
+        ("repeat", "pair.csv --kind akim --date 2023-12-03 --completes tie"),
+        ("late", "repeat-election late.csv"),
+        (
+            "annulled",
+            "repeat-election --annul station=3 --votes-again no --reason Fraud --decided-by TEC --decided-on 2023-12-05",
+        ),
+        ("first", "tie.csv --kind akim --date 2026-09-06"),
+        ("second", "first-election --second-round pair.csv --second-date 2026-09-20"),
+    ] {
+        let Some((mut command, _)) = script("verify.mjs") else { return };
+        let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
+        let run =
+            program.current_dir(folder.path()).args(["certify", "--out", out]).args(line.split(' ')).output().unwrap();
+        assert!(run.status.success(), "{line}: {}", String::from_utf8_lossy(&run.stderr));
+        let output = command.arg(folder.path().join(out)).output().unwrap();
+        assert!(output.status.success(), "{line}: {}", String::from_utf8_lossy(&output.stdout));
+    }
+}
+
 /// What the second program says of a result that was altered.
 #[derive(Deserialize)]
 struct Altered {

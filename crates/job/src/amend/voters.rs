@@ -91,8 +91,14 @@ impl Editor<'_> {
         if let Some(columns) =
             by_station.as_ref().filter(|columns| table.is_register(columns, stations(), &contests, area))
         {
-            let has_regions = stations().any(|one| one.region.is_some());
-            self.enter_register(&table, columns, area, table.column_headed(Role::Region).filter(|_| !has_regions))?;
+            // The files' own regions suffice, unless the table spells them alike and has more.
+            let counted: BTreeSet<&str> = stations().filter_map(|one| Some(one.region.as_ref()?.as_str())).collect();
+            let adds_regions = |at: &usize| {
+                let listed: BTreeSet<&str> = table.rows().map(|row| row[*at].as_str()).collect();
+                counted.is_empty()
+                    || (listed.is_superset(&counted) && listed.len() > counted.len() && !listed.contains(""))
+            };
+            self.enter_register(&table, columns, area, table.column_headed(Role::Region).filter(adds_regions))?;
             return Ok(Vec::new());
         }
         table.ensure_unique_places()?;
