@@ -131,7 +131,7 @@ fn repeat_voting_decides_the_presidency_again() {
             &["Elm is elected President."],
         );
     }
-    assert_contains(&desk.read("final/results.csv"), &["president,station,S,nation,3,1,1000,4,100,300"]);
+    assert_contains(&desk.read("final/results.csv"), &["contest,station,S,nation,3,1,1000,4,100,300"]);
     assert_eq!(desk.record("final").replaces, Some(desk.record("first").sha256().unwrap()));
     assert_contains(
         &desk.protocol_text("final"),

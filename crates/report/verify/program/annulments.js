@@ -47,11 +47,11 @@ function annulmentCitation(c, area, since) {
   if (kind === "referendum") return referendumLaw("31");
   if (kind === "akim") return elections("113-11");
   if (kind === "maslikhat" && !isWhole) return elections("14");
+  if (kind === "majilis-list") return elections(since < (area === "station" ? KURULTAI_FROM : UNITS_FROM) ? "12" : isWhole ? "96" : "95");
   if (!isLawAtHand(c)) return elections("12");
   if (kind === "president") return elections(isWhole ? "64" : "68(3)");
   if (kind === "senate") return elections("82(2)");
   if (kind === "maslikhat") return elections("112(2)");
-  if (kind === "majilis-list") return elections(since < (area === "station" ? KURULTAI_FROM : UNITS_FROM) ? "12" : isWhole ? "96" : "95");
   return elections(area !== "station" && since >= CONSTITUENCIES_FROM ? "95" : isWhole ? "98(2)" : "12");
 }
 
