@@ -2,6 +2,7 @@
 
 use rustc_hash::FxHashMap;
 use saylau_i18n::message::say;
+use saylau_sources::natural::natural;
 use saylau_tally::count::Account;
 
 use super::{Asker, Check};
@@ -65,10 +66,16 @@ fn for_each_gap<'c>(
     part: &Part,
     mut visit: impl FnMut(&Station, &'c BallotPaper, &'c str) -> bool,
 ) {
-    let papers: FxHashMap<&str, &BallotPaper> =
-        contest.papers.iter().map(|paper| (paper.constituency.as_str(), paper)).collect();
+    // A part may have one of thousands of constituencies. Those with votes are sorted.
+    let find = |name: &str| {
+        let likely =
+            contest.papers.get(contest.papers.partition_point(|paper| natural(&paper.constituency, name).is_lt()));
+        likely.into_iter().chain(&contest.papers).find(|paper| paper.constituency == name).or(contest.papers.first())
+    };
+    let mut papers = FxHashMap::default();
     for station in stations(part).iter().filter(|station| !station.present.is_empty()) {
-        let paper = papers.get(constituency_of(contest, part, station.first_row)).copied().or(contest.papers.first());
+        let paper =
+            *papers.entry(constituency_of(contest, part, station.first_row)).or_insert_with_key(|name| find(name));
         let Some(paper) = paper.filter(|paper| {
             station.present.len() != paper.names.len()
                 || station.empty.is_some()

@@ -29,8 +29,10 @@ pub(crate) fn all(contests: &[Contest], request: &Request) -> Vec<SourceFormat> 
     let mut sources = Vec::new();
     for contest in contests {
         let listed = &contest.papers.iter().flat_map(|paper| &paper.names).map(String::as_str).collect();
-        let source =
-            |part, files| Source { contest, listed, part, request, files, decimals: decimals.unwrap_or(0) }.format();
+        let has_ballots = contest.parts.iter().any(Part::is_of_ballots);
+        let source = |part, files| {
+            Source { contest, listed, has_ballots, part, request, files, decimals: decimals.unwrap_or(0) }.format()
+        };
         let (mut groups, mut known) = (Vec::<(&Part, Vec<String>)>::new(), BTreeMap::new());
         for part in &contest.parts {
             let settings =
@@ -48,6 +50,8 @@ struct Source<'a> {
     contest: &'a Contest<'a>,
     /// The names on the contest's ballot papers.
     listed: &'a BTreeSet<&'a str>,
+    /// Whether any part of the contest has ballots.
+    has_ballots: bool,
     part: &'a Part<'a>,
     request: &'a Request<'a>,
     files: Vec<String>,
@@ -348,7 +352,7 @@ impl Source<'_> {
         format.delimiter = DelimiterFormat::of(head.opening.delimiter).unwrap_or_default();
         (format.contest, format.revision, format.turned) =
             (Some(unspanned(contest.id.clone())), Some(unspanned(2)), table.is_turned);
-        if contest.parts.iter().any(Part::is_of_ballots) {
+        if self.has_ballots {
             (format.purpose, format.revision) = (Purpose::Check, Some(unspanned(3)));
         }
         if head.header.last().is_some_and(|header| header.cells.len() < table.width()) {

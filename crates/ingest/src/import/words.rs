@@ -1,5 +1,6 @@
 //! The dictionary: what headers and cells say. The words are in `words.txt`.
 
+use std::ops::BitOr;
 use std::sync::LazyLock;
 
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -28,6 +29,9 @@ struct Dictionary {
 /// A line of phrases. Each has a space before it, and one after it unless it may have any ending.
 struct Rule {
     meaning: &'static str,
+    role: Option<Role>,
+    /// The [`word_starts`] of the first list of phrases. A text that has none of them cannot match.
+    starts: u128,
     /// The text must contain a phrase of each list.
     required: Vec<Vec<String>>,
     excluded: Vec<String>,
@@ -53,10 +57,17 @@ impl Dictionary {
             } else {
                 let (required, excluded) = list.split_once(" ! ").map_or((list, None), |(a, b)| (a, Some(b)));
                 let (required, excluded) = (required.split(" & ").map(phrases).collect(), excluded.map(phrases));
-                dictionary.rules.push(Rule { meaning, required, excluded: excluded.unwrap_or_default() });
+                dictionary.rules.push(Rule::new(meaning, required, excluded.unwrap_or_default()));
             }
         }
         dictionary
+    }
+
+    /// Returns the first wanted rule that a normalised text matches.
+    fn matching(&self, words: &str, is_wanted: impl Fn(&Rule) -> bool) -> Option<&Rule> {
+        let padded = format!(" {words} ");
+        let starts = word_starts(&padded).reduce(u128::bitor).unwrap_or(u128::MAX);
+        self.rules.iter().find(|rule| rule.starts & starts != 0 && is_wanted(rule) && rule.matches(&padded))
     }
 
     fn meanings(&self, words: &str) -> &[&'static str] {
@@ -68,7 +79,19 @@ impl Dictionary {
     }
 }
 
+/// Returns a bit for the first three bytes of each word of a padded text.
+fn word_starts(padded: &str) -> impl Iterator<Item = u128> {
+    let starts = padded.as_bytes().array_windows().filter(|[space, ..]: &&[u8; 4]| *space == b' ');
+    starts.map(|bytes| 1 << (u32::from_be_bytes(*bytes).wrapping_mul(0x9e37_79b1) >> 25))
+}
+
 impl Rule {
+    fn new(meaning: &'static str, required: Vec<Vec<String>>, excluded: Vec<String>) -> Self {
+        let starts =
+            required[0].iter().map(|phrase| word_starts(phrase).next().unwrap_or(u128::MAX)).fold(0, u128::bitor);
+        Self { meaning, role: Role::from_name(meaning), starts, required, excluded }
+    }
+
     /// `padded` is a normalised text between two spaces.
     fn matches(&self, padded: &str) -> bool {
         let contains = |phrases: &Vec<String>| phrases.iter().any(|phrase| padded.contains(phrase.as_str()));
@@ -104,9 +127,8 @@ pub fn has(text: &str, meaning: &str) -> bool {
 /// Like [`has`], for any of several meanings.
 pub fn has_any(text: &str, meanings: &[&str]) -> bool {
     let words = normalise(text);
-    let padded = format!(" {words} ");
     DICTIONARY.meanings(&words).iter().any(|meaning| meanings.contains(meaning))
-        || DICTIONARY.rules.iter().any(|rule| meanings.contains(&rule.meaning) && rule.matches(&padded))
+        || DICTIONARY.matching(&words, |rule| meanings.contains(&rule.meaning)).is_some()
 }
 
 /// How surely a header names a role, from the surest.
@@ -153,9 +175,7 @@ pub(crate) fn match_header(header: &str) -> Option<(Role, Match)> {
         texts.iter().find_map(role).map(|role| (role, Match::Whole))
     };
     let part = || {
-        let padded = format!(" {words} ");
-        let role_of = |rule: &Rule| Role::from_name(rule.meaning).filter(|_| rule.matches(&padded));
-        let role = dictionary.rules.iter().find_map(role_of)?;
+        let role = dictionary.matching(&words, |rule| rule.role.is_some())?.role?;
         let is_term = |word: &str| {
             let stems = word.char_indices().map(|(at, _)| &word[..at]).skip(5);
             figure(word).is_some() || stems.chain([word]).any(|stem| dictionary.terms.contains(stem))
@@ -183,8 +203,7 @@ pub(crate) fn is_share(header: &str) -> bool {
 pub(crate) fn is_personal_name(name: &str) -> bool {
     let is_known = |word: &str| {
         let words = normalise(word);
-        let padded = format!(" {words} ");
-        !DICTIONARY.meanings(&words).is_empty() || DICTIONARY.rules.iter().any(|rule| rule.matches(&padded))
+        !DICTIONARY.meanings(&words).is_empty() || DICTIONARY.matching(&words, |_| true).is_some()
     };
     let (listed, others): (Vec<&str>, Vec<&str>) = name.split(' ').partition(|word| has(word, "personal-name"));
     has(name, "personal-name")
@@ -226,4 +245,20 @@ pub fn says_total(label: &str) -> bool {
     let words = normalise(label);
     let mut ends = words.split(' ').take(1).chain(words.rsplit(' ').take(1));
     DICTIONARY.meanings(&words).contains(&"total") || ends.any(|word| DICTIONARY.meanings(word).contains(&"total-word"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn word_starts_never_hide_a_matching_rule() {
+        for rule in &DICTIONARY.rules {
+            for phrase in &rule.required[0] {
+                for padded in [format!(" x{phrase} "), format!("{phrase}ing x ")] {
+                    assert_ne!(word_starts(&padded).fold(0, u128::bitor) & rule.starts, 0, "{padded}");
+                }
+            }
+        }
+    }
 }

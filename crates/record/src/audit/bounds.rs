@@ -8,49 +8,71 @@ use saylau_tally::count::Overflow;
 /// Error bounds are whole numbers of this part of one, rounded up: a larger bound is still a bound.
 pub const SCALE: u128 = 1_000_000_000;
 
+/// The ballots of a station by class, with their total.
+#[derive(Clone, Copy)]
+pub(crate) struct Ballots<'a> {
+    classes: &'a [u64],
+    total: i128,
+}
+
+impl<'a> Ballots<'a> {
+    pub(crate) fn new(classes: &'a [u64]) -> Self {
+        Self { classes, total: classes.iter().copied().map(i128::from).sum() }
+    }
+}
+
 /// A comparison that holds an outcome up, over classes of ballots.
+///
+/// Most classes have the same weight, so only the others are stored. Evaluating a comparison then takes the same time on
+/// a ballot paper of any length.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Compared {
-    /// The weight of a ballot of each class.
-    pub weights: Vec<i128>,
-    /// By how much the reported ballots of all stations hold it; greater than zero.
+    usual_weight: i128,
+    /// The classes with another weight, and that weight.
+    other_weights: Vec<(usize, i128)>,
+    /// The lowest weight, or zero if that is lower.
+    worst_weight: i128,
+    /// By how much the reported ballots of all stations hold it.
     pub lead: i128,
 }
 
 impl Compared {
+    /// Creates a comparison from the weight of each class.
+    pub(crate) fn new(weights: &[i128], lead: i128) -> Self {
+        // Any choice gives the same sums. This one is the majority, if there is one.
+        let (usual_weight, _) = weights.iter().fold((0, 0_usize), |(usual, excess), weight| match excess {
+            0 => (*weight, 1),
+            _ if usual == *weight => (usual, excess + 1),
+            _ => (usual, excess - 1),
+        });
+        let other_weights = weights.iter().copied().enumerate().filter(|(_, weight)| *weight != usual_weight).collect();
+        Self { usual_weight, other_weights, worst_weight: weights.iter().copied().fold(0, i128::min), lead }
+    }
+
+    /// Returns the sum of the ballots, each by the weight of its class.
+    pub(crate) fn weigh(&self, ballots: Ballots) -> Result<i128, Overflow> {
+        let (mut sum, mut rest) = (0_i128, ballots.total);
+        for (class, weight) in &self.other_weights {
+            let count = ballots.classes.get(*class).copied().map_or(0, i128::from);
+            rest -= count;
+            sum = weight.checked_mul(count).and_then(|part| sum.checked_add(part)).ok_or(Overflow)?;
+        }
+        self.usual_weight.checked_mul(rest).and_then(|part| sum.checked_add(part)).ok_or(Overflow)
+    }
+
     /// By how much a station with these ballots overstates the comparison if it truly has `found`; less than zero where it understates it.
-    ///
-    /// # Errors
-    ///
-    /// Returns an error if a sum overflows.
-    pub fn overstated(&self, reported: &[u64], found: &[u64]) -> Result<i128, Overflow> {
-        weigh(&self.weights, reported)?.checked_sub(weigh(&self.weights, found)?).ok_or(Overflow)
+    pub(crate) fn overstated(&self, reported: Ballots, found: Ballots) -> Result<i128, Overflow> {
+        self.weigh(reported)?.checked_sub(self.weigh(found)?).ok_or(Overflow)
     }
 
     /// The error bound of a station: the largest part of the lead that it can overstate if it has at most `most` ballots, in billionths.
-    ///
-    /// # Errors
-    ///
-    /// Returns an error if a sum overflows.
-    pub fn bound(&self, reported: &[u64], most: u64) -> Result<u128, Overflow> {
-        let worst =
-            self.weights.iter().copied().min().unwrap_or(0).min(0).checked_mul(i128::from(most)).ok_or(Overflow)?;
-        let overstated = weigh(&self.weights, reported)?.checked_sub(worst).ok_or(Overflow)?;
+    pub(crate) fn bound(&self, reported: Ballots, most: u64) -> Result<u128, Overflow> {
+        let worst = self.worst_weight.checked_mul(i128::from(most)).ok_or(Overflow)?;
+        let overstated = self.weigh(reported)?.checked_sub(worst).ok_or(Overflow)?;
         // Where no marking of its ballots is worse than the reported one, a station has nothing to overstate.
         let overstated = u128::try_from(overstated).unwrap_or(0).checked_mul(SCALE).ok_or(Overflow)?;
         Ok(overstated.div_ceil(u128::try_from(self.lead).map_err(|_| Overflow)?.max(1)))
     }
-}
-
-/// The sum of some ballots, each by the weight of its class.
-///
-/// # Errors
-///
-/// Returns an error if a sum overflows.
-pub fn weigh(weights: &[i128], ballots: &[u64]) -> Result<i128, Overflow> {
-    weights.iter().zip(ballots).try_fold(0_i128, |sum, (weight, ballots)| {
-        weight.checked_mul(i128::from(*ballots)).and_then(|part| sum.checked_add(part)).ok_or(Overflow)
-    })
 }
 
 /// What is left of a station's error bound once its errors are taken away, as a fraction of the bound.

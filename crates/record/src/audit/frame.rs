@@ -9,7 +9,7 @@ use saylau_tally::law::{Assertion, NoAssertions, assertions};
 use saylau_tally::text::Id;
 
 use crate::audit::assess::Found;
-use crate::audit::bounds::{Compared, weigh};
+use crate::audit::bounds::{Ballots, Compared};
 use crate::audit::sampler::{Seed, draw};
 use crate::audit::sheet::SheetError;
 
@@ -193,27 +193,28 @@ impl Frame {
         found: Vec<Assertion>,
         rows: Vec<Row>,
     ) -> Result<Self, Refusal> {
-        let mut leads: Vec<i128> = found.iter().map(|assertion| assertion.comparison.constant).collect();
+        let with_constant = |assertion: Assertion| {
+            let compared = Compared::new(&assertion.comparison.weights, assertion.comparison.constant);
+            (assertion, compared)
+        };
+        let mut asserted: Vec<_> = found.into_iter().map(with_constant).collect();
         for row in &rows {
+            let reported = Ballots::new(&row.reported);
             for place in &row.within {
-                let here = weigh(&found[*place].comparison.weights, &row.reported)?;
-                leads[*place] = leads[*place].checked_add(here).ok_or(Overflow)?;
+                let (_, compared) = &mut asserted[*place];
+                compared.lead = compared.lead.checked_add(compared.weigh(reported)?).ok_or(Overflow)?;
             }
         }
-        let mut asserted = Vec::new();
-        for (assertion, lead) in found.into_iter().zip(leads) {
-            if lead <= 0 {
-                return Err(Refusal::NoLead(assertion.constituency));
-            }
-            let weights = assertion.comparison.weights.clone();
-            asserted.push((assertion, Compared { weights, lead }));
+        if let Some((assertion, _)) = asserted.iter().find(|(_, compared)| compared.lead <= 0) {
+            return Err(Refusal::NoLead(assertion.constituency.clone()));
         }
         let mut stations = stations(&rows);
         let (mut total, mut ends) = (0_u128, Vec::with_capacity(stations.len()));
         for station in &mut stations {
             for row in station.rows.iter().map(|row| &rows[*row]) {
+                let reported = Ballots::new(&row.reported);
                 for place in &row.within {
-                    station.weight = station.weight.max(asserted[*place].1.bound(&row.reported, row.most)?);
+                    station.weight = station.weight.max(asserted[*place].1.bound(reported, row.most)?);
                 }
             }
             total = total.checked_add(station.weight).ok_or(Overflow)?;
@@ -240,9 +241,10 @@ impl Frame {
     /// Returns an error if a sum overflows.
     pub fn errors(&self, row: usize, found: &[u64]) -> Result<Vec<(i128, i128)>, Overflow> {
         let row = &self.rows[row];
+        let (reported, found) = (Ballots::new(&row.reported), Ballots::new(found));
         let error = |place: &usize| {
             let compared = &self.asserted[*place].1;
-            Ok((compared.overstated(&row.reported, found)?, compared.lead))
+            Ok((compared.overstated(reported, found)?, compared.lead))
         };
         row.within.iter().map(error).collect()
     }

@@ -10,7 +10,7 @@ use saylau_tally::share::Ratio;
 use saylau_tally::text::Id;
 use serde::{Deserialize, Serialize};
 
-use crate::audit::bounds::clean;
+use crate::audit::bounds::{Ballots, clean};
 use crate::audit::frame::{Frame, sum};
 use crate::audit::risk::Risk;
 
@@ -89,9 +89,12 @@ pub fn dearest(frame: &Frame) -> Result<Option<&Assertion>, Overflow> {
     let mut sums: BTreeMap<(&Id, &Id, &Change), (u128, usize)> = BTreeMap::new();
     for station in &frame.stations {
         let rows = station.rows.iter().map(|row| &frame.rows[*row]);
-        for (row, place) in rows.flat_map(|row| row.within.iter().map(move |place| (row, place))) {
+        let rows = rows.map(|row| (row, Ballots::new(&row.reported)));
+        for (row, reported, place) in
+            rows.flat_map(|(row, reported)| row.within.iter().map(move |place| (row, reported, place)))
+        {
             let (assertion, compared) = &frame.asserted[*place];
-            if compared.bound(&row.reported, row.most)? == station.weight {
+            if compared.bound(reported, row.most)? == station.weight {
                 // Regions that are needed together are one reason.
                 let key = (&assertion.contest, &assertion.constituency, &assertion.comparison.change);
                 let (sum, _) = sums.entry(key).or_insert((0, *place));

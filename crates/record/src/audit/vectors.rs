@@ -8,7 +8,7 @@ use saylau_tally::text::Id;
 use serde_json::Value;
 
 use crate::audit::assess::{Because, Conclusion, Found, after, assess};
-use crate::audit::bounds::{SCALE, clean, weigh};
+use crate::audit::bounds::{SCALE, clean};
 use crate::audit::frame::{Frame, Row};
 use crate::audit::plan::{MOST_DRAWS, Plan};
 use crate::audit::risk::Risk;
@@ -70,7 +70,8 @@ fn bounds_draws_and_risks_are_those_of_another_program() {
         let stations: Vec<_> = list(&case["reported"]).iter().map(numbers).zip(numbers(&case["most"])).collect();
         let comparison = |one: &Value| {
             let weights: Vec<i128> = list(&one[0]).iter().map(|weight| weight.as_i64().unwrap().into()).collect();
-            let held: i128 = stations.iter().map(|(reported, _)| weigh(&weights, reported).unwrap()).sum();
+            let ballots = stations.iter().flat_map(|(reported, _)| reported.iter().zip(&weights));
+            let held: i128 = ballots.map(|(count, weight)| i128::from(*count) * weight).sum();
             (weights, i128::from(one[1].as_i64().unwrap()) - held)
         };
         let comparisons: Vec<_> = list(&case["comparisons"]).iter().map(comparison).collect();
