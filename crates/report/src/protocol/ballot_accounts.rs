@@ -1,8 +1,6 @@
 //! The voter and ballot figures that a commission certifies. Assumed figures are excluded.
 
-use saylau_record::places;
 use saylau_tally::count::{Account, Count, Figure};
-use saylau_tally::election::ContestKind;
 
 use super::blocks::{Block, Column, spell_number};
 use super::contest::ContestPart;
@@ -38,8 +36,7 @@ impl ContestPart<'_> {
         if let Some(sum) = accounts::valid_ballots(contest, count) {
             whole.accounts.insert(Account::Valid, Figure { sum, stations: count.stations });
         }
-        let has_stations = contest.kind != ContestKind::Senate && places::are_stations(record, contest);
-        let stations = accounts::station_count(count).filter(|_| has_stations);
+        let stations = accounts::station_count(count).filter(|_| self.has_stations);
         let mut lines: Vec<_> = stations.map(|number| (words.plain("protocol-stations"), number)).into_iter().collect();
         for row in accounts::rows(contest, &whole, words) {
             if row.account == Account::Invalid {

@@ -2,6 +2,7 @@
 
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words, citation, numbers};
+use saylau_record::places;
 use saylau_record::record::Record;
 use saylau_tally::count::Count;
 use saylau_tally::election::{Constituency, Contest, ContestKind};
@@ -25,6 +26,8 @@ pub(super) struct ContestPart<'r> {
     pub(super) contest: &'r Contest,
     pub(super) result: &'r ContestResult,
     pub(super) view: ContestView,
+    /// Whether the rows of the contest are polling stations.
+    pub(super) has_stations: bool,
     pub(super) words: &'r Words,
 }
 
@@ -43,7 +46,8 @@ impl<'r> ContestPart<'r> {
         words: &'r Words,
     ) -> Option<Self> {
         let view = ContestView::new(record, (number, contest, result), words)?;
-        Some(Self { record, contest, result, view, words })
+        let has_stations = contest.kind != ContestKind::Senate && places::are_stations(record, contest);
+        Some(Self { record, contest, result, view, has_stations, words })
     }
 
     pub(super) fn races(&self) -> impl Iterator<Item = Race<'_>> {
