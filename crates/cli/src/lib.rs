@@ -67,7 +67,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use clap::error::{ContextKind, ContextValue};
 use clap::parser::ValueSource;
-use clap::{ArgMatches, FromArgMatches, ValueEnum};
+use clap::{ArgMatches, CommandFactory, FromArgMatches, ValueEnum};
 use saylau_i18n::message::Message;
 use saylau_report::shell_word;
 use saylau_tally::Rule;
@@ -97,7 +97,10 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
 fn attempt(arguments: &[OsString]) -> Attempt {
     let wants_json = option_values(arguments, "--message-format").any(|format| format == "json");
     let colour = option_values(arguments, "--color").find_map(|colour| Colour::from_str(colour, false).ok());
-    let matches = command_line().color(colour.unwrap_or_default().into()).try_get_matches_from(arguments);
+    // The help layout is slow to apply, and only help and error messages show it.
+    let matches = Arguments::command()
+        .try_get_matches_from(arguments)
+        .or_else(|_| command_line().color(colour.unwrap_or_default().into()).try_get_matches_from(arguments));
     let raw_args = arguments.get(1..).unwrap_or_default();
     let parsed = matches.and_then(|matches| Ok((message_language(&matches), Arguments::from_arg_matches(&matches)?)));
     let (language, arguments) = match parsed {

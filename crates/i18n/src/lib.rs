@@ -16,6 +16,7 @@
 // The message macros refer to this crate by name.
 extern crate self as saylau_i18n;
 
+mod catalogue;
 pub mod citation;
 mod law_error;
 pub mod message;
@@ -28,15 +29,13 @@ mod texts;
 pub mod wording;
 
 use std::collections::BTreeMap;
-use std::sync::OnceLock;
 
-use fluent_bundle::concurrent::FluentBundle;
-use fluent_bundle::{FluentArgs, FluentResource};
-use unic_langid::LanguageIdentifier;
+use fluent_bundle::FluentArgs;
 
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, Language};
 
+use catalogue::Catalogue;
 pub use law_error::render_law_error;
 pub use phrases::Phrases;
 
@@ -72,29 +71,13 @@ fn listed(names: impl Iterator<Item = String>) -> String {
 #[derive(Clone, Copy)]
 pub struct Words {
     language: Language,
-    bundle: &'static FluentBundle<FluentResource>,
+    catalogue: &'static Catalogue,
 }
 
 impl Words {
     /// The messages of `language`.
     pub fn of(language: Language) -> Self {
-        // Reading the files takes longer than certifying a small election, so it is done once.
-        static READ: [OnceLock<FluentBundle<FluentResource>>; 3] = [const { OnceLock::new() }; 3];
-        Self { language, bundle: READ[language as usize].get_or_init(|| Self::read(language)) }
-    }
-
-    fn read(language: Language) -> FluentBundle<FluentResource> {
-        // The three codes are well-formed; the plural rules of Fluent are not used, so even an unknown language would do.
-        let identifier: LanguageIdentifier = language.code().parse().unwrap_or_default();
-        let mut bundle = FluentBundle::new_concurrent(vec![identifier]);
-        // Marks around every value would end up in files that people search and copy from; no text here is right-to-left.
-        bundle.set_use_isolating(false);
-        for (_, text) in files(language) {
-            // What parses of a file serves; a test proves that all of it does.
-            let resource = FluentResource::try_new((*text).to_owned()).unwrap_or_else(|(resource, _)| resource);
-            bundle.add_resource_overriding(resource);
-        }
-        bundle
+        Self { language, catalogue: Catalogue::of(language) }
     }
 
     /// The language.
@@ -129,11 +112,12 @@ impl Words {
 
     /// Whether there is a message of this key.
     pub fn has(&self, key: &str) -> bool {
-        self.bundle.has_message(key)
+        self.catalogue.contains(key)
     }
 
     fn find(&self, key: &str, attribute: Option<&str>, values: &Values) -> Option<String> {
-        let message = self.bundle.get_message(key)?;
+        let bundle = self.catalogue.bundle(key)?;
+        let message = bundle.get_message(key)?;
         let pattern = match attribute {
             Some(attribute) => message.get_attribute(attribute)?.value(),
             None => message.value()?,
@@ -143,7 +127,7 @@ impl Words {
             arguments.set(name.as_str(), value.as_str());
         }
         let mut errors = Vec::new();
-        let text = self.bundle.format_pattern(pattern, Some(&arguments), &mut errors).into_owned();
+        let text = bundle.format_pattern(pattern, Some(&arguments), &mut errors).into_owned();
         Some(with_one_stop(if errors.is_empty() { text } else { without_gaps(&text) }))
     }
 }
@@ -259,6 +243,7 @@ mod tests {
     use std::fs;
     use std::path::Path;
 
+    use fluent_bundle::FluentResource;
     use saylau_tally::count::Account;
     use saylau_tally::finding::Code;
     use saylau_tally::law::{Edition, messages};

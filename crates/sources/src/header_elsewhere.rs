@@ -1,7 +1,6 @@
 //! A header that is not where it is looked for: the cells are separated otherwise, or it stands in another line.
 
-use csv::{ByteRecord, ReaderBuilder};
-
+use crate::records::{Record, Records};
 use crate::sheet::Shape;
 
 /// The separators there are, and how `election.toml` writes them.
@@ -21,11 +20,9 @@ pub(crate) fn settings(content: &[u8], shape: Shape, header: &str) -> Option<Str
     let separators = SEPARATORS.iter().filter(|(separator, _)| *separator == shape.delimiter);
     let separators = separators.chain(SEPARATORS.iter().filter(|(separator, _)| *separator != shape.delimiter));
     for (separator, name) in separators {
-        let mut reader =
-            ReaderBuilder::new().delimiter(*separator).has_headers(false).flexible(true).from_reader(content);
-        let rows = reader.byte_records().take(ROWS).map_while(Result::ok);
-        let has_it = |row: &ByteRecord| row.iter().any(is_header);
-        let Some(above) = rows.enumerate().find(|(_, row)| has_it(row)).map(|(above, _)| above) else { continue };
+        let (mut records, mut row) = (Records::new(content, *separator, 1), Record::default());
+        let rows = std::iter::from_fn(|| records.next(&mut row).map(|_| row.iter().any(is_header)));
+        let Some(above) = rows.take(ROWS).position(|has_header| has_header) else { continue };
         let mut settings = Vec::new();
         if *separator != shape.delimiter {
             settings.push(format!("delimiter = \"{name}\""));

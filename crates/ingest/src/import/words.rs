@@ -6,8 +6,7 @@ use std::sync::LazyLock;
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
-use unicode_normalization::UnicodeNormalization;
-use unicode_normalization::char::is_combining_mark;
+use unicode_normalization::char::{decompose_compatible, is_combining_mark};
 
 use super::Role;
 pub use super::cells::{days, figure, number_format};
@@ -99,16 +98,34 @@ impl Rule {
     }
 }
 
+/// Like [`char::is_alphanumeric`], but fast for the Cyrillic letters of Russian and Kazakh.
+fn is_letter(letter: char) -> bool {
+    matches!(letter, 'Ѐ'..='ҁ' | 'Ҋ'..='ӿ') || letter.is_alphanumeric()
+}
+
 /// Returns the words of `text` in lower case, without accents and with one space between them. `camelCase` is split.
 pub fn normalise(text: &str) -> String {
     let (mut words, mut previous) = (String::with_capacity(text.len()), ' ');
-    for letter in text.nfkd().filter(|letter| !is_combining_mark(*letter)) {
-        let is_gap = !letter.is_alphanumeric() || (letter.is_ascii_uppercase() && previous.is_ascii_lowercase());
+    let mut push = |letter: char| {
+        let is_gap = !is_letter(letter) || (letter.is_ascii_uppercase() && previous.is_ascii_lowercase());
         if is_gap && !words.is_empty() && !words.ends_with(' ') {
             words.push(' ');
         }
-        words.extend(letter.to_lowercase().filter(|letter| letter.is_alphanumeric()));
+        match letter {
+            'a'..='z' | '0'..='9' | 'а'..='я' => words.push(letter),
+            _ => words.extend(letter.to_lowercase().filter(|letter| is_letter(*letter))),
+        }
         previous = letter;
+    };
+    for letter in text.chars() {
+        // Most letters are their own decomposition, and the tables of Unicode are slow to search.
+        if letter.is_ascii() || (matches!(letter, 'А'..='я') && !matches!(letter, 'Й' | 'й')) {
+            push(letter);
+        } else {
+            decompose_compatible(letter, |part| {
+                Some(part).filter(|part| !is_combining_mark(*part)).into_iter().for_each(&mut push)
+            });
+        }
     }
     words.truncate(words.trim_end().len());
     words
