@@ -1,11 +1,10 @@
-//! Every engine that reads ballots against the `csv` crate.
+//! The ballot engine against `csv-core`, and against itself with other threads, blocks and instructions.
 
-use std::io::Cursor;
+use std::collections::BTreeMap;
 
-use saylau_sources::ballots::{
-    BallotPlan, Columns, Content, ContestPlan, Input, KnownStation, Marks, Plan, Scanner, Settings, Stations, Tallied,
-    count,
-};
+use saylau_sources::ballots::groups::{Grouping, Picked, group};
+use saylau_sources::ballots::{Input, Scanner, Settings};
+use saylau_sources::cells::parse_row;
 
 use super::{Target, seed, split};
 
@@ -63,70 +62,54 @@ const WAYS: [(Scanner, usize, usize); 5] = [
 
 const PLANS: usize = 6;
 
-fn paper(constituency: &str, options: &[&str]) -> BallotPlan {
-    let spellings = options.iter().enumerate().map(|(index, name)| ((*name).to_owned(), index)).collect();
-    BallotPlan { constituency: constituency.to_owned(), options: options.len(), spellings }
-}
-
-fn plan(number: usize) -> Plan {
-    let long = "a choice of many more bytes than sixteen";
-    let station =
-        |name: &str, ballots: [Option<usize>; 2]| KnownStation { name: name.to_owned(), ballots: ballots.into() };
-    let known = Plan {
-        delimiter: b',',
-        header_rows: 0,
-        columns: Columns { ballot: Some(0), station: vec![1], contest: Some(2), choice: 3 },
-        expected_cells: Some(4),
-        stations: Stations::Known(vec![station("st-2", [Some(1), None]), station("st-1", [Some(0), Some(0)])]),
-        contests: vec![
-            ContestPlan { id: "c1".to_owned(), ballots: vec![paper("1", &["A", "B"]), paper("2", &["B", "C", long])] },
-            ContestPlan { id: "c2".to_owned(), ballots: vec![paper("nation", &["A", long, "a \"b\"\r\n, c"])] },
-        ],
-        marks: Marks::default(),
-        default_contest: 0,
-        settings: Settings::default(),
-    };
-    let one = vec![ContestPlan { id: "c1".to_owned(), ballots: vec![paper("nation", &["A", "B", "C", long, "st-1"])] }];
-    let found = Plan { stations: Stations::AsFound, contests: one, ..known.clone() };
+fn grouping(number: usize) -> Grouping {
+    let plain = Grouping { delimiter: b',', width: 4, ..Grouping::default() };
     match number % PLANS {
-        0 => known,
-        1 => Plan { expected_cells: None, header_rows: 1, ..known },
-        2 => Plan { columns: Columns { ballot: None, station: vec![0, 1], contest: None, choice: 3 }, ..found },
-        3 => Plan {
-            columns: Columns { ballot: None, station: vec![0], contest: None, choice: 1 },
-            expected_cells: Some(2),
-            ..found
-        },
-        4 => Plan {
-            columns: Columns { ballot: None, station: vec![], contest: None, choice: 0 },
-            expected_cells: None,
-            stations: Stations::One("hall".to_owned()),
-            ..found
-        },
-        _ => Plan {
-            delimiter: b';',
-            columns: Columns { ballot: Some(3), station: vec![1], contest: None, choice: 0 },
-            ..found
-        },
+        0 => Grouping { number: Some(0), keeps_words: true, ..plain },
+        1 => Grouping { number: Some(0), header_rows: 1, min_cells: Some(2), left_out: vec![2], ..plain },
+        2 => plain,
+        3 => Grouping { width: 2, ..plain },
+        4 => Grouping { width: 1, ..plain },
+        _ => Grouping { weight: Some(0), number: Some(1), ..plain },
     }
 }
 
-fn tallied(bytes: &[u8], plan: &Plan, settings: Settings) -> Tallied {
-    // The same rows a second time are another file: numbers repeat, stations do not.
-    let input =
-        |name: &str| Input { name: name.to_owned(), content: Content::Stream(Box::new(Cursor::new(bytes.to_vec()))) };
-    count(vec![input("1.csv"), input("2.csv")], &Plan { settings, ..plan.clone() }, &|_| {}).unwrap()
+/// The representative rows, the rows, units and lowest number of each group, and the rows whose number repeats.
+type Grouped = (Vec<u8>, Vec<[u64; 3]>, Vec<(usize, u64, Vec<u8>)>);
+
+fn grouped(bytes: &[u8], grouping: &Grouping, settings: &Settings) -> Grouped {
+    // The same rows a second time are another file, so all numbers repeat.
+    let inputs = ["1.csv", "2.csv"].map(|name| (Input::from_bytes(name, bytes), grouping.clone()));
+    let groups = group(inputs.into(), settings, &|_| {}, &|_, _, _| {}).unwrap();
+    let picked = groups.pick(&vec![false; groups.len()], &vec![Some(0); groups.len()]).unwrap();
+    let (second, text) = groups.of(1);
+    let sums = second.iter().map(|group| [group.rows, group.units, group.lowest]).collect();
+    (text, sums, picked.into_iter().map(|Picked { input, line, row, .. }| (input, line, row)).collect())
 }
 
-/// Any engine, on any number of threads, with blocks of any size, gives what the `csv` crate gives, and every row is accounted for.
+/// Returns the number of times that each row occurs, in ascending order.
+fn frequencies(bytes: &[u8]) -> Vec<u64> {
+    let (mut rest, mut rows) = (bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes), BTreeMap::new());
+    while !rest.is_empty() {
+        let length = parse_row(rest, b',', |_, _| {}).length;
+        *rows.entry(&rest[..length]).or_default() += u64::from(length > 0);
+        rest = rest.get(length + 1..).unwrap_or_default();
+    }
+    let mut frequencies: Vec<u64> = rows.into_values().filter(|rows| *rows > 0).collect();
+    frequencies.sort_unstable();
+    frequencies
+}
+
+/// The groups do not depend on instructions, threads or block size, and every row is in one.
 fn scanners(bytes: &[u8]) {
     let (kind, file) = split(bytes);
-    let plan = plan(kind / WAYS.len());
+    let grouping = grouping(kind / WAYS.len());
     let (scanner, threads, block_size) = WAYS[kind % WAYS.len()];
-    let expected = tallied(file, &plan, Settings { scanner: Scanner::Csv, ..Settings::default() });
-    for source in &expected.sources {
-        assert_eq!(source.rows_read, source.rows_counted + source.rows_set_aside);
-    }
-    let found = tallied(file, &plan, Settings { scanner, threads, block_size, ..Settings::default() });
-    assert_eq!(found, expected);
+    let expected =
+        grouped(file, &grouping, &Settings { scanner: Scanner::Portable, threads: 1, ..Settings::default() });
+    let (mut rows, all) = (Vec::from_iter(expected.1.iter().map(|[rows, ..]| *rows)), frequencies(file));
+    assert_eq!(rows.iter().sum::<u64>(), all.iter().sum::<u64>().saturating_sub(grouping.header_rows));
+    rows.sort_unstable();
+    assert!(grouping.number.is_some() || rows == all);
+    assert_eq!(grouped(file, &grouping, &Settings { scanner, threads, block_size, ..Settings::default() }), expected);
 }

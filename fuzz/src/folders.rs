@@ -343,6 +343,7 @@ pub(crate) fn certification<'a>(
         lists: &loaded.lists,
         parts: &loaded.parts,
         earlier: loaded.earlier.as_ref(),
+        completes: None,
         findings: &loaded.findings,
         acceptances: &loaded.acceptances,
         set_aside: &loaded.set_aside,

@@ -5,7 +5,7 @@ use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
-use crate::rehearsal::sample::Sample;
+use crate::rehearsal::sample::CHOICES;
 use saylau_i18n::message::say;
 
 use crate::exit::Failure;
@@ -61,14 +61,11 @@ impl OutputKind {
 
 /// Returns `true` if the first rows have the stations and choices that `bench` generates.
 fn is_generated_ballots(text: &str) -> bool {
-    let plan = Sample::default().plan(false, false);
-    let papers = plan.contests.iter().flat_map(|contest| &contest.ballots);
-    let choices: Vec<&str> = papers.flat_map(|paper| &paper.spellings).map(|(choice, _)| choice.as_str()).collect();
     let is_station = |cell: &str| cell.replace(|character: char| character.is_ascii_digit(), "0") == "00-0000";
     let is_row = |line: &str| {
         let mut cells = line.split(',').map(|cell| cell.trim_matches('"'));
         let choice = cells.next_back().and_then(|cell| cell.split(" candidate ").next());
-        choice.is_some_and(|choice| choices.contains(&choice)) && cells.any(is_station)
+        choice.is_some_and(|choice| CHOICES.iter().any(|(name, _)| *name == choice)) && cells.any(is_station)
     };
     let mut lines = text.lines();
     lines.next().is_some_and(|header| header.contains("station_id,") && header.ends_with(",choice"))

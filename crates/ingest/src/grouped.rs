@@ -5,21 +5,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use saylau_i18n::message::{ToMessage, say};
 use saylau_sources::ballots::groups::{Grouping, Groups, group};
-use saylau_sources::ballots::{Again, Content, Input, SEEN, Settings};
+use saylau_sources::ballots::{self, Content, Input, SEEN, Settings};
 use saylau_sources::coded::CodedFile;
-use saylau_sources::error::Error;
+use saylau_sources::error::{Error, ErrorKind, Spot};
 use saylau_sources::folder::{Bytes, ReadFile};
 use saylau_sources::input::InputPath;
-use saylau_sources::opening::Wanted;
+use saylau_sources::opening::{Wanted, explain};
 
 use crate::Options;
 use crate::inputs::Inputs;
-use crate::readers::ballot_source::{SET_ASIDE_LIMIT, cannot_count};
 use crate::readers::unpacked::{self, Unpacked};
-
-/// The memory, in bytes, for non-sequential ballot numbers before they spill to temporary files.
-pub(crate) const NUMBERS_IN_MEMORY: usize = 256 << 20;
 
 /// A ballot file whose identical rows are to be grouped.
 pub(crate) struct BallotFile {
@@ -60,9 +57,9 @@ impl<'a> DraftHints<'a> {
         Self { grouped, coded, digests: grouped.map_or(digests, |grouped| grouped.digests) }
     }
 
-    /// Returns whether digests are needed for `inputs`. With several inputs they always are, to detect duplicate files.
+    /// Returns whether digests are needed for `inputs`. With several files they always are, to detect duplicate files.
     pub(crate) fn digests_for(self, inputs: &Inputs) -> Digests {
-        if inputs.usages.len() > 1 { Digests::Wanted } else { self.digests }
+        if inputs.files.len() > 1 { Digests::Wanted } else { self.digests }
     }
 }
 
@@ -86,22 +83,20 @@ impl Grouped {
     pub(crate) fn of(files: Vec<BallotFile>, options: &Options, digests: Digests) -> Result<Self, Error> {
         let digests = if may_have_duplicates(&files) { Digests::Wanted } else { digests };
         let input = |BallotFile { path, opening, head, grouping }: &BallotFile| {
-            let (reopen, unpacked) = if head.read_as.is_none() {
+            let (content, unpacked) = if head.read_as.is_none() {
                 (unpacked::plain(path), None)
             } else {
                 let (open, unpacked) = Unpacked::from_input(&head.path, path.clone(), opening, digests);
-                (Again::Open(open), Some(unpacked))
+                (Content::Open(open), Some(unpacked))
             };
-            let content = Content::Seen(head.content[..head.content.len().min(SEEN)].to_vec(), reopen);
-            ((Input { name: head.path.clone(), content }, grouping.clone()), unpacked)
+            let prefix = head.content[..head.content.len().min(SEEN)].to_vec();
+            ((Input { name: head.path.clone(), content, prefix }, grouping.clone()), unpacked)
         };
         let (inputs, unpacked) = files.iter().map(input).unzip();
         let settings = Settings {
             threads: options.threads.unwrap_or(0),
             scanner: options.scanner,
             digest: digests == Digests::Wanted,
-            memory_limit: NUMBERS_IN_MEMORY,
-            set_aside_limit: SET_ASIDE_LIMIT,
             ..Settings::default()
         };
         let reported = AtomicU64::new(0);
@@ -145,4 +140,29 @@ fn may_have_duplicates(files: &[BallotFile]) -> bool {
     let mut lengths = BTreeSet::new();
     let length = |file: &BallotFile| file.path.length().filter(|_| file.head.read_as.is_none());
     files.len() > 1 && !files.iter().all(|file| length(file).is_some_and(|length| lengths.insert(length)))
+}
+
+/// Converts an error of the ballot scanner into this crate's error type.
+pub(crate) fn cannot_count(error: ballots::Error) -> Error {
+    let help = say!("try again when the file is no longer being written");
+    match error {
+        ballots::Error::Read { input, source } => explain(&input, source),
+        ballots::Error::Scratch(source) => {
+            Error::new(ErrorKind::Unreadable, "", say!("cannot use a temporary file: {source}"))
+        }
+        ballots::Error::RowTooLong { input, line, limit } => {
+            let line = usize::try_from(line).unwrap_or(usize::MAX);
+            Error::new(ErrorKind::Syntax, input, say!("a row is longer than {limit} bytes"))
+                .spot(Spot { line, ..Spot::default() })
+                .help(say!("check this row for an unclosed quote"))
+        }
+        ballots::Error::Changed { input } => {
+            Error::new(ErrorKind::Unreadable, input, say!("the file changed while it was counted")).help(help)
+        }
+        error @ ballots::Error::TooManyGroups { .. } => Error::new(ErrorKind::Setting, "", error.to_message())
+            .help(say!("leave that column out, as in --column none=3")),
+        error @ ballots::Error::TooManyPicked { .. } => Error::new(ErrorKind::Setting, "", error.to_message())
+            .help(say!("check whether the same ballots were supplied twice, or two columns were mixed up")),
+        error => Error::internal(error.to_string()),
+    }
 }

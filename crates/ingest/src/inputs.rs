@@ -14,9 +14,9 @@ use crate::described::{self, Described};
 use crate::grouped::DraftHints;
 use crate::part_stations::reject_shared_stations;
 use crate::readers::mapping::MappingCache;
-use crate::readers::selection::rows_read;
+use crate::readers::selection::{Selected, rows_read};
 use crate::readers::source_rows::{Origin, SetAsideRow, SourceRows};
-use crate::readers::{ballot_groups, ballot_source, choice, cvr, marks, part};
+use crate::readers::{ballot_groups, choice, cvr, marks, part};
 use crate::scope::Scope;
 use saylau_manifest::{ElectionFile, Layout, Settings};
 use saylau_sources::column_name::ColumnName;
@@ -117,16 +117,13 @@ impl Inputs {
         mut described: Described,
         hints: DraftHints,
     ) -> Result<(Vec<ReadFile>, Vec<SourceRows>), Error> {
-        let scanned = ballot_source::build_plans(scope, folder, self, options)?;
         let sources = || (0..scope.settings.sources.len()).zip(&scope.settings.sources);
         let cvr_sources = sources().filter(|(_, source)| matches!(source.layout, Layout::Cvr { .. }));
         let cvr_sources: Vec<usize> = cvr_sources.map(|(source, _)| source).collect();
         let described_sources = sources().filter(|(_, source)| source.layout.free_form().is_some());
         let described_sources: Vec<usize> = described_sources.map(|(source, _)| source).collect();
-        let excluded = scanned.iter().flat_map(ballot_source::ScanPlan::usages);
-        let mut excluded = excluded
-            .chain(cvr_sources.iter().chain(&described_sources).flat_map(|&source| self.source_usages(source)))
-            .collect();
+        let mut excluded =
+            cvr_sources.iter().chain(&described_sources).flat_map(|&source| self.source_usages(source)).collect();
         let mut streamed = ballot_groups::count(scope, folder, self, &excluded, hints, options)?;
         excluded.extend(streamed.iter().map(|(usage, ..)| *usage));
         let mut files = Vec::new();
@@ -137,13 +134,10 @@ impl Inputs {
             readings.extend(file_readings);
         }
         streamed.append(&mut described.readings);
-        for plan in scanned {
-            streamed.extend(plan.count(scope, folder, self, options, hints.digests_for(self))?);
-        }
         streamed.extend(cvr::count(scope, folder, self, &cvr_sources, options, hints)?);
         for (usage, file, reading) in streamed {
             let slot = &mut files[self.usages[usage].file];
-            slot.iter().try_for_each(|other| ensure_unchanged(self.path(usage), &other.sha256, &file.sha256))?;
+            slot.iter().try_for_each(|other| ensure_same(self.path(usage), other, &file.sha256, file.length))?;
             slot.get_or_insert(file);
             readings.push(reading);
         }
@@ -250,7 +244,7 @@ impl Inputs {
         &self,
         files: &[ReadFile],
         rows: &[RowCounts],
-        selected: &[Option<Vec<bool>>],
+        selected: &[Option<Selected>],
         counted: &[u64],
         aside: &[SetAsideRow],
     ) -> Vec<Source> {
@@ -300,12 +294,7 @@ impl Inputs {
             let Usage { file, source } = self.usages[row.origin.usage];
             if files[file].bytes.is_none() && matches!(scope.settings.sources[source].layout, Layout::Described(_)) {
                 let bytes = folder.read_text(&self.files[file].path, &self.files[file].opening)?;
-                match &files[file] {
-                    ReadFile { sha256, length, .. } if sha256.is_empty() => {
-                        ensure_unchanged(&bytes.path, &length.to_string(), &bytes.length.to_string())
-                    }
-                    ReadFile { sha256, .. } => ensure_unchanged(&bytes.path, sha256, &bytes.sha256),
-                }?;
+                ensure_same(&bytes.path, &files[file], &bytes.sha256, bytes.length)?;
                 files[file].bytes = Some(bytes);
             }
         }
@@ -343,7 +332,15 @@ impl Inputs {
     }
 }
 
-/// Returns an error if a file's digest (or its length, if no digest is computed) has changed since it was first read.
+/// Returns an error unless a file still has this digest or, if one was not computed, this length.
+fn ensure_same(path: &str, file: &ReadFile, sha256: &str, length: u64) -> Result<(), Error> {
+    if file.sha256.is_empty() || sha256.is_empty() {
+        return ensure_unchanged(path, &file.length.to_string(), &length.to_string());
+    }
+    ensure_unchanged(path, &file.sha256, sha256)
+}
+
+/// Returns an error if a file's digest or length has changed since it was first read.
 fn ensure_unchanged(path: &str, expected: &str, actual: &str) -> Result<(), Error> {
     if expected == actual {
         return Ok(());

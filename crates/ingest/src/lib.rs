@@ -57,6 +57,7 @@ mod premises;
 mod rankings;
 mod readers;
 mod register;
+mod row_set;
 mod scope;
 mod secrecy;
 mod texts;

@@ -190,11 +190,11 @@ fn run_pipeline(
     };
     let rows: Vec<RowCounts> = readings.iter().map(row_counts).collect();
     let columns: Vec<_> = readings.iter().map(|reading| reading.mapping.clone()).collect();
-    let selected: Vec<Option<Vec<bool>>> = readings.iter().map(|reading| reading.selected.clone()).collect();
     let ranked = ranked_contests(&scope, &inputs, &readings);
     findings.extend(skipped::findings(&inputs, &readings));
     let unused = unused::merge_across_files(&scope, &inputs, &readings);
     findings.extend(selection::findings(&inputs, &readings));
+    let selected: Vec<_> = readings.iter_mut().map(|reading| reading.selected.take()).collect();
     let mut totals: Vec<_> = readings.iter_mut().flat_map(|reading| reading.pending_mismatches.drain(..)).collect();
     let mut assembled = assemble(&scope, &inputs, readings)?;
     check_row_accounting(&inputs, &rows, &assembled)?;

@@ -145,7 +145,7 @@ proptest! {
             // Lines are only kept for in-memory files, and only one of the three runs maps the region column.
             loaded.lines.clear();
             loaded.mappings.clear();
-            // Only the row-by-row reader attaches the contest and station to a rejected row.
+            // A source without a region keeps the rules of `readers/plain.rs` for where a rejected row belongs.
             for finding in &mut loaded.findings {
                 if let Some(place) = &mut finding.place {
                     (finding.contest, finding.station, place.column) = (None, None, None);

@@ -13,6 +13,7 @@ mod folder;
 mod generated;
 mod import;
 mod impossible;
+mod large_files;
 mod legacy_keys;
 mod manifest;
 mod mappings;

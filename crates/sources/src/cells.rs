@@ -36,6 +36,16 @@ pub fn parse_row(text: &[u8], delimiter: u8, mut visit: impl FnMut(Range<usize>,
         visit(0..0, &[]);
         return RowEnd::default();
     }
+    // A row without quotes needs no parser.
+    let length = memchr::memchr3(b'\n', b'\r', b'"', text).unwrap_or(text.len());
+    if text.get(length) != Some(&b'"') {
+        let mut start = 0;
+        for cell in text[..length].split(|byte| *byte == delimiter) {
+            visit(start..start + cell.len(), cell);
+            start += cell.len() + 1;
+        }
+        return RowEnd { length, is_open: false };
+    }
     let Readers(mut readers, mut cell) = READERS.take();
     let index = readers.iter().position(|(own, _)| *own == delimiter).unwrap_or_else(|| {
         let mut reader = ReaderBuilder::new().delimiter(delimiter).build();
@@ -82,6 +92,11 @@ pub fn row_endings(text: &[u8], delimiter: u8) -> impl Iterator<Item = usize> {
 pub fn unquote(cell: &[u8]) -> Cow<'_, [u8]> {
     if cell.first() != Some(&b'"') {
         return cell.into();
+    }
+    if let [_, inner @ .., b'"'] = cell
+        && !inner.contains(&b'"')
+    {
+        return inner.into();
     }
     let mut text = Vec::new();
     // A cell has no line feed outside its quotes.

@@ -159,13 +159,19 @@ impl<'a> Records<'a> {
         Self { content, delimiter, at: 0, line }
     }
 
-    /// Puts the cells of the next row into `record`, without their quotes, and says where it stands; nothing at the end.
-    pub fn next(&mut self, record: &mut Record) -> Option<RowPlace> {
+    /// Skips any line endings, and returns the offset of the next row or of the end.
+    #[inline]
+    pub(crate) fn skip_empty_lines(&mut self) -> usize {
         while let Some(byte @ (b'\r' | b'\n')) = self.content.get(self.at) {
             self.line += u64::from(*byte == b'\n');
             self.at += 1;
         }
-        let (start, line) = (self.at, self.line);
+        self.at
+    }
+
+    /// Puts the cells of the next row into `record`, without their quotes, and says where it stands; nothing at the end.
+    pub fn next(&mut self, record: &mut Record) -> Option<RowPlace> {
+        let (start, line) = (self.skip_empty_lines(), self.line);
         if start == self.content.len() {
             record.clear();
             return None;

@@ -33,7 +33,7 @@ impl RowRules {
         self.are_plain() && self.skip_rows == 0
     }
 
-    /// Whether the cells are read as they stand and none is passed over, as the scanner of ballots does it.
+    /// Whether the cells are read as they stand and none is passed over.
     pub fn are_plain(&self) -> bool {
         self.skip.is_empty() && self.numbers == Numbers::default() && self.cells == Cells::Plain
     }

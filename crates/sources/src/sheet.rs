@@ -371,7 +371,7 @@ impl<'a> Sheet<'a> {
             .help(say!("save the file with the encoding UTF-8"))
     }
 
-    /// Takes spaces around cells for a part of them from now on, as the scanner of ballots does.
+    /// Takes spaces around cells for a part of them from now on.
     pub fn keep_spaces(&mut self) {
         self.exact = true;
     }

@@ -559,9 +559,6 @@ saylau_i18n::message::texts! {
     "`{input}` line {line}: a row is longer than {limit} bytes; check for an unclosed quote"
         "`{input}`, {line}-жол: жол {limit} байттан ұзын; жабылмаған тырнақшаның бар-жоғын тексеріңіз"
         "`{input}`, строка {line}: она длиннее {limit} байт; проверьте, нет ли незакрытой кавычки"
-    "the files contain more than {limit} stations; provide a register of stations, or check the station column"
-        "файлдардағы учаскелер саны {limit} шегінен асты; учаскелер тізілімін беріңіз немесе учаске бағанын тексеріңіз"
-        "в файлах больше {limit} участков; укажите реестр участков или проверьте столбец участка"
     "there are more than {limit} distinct rows; one of the columns being read differs in nearly every row"
         "әртүрлі жолдар саны {limit} шегінен асты; оқылатын бағандардың бірі әр жолда дерлік өзгеше"
         "различных строк больше, чем {limit}; один из читаемых столбцов различается почти в каждой строке"
@@ -571,7 +568,4 @@ saylau_i18n::message::texts! {
     "`{input}` changed while it was being counted; try again when it is no longer being written to"
         "`{input}` есептеліп жатқанда өзгерді; оған жазу аяқталған соң қайта есептеңіз"
         "`{input}` изменился во время подсчёта; повторите подсчёт, когда запись в него завершится"
-    "a count is larger than {}"
-        "сан мынадан үлкен: {}"
-        "число больше, чем {}"
 }

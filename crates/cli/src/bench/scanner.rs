@@ -1,12 +1,15 @@
-//! Times the scanner alone, with columns and names known in advance, to show the cost of each check.
+//! Times the scanner alone, with the columns known in advance, to show the cost of each check.
 
+use std::collections::HashMap;
+use std::fs::File;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use crate::rehearsal::sample::Sample;
 use saylau_i18n::message::Message;
+use saylau_sources::ballots::groups::{Grouping, group};
 use saylau_sources::ballots::limit::read_and_add;
-use saylau_sources::ballots::{Content, Input, Plan, Scanner, Settings, count};
+use saylau_sources::ballots::{Content, Input, Scanner, Settings};
 use serde_json::Value;
 
 use super::measure::{Timings, format_quotient, format_seconds};
@@ -14,8 +17,8 @@ use crate::exit::Failure;
 
 struct Stage {
     name: &'static str,
-    /// The plan to count with, or `None` to only read the file.
-    plan: Option<Plan>,
+    /// How to count, or `None` to only read the file.
+    plan: Option<(Grouping, Settings)>,
     rounds: Timings,
 }
 
@@ -31,11 +34,7 @@ impl Stages {
     pub(super) fn new(sample: Sample, file: &Path, threads: usize, reference: bool) -> Self {
         let stage = |name, numbered, digest, scanner| {
             let settings = Settings { threads, digest, scanner, ..Settings::default() };
-            Some(Stage {
-                name,
-                plan: Some(Plan { settings, ..sample.plan(numbered, true) }),
-                rounds: Timings::default(),
-            })
+            Some(Stage { name, plan: Some((sample.grouping(numbered), settings)), rounds: Timings::default() })
         };
         let all = [
             Some(Stage { name: "read", plan: None, rounds: Timings::default() }),
@@ -62,7 +61,7 @@ impl Stages {
 
     pub(super) fn print(&self, out: &mut impl Write) -> io::Result<()> {
         let bytes = self.file.metadata()?.len();
-        writeln!(out, "\nThe scanner alone, with columns and names known in advance:")?;
+        writeln!(out, "\nThe scanner alone, with the columns known in advance:")?;
         writeln!(
             out,
             "{:<24}{:>10}{:>18}{:>8}{:>10}{:>8}",
@@ -86,10 +85,23 @@ impl Stages {
 }
 
 /// Counts the file and checks that no ballot was missed.
-fn count_and_check(sample: &Sample, plan: &Plan, file: &Path) -> Result<(), Failure> {
-    let input = Input { name: "ballots.csv".to_owned(), content: Content::File(file.to_owned()) };
-    let tallied = count(vec![input], plan, &|_| {})?;
-    let counted: u64 = tallied.sources.iter().map(|source| source.rows_counted).sum();
+fn count_and_check(sample: &Sample, (grouping, settings): &(Grouping, Settings), file: &Path) -> Result<(), Failure> {
+    let counted = if settings.scanner == Scanner::Csv {
+        let (mut reader, mut row) = (csv::Reader::from_reader(File::open(file)?), csv::ByteRecord::new());
+        let mut groups = HashMap::<Vec<u8>, u64>::new();
+        while reader.read_byte_record(&mut row).map_err(io::Error::from)? {
+            let key = &row.as_slice()[if sample.wide { row[0].len() } else { 0 }..];
+            match groups.get_mut(key) {
+                Some(rows) => *rows += 1,
+                None => drop(groups.insert(key.to_vec(), 1)),
+            }
+        }
+        groups.values().sum()
+    } else {
+        let input =
+            Input { name: "ballots.csv".to_owned(), content: Content::File(file.to_owned()), prefix: Vec::new() };
+        group(vec![(input, grouping.clone())], settings, &|_| {}, &|_, _, _| {})?.rows()
+    };
     if counted == sample.ballots {
         Ok(())
     } else {

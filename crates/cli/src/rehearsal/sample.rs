@@ -6,10 +6,10 @@
 use std::io::{self, Write};
 
 use crate::rehearsal::random::{Random, Shuffle};
-use saylau_sources::ballots::plan::{BallotPlan, Columns, ContestPlan, KnownStation, Marks, Plan, Settings, Stations};
+use saylau_sources::ballots::groups::Grouping;
 
 /// The choices and how many of ten thousand ballots name each.
-const CHOICES: [(&str, u64); 10] = [
+pub(crate) const CHOICES: [(&str, u64); 10] = [
     ("OTAN", 6061),
     ("AKZHOL", 1204),
     ("ASAR", 1138),
@@ -119,27 +119,15 @@ impl Sample {
         out.write_all(&block)
     }
 
-    /// The plan that counts the file; `numbered` looks for repeated numbers, `known` checks the stations against a register.
-    pub(crate) fn plan(&self, numbered: bool, known: bool) -> Plan {
-        let spellings =
-            CHOICES.iter().enumerate().map(|(option, (choice, _))| ((*choice).to_owned(), option)).collect();
-        let paper = BallotPlan { constituency: "nation".to_owned(), options: CHOICES.len(), spellings };
-        let register =
-            || (0..self.stations).map(|number| KnownStation { name: station(number), ballots: vec![Some(0)] });
-        Plan {
+    /// Returns how the rows of the file are grouped. If `numbered` is set, their numbers are checked for duplicates.
+    pub(crate) fn grouping(&self, numbered: bool) -> Grouping {
+        Grouping {
             delimiter: b',',
             header_rows: 1,
-            columns: if self.wide {
-                Columns { ballot: numbered.then_some(0), station: vec![1], contest: Some(2), choice: 3 }
-            } else {
-                Columns { ballot: None, station: vec![0], contest: None, choice: 1 }
-            },
-            expected_cells: Some(if self.wide { 4 } else { 2 }),
-            stations: if known { Stations::Known(register().collect()) } else { Stations::AsFound },
-            contests: vec![ContestPlan { id: "majilis-list".to_owned(), ballots: vec![paper] }],
-            marks: Marks::default(),
-            default_contest: 0,
-            settings: Settings::default(),
+            width: if self.wide { 4 } else { 2 },
+            number: (self.wide && numbered).then_some(0),
+            left_out: Vec::from_iter((self.wide && !numbered).then_some(0)),
+            ..Grouping::default()
         }
     }
 }
@@ -147,7 +135,8 @@ impl Sample {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use saylau_sources::ballots::{Content, Input, count};
+    use saylau_sources::ballots::groups::group;
+    use saylau_sources::ballots::{Input, Settings};
 
     #[test]
     fn every_ballot_of_a_sample_is_counted_and_none_is_repeated() {
@@ -155,9 +144,9 @@ mod tests {
             let sample = Sample { ballots: 5000, stations: 70, shuffled, strays: 2, quoted, wide };
             let mut file = Vec::new();
             sample.write(&mut file).unwrap();
-            let input = Input { name: "sample".to_owned(), content: Content::Stream(Box::new(io::Cursor::new(file))) };
-            let tallied = count(vec![input], &sample.plan(true, true), &|_| {}).unwrap();
-            assert_eq!((tallied.sources[0].rows_counted, tallied.set_aside.len()), (5000, 0), "{sample:?}");
+            let inputs = vec![(Input::from_bytes("sample", file), sample.grouping(true))];
+            let groups = group(inputs, &Settings::default(), &|_| {}, &|_, _, _| {}).unwrap();
+            assert_eq!((groups.rows(), groups.has_repeats()), (5000, false), "{sample:?}");
         }
     }
 }

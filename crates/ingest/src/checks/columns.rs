@@ -22,7 +22,7 @@ pub(crate) fn is_descriptive(table: &Table, column: usize) -> bool {
         // `n` also heads a count.
         let numbers_rows = match words::normalise(header).as_str() {
             "" | "n" if !header.contains(['#', '№']) => {
-                let numbers = table.counted.iter().map(|row| figure(table.rows.cell(*row, column)));
+                let numbers = table.counted.iter().map(|row| figure(table.rows.cell(row, column)));
                 numbers.clone().zip(numbers.skip(1)).all(|(one, next)| one.is_some_and(|one| Some(one + 1) == next))
             }
             "" => true,
@@ -178,7 +178,7 @@ pub(crate) fn ask_about_total(table: &Table, column: usize, (votes, ballots): (&
         ),
         ignore(table, &[column]),
     ];
-    asker.ask(Check::TotalDiffers, table.place(table.counted[row]), text, answers);
+    asker.ask(Check::TotalDiffers, table.place(table.counted.nth(row)), text, answers);
 }
 
 /// Returns `true` if the first two or more of `parts` add up to `total` in every row.
@@ -302,14 +302,14 @@ pub(crate) fn check_ballots(table: &Table, asker: &mut Asker) {
     }
     let is_marked = |row: usize, column: usize| mark(table.rows.cell(row, column)) == Some(true);
     let marks_other_rows = |column: &usize| {
-        let mut marked = table.counted.iter().filter(|row| is_marked(**row, *column)).peekable();
+        let mut marked = table.counted.iter().filter(|row| is_marked(*row, *column)).peekable();
         table.roles[*column].is_none_or(|role| role == Role::Place && table.is_inferred[*column])
             && has_marks(table, *column)
             && marked.peek().is_some()
-            && marked.all(|row| !options.iter().any(|option| is_marked(*row, *option)))
+            && marked.all(|row| !options.iter().any(|option| is_marked(row, *option)))
     };
     let is_answer = |cell: &str| cell.chars().count() > 1 && words::is(cell, "no") && !words::is(cell, "false");
-    let marked_rows = |column: &usize| table.counted.iter().filter(|row| is_marked(**row, *column)).count();
+    let marked_rows = |column: &usize| table.counted.iter().filter(|row| is_marked(*row, *column)).count();
     let marks_all_rows = |column: &usize| {
         marked_rows(column) == table.counted.len()
             && options.iter().any(|other| other != column && marked_rows(other) > 0)
@@ -383,14 +383,12 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
             continue;
         }
         let cells = (!table.reduced.contains_key(&column)).then(|| &table.rows.columns[column]);
-        let beside_choice = cells.zip(choice.as_deref());
+        let beside_choice = cells.zip(choice.as_ref());
         let is_one_to_one = beside_choice
             .is_some_and(|(cells, choice)| table.determines(cells, choice) && table.determines(choice, cells));
         let is_only_on_spoilt = beside_choice.is_some_and(|(cells, choice)| {
             table.counted.iter().all(|row| {
-                cells.cell(*row).is_empty()
-                    || is_nothing(choice.cell(*row))
-                    || words::no_vote(choice.cell(*row)).is_some()
+                cells.cell(row).is_empty() || is_nothing(choice.cell(row)) || words::no_vote(choice.cell(row)).is_some()
             })
         });
         let has_one_row_each = choice.as_ref().is_some_and(|choice| choice.values.len() + 1 >= table.counted.len())
@@ -465,7 +463,7 @@ fn unused_figures(table: &Table) -> Vec<usize> {
 fn failing_sum(table: &Table) -> Option<usize> {
     let votes = sums(table, &table.columns_where(|role| matches!(role, Role::Votes | Role::Option)));
     let first = votes.iter().zip(sums(table, &unused_figures(table))).position(|(votes, sum)| *votes != sum)?;
-    (first > 0 && table.shape != Some(Shape::Ballots)).then(|| table.counted[first])
+    (first > 0 && table.shape != Some(Shape::Ballots)).then(|| table.counted.nth(first))
 }
 
 fn samples(table: &Table, column: usize) -> Message {
@@ -527,8 +525,8 @@ fn about_text(
         let is_name = |name: &String| !is_nothing(name) && words::no_vote(name).is_none() && is_contender(name);
         let (is_name, mut groups): (Vec<bool>, _) =
             (choice.values.iter().map(is_name).collect(), vec![None; choice.values.len()]);
-        let mut named = table.counted.iter().filter(|row| is_name[choice.code(**row)]);
-        named.all(|row| *groups[choice.code(*row)].get_or_insert(cells.code(*row)) == cells.code(*row))
+        let mut named = table.counted.iter().filter(|row| is_name[choice.code(*row)]);
+        named.all(|row| *groups[choice.code(row)].get_or_insert(cells.code(row)) == cells.code(row))
             && groups.iter().flatten().min() != groups.iter().flatten().max()
             && (values.len() as u64) < all
             && table.filled(column).len() > 1

@@ -100,7 +100,7 @@ pub(crate) fn check_text(head: &Head, text: &[u8]) -> Result<(), ImportError> {
     {
         return Err(which_encoding(head.at(line), &cell).into());
     }
-    let rows = CodedRows::read(text, head.opening.delimiter, |block| block.into()).ok();
+    let rows = CodedRows::read(text, head.opening.delimiter, head.width).ok();
     rows.and_then(|rows| unclosed_quote(head, &rows)).map_or(Ok(()), |question| Err(question.into()))
 }
 
@@ -187,8 +187,7 @@ fn check_unseen(table: &Table, asker: &mut Asker) {
     let is_counted = |row: u32| {
         let line = u64::from(row) + 1;
         table.is_turned
-            || (line >= head.data.0
-                && table.rows.lines.binary_search(&line).ok().is_none_or(|row| table.kinds[row] == RowKind::Counted))
+            || (line >= head.data.0 && table.rows.at_line(line).is_none_or(|row| table.kinds[row] == RowKind::Counted))
     };
     let advice = || [Answer::advice(say!("Unhide it if it counts, and delete it if not."))];
     if let Some(row) = head.unseen.hidden_rows().iter().find(|row| is_counted(**row)) {
@@ -321,7 +320,7 @@ fn check_last_line(table: &Table, asker: &mut Asker) {
         values.iter().any(|value| value.text.len() > cell.len() && value.text.starts_with(cell.as_str()));
     let is_short = || {
         let (last_row, choices) = (table.rows.len() - 1, table.joined(&table.columns(Role::Choice)));
-        let above = || table.counted.iter().copied().filter(|row| *row != last_row);
+        let above = || table.counted.iter().filter(|row| *row != last_row);
         let digits = |row: usize| table.rows.cell(row, column).len();
         let own: Vec<usize> = above().filter(|row| choices.code(*row) == choices.code(last_row)).map(digits).collect();
         above().map(digits).min().is_some_and(|fewest| fewest >= cell.len() + 2)
@@ -330,7 +329,7 @@ fn check_last_line(table: &Table, asker: &mut Asker) {
     let is_total = table.kinds.last() == Some(&RowKind::Total) && !table.rows.lines.is_empty();
     let is_figure = table.shape != Some(Shape::Ballots) && table.roles[column].is_some_and(Role::is_figure);
     if !is_total && (begins_another || (is_figure && is_short())) {
-        let place = table.rows.lines.last().map_or_else(|| head.name.clone(), |line| head.at(*line));
+        let place = table.rows.lines.iter().next_back().map_or_else(|| head.name.clone(), |line| head.at(line));
         let text = say!(
             "The last line has no end, and “{cell}” may be only the beginning of its last cell. Is the file complete?"
         );

@@ -177,7 +177,7 @@ fn open(
     name.clone_into(&mut table.stored_name);
     set_roles(&mut table, sources, mappings);
     if table.shape != Some(Shape::Ballots) {
-        table.read_all()?;
+        table.read_all(Digests::Unseen)?;
     }
     select_rows(&mut table, sources);
     Ok(Some(table))

@@ -33,29 +33,34 @@ fn stations(part: &Part) -> Vec<Station> {
     let figure = |row, account| table.column(Role::Account(account)).and_then(|column| table.figure(row, column));
     let meanings: FxHashMap<usize, &Meaning> =
         part.labels.iter().map(|(label, (meaning, _))| (*label, meaning)).collect();
-    for &row in &part.rows {
+    for row in &part.rows {
         let index = *index_of[codes.code(row)].get_or_insert_with(|| {
             let invalid = figure(row, Account::Invalid);
             let stated = figure(row, Account::Valid)
                 .or_else(|| figure(row, Account::InBoxes)?.checked_sub(invalid.unwrap_or(0)));
-            stations.push(Station { first_row: row, stated, invalid: invalid.unwrap_or(0), ..Station::default() });
+            let present = Vec::with_capacity(stations.last().map_or(0, |last| last.present.len()));
+            stations.push(Station {
+                first_row: row,
+                present,
+                stated,
+                invalid: invalid.unwrap_or(0),
+                ..Station::default()
+            });
             stations.len() - 1
         });
         let station = &mut stations[index];
-        for (label, figure) in part.vote.entries(row) {
-            match (meanings[&label], figure) {
-                (Meaning::Option(_), None) => station.empty = station.empty.or(Some((row, label))),
-                (Meaning::Option(_), Some(votes)) => {
-                    station.present.push(label);
-                    station.votes = station.votes.saturating_add(votes);
-                }
-                (Meaning::Account(Account::Valid), _) => station.stated = figure,
-                (Meaning::Account(Account::Invalid | Account::Blank | Account::Overvoted), Some(ballots)) => {
-                    station.invalid = station.invalid.saturating_add(ballots);
-                }
-                _ => {}
+        part.vote.entries(row).for_each(|(label, figure)| match (meanings[&label], figure) {
+            (Meaning::Option(_), None) => station.empty = station.empty.or(Some((row, label))),
+            (Meaning::Option(_), Some(votes)) => {
+                station.present.push(label);
+                station.votes = station.votes.saturating_add(votes);
             }
-        }
+            (Meaning::Account(Account::Valid), _) => station.stated = figure,
+            (Meaning::Account(Account::Invalid | Account::Blank | Account::Overvoted), Some(ballots)) => {
+                station.invalid = station.invalid.saturating_add(ballots);
+            }
+            _ => {}
+        });
     }
     stations
 }
@@ -93,9 +98,11 @@ fn for_each_gap<'c>(
 
 /// Returns `true` if some station of a part has no figure for a name on its ballot paper.
 pub(crate) fn exist(contest: &Contest, part: &Part) -> bool {
-    let mut found = false;
-    for_each_gap(contest, part, |_, _, _| !std::mem::replace(&mut found, true));
-    found
+    *part.has_gaps.get_or_init(|| {
+        let mut found = false;
+        for_each_gap(contest, part, |_, _, _| !std::mem::replace(&mut found, true));
+        found
+    })
 }
 
 /// Asks about an empty cell of votes, a candidate without a column, and a missing row in which votes are expected.
@@ -110,7 +117,7 @@ pub(crate) fn check(contest: &Contest, part: &Part, request: &Request, asker: &m
         ];
         asker.ask(Check::OddName, part.place_of(*label), say!("These votes have no name. What are they?"), answers);
     }
-    if request.reading.is_missing_zero {
+    if request.reading.is_missing_zero || !exist(contest, part) {
         return;
     }
     let mut votes: FxHashMap<&str, u128> = FxHashMap::default();
@@ -195,7 +202,7 @@ fn check_percentages(part: &Part, asker: &mut Asker) {
         .iter()
         .map(|station| (codes.code(station.first_row), u128::from(station.votes) + u128::from(station.invalid)))
         .collect();
-    for (&row, (votes, share)) in part.rows.iter().flat_map(|row| pairs.iter().map(move |pair| (row, *pair))) {
+    for (row, (votes, share)) in part.rows.iter().flat_map(|row| pairs.iter().map(move |pair| (row, *pair))) {
         let (cell, all) = (table.rows.cell(row, share), ballots[&codes.code(row)]);
         let Some((figure, (most, scale))) = table.figure(row, votes).map(u128::from).zip(upper_share(cell)) else {
             continue;

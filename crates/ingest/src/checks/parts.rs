@@ -1,6 +1,7 @@
 //! Checks that the tables of a contest hold different votes of one kind, and that a ballot has one choice.
 
 use saylau_tally::Rule;
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::hash::{BuildHasher, Hash, Hasher};
 
@@ -131,7 +132,8 @@ fn check_one_choice(part: &Part, request: &Request, asker: &mut Asker) {
             .filter(|(label, figure)| figure.is_some_and(|figure| figure > 0) && part.name(*label).is_some())
             .count()
     };
-    let Some((most, row)) = part.rows.iter().rev().map(|row| (choices(*row), *row)).max_by_key(|(choices, _)| *choices)
+    let Some((most, row)) =
+        part.rows.iter().map(|row| (choices(row), row)).min_by_key(|(choices, _)| Reverse(*choices))
     else {
         return;
     };
@@ -154,10 +156,10 @@ fn check_one_choice(part: &Part, request: &Request, asker: &mut Asker) {
 /// Returns a hash of a part's rows that ignores their order.
 fn fingerprint(part: &Part) -> u64 {
     let table = part.table;
-    let hash = |row: &usize| {
+    let hash = |row: usize| {
         let mut hasher = FxBuildHasher.build_hasher();
-        (0..table.width()).for_each(|column| table.rows.cell(*row, column).hash(&mut hasher));
-        (table.rows.counts[*row], table.lowest.get(*row)).hash(&mut hasher);
+        (0..table.width()).for_each(|column| table.rows.cell(row, column).hash(&mut hasher));
+        (table.rows.counts.at(row), table.lowest.get(row)).hash(&mut hasher);
         hasher.finish()
     };
     part.rows.iter().map(hash).fold(0, u64::wrapping_add)

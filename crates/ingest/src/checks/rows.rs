@@ -88,7 +88,7 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
         let matters = || {
             !is_spoilt()
                 || choice.is_none()
-                || table.counted.iter().any(|row| table.rows.cell(*row, column) == cell && has_vote(*row))
+                || table.counted.iter().any(|row| table.rows.cell(row, column) == cell && has_vote(row))
         };
         (says_so || is_other_status) && !is_invalid(cell) && !asker.is_confirmed(&format!("value={cell}")) && matters()
     };
@@ -97,9 +97,9 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
         choice.filter(|_| doubtful.is_empty() && role.is_none() && table.shape == Some(Shape::Ballots))
     {
         // Rows without a choice that a column sets apart may be voters who did not come, or events of a log.
-        let is_empty = |row: &&usize| table.rows.cell(**row, choice).is_empty();
-        let cast = table.counted.iter().find(|row| !is_empty(row)).map(|row| table.rows.cell(*row, column));
-        if table.counted.iter().all(|row| is_empty(&row) != (Some(table.rows.cell(*row, column)) == cast)) {
+        let is_empty = |row: &usize| table.rows.cell(*row, choice).is_empty();
+        let cast = table.counted.iter().find(|row| !is_empty(row)).map(|row| table.rows.cell(row, column));
+        if table.counted.iter().all(|row| is_empty(&row) != (Some(table.rows.cell(row, column)) == cast)) {
             doubtful.extend(values.iter().filter(|value| {
                 value.rows > 1
                     && Some(value.text.as_ref()) != cast

@@ -163,6 +163,12 @@ pub(crate) trait Take {
         Ok(false)
     }
 
+    /// Says that the last ballot stood for so many further `rows`, whose weight it included. Returns `false` if they
+    /// must be read one by one instead.
+    fn repeat(&mut self, _rows: u64) -> bool {
+        false
+    }
+
     /// Whether the consumer needs a table's SHA-256 digest. If not, hashing is skipped.
     fn needs_digest(&self) -> bool {
         true

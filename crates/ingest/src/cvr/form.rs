@@ -2,6 +2,7 @@
 
 use rustc_hash::FxHashMap;
 use saylau_i18n::message::say;
+use saylau_sources::ballots::groups::{Group, Grouping};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::{Bytes, ReadFile};
 use saylau_sources::form::{Form, Holds, Keep, Question};
@@ -15,7 +16,7 @@ use super::describe::WRITE_IN;
 use super::lists::is_ballot_row;
 use super::own_cells::OwnCells;
 use super::rows::{AnswerCache, Rows};
-use super::words::is_total;
+use super::words::{is_total, may_label_total};
 use super::{ExportInput, table};
 
 /// The highest score or rank accepted in a cell. No real ballot has more.
@@ -35,7 +36,8 @@ pub(crate) fn read(file: &ExportInput, wanted: &Wanted, form: &Form, take: &mut 
         take.begin(&sheet, &[])?;
         while let Some(row) = sheet.next_row()? {
             let answers = if row.malformed.is_some() { Some(Vec::new()) } else { ballots.remove(&row.place.start) };
-            answers.map_or(Ok(()), |answers| emit_ballot(form, &row, &reader.registry.contests, &answers, take))?;
+            answers
+                .map_or(Ok(()), |answers| emit_ballot(form, (&row, 1), &reader.registry.contests, &answers, take))?;
         }
         take.end(&sheet, &reader.registry.contests)?;
     } else {
@@ -51,7 +53,7 @@ pub(crate) fn read(file: &ExportInput, wanted: &Wanted, form: &Form, take: &mut 
                 return Ok(false);
             }
             let answers = cache.answers(row, |answers| reader.answers(row, answers));
-            emit_ballot(form, row, &reader.registry.contests, answers, take)?;
+            emit_ballot(form, (row, 1), &reader.registry.contests, answers, take)?;
             // Do not cache a row of numbers: with another first cell it could be a totals row.
             Ok(!form.questions.iter().any(|question| has_numbers_for_names(question, row)))
         })?;
@@ -61,10 +63,51 @@ pub(crate) fn read(file: &ExportInput, wanted: &Wanted, form: &Form, take: &mut 
     Ok(ReadFile { sha256: digest.sha256, length: digest.length, read_as, bytes: None })
 }
 
-/// Passes a row's ballot to `take`, weighted by the form's weight column if it has one.
+/// Passes the ballots of `groups` to `take`. `table` has the header of the form, and a row for each group. Returns
+/// `false` if the rows of some group have to be read one by one.
+pub(crate) fn read_groups(
+    table: &Bytes,
+    (grouping, groups): (&Grouping, &[Group]),
+    form: &Form,
+    take: &mut dyn Take,
+) -> Result<bool, Error> {
+    let (mut sheet, mut reader) = FormReader::open(table, form, take.has_all_contests())?;
+    take.begin(&sheet, &[])?;
+    let Some(needs) = take.needs() else { return Ok(false) };
+    let asked = || form.questions.iter().flat_map(Question::positions);
+    let mut read = asked().chain(needs.columns).chain(form.not_ballots.iter().map(|marker| marker.column.0));
+    let is_replaced =
+        |column| grouping.left_out.contains(&column) || [grouping.number, grouping.weight].contains(&Some(column));
+    if read.any(is_replaced) || needs.number != grouping.number {
+        return Ok(false);
+    }
+    let (mut cache, headers) = (AnswerCache::new(asked()), sheet.headers().to_vec());
+    for group in groups {
+        let Some(row) = sheet.next_row()? else { return Ok(false) };
+        // Totals and repeated headers are recognised from the whole row.
+        let is_odd = |(cell, header): (&[u8], &String)| !cell.is_empty() && cell == header.as_bytes();
+        let first = row.cells.iter().map(text).find(|cell| !cell.trim().is_empty());
+        if first.is_none_or(may_label_total)
+            || row.cells.iter().zip(&headers).any(is_odd)
+            || form.questions.iter().any(|question| has_numbers_for_names(question, &row))
+            || !reader.is_ballot(&row)
+        {
+            return Ok(false);
+        }
+        let answers = cache.answers(&row, |answers| reader.answers(&row, answers));
+        emit_ballot(form, (&row, group.units), &reader.registry.contests, answers, take)?;
+        if !take.repeat(group.rows - 1) {
+            return Ok(false);
+        }
+    }
+    take.end(&sheet, &reader.registry.contests)?;
+    Ok(sheet.next_row()?.is_none())
+}
+
+/// Passes a row's ballot to `take` so many times, weighted by the form's weight column if it has one.
 fn emit_ballot(
     form: &Form,
-    row: &Row,
+    (row, copies): (&Row, u64),
     contests: &[Contest],
     answers: &[Answer],
     take: &mut dyn Take,
@@ -75,7 +118,10 @@ fn emit_ballot(
     });
     // An absent voter may have no weight.
     let answers = if answers.is_empty() { Ok(answers) } else { times.clone().map(|_| answers) };
-    take.ballot(contests, &Ballot { file: 0, row, column: None, times: times.unwrap_or(0), answers })
+    take.ballot(
+        contests,
+        &Ballot { file: 0, row, column: None, times: times.unwrap_or(0).saturating_mul(copies), answers },
+    )
 }
 
 /// Whether `row` has a whole number in every column of a question that expects names, as a hand-made total does.

@@ -66,7 +66,8 @@ impl OwnCells {
 
     fn read_voter<'t>(&self, cell: impl Fn(usize) -> &'t [u8], keys: &mut Vec<u8>) -> Option<bool> {
         if let [column] = self.voter[..]
-            && let Some(address) = self.plain_address(cell(column))
+            && let Some(address) = plain_address(cell(column))
+            && self.labels.iter().all(|label| label.as_bytes() != address)
         {
             self.push_word(address, keys);
             return Some(true);
@@ -89,25 +90,6 @@ impl OwnCells {
         Some(true)
     }
 
-    /// The text of a cell that is like most addresses: one long word of ASCII that can label no total and no column.
-    #[inline]
-    fn plain_address<'t>(&self, cell: &'t [u8]) -> Option<&'t [u8]> {
-        const ONES: u64 = u64::from_le_bytes([1; 8]);
-        let word = if let [b'"', inner @ .., b'"'] = cell { inner } else { cell };
-        // Spaces and quotes lie below `#`. Such a byte, or one beyond ASCII, sets a high bit.
-        let odd = |bytes: &[u8; 8]| {
-            let bytes = u64::from_le_bytes(*bytes);
-            bytes | bytes.wrapping_sub(ONES * u64::from(b'#'))
-        };
-        let odd = word.as_chunks().0.iter().fold(odd(word.last_chunk()?), |all, bytes| all | odd(bytes));
-        let is_plain = odd & (ONES * 0x80) == 0
-            && !word.eq_ignore_ascii_case(b"anonymous")
-            && !word.ends_with(b".0")
-            && (rules_out_total(word) || !may_label_total(text(word)))
-            && self.labels.iter().all(|label| label.as_bytes() != word);
-        is_plain.then_some(word)
-    }
-
     /// Appends the key of a voter who is named by one word of ASCII, if voters are compared.
     #[inline]
     fn push_word(&self, word: &[u8], keys: &mut Vec<u8>) {
@@ -117,6 +99,24 @@ impl OwnCells {
         keys.extend_from_slice(word);
         keys[start..].make_ascii_lowercase();
     }
+}
+
+/// The text of a cell that is like most addresses: one long word of ASCII that can label no total.
+#[inline]
+pub(crate) fn plain_address(cell: &[u8]) -> Option<&[u8]> {
+    const ONES: u64 = u64::from_le_bytes([1; 8]);
+    let word = if let [b'"', inner @ .., b'"'] = cell { inner } else { cell };
+    // Spaces and quotes lie below `#`. Such a byte, or one beyond ASCII, sets a high bit.
+    let odd = |bytes: &[u8; 8]| {
+        let bytes = u64::from_le_bytes(*bytes);
+        bytes | bytes.wrapping_sub(ONES * u64::from(b'#'))
+    };
+    let odd = word.as_chunks().0.iter().fold(odd(word.last_chunk()?), |all, bytes| all | odd(bytes));
+    let is_plain = odd & (ONES * 0x80) == 0
+        && !word.eq_ignore_ascii_case(b"anonymous")
+        && !word.ends_with(b".0")
+        && (rules_out_total(word) || !may_label_total(text(word)));
+    is_plain.then_some(word)
 }
 
 /// The text of a voter's cell, if it needs no more than to lose the quotes and spaces around it.

@@ -18,6 +18,7 @@ mod row_cache;
 mod rows;
 mod select;
 mod shape;
+mod shared_table;
 mod stations;
 mod strict;
 mod totals;
@@ -97,17 +98,19 @@ pub(crate) fn read(
 ) -> Result<Described, Error> {
     let mut described = Described::default();
     let hints = DraftHints { digests: hints.digests_for(inputs), ..hints };
-    for (usage, entry) in inputs.usages.iter().enumerate() {
-        let source = &settings.sources[entry.source];
-        let Some(description) = source.layout.free_form() else { continue };
-        let given = rows::Context { file, settings, source, description };
-        let (read, reading, extract) =
-            file::read(&given, usage, folder, &inputs.files[entry.file], hints, &mut described.texts)?;
-        if let Some(progress) = options.progress {
-            progress(read.length);
+    for (input, usages) in inputs.files.iter().zip(inputs.usage_ranges()) {
+        let mut reader = file::FileReader::new(folder, input, hints, usages.len() > 1);
+        for usage in usages {
+            let source = &settings.sources[inputs.usages[usage].source];
+            let Some(description) = source.layout.free_form() else { continue };
+            let given = rows::Context { file, settings, source, description };
+            let (read, reading, extract) = reader.read(&given, usage, &mut described.texts)?;
+            if let Some(progress) = options.progress {
+                progress(read.length);
+            }
+            described.extracts.push(extract);
+            described.readings.push((usage, read, reading));
         }
-        described.extracts.push(extract);
-        described.readings.push((usage, read, reading));
     }
     Ok(described)
 }

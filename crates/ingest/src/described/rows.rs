@@ -5,7 +5,6 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use saylau_manifest::{ContestOf, Description, ElectionFile, Settings, SourceSettings};
-use saylau_sources::coded::CodedRows;
 use saylau_sources::error::Error;
 use saylau_sources::folder::Bytes;
 use saylau_sources::reason::Reason;
@@ -15,7 +14,7 @@ use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::text::Id;
 
-use super::code_cache::{CodeCache, CodedRow};
+use super::code_cache::CodeCache;
 use super::columns::{
     ChoiceColumns, DescribedColumns, PlaceColumns, SummedColumns, columns, first_column, non_vote_columns,
 };
@@ -24,7 +23,9 @@ use super::packed::{Figure, PackedRows, PlaceKey};
 use super::row_cache::RowCache;
 use super::select::match_wildcard;
 use super::shape;
+use super::shared_table::SharedTable;
 use super::strict::StrictRules;
+use crate::readers::selection::Selected;
 use crate::readers::source_rows::{CellPlace, SourceRows, malformed, not_a_number};
 use crate::readers::unused::UnusedTracker;
 use crate::readers::versions::parse_version;
@@ -164,7 +165,7 @@ impl<'a> TableReader<'a> {
             && source.rules.merged.is_empty()
             && source.rules.skip.is_empty();
         let is_filtered = !columns.keep.is_empty() || !source.only.is_empty() || source.leaves_out_others;
-        let (mapping, selected) = (Some(Arc::new(mapping)), is_filtered.then(Vec::new));
+        let (mapping, selected) = (Some(Arc::new(mapping)), is_filtered.then(Selected::default));
         Ok(Self {
             row_cache: RowCache::new(&columns, source.opening.delimiter).filter(|_| is_plain),
             unused: UnusedTracker::new(sheet, &[columns.used(&merged), non_vote_columns(given, sheet)?].concat()),
@@ -210,7 +211,7 @@ impl<'a> TableReader<'a> {
                     if let (Some(known), [figure]) = (&mut self.row_cache, &mut self.figures[..]) {
                         known.read_cached_rows(sheet, location, figure, &mut self.unused, |location, figure| {
                             self.found.push(in_file(location), place, &[figure]);
-                            record_selection(&mut self.reading.selected, true);
+                            record_selection(&mut self.reading.selected, true, 1);
                         });
                     }
                 }
@@ -228,33 +229,46 @@ impl<'a> TableReader<'a> {
         Ok(())
     }
 
-    /// Reads the rows of a dictionary-encoded `table`, starting at byte `offset`. Stops and returns `false` if a row
-    /// has to be rejected.
-    pub(super) fn read_coded(&mut self, sheet: &mut Sheet, table: &CodedRows, offset: usize) -> bool {
-        let (description, dictionaries) = (self.given.description, table.dictionaries());
-        let (lines, usual_width) = (self.lines(description.header.last), sheet.width());
-        let mut known = CodeCache::new(&self.columns, dictionaries).filter(|_| description.merged.is_empty());
-        for block in table.blocks() {
-            let columns: Vec<Vec<u32>> = (0..dictionaries.len()).map(|column| block.codes(column)).collect();
-            for (row, (location, width)) in
-                block.rows().enumerate().skip_while(|(_, (location, _))| location.start < offset)
-            {
-                let (codes, is_data) = (CodedRow { columns: &columns, row }, lines.contains(&location.line));
-                let known = known.as_mut().filter(|_| is_data && Some(width) == usual_width);
-                if let Some((place, figure)) = known.as_ref().and_then(|known| known.lookup(codes, &mut self.unused)) {
+    /// Reads the rows of the file from its dictionary-encoded form. `sheet` has the start of its text. Stops and
+    /// returns `false` if the text has to be parsed instead, as for a rejected row, which is quoted verbatim.
+    pub(super) fn read_shared(&mut self, sheet: &mut Sheet, shared: &mut SharedTable) -> bool {
+        let (&Context { file, source, description, .. }, coded) = (self.given, Arc::clone(&shared.file));
+        let (table, lines) = (&coded.rows, self.lines(description.header.last));
+        let Some(width) = sheet.width().filter(|width| *width <= table.columns().len()) else { return false };
+        let data = table.lines().count_below(*lines.start())..table.lines().count_below(lines.end().saturating_add(1));
+        if !(description.merged.is_empty() && source.rules.merged.is_empty() && source.rules.skip.is_empty())
+            || sheet.shares_first_line()
+            || !table.stand_for(sheet.content(), source.opening.delimiter)
+            || table.overlong().iter().any(|row| data.contains(row))
+        {
+            return false;
+        }
+        let own = shared.rows_to_read(sheet, &self.columns, (source.rules.cells, file.premises().flags.joins_lines));
+        let (mut known, mut next) = (CodeCache::new(&self.columns, table), data.start);
+        for range in own.as_ref().map_or(std::slice::from_ref(&data), |own| own.ranges()) {
+            let range = range.start.max(data.start)..range.end.min(data.end);
+            if range.is_empty() {
+                continue;
+            }
+            record_selection(&mut self.reading.selected, false, range.start - next);
+            next = range.end;
+            for index in range {
+                let location = table.place(index);
+                let known = known.as_mut().filter(|_| table.widths().index_at(index) == width);
+                if let Some((place, figure)) = known.as_ref().and_then(|known| known.lookup(index, &mut self.unused)) {
                     self.found.push(location, place, &[figure]);
-                    record_selection(&mut self.reading.selected, true);
+                    record_selection(&mut self.reading.selected, true, 1);
                     continue;
                 }
-                let cells = (0..width).map(|column| dictionaries[column].cell(codes.code(column)));
-                let Some(mut row) = sheet.next_row_of(cells, location).filter(|_| is_data) else { continue };
+                let Some(mut row) = sheet.next_row_of(table.cells(index), location) else { continue };
                 match (self.process_row(&mut row, location, None), known, &self.figures[..]) {
                     (RowOutcome::Rejected(..), ..) => return false,
-                    (RowOutcome::Counted(place), Some(known), [figure]) => known.insert(codes, &row, place, *figure),
+                    (RowOutcome::Counted(place), Some(known), [figure]) => known.insert(index, &row, place, *figure),
                     _ => {}
                 }
             }
         }
+        record_selection(&mut self.reading.selected, false, data.end.saturating_sub(next));
         true
     }
 
@@ -294,7 +308,7 @@ impl<'a> TableReader<'a> {
         let is_selected =
             (columns.keep.iter().all(|rule| matches_rule(rule, row, joins_lines)) && known) || row.malformed.is_some();
         if !is_total {
-            record_selection(&mut self.reading.selected, is_selected);
+            record_selection(&mut self.reading.selected, is_selected, 1);
         }
         if !is_selected {
             return if is_total { self.skip(location) } else { RowOutcome::Done };
@@ -333,7 +347,7 @@ impl<'a> TableReader<'a> {
             Err(_) if is_total && !source.ballots.flags.checks_total_rows => self.skip(location),
             Err((place, reason)) => {
                 if is_total {
-                    record_selection(&mut self.reading.selected, true);
+                    record_selection(&mut self.reading.selected, true, 1);
                 }
                 RowOutcome::Rejected(Rejection { place, reason })
             }
@@ -363,10 +377,11 @@ pub(super) fn merged_columns(given: &Context, sheet: &Sheet) -> Result<Vec<usize
     given.description.merged.iter().map(|name| first_column(sheet, name, given.file)).collect()
 }
 
-/// Records whether a row belongs to the source. Does nothing if the source has no row filter.
-fn record_selection(selected: &mut Option<Vec<bool>>, is_selected: bool) {
+/// Records whether the next `rows` belong to the source. Does nothing if the source has no row filter.
+#[inline]
+fn record_selection(selected: &mut Option<Selected>, is_selected: bool, rows: usize) {
     if let Some(selected) = selected {
-        selected.push(is_selected);
+        selected.add(is_selected, rows);
     }
 }
 
@@ -426,7 +441,11 @@ fn find_contest(settings: &Settings, name: &str) -> Option<usize> {
 
 /// Returns `true` if the row's cell in the rule's column matches one of the rule's `*` patterns.
 fn matches_rule((column, texts): &(usize, Vec<String>), row: &Row, joins_lines: bool) -> bool {
-    let cell = text(row.cell(*column));
+    matches_any_pattern(text(row.cell(*column)), texts, joins_lines)
+}
+
+/// Returns `true` if a cell matches one of the `*` patterns in `texts`.
+pub(super) fn matches_any_pattern(cell: &str, texts: &[String], joins_lines: bool) -> bool {
     let joined = if joins_lines { one_line(cell) } else { cell.into() };
     texts.iter().any(|text| {
         match_wildcard(text, cell).is_some() || (joined != cell && match_wildcard(text, joined.trim()).is_some())

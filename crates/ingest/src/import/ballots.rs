@@ -3,7 +3,8 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_sources::ballots::groups::{Grouping, Groups, MAX_PATTERNS, pattern};
+use saylau_sources::ballots::groups::{Grouping, Groups, MAX_PATTERNS, Summary, VoterColumn, pattern, plain_weight};
+use saylau_sources::coded::Ints;
 use saylau_sources::error::Error;
 use saylau_sources::folder::Bytes;
 use saylau_sources::form::{self, Weight};
@@ -15,6 +16,7 @@ use super::rows::Rows;
 use super::table::{RowKind, Table, Value};
 use super::{Role, words};
 use crate::Options;
+use crate::cvr::own_cells::plain_address;
 use crate::grouped::{BallotFile, Digests, Grouped};
 
 /// The most distinct cells that a column of the sample may have to be sure of a place in the groups.
@@ -23,23 +25,29 @@ const FEW_VALUES: usize = 64;
 pub(crate) fn read(tables: &mut [&mut Table], options: &Options, digests: Digests) -> Result<Grouped, Error> {
     let files = tables.iter().map(|table| ballot_file(table)).collect();
     let grouped = Grouped::of(files, options, digests)?;
-    let patterns: BTreeSet<_> = (0..tables.len()).flat_map(|input| grouped.groups.patterns(input)).collect();
+    let patterns: BTreeSet<_> = (0..tables.len()).flat_map(|input| &grouped.groups.summary(input).patterns).collect();
     for (input, table) in tables.iter_mut().enumerate() {
         let (groups, text) = grouped.groups.of(input);
         let coded = table.parse(&text[..])?;
-        let starts =
-            coded.blocks().iter().flat_map(|block| block.rows().map(|(place, _)| place.start).collect::<Vec<_>>());
         // A group whose cells are all left out is an empty line, and no row.
-        let of_row = |start: usize| &groups[groups.partition_point(|group| group.start <= start) - 1];
-        let (counts, lowest) = starts.map(of_row).map(|group| (group.rows, group.lowest)).unzip();
+        let mut index = 0;
+        let of_row = |row: usize| {
+            let start = coded.starts().index_at(row);
+            index += groups[index + 1..].iter().take_while(|group| group.start <= start).count();
+            (groups[index].rows, groups[index].lowest)
+        };
+        let (counts, lowest): (Vec<u64>, _) = (0..coded.len()).map(of_row).unzip();
         let grouping = &grouped.files[input].grouping;
         let apart: Vec<usize> = grouping.left_out.iter().copied().chain(grouping.number).collect();
         table.dropped.clear();
-        table.set_rows(Rows { counts, lines: Vec::new(), ..Rows::new(&coded, 0, table.width()) });
+        table.set_rows(Rows { counts: counts.into_iter().collect(), lines: Ints::default(), ..Rows::new(&coded, 0) });
         table.lowest = lowest;
         table.apply_filters();
         mark_notes(table, &apart);
-        let is_regular = patterns.len() < 2 || grouped.groups.patterns(input).len() >= MAX_PATTERNS;
+        if let Some(column) = grouping.weight {
+            take_weights(table, column, grouped.groups.summary(input));
+        }
+        let is_regular = patterns.len() < 2 || grouped.groups.summary(input).patterns.len() >= MAX_PATTERNS;
         let unknown: Vec<usize> = apart
             .into_iter()
             .filter(|column| !take_reduced(table, *column, (&grouped.groups, input), is_regular))
@@ -60,6 +68,11 @@ fn ballot_file(table: &Table) -> BallotFile {
         }
         _ => false,
     };
+    // Scores are compared with their weight, and the weights of a short file make few groups.
+    let is_summed = |column: &usize| {
+        let is_plain = |value: &Value| plain_weight(value.text.as_bytes()).is_some();
+        !head.is_whole && !table.has(Role::Score) && table.values(*column).iter().all(is_plain)
+    };
     let grouping = Grouping {
         delimiter: head.opening.delimiter,
         header_rows: (head.titles.len() + head.header.len()) as u64,
@@ -70,6 +83,9 @@ fn ballot_file(table: &Table) -> BallotFile {
             .column(Role::Ballot)
             .is_some_and(|column| table.mostly(column, |cell| cell.contains(char::is_numeric))),
         left_out: (0..table.width()).filter(|column| is_free(column) && differs_by_ballot(column)).collect(),
+        ignores_encoding: false,
+        weight: table.column(Role::Weight).filter(is_free).filter(is_summed),
+        voter: table.column(Role::Voter).filter(is_free).map(|column| VoterColumn { column, parse: plain_address }),
     };
     // The engine takes the width of a table without a header from its first row.
     let end = memchr::memchr(b'\n', &head.text[head.data.1..]).filter(|_| head.header.is_empty());
@@ -98,26 +114,25 @@ fn mark_notes(table: &mut Table, apart: &[usize]) {
     let votes = table.columns_where(holds_votes);
     if let (Some(&column), Some(header), true) = (votes.first(), table.head.header.last(), table.width() > 1) {
         let header = header.cells.get(column).cloned().unwrap_or_default();
-        let has_other = |row: &usize| table.rows.cell(*row, column) == header;
         if mark(&header).is_none()
             && !words::is_answer(&header)
             && !table.dropped.values().flatten().any(|cell| *cell == header)
-            && table.counted.iter().any(has_other)
+            && table.values(column).iter().any(|value| value.text == header)
         {
             table.exclude(column, RowKind::Note, |cell| cell == header);
         }
     }
     let is_alone = |table: &Table, row: usize| (1..table.width()).all(|column| table.rows.cell(row, column).is_empty());
     let is_signature =
-        |row: &&usize| !votes.contains(&0) && is_alone(table, **row) && words::has(table.rows.cell(**row, 0), "signer");
+        |row: &usize| !votes.contains(&0) && is_alone(table, *row) && words::has(table.rows.cell(*row, 0), "signer");
     let signatures: Vec<String> =
-        table.counted.iter().filter(is_signature).map(|row| table.rows.cell(*row, 0).to_owned()).collect();
+        table.counted.iter().filter(is_signature).map(|row| table.rows.cell(row, 0).to_owned()).collect();
     table.exclude(0, RowKind::Note, |cell| signatures.iter().any(|signature| signature == cell));
 
     // An empty row is no blank ballot if every ballot has a number or a station.
     let is_empty = |row: usize| table.rows.cell(row, 0).is_empty() && is_alone(table, row);
     let empty: Vec<usize> = (0..table.rows.len()).filter(|row| is_empty(*row)).collect();
-    let is_always_filled = |column: &usize| table.counted.iter().all(|row| !table.rows.cell(*row, *column).is_empty());
+    let is_always_filled = |column: &usize| !table.has_empty(*column);
     let keys = table.columns_where(|role| role.is_place() || matches!(role, Role::Ballot | Role::Time | Role::Contest));
     let is_kept = |column: &usize| {
         *column < table.width() && (!apart.contains(column) || table.roles[*column] == Some(Role::Ballot))
@@ -145,12 +160,24 @@ fn take_reduced(table: &mut Table, column: usize, (groups, input): (&Groups, usi
         Some(Role::Time) if table.dropped.is_empty() => {
             groups.days(input, column).map(|(day, rows)| owned(day, rows)).collect()
         }
+        Some(Role::Voter) if table.dropped.is_empty() && table.column(Role::Voter) == Some(column) => {
+            vec![owned("0", groups.summary(input).voters)]
+        }
         _ => return false,
     };
-    let rows: u64 = table.counted.iter().map(|row| table.rows.counts[*row]).sum();
+    let rows: u64 = table.counted.iter().map(|row| table.rows.counts.at(row)).sum();
     let is_complete = values.iter().map(|value| value.rows).sum::<u64>() == rows;
     table.reduced.extend(is_complete.then_some((column, values)));
     is_complete
+}
+
+/// Gives a table the weights that its groups have added up, in place of the `1` that stands for them.
+fn take_weights(table: &mut Table, column: usize, summary: &Summary) {
+    let plain = BTreeMap::from_iter(&summary.weights).into_iter().map(|(weight, rows)| (weight.to_string(), *rows));
+    let others = table.values(column).into_iter().filter(|value| value.text != "1");
+    let all = plain.chain(others.map(|value| (value.text.into_owned(), value.rows)));
+    let values = all.map(|(text, rows)| Value { text: Cow::Owned(text), rows }).collect();
+    table.reduced.insert(column, values);
 }
 
 /// What is kept of the cells of one column in a block of rows: for each key, the first such cell and their number.

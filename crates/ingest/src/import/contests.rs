@@ -1,6 +1,7 @@
 //! Sorts the rows of all tables into contests and rounds.
 
 use std::collections::BTreeMap;
+use std::sync::OnceLock;
 
 use rustc_hash::FxHashMap;
 use saylau_i18n::message::{Message, say};
@@ -13,6 +14,7 @@ use super::table::Table;
 use super::votes::Vote;
 use super::{Answer, Argument, ImportError, Request, Role, Shape, places, words};
 use crate::checks::{Asker, Check, listed};
+use crate::row_set::RowSet;
 use saylau_tally::{Kind, Rule};
 
 /// What `--confirm` takes for a table whose columns are party lists.
@@ -29,7 +31,9 @@ pub(crate) struct Part<'t> {
     pub is_spoilt: bool,
     /// The columns that select the rows, each with the cells that they have in it.
     pub selection: BTreeMap<usize, Vec<String>>,
-    pub rows: Vec<usize>,
+    pub rows: RowSet,
+    /// Whether some station has no figure for a name on its ballot paper, once that is known.
+    pub has_gaps: OnceLock<bool>,
     /// What each label that occurs stands for, with its votes, by the label's index.
     pub labels: BTreeMap<usize, (Meaning, u64)>,
     /// The column of the constituency, and the columns that together name the station.
@@ -68,8 +72,8 @@ impl Part<'_> {
         if label < self.vote.question.candidates.len() {
             return self.table.header_place();
         }
-        let row = self.rows.iter().find(|row| self.vote.entries(**row).any(|(own, _)| own == label));
-        row.map_or_else(|| self.table.head.name.clone(), |row| self.table.place(*row))
+        let row = self.rows.iter().find(|row| self.vote.entries(*row).any(|(own, _)| own == label));
+        row.map_or_else(|| self.table.head.name.clone(), |row| self.table.place(row))
     }
 }
 
@@ -186,7 +190,7 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
     let (keys, titles) = (table.joined(&columns), table.joined(&contest));
     let mut parts: Vec<Part> = Vec::new();
     let (mut part_of, mut known) = (vec![None; keys.values.len()], FxHashMap::default());
-    for &row in &table.counted {
+    for row in &table.counted {
         let index = *part_of[keys.code(row)].get_or_insert_with(|| {
             let named = round.map(|column| table.rows.cell(row, column));
             let is_second =
@@ -224,6 +228,7 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
                     is_spoilt,
                     selection,
                     rows,
+                    has_gaps: OnceLock::new(),
                     labels,
                     constituency: None,
                     station,
@@ -254,10 +259,12 @@ fn add_labels(parts: &mut [Part], constituency: Option<usize>, paper: &Paper) {
         for label in &found {
             votes[*label] = Some(0);
         }
-        for (label, figure) in part.rows.iter().flat_map(|row| vote.entries(*row)) {
-            found.extend(votes[label].is_none().then_some(label));
+        vote.for_each_entry(&part.rows, |_, label, figure| {
+            if votes[label].is_none() {
+                found.push(label);
+            }
             votes[label] = Some(votes[label].unwrap_or(0).saturating_add(figure.unwrap_or(0)));
-        }
+        });
         for label in found {
             let meaning = meanings[label].get_or_insert_with(|| {
                 // A header that is known as a line of the protocol has that role, so any other names a candidate.
@@ -269,7 +276,7 @@ fn add_labels(parts: &mut [Part], constituency: Option<usize>, paper: &Paper) {
                 let label = if is_joined { &vote.labels[label].replace('/', " ") } else { &vote.labels[label] };
                 paper.meaning(label, part.is_of_ballots() || is_header)
             });
-            let coded = || paper.local_code(&vote.labels[label], table.rows.cell(part.rows[0], constituency?));
+            let coded = || paper.local_code(&vote.labels[label], table.rows.cell(part.rows.nth(0), constituency?));
             let meaning = match coded() {
                 _ if part.is_spoilt => Meaning::Account(Account::Invalid),
                 Some(line) => Meaning::Option(line.name.clone()),
@@ -385,7 +392,7 @@ fn by_title<'t>(parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) -> V
             listed(contests.iter().map(|contest| contest.id.as_str())),
             kind.name()
         );
-        asker.ask(Check::SeveralVotes, part.table.place(part.rows[0]), text, answers);
+        asker.ask(Check::SeveralVotes, part.table.place(part.rows.nth(0)), text, answers);
     }
     contests
 }
@@ -510,7 +517,7 @@ fn add_runoffs<'t>(contests: &mut Vec<Contest<'t>>, parts: Vec<Part<'t>>, reques
                     say!("each round is a vote of its own"),
                 )
             });
-            asker.ask(Check::Rounds, part.table.place(part.rows[0]), text, answer);
+            asker.ask(Check::Rounds, part.table.place(part.rows.nth(0)), text, answer);
             continue;
         };
         if contests.iter().all(|contest| contest.follows != Some(first)) {

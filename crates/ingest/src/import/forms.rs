@@ -4,6 +4,7 @@
 //! [`assign`] takes the remaining columns for questions.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use crate::cvr::describe::WRITE_IN;
 use saylau_i18n::message::say;
@@ -289,7 +290,7 @@ fn is_ranking(table: &Table, column: usize) -> bool {
 /// Returns the cells of a question, with the name that was written in where a cell has the choice that stands for it.
 pub(crate) fn with_written_in(table: &Table, question: &Question) -> Option<Column> {
     let (asked, Marker { column, equals }) = (question.columns.first()?.0, question.written_in.as_ref()?);
-    let mut cells = table.joined(&[asked, column.0]).into_owned();
+    let mut cells = table.joined(&[asked, column.0]);
     for row in 0..table.rows.len() {
         let written = Some(table.rows.cell(row, column.0)).filter(|name| !name.is_empty() && *name != UNANSWERED);
         let cell =
@@ -298,7 +299,7 @@ pub(crate) fn with_written_in(table: &Table, question: &Question) -> Option<Colu
         let names: Vec<&str> =
             names.map(|(_, name)| if name == equals { written.unwrap_or(WRITE_IN) } else { name }).collect();
         let code = cells.code(row);
-        cells.values[code] = names.join(question.separator.as_deref().unwrap_or_default());
+        Arc::make_mut(&mut cells.values)[code] = names.join(question.separator.as_deref().unwrap_or_default());
     }
     Some(cells)
 }

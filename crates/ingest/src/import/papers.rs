@@ -185,7 +185,7 @@ fn names_by_constituency<'c>(contest: &'c Contest) -> Vec<(String, Vec<Found<'c>
         let column = part.table.joined(part.constituency.as_slice());
         let (mut place_of, mut seen) = (vec![None; column.values.len()], FxHashMap::<(usize, usize), bool>::default());
         let mut order = Vec::new();
-        for &row in &part.rows {
+        for row in &part.rows {
             let place = *place_of[column.code(row)].get_or_insert_with(|| {
                 let name = constituency_of(contest, part, row);
                 let place = *places.entry(name).or_insert(all.len());
@@ -193,15 +193,14 @@ fn names_by_constituency<'c>(contest: &'c Contest) -> Vec<(String, Vec<Found<'c>
                 place
             });
             // The header of a single constituency names its candidates, even above empty cells.
-            let headed = (0..part.vote.question.candidates.len())
-                .filter(|_| part.constituency.is_none() && order.is_empty())
-                .map(|label| (label, None));
-            for (label, figure) in headed.collect::<Vec<_>>().into_iter().chain(part.vote.entries(row)) {
+            let headed =
+                if part.constituency.is_none() && order.is_empty() { part.vote.question.candidates.len() } else { 0 };
+            (0..headed).map(|label| (label, None)).chain(part.vote.entries(row)).for_each(|(label, figure)| {
                 *seen.entry((place, label)).or_insert_with(|| {
                     order.push((place, label));
                     false
                 }) |= figure.is_some_and(|figure| figure > 0);
-            }
+            });
         }
         for (place, label) in order {
             let Some(name) = part.name(label).filter(|name| !name.is_empty()) else { continue };
@@ -274,7 +273,7 @@ fn add_figures(contest: &mut Contest, asker: &mut Asker) {
         for (column, place) in [(table.column(Role::Seats), part.constituency.as_slice()), (voters, &part.station)] {
             let Some((column, role)) = column.and_then(|column| Some((column, table.roles[column]?))) else { continue };
             let places = table.joined(place);
-            let pairs = places.joined(&table.rows.columns[column]);
+            let pairs = table.joined(&[place, &[column]].concat());
             let mut known = FxHashMap::default();
             for (_, row) in
                 distinct(part, &pairs).into_iter().filter(|(_, row)| !table.rows.cell(*row, column).is_empty())

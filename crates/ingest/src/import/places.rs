@@ -28,15 +28,25 @@ fn names_by_place<'p>(parts: &'p [Part], place_of: Unit) -> BTreeMap<String, BTr
     for part in parts {
         let contenders: FxHashSet<&str> = part.contenders().collect();
         let (places, mut pairs) = (part.table.joined(&place_of(part)), Vec::new());
-        for &row in &part.rows {
-            let with_votes = part.vote.entries(row).filter(|(_, figure)| figure.is_some_and(|figure| figure > 0));
-            pairs.extend(with_votes.map(|(label, _)| (places.code(row), label)));
-        }
+        // In most files the rows of a place are adjacent, so a small cache leaves few duplicates.
+        let mut recent = [(usize::MAX, 0); 256];
+        part.vote.for_each_entry(&part.rows, |row, label, figure| {
+            let (pair, slot) = ((places.code(row), label), label % recent.len());
+            if figure.is_some_and(|figure| figure > 0) && std::mem::replace(&mut recent[slot], pair) != pair {
+                pairs.push(pair);
+            }
+        });
         pairs.sort_unstable();
         pairs.dedup();
-        let mut copies: FxHashMap<Vec<usize>, usize> = FxHashMap::default();
+        let (mut copies, mut labels) = (FxHashMap::<Vec<usize>, usize>::default(), Vec::new());
         for pairs in pairs.chunk_by(|left, right| left.0 == right.0) {
-            let copies = copies.entry(pairs.iter().map(|(_, label)| *label).collect()).or_default();
+            labels.clear();
+            labels.extend(pairs.iter().map(|(_, label)| *label));
+            let copies = if let Some(copies) = copies.get_mut(&labels) {
+                copies
+            } else {
+                copies.entry(labels.clone()).or_default()
+            };
             *copies += 1;
             if *copies > 2 && parts.len() == 1 {
                 continue;
@@ -128,7 +138,7 @@ pub(crate) fn find_constituencies(
         }
         let is_filled = |part: &Part| {
             named(part.table)
-                .is_some_and(|column| part.rows.iter().any(|row| !part.table.rows.cell(*row, column).is_empty()))
+                .is_some_and(|column| part.rows.iter().any(|row| !part.table.rows.cell(row, column).is_empty()))
         };
         if (must_split || are_local == Some(true)) && contest.parts.iter().any(is_filled) {
             return set_constituency(contest, &named);
@@ -243,7 +253,7 @@ fn follow(contest: &mut Contest, first: &Contest, named: Finder) {
     for part in &mut contest.parts {
         let table = part.table;
         let has_known =
-            |column: &usize| part.rows.iter().all(|row| known.contains(&key(table.rows.cell(*row, *column))));
+            |column: &usize| part.rows.iter().all(|row| known.contains(&key(table.rows.cell(row, *column))));
         let areas = table.columns_where(|role| role.is_place() && role != Role::Station);
         part.constituency = named(table).or_else(|| areas.into_iter().chain([table.width()]).find(has_known));
     }
@@ -252,8 +262,8 @@ fn follow(contest: &mut Contest, first: &Contest, named: Finder) {
 /// Returns the cells of a column in the rows of a part, each with its first row.
 pub(crate) fn distinct<'p>(part: &'p Part, column: &'p super::rows::Column) -> Vec<(&'p str, usize)> {
     let mut is_seen = vec![false; column.values.len()];
-    let first = part.rows.iter().filter(|row| !std::mem::replace(&mut is_seen[column.code(**row)], true));
-    first.map(|row| (column.cell(*row), *row)).collect()
+    let first = part.rows.iter().filter(|row| !std::mem::replace(&mut is_seen[column.code(*row)], true));
+    first.map(|row| (column.cell(row), row)).collect()
 }
 
 /// Finds the columns that name a station: its own, and those of the areas that it repeats in.
@@ -262,12 +272,14 @@ pub(crate) fn find_stations(contest: &mut Contest, paper: &Paper, asker: &mut As
     for part in &mut contest.parts {
         let table = part.table;
         let areas = table.columns_where(Role::is_place).into_iter().chain(part.constituency);
-        let is_filled = |column: &usize| part.rows.iter().any(|row| !table.rows.cell(*row, *column).is_empty());
-        let finest = areas.filter(is_filled).max_by_key(|column| distinct(part, &table.rows.columns[*column]).len());
-        part.station = table.columns(Role::Station).into_iter().filter(is_filled).collect();
-        if part.station.is_empty() {
-            part.station.extend(finest.or((has_several_files || !part.is_of_ballots()).then_some(table.width())));
+        let is_filled = |column: &usize| part.rows.iter().any(|row| !table.rows.cell(row, *column).is_empty());
+        let mut station: Vec<usize> = table.columns(Role::Station).into_iter().filter(is_filled).collect();
+        if station.is_empty() {
+            let finest =
+                areas.filter(is_filled).max_by_key(|column| distinct(part, &table.rows.columns[*column]).len());
+            station.extend(finest.or((has_several_files || !part.is_of_ballots()).then_some(table.width())));
         }
+        part.station = station;
     }
     let depth = contest.parts.iter().map(|part| part.table.columns(Role::Place).len()).max().unwrap_or(0);
     let area = |part: &Part, level: usize| match level {
@@ -277,16 +289,7 @@ pub(crate) fn find_stations(contest: &mut Contest, paper: &Paper, asker: &mut As
     };
     let mut added = vec![0; contest.parts.len()];
     for level in 0..depth + 2 {
-        let mut areas: FxHashMap<String, String> = FxHashMap::default();
-        let mut repeats = false;
-        for (part, column) in contest.parts.iter().filter_map(|part| Some((part, area(part, level)?))) {
-            let stations = part.table.joined(&part.station);
-            let pairs = stations.joined(&part.table.rows.columns[column]);
-            for (_, row) in distinct(part, &pairs) {
-                let own = key(part.table.rows.cell(row, column));
-                repeats |= *areas.entry(stations.cell(row).to_owned()).or_insert_with(|| own.clone()) != own;
-            }
-        }
+        let repeats = is_in_two_areas(&contest.parts, |part| area(part, level));
         for (part, added) in contest.parts.iter_mut().zip(&mut added).filter(|_| repeats) {
             if let Some(column) = area(part, level).filter(|column| !part.station.contains(column)) {
                 part.station.insert(*added, column);
@@ -302,6 +305,27 @@ pub(crate) fn find_stations(contest: &mut Contest, paper: &Paper, asker: &mut As
     contest.spellings = spellings(&contest.parts, paper);
 }
 
+/// Returns `true` if a station stands in two areas. `area` finds the column that names the area in a part.
+fn is_in_two_areas(parts: &[Part], area: impl Fn(&Part) -> Option<usize>) -> bool {
+    let located: Vec<_> =
+        parts.iter().filter_map(|part| Some((part, area(part)?, part.table.joined(&part.station)))).collect();
+    let (mut keys, mut areas) = (FxHashMap::<String, usize>::default(), FxHashMap::<&str, usize>::default());
+    located.iter().any(|(part, column, stations)| {
+        let (cells, mut key_of) = (&part.table.rows.columns[*column], FxHashMap::default());
+        // The last code of an area that each station had, plus one.
+        let mut last = vec![0; stations.values.len()];
+        part.rows.iter().any(|row| {
+            let code = cells.code(row);
+            if std::mem::replace(&mut last[stations.code(row)], code + 1) == code + 1 {
+                return false;
+            }
+            let next = keys.len();
+            let own = *key_of.entry(code).or_insert_with(|| *keys.entry(key(cells.cell(row))).or_insert(next));
+            *areas.entry(stations.cell(row)).or_insert(own) != own
+        })
+    })
+}
+
 /// Asks about rows that have votes and no station or constituency.
 fn ask_about_empty(part: &Part, asker: &mut Asker) {
     let table = part.table;
@@ -310,8 +334,8 @@ fn ask_about_empty(part: &Part, asker: &mut Asker) {
         table.rows.cell(row, column).is_empty()
             && (part.is_of_ballots() || Some(column) == part.constituency || Some(&column) == part.station.last())
     };
-    for &column in part.station.iter().rev().chain(&part.constituency) {
-        let Some(&row) = part.rows.iter().find(|row| lacks(**row, column) && !is_uneven(**row)) else { continue };
+    for &column in part.station.iter().rev().chain(&part.constituency).filter(|column| table.has_empty(**column)) {
+        let Some(row) = part.rows.iter().find(|row| lacks(*row, column) && !is_uneven(*row)) else { continue };
         let counted = (part.is_of_ballots() && Some(column) != part.constituency).then(|| {
             Answer::new([table.column_option(Role::None, &[column])], say!("count all ballots, without this column"))
         });
@@ -358,9 +382,7 @@ fn find_restarts(parts: &mut [Part]) {
         for part in parts.iter().filter(|part| part.is_of_ballots() && part.table.has(Role::Ballot)) {
             let places = part.table.joined(&unit(part));
             let mut own = vec![u64::MAX; places.values.len()];
-            part.rows
-                .iter()
-                .for_each(|row| own[places.code(*row)] = own[places.code(*row)].min(part.table.lowest[*row]));
+            part.rows.iter().for_each(|row| own[places.code(row)] = own[places.code(row)].min(part.table.lowest[row]));
             for (place, own) in places.values.iter().zip(own).filter(|(_, own)| *own < u64::MAX) {
                 lowest.entry(place.clone()).and_modify(|known| *known = own.min(*known)).or_insert(own);
             }

@@ -177,8 +177,8 @@ pub(crate) fn complete(table: &mut Table, request: &Request, asker: &mut Asker) 
         return asker.ask(Check::Reading, table.head.name.clone(), text, [Answer::advice(advice)]);
     }
     for (title, group) in grids::by_title(table, &figures) {
-        let is_ranking = |row: &usize| {
-            let numbers: Vec<u64> = group.iter().filter_map(|column| figure(table.rows.cell(*row, *column))).collect();
+        let is_ranking = |row: usize| {
+            let numbers: Vec<u64> = group.iter().filter_map(|column| figure(table.rows.cell(row, *column))).collect();
             numbers.contains(&1) && numbers.iter().all(|number| *number <= group.len() as u64)
         };
         let look_ranked = || table.columns_where(Role::is_place).is_empty() && table.counted.iter().all(is_ranking);
@@ -220,13 +220,13 @@ fn numbers(table: &Table, row: usize, columns: &[usize], question: &Question) ->
 /// Returns the most points that one ballot gives, or `None` if the ballots have no points.
 pub(super) fn most_points(part: &Part) -> Option<u64> {
     let (question, columns) = (&part.vote.question, part.vote.columns());
-    let points = |row: &usize| numbers(part.table, *row, &columns, question).into_iter().fold(0, u64::saturating_add);
+    let points = |row: usize| numbers(part.table, row, &columns, question).into_iter().fold(0, u64::saturating_add);
     (question.holds == Holds::Scores).then(|| part.rows.iter().map(points).fold(1, u64::max))
 }
 
 /// Returns how many ballots have numbers in `columns` that satisfy `test`, and how many have any.
 fn share(table: &Table, columns: &[usize], question: &Question, test: impl Fn(&[u64]) -> bool) -> (u64, u64) {
-    let rows = table.counted.iter().map(|row| (numbers(table, *row, columns, question), table.rows.counts[*row]));
+    let rows = table.counted.iter().map(|row| (numbers(table, row, columns, question), table.rows.counts.at(row)));
     let filled = rows.filter(|(numbers, _)| !numbers.is_empty());
     filled.fold((0, 0), |(some, all), (numbers, rows)| (some + u64::from(test(&numbers)) * rows, all + rows))
 }
@@ -281,10 +281,10 @@ pub(crate) fn check(table: &Table, asker: &mut Asker) {
                 );
             }
         } else if let (Holds::Scores, Some(weight)) = (question.holds, table.column(Role::Weight)) {
-            let is_spread = |row: &usize| {
+            let is_spread = |row: usize| {
                 let points: u64 =
-                    numbers(table, *row, &columns, question).iter().fold(0, |sum, points| sum.saturating_add(*points));
-                figure(table.rows.cell(*row, weight)) == Some(points)
+                    numbers(table, row, &columns, question).iter().fold(0, |sum, points| sum.saturating_add(*points));
+                figure(table.rows.cell(row, weight)) == Some(points)
             };
             if table.counted.iter().any(is_spread) {
                 let answers = [Answer::new(

@@ -217,7 +217,7 @@ impl TableReading {
             }
         };
         let row = |row: usize| RowReading {
-            line: table.rows.lines[row],
+            line: table.rows.lines.at(row),
             taken_for: match table.kinds[row] {
                 RowKind::Counted => "counted",
                 RowKind::Total => "total",

@@ -1,27 +1,50 @@
 //! The rows of a table, stored by column so that each distinct cell is interpreted once.
 
+use std::sync::Arc;
+
 use rustc_hash::FxHashMap;
-use saylau_sources::coded::CodedRows;
+use saylau_sources::coded::{CodedRows, Dictionary, Ints};
 
 use super::head::clean;
 
-/// The cells of a column as codes of its distinct values. The empty cell has the code 0.
+/// The cells of a column as codes of its distinct values. The empty cell has the code 0. Clones share
+/// their memory.
 #[derive(Clone)]
 pub(crate) struct Column {
-    pub values: Vec<String>,
-    codes: Vec<u32>,
+    pub values: Arc<[String]>,
+    codes: Ints,
 }
 
 impl Column {
     /// Creates a column with the same value in all `rows`.
     pub(crate) fn constant(value: String, rows: usize) -> Self {
-        Self { codes: vec![u32::from(!value.is_empty()); rows], values: vec![String::new(), value] }
+        Self { codes: Ints::repeat(u64::from(!value.is_empty()), rows), values: [String::new(), value].into() }
     }
 
+    /// Creates a column from raw cells. Those that are equal once they are cleaned get one code.
+    fn new(dictionary: &Dictionary, codes: Ints) -> Self {
+        // Cells that are clean already are known to differ.
+        let mut values: Vec<String> = dictionary.cells().map(clean).collect();
+        if values.iter().map(String::as_bytes).eq(dictionary.cells()) {
+            return Self { values: values.into(), codes };
+        }
+        let mut known = FxHashMap::default();
+        let mut recode = |value: String| {
+            let next = known.len();
+            *known.entry(value).or_insert(next)
+        };
+        let recoded: Vec<usize> = values.iter().cloned().map(&mut recode).collect();
+        let mut first = recoded.iter().scan(0, |next, code| Some((code == next).then(|| *next += 1).is_some()));
+        values.retain(|_| first.next() == Some(true));
+        Self { values: values.into(), codes: (0..codes.len()).map(|row| recoded[codes.index_at(row)] as u64).collect() }
+    }
+
+    #[inline]
     pub(crate) fn code(&self, row: usize) -> usize {
-        self.codes[row] as usize
+        self.codes.index_at(row)
     }
 
+    #[inline]
     pub(crate) fn cell(&self, row: usize) -> &str {
         &self.values[self.code(row)]
     }
@@ -29,22 +52,23 @@ impl Column {
     /// Returns the column whose cells are the filled cells of both, with `/` between them.
     #[must_use]
     pub(crate) fn joined(&self, other: &Self) -> Self {
-        let mut known: FxHashMap<(u32, u32), u32> = [((0, 0), 0)].into_iter().collect();
-        let mut values = vec![String::new()];
-        let code = |(left, right): (&u32, &u32)| {
-            *known.entry((*left, *right)).or_insert_with(|| {
-                let gap = if *left == 0 || *right == 0 { "" } else { "/" };
-                values.push([&self.values[*left as usize], gap, &other.values[*right as usize]].concat());
-                last_code(&values)
-            })
+        let mut known: FxHashMap<(usize, usize), u64> = [((0, 0), 0)].into_iter().collect();
+        let (mut values, mut last) = (vec![String::new()], ((0, 0), 0));
+        let code = |row: usize| {
+            let (left, right) = (self.code(row), other.code(row));
+            if last.0 != (left, right) {
+                let code = known.entry((left, right)).or_insert_with(|| {
+                    let gap = if left == 0 || right == 0 { "" } else { "/" };
+                    values.push([&self.values[left], gap, &other.values[right]].concat());
+                    values.len() as u64 - 1
+                });
+                last = ((left, right), *code);
+            }
+            last.1
         };
-        let codes = self.codes.iter().zip(&other.codes).map(code).collect();
-        Self { values, codes }
+        let codes = (0..self.codes.len()).map(code).collect();
+        Self { values: values.into(), codes }
     }
-}
-
-fn last_code(values: &[String]) -> u32 {
-    u32::try_from(values.len() - 1).unwrap_or(u32::MAX)
 }
 
 /// The rows below a header. For ballots, each stands for all that are equal to it.
@@ -52,9 +76,9 @@ fn last_code(values: &[String]) -> u32 {
 pub(crate) struct Rows {
     pub columns: Vec<Column>,
     /// The line of each row; empty for groups of ballots.
-    pub lines: Vec<u64>,
+    pub lines: Ints,
     /// How many rows of the file each stands for.
-    pub counts: Vec<u64>,
+    pub counts: Ints,
     /// The rows that have fewer cells than the header, or further filled ones, each with its number of cells.
     pub uneven: Vec<(usize, usize)>,
     /// Whether some row has further cells that are empty.
@@ -62,47 +86,34 @@ pub(crate) struct Rows {
 }
 
 impl Rows {
-    /// Takes the rows from line `first` on, with `width` columns.
-    pub(crate) fn new(coded: &CodedRows, first: u64, width: usize) -> Self {
-        let mut rows = Self::default();
-        let mut recoded: Vec<Vec<u32>> = Vec::new();
-        for column in 0..width {
-            let (mut values, mut known) = (vec![String::new()], FxHashMap::from_iter([(String::new(), 0)]));
-            let dictionary = coded.dictionaries().get(column);
-            let cells = dictionary.into_iter().flat_map(|cells| (0..).take(cells.count()).map(|code| cells.cell(code)));
-            let code = |cell| {
-                *known.entry(clean(cell)).or_insert_with_key(|value| {
-                    values.push(value.clone());
-                    last_code(&values)
-                })
-            };
-            recoded.push(cells.map(code).collect());
-            rows.columns.push(Column { values, codes: Vec::new() });
-        }
-        for block in coded.blocks() {
-            let places: Vec<_> = block.rows().collect();
-            let above = places.partition_point(|(place, _)| place.line < first);
-            let spare: Vec<Vec<u32>> = (width..coded.dictionaries().len()).map(|column| block.codes(column)).collect();
-            for (row, (place, cells)) in places.iter().enumerate().skip(above) {
-                if *cells < width || spare.iter().any(|codes| codes.get(row).is_some_and(|code| *code != 0)) {
-                    rows.uneven.push((rows.lines.len(), *cells));
-                }
-                rows.has_spare_cells |= *cells > width;
-                rows.lines.push(place.line);
+    /// Takes the rows from line `first` on.
+    pub(crate) fn new(coded: &CodedRows, first: u64) -> Self {
+        let (above, width) = (coded.lines().count_below(first), coded.columns().len());
+        let mut rows = Self {
+            columns: coded.columns().iter().map(|(cells, codes)| Column::new(cells, codes.skip(above))).collect(),
+            lines: coded.lines().skip(above),
+            counts: Ints::repeat(1, coded.len() - above),
+            ..Self::default()
+        };
+        for (row, cells) in (above..coded.len()).map(|row| (row, coded.widths().index_at(row))) {
+            if cells < width || (cells > width && coded.overlong().binary_search(&row).is_ok()) {
+                rows.uneven.push((row - above, cells));
             }
-            for (index, (column, recoded)) in rows.columns.iter_mut().zip(&recoded).enumerate() {
-                column.codes.extend(block.codes(index).iter().skip(above).map(|code| recoded[*code as usize]));
-                column.codes.resize(rows.lines.len(), 0);
-            }
+            rows.has_spare_cells |= cells > width;
         }
-        rows.counts = vec![1; rows.lines.len()];
         rows
+    }
+
+    /// Returns the row that starts on a line.
+    pub(crate) fn at_line(&self, line: u64) -> Option<usize> {
+        Some(self.lines.count_below(line)).filter(|row| self.lines.get(*row) == Some(line))
     }
 
     pub(crate) fn len(&self) -> usize {
         self.counts.len()
     }
 
+    #[inline]
     pub(crate) fn cell(&self, row: usize, column: usize) -> &str {
         self.columns[column].cell(row)
     }

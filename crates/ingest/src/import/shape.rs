@@ -37,7 +37,7 @@ pub(crate) fn are_rows_distinct(table: &Table) -> bool {
         role.is_place() || matches!(role, Role::Contest | Role::Round | Role::Choice | Role::Party)
     });
     let (keys, mut seen) = (table.joined(&keys), FxHashSet::default());
-    let repeats = table.counted.iter().filter(|row| !seen.insert(keys.code(**row))).count();
+    let repeats = table.counted.iter().filter(|row| !seen.insert(keys.code(*row))).count();
     // A row that was pasted twice does not make ballots of totals.
     2 * repeats < seen.len()
 }

@@ -195,9 +195,9 @@ impl Source<'_> {
 
     fn region(&self) -> Option<usize> {
         let table = self.part.table;
-        table
-            .column(Role::Region)
-            .filter(|column| self.part.rows.iter().all(|row| !table.rows.cell(*row, *column).is_empty()))
+        table.column(Role::Region).filter(|column| {
+            !table.has_empty(*column) || self.part.rows.iter().all(|row| !table.rows.cell(row, *column).is_empty())
+        })
     }
 
     /// Returns the labels that are no votes of this kind.
@@ -361,7 +361,7 @@ impl Source<'_> {
         let (first, last) = head.header_lines().unwrap_or((0, 0));
         format.header = ((first, last) != (1, 1)).then_some(Lines { first, last });
         let starts_later = table.kinds.first() != Some(&super::table::RowKind::Counted)
-            && table.rows.lines.first() < Some(&head.data.0)
+            && table.rows.lines.get(0) < Some(head.data.0)
             || (last == 0 && !head.titles.is_empty());
         format.lines = (starts_later || table.last_line.is_some())
             .then(|| Lines { first: head.data.0, last: table.last_line.unwrap_or(u64::MAX) });
@@ -377,8 +377,9 @@ impl Source<'_> {
         let [thousands, decimal] = [thousands, decimal].map(|mark| mark.map(|mark| unspanned(mark.to_string())));
         format.numbers = (table.numbers != Numbers::default())
             .then(|| unspanned(NumbersFormat { thousands, decimal, share: false }));
-        let cells =
-            || table.columns_where(Role::is_figure).into_iter().flat_map(|column| &table.rows.columns[column].values);
+        let cells = || {
+            table.columns_where(Role::is_figure).into_iter().flat_map(|column| table.rows.columns[column].values.iter())
+        };
         format.empty =
             many(cells().filter(|cell| !cell.is_empty() && is_nothing(cell)).cloned().collect::<BTreeSet<_>>());
         format.cells = if cells().any(|cell| cell.starts_with("=\"")) { Cells::FormulaText } else { Cells::Plain };

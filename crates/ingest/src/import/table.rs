@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io::Read;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use rayon::prelude::*;
 use saylau_i18n::message::{Message, say};
@@ -21,6 +21,8 @@ use super::head::{Head, Row, clean};
 use super::rows::{Column, Rows};
 use super::votes::Vote;
 use super::{Argument, Role, RowFilter, Shape};
+use crate::grouped::Digests;
+use crate::row_set::RowSet;
 
 /// What a row is taken for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,7 +63,11 @@ pub(crate) struct Table {
     pub rows: Rows,
     pub kinds: Vec<RowKind>,
     /// The indices of the counted rows.
-    pub counted: Vec<usize>,
+    pub counted: RowSet,
+    /// For each column, how many counted rows of the file have each value.
+    pub(super) frequencies: Vec<OnceLock<Vec<u64>>>,
+    /// The columns that have been joined, by their parts.
+    pub(super) joined: Mutex<BTreeMap<Vec<usize>, Column>>,
     /// The filters that apply, each with its column.
     pub filters: Vec<(usize, RowFilter)>,
     /// The cells, by column, that mark the rows which are totals, and the other rows that are not counted.
@@ -103,7 +109,9 @@ impl Table {
             shape: None,
             rows: Rows::default(),
             kinds: Vec::new(),
-            counted: Vec::new(),
+            counted: RowSet::default(),
+            frequencies: Vec::new(),
+            joined: Mutex::default(),
             filters: Vec::new(),
             totals: BTreeMap::new(),
             dropped: BTreeMap::new(),
@@ -120,23 +128,26 @@ impl Table {
             head,
         };
         let coded = table.parse(&table.head.text[..])?;
-        table.set_rows(Rows::new(&coded, table.head.data.0, table.width()));
+        table.set_rows(Rows::new(&coded, table.head.data.0));
         Ok(table)
     }
 
     pub(crate) fn parse(&self, text: impl Read + Send) -> Result<CodedRows, Error> {
-        CodedRows::read(text, self.head.opening.delimiter, |block| Cow::Borrowed(block))
+        CodedRows::read(text, self.head.opening.delimiter, self.width())
             .map_err(|error| explain(&self.head.name, error))
     }
 
     /// Reads all rows, and returns them for the engine unless the sample had them already.
-    pub(crate) fn read_all(&mut self) -> Result<Option<Arc<CodedFile>>, Error> {
+    pub(crate) fn read_all(&mut self, digests: Digests) -> Result<Option<Arc<CodedFile>>, Error> {
         if self.head.is_whole {
             return Ok(None);
         }
         let Opened { text, read_as, stamp } = self.head.stream()?;
+        if digests == Digests::Unseen {
+            stamp.forgo();
+        }
         let rows = self.parse(text)?;
-        self.set_rows(Rows::new(&rows, self.head.data.0, self.width()));
+        self.set_rows(Rows::new(&rows, self.head.data.0));
         Ok(stamp.take().map(|digest| Arc::new(CodedFile { path: self.head.path.to_path_buf(), read_as, digest, rows })))
     }
 
@@ -146,9 +157,14 @@ impl Table {
         self.name_rows();
         let width = self.width();
         let header = self.head.header.last().map(|header| &header.cells[..]).filter(|_| width > 1);
+        let columns = &self.rows.columns[..width];
+        let code_of = |(cell, column): (&String, &Column)| column.values.iter().position(|value| value == cell);
+        let header: Option<Vec<usize>> = header
+            .filter(|header| header.len() == width)
+            .and_then(|header| header.iter().zip(columns).map(code_of).collect());
         let is_note = |row: usize| {
-            let cells = || (0..width).map(|column| self.rows.cell(row, column));
-            cells().all(str::is_empty) || header.is_some_and(|header| cells().eq(header.iter().map(String::as_str)))
+            let codes = || columns.iter().map(|column| column.code(row));
+            codes().all(|code| code == 0) || header.as_ref().is_some_and(|header| codes().eq(header.iter().copied()))
         };
         self.kinds =
             (0..self.rows.len()).map(|row| if is_note(row) { RowKind::Note } else { RowKind::Counted }).collect();
@@ -163,17 +179,26 @@ impl Table {
         let folder = self.head.path.parent().map_or_default(super::files::file_name);
         self.rows.columns.truncate(self.width());
         self.rows.columns.extend([name, folder].map(|value| Column::constant(value, self.rows.counts.len())));
+        self.frequencies = vec![OnceLock::new(); self.headers.len()];
+        self.joined = Mutex::default();
     }
 
     pub(crate) fn update_counted(&mut self) {
-        self.counted = (0..self.kinds.len()).filter(|row| self.kinds[*row] == RowKind::Counted).collect();
+        (self.counted, self.frequencies) = (RowSet::default(), vec![OnceLock::new(); self.headers.len()]);
+        let mut start = 0;
+        for run in self.kinds.chunk_by(|left, right| left == right) {
+            if run[0] == RowKind::Counted {
+                self.counted.push_range(start..start + run.len());
+            }
+            start += run.len();
+        }
     }
 
     /// Gives the counted rows whose cell in `column` `matches` another kind, and notes those cells for the engine.
     pub(crate) fn exclude(&mut self, column: usize, kind: RowKind, matches: impl Fn(&str) -> bool) {
         let cells = &self.rows.columns[column];
         let matching: Vec<bool> = cells.values.iter().map(|value| matches(value)).collect();
-        if !matching.contains(&true) {
+        if !matching.iter().enumerate().any(|(code, matches)| *matches && self.frequencies(column)[code] > 0) {
             return;
         }
         let mut is_used = vec![false; matching.len()];
@@ -260,11 +285,23 @@ impl Table {
         if let Some(values) = self.reduced.get(&column) {
             return values.clone();
         }
-        let cells = &self.rows.columns[column];
-        let mut rows = vec![0; cells.values.len()];
-        self.counted.iter().for_each(|row| rows[cells.code(*row)] += self.rows.counts[*row]);
-        let values = cells.values.iter().zip(rows).filter(|(_, rows)| *rows > 0);
-        values.map(|(text, rows)| Value { text: text.into(), rows }).collect()
+        let values = self.rows.columns[column].values.iter().zip(self.frequencies(column));
+        values.filter(|(_, rows)| **rows > 0).map(|(text, &rows)| Value { text: text.into(), rows }).collect()
+    }
+
+    /// Returns how many counted rows of the file have each code of a column.
+    fn frequencies(&self, column: usize) -> &[u64] {
+        self.frequencies[column].get_or_init(|| {
+            let cells = &self.rows.columns[column];
+            let mut rows = vec![0; cells.values.len()];
+            self.counted.iter().for_each(|row| rows[cells.code(row)] += self.rows.counts.at(row));
+            rows
+        })
+    }
+
+    /// Returns `true` if some counted row has an empty cell in a column.
+    pub(crate) fn has_empty(&self, column: usize) -> bool {
+        self.frequencies(column)[0] > 0
     }
 
     /// Like [`values`](Self::values), without empty cells and dashes.
@@ -293,14 +330,18 @@ impl Table {
     /// Returns `true` if counted rows that agree in `cause` always agree in `effect`.
     pub(crate) fn determines(&self, cause: &Column, effect: &Column) -> bool {
         let mut effects = vec![None; cause.values.len()];
-        self.counted.iter().all(|row| *effects[cause.code(*row)].get_or_insert(effect.code(*row)) == effect.code(*row))
+        self.counted.iter().all(|row| *effects[cause.code(row)].get_or_insert(effect.code(row)) == effect.code(row))
     }
 
     /// Returns the cells of `columns` as one column, joined by `/`.
-    pub(crate) fn joined(&self, columns: &[usize]) -> Cow<'_, Column> {
-        let mut columns = columns.iter().map(|column| &self.rows.columns[*column]);
-        let Some(first) = columns.next() else { return Cow::Owned(Column::constant(String::new(), self.rows.len())) };
-        columns.fold(Cow::Borrowed(first), |all, next| Cow::Owned(all.joined(next)))
+    pub(crate) fn joined(&self, columns: &[usize]) -> Column {
+        let (last, others) = match columns {
+            [] => return Column::constant(String::new(), self.rows.len()),
+            [only] => return self.rows.columns[*only].clone(),
+            [others @ .., last] => (&self.rows.columns[*last], self.joined(others)),
+        };
+        let mut known = self.joined.lock().unwrap_or_else(PoisonError::into_inner);
+        known.entry(columns.to_vec()).or_insert_with(|| others.joined(last)).clone()
     }
 
     /// Returns a column as a message names it.
@@ -359,7 +400,7 @@ impl Table {
     pub(crate) fn place(&self, row: usize) -> String {
         match self.rows.lines.get(row) {
             Some(_) if self.is_turned => self.head.name.clone(),
-            Some(line) => self.head.at(*line),
+            Some(line) => self.head.at(line),
             None => {
                 let grouped: Vec<usize> =
                     (0..self.width()).filter(|column| !self.reduced.contains_key(column)).collect();
@@ -375,8 +416,8 @@ impl Table {
         if self.reduced.contains_key(&column) {
             return self.find(|record| test(&clean(record.get(column).unwrap_or_default())));
         }
-        let row = self.counted.iter().find(|row| test(self.rows.cell(**row, column)));
-        row.map_or_else(|| self.head.name.clone(), |row| self.place(*row))
+        let row = self.counted.iter().find(|row| test(self.rows.cell(*row, column)));
+        row.map_or_else(|| self.head.name.clone(), |row| self.place(row))
     }
 
     fn find(&self, test: impl Fn(&Record) -> bool + Sync) -> String {

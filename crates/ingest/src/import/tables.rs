@@ -16,6 +16,7 @@ use super::{
     Argument, Cache, ImportError, Request, Role, RowFilter, Shape, ballots, files, forms, ranks, roles, shape, totals,
 };
 use crate::checks::{self, Asker};
+use crate::grouped::Digests;
 
 /// More files than this go into a folder of their own.
 const MAX_LOOSE_FILES: usize = 12;
@@ -36,6 +37,8 @@ pub(crate) fn read(
     roles::apply_options(&mut tables, request)?;
     name_files(&mut tables);
     let mut cache = Cache::default();
+    // Digests show whether two files are the same.
+    let digests = if tables.len() > 1 { Digests::Wanted } else { request.digests };
     for table in &mut tables {
         for column in table.columns(Role::None).into_iter().filter(|column| *column < table.width()) {
             asker.confirm(checks::column_subject(table, column));
@@ -59,7 +62,7 @@ pub(crate) fn read(
             shape::decide(table, request, asker);
         }
         if matches!(table.shape, Some(Shape::Long | Shape::Wide)) {
-            if let Some(coded) = table.read_all()? {
+            if let Some(coded) = table.read_all(digests)? {
                 table.dropped.clear();
                 table.apply_filters();
                 checks::files::check_quotes(&table.head, &coded.rows, asker);
@@ -201,7 +204,7 @@ fn check_filters(tables: &[Table], request: &Request) -> Result<(), ImportError>
                 table.filters.iter().filter(|(_, own)| own == filter).map(|(column, _)| &table.rows.columns[*column])
             })
         };
-        let values = || columns().flat_map(|column| &column.values).map(String::as_str);
+        let values = || columns().flat_map(|column| column.values.iter()).map(String::as_str);
         if columns().next().is_some() && !values().any(|cell| filter.matches(cell)) {
             let values = checks::listed(values().filter(|cell| !cell.is_empty()));
             return Err(say!("`{}`: no row has this value; the column has {values}", filter.option()).into());
@@ -230,10 +233,10 @@ fn check_names(tables: &[Table], request: &Request) -> Result<(), Message> {
         let has = |table: &Table| {
             let labels = (0..table.width()).filter(|column| !table.roles[*column].is_some_and(Role::is_figure));
             let (cells, choices) = (
-                labels.flat_map(|column| &table.rows.columns[column].values),
+                labels.flat_map(|column| table.rows.columns[column].values.iter()),
                 table.joined(&table.columns(Role::Choice)),
             );
-            table.headers.iter().chain(&choices.values).chain(cells).any(|text| key(text) == wanted)
+            table.headers.iter().chain(choices.values.iter()).chain(cells).any(|text| key(text) == wanted)
         };
         if !name.is_empty() && name.parse::<usize>().is_err() && !tables.iter().any(has) {
             return Err(say!(

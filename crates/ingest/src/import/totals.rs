@@ -48,12 +48,11 @@ pub(crate) fn sort_rows(table: &mut Table, asker: &mut Asker) {
     mark_notes(table, &figures);
     mark_numbering(table, asker);
     // A row is empty if it only has cells in columns that are not read.
-    if let Some(choice) = table.column(Role::Choice) {
+    if let Some(choice) = table.column(Role::Choice).filter(|choice| table.has_empty(*choice)) {
         let read = table.columns_where(|role| role != Role::None);
-        let is_empty = |row: &usize| {
-            read.iter().all(|column| *column >= table.width() || table.rows.cell(*row, *column).is_empty())
-        };
-        if table.counted.iter().filter(|row| table.rows.cell(**row, choice).is_empty()).all(is_empty) {
+        let is_empty =
+            |row: usize| read.iter().all(|column| *column >= table.width() || table.rows.cell(row, *column).is_empty());
+        if table.counted.iter().filter(|row| table.rows.cell(*row, choice).is_empty()).all(is_empty) {
             table.exclude(choice, RowKind::Note, str::is_empty);
         }
     }
@@ -76,7 +75,7 @@ pub(crate) fn sort_rows(table: &mut Table, asker: &mut Asker) {
         };
         table.exclude(column, RowKind::Total, is_total);
     }
-    let values: Vec<_> = figures.iter().flat_map(|column| &table.rows.columns[*column].values).collect();
+    let values: Vec<_> = figures.iter().flat_map(|column| table.rows.columns[*column].values.iter()).collect();
     table.numbers = number_format(values.into_iter().map(String::as_str).filter(|cell| is_numeric(cell)));
 }
 
@@ -100,7 +99,7 @@ fn mark_notes(table: &mut Table, figures: &[usize]) {
     }
     let rows = &table.rows;
     let row_at = |row: usize| Row {
-        line: rows.lines[row],
+        line: rows.lines.at(row),
         start: 0,
         cells: (0..table.width()).map(|column| rows.cell(row, column).to_owned()).collect(),
     };
@@ -116,7 +115,7 @@ fn mark_notes(table: &mut Table, figures: &[usize]) {
     let end = (0..rows.len()).rfind(has_figures).map_or(0, |last| last + 1);
     let is_note = |row: &usize| {
         let is_apart =
-            *row > 0 && (rows.lines[*row] > rows.lines[row - 1] + 1 || table.kinds[row - 1] == RowKind::Note);
+            *row > 0 && (rows.lines.at(*row) > rows.lines.at(row - 1) + 1 || table.kinds[row - 1] == RowKind::Note);
         let is_prose =
             |cell: &str| cell.contains([':', '_']) || cell.split(' ').count() > 4 || words::has(cell, "signer");
         let is_broken_json = rows.cell(*row, 0).starts_with('{');
@@ -129,7 +128,7 @@ fn mark_notes(table: &mut Table, figures: &[usize]) {
     };
     let Some(first) = (end..rows.len()).find(is_note).filter(|first| *first > 0) else { return };
     table.notes = (first..rows.len()).map(row_at).collect();
-    table.last_line = Some(rows.lines[first] - 1);
+    table.last_line = Some(rows.lines.at(first) - 1);
     table.kinds[first..].fill(RowKind::Note);
     table.update_counted();
 }
@@ -137,14 +136,18 @@ fn mark_notes(table: &mut Table, figures: &[usize]) {
 /// Skips a first row that only numbers the columns: 1, 2, 3…
 fn mark_numbering(table: &mut Table, asker: &mut Asker) {
     let is_numbering = |column: usize| table.rows.cell(0, column) == (column + 1).to_string();
-    if table.width() < 3 || table.counted.len() < 2 || table.counted[0] != 0 || !(0..table.width()).all(is_numbering) {
+    if table.width() < 3
+        || table.counted.len() < 2
+        || table.counted.nth(0) != 0
+        || !(0..table.width()).all(is_numbering)
+    {
         return;
     }
     let has_text = (0..table.width())
         .any(|column| !is_numeric(table.rows.cell(1, column)) && !is_nothing(table.rows.cell(1, column)));
     if has_text || table.rows.cell(1, 0) == "1" || table.rows.cell(1, 0).len() > 1 {
         table.kinds[0] = RowKind::Note;
-        table.head.data.0 = table.rows.lines[1];
+        table.head.data.0 = table.rows.lines.at(1);
         table.update_counted();
     } else {
         let answers = [Answer::new([table.skip_option(0, "1")], say!("it numbers the columns"))];
@@ -155,7 +158,7 @@ fn mark_numbering(table: &mut Table, asker: &mut Asker) {
 
 /// The figures of a column in the counted rows; an empty cell is 0.
 pub(crate) fn figures(table: &Table, column: usize) -> Vec<u128> {
-    table.counted.iter().map(|row| table.figure(*row, column).unwrap_or(0).into()).collect()
+    table.counted.iter().map(|row| table.figure(row, column).unwrap_or(0).into()).collect()
 }
 
 /// Returns the sums of `columns` in the counted rows.

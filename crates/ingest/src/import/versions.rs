@@ -56,7 +56,7 @@ fn check_complete(contest: &Contest, order: &VersionOrder, asker: &mut Asker) {
     for (part, column) in versioned(contest) {
         let table = part.table;
         let (names, ways) = (table.joined(&part.station), table.joined(&sources::parts(table)));
-        for &row in &part.rows {
+        for row in &part.rows {
             let rank = order.version(table.rows.cell(row, column)).map(|version| version.rank);
             let rows = stations.entry(names.cell(row).to_owned()).or_default().entry(rank).or_default();
             for (label, _) in part.vote.entries(row) {

@@ -1,6 +1,7 @@
 //! The votes in the rows of a table, whatever its shape: each is a label with a figure.
 
 use rustc_hash::FxHashMap;
+use saylau_sources::coded::Ints;
 use saylau_sources::form::{Holds, Position, Question};
 use saylau_tally::election::Role as OptionRole;
 
@@ -9,6 +10,7 @@ use super::paper::Paper;
 use super::rows::Column;
 use super::table::Table;
 use super::{Request, Role, Shape, forms, grids, words};
+use crate::row_set::RowSet;
 
 /// The labels that a cell stands for, each with its figure.
 type Entries = Vec<(usize, u64)>;
@@ -26,7 +28,37 @@ pub(crate) struct Vote {
     /// For each column, the labels and figures that each of its values stands for.
     cells: Vec<(Column, Vec<Entries>)>,
     /// What the figures of each row are multiplied by; `None` if its cell of votes is empty.
-    factors: Vec<Option<u64>>,
+    factors: Factors,
+}
+
+/// The factor of each row.
+enum Factors {
+    /// How many ballots each row stands for.
+    Counts(Ints),
+    /// The columns of votes, with the figure of each of their values.
+    Votes(Vec<(Column, Vec<Option<u64>>)>),
+}
+
+impl Factors {
+    fn new(table: &Table) -> Self {
+        if table.shape != Some(Shape::Long) {
+            return Self::Counts(table.rows.counts.clone());
+        }
+        let parse =
+            |cell: &String| (!is_nothing(cell)).then(|| table.numbers.whole_number(cell.as_bytes()).unwrap_or(0));
+        let columns = table.columns(Role::Votes).into_iter().map(|column| &table.rows.columns[column]);
+        Self::Votes(columns.map(|column| (column.clone(), column.values.iter().map(parse).collect())).collect())
+    }
+
+    #[inline]
+    fn of(&self, row: usize) -> Option<u64> {
+        match self {
+            Self::Counts(counts) => Some(counts.at(row)),
+            Self::Votes(columns) => {
+                columns.iter().filter_map(|(column, figures)| figures[column.code(row)]).reduce(u64::saturating_add)
+            }
+        }
+    }
 }
 
 impl Vote {
@@ -41,7 +73,7 @@ impl Vote {
             })
         };
         let sources = match table.shape {
-            Some(Shape::Long) => vec![table.joined(&columns).into_owned()],
+            Some(Shape::Long) => vec![table.joined(&columns)],
             _ if question.written_in.is_some() => Vec::from_iter(forms::with_written_in(table, &question)),
             _ => columns.iter().map(|column| table.rows.columns[*column].clone()).collect(),
         };
@@ -70,13 +102,28 @@ impl Vote {
             cells.push((column, by_code));
         }
         let is_of_parties = columns.iter().all(|column| table.roles[*column] == Some(Role::Party));
-        Self { title, is_of_parties, question, labels, cells, factors: factors(table) }
+        Self { title, is_of_parties, question, labels, cells, factors: Factors::new(table) }
     }
 
     /// Returns the index of each label in a row, with its figure. The figure is `None` if its cell is empty.
+    #[inline]
     pub(crate) fn entries(&self, row: usize) -> impl Iterator<Item = (usize, Option<u64>)> {
-        let entries = self.cells.iter().flat_map(move |(column, by_code)| &by_code[column.code(row)]);
-        entries.map(move |(label, figure)| (*label, self.factors[row].map(|factor| factor.saturating_mul(*figure))))
+        let (entries, factor) =
+            (self.cells.iter().flat_map(move |(column, by_code)| &by_code[column.code(row)]), self.factors.of(row));
+        entries.map(move |(label, figure)| (*label, factor.map(|factor| factor.saturating_mul(*figure))))
+    }
+
+    /// Calls `visit` with each row of `rows`, and each of its [entries](Self::entries).
+    #[inline]
+    pub(crate) fn for_each_entry(&self, rows: &RowSet, mut visit: impl FnMut(usize, usize, Option<u64>)) {
+        for row in rows {
+            let factor = self.factors.of(row);
+            for (column, by_code) in &self.cells {
+                for (label, figure) in &by_code[column.code(row)] {
+                    visit(row, *label, factor.map(|factor| factor.saturating_mul(*figure)));
+                }
+            }
+        }
     }
 
     /// Returns the columns that hold the vote.
@@ -88,22 +135,6 @@ impl Vote {
     pub(crate) fn column_of(&self, label: usize) -> usize {
         self.question.columns[if label < self.question.candidates.len() { label } else { 0 }].0
     }
-}
-
-fn factors(table: &Table) -> Vec<Option<u64>> {
-    if table.shape != Some(Shape::Long) {
-        return table.rows.counts.iter().copied().map(Some).collect();
-    }
-    let mut factors = vec![None; table.rows.len()];
-    for column in table.columns(Role::Votes).into_iter().map(|column| &table.rows.columns[column]) {
-        let parse =
-            |cell: &String| (!is_nothing(cell)).then(|| table.numbers.whole_number(cell.as_bytes()).unwrap_or(0));
-        let figures: Vec<Option<u64>> = column.values.iter().map(parse).collect();
-        for (row, sum) in factors.iter_mut().enumerate() {
-            *sum = figures[column.code(row)].map(|figure| figure.saturating_add(sum.unwrap_or(0))).or(*sum);
-        }
-    }
-    factors
 }
 
 fn positions(columns: &[usize]) -> Vec<Position> {

@@ -5,6 +5,7 @@
 //! memory.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::io::Read;
 use std::ops::Range;
 
 use rayon::prelude::*;
@@ -13,18 +14,21 @@ use saylau_sources::ballots::Scanner;
 use saylau_sources::ballots::groups::{Group, Grouping, Picked};
 use saylau_sources::error::Error;
 use saylau_sources::folder::{Bytes, Folder, ReadFile};
+use saylau_sources::opening::explain;
 use saylau_sources::row_rules::{Cells, Fits};
 use saylau_sources::sheet::Sheet;
 
 use crate::Options;
-use crate::grouped::{BallotFile, DraftHints, Grouped};
-use crate::inputs::Inputs;
+use crate::grouped::{BallotFile, DraftHints, Grouped, cannot_count};
+use crate::inputs::{InputFile, Inputs};
 use crate::readers::ballot_rows::{GroupOutcome, GroupedRows};
-use crate::readers::ballot_source::{cannot_count, head};
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::SourceRows;
-use crate::readers::{choice, marks};
+use crate::readers::{choice, marks, plain};
 use crate::scope::{Locator, Scope};
+
+/// The number of bytes read to find a file's header.
+const HEADER_BYTES: usize = 1 << 20;
 
 /// A ballot file's usage indices, and its input index in the groups.
 struct GroupedFile {
@@ -76,6 +80,19 @@ pub(crate) fn count(
     Reader { scope, inputs, grouped }.read(&used)
 }
 
+/// Reads the complete lines at the start of a file.
+fn head(folder: &Folder, file: &InputFile) -> Result<Bytes, Error> {
+    let path = &file.path;
+    let opened = folder.input(path)?.stream(path, &file.opening)?;
+    let mut content = Vec::new();
+    let limit = u64::try_from(HEADER_BYTES).unwrap_or(u64::MAX);
+    opened.text.take(limit).read_to_end(&mut content).map_err(|error| explain(path, error))?;
+    if content.len() == HEADER_BYTES {
+        content.truncate(content.iter().rposition(|byte| *byte == b'\n').map_or(HEADER_BYTES, |index| index + 1));
+    }
+    Ok(Bytes { path: path.clone(), content, read_as: opened.read_as, ..Bytes::default() })
+}
+
 /// Wraps `content` with the path and encoding of the file `head`.
 fn with_content(head: &Bytes, content: Vec<u8>) -> Bytes {
     Bytes { path: head.path.clone(), content, read_as: head.read_as.clone(), ..Bytes::default() }
@@ -99,7 +116,9 @@ fn grouping<'s>(
     head: &Bytes,
 ) -> Result<Option<(Grouping, usize)>, Error> {
     let (mut needed, mut keeps_words, mut shapes, mut length) = (BTreeSet::new(), false, BTreeSet::new(), 0);
+    let mut ignores_encoding = true;
     for source in sources {
+        ignores_encoding &= plain::is_plain(scope, source);
         let sheet = open(scope, source, head)?;
         let column = |name| sheet.column(name, scope.file);
         let (Some(width), Cells::Plain) = (sheet.width(), source.rules.cells) else { return Ok(None) };
@@ -132,16 +151,27 @@ fn grouping<'s>(
         return Ok(None);
     };
     let left_out = (0..width).filter(|column| !needed.contains(column) && Some(*column) != number).collect();
-    let grouping = Grouping { delimiter, header_rows, width, min_cells, number, keeps_words, left_out };
+    let grouping = Grouping {
+        delimiter,
+        header_rows,
+        width,
+        min_cells,
+        number,
+        keeps_words,
+        left_out,
+        ignores_encoding,
+        ..Grouping::default()
+    };
     Ok(number.is_none_or(|number| !needed.contains(&number)).then_some((grouping, length)))
 }
 
 /// Returns `true` if the `existing` grouping is at least as fine as `needed`, so that its groups can be reused.
 fn is_reusable(existing: &Grouping, needed: &Grouping) -> bool {
-    let mut dropped = existing.left_out.iter().chain(existing.number.iter().filter(|_| needed.number.is_none()));
+    let number = existing.number.iter().filter(|_| needed.number.is_none());
+    let mut dropped = existing.left_out.iter().chain(&existing.weight).chain(number);
     (existing.delimiter, existing.header_rows, existing.width) == (needed.delimiter, needed.header_rows, needed.width)
         && (needed.number.is_none() || existing.number == needed.number)
-        && existing.min_cells == needed.min_cells
+        && (existing.min_cells, existing.ignores_encoding) == (needed.min_cells, needed.ignores_encoding)
         && (existing.keeps_words || !needed.keeps_words)
         && dropped.all(|column| needed.left_out.contains(column))
 }

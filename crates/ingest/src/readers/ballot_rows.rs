@@ -7,6 +7,8 @@ use rustc_hash::FxHashMap;
 use saylau_sources::ballots::groups::Group;
 use saylau_tally::finding::Code;
 
+use crate::cvr::key_ids::KeyIds;
+use crate::readers::plain::PlainRules;
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::{IdentifiedBy, Mark, NumberedBallot, SourceRows, Tally, locate};
 use crate::scope::{Located, Locator, Scope};
@@ -51,6 +53,8 @@ pub(crate) struct Numbering {
     within: Vec<usize>,
     /// Whether ballots without a number are counted.
     is_optional: bool,
+    /// The rules of the source, if it is plain.
+    pub plain: Option<PlainRules>,
 }
 
 impl Numbering {
@@ -61,7 +65,12 @@ impl Numbering {
         ballot: Option<usize>,
     ) -> Result<Self, Error> {
         let within = source.ballots.within.iter().map(|name| sheet.column(name, scope.file));
-        Ok(Self { ballot, is_optional: source.ballots.number_optional, within: within.collect::<Result<_, _>>()? })
+        Ok(Self {
+            ballot,
+            is_optional: source.ballots.number_optional,
+            within: within.collect::<Result<_, _>>()?,
+            plain: None,
+        })
     }
 }
 
@@ -82,7 +91,8 @@ pub(crate) fn read(
         return Ok(());
     }
     let mut rejected = Vec::new();
-    while let Some(row) = sheet.next_row()? {
+    while let Some(mut row) = sheet.next_row()? {
+        numbering.plain.iter().for_each(|plain| plain.ignore_unread_cells(&mut row));
         if !selection.select(&row, reading) {
             continue;
         }
@@ -109,8 +119,9 @@ struct BallotCounter<'a> {
     name: String,
     /// The columns that locate a row: contest, station, region and constituency.
     places: Vec<usize>,
-    /// Cache of the last counted row's location cells and tally index; most rows have the same station.
-    last: Option<(Vec<Vec<u8>>, usize)>,
+    /// The tally index for the location cells of each counted row, and a buffer for those cells.
+    known: KeyIds,
+    cells: Vec<u8>,
 }
 
 /// The reason that a ballot is rejected, with its contest and station if they could be determined.
@@ -120,7 +131,16 @@ impl<'a> BallotCounter<'a> {
     /// Creates a counter with no ballots.
     fn new(scope: &'a Scope, locator: &'a Locator, numbering: &'a Numbering) -> Self {
         let stations = TallyIndex::new(scope.settings.contests.len());
-        Self { scope, locator, numbering, stations, name: String::new(), places: locator.columns(), last: None }
+        Self {
+            scope,
+            locator,
+            numbering,
+            stations,
+            name: String::new(),
+            places: locator.columns(),
+            known: KeyIds::default(),
+            cells: Vec::new(),
+        }
     }
 
     /// Tallies each row once per ballot in its group. Nothing is set aside here: rejected groups are read again row by
@@ -144,7 +164,7 @@ impl<'a> BallotCounter<'a> {
             }
             let (weight, is_selected) = (groups.rows[index].1, selection.matches(&row));
             if let Some(selected) = &mut reading.selected {
-                selected.extend((0..weight).map(|_| is_selected));
+                selected.add(is_selected, usize::try_from(weight).map_err(|_| Error::internal("too many rows"))?);
             }
             if !is_selected {
                 groups.outcomes[index] = GroupOutcome::OtherSource;
@@ -176,21 +196,29 @@ impl<'a> BallotCounter<'a> {
             }
             (mark, _) => Ok(mark),
         };
-        let is_last = |cells: &[Vec<u8>]| self.places.iter().zip(cells).all(|(column, cell)| row.cell(*column) == cell);
-        let last = self.last.as_ref().filter(|(cells, _)| row.malformed.is_none() && is_last(cells));
-        let known = last.and_then(|(_, tally)| Some((*tally, read(&reading.tallies[*tally].located).ok()?)));
+        self.cells.clear();
+        for column in &self.places {
+            self.cells.extend_from_slice(row.cell(*column));
+            self.cells.push(0xff);
+        }
+        let known = self.known.get(&self.cells).filter(|_| row.malformed.is_none());
+        let known = known.and_then(|tally| Some((tally, read(&reading.tallies[tally].located).ok()?)));
         let (tally, mark) = if let Some(known) = known {
             known
         } else {
             let mut contest = None;
             self.name.clear();
-            let (mark, located) = locate(self.scope, self.locator, row, &mut contest, &mut self.name)
+            let plain = self.numbering.plain.as_ref();
+            let (mark, located) = plain
+                .map_or(Ok(()), |plain| plain.check(row))
+                .and_then(|()| locate(self.scope, self.locator, row, &mut contest, &mut self.name))
+                .map_err(|reason| {
+                    plain.into_iter().fold(reason, |reason, plain| plain.explain(self.scope, contest, reason))
+                })
                 .and_then(|located| Ok((read(&located)?, located)))
                 .map_err(|reason| (reason, contest, (!self.name.is_empty()).then(|| self.name.clone())))?;
             let tally = self.stations.tally(self.scope, located, &self.name, reading);
-            let (cells, last) = self.last.get_or_insert_with(|| (vec![Vec::new(); self.places.len()], tally));
-            cells.iter_mut().zip(&self.places).for_each(|(cell, column)| row.cell(*column).clone_into(cell));
-            *last = tally;
+            self.known.insert(&self.cells, tally);
             (tally, mark)
         };
         reading.tallies[tally].add(&mark, weight);
@@ -215,6 +243,9 @@ impl<'a> BallotCounter<'a> {
 
     /// Returns the key of a row's numbering scope: its `within` cells, each ended by a byte that UTF-8 never uses.
     fn within(&self, row: &Row) -> Box<[u8]> {
+        if let Some(plain) = &self.numbering.plain {
+            return plain.source.to_le_bytes().into();
+        }
         self.numbering.within.iter().flat_map(|column| row.cell(*column).iter().copied().chain([0xff])).collect()
     }
 }

@@ -1,7 +1,4 @@
-//! Reads ballots with one choice per row if the fast scanner cannot handle them, for example because of a region
-//! column, a constituency column or a multi-byte separator.
-//!
-//! Simple ballot files go to the scanner in [`saylau_sources::ballots`]; the rest are read here, in groups or row by row.
+//! Reads ballots with one choice per row, in groups or row by row.
 
 use std::sync::Arc;
 
@@ -11,6 +8,7 @@ use saylau_tally::mapping::Mapping;
 
 use crate::readers::ballot_rows::{self, Numbering};
 use crate::readers::mapping;
+use crate::readers::plain::PlainRules;
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::{Mark, SourceRows};
 use crate::scope::{Located, Locator, Scope};
@@ -38,7 +36,8 @@ pub(crate) fn read(
     if !source.ballots.trim {
         sheet.keep_spaces();
     }
-    let numbering = Numbering::new(scope, source, sheet, ballot)?;
+    let mut numbering = Numbering::new(scope, source, sheet, ballot)?;
+    numbering.plain = PlainRules::new(scope, source, &locator, ballot.into_iter().chain([column]).collect());
     let spellings = choices.iter().map(|(spelling, id)| (spelling.as_str(), id.as_str())).collect();
     let reader = ChoiceParser { scope, column, spellings, marks, trim: source.ballots.trim };
     ballot_rows::read(scope, &locator, &selection, &numbering, sheet, reading, |row, located| reader.mark(row, located))

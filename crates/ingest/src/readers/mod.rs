@@ -2,7 +2,6 @@
 
 pub(crate) mod ballot_groups;
 pub(crate) mod ballot_rows;
-pub(crate) mod ballot_source;
 pub(crate) mod choice;
 pub(crate) mod cvr;
 pub(crate) mod figures;
@@ -10,6 +9,7 @@ pub(crate) mod mapping;
 pub(crate) mod marks;
 pub(crate) mod option_columns;
 pub(crate) mod part;
+mod plain;
 pub(crate) mod selection;
 pub(crate) mod source_rows;
 mod terms;

@@ -10,11 +10,36 @@ use saylau_tally::mapping::Condition;
 
 use crate::inputs::Inputs;
 use crate::readers::source_rows::SourceRows;
+use crate::row_set::RowSet;
 use crate::scope::{Locator, Scope};
 use saylau_manifest::SourceSettings;
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
 use saylau_sources::sheet::{Row, Sheet, one_line, text};
+
+/// The data rows of a file that belong to a source.
+#[derive(Default)]
+pub(crate) struct Selected {
+    rows: RowSet,
+    /// The number of data rows so far, selected or not.
+    all: usize,
+}
+
+impl Selected {
+    /// Records whether the next `rows` belong to the source.
+    #[inline]
+    pub(crate) fn add(&mut self, is_selected: bool, rows: usize) {
+        if is_selected {
+            self.rows.push_range(self.all..self.all + rows);
+        }
+        self.all += rows;
+    }
+
+    /// Returns `true` if the last row belongs to the source.
+    pub(crate) fn has_last(&self) -> bool {
+        self.rows.ranges().last().is_some_and(|last| last.end == self.all)
+    }
+}
 
 /// A row filter that decides which rows of a file belong to a source.
 pub(crate) struct Selection<'a> {
@@ -71,7 +96,7 @@ impl<'a> Selection<'a> {
     pub(crate) fn select(&self, row: &Row, reading: &mut SourceRows) -> bool {
         let Some(mask) = &mut reading.selected else { return true };
         let is_selected = self.matches(row);
-        mask.push(is_selected);
+        mask.add(is_selected, 1);
         is_selected
     }
 
@@ -95,21 +120,10 @@ impl<'a> Selection<'a> {
 }
 
 /// Counts the rows of a file that at least one usage reads, given each usage's row count and selection mask.
-pub(crate) fn rows_read(uses: &[(u64, Option<&Vec<bool>>)]) -> u64 {
-    if let [(_, Some(only))] = uses
-        && only.iter().fold(true, |all, is_selected| all & is_selected)
-    {
-        return only.len() as u64;
-    }
+pub(crate) fn rows_read(uses: &[(u64, Option<&Selected>)]) -> u64 {
     let unfiltered = uses.iter().filter(|(_, selected)| selected.is_none()).map(|(rows, _)| *rows).max();
-    unfiltered.unwrap_or_else(|| {
-        let parts = || uses.iter().filter_map(|(_, selected)| *selected);
-        let mut read = vec![false; parts().map(Vec::len).max().unwrap_or(0)];
-        for part in parts() {
-            read.iter_mut().zip(part).for_each(|(read, is_selected)| *read |= is_selected);
-        }
-        u64::try_from(read.iter().filter(|read| **read).count()).unwrap_or(u64::MAX)
-    })
+    unfiltered
+        .unwrap_or_else(|| RowSet::union(uses.iter().filter_map(|(_, selected)| Some(&(*selected)?.rows))).len() as u64)
 }
 
 /// Returns one note for each file with rows that no source selects.
@@ -120,7 +134,7 @@ pub(crate) fn findings(inputs: &Inputs, readings: &[SourceRows]) -> Vec<Finding>
         uses[inputs.usages[reading.usage].file].push((reading.rows, reading.selected.as_ref()));
     }
     for (file, uses) in inputs.files.iter().zip(uses) {
-        let selections = uses.iter().map(|(_, selected)| selected.map(Vec::len));
+        let selections = uses.iter().map(|(_, selected)| selected.map(|selected| selected.all));
         // If one source reads the whole file, no rows are left over.
         let Some(rows) = selections.collect::<Option<Vec<_>>>().and_then(|lengths| lengths.into_iter().max()) else {
             continue;

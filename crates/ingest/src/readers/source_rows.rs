@@ -15,6 +15,7 @@ use saylau_tally::text::Id;
 use crate::assemble::StationEntry;
 use crate::described::{Extract, Interner};
 use crate::readers::ballot_rows::GroupedRows;
+use crate::readers::selection::Selected;
 use crate::readers::unused::UnusedColumns;
 use crate::scope::{Located, Locator, Scope};
 use saylau_manifest::Version;
@@ -237,8 +238,8 @@ pub(crate) struct SourceRows {
     pub mapping: Option<Arc<Mapping>>,
     /// The number of data rows that belong to the source.
     pub rows: u64,
-    /// For each data row, whether it belongs to the source; `None` if all do.
-    pub selected: Option<Vec<bool>>,
+    /// The data rows that belong to the source; `None` if all do.
+    pub selected: Option<Selected>,
     /// The complete protocols, of which a station may have several.
     pub protocols: Vec<Protocol>,
     /// Finished stations by contest index, for contests in which no other reading has stations.

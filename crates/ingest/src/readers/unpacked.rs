@@ -3,7 +3,7 @@
 use std::io::{self, Read};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use saylau_sources::ballots::Again;
+use saylau_sources::ballots::Content;
 use saylau_sources::input::InputPath;
 use saylau_tally::finding::ReadAs;
 
@@ -14,12 +14,12 @@ use crate::grouped::Digests;
 
 /// Returns a way for the scanner to open a plain text file. A file on disk is passed by path, so that it can be read in
 /// parallel.
-pub(crate) fn plain(path: &InputPath) -> Again {
+pub(crate) fn plain(path: &InputPath) -> Content {
     if path.is_on_disk() {
-        return Again::File(path.to_path_buf());
+        return Content::File(path.to_path_buf());
     }
     let path = path.clone();
-    Again::Open(Arc::new(move || Ok(path.open()?)))
+    Content::Open(Arc::new(move || Ok(path.open()?)))
 }
 
 /// Collects the digest and encoding of a file that is decompressed or decoded while the scanner reads it.

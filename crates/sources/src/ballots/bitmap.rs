@@ -212,21 +212,6 @@ fn bit_position(number: u64) -> (usize, u64) {
     (word, 1 << (number % 64))
 }
 
-/// A single-threaded set of numbers, keyed by series and page.
-#[derive(Default)]
-pub(super) struct MarkedNumbers(std::collections::HashMap<(usize, u64), Box<Bits>>);
-
-impl MarkedNumbers {
-    /// Marks a number of a series and returns `true` if it was already marked.
-    pub(super) fn mark(&mut self, series: usize, number: u64) -> bool {
-        let bits = self.0.entry((series, number / PAGE_LEN)).or_insert_with(|| Box::new([0; WORDS_PER_PAGE]));
-        let (word, mask) = bit_position(number);
-        let before = bits[word] & mask != 0;
-        bits[word] |= mask;
-        before
-    }
-}
-
 /// A ballot number split into a text prefix and trailing digits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct ParsedNumber<'t> {
@@ -264,12 +249,11 @@ pub(super) fn parse_trailing_digits(cell: Cell, digits: usize) -> Option<u64> {
     Some(parse_eight_digits(high, high_digits)? * 100_000_000 + low)
 }
 
-/// Parses the two bytes at bit offset `shift` (at most 48) in the last eight bytes of a cell. Returns `None` unless
-/// both are digits.
+/// Parses the last two bytes of a cell. Returns `None` unless both are digits.
 #[inline(always)]
 #[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
-pub(super) fn parse_two_digits(cell: Cell, shift: u32) -> Option<u64> {
-    let values = cell.tail().1 >> (shift & 63) & 0xffff ^ 0x3030;
+pub(super) fn parse_two_digits(cell: Cell) -> Option<u64> {
+    let values = cell.tail().1 >> 48 ^ 0x3030;
     let digits = (values.wrapping_add(0x7676) | values) & 0x8080 == 0;
     digits.then_some((values & 0xff) * 10 + (values >> 8))
 }
@@ -300,8 +284,7 @@ mod tests {
                 for (first, second) in [(first, second), (second, first)] {
                     let expected = (first.is_ascii_digit() && second.is_ascii_digit())
                         .then(|| u64::from(first - b'0') * 10 + u64::from(second - b'0'));
-                    assert_eq!(with_cell(&[b'7', first, second], |cell| parse_two_digits(cell, 48)), expected);
-                    assert_eq!(with_cell(&[b'7', first, second, b'"'], |cell| parse_two_digits(cell, 40)), expected);
+                    assert_eq!(with_cell(&[b'7', first, second], parse_two_digits), expected);
                 }
             }
         }

@@ -19,9 +19,6 @@ pub enum Error {
     /// A temporary file could not be created, written or read.
     #[error("cannot use a temporary file: {0}")]
     Scratch(#[source] io::Error),
-    /// The plan is inconsistent. The string describes the problem.
-    #[error("{0}")]
-    Plan(String),
     /// A row exceeds the length limit, usually because of an unclosed quote.
     #[error("`{input}` line {line}: a row is longer than {limit} bytes; check for an unclosed quote")]
     RowTooLong {
@@ -30,14 +27,6 @@ pub enum Error {
         /// The line the row starts on.
         line: u64,
         /// The maximum length of a row in bytes.
-        limit: usize,
-    },
-    /// The inputs contain too many stations to count without a register.
-    #[error(
-        "the files contain more than {limit} stations; provide a register of stations, or check the station column"
-    )]
-    TooManyStations {
-        /// The maximum number of stations.
         limit: usize,
     },
     /// The inputs contain too many distinct rows to group.
@@ -58,7 +47,4 @@ pub enum Error {
         /// The name of the input.
         input: String,
     },
-    /// A count overflowed 64 bits.
-    #[error("a count is larger than {}", u64::MAX)]
-    Overflow,
 }

@@ -3,21 +3,25 @@
 //! Equal hashes do not prove a duplicate. They only select the numbers that the second pass compares in full.
 
 use std::fs::File;
+use std::hash::BuildHasher;
 use std::io::{self, Read, Seek, Write};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{LazyLock, Mutex, PoisonError};
+
+use foldhash::quality::RandomState;
 
 use super::error::Error;
-use super::names::{Key, seed};
-use super::plan::Settings;
 use super::scratch_file;
 
 /// The number of shards. Hashes are sharded by their low bits so that each shard can be sorted in cache.
 pub(super) const SHARD_COUNT: usize = 64;
 
+/// Randomly seeded, so that crafted numbers cannot force collisions. Results do not depend on the seed.
+static HASHER: LazyLock<RandomState> = LazyLock::new(RandomState::default);
+
 /// Hashes a ballot number together with its contest.
 #[inline]
 pub(super) fn hash(contest: usize, number: &[u8]) -> u64 {
-    Key::new(number).hash(seed(contest as u64))
+    HASHER.hash_one((contest, number))
 }
 
 /// Returns the shard index of a hash.
@@ -52,14 +56,13 @@ pub(super) struct Hashes {
     shards: Vec<Mutex<Shard>>,
     /// The maximum number of hashes per shard to keep in memory.
     max_in_memory: usize,
-    settings: Settings,
 }
 
 impl Hashes {
     /// Creates an empty set that spills to temporary files above `limit` bytes.
-    pub(super) fn new(limit: usize, settings: &Settings) -> Self {
+    pub(super) fn new(limit: usize) -> Self {
         let shards = (0..SHARD_COUNT).map(|_| Mutex::default()).collect();
-        Self { shards, max_in_memory: limit / SHARD_COUNT / size_of::<u64>(), settings: settings.clone() }
+        Self { shards, max_in_memory: limit / SHARD_COUNT / size_of::<u64>() }
     }
 
     /// Moves `hashes` into the given shard.
@@ -71,7 +74,7 @@ impl Hashes {
         }
         let file = match spilled {
             Some(file) => file,
-            None => spilled.insert(scratch_file(&self.settings)?),
+            None => spilled.insert(scratch_file()?),
         };
         let bytes: Vec<u8> = in_memory.drain(..).flat_map(u64::to_le_bytes).collect();
         file.write_all(&bytes).map_err(Error::Scratch)
@@ -97,7 +100,7 @@ mod tests {
     #[test]
     fn finds_duplicates_in_memory_and_on_disk() {
         for limit in [0, 8 * 1024, 64 * 1024 * 1024] {
-            let hashes = Hashes::new(limit, &Settings::default());
+            let hashes = Hashes::new(limit);
             for hash in (0..5000).chain(100..110).chain([105]) {
                 hashes.add(shard_index(hash), &mut vec![hash]).unwrap();
             }

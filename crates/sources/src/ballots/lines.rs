@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use super::plan::Scanner;
 use super::scanner::{Carry, Instructions, Span, WORD, index};
+use super::settings::Scanner;
 
 /// The number of padding bytes, of any value, that must follow the scanned text.
 pub const PADDING: usize = WORD;
@@ -18,6 +18,8 @@ pub struct Line<'s> {
     separators: &'s [u16],
     /// The offset just past the last cell.
     end: usize,
+    /// Whether the line may contain a quote.
+    pub may_have_quotes: bool,
 }
 
 impl Line<'_> {
@@ -26,6 +28,15 @@ impl Line<'_> {
     pub fn span(&self, first: usize, last: usize) -> Range<usize> {
         let after = |separator: usize| self.origin + usize::from(self.separators[separator]);
         after(first)..self.end.min(after(last + 1) - 1)
+    }
+
+    /// Returns the byte range of each cell, with its quotes.
+    #[inline]
+    pub fn cells(&self) -> impl Iterator<Item = Range<usize>> {
+        let after = |separator: u16| self.origin.wrapping_add(usize::from(separator));
+        self.separators
+            .array_windows()
+            .map(move |[start, end]| after(*start)..self.end.min(after(*end).wrapping_sub(1)))
     }
 }
 
@@ -45,7 +56,8 @@ pub fn scan(padded: &[u8], delimiter: u8, width: usize, mut visit: impl FnMut(&L
         // `="17"` is not a quoted cell, and is harmless as long as its quotes contain no separator.
         let quotes_are_harmless = || memchr::memchr_iter(delimiter, window).count() + found.rows == found.separators;
         if !found.lone_cr && found.lines == found.rows && (!found.stray_quote || quotes_are_harmless()) {
-            let is_uniform = found.rows * width < all.len() && (1..=found.rows).all(|row| ends_line(row * width));
+            let is_uniform =
+                found.rows * width < all.len() && width > 0 && (1..=found.rows).all(|row| ends_line(row * width));
             let mut first = 0;
             for _ in 0..found.rows {
                 let last = if is_uniform {
@@ -60,6 +72,7 @@ pub fn scan(padded: &[u8], delimiter: u8, width: usize, mut visit: impl FnMut(&L
                         origin: at,
                         separators: &all[first..=last],
                         end: at + usize::from(all[first]) + length,
+                        may_have_quotes: found.quoted,
                     });
                 }
                 first = last;

@@ -1,7 +1,7 @@
 //! Detects duplicate ballot numbers.
 //!
 //! During the count, all threads mark the numbers in any order. Only if a duplicate is detected are the inputs read
-//! again, in order, to find which row came first. The result therefore does not depend on thread scheduling, and the
+//! again, to find which row came first. The result therefore does not depend on thread scheduling, and the
 //! common case of no duplicates needs no second pass.
 
 use std::collections::HashMap;
@@ -11,11 +11,9 @@ use super::bitmap::{Budget, PAGE_LEN, ParsedNumber, Series, parse_trailing_digit
 use super::duplicates::Duplicates;
 use super::error::Error;
 use super::hashed::{Hashes, SHARD_COUNT, hash, shard_index};
-use super::names::{MAX_INLINE_LEN, Prefix};
-use super::number_check::{Location, NumberCheck, QuickCheck, Verdict};
 use super::page_buffers::{Batch, PageBuffers};
-use super::plan::Settings;
-use super::view::Cell;
+use super::settings::Settings;
+use super::view::{Cell, Prefix};
 
 /// The maximum number of series stored as bitmaps. Numbers in additional series are hashed.
 const MAX_SERIES: usize = 256;
@@ -37,7 +35,7 @@ pub(super) struct NumberSet {
 impl NumberSet {
     pub(super) fn new(settings: &Settings) -> Self {
         let half = settings.memory_limit / 2;
-        Self { series: Mutex::default(), budget: Budget::new(half), hashes: Hashes::new(half, settings) }
+        Self { series: Mutex::default(), budget: Budget::new(half), hashes: Hashes::new(half) }
     }
 
     /// Returns the series of a number, creating it if necessary. Returns `None` if there are too many series.
@@ -76,43 +74,22 @@ struct SeriesCursor {
     stem: Stem,
     /// The last fully parsed number, rounded down to a multiple of 100.
     base: u64,
-    /// The number of consecutive fully parsed numbers whose `base` differed from the previous one.
+    /// The number of consecutive fully parsed numbers that were far from the previous one.
     jumps: u8,
 }
 
-/// The raw text of the previous number without its last two digits.
+/// The text of the previous number without its last two digits.
 struct Stem {
     prefix: Prefix,
     /// The number rounded down to a multiple of 100.
     base: u64,
     /// The length of a matching cell, or `usize::MAX` if the stem is empty.
     length: usize,
-    /// The bit offset of the last two digits within the cell's last eight bytes.
-    shift: u32,
 }
 
 impl Stem {
     fn empty() -> Self {
-        Self { prefix: Prefix::new(&[]), base: 0, length: usize::MAX, shift: 0 }
-    }
-
-    /// Creates the stem of `cell`, whose unquoted text is `unquoted` and whose value is `number`. Returns an empty stem
-    /// if the cell is too long.
-    fn new(cell: Cell, unquoted: Cell, number: u64) -> Self {
-        let text = cell.text();
-        // The digits are followed by nothing, or by a closing quote if the cell is quoted.
-        let shift = match (cell.length() - unquoted.length(), text.first()) {
-            (0, _) => 48,
-            (2, Some(b'"')) => 40,
-            _ => return Self::empty(),
-        };
-        let after = usize::from(shift == 40);
-        match text.get(..text.len().saturating_sub(2 + after)) {
-            Some(stem) if stem.len() <= MAX_INLINE_LEN => {
-                Self { prefix: Prefix::new(stem), base: number - number % 100, length: text.len(), shift }
-            }
-            _ => Self::empty(),
-        }
+        Self { prefix: Prefix::new(&[]), base: 0, length: usize::MAX }
     }
 }
 
@@ -139,27 +116,28 @@ impl SeriesCursor {
         if self.stem.length != cell.length() || self.contest != contest || !self.stem.prefix.matches(cell) {
             return None;
         }
-        Some(self.stem.base + parse_two_digits(cell, self.stem.shift)?)
+        Some(self.stem.base + parse_two_digits(cell)?)
     }
 
     /// Returns `true` if the contest, length and prefix match this series. The digits are not checked.
-    fn may_match(&self, contest: usize, unquoted: Cell) -> bool {
-        self.length == unquoted.length() && self.contest == contest && self.prefix.matches(unquoted)
+    fn may_match(&self, contest: usize, cell: Cell) -> bool {
+        self.length == cell.length() && self.contest == contest && self.prefix.matches(cell)
     }
 
     /// Parses a cell as a number of this series.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the hot path of shuffled files")]
-    fn parse(&mut self, contest: usize, cell: Cell, unquoted: Cell) -> Option<u64> {
-        if !self.may_match(contest, unquoted) {
+    fn parse(&mut self, contest: usize, cell: Cell) -> Option<u64> {
+        if !self.may_match(contest, cell) {
             return None;
         }
-        let number = parse_trailing_digits(unquoted, self.digits)?;
+        let number = parse_trailing_digits(cell, self.digits)?;
         // A stem pays off only if the numbers are sequential.
         let base = number - number % 100;
-        let is_sequential = base == self.base;
-        if self.digits > 1 && is_sequential {
-            self.stem = Stem::new(cell, unquoted, number);
+        let is_sequential = base.wrapping_sub(self.base) <= 100;
+        if is_sequential && self.digits > 1 {
+            let prefix = Prefix::of(cell, cell.length() - 2);
+            self.stem = prefix.map_or_else(Stem::empty, |prefix| Stem { prefix, base, length: cell.length() });
         }
         self.base = base;
         self.jumps = if is_sequential { 0 } else { self.jumps.saturating_add(1) };
@@ -287,8 +265,8 @@ impl<'l> Marker<'l> {
     }
 
     /// Switches to a recent series that may match the number. Returns `false` if there is none.
-    fn select_recent(&mut self, contest: usize, unquoted: Cell) -> bool {
-        let found = self.recent.iter().position(|(cursor, _)| cursor.may_match(contest, unquoted));
+    fn select_recent(&mut self, contest: usize, cell: Cell) -> bool {
+        let found = self.recent.iter().position(|(cursor, _)| cursor.may_match(contest, cell));
         if let Some(at) = found {
             self.swap_series(at);
             self.recent[..=at].rotate_right(1);
@@ -322,55 +300,52 @@ impl<'l> Marker<'l> {
     }
 
     /// Records the hash of a number.
-    fn record_hash(&mut self, contest: usize, number: &[u8]) {
+    pub(super) fn record_hash(&mut self, contest: usize, number: &[u8]) {
         let hash = hash(contest, number);
         self.shards[shard_index(hash)].push(hash);
     }
 
-    /// Marks a number that is known to be unquoted UTF-8.
+    /// Marks a number of the current series, and returns `false` if it is none.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
-    pub(super) fn mark_cell(&mut self, contest: usize, number: Cell) {
-        if number.length() > ParsedNumber::MAX_LEN {
-            self.record_hash(contest, number.text());
-        } else if self.quick_check(contest, number) != QuickCheck::Count {
-            self.mark_text(contest, number.text());
+    pub(super) fn try_mark(&mut self, contest: usize, cell: Cell) -> bool {
+        if let Some(number) = self.cursor.parse_near(contest, cell) {
+            self.mark(number);
+            return true;
         }
+        let Some(number) = self.cursor.parse(contest, cell) else { return false };
+        if self.cursor.jumps > 1 {
+            self.rows += 1;
+            self.buffer_number(number);
+        } else {
+            self.mark(number);
+        }
+        true
     }
 
-    /// Checks a number that does not share the stem of the previous one.
+    /// Marks any number. Returns `true` if it belongs to a series, which is then the current one.
     #[inline(never)]
-    fn quick_check_slow(&mut self, contest: usize, cell: Cell) -> QuickCheck {
-        let unquoted = cell.unquoted();
-        let mut parsed = self.cursor.parse(contest, cell, unquoted);
-        if parsed.is_none() && self.select_recent(contest, unquoted) {
-            parsed = self.cursor.parse(contest, cell, unquoted);
+    pub(super) fn mark_cell(&mut self, contest: usize, cell: Cell) -> bool {
+        if cell.length() > ParsedNumber::MAX_LEN {
+            self.record_hash(contest, cell.text());
+            return false;
         }
-        if let Some(number) = parsed {
-            if self.cursor.jumps > 1 {
-                self.rows += 1;
-                self.buffer_number(number);
-            } else {
-                self.mark(number);
-            }
-            return QuickCheck::Count;
-        }
-        let text = unquoted.text();
-        if text.is_empty() || text.contains(&b'"') || std::str::from_utf8(text).is_err() {
-            return QuickCheck::SlowPath;
-        }
-        self.mark_text(contest, text);
-        QuickCheck::Count
+        self.try_mark(contest, cell)
+            || (self.select_recent(contest, cell) && self.try_mark(contest, cell))
+            || self.mark_text(contest, cell.text())
     }
 
-    /// Marks a number that does not match a cached series.
+    /// Like [`Self::mark_cell`], without looking among the cached series.
     #[inline(never)]
-    fn mark_text(&mut self, contest: usize, text: &[u8]) {
-        let Some(parsed) = ParsedNumber::parse(text) else { return self.record_hash(contest, text) };
-        let Some(series) = self.number_set.series(contest, &parsed) else { return self.record_hash(contest, text) };
+    pub(super) fn mark_text(&mut self, contest: usize, text: &[u8]) -> bool {
+        let found =
+            ParsedNumber::parse(text).and_then(|parsed| Some((parsed, self.number_set.series(contest, &parsed)?)));
+        let Some((parsed, series)) = found else {
+            self.record_hash(contest, text);
+            return false;
+        };
         let ParsedNumber { prefix, digits, number } = parsed;
-        // Quotes are doubled inside a quoted cell, so a prefix that contains a quote must never match raw text.
-        let length = if prefix.contains(&b'"') { usize::MAX } else { text.len() };
+        let length = text.len();
         let (prefix, stem) = (Prefix::new(prefix), Stem::empty());
         self.push_series(SeriesCursor {
             series: Some(series),
@@ -383,42 +358,11 @@ impl<'l> Marker<'l> {
             jumps: 0,
         });
         self.mark(number);
-    }
-}
-
-impl NumberCheck for Marker<'_> {
-    #[inline(always)]
-    #[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
-    fn try_mark_near(&mut self, contest: usize, cell: Cell) -> bool {
-        let Some(number) = self.cursor.parse_near(contest, cell) else { return false };
-        let (at, bit) = Self::bit_position(number);
-        let word = &mut self.words[at];
-        if word.number != number / 64 {
-            return false;
-        }
-        word.duplicates |= word.seen & bit;
-        word.seen |= bit;
         true
     }
 
-    #[inline(always)]
-    #[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
-    fn quick_check(&mut self, contest: usize, cell: Cell) -> QuickCheck {
-        match self.cursor.parse_near(contest, cell) {
-            Some(number) => {
-                self.mark(number);
-                QuickCheck::Count
-            }
-            None => self.quick_check_slow(contest, cell),
-        }
-    }
-
-    fn check(&mut self, contest: usize, number: &[u8], _: Location) -> Verdict {
-        self.mark_text(contest, number);
-        Verdict::Count
-    }
-
-    fn end_block(&mut self) -> Result<(), Error> {
+    /// Moves the numbers of a block to the shared set, except for unordered ones.
+    pub(super) fn end_block(&mut self) -> Result<(), Error> {
         self.flush_words();
         (0..self.recent.len()).for_each(|at| self.flush_recent(at));
         self.number_set.budget.add_rows(std::mem::take(&mut self.rows));
@@ -426,7 +370,8 @@ impl NumberCheck for Marker<'_> {
         shards.try_for_each(|(shard, hashes)| self.number_set.hashes.add(shard, hashes))
     }
 
-    fn finish(&mut self) -> Result<(), Error> {
+    /// Moves all remaining numbers to the shared set.
+    pub(super) fn finish(&mut self) -> Result<(), Error> {
         self.flush_words();
         self.flush_page_buffers();
         self.end_block()

@@ -14,9 +14,7 @@ use sha2::Digest;
 
 use super::blocks::Block;
 use super::error::Error;
-use super::rows::BlockStats;
 use super::schedule::{InputStats, Job, OpenedInput, RunOptions, State};
-use super::source::{self, Source, StreamError};
 
 /// The number of times an idle thread spins before it sleeps, which takes some tens of microseconds.
 const SPIN_LIMIT: usize = 1000;
@@ -34,15 +32,16 @@ struct Shared<'a> {
     progress: &'a (dyn Fn(u64) + Sync),
 }
 
-/// Passes every block of `input_count` inputs to `count`. `init` creates each thread's state from its zero-based index.
+/// Passes every block of `input_count` inputs to `count`. `init` creates each thread's state, and `count` returns
+/// the number of line feeds in a block.
 /// Returns the statistics of each input and the final state of each thread.
 pub(super) fn run<C: Send>(
     input_count: usize,
     options: RunOptions,
     open: &(dyn Fn(usize) -> Result<OpenedInput, Error> + Sync),
     progress: &(dyn Fn(u64) + Sync),
-    init: impl Fn(usize) -> C + Sync,
-    count: impl Fn(&mut C, &Block) -> Result<BlockStats, Error> + Sync,
+    init: impl Fn() -> C + Sync,
+    count: impl Fn(&mut C, &Block) -> Result<u64, Error> + Sync,
 ) -> Result<(Vec<InputStats>, Vec<C>), Error> {
     let threads = options.threads.max(1);
     let shared = Shared {
@@ -55,7 +54,7 @@ pub(super) fn run<C: Send>(
         progress,
     };
     let work = |worker: usize| {
-        let mut counter = init(worker);
+        let mut counter = init();
         shared.work(worker, &mut |block| count(&mut counter, block));
         counter
     };
@@ -100,7 +99,7 @@ impl Shared<'_> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn work(&self, worker: usize, count: &mut dyn FnMut(&Block) -> Result<BlockStats, Error>) {
+    fn work(&self, worker: usize, count: &mut dyn FnMut(&Block) -> Result<u64, Error>) {
         let _guard = PanicGuard(self);
         let mut state = self.lock();
         let mut has_spun = false;
@@ -150,7 +149,7 @@ impl Shared<'_> {
         &self,
         worker: usize,
         job: Job,
-        count: &mut dyn FnMut(&Block) -> Result<BlockStats, Error>,
+        count: &mut dyn FnMut(&Block) -> Result<u64, Error>,
     ) -> MutexGuard<'_, State> {
         match job {
             Job::Open(input) => {
@@ -165,10 +164,7 @@ impl Shared<'_> {
             }
             Job::Fetch(input, index, mut bytes, buffer) => {
                 let size = self.options.block_size;
-                let fetched = match &mut bytes {
-                    Source::File(file) => source::fetch(file, index, size, buffer).map_err(StreamError::Source),
-                    Source::Stream(stream) => stream.fetch(size, buffer),
-                };
+                let fetched = bytes.fetch(index, size, buffer);
                 let read = fetched.as_ref().map_or(0, |fetched| fetched.read as u64);
                 (self.progress)(self.bytes_read.fetch_add(read, Ordering::Relaxed) + read);
                 let mut state = self.lock();
@@ -194,14 +190,12 @@ impl Shared<'_> {
                 let counted = count(&block);
                 let mut state = self.lock();
                 match counted {
-                    Ok(block_stats) => {
+                    Ok(lines) => {
                         let input_stats = &mut state.stats[block.input];
                         if input_stats.lines.len() <= block.index {
                             input_stats.lines.resize(block.index + 1, 0);
                         }
-                        input_stats.lines[block.index] += block_stats.lines;
-                        input_stats.rows_read += block_stats.rows_read;
-                        input_stats.rows_counted += block_stats.rows_counted;
+                        input_stats.lines[block.index] += lines;
                     }
                     Err(error) => state.fail(error),
                 }

@@ -12,7 +12,7 @@
 #[cfg(target_arch = "x86_64")]
 use std::arch::x86_64::{_MM_HINT_T0, _mm_prefetch};
 
-use super::plan::Scanner;
+use super::settings::Scanner;
 
 /// The number of bytes classified at once. This many bytes must also be readable past the end of a window.
 pub(super) const WORD: usize = 64;
@@ -142,44 +142,6 @@ pub(super) fn index(
     }
 }
 
-/// Writes the positions of all line feeds in a span of `data` to `out`, whether quoted or not, and returns their
-/// number. The buffer requirements are the same as for [`index`].
-pub(super) fn index_lines(instructions: Instructions, data: &[u8], span: Span, out: &mut [u16]) -> usize {
-    match instructions {
-        // SAFETY: this variant is constructed only after the required CPU features have been detected.
-        #[cfg(target_arch = "x86_64")]
-        Instructions::Avx512 => unsafe { x86::lines_avx512(data, span, out) },
-        // SAFETY: as above.
-        #[cfg(target_arch = "x86_64")]
-        Instructions::Avx2 => unsafe { x86::lines_avx2(data, span, out) },
-        Instructions::Portable => index_lines_with(data, span, out, |word| find(word, b'\n'), flatten),
-    }
-}
-
-/// Implements [`index_lines`], generic over how line feeds are found and their positions written.
-#[inline(always)]
-#[expect(clippy::inline_always, reason = "must be inlined to use the caller's target features")]
-fn index_lines_with(
-    data: &[u8],
-    Span { from, to, origin }: Span,
-    out: &mut [u16],
-    feeds: impl Fn(&[u8; WORD]) -> u64,
-    flatten: impl Fn(u64, u16, &mut [u16; WORD]),
-) -> usize {
-    let (words, _) = data[from..].as_chunks::<WORD>();
-    let mut found = 0;
-    for (index, word) in words.iter().take((to - from).div_ceil(WORD)).enumerate() {
-        let feeds = feeds(word);
-        let Some(chunk) = out[found..].first_chunk_mut::<WORD>() else { break };
-        #[expect(clippy::cast_possible_truncation, reason = "the origin is less than 64 KiB before the end")]
-        flatten(feeds, (from - origin + index * WORD) as u16, chunk);
-        found += feeds.count_ones() as usize;
-    }
-    // The last word may extend past the span.
-    let excess = out[..found].iter().rev().take_while(|position| usize::from(**position) >= to - origin).count();
-    found - excess
-}
-
 /// Implements [`index`], generic over how a word is classified, quotes are tracked and positions are written.
 #[inline(always)]
 #[expect(clippy::inline_always, reason = "must be inlined to use the caller's target features")]
@@ -304,7 +266,7 @@ mod x86 {
         _mm512_maskz_compress_epi8, _mm512_set1_epi8, _mm512_set1_epi16, _mm512_storeu_si512,
     };
 
-    use super::{Carry, Masks, Span, WORD, WindowSummary, flatten, index_lines_with, index_with};
+    use super::{Carry, Masks, Span, WORD, WindowSummary, flatten, index_with};
 
     /// The numbers 0 to 63.
     static IOTA: [u8; WORD] = {
@@ -362,19 +324,6 @@ mod x86 {
         )
     }
 
-    #[target_feature(enable = "avx512f,avx512bw,avx512vbmi2,popcnt")]
-    pub(super) fn lines_avx512(data: &[u8], span: Span, out: &mut [u16]) -> usize {
-        let feed = _mm512_set1_epi8(b'\n'.cast_signed());
-        // SAFETY: the array contains the 64 bytes being loaded, and the load may be unaligned.
-        let iota = unsafe { _mm512_loadu_si512(IOTA.as_ptr().cast()) };
-        let feeds = |word: &[u8; WORD]| {
-            // SAFETY: the array contains the 64 bytes being loaded, and the load may be unaligned.
-            let bytes = unsafe { _mm512_loadu_si512(word.as_ptr().cast()) };
-            _mm512_cmpeq_epi8_mask(bytes, feed)
-        };
-        index_lines_with(data, span, out, feeds, |mask, base, out| write_positions(mask, base, iota, out))
-    }
-
     /// Writes the position of each set bit.
     #[inline]
     #[target_feature(enable = "avx512f,avx512bw,avx512vbmi2,popcnt")]
@@ -409,11 +358,6 @@ mod x86 {
             Masks { delimiter: find(delimiter), feed: find(b'\n'), cr: find(b'\r'), quote: find(b'"') }
         };
         index_with(data, span, carry, out, classify, |bits| prefix_xor(bits), flatten)
-    }
-
-    #[target_feature(enable = "avx2,bmi1,popcnt")]
-    pub(super) fn lines_avx2(data: &[u8], span: Span, out: &mut [u16]) -> usize {
-        index_lines_with(data, span, out, |word| find(halves(word), b'\n'), flatten)
     }
 
     #[inline]

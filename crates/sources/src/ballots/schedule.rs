@@ -1,7 +1,7 @@
 //! The scheduler, which tracks progress and selects the next job for each thread of [`super::pipeline`].
 
 use std::collections::{BTreeMap, VecDeque};
-use std::fs::File;
+use std::io;
 use std::sync::Arc;
 
 use base16ct::lower::encode_string as hexadecimal;
@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 
 use super::blocks::{Block, BlockReader};
 use super::error::Error;
-use super::source::{RawBlock, Source, StreamError};
+use super::source::{RawBlock, Source};
 
 /// The maximum number of blocks hashed per job, after which their buffers are released.
 const DIGEST_BATCH_SIZE: usize = 2;
@@ -49,11 +49,8 @@ struct InputState {
 pub(super) struct InputStats {
     pub sha256: Option<String>,
     pub bytes: u64,
-    pub rows_read: u64,
-    pub rows_counted: u64,
     /// The number of line feeds in each block.
     pub lines: Vec<u64>,
-    pub spool: Option<File>,
 }
 
 /// The options for one run of the pipeline.
@@ -63,8 +60,6 @@ pub(super) struct RunOptions {
     /// The block size in bytes.
     pub block_size: usize,
     pub digest: bool,
-    /// Whether blocks are counted in order, all by the first thread.
-    pub ordered: bool,
 }
 
 /// The scheduler state shared by all threads.
@@ -173,15 +168,8 @@ impl State {
                 return Job::Split(*input, reader, fetched, last);
             }
         }
-        // In ordered mode, one thread counts all blocks, regardless of which thread read them.
-        let own_block = if options.ordered {
-            0
-        } else {
-            self.uncounted.iter().position(|(reader, _)| *reader == worker).unwrap_or(usize::MAX)
-        };
-        if (!options.ordered || worker == 0)
-            && let Some((_, block)) = self.uncounted.remove(own_block)
-        {
+        let own_block = self.uncounted.iter().position(|(reader, _)| *reader == worker);
+        if let Some((_, block)) = own_block.and_then(|index| self.uncounted.remove(index)) {
             return Job::Count(block);
         }
         if self.error.is_none() {
@@ -194,20 +182,17 @@ impl State {
                     }
                 }
             }
-            let max_open = if options.ordered { 1 } else { options.threads };
-            if self.open.len() + self.opening < max_open
+            if self.open.len() + self.opening < options.threads
                 && let Some(input) = self.unopened.pop_front()
             {
                 self.opening += 1;
                 return Job::Open(input);
             }
         }
-        if !options.ordered
-            && let Some((_, block)) = self.uncounted.pop_front()
-        {
+        if let Some((_, block)) = self.uncounted.pop_front() {
             return Job::Count(block);
         }
-        if self.busy > 0 || !self.uncounted.is_empty() { Job::Wait } else { Job::End }
+        if self.busy > 0 { Job::Wait } else { Job::End }
     }
 
     pub(super) fn fail(&mut self, error: Error) {
@@ -220,7 +205,7 @@ impl State {
         worker: usize,
         (input, index): (usize, usize),
         bytes: Source,
-        fetched: Result<RawBlock, StreamError>,
+        fetched: io::Result<RawBlock>,
         size: usize,
     ) {
         // Discard the block if it is past an end of input that was found in the meantime.
@@ -243,11 +228,10 @@ impl State {
                 }
                 input_state.fetched.insert(index, (worker, fetched));
             }
-            Err(StreamError::Source(source)) => {
+            Err(source) => {
                 let input = input_state.name.clone();
                 self.fail(Error::Read { input, source });
             }
-            Err(StreamError::Spool(error)) => self.fail(Error::Scratch(error)),
         }
     }
 
@@ -299,9 +283,6 @@ impl State {
         if let Some(at) = self.open.iter().position(|(open, input_state)| *open == input && complete(input_state)) {
             let (_, input_state) = self.open.remove(at);
             self.stats[input].sha256 = input_state.hasher.map(|hasher| hexadecimal(&hasher.finalize()));
-            if let Some(Source::Stream(stream)) = input_state.bytes {
-                self.stats[input].spool = stream.spool;
-            }
         }
     }
 

@@ -2,7 +2,6 @@
 //! counter.
 
 use super::duplicates::Duplicates;
-use super::number_check::{Location, NumberCheck, QuickCheck};
 use super::numbers::{Marker, NumberSet};
 use super::view::{Bounds, PAD, View};
 use super::{Error, Settings};
@@ -59,17 +58,15 @@ impl Noting<'_> {
         self.buffer.resize(ORIGIN + PAD, 0);
         // Only a number that ends in a digit can use a bitmap. Anything else, such as an email address, is hashed
         // directly.
-        let is_marked = number.last().is_some_and(u8::is_ascii_digit)
-            && number.first() != Some(&b'"')
-            && u8::try_from(number.len()).is_ok_and(|length| {
-                self.buffer[ORIGIN + 1..][..number.len()].copy_from_slice(number);
-                let bounds = Bounds { before: 0, after: u16::from(length) + 1 };
-                let cell = View::new(&self.buffer, ORIGIN).map(|view| view.cell(bounds));
-                cell.is_some_and(|cell| self.marker.quick_check(series, cell) == QuickCheck::Count)
-            });
-        if !is_marked {
-            self.marker.check(series, number, Location { input: 0, block: 0, lines: 0 });
-        }
+        let length = u8::try_from(number.len()).ok().filter(|_| number.last().is_some_and(u8::is_ascii_digit));
+        let cell = length.and_then(|length| {
+            self.buffer[ORIGIN + 1..][..number.len()].copy_from_slice(number);
+            Some(View::new(&self.buffer, ORIGIN)?.cell(Bounds { before: 0, after: u16::from(length) + 1 }))
+        });
+        match cell {
+            Some(cell) => self.marker.mark_cell(series, cell),
+            None => self.marker.mark_text(series, number),
+        };
         self.pending = (self.pending + 1) % BATCH_SIZE;
         if self.pending == 0 { self.marker.end_block() } else { Ok(()) }
     }

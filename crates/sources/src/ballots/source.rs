@@ -4,7 +4,7 @@
 //! boundaries are found afterwards, in order, by [`super::blocks`].
 
 use std::fs::File;
-use std::io::{self, ErrorKind, Read, Write};
+use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -20,14 +20,7 @@ pub(super) enum Source {
     /// A file that supports positioned reads.
     File(Arc<File>),
     /// A stream that is read sequentially.
-    Stream(Stream),
-}
-
-/// A source that can be read only once.
-pub(super) struct Stream {
-    pub source: Box<dyn Read + Send>,
-    /// A copy of the bytes read so far, if another pass may need them.
-    pub spool: Option<File>,
+    Stream(Box<dyn Read + Send>),
 }
 
 /// A block as read from the source, before it is split at a row boundary.
@@ -52,31 +45,16 @@ impl Source {
         if kind.is_file() {
             return Ok(Self::File(Arc::new(file)));
         }
-        Ok(Self::Stream(Stream { source: Box::new(file), spool: None }))
+        Ok(Self::Stream(Box::new(file)))
     }
-}
 
-/// Reads the block with the zero-based `index` into `data`.
-pub(super) fn fetch(file: &Arc<File>, index: usize, size: usize, data: Vec<u8>) -> io::Result<RawBlock> {
-    let offset = index as u64 * size as u64;
-    fill(&mut PositionedReader { file, offset }, size, data)
-}
-
-impl Stream {
-    /// Reads the next block into `data` and appends it to the spool file, if any.
-    pub(super) fn fetch(&mut self, size: usize, data: Vec<u8>) -> Result<RawBlock, StreamError> {
-        let fetched = fill(&mut self.source, size, data).map_err(StreamError::Source)?;
-        if let Some(spool) = &mut self.spool {
-            spool.write_all(&fetched.data[HEADROOM..HEADROOM + fetched.read]).map_err(StreamError::Spool)?;
+    /// Reads the block with the zero-based `index` into `data`. The blocks of a stream must be read in order.
+    pub(super) fn fetch(&mut self, index: usize, size: usize, data: Vec<u8>) -> io::Result<RawBlock> {
+        match self {
+            Self::File(file) => fill(&mut PositionedReader { file, offset: index as u64 * size as u64 }, size, data),
+            Self::Stream(stream) => fill(stream, size, data),
         }
-        Ok(fetched)
     }
-}
-
-/// An error from reading a stream or writing its spool file.
-pub(super) enum StreamError {
-    Source(io::Error),
-    Spool(io::Error),
 }
 
 /// Reads until the block is full or the input ends.

@@ -3,19 +3,29 @@
 //! Bounds checks would take a third of the time of the row loop. A view avoids them: positions have 16 bits and the
 //! array is longer than any 16-bit index, so the types alone keep every load in bounds.
 
-use super::names::{Key, MASKS, words};
-
 /// The padding before a view's origin, for wide loads that end at the end of a cell.
 const FRONT_PADDING: usize = 32;
 
 /// The number of bytes that a position can address, starting at the origin.
 pub(super) const REACH: usize = 1 << 16;
 
-/// The number of bytes compared with a pattern at once.
-pub(super) const WIDTH: usize = 64;
+/// The number of bytes that are loaded at once from the start or the end of a cell.
+pub(super) const WIDTH: usize = 16;
 
 /// The padding after the last addressable byte, for wide loads that start there.
-const BACK_PADDING: usize = WIDTH;
+const BACK_PADDING: usize = 64;
+
+/// For each length up to [`WIDTH`], the masks that select that many bytes in two words.
+static MASKS: [(u64, u64); WIDTH + 1] = {
+    let mut masks = [(0, 0); WIDTH + 1];
+    let mut length = 1;
+    while length <= WIDTH {
+        masks[length] =
+            if length <= 8 { (u64::MAX >> (64 - 8 * length), 0) } else { (u64::MAX, u64::MAX >> (128 - 8 * length)) };
+        length += 1;
+    }
+    masks
+};
 
 /// The padding required after a block, so that a view can be created at the end of any row.
 pub(super) const PAD: usize = REACH + BACK_PADDING;
@@ -64,18 +74,10 @@ impl<'d> View<'d> {
         is_simple.then(|| Bounds { before: cell.before.wrapping_add(1), after: cell.after.wrapping_sub(1) })
     }
 
-    /// Returns the [`WIDTH`] bytes starting at `position`.
-    #[inline(always)]
-    #[expect(clippy::inline_always, reason = "a load on the hot path")]
-    pub(super) fn bytes_at(self, position: u16) -> &'d [u8; WIDTH] {
-        self.load(FRONT_PADDING + usize::from(position))
-    }
-
-    /// Returns the [`WIDTH`] bytes after `position`.
-    #[inline(always)]
-    #[expect(clippy::inline_always, reason = "a load on the hot path")]
-    pub(super) fn bytes_after(self, position: u16) -> &'d [u8; WIDTH] {
-        self.load(FRONT_PADDING + 1 + usize::from(position))
+    /// Returns the byte at `position`.
+    #[inline]
+    pub(super) fn byte(self, position: u16) -> u8 {
+        self.bytes[FRONT_PADDING + usize::from(position)]
     }
 
     /// Loads `N` bytes at an index derived from a position.
@@ -116,6 +118,13 @@ impl<'d> Cell<'d> {
         words(self.view.load(self.start))
     }
 
+    /// Like [`Cell::head`], for up to 64 bytes.
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "a load on the hot path")]
+    pub(super) fn load<const N: usize>(self) -> &'d [u8; N] {
+        self.view.load(self.start)
+    }
+
     /// Returns the 16 bytes before the end of the cell, which may begin before its start.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "two loads on the hot path")]
@@ -127,16 +136,6 @@ impl<'d> Cell<'d> {
     #[inline]
     pub(super) fn text(self) -> &'d [u8] {
         self.view.bytes.get(self.start..self.end).unwrap_or_default()
-    }
-
-    /// Returns the lookup key of the cell.
-    #[inline(always)]
-    #[expect(clippy::inline_always, reason = "a few instructions on the hot path")]
-    pub(super) fn key(self) -> Key {
-        let length = self.length();
-        let Some((low_mask, high_mask)) = MASKS.get(length) else { return Key::new(self.text()) };
-        let (low, high) = self.head();
-        Key { low: low & low_mask, high: high & high_mask, length }
     }
 
     /// Returns `true` if the cell has a digit in its last eight bytes and contains only ASCII from `#` upwards, which
@@ -167,6 +166,44 @@ impl<'d> Cell<'d> {
     }
 }
 
+/// Converts 16 bytes to two little-endian integers.
+#[inline(always)]
+#[expect(clippy::inline_always, reason = "two loads on the hot path")]
+fn words(bytes: &[u8; WIDTH]) -> (u64, u64) {
+    let [a0, a1, a2, a3, a4, a5, a6, a7, b0, b1, b2, b3, b4, b5, b6, b7] = *bytes;
+    (u64::from_le_bytes([a0, a1, a2, a3, a4, a5, a6, a7]), u64::from_le_bytes([b0, b1, b2, b3, b4, b5, b6, b7]))
+}
+
+/// A prefix of up to [`WIDTH`] bytes, prepared for fast comparison.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Prefix {
+    bytes: (u64, u64),
+    mask: (u64, u64),
+}
+
+impl Prefix {
+    /// Creates a prefix from the first [`WIDTH`] bytes of `text`. An empty prefix matches every cell.
+    pub(super) fn new(text: &[u8]) -> Self {
+        let (length, mut bytes) = (text.len().min(WIDTH), [0; WIDTH]);
+        bytes[..length].copy_from_slice(&text[..length]);
+        Self { bytes: words(&bytes), mask: MASKS[length] }
+    }
+
+    /// Like [`Prefix::new`], for the first `length` bytes of `cell`. Returns `None` if they are more than [`WIDTH`].
+    #[inline]
+    pub(super) fn of(cell: Cell, length: usize) -> Option<Self> {
+        Some(Self { bytes: cell.head(), mask: *MASKS.get(length)? })
+    }
+
+    /// Returns `true` if `cell` starts with this prefix.
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "a few instructions on the hot path")]
+    pub(super) fn matches(self, cell: Cell) -> bool {
+        let (low, high) = cell.head();
+        (low ^ self.bytes.0) & self.mask.0 | (high ^ self.bytes.1) & self.mask.1 == 0
+    }
+}
+
 /// Calls `f` with a cell that contains `text`.
 #[cfg(test)]
 pub(super) fn with_cell<T>(text: &[u8], f: impl FnOnce(Cell) -> T) -> T {
@@ -179,7 +216,6 @@ pub(super) fn with_cell<T>(text: &[u8], f: impl FnOnce(Cell) -> T) -> T {
 
 #[cfg(test)]
 mod tests {
-    use super::super::names::MAX_INLINE_LEN;
     use super::*;
 
     #[test]
@@ -192,10 +228,9 @@ mod tests {
         assert_eq!(cell(0, 0).tail(), (number(FRONT_PADDING - 16), number(FRONT_PADDING - 8)));
         assert_eq!(cell(3, 10).head(), (number(FRONT_PADDING + 4), number(FRONT_PADDING + 12)));
         assert_eq!(cell(u16::MAX, u16::MAX).head(), (number(last + 1), number(last + 9)));
-        assert_eq!(*view.bytes_at(u16::MAX), data[last..last + WIDTH]);
-        assert_eq!(*view.bytes_after(u16::MAX), data[last + 1..][..WIDTH]);
+        assert_eq!(view.byte(u16::MAX), data[last]);
         assert_eq!(cell(9, 3).text(), b"");
-        assert!(cell(9, 3).length() > MAX_INLINE_LEN);
+        assert!(cell(9, 3).length() > WIDTH);
     }
 
     #[test]
@@ -214,6 +249,16 @@ mod tests {
             }
         }
         with_cell(b"", |cell| assert!(!cell.is_simple_id()));
+    }
+
+    #[test]
+    fn prefix_compares_at_most_sixteen_bytes() {
+        let starts = |cell: &[u8], text: &[u8]| with_cell(cell, |cell| Prefix::new(text).matches(cell));
+        assert!(starts(b"abc", b"") && starts(b"abc", b"ab") && starts(b"abc", b"abc"));
+        assert!(!starts(b"abc", b"b"));
+        assert!(
+            starts(b"0123456789abcdef1", b"0123456789abcdef2") && !starts(b"0123456789abcdeX", b"0123456789abcdef")
+        );
     }
 
     #[test]

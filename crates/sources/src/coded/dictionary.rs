@@ -1,25 +1,39 @@
 //! Gives each distinct cell of a column a code, in the order in which they first come.
 
 use std::hash::BuildHasher;
+use std::ops::Range;
 
+use foldhash::fast::FixedState;
 use hashbrown::HashTable;
 use rustc_hash::FxBuildHasher;
 
-/// Cells shorter than this many bytes, such as most numbers, are their own key.
-const PACKED_BYTES: usize = 8;
+/// Cells shorter than this many bytes, as most are, are their own key.
+const PACKED_BYTES: usize = size_of::<u128>();
 
 /// The distinct cells of a column. The empty one has the code 0.
 ///
 /// They stand one behind another in one text, for a block of unsorted rows brings a new cell with nearly every row.
 #[derive(Clone, Default)]
 pub struct Dictionary {
-    codes: HashTable<(u64, u32)>,
+    codes: HashTable<(Key, u32)>,
+    /// The last short cell that was looked up, and its code.
+    last: (Key, u32),
     text: Vec<u8>,
     /// Where each cell but the empty one begins and ends.
     spans: Vec<(usize, usize)>,
 }
 
+/// The bytes of a short cell with its length, or the hash of a long one with a length that no short one has.
+type Key = [u64; 2];
+
 impl Dictionary {
+    pub(super) fn clear(&mut self) {
+        self.codes.clear();
+        self.text.clear();
+        self.spans.clear();
+        self.last = Default::default();
+    }
+
     /// How many codes there are.
     pub fn count(&self) -> usize {
         self.spans.len() + 1
@@ -27,49 +41,75 @@ impl Dictionary {
 
     /// The cell with this code.
     #[inline]
-    pub fn cell(&self, code: u32) -> &[u8] {
-        let (start, end) = code.checked_sub(1).map_or((0, 0), |at| self.spans[at as usize]);
+    pub fn cell(&self, code: usize) -> &[u8] {
+        let (start, end) = code.checked_sub(1).map_or((0, 0), |at| self.spans[at]);
         &self.text[start..end]
     }
 
-    /// The code of a cell, which is the next free one if the cell is new.
-    #[inline]
+    /// Returns the cells in the order of their codes.
+    pub fn cells(&self) -> impl Iterator<Item = &[u8]> {
+        (0..self.count()).map(|code| self.cell(code))
+    }
+
+    /// Returns the code of a cell, which is the next free one if the cell is new.
     pub fn code(&mut self, cell: &[u8]) -> u32 {
-        if cell.is_empty() {
-            return 0;
+        if cell.len() < PACKED_BYTES {
+            let mut padded = [0; PACKED_BYTES];
+            padded[..cell.len()].copy_from_slice(cell);
+            return self.short_code(&padded, cell.len());
         }
-        let key = key(cell);
-        let is_it =
-            |&(other, code): &(u64, u32)| other == key && (cell.len() < PACKED_BYTES || self.cell(code) == cell);
-        match self.codes.find(FxBuildHasher.hash_one(key), is_it) {
-            Some(&(_, code)) => code,
-            None => self.add(key, cell),
+        let key = [FxBuildHasher.hash_one(cell), u64::MAX];
+        let found = self.codes.find(hash(key), |&(other, code)| other == key && self.cell(code as usize) == cell);
+        found.map(|(_, code)| *code).unwrap_or_else(|| self.add(key, cell))
+    }
+
+    /// Like [`Self::code`], but faster for a cell that has further bytes after it in `text`.
+    #[inline]
+    pub(super) fn code_in(&mut self, text: &[u8], cell: Range<usize>) -> u32 {
+        match text[cell.start..].first_chunk() {
+            Some(padded) if cell.len() < PACKED_BYTES => self.short_code(padded, cell.len()),
+            _ => self.code(&text[cell]),
         }
     }
 
-    fn add(&mut self, key: u64, cell: &[u8]) -> u32 {
-        let code = u32::try_from(self.count()).unwrap_or(u32::MAX);
-        self.spans.push((self.text.len(), self.text.len() + cell.len()));
-        self.text.extend_from_slice(cell);
-        self.codes.insert_unique(FxBuildHasher.hash_one(key), (key, code), |(key, _)| FxBuildHasher.hash_one(key));
+    #[inline]
+    #[expect(clippy::cast_possible_truncation, reason = "takes the halves of a number")]
+    fn short_code(&mut self, padded: &[u8; PACKED_BYTES], length: usize) -> u32 {
+        let bytes = u128::from_le_bytes(*padded) & MASKS[length];
+        let key = [bytes as u64, (bytes >> 64) as u64 | (length as u64) << 56];
+        if key != self.last.0 {
+            let found = self.codes.find(hash(key), |(other, _)| *other == key).map(|(_, code)| *code);
+            self.last = (key, found.unwrap_or_else(|| self.add(key, &padded[..length])));
+        }
+        self.last.1
+    }
+
+    #[cold]
+    fn add(&mut self, key: Key, cell: &[u8]) -> u32 {
+        let mut code = 0;
+        if !cell.is_empty() {
+            code = u32::try_from(self.count()).unwrap_or(u32::MAX);
+            self.spans.push((self.text.len(), self.text.len() + cell.len()));
+            self.text.extend_from_slice(cell);
+        }
+        self.codes.insert_unique(hash(key), (key, code), |(key, _)| hash(*key));
         code
     }
 }
 
-/// A short cell packed with its length, or the hash of a long one with a length that no short one has.
-#[inline]
-fn key(cell: &[u8]) -> u64 {
-    let length = cell.len();
-    if length >= PACKED_BYTES {
-        return FxBuildHasher.hash_one(cell) << 8 | 0xff;
+/// For each length of a short cell, the mask that selects its bytes.
+static MASKS: [u128; PACKED_BYTES] = {
+    let (mut masks, mut length) = ([0; PACKED_BYTES], 0);
+    while length < PACKED_BYTES {
+        masks[length] = (1 << (8 * length)) - 1;
+        length += 1;
     }
-    let bytes = match cell.first_chunk().zip(cell.last_chunk()) {
-        Some((first, last)) => {
-            u64::from(u32::from_le_bytes(*first)) | u64::from(u32::from_le_bytes(*last)) << (8 * (length - 4))
-        }
-        None => u32::from_le_bytes([cell[0], cell[length / 2], cell[length - 1], 0]).into(),
-    };
-    bytes << 8 | length as u64
+    masks
+};
+
+#[inline]
+fn hash([low, high]: Key) -> u64 {
+    FixedState::default().hash_one((low, high))
 }
 
 #[cfg(test)]
@@ -78,12 +118,11 @@ mod tests {
 
     #[test]
     fn short_and_long_cells_have_codes_of_their_own() {
-        let cells = (0..PACKED_BYTES + 2).flat_map(|length| {
-            (0..1_u16 << length).map(move |ones| (0..length).map(|at| u8::from(ones >> at & 1 == 1) * 0xff).collect())
-        });
+        let cells = (0..PACKED_BYTES + 2)
+            .flat_map(|length| (0..=length).map(move |one| (0..length).map(|at| u8::from(at == one) * 0xff).collect()));
         let (cells, mut dictionary): (Vec<Vec<u8>>, _) = (cells.collect(), Dictionary::default());
         for (code, cell) in (0..).zip(&cells).chain((0..).zip(&cells)) {
-            assert_eq!((dictionary.code(cell), dictionary.cell(code)), (code, &cell[..]));
+            assert_eq!((dictionary.code(cell), dictionary.cell(code as usize)), (code, &cell[..]));
         }
     }
 }

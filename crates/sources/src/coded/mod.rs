@@ -3,35 +3,36 @@
 
 mod block;
 mod dictionary;
+mod ints;
 
-use std::borrow::Cow;
 use std::io::{self, Read};
 use std::path::PathBuf;
 
 use rayon::prelude::*;
 use saylau_tally::finding::ReadAs;
 
-pub use self::block::Block;
-use self::block::Parsed;
+use self::block::Block;
 pub use self::dictionary::Dictionary;
+pub use self::ints::Ints;
 use crate::blocks::Blocks;
 use crate::opening::Digest;
 use crate::records::mend_line_ends;
 use crate::sheet::RowPlace;
 
 /// The size in bytes of a block of text.
-pub const BLOCK_BYTES: usize = 1 << 20;
+pub const BLOCK_BYTES: usize = 256 << 10;
 /// The number of blocks parsed in parallel.
-const PARALLEL_BLOCKS: usize = 4;
+const PARALLEL_BLOCKS: usize = 8;
 
 /// The rows of a text as codes.
 #[derive(Default)]
 pub struct CodedRows {
-    dictionaries: Vec<Dictionary>,
-    blocks: Vec<Block>,
-    /// The texts of the first and the last block.
+    columns: Vec<(Dictionary, Ints)>,
+    /// The line, the offset, the length and the number of cells of each row.
+    places: [Ints; 4],
+    overlong: Vec<usize>,
+    /// The text of the first block.
     beginning: Vec<u8>,
-    ending: Vec<u8>,
     delimiter: u8,
     /// The line ends and the bytes so far.
     end: RowPlace,
@@ -52,59 +53,100 @@ pub struct CodedFile {
 }
 
 impl CodedRows {
-    /// Parses a text without a byte order mark, each block as it is `prepared`.
-    pub fn read(
-        text: impl Read + Send,
-        delimiter: u8,
-        prepared: impl Fn(&[u8]) -> Cow<[u8]> + Sync,
-    ) -> io::Result<Self> {
+    /// Parses the first `width` columns of a text without a byte order mark.
+    pub fn read(text: impl Read + Send, delimiter: u8, width: usize) -> io::Result<Self> {
         let mut blocks = Blocks::new(text, delimiter);
-        let mut fill = |round: &mut [Vec<u8>]| round.iter_mut().try_for_each(|block| blocks.read(block, BLOCK_BYTES));
-        let (mut round, mut next) = (vec![Vec::new(); PARALLEL_BLOCKS], vec![Vec::new(); PARALLEL_BLOCKS]);
+        let mut fill =
+            |round: &mut [Block]| round.iter_mut().try_for_each(|block| blocks.read(&mut block.text, BLOCK_BYTES));
+        let [mut round, mut next] = [(); 2].map(|()| <[Block; PARALLEL_BLOCKS]>::default());
         fill(&mut round)?;
-        mend_line_ends(&mut round[0]);
-        let mut table = Self { beginning: prepared(&round[0]).into_owned(), delimiter, ..Self::default() };
-        let mut parsed = Vec::new();
-        while !(round[0].is_empty() && parsed.is_empty()) {
-            let append = || parsed.into_iter().for_each(|block| table.append(block));
-            let texts = round.par_iter().filter(|text| !text.is_empty());
-            let parse = || texts.map(|text| Parsed::new(&prepared(text), delimiter)).collect::<io::Result<_>>();
-            let (read, (more, ())) = rayon::join(|| fill(&mut next), || rayon::join(parse, append));
-            parsed = read.and(more)?;
-            if let Some(last) = round.iter_mut().rfind(|text| !text.is_empty()) {
-                std::mem::swap(&mut table.ending, last);
-            }
+        mend_line_ends(&mut round[0].text);
+        let (columns, beginning) = (vec![Default::default(); width], round[0].text.clone());
+        let mut table = Self { columns, beginning, delimiter, ..Self::default() };
+        while !round[1].text.is_empty() {
+            let parse = || round.par_iter_mut().try_for_each(|block| block.parse(delimiter, width));
+            let refill = || {
+                next.iter_mut().for_each(|block| table.append(block));
+                fill(&mut next)
+            };
+            let (read, parsed) = rayon::join(refill, parse);
+            read.and(parsed)?;
             std::mem::swap(&mut round, &mut next);
         }
+        round[0].parse(delimiter, width)?;
+        next.iter_mut().chain(&mut round[..1]).for_each(|block| table.append(block));
         Ok(table)
     }
 
-    fn append(&mut self, block: Parsed) {
+    /// Appends a parsed block, and translates its codes to those of the table.
+    fn append(&mut self, block: &mut Block) {
         let before = self.end;
         self.swallowing = self.swallowing.or(block.swallowing.map(|line| before.line + line));
         self.is_damaged |= block.is_damaged;
-        (self.end.line, self.end.end) = (before.line + block.line_ends, before.end + block.bytes);
-        self.blocks.push(block.into_block(&mut self.dictionaries, before));
+        (self.end.line, self.end.end) = (before.line + block.line_ends, before.end + block.text.len());
+        let rows = self.len();
+        self.overlong.extend(block.overlong.iter().map(|row| rows + row));
+        for ((all, own), offset) in
+            self.places.iter_mut().zip(&mut block.places).zip([before.line, before.end as u64, 0, 0])
+        {
+            own.iter_mut().for_each(|value| *value = value.wrapping_add(offset));
+            all.extend_from_slice(own);
+        }
+        for ((dictionary, all), (own, codes)) in self.columns.iter_mut().zip(&mut block.columns) {
+            let in_table: Vec<u32> = own.cells().map(|cell| dictionary.code(cell)).collect();
+            #[expect(clippy::cast_possible_truncation, reason = "codes have 32 bits")]
+            codes.iter_mut().for_each(|code| *code = in_table[*code as usize].into());
+            all.extend_from_slice(codes);
+        }
     }
 
-    /// The distinct cells of each column.
-    pub fn dictionaries(&self) -> &[Dictionary] {
-        &self.dictionaries
+    /// Returns the number of rows.
+    pub fn len(&self) -> usize {
+        self.lines().len()
     }
 
-    /// The rows, in the order of the text.
-    pub fn blocks(&self) -> &[Block] {
-        &self.blocks
+    /// Returns `true` if there are no rows.
+    pub fn is_empty(&self) -> bool {
+        self.lines().is_empty()
     }
 
-    /// The last rows as they are written, where totals and signatures stand, and the line at which they begin.
-    pub fn ending(&self) -> (&[u8], u64) {
-        (&self.ending, 1 + self.blocks.last().map_or(0, |last| last.before.line))
+    /// Returns the distinct cells of each column, and the code of its cell in each row.
+    pub fn columns(&self) -> &[(Dictionary, Ints)] {
+        &self.columns
     }
 
-    /// The number of line ends in the text.
-    pub fn line_ends(&self) -> u64 {
-        self.end.line
+    /// Returns the line on which each row starts.
+    pub fn lines(&self) -> &Ints {
+        &self.places[0]
+    }
+
+    /// Returns the offset of each row.
+    pub fn starts(&self) -> &Ints {
+        &self.places[1]
+    }
+
+    /// Returns the number of cells in each row.
+    pub fn widths(&self) -> &Ints {
+        &self.places[3]
+    }
+
+    /// Returns the rows that have a filled cell after the last column, in order.
+    pub fn overlong(&self) -> &[usize] {
+        &self.overlong
+    }
+
+    /// Returns where a row is in the text.
+    #[inline]
+    pub fn place(&self, row: usize) -> RowPlace {
+        let [lines, starts, lengths, _] = &self.places;
+        let start = starts.index_at(row);
+        RowPlace { line: lines.at(row), start, end: start + lengths.index_at(row) }
+    }
+
+    /// Returns the cells of a row. Those after the last column are empty.
+    pub fn cells(&self, row: usize) -> impl Iterator<Item = &[u8]> {
+        let cells = self.columns.iter().map(move |(dictionary, codes)| dictionary.cell(codes.index_at(row)));
+        cells.chain(std::iter::repeat(&[][..])).take(self.widths().index_at(row))
     }
 
     /// The first line in which a stray quote swallows the rows below.
@@ -114,7 +156,8 @@ impl CodedRows {
 
     /// Whether these rows can stand in for a text with this `beginning` and `delimiter`. A damaged one has to be seen.
     pub fn stand_for(&self, beginning: &[u8], delimiter: u8) -> bool {
-        !self.is_damaged && self.delimiter == delimiter && self.beginning.starts_with(beginning)
+        let length = self.beginning.len().min(beginning.len());
+        !self.is_damaged && self.delimiter == delimiter && self.beginning[..length] == beginning[..length]
     }
 }
 
@@ -122,36 +165,49 @@ impl CodedRows {
 mod tests {
     use std::fmt::Write;
 
+    use proptest::collection::vec;
+    use proptest::prelude::*;
+    use proptest::sample::select;
+    use proptest::test_runner::RngSeed;
+
     use super::*;
     use crate::records::{Record, Records};
 
+    /// Asserts that the coded rows of `text` are those that the row reader finds.
+    fn assert_same_rows(text: &[u8], width: usize) {
+        let coded = CodedRows::read(text, b',', width).unwrap();
+        let (mut records, mut record) = (Records::new(text, b',', 1), Record::default());
+        for row in 0..coded.len() {
+            let context = || format!("row {row} of {}", text[..text.len().min(200)].escape_ascii());
+            assert_eq!(records.next(&mut record), Some(coded.place(row)), "{}", context());
+            assert_eq!(record.len(), coded.cells(row).count(), "{}", context());
+            assert!(record.iter().take(width).eq(coded.cells(row).take(width)), "{}", context());
+            let is_overlong = record.iter().skip(width).any(|cell| !cell.is_empty());
+            assert_eq!(coded.overlong().binary_search(&row).is_ok(), is_overlong, "{}", context());
+        }
+        assert_eq!(records.next(&mut record), None);
+    }
+
     #[test]
-    fn rows_come_back_with_their_cells_and_places_through_all_blocks() {
+    fn rows_keep_cells_and_places_across_blocks() {
         let mut text = String::new();
-        for row in 0..70_000 {
-            let rest = [" a ,,\n", "\"b\nb\",\"\"\"\"\r\n", "\n\n\n", ",,,late\n", "Әбенова Мөлдір,7\n"][row % 5];
+        for row in 0..90_000 {
+            let odd = [" a ,,\n", "\"b\nb\",\"\"\"\"\r\n", "\n\n\n", ",,,late\n"];
+            let rest = odd.get(row % 3000).unwrap_or(&["Әбенова Мөлдір,7\n", "\"Ash\",\"\"\r\n"][row / 9000 % 2]);
             write!(text, "Hall {},{row},{rest}", row / 100).unwrap();
         }
-        let coded = CodedRows::read(text.as_bytes(), b',', |block| block.into()).unwrap();
-        let (mut records, mut record) = (Records::new(text.as_bytes(), b',', 1), Record::default());
-        for block in coded.blocks() {
-            let columns: Vec<_> = (0..coded.dictionaries().len()).map(|column| block.codes(column)).collect();
-            for (row, (place, width)) in block.rows().enumerate() {
-                assert_eq!(records.next(&mut record), Some(place));
-                let cell = |at: usize| coded.dictionaries()[at].cell(columns[at].get(row).copied().unwrap_or(0));
-                assert!(record.iter().eq((0..width).map(cell)), "{place:?}");
-            }
+        assert!(text.len() > PARALLEL_BLOCKS * BLOCK_BYTES);
+        assert_same_rows(text.as_bytes(), 4);
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { cases: 2000, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
+
+        #[test]
+        fn malformed_rows_match_row_reader(
+            pieces in vec(select(&["a,b\n", "1,\"c\"\n", "a", "a\0", "a cell of many bytes", ",", "\n", "\r\n", "\r", "\"", "\"\"", " "][..]), 0..24),
+        ) {
+            assert_same_rows(format!("x,y\n{}", pieces.concat()).as_bytes(), 2);
         }
-        let (ending, line) = coded.ending();
-        assert_eq!(
-            text.split_inclusive('\n')
-                .zip(1..)
-                .filter(|(_, at)| *at >= line)
-                .map(|(row, _)| row)
-                .collect::<String>()
-                .as_bytes(),
-            ending
-        );
-        assert!(coded.blocks().len() > 1 && records.next(&mut record).is_none());
     }
 }

@@ -31,10 +31,10 @@ pub(super) struct WarningCounts {
 }
 
 impl WarningCounts {
-    pub(super) fn add(&mut self, other: Self) {
-        self.overvoted += other.overvoted;
-        self.skipped += other.skipped;
-        self.undecided += other.undecided;
+    pub(super) fn add(&mut self, other: Self, rows: u64) {
+        self.overvoted += rows * other.overvoted;
+        self.skipped += rows * other.skipped;
+        self.undecided += rows * other.undecided;
     }
 }
 

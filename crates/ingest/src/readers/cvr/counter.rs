@@ -22,7 +22,7 @@ use crate::cvr::words::is_hidden;
 use crate::grouped::Digests;
 use crate::inputs::Inputs;
 use crate::readers::mapping;
-use crate::readers::selection::Selection;
+use crate::readers::selection::{Selected, Selection};
 use crate::readers::source_rows::{CellPlace, IdentifiedBy, Mark, NumberedBallot, SourceRows, Tally, malformed};
 use crate::scope::{Locator, Scope};
 use saylau_manifest::{ContestsInFile, Layout, SourceSettings, WithoutContest};
@@ -110,7 +110,7 @@ impl<'a> CvrCounter<'a> {
         };
         let reading = |&usage: &usize| SourceRows {
             usage,
-            selected: Some(Vec::new()),
+            selected: Some(Selected::default()),
             rows_counted: Some(0),
             ..SourceRows::default()
         };
@@ -283,7 +283,7 @@ impl<'a> CvrCounter<'a> {
             skipped: u64::from(first > Some(1) && marks.verdict.is_none()),
             undecided: u64::from(marks.undecided),
         };
-        matched.warnings.add(warnings);
+        matched.warnings.add(warnings, 1);
         self.cache.last_votes.push(ContestVote {
             in_file: answer.contest,
             contest,
@@ -464,7 +464,7 @@ impl Take for CvrCounter<'_> {
         let is_known = |answer: &Answer| self.contests[answer.contest].is_some();
         let is_selected = columns.selection.matches(ballot.row) && (error.is_some() || answers.iter().any(is_known));
         let reading = &mut self.readings[ballot.file];
-        reading.selected.get_or_insert_default().push(is_selected);
+        reading.selected.get_or_insert_default().add(is_selected, 1);
         if !is_selected {
             return Ok(());
         }
@@ -552,16 +552,34 @@ impl Take for CvrCounter<'_> {
                 return Err(Error::internal("cached ballot has no tally"));
             };
             self.tallies[tally].add(&vote.mark, weight);
-            matched.warnings.add(vote.warnings);
+            matched.warnings.add(vote.warnings, 1);
             if let Some(ranking_ref) = vote.ranking_ref {
                 self.rankings.increment(ranking_ref, weight);
             }
         }
         let reading = &mut self.readings[0];
-        reading.selected.get_or_insert_default().push(true);
+        reading.selected.get_or_insert_default().add(true, 1);
         reading.rows += 1;
         reading.rows_counted = reading.rows_counted.map(|counted| counted + 1);
         Ok(true)
+    }
+
+    fn repeat(&mut self, rows: u64) -> bool {
+        let reading = &mut self.readings[0];
+        let (selected, is_counted) = (reading.selected.get_or_insert_default(), self.cache.last.is_some());
+        let Ok(further) = usize::try_from(rows) else { return false };
+        if reading.skipped.rows > 0 || selected.has_last() != is_counted {
+            return false;
+        }
+        selected.add(is_counted, further);
+        if is_counted {
+            reading.rows += rows;
+            reading.rows_counted = reading.rows_counted.map(|counted| counted + rows);
+            for vote in &self.cache.last_votes {
+                self.contests[vote.in_file].iter_mut().for_each(|matched| matched.warnings.add(vote.warnings, rows));
+            }
+        }
+        true
     }
 
     fn has_all_contests(&self) -> bool {

@@ -3,6 +3,7 @@
 mod cache;
 mod classify;
 mod counter;
+mod groups;
 mod numbers;
 mod places;
 mod ranking;
@@ -15,9 +16,8 @@ use self::counter::CvrCounter;
 use self::numbers::{NumberFilter, NumberRetention};
 use crate::Options;
 use crate::cvr::{ExportInput, read_by, sets_of};
-use crate::grouped::{Digests, DraftHints, NUMBERS_IN_MEMORY};
+use crate::grouped::{Digests, DraftHints, cannot_count};
 use crate::inputs::Inputs;
-use crate::readers::ballot_source::cannot_count;
 use crate::readers::source_rows::SourceRows;
 use crate::scope::Scope;
 use saylau_manifest::{Layout, Purpose, SourceSettings, WithoutContest};
@@ -49,7 +49,12 @@ pub(crate) fn count(
     if sources.is_empty() || scope.settings.sources.iter().any(is_non_cvr) {
         return all(NumberRetention::All, options);
     }
-    let seen = Seen::new(&Settings { memory_limit: NUMBERS_IN_MEMORY, ..Settings::default() });
+    if let Some(grouped) = hints.grouped
+        && let Some(counted) = groups::count(scope, inputs, sources, grouped, options)?
+    {
+        return Ok(counted);
+    }
+    let seen = Seen::new(&Settings::default());
     let counted = all(NumberRetention::None(&seen), options)?;
     let duplicates = seen.twice().map_err(cannot_count)?;
     if duplicates.is_empty() {

@@ -4,7 +4,7 @@
 use saylau_sources::ballots::seen::{Noting, Seen, Twice};
 use saylau_sources::error::Error;
 
-use crate::readers::ballot_source::cannot_count;
+use crate::grouped::cannot_count;
 
 /// The numbered ballots that a pass over the files retains for the duplicate check.
 #[derive(Clone, Copy)]
@@ -15,6 +15,8 @@ pub(super) enum NumberRetention<'a> {
     Repeated(&'a Twice),
     /// Retain every ballot, to compare its number with ballots in other layouts.
     All,
+    /// Retain no ballot, because the numbers are known to differ.
+    Distinct,
 }
 
 /// Applies a [`NumberRetention`] to the ballot numbers read on one thread.
@@ -45,6 +47,7 @@ impl<'a> NumberFilter<'a> {
             }
             NumberRetention::Repeated(duplicates) => Ok(duplicates.has(self.series, number)),
             NumberRetention::All => Ok(true),
+            NumberRetention::Distinct => Ok(false),
         }
     }
 

@@ -1,4 +1,4 @@
-//! Groups the regular rows of a window column by column: first all numbers, then all keys.
+//! Groups the regular rows of a window column by column: first all weights, then all numbers, then all keys.
 //!
 //! Unlike a single loop over whole rows, each of these loops keeps its state in registers. The loops stop at the first
 //! irregular row, and [`super::walk`] continues from there.
@@ -8,9 +8,8 @@
 use std::ops::Range;
 
 use super::table::{Key, Sums};
-use super::walk::Number;
+use super::walk::{Number, plain_weight};
 use super::{Grouper, Grouping};
-use crate::ballots::number_check::NumberCheck;
 use crate::ballots::view::{Bounds, Cell, View};
 
 /// A run of rows that all have `width` cells, where `width` is at least two.
@@ -44,7 +43,7 @@ impl<'w> Rows<'w> {
             separators = &separators[width..];
             let (before, mut after) = (row[start], row[end]);
             if may_end_in_cr {
-                after -= u16::from(view.bytes_at(after - 1)[0] == b'\r');
+                after -= u16::from(view.byte(after - 1) == b'\r');
             }
             Some(view.cell(Bounds { before, after }))
         })
@@ -59,39 +58,52 @@ impl<'w> Rows<'w> {
 impl Grouper<'_, '_> {
     /// Adds rows up to the first irregular one and returns how many were added. `key` is the range of key columns.
     pub(super) fn add_regular_rows(&mut self, mut rows: Rows, grouping: &Grouping, key: Range<usize>) -> usize {
-        let mut ranks = std::mem::take(&mut self.ranks);
+        let (mut ranks, mut weights) = (std::mem::take(&mut self.ranks), std::mem::take(&mut self.weights));
+        if let Some(weight) = grouping.weight {
+            weights.clear();
+            weights.extend(rows.column(weight).map_while(|cell| plain_weight(cell.text())));
+            rows = rows.first(weights.len());
+        }
         ranks.resize(rows.len(), u64::MAX);
+        weights.resize(rows.len(), 1);
         if let Some(number) = grouping.number {
             rows = rows.first(self.mark_numbers(rows, number, &mut ranks));
         }
-        self.add_keys(rows, key, &ranks);
-        self.ranks = ranks;
+        self.add_keys(rows, key, &ranks, &weights);
+        if grouping.weight.is_some() {
+            weights[..rows.len()].iter().for_each(|weight| self.summary.add_weight(*weight));
+        }
+        if let Some(voter) = grouping.voter {
+            rows.column(voter.column).for_each(|cell| self.add_voter(cell.text()));
+        }
+        (self.ranks, self.weights) = (ranks, weights);
         rows.len()
     }
 
     #[inline(never)]
     fn mark_numbers(&mut self, rows: Rows, column: usize, ranks: &mut [u64]) -> usize {
+        // A number in the series of a regular number is also regular, and has the same pattern.
+        let mut is_series_regular = false;
         for (at, (cell, rank)) in rows.column(column).zip(ranks).enumerate() {
             let number = cell.unquoted();
             *rank = Number::Cell(number).rank();
-            // A number that differs from a regular number only in its last two digits is also regular.
-            if !(number.length() > 2 && self.marker.try_mark_near(0, number)) {
+            if !(is_series_regular && self.marker.try_mark(0, number)) {
                 if !number.is_simple_id() {
                     return at;
                 }
-                self.marker.mark_cell(0, number);
-                self.patterns.add(number.text());
+                self.summary.add_number(number.text());
+                is_series_regular = self.marker.mark_cell(0, number);
             }
         }
         rows.len()
     }
 
     #[inline(never)]
-    fn add_keys(&mut self, rows: Rows, key: Range<usize>, ranks: &[u64]) {
+    fn add_keys(&mut self, rows: Rows, key: Range<usize>, ranks: &[u64], weights: &[u32]) {
         let (block, input, table) = ((self.block as u64) << 32, self.input, &mut *self.table);
-        for (cell, &lowest) in rows.cells(key).zip(ranks) {
-            let sums = Sums { rows: 1, first: block | cell.start() as u64, lowest };
-            table.add(Key::new(input, false, cell.text()), sums);
+        for (cell, (&lowest, &weight)) in rows.cells(key).zip(ranks.iter().zip(weights)) {
+            let sums = Sums { rows: 1, units: weight.into(), lowest };
+            table.add(Key::of_cell(input, cell), block | cell.start() as u64, sums);
         }
     }
 }

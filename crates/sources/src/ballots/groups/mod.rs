@@ -7,25 +7,25 @@
 
 mod columnar;
 mod days;
-mod patterns;
+#[cfg(test)]
+mod differential;
+mod summary;
 mod table;
 #[cfg(test)]
 mod tests;
 mod walk;
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use self::columnar::Rows;
-use self::patterns::Patterns;
-pub use self::patterns::{MAX_PATTERNS, pattern};
+pub use self::summary::{MAX_PATTERNS, Summary, pattern};
 use self::table::{Sums, Table};
+pub use self::walk::plain_weight;
 use self::walk::{KeyBuilder, Number, Row, Visitor, Walker};
 use crate::ballots::blocks::{Block, count_lines};
 use crate::ballots::duplicates::Duplicates;
-use crate::ballots::number_check::{Location, NumberCheck};
 use crate::ballots::numbers::{Marker, NumberSet};
 use crate::ballots::pass::{Pass, first_line_numbers};
 use crate::ballots::schedule::InputStats;
@@ -35,8 +35,11 @@ use crate::ballots::{Error, Input, Settings};
 /// series.
 const MARKERS_PER_THREAD: usize = 4;
 
+/// The series in which voters are compared. Ballot numbers are in series 0.
+const VOTERS: usize = 1;
+
 /// The layout of an input's rows, and the columns to ignore when grouping them. Column indices are zero-based.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default)]
 pub struct Grouping {
     /// The cell delimiter.
     pub delimiter: u8,
@@ -53,6 +56,21 @@ pub struct Grouping {
     pub keeps_words: bool,
     /// The columns to ignore. They are empty in a group's representative row.
     pub left_out: Vec<usize>,
+    /// Whether the ignored columns may have bytes that are not UTF-8. If not, such a row is a group of its own.
+    pub ignores_encoding: bool,
+    /// The weight column. In a group's representative row, a [plain weight](plain_weight) is replaced by `1`.
+    pub weight: Option<usize>,
+    /// The ignored column that names the voter.
+    pub voter: Option<VoterColumn>,
+}
+
+/// A column whose cells are checked for duplicates, without regard to ASCII case.
+#[derive(Clone, Copy, Debug)]
+pub struct VoterColumn {
+    /// The index of the column.
+    pub column: usize,
+    /// Returns the voter in a raw cell, or `None` if the cell cannot be checked this way.
+    pub parse: fn(&[u8]) -> Option<&[u8]>,
 }
 
 /// A set of equivalent rows.
@@ -63,6 +81,8 @@ pub struct Group {
     pub start: usize,
     /// The number of rows.
     pub rows: u64,
+    /// The number of representative rows that weigh as much as the group: the sum of its plain weights, or else `rows`.
+    pub units: u64,
     /// A sort key for the lowest ballot number in the group. Only the order of these values is meaningful.
     pub lowest: u64,
 }
@@ -90,7 +110,7 @@ pub struct Groups {
     order: Vec<u32>,
     has_repeats: bool,
     days: days::Counts,
-    patterns: Vec<Patterns>,
+    summaries: Vec<Summary>,
 }
 
 /// Groups the rows of each input, and checks for duplicate ballot numbers across all inputs.
@@ -110,56 +130,72 @@ pub fn group(
 ) -> Result<Groups, Error> {
     let (inputs, groupings): (Vec<Input>, Vec<Grouping>) = inputs.into_iter().unzip();
     let formats = groupings.iter().map(|grouping| (grouping.delimiter, grouping.header_rows)).collect();
-    let pass = Pass::new(inputs, formats, settings, true);
+    let pass = Pass::new(inputs, formats, settings);
 
     let key_builders: Vec<KeyBuilder> = groupings.into_iter().map(KeyBuilder::new).collect();
     let (number_set, shared) = (NumberSet::new(settings), Mutex::new(Table::default()));
     let merge = |local: &mut Table| shared.lock().unwrap_or_else(PoisonError::into_inner).append(local);
-    let mut patterns = vec![Patterns::default(); key_builders.len()];
-    let init = |_| (Walker::new(pass.instructions), Table::default(), Marker::new(&number_set), patterns.clone());
-    let (stats, threads) = pass.run(false, progress, init, |(walker, local, marker, patterns), block| {
+    let mut summaries = vec![Summary::default(); key_builders.len()];
+    let init = || (Walker::new(pass.instructions), Table::default(), Marker::new(&number_set), summaries.clone());
+    let (stats, threads) = pass.run(progress, init, |(walker, local, marker, summaries), block| {
         copy(block.input, block.offset, &block.data[block.read.clone()]);
-
+        local.begin_block(block.input, block.index);
         let grouper = Grouper {
             input: block.input,
             block: block.index,
+            voter: key_builders[block.input].grouping.voter,
             ranks: Vec::new(),
+            weights: Vec::new(),
+            buffer: Vec::new(),
             table: local,
             marker,
-            patterns: &mut patterns[block.input],
+            summary: &mut summaries[block.input],
         };
-        let block_stats = walker.walk(block, &key_builders[block.input], grouper);
+        let lines = walker.walk(block, &key_builders[block.input], grouper);
         local.flush();
         marker.end_block()?;
         // If the stations are unordered, every thread would otherwise end up with a copy of every group.
         if local.is_large() {
             merge(local)?;
         }
-        Ok(block_stats)
+        Ok(lines)
     })?;
     let mut days = days::Counts::new();
-    for (walker, mut local, mut marker, local_patterns) in threads {
+    for (walker, mut local, mut marker, local_summaries) in threads {
         for (day, rows) in walker.days {
             *days.entry(day).or_default() += rows;
         }
-        patterns.iter_mut().zip(local_patterns).for_each(|(patterns, local)| patterns.all.extend(local.all));
+        summaries.iter_mut().zip(local_summaries).for_each(|(summary, local)| summary.merge(local));
         marker.finish()?;
         merge(&mut local)?;
     }
     let table = shared.into_inner().unwrap_or_else(PoisonError::into_inner);
     let (order, has_repeats) = (table.sorted_indices(), !number_set.into_duplicates()?.is_empty());
-    Ok(Groups { pass, stats, key_builders, table, order, has_repeats, days, patterns })
+    Ok(Groups { pass, stats, key_builders, table, order, has_repeats, days, summaries })
 }
 
 /// A visitor that adds the rows of a block to their groups.
 struct Grouper<'g, 'l> {
     input: usize,
     block: usize,
-    /// The rank of the ballot number in each row of a window.
+    voter: Option<VoterColumn>,
+    /// The rank of the ballot number, and the weight, in each row of a window.
     ranks: Vec<u64>,
+    weights: Vec<u32>,
+    buffer: Vec<u8>,
     table: &'g mut Table,
     marker: &'g mut Marker<'l>,
-    patterns: &'g mut Patterns,
+    summary: &'g mut Summary,
+}
+
+impl Grouper<'_, '_> {
+    fn add_voter(&mut self, cell: &[u8]) {
+        let Some(voter) = self.voter.and_then(|column| (column.parse)(cell)) else { return };
+        self.buffer.clear();
+        self.buffer.extend(voter.iter().map(u8::to_ascii_lowercase));
+        self.marker.record_hash(VOTERS, &self.buffer);
+        self.summary.voters += 1;
+    }
 }
 
 impl Visitor for Grouper<'_, '_> {
@@ -168,10 +204,16 @@ impl Visitor for Grouper<'_, '_> {
     fn visit(&mut self, row: &Row) {
         let rank = row.number.as_ref().map_or(u64::MAX, Number::rank);
         let first = (self.block as u64) << 32 | row.bytes.start as u64;
-        self.table.add(row.key, Sums { rows: 1, first, lowest: rank });
+        self.table.add(row.key, first, Sums { rows: 1, units: row.weight.unwrap_or(1).into(), lowest: rank });
         mark(self.marker, 0, row);
         if let Some(number) = &row.number {
-            self.patterns.add(number.text());
+            self.summary.add_number(number.text());
+        }
+        if let Some(weight) = row.weight {
+            self.summary.add_weight(weight);
+        }
+        if let Some(cell) = row.voter {
+            self.add_voter(cell);
         }
     }
 
@@ -185,9 +227,9 @@ impl Visitor for Grouper<'_, '_> {
 fn mark(marker: &mut Marker, series: usize, row: &Row) {
     match &row.number {
         Some(Number::Cell(cell)) => marker.mark_cell(series, *cell),
-        Some(Number::Text(text)) => drop(marker.check(series, text, Location { input: 0, block: 0, lines: 0 })),
-        None => {}
-    }
+        Some(Number::Text(text)) => marker.mark_text(series, text),
+        None => false,
+    };
 }
 
 impl Groups {
@@ -196,19 +238,24 @@ impl Groups {
         self.order.len()
     }
 
+    /// Returns the number of rows across all inputs.
+    pub fn rows(&self) -> u64 {
+        (0..self.len()).map(|index| self.table.group(index, 0).rows).sum()
+    }
+
     /// Returns `true` if no input has any rows.
     pub fn is_empty(&self) -> bool {
         self.order.is_empty()
     }
 
-    /// Returns `true` if a ballot number occurs twice across all inputs, or two numbers have the same hash.
+    /// Returns `true` if a ballot number or a voter occurs twice across all inputs, or two have the same hash.
     pub fn has_repeats(&self) -> bool {
         self.has_repeats
     }
 
-    /// Returns the [patterns](pattern) of an input's ballot numbers. One that the previous input has too may be missing.
-    pub fn patterns(&self, input: usize) -> &BTreeSet<Vec<u8>> {
-        &self.patterns[input].all
+    /// Returns what an input has in the cells that its groups lack.
+    pub fn summary(&self, input: usize) -> &Summary {
+        &self.summaries[input]
     }
 
     /// Returns the days of the timestamps in an ignored column, each with its number of rows.
@@ -273,7 +320,7 @@ impl Groups {
         let mut picked: Vec<_> = threads?.into_iter().flatten().collect();
         picked.sort_unstable_by_key(|(position, _)| *position);
         if let Some(((input, ..), _)) = picked.first().filter(|_| used_bytes.into_inner() > limit) {
-            return Err(Error::TooManyPicked { input: self.pass.names[*input].clone() });
+            return Err(Error::TooManyPicked { input: self.pass.inputs[*input].name.clone() });
         }
         let first_lines: Vec<Vec<u64>> = self.stats.iter().map(|stats| first_line_numbers(&stats.lines)).collect();
         let locate = |((input, block, _), row): ((usize, usize, usize), Picked)| Picked {
@@ -308,16 +355,16 @@ impl Groups {
         init: impl Fn() -> T + Sync,
         visit: impl Fn(&mut T, &Block, usize, &Row) + Sync,
     ) -> Result<Vec<T>, Error> {
-        let changed = |input: usize| Error::Changed { input: self.pass.names[input].clone() };
-        let init = |_| (Walker::new(self.pass.instructions), init());
-        let (stats, threads) = self.pass.reopen(&self.stats)?.run(false, &|_| {}, init, |(walker, state), block| {
+        let changed = |input: usize| Error::Changed { input: self.pass.inputs[input].name.clone() };
+        let init = || (Walker::new(self.pass.instructions), init());
+        let (stats, threads) = self.pass.run(&|_| {}, init, |(walker, state), block| {
             let mut all_known = true;
-            let block_stats =
+            let lines =
                 walker.walk(block, &self.key_builders[block.input], |row: &Row| match self.table.find(row.key) {
                     Some(group) => visit(state, block, group, row),
                     None => all_known = false,
                 });
-            if all_known { Ok(block_stats) } else { Err(changed(block.input)) }
+            if all_known { Ok(lines) } else { Err(changed(block.input)) }
         })?;
         let differs = |(first, second): (&InputStats, &InputStats)| {
             (&first.sha256, first.bytes) != (&second.sha256, second.bytes)

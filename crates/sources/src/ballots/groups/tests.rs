@@ -1,17 +1,15 @@
 //! Tests grouping and picking against the `csv` crate and simple maps.
 
 use std::collections::BTreeMap;
-use std::io::Cursor;
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
 use super::*;
-use crate::ballots::{Content, Scanner};
+use crate::ballots::Scanner;
 
 fn group_text(text: &str, grouping: &Grouping, settings: &Settings) -> Groups {
-    let content = Content::Stream(Box::new(Cursor::new(text.as_bytes().to_vec())));
-    group(vec![(Input { name: "ballots.csv".to_owned(), content }, grouping.clone())], settings, &|_| {}, &|_, _, _| {})
+    group(vec![(Input::from_bytes("ballots.csv", text.as_bytes()), grouping.clone())], settings, &|_| {}, &|_, _, _| {})
         .unwrap()
 }
 
@@ -25,10 +23,10 @@ fn numbered_grouping(number: usize, left_out: Vec<usize>) -> Grouping {
         delimiter: b',',
         header_rows: 1,
         width: 4,
-        min_cells: None,
         number: Some(number),
         keeps_words: true,
         left_out,
+        ..Grouping::default()
     }
 }
 
@@ -133,8 +131,7 @@ fn groups_and_copies_long_regular_runs() {
     }
     let grouping = numbered_grouping(0, vec![3]);
     for (threads, block_size) in [(1, 1 << 18), (3, 5000)] {
-        let input =
-            Input { name: "ballots.csv".to_owned(), content: Content::Stream(Box::new(Cursor::new(text.clone()))) };
+        let input = Input::from_bytes("ballots.csv", text.as_bytes());
         let copied = Mutex::new(vec![0; text.len()]);
         let copy = |_, offset, bytes: &[u8]| {
             copied.lock().unwrap()[usize::try_from(offset).unwrap()..][..bytes.len()].copy_from_slice(bytes);
@@ -152,7 +149,33 @@ fn groups_and_copies_long_regular_runs() {
         assert_eq!(found.collect::<Vec<_>>(), expected);
         let duplicates = groups.pick(&vec![false; groups.len()], &vec![Some(0); groups.len()]).unwrap();
         assert_eq!(duplicates.iter().map(|row| row.line).collect::<Vec<_>>(), [4322, 4323]);
-        assert_eq!(Vec::from_iter(groups.patterns(0)), [b"KZ-0"]);
+        assert_eq!(Vec::from_iter(&groups.summary(0).patterns), [b"KZ-0"]);
         assert!(copied.into_inner().unwrap() == text.as_bytes());
+    }
+}
+
+#[test]
+fn finds_duplicates_among_unordered_numbers() {
+    // 39,989 is prime, so the numbers are unordered and the last eleven rows repeat the first eleven. The eighth row
+    // and a few others have numbers far from the rest.
+    let number = |row: u64| row * 7919 % 39_989 * if row % 5000 == 7 { 1_000_000 } else { 1 };
+    let rows: Vec<String> = (0..40_000).map(|row| format!("{:011},{},c1,B\n", number(row), row % 3)).collect();
+    let text = format!("a,b,c,d\n{}", rows.concat());
+    let expected: Vec<u64> = (0..11).chain(39_989..40_000).filter(|row| row % 39_989 != 7).map(|row| row + 2).collect();
+    for (threads, block_size) in [(1, 1 << 18), (3, 1000)] {
+        let settings = Settings { threads, block_size, ..Settings::default() };
+        let groups = group_text(&text, &numbered_grouping(0, Vec::new()), &settings);
+        let picked = groups.pick(&vec![false; groups.len()], &vec![Some(0); groups.len()]).unwrap();
+        assert_eq!(Vec::from_iter(picked.iter().map(|row| row.line)), expected);
+    }
+}
+
+#[test]
+fn compares_voters_without_regard_to_case() {
+    let voter = VoterColumn { column: 0, parse: |cell| cell.contains(&b'@').then_some(cell) };
+    let grouping = Grouping { delimiter: b',', width: 2, left_out: vec![0], voter: Some(voter), ..Grouping::default() };
+    for (last, has_repeats, voters) in [("c@x,A", false, 3), ("A@x,B", true, 3), ("ann,A", false, 2)] {
+        let groups = group_text(&format!("a@x,A\nb@x,B\n{last}"), &grouping, &Settings::default());
+        assert_eq!((groups.has_repeats(), groups.summary(0).voters, groups.len()), (has_repeats, voters, 2), "{last}");
     }
 }

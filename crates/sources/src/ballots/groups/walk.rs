@@ -11,7 +11,6 @@ use super::days::{Counts, Days};
 use super::table::Key;
 use crate::ballots::blocks::{Block, count_lines};
 use crate::ballots::records::{CellRange, next_record, unquote};
-use crate::ballots::rows::BlockStats;
 use crate::ballots::scanner::{Carry, Instructions, Span, WORD, index};
 use crate::ballots::view::{Bounds, Cell, View};
 
@@ -21,11 +20,25 @@ const WINDOW: usize = 16 * 1024;
 /// The text that replaces the ballot number in a group's representative row.
 const PLACEHOLDER: &[u8] = b"0";
 
+/// The text that replaces a plain weight.
+const UNIT: &[u8] = b"1";
+
+/// Parses a weight of up to six digits, which is valid with any number of decimals that a weight may have.
+#[inline]
+pub fn plain_weight(cell: &[u8]) -> Option<u32> {
+    let digit = |weight: u32, byte: &u8| byte.is_ascii_digit().then(|| 10 * weight + u32::from(byte - b'0'));
+    if (1..=6).contains(&cell.len()) { cell.iter().try_fold(0, digit) } else { None }
+}
+
 /// A row of a block.
 pub(super) struct Row<'r> {
     pub key: Key<'r>,
     /// The ballot number, or `None` if the row has no usable number.
     pub number: Option<Number<'r>>,
+    /// The weight, if it is plain and therefore not in the key.
+    pub weight: Option<u32>,
+    /// The raw cell of the voter.
+    pub voter: Option<&'r [u8]>,
     /// The range of the row in the block, without the line ending.
     pub bytes: Range<usize>,
 }
@@ -75,9 +88,11 @@ impl Number<'_> {
 
 /// Builds the group keys for one input.
 pub(super) struct KeyBuilder {
-    grouping: Grouping,
+    pub grouping: Grouping,
     /// Whether each column is part of the key.
     in_key: Vec<bool>,
+    /// The columns outside the key whose cells must be UTF-8.
+    checked: Vec<usize>,
     /// The key columns, if they are contiguous. The key is then a slice of the row and needs no copying.
     key_columns: Option<Range<usize>>,
 }
@@ -85,7 +100,7 @@ pub(super) struct KeyBuilder {
 impl KeyBuilder {
     pub(super) fn new(grouping: Grouping) -> Self {
         let mut in_key = vec![true; grouping.width];
-        for column in grouping.left_out.iter().chain(&grouping.number) {
+        for column in grouping.left_out.iter().chain(&grouping.number).chain(&grouping.weight) {
             in_key[*column] = false;
         }
         let (first, last) = (in_key.iter().position(|in_key| *in_key), in_key.iter().rposition(|in_key| *in_key));
@@ -93,41 +108,47 @@ impl KeyBuilder {
             .zip(last)
             .map(|(first, last)| first..last + 1)
             .filter(|key_columns| !in_key[key_columns.clone()].contains(&false));
-        Self { grouping, in_key, key_columns }
+        let checked = if grouping.ignores_encoding { Vec::new() } else { grouping.left_out.clone() };
+        Self { grouping, in_key, checked, key_columns }
     }
 
     /// Appends the representative row for `key` to `text`.
     pub(super) fn write(&self, key: Key, text: &mut Vec<u8>) {
         let Some(key_columns) = self.key_columns.clone().filter(|_| !key.is_whole()) else {
-            return text.extend_from_slice(key.bytes);
+            return key.write(text);
         };
-        let placeholder = |column| if Some(column) == self.grouping.number { PLACEHOLDER } else { &[] };
+        let placeholder = |column| self.substitute(column, PLACEHOLDER, UNIT);
         for column in 0..key_columns.start {
             text.extend_from_slice(placeholder(column));
             text.push(self.grouping.delimiter);
         }
-        text.extend_from_slice(key.bytes);
+        key.write(text);
         for column in key_columns.end..self.in_key.len() {
             text.push(self.grouping.delimiter);
             text.extend_from_slice(placeholder(column));
         }
     }
 
+    /// Returns what a representative row has in a column that is not part of the key.
+    fn substitute<'t>(&self, column: usize, number: &'t [u8], weight: &'t [u8]) -> &'t [u8] {
+        match Some(column) {
+            column if column == self.grouping.number => number,
+            column if column == self.grouping.weight => weight,
+            _ => &[],
+        }
+    }
+
     /// Builds a group's representative row from the cells of one of its rows.
-    fn join(&self, data: &[u8], cell: impl Fn(usize) -> CellRange, number: &[u8], row: &mut Vec<u8>) {
+    fn join(&self, data: &[u8], cell: impl Fn(usize) -> CellRange, [number, weight]: [&[u8]; 2], row: &mut Vec<u8>) {
         row.clear();
         for (column, in_key) in self.in_key.iter().enumerate() {
-            if *in_key {
-                row.extend_from_slice(&data[cell(column)]);
-            } else if Some(column) == self.grouping.number {
-                row.extend_from_slice(number);
-            }
+            row.extend_from_slice(if *in_key { &data[cell(column)] } else { self.substitute(column, number, weight) });
             row.push(self.grouping.delimiter);
         }
         row.pop();
     }
 
-    /// Returns the key of a row with a regular ballot number.
+    /// Returns the key of a row with a regular ballot number and weight.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of a hot loop")]
     fn key<'k>(&self, block: &'k Block, cell: impl Fn(usize) -> CellRange, buffer: &'k mut Vec<u8>) -> Key<'k> {
@@ -138,7 +159,7 @@ impl KeyBuilder {
                 &block.data[cell(key_columns.start).start..cell(key_columns.end - 1).end],
             );
         }
-        self.join(&block.data, cell, PLACEHOLDER, buffer);
+        self.join(&block.data, cell, [PLACEHOLDER, UNIT], buffer);
         Key::new(block.input, true, buffer)
     }
 
@@ -185,8 +206,8 @@ impl Walker {
         }
     }
 
-    /// Passes each row of a block to `visitor`, in order.
-    pub(super) fn walk(&mut self, block: &Block, key_builder: &KeyBuilder, mut visitor: impl Visitor) -> BlockStats {
+    /// Passes each row of a block to `visitor`, in order. Returns the number of line feeds in the block.
+    pub(super) fn walk(&mut self, block: &Block, key_builder: &KeyBuilder, mut visitor: impl Visitor) -> u64 {
         let mut separators = std::mem::take(&mut self.separators);
         let (data, Grouping { delimiter, width, .. }) = (block.data.as_slice(), &key_builder.grouping);
         let (mut at, mut lines) = (block.rows.start, count_lines(&data[block.text..block.rows.start]));
@@ -218,19 +239,19 @@ impl Walker {
         for (days, column) in self.block_days.drain(..).zip(&key_builder.grouping.left_out) {
             days.merge_into(block.input, *column, &mut self.days);
         }
-        BlockStats { lines, ..BlockStats::default() }
+        lines
     }
 
     /// Visits the regular rows at the start of a window column by column, and returns how many were visited.
     fn visit_columns(
         &mut self,
-        KeyBuilder { grouping, key_columns, .. }: &KeyBuilder,
+        KeyBuilder { grouping, checked, key_columns, .. }: &KeyBuilder,
         mut rows: Rows,
         visitor: &mut impl Visitor,
     ) -> usize {
         // With a single column, a row could be an empty line.
         let Some(key) = key_columns.clone().filter(|_| rows.width > 1) else { return 0 };
-        for column in &grouping.left_out {
+        for column in checked {
             rows = rows.first(rows.column(*column).take_while(|cell| is_utf8(cell.text())).count());
         }
         let visited = visitor.visit_regular(rows, grouping, key);
@@ -250,7 +271,8 @@ impl Walker {
         all: &[u16],
         visitor: &mut impl Visitor,
     ) {
-        let (data, Grouping { width, number, left_out, .. }) = (block.data.as_slice(), &key_builder.grouping);
+        let (data, Grouping { width, number, left_out, weight, voter, .. }) =
+            (block.data.as_slice(), &key_builder.grouping);
         for separators in all.windows(width + 1).step_by(*width) {
             let last = separators[*width];
             let last = last - u16::from(last - 1 > separators[0] && data[view.at(last) - 1] == b'\r');
@@ -264,12 +286,21 @@ impl Walker {
                 let code = Some(view.cell(bounds(column)).unquoted()).filter(|cell| cell.is_simple_id());
                 code.or_else(|| key_builder.regular_number(view, bounds(column)))
             });
+            let weight = weight.map(|column| plain_weight(&data[cell(column)]));
             if number.is_none_or(|number| number.is_some())
-                && left_out.iter().all(|column| is_utf8(&data[cell(*column)]))
+                && weight.is_none_or(|weight| weight.is_some())
+                && key_builder.checked.iter().all(|column| is_utf8(&data[cell(*column)]))
             {
                 self.block_days.iter_mut().zip(left_out).for_each(|(days, column)| days.add(&data[cell(*column)]));
                 let number = number.flatten().map(Number::Cell);
-                visitor.visit(&Row { key: key_builder.key(block, cell, &mut self.buffer), number, bytes });
+                let (weight, voter) = (weight.flatten(), voter.map(|voter| &data[cell(voter.column)]));
+                visitor.visit(&Row {
+                    key: key_builder.key(block, cell, &mut self.buffer),
+                    number,
+                    weight,
+                    voter,
+                    bytes,
+                });
             } else {
                 self.visit_record(block, key_builder, bytes.start, visitor);
             }
@@ -285,7 +316,7 @@ impl Walker {
         from: usize,
         visitor: &mut dyn Visitor,
     ) -> usize {
-        let (data, Grouping { delimiter, width, min_cells, number, .. }) =
+        let (data, Grouping { delimiter, width, min_cells, number, weight, voter, .. }) =
             (block.data.as_slice(), &key_builder.grouping);
         let Some(record) = next_record(data, from, block.rows.end, *delimiter, &mut self.cells) else {
             return block.rows.end;
@@ -297,9 +328,10 @@ impl Walker {
             self.cells.resize(*width, record.end..record.end);
         }
         let (bytes, cell) = (record.start..record.end, |column: usize| self.cells[column].clone());
-        let is_readable = |column: usize| key_builder.in_key[column] || is_utf8(&data[cell(column)]);
-        if record.unclosed || self.cells.len() != *width || !(0..*width).all(is_readable) {
-            visitor.visit(&Row { key: Key::new(block.input, true, &data[bytes.clone()]), number: None, bytes });
+        let is_readable = |column: &usize| is_utf8(&data[cell(*column)]);
+        if record.unclosed || self.cells.len() != *width || !key_builder.checked.iter().chain(number).all(is_readable) {
+            let key = Key::new(block.input, true, &data[bytes.clone()]);
+            visitor.visit(&Row { key, number: None, weight: None, voter: None, bytes });
             return record.next;
         }
         self.block_days
@@ -310,8 +342,12 @@ impl Walker {
         let text = raw.map(unquote);
         let text = text.as_deref().map(<[u8]>::trim_ascii);
         let irregular_number = raw.filter(|_| text.is_some_and(|text| !key_builder.is_regular(text)));
-        let key = if is_short || irregular_number.is_some() {
-            key_builder.join(data, cell, irregular_number.unwrap_or(PLACEHOLDER), &mut self.buffer);
+        let raw_weight = weight.map(|column| &data[cell(column)]);
+        let weight = raw_weight.and_then(plain_weight);
+        let irregular_weight = raw_weight.filter(|_| weight.is_none());
+        let key = if is_short || irregular_number.is_some() || irregular_weight.is_some() {
+            let cells = [irregular_number.unwrap_or(PLACEHOLDER), irregular_weight.unwrap_or(UNIT)];
+            key_builder.join(data, cell, cells, &mut self.buffer);
             Key::new(block.input, true, &self.buffer)
         } else {
             key_builder.key(block, cell, &mut self.buffer)
@@ -319,7 +355,8 @@ impl Walker {
         // A reader that does not trim whitespace treats a blank cell as a ballot number, so check it for duplicates
         // too.
         let number = text.zip(raw).filter(|(_, raw)| !unquote(raw).is_empty());
-        visitor.visit(&Row { key, number: number.map(|(text, _)| Number::Text(text)), bytes });
+        let voter = voter.map(|voter| &data[cell(voter.column)]);
+        visitor.visit(&Row { key, number: number.map(|(text, _)| Number::Text(text)), weight, voter, bytes });
         record.next
     }
 }
