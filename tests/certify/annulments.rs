@@ -163,6 +163,17 @@ fn annulled_station_changes_a_winner_and_annulled_constituency_has_open_seat() {
 }
 
 #[test]
+fn annulled_station_of_the_kurultai_votes_again() {
+    let desk = Desk::with_first_result(VOTES, "--kind kurultai-list --date 2026-08-23");
+    let annul = "--annul station=3 --reason Stuffing --decided-by Commission --decided-on 2026-08-25";
+    desk.stops(&format!("first-election {annul}"), 3, "repeat-voting-pending");
+    desk.save("again.csv", "station,invalid,Ash,Elm\n3,4,100,300\n");
+    let said = desk.amend(&format!("{annul} --repeat-voting again.csv --repeat-date 2026-09-13"), "final");
+    assert_contains(&said, &["at least a quarter", "Art. 95]"]);
+    assert_eq!(desk.votes_in("final"), [[650, 740]]);
+}
+
+#[test]
 fn audit_leaves_out_an_annulled_constituency() {
     let votes = "constituency,station,voters,candidate,votes\n1,101,900,Ash,300\n1,101,900,Elm,200\n\
                  2,201,900,Oak,310\n2,201,900,Fir,150\n";
