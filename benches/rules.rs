@@ -89,7 +89,7 @@ fn rule(criterion: &mut Criterion, name: &str, contests: Vec<(Contest, ContestSu
         date: date(2004, 9, 19),
         regions: Vec::new(),
         parties: Vec::new(),
-        contests,
+        contests: contests.into(),
         edition: None,
         part: None,
     };

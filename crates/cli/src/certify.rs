@@ -45,6 +45,7 @@ folder to add late files, a runoff, a lot, corrections or the commission. Until 
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command")]
 pub(crate) struct Arguments {
     /// Files of ballots or results, or folders of them; an election folder, with any late files; or signed results of lower commissions
     #[arg(required = true)]

@@ -70,7 +70,7 @@ mod tests {
                 whole.add_resource(FluentResource::try_new((*file).to_owned()).unwrap()).unwrap();
             }
             assert_eq!(catalogue.messages.len(), entries);
-            for key in catalogue.messages.keys() {
+            for key in std::collections::BTreeSet::from_iter(catalogue.messages.keys()) {
                 let alone = catalogue.bundle(key).unwrap().get_message(key).unwrap();
                 assert_eq!(alone, whole.get_message(key).unwrap());
                 let parsed = format!("{alone:?}");

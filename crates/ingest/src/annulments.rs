@@ -156,7 +156,9 @@ impl Annuller<'_> {
         }
         stations.sort_by(|a, b| (&a.constituency, &a.station).cmp(&(&b.constituency, &b.station)));
         if stated.annulment.repeat_date.is_some() {
-            stations.iter_mut().for_each(|station| self.count_repeat_voting(station));
+            for station in &mut stations {
+                self.count_repeat_voting(station);
+            }
         }
         let is_question =
             self.contest.constituencies.iter().flat_map(|paper| &paper.options).any(|option| option.role == Role::Yes);

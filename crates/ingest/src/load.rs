@@ -159,6 +159,12 @@ fn read(folder: &Folder, toml: &Bytes, hints: DraftHints, options: &Options) -> 
     run_pipeline(folder, toml, &file, settings, None, hints, options)
 }
 
+/// Returns how many rows a source read and skipped, and adds its mapping to `mappings`.
+fn row_counts(reading: &SourceRows, mappings: &mut Mappings) -> RowCounts {
+    let mapping = reading.mapping.clone().map(|mapping| mappings.insert(mapping));
+    RowCounts { read: reading.rows, skipped: reading.skipped.rows, mapping }
+}
+
 /// Runs the whole pipeline: reads, assembles, corrects and checks. `read` contains any described files that are already
 /// extracted, and `file` is the TOML that `settings` came from.
 fn run_pipeline(
@@ -183,12 +189,7 @@ fn run_pipeline(
     scope.parts = parts;
     let (mut files, mut readings) = inputs.read(&scope, folder, options, described, hints)?;
     require_votes_each(&scope, &inputs, &readings)?;
-    let row_counts = |reading: &SourceRows| RowCounts {
-        read: reading.rows,
-        skipped: reading.skipped.rows,
-        mapping: reading.mapping.clone().map(|mapping| mappings.insert(mapping)),
-    };
-    let rows: Vec<RowCounts> = readings.iter().map(row_counts).collect();
+    let rows: Vec<RowCounts> = readings.iter().map(|reading| row_counts(reading, &mut mappings)).collect();
     let columns: Vec<_> = readings.iter().map(|reading| reading.mapping.clone()).collect();
     let ranked = ranked_contests(&scope, &inputs, &readings);
     findings.extend(skipped::findings(&inputs, &readings));

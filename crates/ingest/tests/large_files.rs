@@ -30,7 +30,7 @@ fn counted(import: &Import, text: &str) -> Count {
     let folder = crate::folder::folder(&[("election.toml", count.election_toml()), ("a.csv", text)]);
     let by_rows = saylau_ingest::load(folder.path(), &Options { scanner: Scanner::Csv, ..Options::default() }).unwrap();
     let loaded = count.loaded();
-    assert!(loaded.counts == by_rows.counts);
+    assert_eq!(loaded.counts, by_rows.counts);
     assert_eq!((&loaded.findings, &loaded.sources), (&by_rows.findings, &by_rows.sources));
     assert_eq!((&loaded.mappings, &loaded.set_aside), (&by_rows.mappings, &by_rows.set_aside));
     assert!(loaded.sources.iter().any(|source| source.sha256 == digest(text.as_bytes())));

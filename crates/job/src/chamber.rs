@@ -133,9 +133,9 @@ impl Chamber {
                 ),
                 Outcome::Seats { seats, .. } => {
                     for list in seats {
-                        let named =
+                        let deputies =
                             lists.iter().filter(|named| named.option == list.option).flat_map(|named| &named.named);
-                        let mut names = named.map(|deputy| Text::same(&deputy.name));
+                        let mut names = deputies.map(|deputy| Text::same(&deputy.name));
                         listed.extend((0..list.taken()).map(|_| deputy(names.next(), Some(&list.option))));
                     }
                 }

@@ -34,7 +34,9 @@ pub(super) fn possible_pairs(names: &[Spelling]) -> impl Iterator<Item = (usize,
             earlier.extend(slips.iter().chain(&rarest).flat_map(|key| offered.get(*key)));
             earlier.extend(beginnings.iter().flat_map(|key| sought.get(*key)));
             slips.into_iter().chain(beginnings).for_each(|key| offered.insert(key, index));
-            rarest.into_iter().for_each(|key| sought.insert(key, index));
+            for key in rarest {
+                sought.insert(key, index);
+            }
         } else {
             earlier.extend(0..index);
         }

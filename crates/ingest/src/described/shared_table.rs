@@ -17,13 +17,16 @@ type Rule = (usize, Vec<String>);
 /// How a source reads rows: their width, the form of their cells, and its rules for dropped rows and totals.
 type Reading = (usize, Cells, Vec<Rule>);
 
+/// The text of each code of a column; `None` if it alone makes no row.
+type Texts = Vec<Option<String>>;
+
 /// A dictionary-encoded table with its indices.
 pub(super) struct SharedTable {
     pub file: Arc<CodedFile>,
     /// For each column that selects rows, the rows with each of its codes.
     rows_by_code: BTreeMap<usize, Vec<RowSet>>,
-    /// For each column and form of cells, the text of each code; `None` if it alone makes no row.
-    texts: Vec<((usize, Cells), Vec<Option<String>>)>,
+    /// The texts for each column and form of cells.
+    texts: Vec<((usize, Cells), Texts)>,
     /// The rows that concern every source with this reading.
     common_rows: Vec<(Reading, RowSet)>,
 }

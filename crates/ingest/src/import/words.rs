@@ -123,7 +123,9 @@ pub fn normalise(text: &str) -> String {
             push(letter);
         } else {
             decompose_compatible(letter, |part| {
-                Some(part).filter(|part| !is_combining_mark(*part)).into_iter().for_each(&mut push)
+                if !is_combining_mark(part) {
+                    push(part);
+                }
             });
         }
     }

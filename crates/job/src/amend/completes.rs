@@ -36,19 +36,22 @@ impl Editor<'_> {
             self.check_deadline(&earlier, &option)?;
         }
         let is_linked = self.loaded.completes.as_ref().filter(|linked| linked.record == bytes);
-        let name = is_linked.map(|linked| linked.path.clone()).unwrap_or_else(|| {
+        let name = if let Some(linked) = is_linked {
+            linked.path.clone()
+        } else {
             let name = self.free_name(Path::new("completes.json"));
             self.plan.files.push((path, name.clone()));
             name
-        });
+        };
         let mut table = Table::from_iter([("record", value(name))]);
         table.extend(levels.is_by_election.then(|| ("by_election", value(true))));
         let root = self.text_mut()?.root();
         root.insert("completes", Item::Table(table));
         // The other constituencies are not missing: they do not vote.
         for contest in tables(root, "contest").iter_mut() {
-            let assumed = contest.get_mut("assumed").and_then(Item::as_array_mut);
-            assumed.into_iter().for_each(|assumed| assumed.retain(|entry| entry.as_str() != Some("constituencies")));
+            if let Some(assumed) = contest.get_mut("assumed").and_then(Item::as_array_mut) {
+                assumed.retain(|entry| entry.as_str() != Some("constituencies"));
+            }
         }
         tables(root, "assumption").retain(|table| !super::late::is_about_one_vote(table));
         Ok(())

@@ -106,7 +106,8 @@ impl Editor<'_> {
     /// Returns the name of the election's table of corrections, or a free name like that of `path`.
     fn corrections_name(&mut self, path: &Path) -> Result<String, ImportError> {
         let named = self.text_mut()?.root().get("corrections").and_then(|table| table.get("file")?.as_str());
-        Ok(named.map(str::to_owned).unwrap_or_else(|| self.free_name(path)))
+        let named = named.map(str::to_owned);
+        Ok(named.unwrap_or_else(|| self.free_name(path)))
     }
 
     /// Replaces the election's table of corrections, and returns the `[corrections]` that names it.

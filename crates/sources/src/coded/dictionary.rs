@@ -60,7 +60,7 @@ impl Dictionary {
         }
         let key = [FxBuildHasher.hash_one(cell), u64::MAX];
         let found = self.codes.find(hash(key), |&(other, code)| other == key && self.cell(code as usize) == cell);
-        found.map(|(_, code)| *code).unwrap_or_else(|| self.add(key, cell))
+        if let Some(&(_, code)) = found { code } else { self.add(key, cell) }
     }
 
     /// Like [`Self::code`], but faster for a cell that has further bytes after it in `text`.

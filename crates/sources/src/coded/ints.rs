@@ -42,7 +42,6 @@ impl Ints {
     /// Returns the integer at `index`, which must be less than the length.
     #[inline]
     pub fn at(&self, index: usize) -> u64 {
-        debug_assert!(index < self.len);
         let offset = index.wrapping_mul(self.stride).wrapping_add(self.start);
         self.bytes[offset..].first_chunk().map_or(0, |word| u64::from_le_bytes(*word)) & self.mask
     }

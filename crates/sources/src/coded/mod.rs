@@ -66,7 +66,9 @@ impl CodedRows {
         while !round[1].text.is_empty() {
             let parse = || round.par_iter_mut().try_for_each(|block| block.parse(delimiter, width));
             let refill = || {
-                next.iter_mut().for_each(|block| table.append(block));
+                for block in &mut next {
+                    table.append(block);
+                }
                 fill(&mut next)
             };
             let (read, parsed) = rayon::join(refill, parse);
@@ -89,13 +91,17 @@ impl CodedRows {
         for ((all, own), offset) in
             self.places.iter_mut().zip(&mut block.places).zip([before.line, before.end as u64, 0, 0])
         {
-            own.iter_mut().for_each(|value| *value = value.wrapping_add(offset));
+            for value in &mut *own {
+                *value = value.wrapping_add(offset);
+            }
             all.extend_from_slice(own);
         }
         for ((dictionary, all), (own, codes)) in self.columns.iter_mut().zip(&mut block.columns) {
             let in_table: Vec<u32> = own.cells().map(|cell| dictionary.code(cell)).collect();
             #[expect(clippy::cast_possible_truncation, reason = "codes have 32 bits")]
-            codes.iter_mut().for_each(|code| *code = in_table[*code as usize].into());
+            for code in &mut *codes {
+                *code = in_table[*code as usize].into();
+            }
             all.extend_from_slice(codes);
         }
     }

@@ -224,7 +224,7 @@ impl Editor<'_> {
         if annulled.is_empty() {
             return Ok(());
         }
-        let names = quoted_names(annulled.into_iter());
+        let names = quoted_names(annulled);
         Err(say!("the vote at {names} is annulled; pass the figures of repeat voting with --repeat-voting").into())
     }
 

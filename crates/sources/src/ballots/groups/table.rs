@@ -157,13 +157,13 @@ struct Details {
 
 /// A list of groups.
 #[derive(Default)]
-struct Entries {
+struct GroupList {
     entries: Vec<Entry>,
     details: Vec<Details>,
     tails: Vec<u8>,
 }
 
-impl Entries {
+impl GroupList {
     #[inline(always)]
     fn key(&self, at: usize) -> Key<'_> {
         let head = self.entries[at].head;
@@ -208,10 +208,10 @@ pub(super) struct Table {
     /// A cache of recently used entries. The rows of a station are usually adjacent, so their groups are found here on
     /// the first try.
     recent: Box<[Slot; RECENT_SLOTS]>,
-    groups: Entries,
+    groups: GroupList,
     /// The rows that missed `recent`. If stations are unordered, their groups are not in the CPU cache, and batching
     /// lets the memory accesses overlap.
-    pending: Entries,
+    pending: GroupList,
     /// The input and index of the latest block so far, and whether that is the current one. If it is, no row can come
     /// before the first of its group.
     latest_block: (usize, usize),
@@ -224,8 +224,8 @@ impl Default for Table {
         Self {
             slots: vec![EMPTY_SLOT; 1 << 10],
             recent: Box::new([EMPTY_SLOT; RECENT_SLOTS]),
-            groups: Entries::default(),
-            pending: Entries::default(),
+            groups: GroupList::default(),
+            pending: GroupList::default(),
             latest_block: (0, 0),
             is_in_order: true,
             seeds: *SEEDS,
@@ -302,7 +302,7 @@ impl Table {
     }
 
     /// Merges up to [`BATCH_SIZE`] of `others`, starting at the index `from`.
-    fn merge(&mut self, others: &Entries, from: usize) {
+    fn merge(&mut self, others: &GroupList, from: usize) {
         let mut candidates = [usize::MAX; BATCH_SIZE];
         for (candidate, other) in candidates.iter_mut().zip(&others.details[from..]) {
             *candidate = self.probe(other.hash, |_| true).unwrap_or(usize::MAX);
