@@ -1,7 +1,6 @@
 //! The messages of one language. Each is parsed when it is first used, because parsing all of them takes longer than
 //! certifying a small election. A message therefore cannot refer to another message or to a term.
 
-use std::collections::HashMap;
 use std::sync::OnceLock;
 
 use fluent_bundle::FluentResource;
@@ -14,8 +13,15 @@ type Bundle = FluentBundle<FluentResource>;
 
 pub(crate) struct Catalogue {
     language: Language,
-    /// The source of each message and its parsed form, by key.
-    messages: HashMap<&'static str, (&'static str, OnceLock<Box<Bundle>>)>,
+    /// The messages, sorted by key.
+    messages: Vec<Message>,
+}
+
+struct Message {
+    key: &'static str,
+    /// The definition, which begins with the key.
+    source: &'static str,
+    parsed: OnceLock<Box<Bundle>>,
 }
 
 impl Catalogue {
@@ -23,18 +29,26 @@ impl Catalogue {
         static ALL: [OnceLock<Catalogue>; 3] = [const { OnceLock::new() }; 3];
         ALL[language as usize].get_or_init(|| {
             let sources = files(language).iter().flat_map(|(_, file)| split_messages(file));
-            let keyed = sources.filter_map(|source| Some((source.split_once(' ')?.0, (source, OnceLock::new()))));
-            Self { language, messages: keyed.collect() }
+            let message = |source: &'static str| {
+                Some(Message { key: source.split_once(' ')?.0, source, parsed: OnceLock::new() })
+            };
+            let mut messages: Vec<Message> = sources.filter_map(message).collect();
+            messages.sort_unstable_by_key(|message| message.key);
+            Self { language, messages }
         })
     }
 
+    fn find(&self, key: &str) -> Option<&Message> {
+        Some(&self.messages[self.messages.binary_search_by_key(&key, |message| message.key).ok()?])
+    }
+
     pub(crate) fn contains(&self, key: &str) -> bool {
-        self.messages.contains_key(key)
+        self.find(key).is_some()
     }
 
     /// Returns a bundle that holds only the message with this key.
     pub(crate) fn bundle(&self, key: &str) -> Option<&Bundle> {
-        let (source, parsed) = self.messages.get(key)?;
+        let Message { source, parsed, .. } = self.find(key)?;
         Some(parsed.get_or_init(|| {
             // Fluent's plural rules are not used, so an unknown language would do.
             let mut bundle = Bundle::new_concurrent(vec![self.language.code().parse().unwrap_or_default()]);
@@ -70,7 +84,7 @@ mod tests {
                 whole.add_resource(FluentResource::try_new((*file).to_owned()).unwrap()).unwrap();
             }
             assert_eq!(catalogue.messages.len(), entries);
-            for key in std::collections::BTreeSet::from_iter(catalogue.messages.keys()) {
+            for Message { key, .. } in &catalogue.messages {
                 let alone = catalogue.bundle(key).unwrap().get_message(key).unwrap();
                 assert_eq!(alone, whole.get_message(key).unwrap());
                 let parsed = format!("{alone:?}");

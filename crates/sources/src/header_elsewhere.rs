@@ -15,6 +15,8 @@ const ROWS: usize = 50;
 /// The settings with which this header would be found, where there are such.
 pub(crate) fn settings(content: &[u8], shape: Shape, header: &str) -> Option<String> {
     let content = &content[..content.len().min(BYTES)];
+    // Parsing is slow, and most of the headers that profiles ask for are nowhere in the text.
+    memchr::memmem::find(content, header.trim().split('"').next()?.as_bytes())?;
     let is_header = |cell: &[u8]| cell.trim_ascii().trim_ascii_end() == header.trim().as_bytes();
     // The separator in use comes first: another one is the answer only where this one is not.
     let separators = SEPARATORS.iter().filter(|(separator, _)| *separator == shape.delimiter);

@@ -98,22 +98,25 @@ impl Rule {
     }
 }
 
-/// Like [`char::is_alphanumeric`], but fast for the Cyrillic letters of Russian and Kazakh.
+/// Like [`char::is_alphanumeric`], but fast for Cyrillic letters, Hangul and Chinese characters.
 fn is_letter(letter: char) -> bool {
-    matches!(letter, 'Ѐ'..='ҁ' | 'Ҋ'..='ӿ') || letter.is_alphanumeric()
+    matches!(letter, 'Ѐ'..='ҁ' | 'Ҋ'..='ӿ' | '\u{1100}'..='\u{11ff}' | '\u{4e00}'..='\u{9fff}')
+        || letter.is_alphanumeric()
 }
 
 /// Returns the words of `text` in lower case, without accents and with one space between them. `camelCase` is split.
 pub fn normalise(text: &str) -> String {
     let (mut words, mut previous) = (String::with_capacity(text.len()), ' ');
     let mut push = |letter: char| {
-        let is_gap = !is_letter(letter) || (letter.is_ascii_uppercase() && previous.is_ascii_lowercase());
+        let is_in_word = is_letter(letter);
+        let is_gap = !is_in_word || (letter.is_ascii_uppercase() && previous.is_ascii_lowercase());
         if is_gap && !words.is_empty() && !words.ends_with(' ') {
             words.push(' ');
         }
         match letter {
             'a'..='z' | '0'..='9' | 'а'..='я' => words.push(letter),
-            _ => words.extend(letter.to_lowercase().filter(|letter| is_letter(*letter))),
+            _ if is_in_word => words.extend(letter.to_lowercase()),
+            _ => {}
         }
         previous = letter;
     };
