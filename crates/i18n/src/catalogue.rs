@@ -13,7 +13,7 @@ type Bundle = FluentBundle<FluentResource>;
 
 pub(crate) struct Catalogue {
     language: Language,
-    /// The messages, sorted by key.
+    /// The messages, sorted by [`sort_key`].
     messages: Vec<Message>,
 }
 
@@ -33,13 +33,13 @@ impl Catalogue {
                 Some(Message { key: source.split_once(' ')?.0, source, parsed: OnceLock::new() })
             };
             let mut messages: Vec<Message> = sources.filter_map(message).collect();
-            messages.sort_unstable_by_key(|message| message.key);
+            messages.sort_unstable_by_key(|message| sort_key(message.key));
             Self { language, messages }
         })
     }
 
     fn find(&self, key: &str) -> Option<&Message> {
-        Some(&self.messages[self.messages.binary_search_by_key(&key, |message| message.key).ok()?])
+        Some(&self.messages[self.messages.binary_search_by_key(&sort_key(key), |message| sort_key(message.key)).ok()?])
     }
 
     pub(crate) fn contains(&self, key: &str) -> bool {
@@ -62,9 +62,14 @@ impl Catalogue {
     }
 }
 
+/// Orders keys by length first, which is faster to compare.
+fn sort_key(key: &str) -> (usize, &str) {
+    (key.len(), key)
+}
+
 /// Splits a Fluent file before each line that starts with a letter, which only a key does.
 fn split_messages(file: &str) -> impl Iterator<Item = &str> {
-    let lines = std::iter::once(0).chain(file.match_indices('\n').map(|(end, _)| end + 1));
+    let lines = std::iter::once(0).chain(memchr::memchr_iter(b'\n', file.as_bytes()).map(|end| end + 1));
     let mut starts = lines.filter(|&start| file.as_bytes().get(start).is_some_and(u8::is_ascii_alphabetic)).peekable();
     std::iter::from_fn(move || Some(&file[starts.next()?..starts.peek().copied().unwrap_or(file.len())]))
 }

@@ -34,7 +34,7 @@ pub(super) fn possible_pairs(names: &[Spelling]) -> impl Iterator<Item = (usize,
             earlier.extend(slips.iter().chain(&rarest).flat_map(|key| offered.get(*key)));
             earlier.extend(beginnings.iter().flat_map(|key| sought.get(*key)));
             slips.into_iter().chain(beginnings).for_each(|key| offered.insert(key, index));
-            for key in rarest {
+            if let Some(key) = rarest {
                 sought.insert(key, index);
             }
         } else {

@@ -7,6 +7,7 @@ use saylau_i18n::message::say;
 
 use super::contests::{Contest, Part};
 use super::paper::{Paper, is_mixed_case, key};
+use super::rows::Column;
 use super::table::Table;
 use super::words::are_alike;
 use super::{Answer, Request, Role, Shape};
@@ -21,23 +22,35 @@ type BoxedFinder = Box<dyn Fn(&Table) -> Option<usize>>;
 /// Returns the columns that together name a place in a part.
 type Unit<'f> = &'f dyn Fn(&Part) -> Vec<usize>;
 
+/// Returns the code of each place with each label that has votes there, sorted.
+fn labels_by_place(part: &Part, places: &Column) -> Vec<(usize, usize)> {
+    let mut codes = part.rows.iter().map(|row| places.code(row));
+    if let Some(only) = codes.next().filter(|first| codes.all(|code| code == *first)) {
+        return part.labels.iter().filter(|(_, (_, votes))| *votes > 0).map(|(label, _)| (only, *label)).collect();
+    }
+    // In most files the rows of a place are adjacent, so a small cache leaves few duplicates.
+    let (mut pairs, mut recent) = (Vec::new(), [(usize::MAX, 0); 256]);
+    part.vote.for_each_entry(&part.rows, |row, label, figure| {
+        let (pair, slot) = ((places.code(row), label), label % recent.len());
+        if figure.is_some_and(|figure| figure > 0) && std::mem::replace(&mut recent[slot], pair) != pair {
+            pairs.push(pair);
+        }
+    });
+    // Codes follow the order of the rows, so a stable sort finds long runs.
+    pairs.sort_by_key(|(place, _)| *place);
+    pairs.chunk_by_mut(|left, right| left.0 == right.0).for_each(<[_]>::sort_unstable);
+    pairs.dedup();
+    pairs
+}
+
 /// Returns the contenders who have votes in each place that `place_of` names. Of the places of a single part that have
 /// the same names, two stand for all.
 fn names_by_place<'p>(parts: &'p [Part], place_of: Unit) -> BTreeMap<String, BTreeSet<&'p str>> {
     let mut all: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
     for part in parts {
         let contenders: FxHashSet<&str> = part.contenders().collect();
-        let (places, mut pairs) = (part.table.joined(&place_of(part)), Vec::new());
-        // In most files the rows of a place are adjacent, so a small cache leaves few duplicates.
-        let mut recent = [(usize::MAX, 0); 256];
-        part.vote.for_each_entry(&part.rows, |row, label, figure| {
-            let (pair, slot) = ((places.code(row), label), label % recent.len());
-            if figure.is_some_and(|figure| figure > 0) && std::mem::replace(&mut recent[slot], pair) != pair {
-                pairs.push(pair);
-            }
-        });
-        pairs.sort_unstable();
-        pairs.dedup();
+        let places = part.table.joined(&place_of(part));
+        let pairs = labels_by_place(part, &places);
         let (mut copies, mut labels) = (FxHashMap::<Vec<usize>, usize>::default(), Vec::new());
         for pairs in pairs.chunk_by(|left, right| left.0 == right.0) {
             labels.clear();
@@ -260,7 +273,7 @@ fn follow(contest: &mut Contest, first: &Contest, named: Finder) {
 }
 
 /// Returns the cells of a column in the rows of a part, each with its first row.
-pub(crate) fn distinct<'p>(part: &'p Part, column: &'p super::rows::Column) -> Vec<(&'p str, usize)> {
+pub(crate) fn distinct<'p>(part: &'p Part, column: &'p Column) -> Vec<(&'p str, usize)> {
     let mut is_seen = vec![false; column.values.len()];
     let first = part.rows.iter().filter(|row| !std::mem::replace(&mut is_seen[column.code(*row)], true));
     first.map(|row| (column.cell(row), row)).collect()

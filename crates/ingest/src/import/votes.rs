@@ -50,10 +50,12 @@ impl Factors {
         Self::Votes(columns.map(|column| (column.clone(), column.values.iter().map(parse).collect())).collect())
     }
 
-    #[inline]
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "called for each row in several passes")]
     fn of(&self, row: usize) -> Option<u64> {
         match self {
             Self::Counts(counts) => Some(counts.at(row)),
+            Self::Votes(columns) if let [(column, figures)] = &columns[..] => figures[column.code(row)],
             Self::Votes(columns) => {
                 columns.iter().filter_map(|(column, figures)| figures[column.code(row)]).reduce(u64::saturating_add)
             }

@@ -40,20 +40,25 @@ impl Dictionary {
     fn parse() -> Self {
         let mut dictionary = Self::default();
         let phrases = |list: &str| -> Vec<String> {
-            let phrase = |text: &str| format!(" {}{}", normalise(text), if text.ends_with('*') { "" } else { " " });
+            let phrase = |text: &str| match text.strip_suffix('*') {
+                Some(stem) => [" ", &normalise(stem)].concat(),
+                None => [" ", &normalise(text), " "].concat(),
+            };
             list.split(", ").map(phrase).collect()
         };
         for line in WORDS.iter().flat_map(|words| words.lines()).filter(|line| !line.starts_with('#')) {
             let Some((meaning, rest)) = line.split_once(' ') else { continue };
             let (sign, list) = rest.split_at(2);
-            if Account::from_name(meaning).is_some() || ["filler", "joint"].contains(&meaning) {
-                dictionary.terms.extend(normalise(list).split(' ').map(str::to_owned));
-            }
+            let has_terms = Account::from_name(meaning).is_some() || ["filler", "joint"].contains(&meaning);
             if sign == "= " {
                 for text in list.split(", ").map(normalise).filter(|text| !text.is_empty()) {
+                    dictionary.terms.extend(text.split(' ').filter(|_| has_terms).map(str::to_owned));
                     dictionary.texts.entry(text).or_default().push(meaning);
                 }
             } else {
+                if has_terms {
+                    dictionary.terms.extend(normalise(list).split(' ').map(str::to_owned));
+                }
                 let (required, excluded) = list.split_once(" ! ").map_or((list, None), |(a, b)| (a, Some(b)));
                 let (required, excluded) = (required.split(" & ").map(phrases).collect(), excluded.map(phrases));
                 dictionary.rules.push(Rule::new(meaning, required, excluded.unwrap_or_default()));
@@ -106,6 +111,11 @@ fn is_letter(letter: char) -> bool {
 
 /// Returns the words of `text` in lower case, without accents and with one space between them. `camelCase` is split.
 pub fn normalise(text: &str) -> String {
+    // Most of the dictionary is normalised already.
+    let is_normal = |letter| matches!(letter, 'a'..='z' | '0'..='9' | 'а'..='и' | 'к'..='я');
+    if text.split(' ').all(|word| !word.is_empty() && word.chars().all(is_normal)) {
+        return text.to_owned();
+    }
     let (mut words, mut previous) = (String::with_capacity(text.len()), ' ');
     let mut push = |letter: char| {
         let is_in_word = is_letter(letter);
