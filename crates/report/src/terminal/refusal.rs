@@ -93,7 +93,14 @@ impl Refusal<'_> {
         let Certification { election, expected, counts, .. } = self.certification;
         let sums: Vec<_> = counts.iter().filter_map(|count| count.sums().ok()).collect();
         let outstanding = outstanding::lines(election, expected, &sums, words);
-        if !outstanding.is_empty() {
+        // A station whose protocol was rejected is missing too, but it has reported.
+        let is_about_absence = |finding: &Finding| {
+            OUTSTANDING
+                .iter()
+                .chain(&[Code::RegionWithoutStations, Code::PartMissing])
+                .any(|code| finding.code == *code)
+        };
+        if !outstanding.is_empty() && self.certification.open_causes().any(is_about_absence) {
             let _ = writeln!(text, "{}\n", outstanding.join("\n"));
         }
         // A misread file may be the cause, and its warning names the option that fixes it.
