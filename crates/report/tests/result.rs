@@ -504,11 +504,14 @@ fn page_stations_match_results_csv() {
         let mut on_the_page = station_decoder::rows(page);
         on_the_page.sort();
         let mut results = csv::Reader::from_reader(documents.file("results.csv").unwrap());
+        let headers = results.headers().unwrap().clone();
         let rows = results.records().map(Result::unwrap).filter(|row| &row[1] == "station");
         let mut in_the_file: Vec<Vec<String>> = rows
             .map(|row| {
                 let place = [0, 2, 3, 4].map(|column| row[column].to_owned());
-                place.into_iter().chain(row.iter().skip(6).filter(|cell| !cell.is_empty()).map(str::to_owned)).collect()
+                let cells = row.iter().zip(&headers).skip(6);
+                let figures = cells.filter(|(cell, header)| !cell.is_empty() && !header.starts_with("option_"));
+                place.into_iter().chain(figures.map(|(cell, _)| cell.to_owned())).collect()
             })
             .collect();
         in_the_file.sort();

@@ -85,8 +85,10 @@ function checkTexts({ election, edition, acceptances, decisions, corrections }) 
     if (typeof value === "string") { if (STEERING.test(allowed ? value.replace(/[\n\r\t]/g, "") : value)) fail("text-steers", path, undefined, JSON.stringify(value.slice(0, 120))); }
     else if (value !== null && typeof value === "object") for (const key of Object.keys(value)) { if (!Array.isArray(value)) look(key, path, allowed); look(value[key], `${path}.${key}`, allowed); }
   };
-  look({ ...election, contests: election.contests.map(contest => ({ ...contest, annulments: [] })) }, "record.election", false);
-  look(election.contests.map(contest => contest.annulments ?? []), "record.election.contests", true);
+  // A vote of the Chambers passes its title, which has no contests.
+  const contests = election?.contests ?? [];
+  look({ ...election, contests: contests.map(contest => ({ ...contest, annulments: [] })) }, "record.election", false);
+  look(contests.map(contest => contest.annulments ?? []), "record.election.contests", true);
   look(edition?.name, "record.edition.name", false);
   look({ acceptances, decisions, corrections: corrections ?? null }, "record", true);
 }
