@@ -167,9 +167,14 @@ def publishing(options: str) -> list[Step]:
         Step("diff", "saylau diff result other", (0, 1)),
         Step("diff FILE", "saylau diff result votes.csv --confirm names-alike"),
         Step("audit plan", "saylau audit plan result"),
-        Step("audit draw", f"saylau audit draw result {DICE}"),
-        Step("audit assess", f"saylau audit assess result result-audit/counts.csv {DICE}", (1,)),
     ]
+
+
+# Thousands of constituencies need a full recount, so no sample is drawn for them.
+SAMPLING = [
+    Step("audit draw", f"saylau audit draw result {DICE}"),
+    Step("audit assess", f"saylau audit assess result result-audit/counts.csv {DICE}", (1,)),
+]
 
 
 def plurality(_: int) -> list[Step]:
@@ -196,12 +201,15 @@ SHAPES = {
         write_stations,
         lambda count: [
             *publishing(PRESIDENT),
+            *SAMPLING,
             *EMBEDDED,
             Step("generate", f"saylau generate election --out rehearsal --ballots none --stations {count}"),
         ],
     ),
     "constituencies": Shape(5, 300, lambda numbers, count: write_papers(numbers, count, 4, 10), plurality),
-    "candidates": Shape(5, 200, lambda numbers, count: write_papers(numbers, 1, count, 20), plurality),
+    "candidates": Shape(
+        5, 200, lambda numbers, count: write_papers(numbers, 1, count, 20), lambda count: [*plurality(count), *SAMPLING]
+    ),
     "lists": Shape(6, 200, write_lists, lists),
     "sheets": Shape(5, 200, write_workbook, lambda _: counting(f"--rule plurality --seats 1 {CUSTOM}", "votes.xlsx")),
     "voters": Shape(

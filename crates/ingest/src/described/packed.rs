@@ -3,6 +3,8 @@
 use rustc_hash::FxHashSet;
 use saylau_sources::sheet::RowPlace;
 
+const MAX_CACHED_CHOICES: usize = 256;
+
 /// A row's contest, constituency, region, station and version, as interned string ids.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct PlaceKey {
@@ -110,12 +112,13 @@ impl PackedRows {
 
     #[inline]
     fn record_choice(&mut self, named: NamedChoice) {
-        let choice = named.choice as usize;
-        if self.last_by_choice.len() <= choice {
-            self.last_by_choice.resize(choice + 1, None);
+        // All tables share the ids, so those of a late table are large even if it has few choices.
+        let slot = named.choice as usize % MAX_CACHED_CHOICES;
+        if self.last_by_choice.len() <= slot {
+            self.last_by_choice.resize(slot + 1, None);
         }
-        if self.last_by_choice[choice] != Some(named) {
-            self.last_by_choice[choice] = Some(named);
+        if self.last_by_choice[slot] != Some(named) {
+            self.last_by_choice[slot] = Some(named);
             self.choices.extend(self.seen.insert(named).then_some(named));
         }
     }

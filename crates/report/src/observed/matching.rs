@@ -13,6 +13,25 @@ use saylau_record::secrecy::MergedRow;
 
 type Keys = BTreeSet<String>;
 
+/// The names of the options on a ballot paper.
+struct Lines {
+    names: Vec<Keys>,
+    /// The options that have each name.
+    by_name: BTreeMap<String, Vec<usize>>,
+}
+
+impl Lines {
+    fn new(names: Vec<Keys>) -> Self {
+        let mut by_name = BTreeMap::<String, Vec<usize>>::new();
+        for (index, keys) in names.iter().enumerate() {
+            for key in keys {
+                by_name.entry(key.clone()).or_default().push(index);
+            }
+        }
+        Self { names, by_name }
+    }
+}
+
 /// One ballot paper at one station.
 #[derive(Clone)]
 pub(super) struct Row<'e> {
@@ -29,8 +48,7 @@ pub(super) struct Row<'e> {
     places: Keys,
     /// The names of the contest and the constituency.
     titles: Rc<Keys>,
-    /// The names of each option on the ballot paper.
-    lines: Rc<[Keys]>,
+    lines: Rc<Lines>,
 }
 
 /// Returns a row for each station, including each station of the `merged` rows.
@@ -58,7 +76,7 @@ pub(super) fn rows<'e>(
             // A table's only contest has a default title, which could match a first round by accident.
             let contest_keys = if counts.len() > 1 { keys(&contest.id, &contest.title) } else { Keys::new() };
             let titles = Rc::new(&contest_keys | &keys(&paper.id, &paper.name));
-            (&paper.id, (paper, titles, paper.options.iter().map(option_keys).collect::<Rc<[Keys]>>()))
+            (&paper.id, (paper, titles, Rc::new(Lines::new(paper.options.iter().map(option_keys).collect()))))
         };
         let papers: BTreeMap<_, _> = contest.constituencies.iter().map(describe).collect();
         for (at, station) in count.stations.iter().enumerate() {
@@ -102,7 +120,7 @@ impl<'e> Row<'e> {
     /// Returns `true` if this ballot paper has at least half of the options in `other`, not counting unknown options
     /// without votes. "Against all" is ignored, since any paper may have it.
     fn has_similar_ballot(&self, other: &Row) -> bool {
-        let lines = (0..other.lines.len()).filter(|line| other.paper.options[*line].role != Role::AgainstAll);
+        let lines = (0..other.paper.options.len()).filter(|line| other.paper.options[*line].role != Role::AgainstAll);
         let (known, unknown): (Vec<_>, Vec<_>) = lines.partition(|line| self.matching_option(other, *line).is_some());
         known.len() >= unknown.iter().filter(|line| other.station.count.votes[**line] > 0).count().max(1)
     }
@@ -111,16 +129,12 @@ impl<'e> Row<'e> {
     pub(super) fn matching_option(&self, other: &Row, line: usize) -> Option<usize> {
         let theirs = &other.paper.options[line];
         let is_answer = matches!(theirs.role, Role::Yes | Role::No | Role::AgainstAll);
-        let is_match = |index: &usize| {
-            !self.lines[*index].is_disjoint(&other.lines[line])
-                || (is_answer && self.paper.options[*index].role == theirs.role)
-        };
-        match (0..self.lines.len()).filter(is_match).collect::<Vec<_>>()[..] {
-            [only] => Some(only),
-            ref matches_found => {
-                matches_found.iter().copied().find(|index| self.paper.options[*index].name == theirs.name)
-            }
+        let named = other.lines.names[line].iter().filter_map(|name| self.lines.by_name.get(name));
+        let mut found: BTreeSet<usize> = named.flatten().copied().collect();
+        if is_answer {
+            found.extend((0..self.paper.options.len()).filter(|index| self.paper.options[*index].role == theirs.role));
         }
+        found.iter().copied().find(|index| found.len() == 1 || self.paper.options[*index].name == theirs.name)
     }
 
     /// Scores how well `other` matches this row: by options with votes, then by places, then by having the same set of
@@ -128,10 +142,10 @@ impl<'e> Row<'e> {
     /// constituencies.
     fn match_score(&self, other: &Row) -> [usize; 5] {
         let names: Vec<usize> =
-            (0..other.lines.len()).filter(|line| self.matching_option(other, *line).is_some()).collect();
+            (0..other.paper.options.len()).filter(|line| self.matching_option(other, *line).is_some()).collect();
         let voted = names.iter().filter(|line| other.station.count.votes[**line] > 0).count();
         let shared = |keys: &Keys| keys.iter().filter(|key| self.is_in(key)).count();
-        let [all_ours, all_theirs] = [self, other].map(|row| usize::from(names.len() == row.lines.len()));
+        let [all_ours, all_theirs] = [self, other].map(|row| usize::from(names.len() == row.paper.options.len()));
         [voted, shared(&other.places), all_ours, all_theirs, shared(&other.titles)]
     }
 
