@@ -23,7 +23,10 @@ pub(crate) fn is_descriptive(table: &Table, column: usize) -> bool {
         let numbers_rows = match words::normalise(header).as_str() {
             "" | "n" if !header.contains(['#', '№']) => {
                 let numbers = table.counted.iter().map(|row| figure(table.rows.cell(row, column)));
-                numbers.clone().zip(numbers.skip(1)).all(|(one, next)| one.is_some_and(|one| Some(one + 1) == next))
+                numbers
+                    .clone()
+                    .zip(numbers.skip(1))
+                    .all(|(one, next)| next.is_some() && one.and_then(|one| one.checked_add(1)) == next)
             }
             "" => true,
             _ => words::is(header, "row-number"),
