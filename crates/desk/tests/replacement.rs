@@ -108,7 +108,9 @@ fn new_protocol_is_named_and_earlier_corrections_are_not_blamed() {
             "The decision rests on the new station protocols above.",
         ],
     );
-    assert!(!protocol.contains("after the corrections") && !protocol.contains("corrected figures"), "{protocol}");
+    assert!(!protocol.contains("after the corrections"), "{protocol}");
+    assert!(!protocol.contains("rests on the corrected figures"), "{protocol}");
+    assert!(protocol.contains("Stations with corrected figures: 1."), "{protocol}");
     let report = text(&both[0].get("/result/report.html").body);
     assert_in_order(
         &report,
