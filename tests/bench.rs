@@ -1,4 +1,4 @@
-//! `saylau bench` runs the job that a person would run, and says what it counted. No time is asserted.
+//! Tests that `saylau bench` runs a real certification and reports what it counted. Timings are not asserted.
 
 use std::fs;
 
@@ -18,7 +18,7 @@ fn names(stages: &Value) -> Vec<&str> {
 }
 
 #[test]
-fn the_first_line_answers_how_long_a_certified_result_takes() {
+fn first_line_reports_total_time() {
     let run = saylau([&SMALL[..], &["--constituencies=4"]].concat());
     let first = "3,000 ballots in 4 constituencies, from file to certified result: ";
     assert!(run.stdout.starts_with(first) && run.stdout.contains("Only reading the"), "{}{}", run.stdout, run.stderr);
@@ -26,7 +26,7 @@ fn the_first_line_answers_how_long_a_certified_result_takes() {
 }
 
 #[test]
-fn the_stages_of_the_scanner_stand_beside_the_whole_job() {
+fn scanner_stages_are_reported_with_total() {
     let report = measured(&SMALL);
     assert_eq!([&report["ballots"], &report["stations"], &report["job"]["rows"]], [3000, 20, 3000]);
     assert_eq!(report["job"]["ends_with"], "certified");
@@ -40,7 +40,7 @@ fn the_stages_of_the_scanner_stand_beside_the_whole_job() {
 }
 
 #[test]
-fn a_persons_own_file_is_timed_and_nothing_is_left_beside_it() {
+fn user_file_is_timed_without_leaving_files() {
     let scratch = tempfile::tempdir().unwrap();
     let path = scratch.path().join("ballots.csv");
     let file = path.to_str().unwrap();
@@ -55,7 +55,7 @@ fn a_persons_own_file_is_timed_and_nothing_is_left_beside_it() {
 }
 
 #[test]
-fn made_up_ballots_replace_only_made_up_ballots() {
+fn generated_ballots_replace_only_generated_ballots() {
     let scratch = tempfile::tempdir().unwrap();
     let path = scratch.path().join("ballots.csv");
     let write = |shape| saylau(["bench", "--ballots=50", shape, "--write", path.to_str().unwrap()]).code;
@@ -69,7 +69,7 @@ fn made_up_ballots_replace_only_made_up_ballots() {
 
 #[test]
 #[cfg(unix)]
-fn the_next_run_takes_away_what_a_killed_one_left() {
+fn leftovers_of_killed_run_are_removed() {
     let scratch = tempfile::tempdir().unwrap();
     let path = scratch.path().join("ballots.csv");
     fs::write(&path, "ballot,station,choice\n1,A,Ash\n2,A,Elm\n3,B,Ash\n").unwrap();

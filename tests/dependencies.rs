@@ -1,4 +1,4 @@
-//! What the program stands on: each library is named with what it is for, and every licence is one of those allowed.
+//! Checks that every dependency is documented and has an allowed licence.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -19,7 +19,7 @@ fn settings(path: &str) -> toml::Table {
     read(path).parse().unwrap()
 }
 
-/// The names of the crates, each a folder of that name.
+/// Returns the folder names in `crates/`.
 fn crates() -> Vec<String> {
     let folders = fs::read_dir(root().join("crates")).unwrap().map(Result::unwrap);
     let folders = folders.filter(|entry| entry.path().is_dir()).map(|entry| entry.file_name());
@@ -28,7 +28,7 @@ fn crates() -> Vec<String> {
     names
 }
 
-/// The crates of this workspace that a crate imports, tests apart.
+/// Returns the workspace crates that a crate depends on, excluding dev-dependencies.
 fn imports(name: &str) -> BTreeSet<String> {
     let manifest = settings(&format!("crates/{name}/Cargo.toml"));
     let dependencies = manifest["dependencies"].as_table().unwrap().keys();
@@ -36,7 +36,7 @@ fn imports(name: &str) -> BTreeSet<String> {
 }
 
 #[test]
-fn the_crates_import_what_their_page_says() {
+fn crate_dependencies_match_readme() {
     let page = read("crates/README.md");
     let rows = page.lines().filter_map(|line| line.strip_prefix("| `")?.strip_suffix(" |"));
     let told: Vec<(String, BTreeSet<String>)> = rows
@@ -58,7 +58,7 @@ fn the_crates_import_what_their_page_says() {
 }
 
 #[test]
-fn all_but_the_three_crates_say_that_they_are_internal() {
+fn internal_crates_are_marked_internal() {
     const PUBLIC: [&str; 3] = ["ingest", "report", "tally"];
     for name in crates() {
         let is_internal = read(&format!("crates/{name}/src/lib.rs")).contains("This crate is internal to Saylau");
@@ -67,7 +67,7 @@ fn all_but_the_three_crates_say_that_they_are_internal() {
 }
 
 #[test]
-fn every_dependency_is_explained_and_every_explained_one_is_used() {
+fn dependencies_are_documented_and_used() {
     let workspace = settings("Cargo.toml");
     let used = workspace["workspace"]["dependencies"].as_table().unwrap().keys();
     let used: BTreeSet<&str> = used.map(String::as_str).filter(|name| !name.starts_with("saylau")).collect();
@@ -78,9 +78,9 @@ fn every_dependency_is_explained_and_every_explained_one_is_used() {
     assert_eq!(used, explained);
 }
 
-/// `cargo install` knows no dev-dependencies, so it fails on a feature that names one while every other build passes.
+/// `cargo install` ignores dev-dependencies, so a feature that names one breaks only that build.
 #[test]
-fn the_features_of_the_program_name_only_what_an_install_builds() {
+fn features_do_not_name_dev_dependencies() {
     let manifest = settings("Cargo.toml");
     let features = manifest["features"].as_table().expect("the features are a table");
     let enabled = features.values().filter_map(toml::Value::as_array).flatten().filter_map(toml::Value::as_str);
@@ -90,7 +90,7 @@ fn the_features_of_the_program_name_only_what_an_install_builds() {
 }
 
 #[test]
-fn no_crate_takes_a_dependency_past_the_list_of_the_workspace() {
+fn crates_use_only_workspace_dependencies() {
     for member in crates().iter().map(|name| format!("crates/{name}")).chain([".".to_owned()]) {
         let manifest = settings(&format!("{member}/Cargo.toml"));
         let of_platforms = manifest.get("target").and_then(toml::Value::as_table);
@@ -105,7 +105,8 @@ fn no_crate_takes_a_dependency_past_the_list_of_the_workspace() {
     }
 }
 
-/// Whether an SPDX expression can be met by the licences allowed. `AND` binds more tightly than `OR`; a `/` is an old way to write `OR`.
+/// Returns whether `allowed` satisfies an SPDX expression. `AND` binds more tightly than `OR`, and `/` is a legacy
+/// spelling of `OR`.
 fn is_met(expression: &str, allowed: &BTreeSet<String>) -> bool {
     let spaced = expression.replace('(', " ( ").replace(')', " ) ").replace('/', " OR ");
     let words: Vec<&str> = spaced.split_whitespace().collect();
@@ -138,14 +139,14 @@ fn one<'a>(words: &'a [&'a str], allowed: &BTreeSet<String>) -> (bool, &'a [&'a 
             let (met, rest) = any(inner, allowed);
             (met, rest.strip_prefix(&[")"]).unwrap_or(rest))
         }
-        // An exception only gives more freedom than the licence itself.
+        // An exception only relaxes its licence.
         [licence, "WITH", _, rest @ ..] | [licence, rest @ ..] => (allowed.contains(*licence), rest),
         [] => (false, words),
     }
 }
 
 #[test]
-fn an_expression_of_licences_is_met_by_one_side_of_or_and_both_sides_of_and() {
+fn licence_expressions_are_evaluated() {
     let allowed: BTreeSet<String> = ["MIT", "Zlib"].map(str::to_owned).into();
     for met in ["MIT", "GPL-3.0 OR MIT", "MIT/GPL-3.0", "MIT AND Zlib", "(GPL-3.0 OR MIT) AND Zlib", "MIT WITH X OR Y"]
     {
@@ -157,16 +158,16 @@ fn an_expression_of_licences_is_met_by_one_side_of_or_and_both_sides_of_and() {
 }
 
 #[test]
-fn every_package_that_is_built_has_an_allowed_licence_and_comes_from_a_registry() {
+fn packages_have_allowed_licence_and_registry_source() {
     let allowed = settings("deny.toml")["licenses"]["allow"].as_array().unwrap().clone();
     let allowed: BTreeSet<String> = allowed.iter().map(|licence| licence.as_str().unwrap().to_owned()).collect();
     let cargo = env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
     let about = Command::new(&cargo).arg("-vV").output().unwrap();
     let about = String::from_utf8(about.stdout).unwrap();
     let platform = about.lines().find_map(|line| line.strip_prefix("host: ")).unwrap();
-    // Packages of other platforms may never have been fetched here, so only those of this one are asked for.
+    // Packages for other platforms may not have been fetched, so query only this platform.
     let mut arguments = vec!["metadata", "--offline", "--locked", "--format-version=1", "--filter-platform", platform];
-    // The same holds for those of a feature that nobody asked for.
+    // The same applies to packages of disabled features.
     if cfg!(feature = "pdf") {
         arguments.extend(["--features", "pdf"]);
     }

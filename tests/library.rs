@@ -1,4 +1,4 @@
-//! The library gives what the command gives, from bytes and without a file system.
+//! Tests that the library matches the command, working from bytes without a file system.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -24,7 +24,7 @@ fn president() -> Election {
     Election::new(Kind::President, date(2005, 12, 4))
 }
 
-/// The files below a folder, by their names in it.
+/// Reads all files under a folder, keyed by relative path.
 fn files_in(folder: &Path) -> Files {
     let below = |entry: fs::DirEntry| {
         let name = entry.file_name().into_string().unwrap();
@@ -48,7 +48,7 @@ fn run(files: &Files, line: &str) -> (tempfile::TempDir, Run) {
     (folder, run.into())
 }
 
-/// Elections from bytes, each with its files and the command that says the same.
+/// Returns in-memory elections, each with its files and the equivalent command line.
 fn elections() -> Vec<(Election, Files, &'static str)> {
     let example = |name: &str| files_in(&fixtures().join("examples").join(name));
     let input = |files: &Files, name: &str| Input::bytes(name, files.get(name).unwrap());
@@ -104,7 +104,7 @@ fn elections() -> Vec<(Election, Files, &'static str)> {
 }
 
 #[test]
-fn bytes_give_the_files_that_the_command_writes() {
+fn library_output_matches_command() {
     for (election, files, line) in elections() {
         let (folder, run) = run(&files, &format!("certify {line} --out .out"));
         assert_eq!(run.code, Some(0), "{line}: {}", run.stderr);
@@ -119,7 +119,7 @@ fn bytes_give_the_files_that_the_command_writes() {
 }
 
 #[test]
-fn no_folder_is_needed_to_certify_and_to_verify() {
+fn certify_and_verify_work_in_memory() {
     const NOWHERE: &str = "/no/such/folder";
     if env::var_os("TMPDIR").is_none_or(|folder| folder != NOWHERE) {
         let mut again = Command::new(env::current_exe().unwrap());
@@ -137,7 +137,7 @@ fn no_folder_is_needed_to_certify_and_to_verify() {
 }
 
 #[test]
-fn a_changed_result_and_other_inputs_do_not_verify() {
+fn altered_result_or_inputs_fail_verification() {
     let of = |votes: &str| {
         president().ballots(Input::bytes("a.csv", format!("candidate,votes\nAsh,{votes}\nElm,30\n"))).certify().unwrap()
     };
@@ -157,7 +157,7 @@ fn a_changed_result_and_other_inputs_do_not_verify() {
 }
 
 #[test]
-fn a_signed_result_of_a_release_verifies_from_bytes() {
+fn released_signed_result_verifies_from_bytes() {
     let release = fixtures().join("released/54a2a695");
     let (result, program) = (files_in(&release.join("signed/result")), fs::read(release.join("verify.html")).unwrap());
     let verification = saylau::verify(&result.iter().chain([("verify.html", &program[..])]).collect()).unwrap();
@@ -169,7 +169,7 @@ fn a_signed_result_of_a_release_verifies_from_bytes() {
 }
 
 #[test]
-fn elections_at_once_with_files_of_one_name_keep_their_own_results() {
+fn concurrent_elections_with_same_file_name_are_independent() {
     let named = |(ash, elm): (usize, usize)| {
         let rows = (0..ash + elm).map(|at| format!("{at},{}\n", if at < ash { "Ash" } else { "Elm" }));
         president()
@@ -187,8 +187,8 @@ fn elections_at_once_with_files_of_one_name_keep_their_own_results() {
 }
 
 #[test]
-fn a_file_is_read_by_ranges_and_its_progress_is_told() {
-    /// Gives seven bytes at a time.
+fn ranged_input_reports_progress() {
+    /// An input that returns seven bytes at a time.
     struct Slow(Vec<u8>);
     impl ReadAt for Slow {
         fn length(&self) -> u64 {
@@ -212,7 +212,7 @@ fn a_file_is_read_by_ranges_and_its_progress_is_told() {
 }
 
 #[test]
-fn the_reading_has_columns_ballot_papers_and_loose_ends_and_names_no_voter() {
+fn reading_has_columns_papers_and_questions_but_no_voters() {
     let rows = (0..40)
         .map(|at| format!("v{at}@example.org,{},{},box {}\n", 101 + at % 2, ["Ash", "Ash", "Elm"][at % 3], at % 7));
     let file = format!("email,station,choice,remark\n{}", rows.collect::<Vec<_>>().concat());
@@ -241,7 +241,7 @@ fn the_reading_has_columns_ballot_papers_and_loose_ends_and_names_no_voter() {
     assert!(reading.names_voters() && reading.loose_ends().iter().any(|one| one.text(Russian).contains("remark")));
 }
 
-/// The result after the answers that mean these things, one for each question.
+/// Answers each question with the answer that has the next of `meanings`, and returns the result.
 fn answered(mut election: Election, meanings: &[&str]) -> Result<ElectionResult, Error> {
     for meaning in meanings {
         let error = election.certify().unwrap_err();
@@ -252,7 +252,7 @@ fn answered(mut election: Election, meanings: &[&str]) -> Result<ElectionResult,
 }
 
 #[test]
-fn a_question_comes_with_the_answers_that_settle_it() {
+fn question_offers_working_answers() {
     let election = president().ballots(Input::bytes("box.csv", CANCELLED));
     let error = election.certify().unwrap_err();
     let [question] = error.questions() else { panic!("{error}") };
@@ -276,7 +276,7 @@ fn a_question_comes_with_the_answers_that_settle_it() {
 }
 
 #[test]
-fn an_election_goes_on_in_memory_from_a_tie_to_its_runoff() {
+fn tie_and_runoff_work_in_memory() {
     let tie = president().ballots(Input::bytes("a.csv", TIE));
     let refusal = tie.certify().unwrap_err();
     assert!(refusal.is_undecided() && refusal.reading().is_some_and(|reading| reading.columns().len() == 2));
@@ -292,7 +292,7 @@ fn an_election_goes_on_in_memory_from_a_tie_to_its_runoff() {
 }
 
 #[test]
-fn a_finding_blocks_until_it_is_accepted_with_a_reason() {
+fn finding_blocks_until_accepted_with_reason() {
     let election = president().ballots(Input::bytes("a.csv", "ballot,choice\n1,Ash\n2,Ash\n3,Elm\n4,Ash\n4,Elm\n"));
     let refusal = election.certify().unwrap_err();
     let finding = &refusal.findings()[0];
@@ -305,7 +305,7 @@ fn a_finding_blocks_until_it_is_accepted_with_a_reason() {
 }
 
 #[test]
-fn the_guards_of_the_command_hold_for_the_library() {
+fn library_enforces_command_guards() {
     let (votes, other) = (Input::bytes("a.csv", "candidate,votes\nAsh,70\nElm,30\n"), || Input::bytes("b.csv", TIE));
     let of = || president().ballots(votes.clone());
     for (election, said) in vec![
@@ -338,7 +338,7 @@ fn the_guards_of_the_command_hold_for_the_library() {
 }
 
 #[test]
-fn every_option_of_the_command_about_the_election_is_one_of_the_library() {
+fn library_supports_every_election_option() {
     let about_output = ["out", "steps", "key", "scanner", "json", "lang"];
     let command = saylau_cli::command_line();
     let options = command.find_subcommand("certify").unwrap().get_arguments().filter_map(|option| option.get_long());
@@ -349,7 +349,7 @@ fn every_option_of_the_command_about_the_election_is_one_of_the_library() {
 }
 
 #[test]
-fn json_has_the_reading_and_the_answers() {
+fn json_includes_reading_and_answers() {
     let files = Files::from_iter([("box.csv", CANCELLED), ("tie.csv", TIE)]);
     let last = |text: &str| serde_json::from_str::<Value>(text.lines().last().unwrap()).unwrap();
     for (file, answer) in [("box.csv", "--skip=status=cancelled"), ("tie.csv", "--lot=Elm")] {
@@ -365,7 +365,7 @@ fn json_has_the_reading_and_the_answers() {
 }
 
 #[test]
-fn the_library_alone_builds_no_command_line() {
+fn library_does_not_depend_on_cli() {
     let mut tree = Command::new(env!("CARGO"));
     let line = "tree --package saylau --no-default-features --edges normal --prefix none --locked --offline";
     let run = Run::from(tree.current_dir(env!("CARGO_MANIFEST_DIR")).args(line.split(' ')).output().unwrap());
@@ -373,7 +373,7 @@ fn the_library_alone_builds_no_command_line() {
 }
 
 #[test]
-fn every_answer_about_a_fixture_is_taken_and_settles_its_question() {
+fn every_fixture_answer_resolves_its_question() {
     let (mut followed, mut faults) = (0, Vec::new());
     let mut seen = BTreeSet::new();
     for (name, bytes) in
@@ -404,7 +404,7 @@ fn every_answer_about_a_fixture_is_taken_and_settles_its_question() {
 }
 
 #[test]
-fn a_column_that_is_headed_like_a_placeholder_gives_a_complete_answer() {
+fn header_resembling_placeholder_gives_complete_answer() {
     let table = b"station,Ash,Elm,DAY\n1,52,30,7\n2,41,33,9\n";
     let election = || {
         president()
@@ -421,7 +421,7 @@ fn a_column_that_is_headed_like_a_placeholder_gives_a_complete_answer() {
 }
 
 #[test]
-fn typed_methods_give_what_the_options_give() {
+fn typed_methods_match_options() {
     let votes = "party,votes\n\"River, Left\",570\nHill,361\nMarsh,69\ninvalid,0\n";
     let election = Election::new(Kind::Custom, date(2024, 6, 9)).ballots(Input::bytes("lists.csv", votes));
     let typed = election
@@ -446,7 +446,7 @@ fn typed_methods_give_what_the_options_give() {
 }
 
 #[test]
-fn errors_have_a_kind_and_a_source() {
+fn errors_have_kind_and_source() {
     let error = |election: Election| election.certify().unwrap_err();
     let missing = error(president().ballots(Input::path("no/such.csv")));
     assert_eq!(missing.kind(), ErrorKind::Input);

@@ -43,7 +43,7 @@ fn write(path: &Path, votes: &[(&str, u64)], layout: u64) {
     fs::write(path, text).unwrap();
 }
 
-/// The votes and the verdict of the last round, as `saylau certify` records them.
+/// Returns the votes and the verdict of the last round, as recorded by `saylau certify`.
 fn by_command(arguments: &[&str], out: &Path) -> (Vec<(String, u64)>, Verdict) {
     let common = ["--date", DAY, "--provisional", "--json", "--out", out.to_str().unwrap()];
     let run = saylau([&["certify"], arguments, &common].concat());
@@ -63,7 +63,7 @@ fn all_four_rules_agree_with_the_command() {
         let folder = tempfile::tempdir().unwrap();
         let [first, second, out] = ["first.csv", "second.csv", "out"].map(|name| folder.path().join(name));
         let (first_path, second_path) = (first.to_str().unwrap(), second.to_str().unwrap());
-        // Few different figures, so that there are ties and exact shares.
+        // Use few distinct figures, to produce ties and exact shares.
         let is_runoff = round % 4 == 1;
         let mut draw = |name| (name, [1, 5, 10, 10, 40][usize::try_from(random.below(5)).unwrap()]);
         let votes: Vec<(&str, u64)> = NAMES[..if is_runoff { 2 } else { 4 }].iter().copied().map(&mut draw).collect();
@@ -108,7 +108,7 @@ fn president(file: impl Into<CsvFile>) -> Import {
 }
 
 #[test]
-fn the_command_verifies_what_the_crates_write() {
+fn command_verifies_library_output() {
     let folder = tempfile::tempdir().unwrap();
     let on_disk = crate::program::fixtures().join("examples/president/ballots.csv");
     let in_memory = CsvFile::bytes("../votes.csv", "station,candidate,votes\n1,Ash,210\n1,Elm,130\n");
@@ -124,7 +124,7 @@ fn the_command_verifies_what_the_crates_write() {
 }
 
 #[test]
-fn nothing_doubtful_is_certified_and_nothing_is_overwritten() {
+fn doubtful_input_and_overwriting_are_rejected() {
     let refusal = |import: Import| certify(&import.read().unwrap()).map(drop).unwrap_err();
     let bad = refusal(president(CsvFile::bytes("a.csv", "candidate,votes\nAsh,5\nElm,4O\n")));
     assert_eq!(bad.to_string(), "not certified: a.csv:3:5: 4O is not a whole number.");

@@ -144,7 +144,7 @@ fn repeat_voting_decides_the_presidency_again() {
 }
 
 #[test]
-fn annulled_station_changes_a_winner_and_annulled_constituency_has_open_seat() {
+fn annulment_changes_winner_or_leaves_seat_open() {
     let desk = Desk::with_first_result(MAJILIS, "--kind majilis-constituency --date 2004-09-19");
     desk.stops(&format!("first-election --annul station=102 {DECISION}"), 2, "--votes-again no");
     desk.stops(&format!("first-election --annul station=103 {DECISION}"), 2, "no such place");
@@ -183,7 +183,7 @@ fn audit_leaves_out_an_annulled_constituency() {
 }
 
 #[test]
-fn rounds_are_told_apart_and_a_constituency_loses_both() {
+fn annulment_distinguishes_rounds() {
     let first =
         MAJILIS.replace("2,201,Fir,150", "2,201,Fir,150\n2,201,Yew,200\n2,202,Oak,10\n2,202,Fir,20\n2,202,Yew,30");
     let desk = Desk::with_first_result(&first, "--kind majilis-constituency --date 2004-09-19");
@@ -216,7 +216,7 @@ fn quorum_asks_whether_annulled_voters_count() {
 }
 
 #[test]
-fn faults_and_corrections_of_annulled_station_go_with_it() {
+fn annulment_drops_findings_and_corrections_of_station() {
     let votes = "station,in_boxes,invalid,Ash,Elm\n1,500,0,300,200\n2,490,0,250,240\n3,500,0,10,900\n";
     let desk = Desk::with_first_result(votes, "--kind president --date 1999-01-10 --provisional");
     let header = "date,author,reason,station,figure,old,new\n";
@@ -289,7 +289,7 @@ fn annulments_and_withdrawals_pass_up_through_the_commissions() {
 }
 
 #[test]
-fn both_verifiers_refuse_a_counted_station_that_the_record_calls_annulled() {
+fn verifiers_reject_counted_station_marked_as_annulled() {
     let desk = Desk::with_first_result(VOTES, "--kind president --date 1999-01-10");
     desk.amend(&format!("--annul station=3 --votes-again no {DECISION}"), "forged");
     desk.save("forged/record.json", desk.read("forged/record.json").replace(r#""station":"3""#, r#""station":"2""#));

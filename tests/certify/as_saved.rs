@@ -1,4 +1,4 @@
-//! Each election of the law, and each way to write down a ballot.
+//! Tests each kind of statutory election and each ballot layout.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -12,7 +12,7 @@ fn abenov_is_elected() -> BTreeSet<Outcome> {
 }
 
 #[test]
-fn a_column_of_marks_for_each_candidate() {
+fn mark_column_per_candidate() {
     for mark in ["x", "+", "V", "✔", "за"] {
         let rows = [("1,#,,", 31), ("1,,#,", 9), ("2,,#,", 11), ("2,,,#", 7), ("2,#,#,", 2)];
         let desk = Desk::new();
@@ -22,7 +22,7 @@ fn a_column_of_marks_for_each_candidate() {
 }
 
 #[test]
-fn the_party_beside_the_name_is_no_second_vote() {
+fn party_column_is_not_second_vote() {
     let rows = [("1,Abenov,Unity", 31), ("1,Bekova,Harvest", 9), ("2,Bekova,Harvest", 11), ("2,Kim,Concord", 7)];
     let desk = Desk::new();
     desk.save("a.csv", numbered("ballot,station,candidate,party", &rows));
@@ -30,7 +30,7 @@ fn the_party_beside_the_name_is_no_second_vote() {
 }
 
 #[test]
-fn a_file_for_each_station_numbers_its_own_ballots() {
+fn ballot_numbers_restart_in_each_station_file() {
     let desk = Desk::new();
     for (station, votes) in [("101", [11, 5, 2]), ("102", [10, 9, 3]), ("103", [10, 6, 2])] {
         let rows: Vec<_> = ["Abenov", "Bekova", "Kim"].into_iter().zip(votes).collect();
@@ -40,7 +40,7 @@ fn a_file_for_each_station_numbers_its_own_ballots() {
 }
 
 #[test]
-fn both_votes_for_the_majilis_in_rows_of_their_own_or_in_two_files() {
+fn majilis_votes_in_separate_rows_or_files() {
     let candidates = [("1,101,Abenov", 30), ("1,101,Bekova", 20), ("2,201,Kim", 15), ("2,201,Ospanov", 35)];
     let lists = [("1,101,Unity", 40), ("1,101,Harvest", 10), ("2,201,Unity", 30), ("2,201,Harvest", 20)];
     let mut seats = outcome(&[("Unity", 70), ("Harvest", 30)], "seats", &[]);
@@ -64,7 +64,7 @@ fn both_votes_for_the_majilis_in_rows_of_their_own_or_in_two_files() {
 }
 
 #[test]
-fn a_region_without_a_quorum_of_electors_has_no_senator() {
+fn senate_region_without_quorum_elects_nobody() {
     let rows = [("Akmola,Abenov", 30), ("Akmola,Bekova", 21), ("Aktobe,Kim", 29), ("Aktobe,Ospanov", 20)];
     let desk = Desk::new();
     desk.save("a.csv", numbered("ballot,region,candidate", &rows))
@@ -76,7 +76,7 @@ fn a_region_without_a_quorum_of_electors_has_no_senator() {
 }
 
 #[test]
-fn a_referendum_needs_more_than_half_of_the_voters() {
+fn referendum_needs_majority_of_voters() {
     let kinds = [119, 120].map(|voters| {
         let desk = Desk::new();
         desk.save("a.csv", numbered("№,Участок,Ответ", &[("1,да", 25), ("1,нет", 10), ("2,да", 15), ("2,нет", 10)]));
@@ -87,7 +87,7 @@ fn a_referendum_needs_more_than_half_of_the_voters() {
 }
 
 #[test]
-fn a_maslikhat_is_elected_by_the_most_votes() {
+fn maslikhat_is_elected_by_plurality() {
     let rows = [("1,Abenov", 21), ("1,Bekova", 20), ("1,Frolov", 19), ("2,Kim", 15), ("2,Ospanov", 35)];
     let desk = Desk::new();
     desk.save("a.csv", numbered("ballot,constituency,candidate", &rows));
@@ -99,7 +99,7 @@ fn a_maslikhat_is_elected_by_the_most_votes() {
 }
 
 #[test]
-fn the_folder_that_is_left_verifies_and_gives_the_same_figures_row_by_row() {
+fn election_folder_verifies_and_reproduces_rows() {
     let rows = [("1,Abenov", 31), ("1, Bekova", 9), ("2,Bekova", 11), ("2,Kim", 7), ("2,spoilt", 2)];
     let desk = Desk::new();
     desk.save("a.csv", numbered("ballot,station,choice", &rows));
@@ -111,7 +111,7 @@ fn the_folder_that_is_left_verifies_and_gives_the_same_figures_row_by_row() {
 }
 
 #[test]
-fn constituencies_with_the_same_names_each_elect_their_own() {
+fn constituencies_with_same_names_are_counted_separately() {
     let rows = [("1,101,Unity", 30), ("1,101,Harvest", 20), ("2,201,Unity", 15), ("2,201,Harvest", 35)];
     let expected = BTreeSet::from([
         outcome(&[("Unity", 30), ("Harvest", 20)], "elected", &["Unity"]),

@@ -1,4 +1,4 @@
-//! From the stations of the districts to the result of the nation, with no `election.toml` written by hand.
+//! Tests aggregating district results into a national result without a handwritten `election.toml`.
 
 use std::fs;
 
@@ -16,7 +16,7 @@ const BOTH: &str = "A B --lower-commissions lower";
 const KEYS: [&str; 4] = ["aigul", "bolat", "daniyar", "zhanar"];
 
 impl Desk {
-    /// Publishes the commission of a part in a folder. Returns the options with which it signs.
+    /// Publishes the commission of a part in `folder`, and returns its signing options.
     pub(super) fn commission(&self, folder: &str, part: &str) -> String {
         let [chair, secretary] = [0, 1].map(|next| KEYS[(usize::from(part.as_bytes()[0]) + next) % KEYS.len()]);
         let public = |name: &str| {
@@ -29,7 +29,7 @@ impl Desk {
         format!("--commission {folder}/{part}.csv --key {chair} --key {secretary}")
     }
 
-    /// Has the commission of a part sign a table. The result is called like the part, or like it and a number.
+    /// Certifies and signs a table for a part. `out` is the part's name, optionally followed by a number.
     pub(super) fn sign_part(&self, out: &str, table: &str, options: &str) -> &Self {
         let part = out.trim_end_matches(char::is_numeric);
         let signing = self.save(&format!("{out}.csv"), table).commission("lower", part);
@@ -48,7 +48,7 @@ impl Desk {
         assert!(said.contains(words), "{said}");
     }
 
-    /// The text of the English protocol of a result.
+    /// Returns the text of a result's English protocol.
     pub(super) fn protocol_text(&self, result: &str) -> String {
         self.said(&format!("protocol {result} --lang en --out {result}.html"));
         let page = self.read(&format!("{result}.html"));
@@ -74,7 +74,7 @@ fn two_districts() -> Desk {
 }
 
 #[test]
-fn a_recount_in_one_of_six_districts_is_carried_up_to_the_nation() {
+fn district_recount_reaches_national_result() {
     let desk = Desk::new();
     // Ash has exactly half of all votes, so one more vote decides.
     let row = |n: u64| format!("{n},{},{},{},{},{}\n", 900 + n, n % 7, 300 + 3 * n, 237 - n, 100 + 2 * n);
@@ -116,7 +116,7 @@ fn a_recount_in_one_of_six_districts_is_carried_up_to_the_nation() {
     }
     desk.said("verify nation2 --require-signatures --commission Central.csv");
 
-    // An observer's copies of 30 protocols are from before the recount.
+    // An observer's copies of 30 protocols predate the recount.
     desk.save("seen.csv", HEADER.to_owned() + &(1..=30).map(row).collect::<String>());
     let found: Value =
         serde_json::from_str(&desk.run("diff nation2 seen.csv --column option=4-6 --json", &[]).stdout).unwrap();
@@ -126,7 +126,7 @@ fn a_recount_in_one_of_six_districts_is_carried_up_to_the_nation() {
 }
 
 #[test]
-fn the_summary_table_is_in_every_document_and_must_add_up() {
+fn summary_table_is_published_and_checked() {
     let desk = two_districts();
     let rows = "A 2 1,700 8 700 450 70\nB 2 1,600 10 70 850 70\nTotal 4 3,300 18 770 1,300 140";
     assert!(desk.run(&format!("certify {BOTH} --steps"), &[]).said().contains(rows));
@@ -143,7 +143,7 @@ fn the_summary_table_is_in_every_document_and_must_add_up() {
 }
 
 #[test]
-fn a_missing_part_elects_nobody_until_it_comes_or_the_commission_does_without() {
+fn missing_part_blocks_until_added_or_waived() {
     let desk = two_districts();
     desk.stops("A --lower-commissions lower", 3, "No result of B is counted");
     assert!(
@@ -156,7 +156,7 @@ fn a_missing_part_elects_nobody_until_it_comes_or_the_commission_does_without() 
 }
 
 #[test]
-fn a_result_that_is_not_the_one_signed_by_the_published_commission_stops() {
+fn result_not_signed_by_published_commission_is_rejected() {
     let desk = two_districts();
     desk.stops("A B", 2, "--lower-commissions FILE");
     desk.stops(&format!("B {BOTH}"), 3, "below/B/2-B is the same as below/B/B");
@@ -192,7 +192,7 @@ fn a_result_that_is_not_the_one_signed_by_the_published_commission_stops() {
 }
 
 #[test]
-fn a_replaced_result_stops_and_so_do_two_of_which_neither_replaces_the_other() {
+fn replaced_or_conflicting_results_are_rejected() {
     let desk = two_districts();
     desk.sign_part("B1", &desk.read("B.csv").replace("600", "601"), PRESIDENT);
     desk.stops(&format!("B1 {BOTH}"), 3, "B has two results, below/B/B and below/B/B1");
@@ -206,7 +206,7 @@ fn a_replaced_result_stops_and_so_do_two_of_which_neither_replaces_the_other() {
 }
 
 #[test]
-fn a_station_in_two_parts_stops_unless_each_numbers_its_own() {
+fn station_in_two_parts_needs_separate_numbering() {
     let desk = two_districts();
     desk.sign_part("C", &format!("{HEADER}002,900,5,100,200,50\n5,800,3,130,250,20\n"), PRESIDENT);
     desk.stops(&format!("C {BOTH}"), 3, "Station 002 is in the results of both A and C");
@@ -215,7 +215,7 @@ fn a_station_in_two_parts_stops_unless_each_numbers_its_own() {
 }
 
 #[test]
-fn another_spelling_never_splits_the_votes_of_a_candidate() {
+fn spelling_variants_do_not_split_votes() {
     let desk = two_districts();
     desk.sign_part("C", &numbered("ballot,choice", &[("Ash", 30), ("Elmova", 50)]), PRESIDENT);
     desk.stops(&format!("C {BOTH}"), 3, "The result of A has no line for Elmova");
@@ -226,7 +226,7 @@ fn another_spelling_never_splits_the_votes_of_a_candidate() {
 }
 
 #[test]
-fn a_runoff_comes_up_with_its_first_round_or_alone() {
+fn runoff_aggregates_with_or_without_first_round() {
     let desk = Desk::new();
     // By itself, A would elect Fir.
     desk.sign_part("A", &format!("{HEADER}1,900,5,50,40,110\n2,800,3,30,20,90\n"), PRESIDENT);
@@ -255,7 +255,7 @@ fn a_runoff_comes_up_with_its_first_round_or_alone() {
 }
 
 #[test]
-fn a_constituency_may_lie_in_two_parts() {
+fn constituency_can_span_two_parts() {
     let (desk, options) = (Desk::new(), "--kind majilis --date 2023-03-19");
     let a = [
         ("1,1,Ash,Unity", 30),
@@ -284,7 +284,7 @@ fn a_constituency_may_lie_in_two_parts() {
 }
 
 #[test]
-fn a_quorum_is_of_the_voters_of_all_parts() {
+fn quorum_covers_all_parts() {
     for (options, voters, kind) in [
         ("--kind referendum --date 2024-10-06", 99, "adopted"),
         ("--kind referendum --date 2024-10-06", 100, "not-valid"),
@@ -308,7 +308,7 @@ fn a_quorum_is_of_the_voters_of_all_parts() {
 }
 
 #[test]
-fn the_whole_warns_where_its_outcome_rests_on_what_a_part_assumed() {
+fn assumption_of_part_warns_if_decisive() {
     let (desk, options) = (Desk::new(), "--kind president --date 1999-01-10");
     desk.sign_part("A", "station,on_list,Ash,Elm,Fir\n1,900,302,190,110\n2,800,200,120,80\n", options);
     desk.sign_part("B", &format!("{HEADER}3,900,5,306,280,20\n4,800,3,212,190,20\n"), options);
@@ -317,7 +317,7 @@ fn the_whole_warns_where_its_outcome_rests_on_what_a_part_assumed() {
 }
 
 #[test]
-fn the_library_adds_up_results_in_memory() {
+fn library_aggregates_results_in_memory() {
     let desk = two_districts();
     let (mut election, mut table) = (Election::default().part("North"), "part,name,role,key".to_owned());
     for part in ["A", "B"] {
@@ -340,7 +340,7 @@ fn the_library_adds_up_results_in_memory() {
 }
 
 #[test]
-fn the_seats_of_the_senate_stay_apart_on_their_way_up() {
+fn senate_seats_stay_separate_when_aggregated() {
     let (desk, options) = (Desk::new(), "--kind senate --date 2022-08-24");
     desk.sign_part(
         "A",
@@ -356,7 +356,7 @@ fn the_seats_of_the_senate_stay_apart_on_their_way_up() {
 }
 
 #[test]
-fn one_constituency_under_two_names_is_asked_about() {
+fn constituency_with_two_names_is_a_question() {
     let (desk, options) = (Desk::new(), "--kind majilis-constituency --date 2004-09-19");
     desk.sign_part("A", "constituency,station,invalid,Ash,Elm\n7,1,2,40,70\n7,2,1,14,7\n", options);
     desk.sign_part("B", "station,invalid,Ash,Elm\n3,3,110,25\n4,4,170,140\n", options);
@@ -366,7 +366,7 @@ fn one_constituency_under_two_names_is_asked_about() {
 }
 
 #[test]
-fn a_late_part_ends_a_lot_and_brings_no_new_name_unseen() {
+fn late_part_voids_lot_and_new_name_is_a_question() {
     let (desk, options) = (Desk::new(), "--rule plurality --seats 1 --date 2024-06-09");
     desk.sign_part("A", "candidate,votes\nAsh,30\nElm,20\nFir,4\n", options);
     desk.sign_part("B", "candidate,votes\nAsh,15\nElm,25\n", options);
@@ -378,7 +378,7 @@ fn a_late_part_ends_a_lot_and_brings_no_new_name_unseen() {
 }
 
 #[test]
-fn what_a_region_accepted_is_named_in_the_documents_of_the_nation() {
+fn accepted_findings_of_part_appear_in_national_documents() {
     let desk = two_districts();
     let region = format!("A --lower-commissions lower --part North {}", desk.commission("regions", "North"));
     desk.stops(&region, 3, "accepts a result without the votes of B: saylau certify");
@@ -395,7 +395,7 @@ fn what_a_region_accepted_is_named_in_the_documents_of_the_nation() {
 }
 
 #[test]
-fn accepting_a_station_in_two_parts_says_what_is_left_out() {
+fn accepting_duplicate_station_reports_what_is_excluded() {
     let desk = two_districts();
     desk.sign_part("C", &format!("{HEADER}2,900,5,100,200,50\n5,800,3,130,250,20\n"), PRESIDENT);
     desk.stops(&format!("C {BOTH}"), 3, "If the commission accepts it, with 1 row not counted");
@@ -405,7 +405,7 @@ fn accepting_a_station_in_two_parts_says_what_is_left_out() {
 }
 
 #[test]
-fn the_whole_takes_no_title_of_a_part_and_asks_about_two_questions() {
+fn aggregate_ignores_part_titles_and_asks_about_differing_questions() {
     let (desk, vote) = (Desk::new(), "--kind referendum --date 2024-10-06 --amends-constitution no");
     desk.sign_part("A", "station,on_list,invalid,yes,no\n1,150,0,70,40\n", &format!("{vote} --title Plant?"));
     desk.sign_part("B", "station,on_list,invalid,yes,no\n2,150,0,50,50\n", &format!("{vote} --title Dam?"));
@@ -419,7 +419,7 @@ fn the_whole_takes_no_title_of_a_part_and_asks_about_two_questions() {
 }
 
 #[test]
-fn parts_add_up_under_the_law_that_they_name() {
+fn parts_aggregate_under_their_named_law() {
     let (desk, vote) = (Desk::new(), "--kind president --law 1998 --date 2026-12-20");
     desk.sign_part("A", &format!("{HEADER}1,900,5,400,200,50\n"), vote);
     desk.sign_part("B", &format!("{HEADER}2,900,5,300,100,50\n"), vote);
@@ -431,7 +431,7 @@ fn parts_add_up_under_the_law_that_they_name() {
 }
 
 #[test]
-fn rows_that_are_no_stations_below_are_none_above() {
+fn non_station_rows_stay_non_stations_when_aggregated() {
     let desk = Desk::new();
     desk.sign_part("A", "district,invalid,Ash,Elm\nEast,5,4000,2000\nWest,5,3000,2500\n", PRESIDENT);
     desk.said("certify A --lower-commissions lower --out nation");
@@ -439,7 +439,7 @@ fn rows_that_are_no_stations_below_are_none_above() {
 }
 
 #[test]
-fn a_trial_is_not_replaced_and_a_runoff_replaces_nothing() {
+fn trial_and_runoff_do_not_replace_results() {
     let desk = Desk::new();
     desk.sign_part("A", &format!("{HEADER}1,900,5,400,300,150\n"), PRESIDENT);
     let signing = desk.commission("lower", "A");
@@ -459,7 +459,7 @@ fn a_trial_is_not_replaced_and_a_runoff_replaces_nothing() {
 }
 
 #[test]
-fn the_printed_command_for_a_runoff_leaves_a_signed_result_alone() {
+fn suggested_runoff_command_preserves_signed_result() {
     let desk = Desk::new();
     desk.save("first.csv", format!("{HEADER}1,900,5,400,300,150\n"));
     let said = desk.said(&format!("certify first.csv {PRESIDENT} {} --out first", desk.commission(".", "Central")));
@@ -467,7 +467,7 @@ fn the_printed_command_for_a_runoff_leaves_a_signed_result_alone() {
 }
 
 #[test]
-fn a_chamber_has_the_party_of_a_runoff_winner_and_a_list_without_candidates() {
+fn composition_includes_runoff_winner_and_list_without_candidates() {
     let desk = Desk::new();
     desk.save("first.csv", "constituency,candidate,votes\n1,Ash,45\n1,Elm,40\n1,Fir,15\n")
         .save("lists.csv", "party,votes\nUnity,50\nLabour,30\nGreen,20\n")
@@ -494,7 +494,7 @@ fn a_chamber_has_the_party_of_a_runoff_winner_and_a_list_without_candidates() {
 }
 
 #[test]
-fn an_observers_stations_are_compared_across_constituencies() {
+fn observer_stations_are_compared_across_constituencies() {
     let desk = Desk::new();
     desk.save("all.csv", "constituency,station,candidate,votes\n1,11,Ash,60\n1,11,Elm,40\n2,21,Fir,51\n2,21,Oak,44\n")
         .save("seen.csv", "station,candidate,votes\n11,Ash,60\n11,Elm,40\n21,Fir,51\n21,Oak,44\n")

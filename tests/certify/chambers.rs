@@ -1,4 +1,4 @@
-//! Whose seats they are: the parties of deputies, and the two senators of a region.
+//! Tests the composition of a chamber: deputies' parties, and the two senators of each region.
 
 use super::{Desk, numbered};
 
@@ -12,7 +12,7 @@ fn sitting(header: &str, long: &str, short: &str) -> String {
 }
 
 #[test]
-fn the_composition_has_the_parties_of_the_election_with_a_list_or_without() {
+fn composition_uses_election_parties_with_or_without_lists() {
     let desk = Desk::new();
     desk.save("a.csv", "constituency,candidate,votes\n1,Ash,300\n1,Elm,190\n2,Oak,280\n2,Yew,230\n")
         .save("lists.csv", "party,votes\nUnity,600\nLabour,400\n")
@@ -29,7 +29,7 @@ fn the_composition_has_the_parties_of_the_election_with_a_list_or_without() {
 }
 
 #[test]
-fn each_term_elects_its_own_senator() {
+fn each_term_elects_one_senator() {
     let ballots = [("Abai,6,Ash", 100), ("Abai,6,Elm", 35), ("Abai,3,Ash", 30), ("Abai,3,Elm", 105)];
     for (table, more) in [
         (sitting("seat", "6 years", "3 years"), ""),
@@ -47,7 +47,7 @@ fn each_term_elects_its_own_senator() {
 }
 
 #[test]
-fn a_runoff_belongs_to_its_term() {
+fn runoff_keeps_its_term() {
     let desk = Desk::new();
     desk.save("a.csv", sitting("term", "6", "3").replace("10,105,20", "20,60,55")).said(SENATE);
     desk.save("b.csv", "region,term,electors,present,Elm,Fir\nAbai,3,150,140,60,75\n");
@@ -56,13 +56,13 @@ fn a_runoff_belongs_to_its_term() {
 }
 
 #[test]
-fn two_terms_without_their_years_are_not_added_up() {
+fn terms_without_years_are_not_summed() {
     let run = Desk::new().save("a.csv", sitting("term", "long", "short")).run(SENATE, &[]);
     assert!(run.code == Some(2) && run.stderr.contains("[several-votes]"), "{}", run.said());
 }
 
 #[test]
-fn a_column_of_votes_for_each_term_is_never_added_up() {
+fn vote_columns_of_terms_are_not_summed() {
     let desk = Desk::new();
     desk.save(
         "a.csv",

@@ -1,4 +1,4 @@
-//! The program end to end, where a folder of figures alone does not say it.
+//! End-to-end tests of the command line that a fixture cannot express.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -33,7 +33,7 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 }
 
 #[test]
-fn a_final_count_comes_with_the_command_that_prints_its_protocol() {
+fn final_count_suggests_protocol_command() {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
     for (more, expected) in [(vec![], true), (vec![Path::new("--provisional")], false)] {
@@ -44,7 +44,7 @@ fn a_final_count_comes_with_the_command_that_prints_its_protocol() {
 }
 
 #[test]
-fn every_build_writes_a_protocol_to_print_and_sign() {
+fn every_build_writes_printable_protocol() {
     let scratch = tempfile::tempdir().unwrap();
     let (out, commission) = (scratch.path().join("out"), fixtures().join("oddities/a-commission-of-seven"));
     let run = saylau([Path::new("certify"), &commission, Path::new("--out"), &out]);
@@ -58,7 +58,7 @@ fn every_build_writes_a_protocol_to_print_and_sign() {
 }
 
 #[test]
-fn what_is_printed_can_be_less_in_colour_or_for_programs() {
+fn output_can_be_quiet_coloured_or_json() {
     let scratch = tempfile::tempdir().unwrap();
     let file = scratch.path().join("results.csv");
     fs::write(&file, "Ward,Ellen Park,Thomas Wright\nNorth,412,391\nSouth,305,340\nEast,288,260\n").unwrap();
@@ -82,7 +82,7 @@ fn what_is_printed_can_be_less_in_colour_or_for_programs() {
     assert_eq!((verified("-q").code, verified("-q").stdout), (Some(0), String::new()));
 }
 
-/// Runs a line as it is typed in a folder, and gives the object it prints; every file that it says it wrote is there.
+/// Runs a command line in `folder` and returns its JSON output. Asserts that every file it reports exists.
 fn object(line: &str, folder: &Path) -> serde_json::Value {
     let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
     let run = Run::from(command.args(line.split(' ')).current_dir(folder).env("LC_ALL", "C").output().unwrap());
@@ -95,7 +95,7 @@ fn object(line: &str, folder: &Path) -> serde_json::Value {
 }
 
 #[test]
-fn every_command_tells_programs_what_it_did() {
+fn every_command_reports_json() {
     let scratch = tempfile::tempdir().unwrap();
     let run = |line: &str| object(line, scratch.path());
     fs::write(scratch.path().join("town.csv"), "Ward,Ellen Park,Thomas Wright\nNorth,412,391\nSouth,305,340\n")
@@ -114,7 +114,7 @@ fn every_command_tells_programs_what_it_did() {
 }
 
 #[test]
-fn the_law_is_told_to_programs_in_three_languages_with_its_numbers() {
+fn law_json_has_three_languages_and_parameters() {
     let run = |line: &str| object(line, Path::new("."));
     let law = run("law 51.5 --edition 1998 --json");
     assert!(
@@ -134,7 +134,7 @@ fn the_law_is_told_to_programs_in_three_languages_with_its_numbers() {
 }
 
 #[test]
-fn a_folder_that_nobody_names_is_a_new_one() {
+fn default_output_folder_is_new() {
     let scratch = tempfile::tempdir().unwrap();
     let run = |line: &str| {
         let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
@@ -156,7 +156,7 @@ fn a_folder_that_nobody_names_is_a_new_one() {
 }
 
 #[test]
-fn a_contest_that_nobody_named_is_called_as_the_election() {
+fn unnamed_contest_takes_election_title() {
     let scratch = tempfile::tempdir().unwrap();
     let (file, town, out) = (scratch.path().join("town.csv"), scratch.path().join("town"), scratch.path().join("out"));
     fs::write(&file, "Ward,Ann,Bob\nNorth,412,391\nSouth,305,340\n").unwrap();
@@ -170,7 +170,7 @@ fn a_contest_that_nobody_named_is_called_as_the_election() {
 }
 
 #[test]
-fn a_mistake_in_a_folder_is_shown_with_the_path_that_can_be_opened() {
+fn folder_error_shows_usable_path() {
     let scratch = tempfile::tempdir().unwrap();
     fs::create_dir(scratch.path().join("town")).unwrap();
     fs::write(scratch.path().join("town/election.toml"), "id = \"town\"\ndate = someday\n").unwrap();
@@ -180,12 +180,12 @@ fn a_mistake_in_a_folder_is_shown_with_the_path_that_can_be_opened() {
         Run::from(command.current_dir(scratch.path()).output().unwrap()).stderr
     };
     assert!(run(&[]).contains("--> town/election.toml:2:8"), "{}", run(&[]));
-    // Whoever keeps what programs are told keeps it when the folder moves.
+    // JSON paths are relative, so they stay valid if the folder moves.
     assert!(run(&["--message-format", "json"]).contains("\"file\":\"election.toml\""));
 }
 
 #[test]
-fn one_command_decides_by_the_law_and_by_party_lists() {
+fn certify_supports_law_and_party_list_rule() {
     let scratch = tempfile::tempdir().unwrap();
     let file = scratch.path().join("lists.csv");
     fs::write(&file, "Station,Red,Blue,Green\n1,30000,20000,14000\n2,23000,4000,9000\n").unwrap();
@@ -202,7 +202,7 @@ fn one_command_decides_by_the_law_and_by_party_lists() {
 }
 
 #[test]
-fn files_may_number_their_ballots_anew() {
+fn ballot_numbers_can_restart_per_file() {
     let scratch = tempfile::tempdir().unwrap();
     fs::write(scratch.path().join("1.csv"), "ballot,choice\n1,Ann\n2,Ann\n3,Ben\n").unwrap();
     fs::write(scratch.path().join("2.csv"), "ballot,choice\n1,Ben\n2,Ben\n3,Ben\n").unwrap();
@@ -211,7 +211,7 @@ fn files_may_number_their_ballots_anew() {
 }
 
 #[test]
-fn a_folder_with_one_file_is_counted_as_that_file() {
+fn single_file_folder_is_counted_as_file() {
     let scratch = tempfile::tempdir().unwrap();
     let file = scratch.path().join("village.csv");
     fs::write(
@@ -226,7 +226,7 @@ fn a_folder_with_one_file_is_counted_as_that_file() {
 }
 
 #[test]
-fn sums_are_told_in_the_language_of_the_user() {
+fn totals_are_localised() {
     let scratch = tempfile::tempdir().unwrap();
     let file = scratch.path().join("results.csv");
     fs::write(&file, "Участок;Иванов И.И.;Петрова А.А.\n1;412;391\n2;305;340\n3;288;260\n").unwrap();
@@ -247,7 +247,7 @@ fn sums_are_told_in_the_language_of_the_user() {
 }
 
 #[test]
-fn a_table_for_each_ward_in_one_file_is_asked_about() {
+fn stacked_ward_tables_are_a_question() {
     let scratch = tempfile::tempdir().unwrap();
     let file = scratch.path().join("wards.csv");
     let wards = "Ward 1 (2 seats),,\nCandidate,Party,Votes\nAlice Hart,Red,612\nBen Cole,Blue,580\n,,\n\
@@ -258,7 +258,7 @@ fn a_table_for_each_ward_in_one_file_is_asked_about() {
 }
 
 #[test]
-fn voters_on_the_list_and_blank_ballots_are_called_so() {
+fn registered_voters_and_blank_ballots_are_labelled() {
     let scratch = tempfile::tempdir().unwrap();
     let file = scratch.path().join("result.csv");
     let run = |table: &str, more: &[&str]| {
@@ -274,7 +274,7 @@ fn voters_on_the_list_and_blank_ballots_are_called_so() {
 }
 
 #[test]
-fn a_file_that_says_how_many_stations_have_reported_is_asked_about() {
+fn stations_reported_column_is_a_question() {
     let scratch = tempfile::tempdir().unwrap();
     let file = scratch.path().join("mayor.csv");
     let table = "Candidate,Party,Votes\nJane Doe,DEM,4700\nJohn Roe,REP,4449\n";
@@ -284,7 +284,7 @@ fn a_file_that_says_how_many_stations_have_reported_is_asked_about() {
 }
 
 #[test]
-fn one_command_says_who_is_elected_and_writes_a_page() {
+fn certify_names_winner_and_writes_report() {
     let scratch = tempfile::tempdir().unwrap();
     let (file, page) = (scratch.path().join("results.csv"), scratch.path().join("result.html"));
     fs::write(&file, "Ward,Ellen Park,Thomas Wright\nNorth,412,391\nSouth,305,340\nEast,288,260\n").unwrap();
@@ -305,7 +305,7 @@ fn one_command_says_who_is_elected_and_writes_a_page() {
 }
 
 #[test]
-fn a_what_if_is_nowhere_called_final() {
+fn what_if_result_is_never_final() {
     let scratch = tempfile::tempdir().unwrap();
     let (out, what_if) = (certified(scratch.path()), scratch.path().join("what-if"));
     let law = [Path::new("--law"), Path::new("1998")];
@@ -318,7 +318,7 @@ fn a_what_if_is_nowhere_called_final() {
 }
 
 #[test]
-fn a_result_does_not_take_the_place_of_the_folder_that_the_run_stands_in() {
+fn result_does_not_replace_working_directory() {
     let scratch = tempfile::tempdir().unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
     command.args([Path::new("certify"), &majilis_2004(), Path::new("--out"), Path::new(".")]);
@@ -329,7 +329,7 @@ fn a_result_does_not_take_the_place_of_the_folder_that_the_run_stands_in() {
 }
 
 #[test]
-fn the_next_command_can_be_copied_as_it_is_printed() {
+fn suggested_command_runs_verbatim() {
     let scratch = tempfile::tempdir().unwrap();
     let protocols = majilis_2004().join("protocols.csv");
     for (command, from) in [("generate", &majilis_2004()), ("init", &protocols)] {
@@ -342,7 +342,7 @@ fn the_next_command_can_be_copied_as_it_is_printed() {
 }
 
 #[test]
-fn an_example_is_written_once_and_the_commands_that_name_it_work() {
+fn example_is_written_once_and_its_commands_work() {
     let scratch = tempfile::tempdir().unwrap();
     let typed = |line: &str| {
         let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
@@ -361,7 +361,7 @@ fn an_example_is_written_once_and_the_commands_that_name_it_work() {
 }
 
 #[test]
-fn a_shell_gets_its_completions() {
+fn shell_completions_are_generated() {
     for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
         let run = saylau(["completions", shell]);
         assert!(run.code == Some(0) && run.stdout.contains("require-certified"), "{shell}: {}", run.stderr);
@@ -369,7 +369,7 @@ fn a_shell_gets_its_completions() {
 }
 
 #[test]
-fn whoever_names_the_wrong_thing_is_told_the_right_one() {
+fn wrong_argument_suggests_correct_one() {
     let scratch = tempfile::tempdir().unwrap();
     fs::write(scratch.path().join("council.csv"), "station,Ann,Bob\n1,10,20\n2,30,5\n").unwrap();
     certified(scratch.path());
@@ -395,7 +395,7 @@ fn whoever_names_the_wrong_thing_is_told_the_right_one() {
 }
 
 #[test]
-fn a_finding_about_a_ballot_has_its_place_and_no_picture_of_nothing() {
+fn ballot_finding_has_location_and_no_empty_figures() {
     let scratch = tempfile::tempdir().unwrap();
     let election = fixtures().join("inputs/a-rehearsal-with-planted-faults");
     let run = saylau([Path::new("certify"), &election, Path::new("--out"), &scratch.path().join("out")]);
@@ -411,7 +411,7 @@ fn a_finding_about_a_ballot_has_its_place_and_no_picture_of_nothing() {
 }
 
 #[test]
-fn a_column_that_nobody_counts_is_named_with_the_option_that_counts_it() {
+fn uncounted_column_suggests_option() {
     let folder = fixtures().join("inputs/a-column-that-may-be-votes");
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
@@ -429,7 +429,7 @@ fn a_column_that_nobody_counts_is_named_with_the_option_that_counts_it() {
 }
 
 #[test]
-fn a_proof_that_is_too_large_is_not_cut_off() {
+fn oversized_proof_is_not_truncated() {
     let scratch = tempfile::tempdir().unwrap();
     let proof = scratch.path().join("proof.json");
     fs::write(&proof, vec![b' '; (16 << 20) + 1]).unwrap();
@@ -439,7 +439,7 @@ fn a_proof_that_is_too_large_is_not_cut_off() {
 }
 
 #[test]
-fn every_subcommand_explains_itself_with_an_example() {
+fn every_subcommand_help_has_example() {
     let subcommands = [
         "certify",
         "tally",
@@ -474,7 +474,7 @@ fn every_subcommand_explains_itself_with_an_example() {
 }
 
 #[test]
-fn the_help_begins_with_the_three_jobs_and_their_names_lead_to_commands() {
+fn help_starts_with_three_main_tasks() {
     let help = saylau(["--help"]).stdout;
     let top = help.split("Usage:").next().unwrap();
     let commands: Vec<_> = top.lines().filter_map(|line| line.strip_prefix("  saylau ")?.split(' ').next()).collect();
@@ -490,7 +490,7 @@ fn the_help_begins_with_the_three_jobs_and_their_names_lead_to_commands() {
 }
 
 #[test]
-fn threshold_and_bar_are_one_option() {
+fn bar_is_alias_of_threshold() {
     let scratch = tempfile::tempdir().unwrap();
     let file = scratch.path().join("lists.csv");
     fs::write(&file, "party,votes\nReds,600\nBlues,300\nGreens,100\n").unwrap();
@@ -503,7 +503,7 @@ fn threshold_and_bar_are_one_option() {
 }
 
 #[test]
-fn one_changed_byte_in_any_output_is_found() {
+fn modified_output_is_detected() {
     let scratch = tempfile::tempdir().unwrap();
     let out = certified(scratch.path());
     for file in files(&out) {
@@ -524,7 +524,7 @@ fn one_changed_byte_in_any_output_is_found() {
 }
 
 #[test]
-fn a_missing_and_an_added_output_are_found() {
+fn missing_or_extra_output_is_detected() {
     let scratch = tempfile::tempdir().unwrap();
     let out = certified(scratch.path());
     for file in files(&out) {
@@ -539,7 +539,7 @@ fn a_missing_and_an_added_output_are_found() {
 }
 
 #[test]
-fn one_changed_byte_in_any_input_is_found() {
+fn modified_input_is_detected() {
     let scratch = tempfile::tempdir().unwrap();
     let out = certified(scratch.path());
     let inputs = scratch.path().join("inputs");
@@ -562,7 +562,7 @@ fn one_changed_byte_in_any_input_is_found() {
 }
 
 #[test]
-fn a_folder_that_is_not_a_result_is_not_overwritten() {
+fn unrelated_folder_is_not_overwritten() {
     let scratch = tempfile::tempdir().unwrap();
     let precious = scratch.path().join("precious");
     fs::create_dir(&precious).unwrap();
@@ -574,7 +574,7 @@ fn a_folder_that_is_not_a_result_is_not_overwritten() {
 }
 
 #[test]
-fn a_second_run_replaces_the_first_result_and_leaves_nothing_beside_it() {
+fn rerun_replaces_result_without_leftovers() {
     let scratch = tempfile::tempdir().unwrap();
     let out = certified(scratch.path());
     let first = fs::read(out.join("record.json")).unwrap();
@@ -584,7 +584,7 @@ fn a_second_run_replaces_the_first_result_and_leaves_nothing_beside_it() {
 }
 
 #[test]
-fn no_output_names_a_path_of_this_machine() {
+fn outputs_contain_no_local_paths() {
     let scratch = tempfile::tempdir().unwrap();
     let out = certified(scratch.path());
     let machine = env!("CARGO_MANIFEST_DIR");
@@ -595,7 +595,7 @@ fn no_output_names_a_path_of_this_machine() {
 }
 
 #[test]
-fn no_name_steers_the_terminal_that_shows_it() {
+fn control_characters_in_names_are_escaped() {
     let scratch = tempfile::tempdir().unwrap();
     let ballots = scratch.path().join("ballots.csv");
     fs::write(&ballots, "station,choice\n17,a\u{1b}[2Jb\n17,c,\u{1b}[1A\n18,d\u{202e}e\n").unwrap();
@@ -609,7 +609,7 @@ fn no_name_steers_the_terminal_that_shows_it() {
 }
 
 #[test]
-fn no_cell_of_a_written_table_is_a_formula() {
+fn written_tables_contain_no_formulas() {
     let scratch = tempfile::tempdir().unwrap();
     let (election, out) = (scratch.path().join("election"), scratch.path().join("out"));
     fs::create_dir(&election).unwrap();
@@ -651,7 +651,7 @@ station = "station"
 }
 
 #[test]
-fn another_edition_of_the_law_gives_what_it_would_have_given() {
+fn other_law_edition_changes_outcome() {
     // On all ballots in the boxes, the base before 2004, the AIST list stands at 6.87 % and gets no seat.
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
@@ -671,7 +671,7 @@ fn another_edition_of_the_law_gives_what_it_would_have_given() {
 }
 
 #[test]
-fn a_protocol_is_printed_as_pdf_or_it_is_said_how_to_get_a_program_that_can() {
+fn pdf_protocol_is_written_or_install_hint_is_shown() {
     let scratch = tempfile::tempdir().unwrap();
     let out = certified(scratch.path());
     let before = files(&out);
@@ -697,7 +697,7 @@ fn a_protocol_is_printed_as_pdf_or_it_is_said_how_to_get_a_program_that_can() {
 }
 
 #[test]
-fn an_export_names_its_files_and_an_altered_result_gives_none() {
+fn export_lists_files_and_rejects_altered_result() {
     let scratch = tempfile::tempdir().unwrap();
     let (result, out) = (certified(scratch.path()), scratch.path().join("export"));
     let export = || saylau([Path::new("export"), &result, Path::new("--out"), &out]);
@@ -717,7 +717,7 @@ fn an_export_names_its_files_and_an_altered_result_gives_none() {
 }
 
 #[test]
-fn an_export_says_how_many_votes_a_voter_has_and_how_many_were_lost() {
+fn export_reports_votes_allowed_and_lost() {
     let scratch = tempfile::tempdir().unwrap();
     let (result, out) = (scratch.path().join("result"), scratch.path().join("export"));
     let election = fixtures().join("inputs/two-votes-a-voter-on-ballots");
@@ -732,7 +732,7 @@ fn an_export_says_how_many_votes_a_voter_has_and_how_many_were_lost() {
 }
 
 #[test]
-fn help_for_an_unknown_edition_and_article_says_which_there_are() {
+fn unknown_edition_or_article_lists_valid_ones() {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
     let run = saylau([

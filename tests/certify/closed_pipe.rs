@@ -62,7 +62,7 @@ fn failure_keeps_its_exit_code() {
 }
 
 #[test]
-fn result_is_written_although_nobody_reads_the_output() {
+fn result_is_written_despite_closed_pipe() {
     let desk = Desk::new();
     desk.save("votes.csv", VOTES);
     assert_eq!(run(&desk, &format!("certify votes.csv {PLURALITY} --out out"), closed_pipe()).code, Some(0));

@@ -1,4 +1,4 @@
-//! A commission that is named by a table, signs, and is checked.
+//! Tests defining a commission in a table, signing, and verifying the signatures.
 
 use std::fs;
 
@@ -7,7 +7,7 @@ use crate::program::fixtures;
 
 const PRESIDENT: &str = "president/ballots.csv --kind president --date 1999-01-10 --commission members.csv";
 
-/// Ballots, and the private keys `aigul`, `bolat` and `dana` with their public halves.
+/// Creates ballots and the key pairs `aigul`, `bolat` and `dana`.
 pub(super) fn desk() -> Desk {
     let (desk, folder) = (Desk::new(), fixtures().join("oddities/a-commission-of-seven"));
     desk.said("example president");
@@ -20,7 +20,7 @@ pub(super) fn desk() -> Desk {
 }
 
 #[test]
-fn the_table_may_have_a_title_any_order_of_columns_and_roles_in_three_languages() {
+fn table_allows_title_any_column_order_and_translated_roles() {
     let desk = desk();
     let key = desk.read("bolat.pub");
     let tables = [
@@ -48,7 +48,7 @@ fn the_table_may_have_a_title_any_order_of_columns_and_roles_in_three_languages(
 }
 
 #[test]
-fn files_of_keys_may_be_called_after_the_roles() {
+fn key_files_can_be_named_after_roles() {
     let desk = desk();
     for (name, role) in [("aigul", "chair"), ("bolat", "deputy"), ("dana", "secretary")] {
         desk.save(&format!("{role}.pub"), desk.read(&format!("{name}.pub")));
@@ -58,7 +58,7 @@ fn files_of_keys_may_be_called_after_the_roles() {
 }
 
 #[test]
-fn init_names_the_commission_with_files_and_without() {
+fn init_accepts_commission_with_or_without_files() {
     let desk = desk();
     desk.save("members.csv", "name,role\nA. Abaeva,chair\nB. Baev,secretary\n");
     let begun = "--ballot Akhmetov --ballot Berikova --kind president --date 1999-01-10 --commission members.csv";
@@ -73,7 +73,7 @@ fn init_names_the_commission_with_files_and_without() {
 }
 
 #[test]
-fn a_mistake_in_the_table_is_named_with_its_line_before_anything_is_written() {
+fn table_error_reports_line_and_writes_nothing() {
     let desk = desk();
     for (rows, said) in [
         ("A,chair,aigul.pub\nB,janitor,bolat.pub\n", ["members.csv:3", "“janitor” is not a role"]),
@@ -92,7 +92,7 @@ fn a_mistake_in_the_table_is_named_with_its_line_before_anything_is_written() {
 }
 
 #[test]
-fn too_few_signatures_are_called_too_few() {
+fn too_few_signatures_are_reported() {
     let desk = desk();
     desk.save("members.csv", "A,chair,aigul.pub\nB,member,bolat.pub\nD,member,dana.pub\n");
     desk.said(&format!("certify {PRESIDENT} --out out --key aigul"));
@@ -112,7 +112,7 @@ fn too_few_signatures_are_called_too_few() {
 }
 
 #[test]
-fn what_a_file_manager_leaves_is_named_and_stands_in_nobodys_way() {
+fn file_manager_artefacts_are_reported_and_ignored() {
     let desk = desk();
     desk.save("members.csv", "A,chair,aigul.pub\nB,member,bolat.pub\n");
     desk.save("files/ballots.csv", desk.read("president/ballots.csv")).save("files/Thumbs.db", [0, 1, 2]);
@@ -137,7 +137,7 @@ fn what_a_file_manager_leaves_is_named_and_stands_in_nobodys_way() {
 
 #[test]
 #[cfg(unix)]
-fn a_key_with_a_passphrase_signs_with_one_command() {
+fn passphrase_protected_key_signs() {
     use std::os::unix::fs::PermissionsExt;
     use std::process::Command;
 

@@ -11,7 +11,7 @@ fn desk() -> Desk {
 }
 
 #[test]
-fn two_values_for_one_thing_are_an_error_in_every_counting_command() {
+fn conflicting_values_fail_in_every_counting_command() {
     let desk = desk();
     for (first, second) in [
         ("--list-threshold Marsh=0", "--list-threshold Marsh=8"),

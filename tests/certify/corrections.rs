@@ -1,4 +1,4 @@
-//! Corrections in a written result: each shown with what it changed, and none that can be altered.
+//! Tests that a result shows the effect of each correction, and that altering a correction is detected.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -21,7 +21,7 @@ fn record(out: &Path) -> Value {
 }
 
 #[test]
-fn the_record_shows_what_each_correction_changed() {
+fn record_shows_effect_of_each_correction() {
     let (_scratch, out) = certified();
     let record = record(&out);
     let seats = |a: u64, b: u64| {
@@ -40,7 +40,7 @@ fn the_record_shows_what_each_correction_changed() {
 }
 
 #[test]
-fn a_correction_that_was_altered_is_refused() {
+fn altered_correction_is_rejected() {
     let (_scratch, out) = certified();
     let path = out.join("record.json");
     let whole = fs::read_to_string(&path).unwrap();
@@ -62,7 +62,7 @@ fn a_correction_that_was_altered_is_refused() {
     for (place, value) in alterations {
         let mut altered = true_one.clone();
         *altered.pointer_mut(place).unwrap() = value;
-        // The members come out sorted and without spaces, as the canonical form wants it.
+        // This writes sorted keys without whitespace, which is the canonical form.
         fs::write(&path, serde_json::to_string(&altered).unwrap()).unwrap();
         let run = saylau([Path::new("verify"), &out]);
         assert_eq!(run.code, Some(1), "{place}: {}", run.stdout);
@@ -73,7 +73,7 @@ fn a_correction_that_was_altered_is_refused() {
     assert_eq!(saylau([Path::new("verify"), &out]).code, Some(0));
 }
 
-/// The same election before anything was corrected.
+/// Certifies the same election without its corrections.
 fn uncorrected(scratch: &Path) -> PathBuf {
     let (folder, out) = (scratch.join("election"), scratch.join("before"));
     fs::create_dir(&folder).unwrap();
@@ -88,7 +88,7 @@ fn uncorrected(scratch: &Path) -> PathBuf {
 }
 
 #[test]
-fn two_results_of_an_election_are_compared() {
+fn diff_compares_two_results() {
     let (scratch, after) = certified();
     let before = uncorrected(scratch.path());
     let same = saylau([Path::new("diff"), &before, &before]);
@@ -119,7 +119,7 @@ fn two_results_of_an_election_are_compared() {
 }
 
 #[test]
-fn results_of_different_elections_and_what_is_no_result_are_not_compared() {
+fn diff_rejects_other_elections_and_non_results() {
     let (scratch, out) = certified();
     let other = scratch.path().join("other");
     let election = fixtures().join("history/majilis-2004-lists");
@@ -141,7 +141,7 @@ fn results_of_different_elections_and_what_is_no_result_are_not_compared() {
 }
 
 #[test]
-fn findings_that_are_gone_and_new_are_told() {
+fn diff_reports_added_and_removed_findings() {
     let scratch = tempfile::tempdir().unwrap();
     let result = |name: &str, in_boxes: &str| {
         let (folder, out) = (scratch.path().join(name), scratch.path().join(format!("{name}-out")));
@@ -165,7 +165,7 @@ fn findings_that_are_gone_and_new_are_told() {
 }
 
 #[test]
-fn a_correction_does_not_tell_what_a_merged_row_hides() {
+fn correction_does_not_reveal_merged_row() {
     let scratch = tempfile::tempdir().unwrap();
     let (election, out) = (scratch.path().join("election"), scratch.path().join("out"));
     fs::create_dir(&election).unwrap();

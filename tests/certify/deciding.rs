@@ -1,4 +1,4 @@
-//! Whatever `tally` adds up, a rule decides with the same figures, and nobody is elected while something is missing.
+//! Tests that rules use the same figures as `tally`, and that incomplete data elects nobody.
 
 use std::fs;
 
@@ -25,7 +25,7 @@ const SIDE_BY_SIDE: &str = "Constituency,Winner,Votes,Opponent 1,Votes Opponent 
     North,Ann Hill,900,Bo Lake,610,Cy Moor,55\nSouth,Di Nook,720,Ed Park,700,Flo Reed,81\n";
 
 #[test]
-fn candidates_side_by_side_and_other_unclear_figures_are_asked_about() {
+fn ambiguous_figures_are_a_question() {
     let people = "Constituency,Candidate 1,Votes 1,Candidate 2,Votes 2,Other Votes\n\
         North,Ann Hill,900,Bo Lake,610,1000\nSouth,Di Nook,720,Ed Park,700,40\n";
     for text in [SIDE_BY_SIDE, people, "pct_1,pct_2,candidate\n129,311,Ann\n78,205,Bob\n14,9,Cid\n"] {
@@ -35,14 +35,14 @@ fn candidates_side_by_side_and_other_unclear_figures_are_asked_about() {
 }
 
 #[test]
-fn a_row_that_is_not_counted_elects_nobody() {
+fn uncounted_row_blocks_outcome() {
     let run = tally("Candidate,Votes\nAnn,1200\nBob,13OO\nCid,700\n", PLURALITY);
     says(&run, &["13OO is not a whole number", "Nobody is elected yet"]);
     assert!(!run.stdout.contains("Ann is elected"), "{}", run.stdout);
 }
 
 #[test]
-fn lines_to_sign_on_are_no_stations_and_the_total_above_them_is_checked() {
+fn signature_lines_are_skipped_and_total_is_checked() {
     let protocol =
         "Участок;Иванов;Петров;Недействительных\n1;300;200;4\n2;150;310;6\n3;280;290;3\nИтого;730;800;13\n\n";
     for below in
@@ -54,7 +54,7 @@ fn lines_to_sign_on_are_no_stations_and_the_total_above_them_is_checked() {
 }
 
 #[test]
-fn a_count_that_is_not_complete_says_so() {
+fn incomplete_count_is_reported() {
     let part = "75% of precincts reporting,\nCandidate,Votes\nAnn,4500\nBob,4300\n";
     says(&tally(part, PLURALITY), &["results.csv:1: A note says"]);
     says(&tally(part.replace("75", "100"), PLURALITY), &["Ann is elected"]);
@@ -72,33 +72,33 @@ fn abstentions_are_neither_yes_nor_no() {
 }
 
 #[test]
-fn a_column_that_may_count_voters_is_left_out_as_advised() {
+fn possible_voter_column_can_be_skipped_as_suggested() {
     let text = "Precinct,Adult souls,Smith,Jones\n1,900,300,280\n2,1100,410,390\n3,800,200,215\n";
     says(&tally(text, PLURALITY), &["none=Adult souls"]);
     says(&tally(text, &[PLURALITY, &["--column=none=2"]].concat()), &["\nSmith is elected"]);
 }
 
 #[test]
-fn kazakh_letters_of_one_byte_are_read() {
+fn single_byte_kazakh_encoding_is_decoded() {
     let text = b"Candidate;Votes\n\xa3\xe1\xe5\xed\xee\xe2;70\n\x8d\xe0\xf1\xfb\xec\xee\xe2;50\n";
     says(&tally(text, &[]), &["--encoding kz-1048"]);
     says(&tally(text, &["--encoding=kz-1048"]), &["Әбенов is 20 votes ahead of Қасымов"]);
 }
 
 #[test]
-fn a_total_that_does_not_fit_stops_a_copy_too() {
+fn wrong_total_also_blocks_copy() {
     let votes = "Участок;За;Против;Воздержались\n1;300;200;14\n2;150;110;26\n3;280;290;31\nИтого;731;600;71\n";
     says(&tally(votes, &["--date=2024-06-09", "--rule=question"]), &["a total of 731", "Not decided"]);
 }
 
 #[test]
-fn nobody_is_elected_by_rounded_figures() {
+fn rounded_figures_block_outcome() {
     let run = tally("Precinct,Ash,Birch,Cedar\nNorth,1.2E+03,150,310\nSouth,2.4E+03,330,120\n", PLURALITY);
     assert!(!run.stdout.contains("\nAsh is elected") && run.stderr.contains("error"), "{}", run.said());
 }
 
 #[test]
-fn an_elected_secretary_signs_nothing_and_turnout_is_no_progress() {
+fn secretary_and_turnout_are_not_mistaken_for_footers() {
     let offices =
         "Office,Candidate,Votes\nChair,Ann Hill,120\nChair,Bo Lake,90\nSecretary,Cy Moor,80\nSecretary,Di Nook,13O\n";
     says(&tally(offices, PLURALITY), &["13O is not a whole number"]);
@@ -109,7 +109,7 @@ fn an_elected_secretary_signs_nothing_and_turnout_is_no_progress() {
 }
 
 #[test]
-fn a_copy_keeps_empty_answers_and_ballots_that_do_not_add_up() {
+fn copy_keeps_empty_answers_and_inconsistent_ballots() {
     let question = |text: &str| tally(text, &["--date=2024-06-09", "--rule=question"]);
     let votes = "Precinct,Ballots,Invalid,Yes,No,Abstain\n1,517,3,300,200,14\n2,290,4,150,110,26\n3,603,2,280,290,31\n";
     says(&question(votes), &["\nThe decision is adopted"]);
@@ -141,7 +141,7 @@ fn certified(table: &str, by: &[&str], change: impl Fn(String) -> String) -> Run
 }
 
 #[test]
-fn a_lot_settles_a_tie_and_votes_against_all_elect_nobody() {
+fn lot_breaks_tie_and_against_all_elects_nobody() {
     says(&tally(AGAINST_ALL, PLURALITY), &["Ann and Ben are tied, with 375 votes each."]);
     let lot = "[[decision]]\ncontest = 'contest'\nquestion = 'winner'\namong = ['Ann', 'Ben']\nchosen = ['Ben']\n\
         by = 'lot'\nauthor = 'The commission'\ndate = 2024-06-10\n";
@@ -150,7 +150,7 @@ fn a_lot_settles_a_tie_and_votes_against_all_elect_nobody() {
 }
 
 #[test]
-fn totals_below_rows_of_single_figures_are_checked() {
+fn totals_below_single_figure_rows_are_checked() {
     let table =
         "precinct,candidate,votes\n1,Ann,1200\n1,Ben,900\n2,Ann,700\n2,Ben,850\nTotal,Ann,1900\nTotal,Ben,1750\n";
     says(&certified(table, PLURALITY, |toml| toml), &["Ann is elected"]);
@@ -158,7 +158,7 @@ fn totals_below_rows_of_single_figures_are_checked() {
 }
 
 #[test]
-fn constituencies_with_people_of_their_own_are_decided_from_the_file_itself() {
+fn constituencies_with_distinct_candidates_are_decided() {
     let table = "constituency,station,candidate,votes\nNorth,1,Ann,120\nNorth,1,Ben,90\nNorth,2,Ann,70\nNorth,2,Ben,85\n\
         South,1,Cy,60\nSouth,1,Di,190\nSouth,2,Cy,75\nSouth,2,Di,41\n";
     let run = certified(table, &["--date=2024-06-09", "--kind=maslikhat"], |toml| toml);
@@ -166,7 +166,7 @@ fn constituencies_with_people_of_their_own_are_decided_from_the_file_itself() {
 }
 
 #[test]
-fn what_is_assumed_is_said_in_words() {
+fn assumptions_are_reported() {
     let table = "Ward;Ann;Ben;Write-in\nNorth;1.100;20;3\nSouth;30;40;1\n";
     let run = tally(table, &["--date=2024-06-09", "--rule=majority"]);
     says(&run, &["Ann 1,130 ", "“Ward” (station)", "more than half of the votes"]);
@@ -177,7 +177,7 @@ fn what_is_assumed_is_said_in_words() {
 }
 
 #[test]
-fn an_empty_cell_is_zero_once_the_user_says_so() {
+fn empty_cell_is_zero_on_request() {
     let table = "station,candidate,votes\n1,Ann,120\n1,Ben,90\n1,Cy,4\n2,Ann,70\n2,Ben,185\n2,Cy,\n";
     says(&tally(table, PRESIDENT), &["results.csv:7", "--missing zero"]);
     let stated = &[PRESIDENT, &["--missing=zero"]].concat();
@@ -186,7 +186,7 @@ fn an_empty_cell_is_zero_once_the_user_says_so() {
 }
 
 #[test]
-fn votes_against_all_are_nobodys_in_a_file_with_a_profile() {
+fn against_all_is_not_a_candidate_with_profile() {
     let table = "station,region,on_list,received,issued,in_boxes,invalid,Ann,Ben,Against all\n\
         1,North,900,900,515,515,5,120,90,300\n2,North,800,800,357,357,2,70,85,200\n";
     let run = tally(table, PLURALITY);
@@ -194,7 +194,7 @@ fn votes_against_all_are_nobodys_in_a_file_with_a_profile() {
 }
 
 #[test]
-fn the_file_itself_is_counted_whatever_its_line_ends_and_blanks() {
+fn line_endings_and_whitespace_do_not_affect_count() {
     let table = "precinct,candidate,Number of votes\n1,Ann,120\n1,Ben,90\n2,Ann,70\n2,Ben,85\n";
     for table in [table.replace('\n', "\r"), table.replace(' ', "   ")] {
         says(&certified(&table, PLURALITY, |toml| toml), &["Ann is elected", "190"]);
@@ -202,7 +202,7 @@ fn the_file_itself_is_counted_whatever_its_line_ends_and_blanks() {
 }
 
 #[test]
-fn a_place_whose_rows_are_all_empty_has_not_reported() {
+fn place_with_empty_rows_is_unreported() {
     let table = "precinct,candidate,votes\n1,Ann,120\n1,Ben,90\n2,Ann,70\n2,Ben,85\n3,Ann,\n3,Ben,\n";
     for table in [table, &table.replace(",\n", ",-\n"), "station,Ann,Ben,Cy\n1,120,90,4\n2,70,85,9\n3,,,\n"] {
         says(&tally(table, PLURALITY), &["Nobody is elected yet"]);
@@ -210,7 +210,7 @@ fn a_place_whose_rows_are_all_empty_has_not_reported() {
 }
 
 #[test]
-fn a_ballot_with_two_marks_is_a_vote_for_neither() {
+fn double_marked_ballot_counts_for_neither() {
     let ballots = "ballot,station,Ann,Ben,Cy\n1,1,1,0,0\n2,1,1,0,0\n3,1,0,1,0\n4,1,0,1,1\n5,1,0,0,0\n6,1,0,1,1\n7,1,0,0,0\n8,1,x,,\n9,1,?,0,0\n";
     let options = ["--column=option=3-5", "--votes-each=1", "--skip=ballot=9"];
     says(&tally(ballots, &options), &["Ann is 2 votes ahead of Ben"]);
@@ -218,7 +218,7 @@ fn a_ballot_with_two_marks_is_a_vote_for_neither() {
 }
 
 #[test]
-fn a_row_that_stands_twice_elects_nobody() {
+fn duplicate_row_blocks_outcome() {
     let table = "station,candidate,votes\n1,Ann,400\n1,Ben,350\n2,Ann,300\n2,Ben,280\n2,Ben,280\n";
     let run = tally(table, &[]);
     assert!(run.code == Some(3) && run.stdout.is_empty() && run.stderr.contains("results.csv:6"), "{}", run.said());
@@ -236,7 +236,7 @@ fn namesakes_are_not_elected_together() {
 }
 
 #[test]
-fn lists_share_their_seats_once_and_votes_against_all_get_none() {
+fn seats_are_allocated_once_and_exclude_against_all() {
     let lists = &["--date=2023-03-19", "--kind=majilis-list", "--missing=zero"];
     let table = "Округ;Партия;Голоса\n1;A;400\n1;B;300\n2;A;100\n2;B;250\n2;C;90\n2;Барлығына қарсы;150\n";
     // 69 × 550, 500 and 90 of 1,140 are 33.3, 30.3 and 5.4.
@@ -244,7 +244,7 @@ fn lists_share_their_seats_once_and_votes_against_all_get_none() {
 }
 
 #[test]
-fn what_does_not_add_up_or_is_left_empty_stops_a_certification() {
+fn inconsistent_or_empty_figures_block_certification() {
     for table in [
         "Кандидат;Голоса\nАхметов;400\nБеков;300\nКим;50\nИтого;1750\n",
         "Кандидат;Голоса\nАхметов;400\nБеков;300\nДействительных;701\n",
@@ -259,7 +259,7 @@ fn what_does_not_add_up_or_is_left_empty_stops_a_certification() {
 }
 
 #[test]
-fn the_electors_of_a_senator_may_stand_in_every_row() {
+fn senate_electors_can_repeat_in_every_row() {
     let table = "Область;Всего выборщиков;Присутствовало;Кандидат;Голоса\n\
         Абай;130;110;Ахметов;80\nАбай;130;110;Беков;30\nЖетысу;150;135;Ким;40\nЖетысу;150;135;Ли;95\n";
     let senate = ["--date=2023-01-14", "--kind=senate", "--column=on_list=2", "--column=in_boxes=3"];
@@ -267,7 +267,7 @@ fn the_electors_of_a_senator_may_stand_in_every_row() {
 }
 
 #[test]
-fn a_region_stays_one_as_a_station_and_a_constituency_can_be_picked() {
+fn region_can_be_station_and_constituency_can_be_selected() {
     let table = "Область;Кандидат;Голоса\nАбай;Ким;500\nАбай;Ли;200\nЖетысу;Ким;310\nЖетысу;Ли;290\n";
     certified(table, PRESIDENT, |toml| {
         assert!(toml.contains("region = \"Область\""), "{toml}");
@@ -278,7 +278,7 @@ fn a_region_stays_one_as_a_station_and_a_constituency_can_be_picked() {
 }
 
 #[test]
-fn a_contest_or_a_named_station_without_figures_is_awaited() {
+fn contest_or_station_without_figures_is_pending() {
     let table = "Округ;Кандидат;Голоса\n1;Ахметов;479\n1;Ким;77\n2;Оспанов;\n2;Петров;\n3;Ли;494\n3;Жуков;283\n";
     for by in [PLURALITY, MASLIKHAT] {
         assert_eq!(certified(table, by, |toml| toml).code, Some(3));
@@ -289,7 +289,7 @@ fn a_contest_or_a_named_station_without_figures_is_awaited() {
 }
 
 #[test]
-fn one_letter_shows_an_old_encoding() {
+fn one_letter_reveals_legacy_encoding() {
     says(
         &tally(b"Wahlbezirk;CSU;SPD;Gr\xfcne\nRathaus;201;150;310\nSchule;240;130;320\n", &[]),
         &["Grüne is 189 votes ahead"],
@@ -297,7 +297,7 @@ fn one_letter_shows_an_old_encoding() {
 }
 
 #[test]
-fn a_name_above_marks_is_only_a_name() {
+fn name_above_mark_column_is_taken_literally() {
     let text = "#;Freie Wähler;Deine Stimme;Carlos Mesa\n1;;x;\n2;x;;\n3;;;x\n4;x;;\n5;;;x\n6;x;;\n";
     says(
         &tally(text, &[PLURALITY, &["--steps"]].concat()),
@@ -306,19 +306,19 @@ fn a_name_above_marks_is_only_a_name() {
 }
 
 #[test]
-fn a_column_of_texts_that_is_said_to_hold_votes_is_refused_with_its_line() {
+fn text_in_votes_column_is_rejected_with_line() {
     let run = tally("Candidate,Result\nAnn,510 votes\nBo,402 votes\n", &["--column=choice=1", "--column=votes=2"]);
     says(&run, &["results.csv:2: 510 votes is not a whole number"]);
 }
 
 #[test]
-fn districts_that_are_added_up_can_be_counted_apart() {
+fn summed_districts_can_be_counted_separately() {
     let text = "District,Red votes,Blue votes\nA,510,402\nB,200,311\nC,330,350\n";
     says(&tally(text, &[]), &["23 votes ahead"]);
     says(&tally(text, &["--column=constituency=District"]), &["Red votes is 108 votes ahead"]);
 }
 
 #[test]
-fn a_question_names_its_line() {
+fn question_reports_line() {
     says(&tally("Station,Lee,Kim\nHall,20,18\nMill,15,14\nof which postal,2,9\n", &[]), &["results.csv:4: "]);
 }

@@ -1,4 +1,4 @@
-//! Who takes the seats of the party lists.
+//! Tests which candidates fill the seats of party lists.
 
 use saylau::{Election, Input, Language};
 use saylau_record::record::record_at;
@@ -21,7 +21,7 @@ fn chosen(names: &[&str]) -> String {
     names.iter().fold(LISTS.to_owned(), |table, name| table.replace(&format!("{name},"), &format!("{name},yes")))
 }
 
-/// What is printed, and the deputies as the library names them.
+/// Returns the command's output and the deputies according to the library.
 fn certified(desk: &Desk, line: &str) -> (String, String) {
     let said = desk.said(&format!("certify {line} --out out"));
     desk.said("verify out --inputs out-election");
@@ -31,7 +31,7 @@ fn certified(desk: &Desk, line: &str) -> (String, String) {
 }
 
 #[test]
-fn in_2004_the_order_decides_and_a_short_list_leaves_seats_vacant() {
+fn list_order_decides_in_2004_and_short_list_leaves_vacancies() {
     let desk = desk();
     let (said, names) = certified(&desk, IN_2004);
     assert_eq!(names, "Ash Elm Fir Yew Oak Pine Reed");
@@ -49,7 +49,7 @@ fn in_2004_the_order_decides_and_a_short_list_leaves_seats_vacant() {
 }
 
 #[test]
-fn where_the_party_chooses_the_names_are_open_until_it_has() {
+fn seats_are_open_until_party_chooses() {
     let desk = desk();
     let (said, names) = certified(&desk, "votes.csv --lists lists.csv --kind maslikhat --seats 10 --date 2021-01-10");
     assert!(names.is_empty() && said.contains("Lakes, 1 seat. The names are still open"), "{said}");
@@ -65,7 +65,7 @@ fn where_the_party_chooses_the_names_are_open_until_it_has() {
 }
 
 #[test]
-fn nobody_is_named_on_a_day_whose_rule_is_not_established() {
+fn no_deputies_are_named_if_rule_is_unknown_for_date() {
     for (day, expected) in [("1999-10-10", ""), ("2007-08-18", ""), ("2021-01-10", ""), ("2023-03-19", "Elm")] {
         let (said, names) = certified(desk().save("lists.csv", chosen(&["Elm"])), &IN_2004.replace("2004-09-19", day));
         assert_eq!((names.as_str(), said.contains("it is not established")), (expected, expected.is_empty()), "{day}");
@@ -73,7 +73,7 @@ fn nobody_is_named_on_a_day_whose_rule_is_not_established() {
 }
 
 #[test]
-fn a_list_that_is_left_out_is_open_and_a_count_that_is_not_final_names_nobody() {
+fn missing_list_or_provisional_count_names_no_deputies() {
     let desk = desk();
     desk.save("lists.csv", LISTS.split("Lakes").next().unwrap());
     assert!(certified(&desk, IN_2004).0.contains("Lakes, 1 seat. The names are still open: the list was not given."));
@@ -81,7 +81,7 @@ fn a_list_that_is_left_out_is_open_and_a_count_that_is_not_final_names_nobody() 
 }
 
 #[test]
-fn a_table_that_could_seat_the_wrong_person_is_refused_at_its_line() {
+fn ambiguous_candidate_table_is_rejected_with_line() {
     for (from, to, line, words) in [
         ("Labour,2,Oak,\n", "", 7, "position 2 of this list is expected"),
         ("Unity,3", "Unity,2", 4, "position 3 of this list is expected"),

@@ -1,4 +1,4 @@
-//! What the NIST export says about dates, ranked contests and weights.
+//! Tests dates, ranked contests and weights in the NIST export.
 
 use serde_json::{Value, json};
 
@@ -32,7 +32,7 @@ fn certify_runoff() -> Desk {
 }
 
 #[test]
-fn election_ends_on_runoff_day_and_report_is_generated_now() {
+fn export_has_runoff_date_and_current_timestamp() {
     let desk = certify_runoff();
     let before = jiff::Timestamp::now().as_second();
     let report = export(&desk);

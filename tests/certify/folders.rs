@@ -1,4 +1,4 @@
-//! The folders that `certify` writes from files: when they come, stay and are replaced.
+//! Tests when `certify` creates, keeps and replaces election folders.
 
 use std::fs;
 
@@ -26,14 +26,14 @@ impl Desk {
 }
 
 #[test]
-fn a_large_original_that_is_written_over_leaves_the_election_as_it_was() {
+fn overwriting_large_original_does_not_change_election() {
     let desk = Desk::new();
     desk.save("b.csv", ballots(50_000, 40_000)).said(&format!("certify b.csv {PRESIDENT}"));
     desk.save("b.csv", ballots(1, 2)).said("verify b-result --inputs b-election");
 }
 
 #[test]
-fn another_draft_replaces_a_folder_in_which_nobody_has_worked() {
+fn unedited_draft_folder_is_replaced() {
     let (desk, line) = (Desk::new(), format!("certify b.csv {CLUB}"));
     desk.save("b.csv", ballots(5, 3)).said(&line);
     desk.save("b-election/.DS_Store", [0]).said(&line);
@@ -48,7 +48,7 @@ fn another_draft_replaces_a_folder_in_which_nobody_has_worked() {
 }
 
 #[test]
-fn a_folder_in_which_somebody_has_worked_stays_and_the_advice_works() {
+fn edited_folder_is_kept_and_hint_works() {
     for (file, text) in [("notes.txt", "mine".to_owned()), ("b.csv", ballots(6, 2)), (".saylau-draft", String::new())] {
         let (desk, line, file) = (Desk::new(), format!("certify b.csv {CLUB} --out o"), format!("o-election/{file}"));
         desk.save("b.csv", ballots(5, 3)).said(&line);
@@ -59,7 +59,7 @@ fn a_folder_in_which_somebody_has_worked_stays_and_the_advice_works() {
 }
 
 #[test]
-fn a_folder_with_an_input_or_with_the_proof_of_another_result_stays() {
+fn folder_with_input_or_foreign_proof_is_kept() {
     let desk = Desk::new();
     desk.save("b.csv", ballots(5, 3)).said(&format!("certify b.csv {CLUB} --out o"));
     assert!(
@@ -74,7 +74,7 @@ fn a_folder_with_an_input_or_with_the_proof_of_another_result_stays() {
 }
 
 #[test]
-fn a_tie_has_its_folder_and_leaves_that_of_a_result_alone() {
+fn tie_does_not_touch_folder_of_result() {
     let (desk, line) = (Desk::new(), format!("certify b.csv {CLUB}"));
     assert!(desk.save("b.csv", ballots(4, 4)).ends(3, &line).contains("are in b-election."));
     desk.save("b.csv", ballots(5, 3)).said(&line);
@@ -87,7 +87,7 @@ fn a_tie_has_its_folder_and_leaves_that_of_a_result_alone() {
 }
 
 #[test]
-fn a_refusal_leaves_nothing_and_points_into_no_folder() {
+fn failure_leaves_no_folder_and_mentions_none() {
     let desk = Desk::new();
     desk.save("b.csv", ballots(5, 3)).save("public/notes.txt", "mine").save("public/stations.csv", "mine");
     let second = "--second-round public/second.csv --second-date 2005-12-18";
@@ -103,7 +103,7 @@ fn a_refusal_leaves_nothing_and_points_into_no_folder() {
 }
 
 #[test]
-fn a_result_that_nobody_named_replaces_none_of_another_election() {
+fn default_output_does_not_replace_other_election() {
     let desk = Desk::new();
     desk.save("v.09.06.csv", ballots(5, 3)).save("v.09.12.csv", ballots(5, 3));
     desk.save("v.09.06.txt", "candidate,votes\nFir,6\nOak,2\n");
@@ -124,7 +124,7 @@ fn a_result_that_nobody_named_replaces_none_of_another_election() {
 }
 
 #[test]
-fn a_single_file_replaces_only_one_of_its_kind() {
+fn file_output_replaces_only_same_kind() {
     let desk = Desk::new();
     desk.save("b.csv", ballots(50, 30)).said(&format!("certify b.csv {PRESIDENT} --out o"));
     for (line, file) in [

@@ -1,4 +1,4 @@
-//! An election goes on in its folder, and nothing that was recorded is lost.
+//! Tests amending an election folder without losing its history.
 
 use std::fs;
 
@@ -35,7 +35,7 @@ impl Desk {
 }
 
 #[test]
-fn a_prepared_folder_takes_recounts_in_three_languages_wherever_its_results_lie() {
+fn prepared_folder_accepts_recounts_in_three_languages() {
     let (desk, elsewhere) = (Desk::new(), Desk::new());
     desk.said("init --out o-election --rule plurality --seats 1 --date 2024-06-09 --ballot Ash --ballot Elm");
     desk.save("o-election/stations.csv", "station,name,voters\n001,A,900\n");
@@ -61,7 +61,7 @@ fn a_prepared_folder_takes_recounts_in_three_languages_wherever_its_results_lie(
 }
 
 #[test]
-fn a_line_added_to_the_folders_own_table_is_a_correction_like_any_other() {
+fn row_appended_to_corrections_table_is_a_correction() {
     let desk = Desk::club();
     desk.save("r.csv", recount(&["North,Ash,20,21"])).said(RECOUNT);
     let table = desk.read("o-election/r.csv");
@@ -73,7 +73,7 @@ fn a_line_added_to_the_folders_own_table_is_a_correction_like_any_other() {
 }
 
 #[test]
-fn the_history_vouches_for_no_altered_file() {
+fn history_does_not_cover_altered_file() {
     let desk = Desk::club();
     let copy = format!(".saylau-history/{}", sha256(desk.read("o-election/election.toml").as_bytes()));
     desk.save("r.csv", recount(&["North,Ash,20,21"])).said(RECOUNT);
@@ -85,7 +85,7 @@ fn the_history_vouches_for_no_altered_file() {
 }
 
 #[test]
-fn ballots_are_kept_once() {
+fn ballots_are_stored_once() {
     let desk = Desk::new();
     for ash in [5, 6] {
         desk.save("a.csv", numbered("ballot,station,choice", &[("N,Ash", ash), ("N,Elm", 3)])).said(CLUB);
@@ -98,7 +98,7 @@ fn ballots_are_kept_once() {
 }
 
 #[test]
-fn a_folder_of_an_earlier_release_begins_its_history_with_the_correction() {
+fn legacy_folder_starts_history_at_correction() {
     let desk = Desk::club();
     fs::remove_dir_all(desk.path().join("o-election/.saylau-history")).unwrap();
     desk.save("r.csv", recount(&["North,Ash,20,21"])).said(RECOUNT);
@@ -107,7 +107,7 @@ fn a_folder_of_an_earlier_release_begins_its_history_with_the_correction() {
 }
 
 #[test]
-fn a_folder_in_memory_keeps_its_states_too() {
+fn in_memory_folder_keeps_history() {
     let votes = Input::bytes("a.csv", "station,Ash,Elm,invalid\nNorth,20,30,1\nSouth,25,20,2\n");
     let first = Election::new(saylau::Kind::President, "2022-11-20".parse().unwrap()).ballots(votes).certify().unwrap();
     let stored = Election::stored(Input::folder("e", first.election_files().unwrap()));
@@ -122,7 +122,7 @@ fn a_folder_in_memory_keeps_its_states_too() {
 }
 
 #[test]
-fn a_lot_stands_while_its_tie_stands_and_its_end_is_told() {
+fn lot_lapses_with_notice_when_tie_ends() {
     let desk = Desk::new();
     desk.save("a.csv", "constituency,station,candidate,votes\n1,N,Ash,30\n1,N,Elm,30\n2,S,Oak,20\n2,S,Yew,21\n");
     desk.said(&format!("{CLUB} --lot Elm"));
@@ -137,7 +137,7 @@ fn a_lot_stands_while_its_tie_stands_and_its_end_is_told() {
 }
 
 #[test]
-fn a_recount_that_mends_an_accepted_fault_ends_its_acceptance() {
+fn recount_clears_acceptance_of_fixed_finding() {
     let desk = Desk::new();
     desk.save("a.csv", "station,in_boxes,invalid,Ash,Elm\nN,52,1,20,30\nS,47,2,25,20\nW,10,0,4,6\n");
     desk.said(&format!("{CLUB} --accept boxes-not-accounted --reason lost"));
@@ -147,7 +147,7 @@ fn a_recount_that_mends_an_accepted_fault_ends_its_acceptance() {
 }
 
 #[test]
-fn a_withdrawal_holds_in_its_own_constituency_for_runoffs_on_two_days() {
+fn withdrawal_applies_only_to_its_constituency() {
     let listed = "name,constituency,withdrawn\nAsh,1,\nKim,1,2004-09-25\nFir,1,\nOak,2,\nKim,2,\nYew,2,\n";
     for option in ["--candidates c.csv", "--withdrawn 1=Kim"] {
         let desk = Desk::new();
@@ -172,7 +172,7 @@ fn a_withdrawal_holds_in_its_own_constituency_for_runoffs_on_two_days() {
 
 /// Law on Elections, Art. 95: within two months.
 #[test]
-fn a_runoff_after_its_term_and_a_decision_before_the_vote_warn() {
+fn late_runoff_and_early_decision_warn() {
     let desk = Desk::new();
     desk.save("a.csv", KIMS).save("b.csv", "constituency,candidate,votes\n1,Ash,40\n1,Kim,50\n");
     for (day, warns) in [("2004-11-19", false), ("2004-11-20", true)] {
@@ -187,7 +187,7 @@ fn a_runoff_after_its_term_and_a_decision_before_the_vote_warn() {
 }
 
 #[test]
-fn namesakes_are_told_apart_by_their_constituency_under_a_rule() {
+fn namesakes_are_distinguished_by_constituency() {
     let desk = Desk::new();
     desk.save("a.csv", KIMS).said("certify a.csv --rule majority --date 2024-06-09 --withdrawn 1=Kim --out o");
     desk.save("b.csv", "constituency,candidate,votes\n2,Oak,50\n2,Kim,65\n");
@@ -198,7 +198,7 @@ fn namesakes_are_told_apart_by_their_constituency_under_a_rule() {
 }
 
 #[test]
-fn a_result_that_withholds_its_digests_finds_its_state() {
+fn result_with_withheld_digests_matches_its_state() {
     let desk = Desk::new();
     desk.save("a.csv", "station,Ash,Elm,invalid\nN,200,100,1\nS,5,4,0\nW,1,0,0\n");
     desk.said("certify a.csv --kind president --date 2022-11-20 --merge-small --out o");
@@ -213,7 +213,7 @@ fn a_result_that_withholds_its_digests_finds_its_state() {
 }
 
 #[test]
-fn a_total_row_is_settled_by_the_corrections_that_make_it_add_up() {
+fn corrections_can_resolve_total_mismatch() {
     let desk = Desk::new();
     let north = "North,1,410,300\nNorth,2,40,250\nNorth,Total,810,550\n";
     let south = "South,3,350,200\nSouth,4,120,170\nSouth,Total,470,370\n";
@@ -234,7 +234,7 @@ fn a_total_row_is_settled_by_the_corrections_that_make_it_add_up() {
             && !desk.read("o/findings.csv").contains("the places make")
     );
 
-    // An election that was stored without the key keeps its finding.
+    // An election stored without the key keeps its finding.
     desk.save("o-election/election.toml", desk.read("o-election/election.toml").replace("settle_totals = true", ""));
     assert!(desk.refused("o-election", 3).contains("total-not-of-rows"));
 }

@@ -20,7 +20,7 @@ fn assert_has(text: &str, part: &str) {
 }
 
 #[test]
-fn a_late_file_in_another_layout_is_counted_once_and_replaces_the_result() {
+fn late_file_in_other_layout_is_counted_once() {
     let desk = begun(EARLY, PRESIDENT);
     desk.save("late.csv", "station;candidate;votes\n3;ELM;400\n3;Ash;100\n");
     let expected = BTreeSet::from([outcome(&[("Ash", 650), ("Elm", 840)], "elected", &["Elm"])]);
@@ -33,7 +33,7 @@ fn a_late_file_in_another_layout_is_counted_once_and_replaces_the_result() {
 }
 
 #[test]
-fn a_counted_station_stops_the_run_and_changes_nothing() {
+fn duplicate_station_fails_without_changes() {
     let desk = begun(EARLY, PRESIDENT);
     let toml = desk.read("first-election/election.toml");
     desk.save("late.csv", "station,Ash,Elm\n02,250,241\n3,100,400\n");
@@ -44,7 +44,7 @@ fn a_counted_station_stops_the_run_and_changes_nothing() {
 }
 
 #[test]
-fn replace_records_corrections_and_adds_the_new_stations() {
+fn replace_records_corrections_and_adds_stations() {
     let desk = begun(EARLY, PRESIDENT);
     desk.save("all.csv", "station,Ash,Elm\n1,300,200\n2,50,440\n3,10,40\nTotal,360,680\n");
     let expected = BTreeSet::from([outcome(&[("Ash", 360), ("Elm", 680)], "elected", &["Elm"])]);
@@ -70,7 +70,7 @@ fn replace_needs_files_and_an_author() {
 }
 
 #[test]
-fn names_that_differ_are_questions() {
+fn differing_names_are_questions() {
     let desk = begun("station,Akhmetov,Bekov\n1,300,200\n2,250,240\n", PRESIDENT);
     desk.save("typo.csv", "station,Akhmetof,Bekov\n3,100,400\n");
     assert_has(&desk.refused("first-election typo.csv", 2), "--same 'Akhmetof=Akhmetov'");
@@ -85,7 +85,7 @@ fn names_that_differ_are_questions() {
 }
 
 #[test]
-fn a_station_number_in_another_region_is_a_question() {
+fn station_number_in_other_region_is_a_question() {
     let desk = begun("region,station,Ash,Elm\nNorth,1,300,200\nNorth,2,250,240\n", PRESIDENT);
     desk.save("south.csv", "region,station,Ash,Elm\nSouth,1,100,400\n");
     assert_has(&desk.refused("first-election south.csv", 2), "--confirm 'parts-overlap=south.csv'");
@@ -98,7 +98,7 @@ fn a_station_number_in_another_region_is_a_question() {
 }
 
 #[test]
-fn totals_without_stations_may_be_the_same_votes() {
+fn totals_without_stations_may_be_duplicates() {
     let desk = begun("candidate,votes\nAsh,550\nElm,440\n", PRESIDENT);
     desk.save("newer.csv", "candidate,votes\nAsh,650\nElm,840\n");
     assert_has(&desk.refused("first-election newer.csv", 2), "may be counted already");
@@ -107,7 +107,7 @@ fn totals_without_stations_may_be_the_same_votes() {
 }
 
 #[test]
-fn a_late_protocol_fills_an_empty_row() {
+fn late_protocol_fills_empty_row() {
     let desk = begun(&format!("{EARLY}3,,\n"), &format!("{PRESIDENT} --provisional"));
     desk.save("late.csv", "station,Ash,Elm\n1,,\n2,,\n3,100,400\n");
     let expected = outcome(&[("Ash", 650), ("Elm", 840)], "elected", &["Elm"]);
@@ -115,7 +115,7 @@ fn a_late_protocol_fills_an_empty_row() {
 }
 
 #[test]
-fn ballots_that_each_station_numbers_and_totals_join_ballots() {
+fn per_station_ballot_numbers_and_totals_can_be_added() {
     let desk = begun(&numbered("ballot,station,choice", &[("1,Ash", 30), ("1,Elm", 20)]), PRESIDENT);
     desk.save("2.csv", numbered("ballot,station,choice", &[("2,Ash", 10), ("2,Elm", 25)]));
     assert_has(&desk.refused("first-election 2.csv", 2), "--confirm 'ballot-repeated=stations'");
@@ -126,7 +126,7 @@ fn ballots_that_each_station_numbers_and_totals_join_ballots() {
 }
 
 #[test]
-fn a_stated_electorate_may_lack_the_late_stations() {
+fn stated_electorate_may_omit_late_stations() {
     let desk = begun("station,yes,no\n1,300,200\n2,250,240\n", "--kind referendum --date 2005-12-04 --voters 1500");
     desk.save("late.csv", "station,yes,no\n3,30,10\n");
     assert_has(&desk.refused("first-election late.csv", 2), "states 1500 voters");
@@ -135,7 +135,7 @@ fn a_stated_electorate_may_lack_the_late_stations() {
 }
 
 #[test]
-fn votes_without_a_constituency_are_not_given_to_the_first() {
+fn votes_without_constituency_are_not_assigned_to_first() {
     let early = "constituency,station,candidate,votes\n1,11,Ash,30\n1,11,Elm,20\n2,21,Oak,30\n2,21,Fir,20\n";
     let desk = begun(early, "--kind majilis-constituency --date 2004-09-19");
     desk.save("late.csv", "station,Oak,Fir\n22,5,40\n");
@@ -143,7 +143,7 @@ fn votes_without_a_constituency_are_not_given_to_the_first() {
 }
 
 #[test]
-fn a_runoff_gains_late_files_and_names_its_first_round() {
+fn runoff_accepts_late_files_and_links_first_round() {
     let desk = begun("station,Ash,Elm,Oak\n1,300,200,150\n2,310,190,160\n3,100,300,90\n", PRESIDENT);
     desk.save("north.csv", "station,Ash,Elm\n1,350,300\n2,360,290\n").save("south.csv", "station,Elm,Ash\n3,370,110\n");
     let said =
@@ -158,7 +158,7 @@ fn a_runoff_gains_late_files_and_names_its_first_round() {
 }
 
 #[test]
-fn a_provisional_result_names_regions_and_suggests_no_runoff() {
+fn provisional_result_lists_regions_and_suggests_no_runoff() {
     let desk = Desk::new();
     let stations = (1..=40).map(|station| format!("{},{station},900\n", ["North", "Astana", "Almaty"][station % 3]));
     desk.save("register.csv", format!("region,station,voters\n{}", stations.collect::<String>()));

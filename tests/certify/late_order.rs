@@ -79,7 +79,7 @@ fn file(
 }
 
 #[test]
-fn files_added_in_any_order_give_the_result_of_all_at_once() {
+fn file_order_does_not_affect_result() {
     let people = [["Ash", "Elm", "Oak"], ["Fir", "Yew", "Pine"], ["Birch", "Larch", "Maple"]];
     let parties = ["River", "Hill", "Steppe", "Lake"];
     for seed in 0..12 {

@@ -1,8 +1,8 @@
-//! Every row of `fixtures/law`, run through the program: each rule clearly met, exactly at its bar, one below it, and where it does
-//! not apply.
+//! Runs every row of `fixtures/law` through the program. Each rule is tested clearly met, exactly at its threshold, one
+//! below it, and where it does not apply.
 //!
-//! The rows are tables that a lawyer can check against the text; what is expected was worked out from the law, never taken from the
-//! program. `crates/parliament/src/data/index` names for every rule the rows that belong to it.
+//! A lawyer can check the tables against the text: the expected values come from the law, not from the program.
+//! `crates/parliament/src/data/index` lists the rows for each rule.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -14,7 +14,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-/// The rows of a table, whose first column names each of them.
+/// Reads a table whose first column is the name of the case.
 fn rows<T: DeserializeOwned>(file: &str) -> Vec<T> {
     let path = fixtures().join("law").join(file);
     let mut reader = csv::Reader::from_path(&path).expect("the table can be read");
@@ -40,14 +40,14 @@ struct VoteRow {
     motion: String,
     date: String,
     votes: String,
-    /// The `[facts]` of `vote.toml`, with `;` between them.
+    /// The `[facts]` of `vote.toml`, separated by `;`.
     facts: String,
     outcome: String,
-    /// The article of the first reason; empty where there is none.
+    /// The article of the first reason, or empty.
     article: String,
 }
 
-/// The totals of one body as `vote.toml` has them. What is not against abstained or did not vote.
+/// Formats the totals of one body for `vote.toml`. Members who are neither for nor against abstained or did not vote.
 fn totals(votes: &str) -> String {
     let (votes, against) = match votes.split_once(", ") {
         Some((votes, against)) => (votes, against.strip_suffix(" against")),
@@ -68,7 +68,7 @@ fn totals(votes: &str) -> String {
 }
 
 #[test]
-fn every_vote_of_the_table_has_the_outcome_of_its_article() {
+fn vote_cases_match_law() {
     let scratch = tempfile::tempdir().expect("a folder");
     for row in rows::<VoteRow>("votes.csv") {
         let mut text = format!("motion = \"{}\"\ndate = {}\n", row.motion, row.date);
@@ -93,14 +93,14 @@ fn every_vote_of_the_table_has_the_outcome_of_its_article() {
 struct DateRow {
     case: String,
     matter: String,
-    /// The known dates, with spaces between them.
+    /// The known dates, separated by spaces.
     given: String,
     date: String,
     verdict: String,
 }
 
 #[test]
-fn every_date_of_the_table_is_lawful_or_not_as_its_article_says() {
+fn date_cases_match_law() {
     for row in rows::<DateRow>("dates.csv") {
         let given = row.given.split(' ').flat_map(|fact| ["--given", fact]);
         let run = saylau(["calendar", &row.matter, "--json", "--check", &row.date].into_iter().chain(given));
@@ -110,7 +110,7 @@ fn every_date_of_the_table_is_lawful_or_not_as_its_article_says() {
 }
 
 #[test]
-fn every_person_of_the_table_is_eligible_or_not_as_the_articles_say() {
+fn eligibility_cases_match_law() {
     let path = fixtures().join("law/persons.csv");
     let mut reader = csv::Reader::from_path(path).expect("the table can be read");
     let header = reader.headers().expect("a header").clone();
@@ -154,12 +154,12 @@ struct SuccessionRow {
     outcome: String,
     oath_by: String,
     until: String,
-    /// The article that decides; empty where none applies.
+    /// The deciding article, or empty.
     article: String,
 }
 
 impl SuccessionRow {
-    /// The command line; what is not known is left out.
+    /// Returns the command line, omitting unknown facts.
     fn arguments(&self) -> Vec<&str> {
         let known = [
             ("--term-end", &self.term_end),
@@ -174,7 +174,7 @@ impl SuccessionRow {
 }
 
 #[test]
-fn every_succession_of_the_table_names_whom_the_article_calls() {
+fn succession_cases_match_law() {
     for row in rows::<SuccessionRow>("successions.csv") {
         let run = saylau(row.arguments().into_iter().chain(["--json"]));
         let found = json(&run, &row.case);
@@ -194,7 +194,7 @@ fn every_succession_of_the_table_names_whom_the_article_calls() {
 }
 
 #[test]
-fn a_succession_is_said_in_three_languages_without_a_missing_word() {
+fn succession_is_fully_translated() {
     for row in rows::<SuccessionRow>("successions.csv") {
         let said = ["kk", "ru", "en"].map(|lang| saylau(row.arguments().into_iter().chain(["--lang", lang])).stdout);
         for text in &said {
@@ -207,7 +207,7 @@ fn a_succession_is_said_in_three_languages_without_a_missing_word() {
 }
 
 #[test]
-fn a_succession_that_cannot_be_asked_is_refused_with_what_to_do() {
+fn invalid_succession_query_fails_with_hint() {
     for (arguments, help) in [
         ("--on 2004-03-20", "--cause"),
         ("--cause abdication --on 2004-03-20", "resignation"),

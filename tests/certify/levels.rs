@@ -1,4 +1,5 @@
-//! Districts count and sign, and the nation counts what they signed: it comes to what all protocols together give, and takes nothing that is not signed by whom it knows.
+//! Tests aggregating signed district results. The aggregate must equal a count of all protocols, and must reject
+//! results that known members did not sign.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,7 +13,7 @@ use tempfile::TempDir;
 
 use crate::program::{fixtures, saylau};
 
-/// What somebody does to the folder of the nation.
+/// A modification of the national election folder.
 type Change<'a> = &'a dyn Fn(&Path);
 
 const DISTRICTS: [(&str, [&str; 2]); 2] = [("burabay", ["aigul", "bolat"]), ("zerendi", ["daniyar", "zhanar"])];
@@ -35,7 +36,7 @@ fn certify(folder: &Path, out: &Path, members: &[&str], more: &[&str]) -> Record
     record_at(out).unwrap()
 }
 
-/// What the level above needs of a result.
+/// Copies the files of a result that the higher commission needs.
 fn pass_up(result: &Path, to: &Path) {
     let signatures = result.join("signatures");
     fs::create_dir_all(to.join("signatures")).unwrap();
@@ -48,7 +49,7 @@ fn pass_up(result: &Path, to: &Path) {
     }
 }
 
-/// The folder of the nation with its two districts, to change something in it.
+/// Returns a writable copy of the national folder with its two districts.
 fn copy() -> TempDir {
     let scratch = tempfile::tempdir().unwrap();
     fs::copy(nation().join("election.toml"), scratch.path().join("election.toml")).unwrap();
@@ -64,7 +65,7 @@ fn edit(file: &Path, from: &str, to: &str) {
     fs::write(file, text.replacen(from, to, 1)).unwrap();
 }
 
-/// Certifies a district anew from a definition in which something is changed, and puts its result into the folder of the nation.
+/// Certifies a district again with `changes` to its definition, and puts the result into the national folder.
 fn anew(nation: &Path, district: &str, members: &[&str], changes: &[(&str, &str, &str)], more: &[&str]) -> Record {
     let scratch = tempfile::tempdir().unwrap();
     for name in ["election.toml", "protocols.csv"] {
@@ -82,7 +83,7 @@ fn anew(nation: &Path, district: &str, members: &[&str], changes: &[(&str, &str,
     record
 }
 
-/// The codes of the blocking findings; nothing is written then.
+/// Returns the codes of the blocking findings, and asserts that nothing was written.
 fn refused(nation: &Path) -> Vec<String> {
     let out = nation.join("out");
     let words =
@@ -97,9 +98,10 @@ fn refused(nation: &Path) -> Vec<String> {
     codes
 }
 
-/// The results in the fixture are those that its districts certify; `SAYLAU_BLESS=1` writes them anew, and `commission` in the nation's `election.toml` stays.
+/// `SAYLAU_BLESS=1` regenerates the district results in the fixture. It does not change `commission` in the national
+/// `election.toml`.
 #[test]
-fn the_results_of_the_districts_are_those_that_the_program_makes() {
+fn district_fixtures_are_up_to_date() {
     for (district, members) in DISTRICTS {
         let scratch = tempfile::tempdir().unwrap();
         let out = scratch.path().join("out");
@@ -108,7 +110,7 @@ fn the_results_of_the_districts_are_those_that_the_program_makes() {
         if std::env::var_os("SAYLAU_BLESS").is_some() {
             pass_up(&out, &place);
         }
-        // Another version may have made it, as on the evening of an election.
+        // The stored result may come from another version, as it could on election night.
         let [made, held] = [&out, &place].map(|result| {
             let record = record_at(result).unwrap();
             let results = fs::read_to_string(result.join("results.csv")).unwrap();
@@ -119,7 +121,7 @@ fn the_results_of_the_districts_are_those_that_the_program_makes() {
 }
 
 #[test]
-fn a_proof_leads_from_the_station_to_the_root_of_its_district_and_of_the_nation() {
+fn proof_links_station_to_district_and_national_roots() {
     let scratch = tempfile::tempdir().unwrap();
     let (above, below) = (scratch.path().join("nation"), scratch.path().join("district"));
     certify(&nation(), &above, &[], &[]);
@@ -136,7 +138,7 @@ fn a_proof_leads_from_the_station_to_the_root_of_its_district_and_of_the_nation(
 }
 
 #[test]
-fn a_result_counts_only_where_enough_of_those_who_are_known_signed_exactly_it() {
+fn part_needs_enough_valid_member_signatures() {
     let sign = |nation: &Path, member: &str| {
         let record = fs::read(nation.join("below/burabay/record.json")).unwrap();
         let key = PrivateKey::read(&fs::read(key(member)).unwrap()).map_err(|_| "no key").unwrap();
@@ -148,7 +150,7 @@ fn a_result_counts_only_where_enough_of_those_who_are_known_signed_exactly_it() 
         (&["below-unsigned"], &|nation| fs::remove_dir_all(nation.join("below/burabay/signatures")).unwrap()),
         (&["below-too-few-signatures"], &|nation| {
             fs::remove_file(nation.join("below/burabay/signatures/aigul.sig")).unwrap();
-            // A stranger's signature is true, and does not count.
+            // A non-member's signature is valid but does not count.
             sign(nation, "zhanar");
         }),
         (&["below-other-commission"], &|nation| {
@@ -189,14 +191,14 @@ fn a_result_counts_only_where_enough_of_those_who_are_known_signed_exactly_it() 
         let nation = copy();
         change(nation.path());
         let mut found = refused(nation.path());
-        // Without the result its stations are missing, and that is said too.
+        // The rejected result's stations are also reported as missing.
         found.retain(|code| code != stations);
         assert_eq!(found, codes);
     }
 }
 
 #[test]
-fn a_result_counts_once_and_the_one_that_replaces_it_in_its_place() {
+fn part_counts_once_and_replacement_supersedes_it() {
     let add = |nation: &Path, path: &str| {
         let file = nation.join("election.toml");
         let text = fs::read_to_string(&file).unwrap();
@@ -224,9 +226,9 @@ fn a_result_counts_once_and_the_one_that_replaces_it_in_its_place() {
     assert_eq!(refused(shared.path())[0], "station-repeated");
 }
 
-/// With `SAYLAU_LEVELS=200` 10,000 stations in 200 results.
+/// `SAYLAU_LEVELS=200` tests 10,000 stations in 200 results.
 #[test]
-fn many_results_give_what_all_protocols_together_give() {
+fn many_results_equal_direct_count() {
     let districts: usize = std::env::var("SAYLAU_LEVELS").map_or(8, |number| number.parse().unwrap());
     let scratch = tempfile::tempdir().unwrap();
     let (whole, nation) = (scratch.path().join("whole"), scratch.path().join("nation"));
@@ -242,7 +244,7 @@ fn many_results_give_what_all_protocols_together_give() {
     let commission =
         &commission[commission.find("[[commission.member]]").unwrap()..commission.find("[[contest]]").unwrap()];
     let mut above = definition[..definition.find("[[source]]").unwrap()].to_owned();
-    // Every eighth station or so is of the same district: a district's rows need not stand together.
+    // Stations are interleaved, because a district's rows need not be adjacent.
     let of = |text: &str, district: usize| {
         let mut lines = text.lines();
         let header = lines.next().unwrap();

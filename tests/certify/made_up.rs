@@ -1,11 +1,13 @@
-//! Elections of 1999 made up from a seed, each saved in another way. Who wins is worked out here from Articles 41(4) and 51(5).
+//! Tests seeded random elections of 1999 in various layouts. The winners are computed here from Articles 41(4) and
+//! 51(5).
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Desk, Outcome};
 
-/// The headers of number, region, constituency, station, scanner, candidate and list; a spoilt ballot; names; lists.
+/// The vocabulary of a file: headers (number, region, constituency, station, scanner, candidate, list), the word for a
+/// spoilt ballot, candidates, and lists.
 type Words = ([&'static str; 7], &'static str, [&'static str; 16], [&'static str; 5]);
 
 #[rustfmt::skip]
@@ -40,7 +42,7 @@ impl Dice {
 
 type Votes = BTreeMap<String, u64>;
 
-/// The first of three has exactly half of all ballots, one more, or clearly fewer or more.
+/// Generates votes for three candidates. The first has exactly half of all ballots, one more, or clearly fewer or more.
 fn race(names: &[&str], times: u64, dice: &mut Dice) -> Votes {
     let half = times * BALLOTS / 2;
     let first = [half, half + 1, half * 4 / 5, half * 6 / 5][dice.below(4)];
@@ -55,7 +57,8 @@ fn majority(votes: Votes, ballots: u64) -> Outcome {
     (votes, kind.to_owned(), names.into_iter().take(places).map(|name| (name, 1)).collect())
 }
 
-/// Ten seats by largest remainders for the lists with 7 % of all ballots. The fourth list has exactly that, or one vote fewer.
+/// Allocates ten seats by largest remainder among lists with 7 % of all ballots. The fourth list has exactly 7 %, or
+/// one vote fewer.
 fn lists(names: &[&str], dice: &mut Dice) -> Outcome {
     let fourth = 56 - dice.below(2) as u64;
     let votes = [371, 203, 121, fourth, 81 - fourth];
@@ -72,7 +75,7 @@ fn lists(names: &[&str], dice: &mut Dice) -> Outcome {
     (votes, "seats".to_owned(), seats)
 }
 
-/// What the ballots say, in no order.
+/// Returns the choice on each ballot, shuffled.
 fn cast(votes: &Votes, ballots: u64, spoilt: &str, dice: &mut Dice) -> Vec<String> {
     let mut all: Vec<String> = votes.iter().flat_map(|(name, votes)| (0..*votes).map(|_| name.clone())).collect();
     all.resize(usize::try_from(ballots).unwrap(), spoilt.to_owned());
@@ -80,7 +83,7 @@ fn cast(votes: &Votes, ballots: u64, spoilt: &str, dice: &mut Dice) -> Vec<Strin
     all
 }
 
-/// Saves one or two columns of choices with their places, and gives the names of the files.
+/// Writes one or two choice columns with their locations, and returns the file names.
 fn save(desk: &Desk, name: &str, headers: [&str; 7], choices: [Option<&Vec<String>>; 2], dice: &mut Dice) -> String {
     let mut columns: Vec<usize> = (0..7).filter(|at| *at < 5 || choices[at - 5].is_some()).collect();
     dice.shuffle(&mut columns);
@@ -108,7 +111,7 @@ fn save(desk: &Desk, name: &str, headers: [&str; 7], choices: [Option<&Vec<Strin
     name.to_owned()
 }
 
-/// Makes up an election, and gives its command line with what must come of it.
+/// Generates an election, and returns its command line and expected outcomes.
 fn make_up(desk: &Desk, kind: &str, dice: &mut Dice) -> (String, BTreeSet<Outcome>) {
     let (headers, spoilt, mut names, parties) = WORDS[dice.below(WORDS.len())];
     dice.shuffle(&mut names);
@@ -120,7 +123,7 @@ fn make_up(desk: &Desk, kind: &str, dice: &mut Dice) -> (String, BTreeSet<Outcom
         let outcome = majority(race(names, 4 / seats, dice), ballots);
         candidates.extend(cast(&outcome.0, ballots, spoilt, dice));
         if kind == "president" && outcome.1 == "runoff" {
-            // In the second round the larger number elects, though it is not half of the ballots.
+            // A plurality wins the second round, even without half of the ballots.
             let votes: Votes = outcome.2.keys().cloned().zip([390, 389]).collect();
             let second = save(desk, "second", headers, [Some(&cast(&votes, ballots, spoilt, dice)), None], dice);
             more = format!("--second-round {second} --second-date 1999-10-24");
@@ -146,21 +149,21 @@ fn comes_out_right(kind: &str) {
 }
 
 #[test]
-fn a_president_in_one_round_or_two() {
+fn president_in_one_or_two_rounds() {
     comes_out_right("president");
 }
 
 #[test]
-fn party_lists_at_the_threshold() {
+fn party_lists_at_threshold() {
     comes_out_right("majilis-list");
 }
 
 #[test]
-fn constituencies_each_with_its_ballot_paper() {
+fn constituencies_with_separate_ballot_papers() {
     comes_out_right("majilis-constituency");
 }
 
 #[test]
-fn a_majilis_with_both_votes_in_one_row() {
+fn majilis_with_both_votes_in_one_row() {
     comes_out_right("majilis");
 }

@@ -48,7 +48,7 @@ fn up_to_256_options_have_a_column_each() {
 }
 
 #[test]
-fn more_options_have_pairs_of_columns_that_both_programs_verify() {
+fn more_options_use_column_pairs_and_verify() {
     let desk = certified(128);
     let results = desk.read("out/results.csv");
     assert!(results.lines().next().unwrap().ends_with(",option_1,votes_1,option_2,votes_2,option_3,votes_3"));
@@ -58,7 +58,7 @@ fn more_options_have_pairs_of_columns_that_both_programs_verify() {
 }
 
 #[test]
-fn records_of_earlier_releases_keep_a_column_for_each_option() {
+fn legacy_records_keep_column_per_option() {
     let desk = certified(128);
     let mut record = record_at(&desk.path().join("out")).unwrap();
     let counts = results_csv::read(desk.read("out/results.csv").as_bytes(), &record).unwrap();
@@ -69,7 +69,7 @@ fn records_of_earlier_releases_keep_a_column_for_each_option() {
 }
 
 #[test]
-fn audit_sheet_has_pairs_whose_options_must_stay_in_order() {
+fn audit_sheet_pairs_must_stay_in_order() {
     let desk = certified(128);
     desk.said(&format!("audit draw out {SEED}"));
     let sheet = desk.read("out-audit/counts.csv");
@@ -97,7 +97,7 @@ fn signed_parts_with_and_without_pairs_add_up() {
 }
 
 #[test]
-fn result_with_pairs_is_counted_by_the_digest_of_its_commission() {
+fn result_with_pairs_is_accepted_by_commission_digest() {
     let desk = Desk::new();
     let signing = desk.save("votes.csv", totals(1..=130)).commission("lower", "A");
     desk.said(&format!("certify votes.csv {RULE} {signing} --out nation/below"));

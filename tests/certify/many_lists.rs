@@ -1,4 +1,4 @@
-//! A ballot paper far longer than any under the law. Work that grows with the cube of its length would take minutes.
+//! Tests a very long ballot paper. A cubic algorithm would take minutes.
 
 use std::fs;
 
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::program::saylau;
 
 #[test]
-fn a_column_for_each_of_1500_lists_gives_the_seats_and_the_closest_change() {
+fn seats_and_margin_for_1500_lists() {
     let scratch = tempfile::tempdir().unwrap();
     let row = |cell: &dyn Fn(u64) -> String| (3..=1500).map(cell).collect::<Vec<_>>().join(",");
     let [one, other] = [7, 11].map(|kinds| row(&|list| (list % kinds).to_string()));

@@ -1,4 +1,4 @@
-//! From files of ballots to a certified result, with nothing but the command line.
+//! Tests `saylau certify` from ballot files to a certified result.
 
 mod annulments;
 mod as_saved;
@@ -51,10 +51,10 @@ use serde_json::Value;
 
 use crate::program::Run;
 
-/// The votes of a constituency by name, the kind of its outcome, and those whom it names, each with their seats.
+/// A constituency's votes by name, its kind of outcome, and the seats of each winner or runoff candidate.
 type Outcome = (BTreeMap<String, u64>, String, BTreeMap<String, u64>);
 
-/// A folder in which files are saved and the program is run.
+/// A temporary working directory for the program.
 struct Desk(tempfile::TempDir);
 
 impl Desk {
@@ -73,14 +73,14 @@ impl Desk {
         self
     }
 
-    /// Runs the words of a command line, and `more` that may hold spaces.
+    /// Runs `line`, split at whitespace, followed by the unsplit arguments `more`.
     fn run(&self, line: &str, more: &[&str]) -> Run {
         let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
         program.env("LC_ALL", "C").current_dir(self.path()).args(line.split_whitespace()).args(more);
         program.output().unwrap().into()
     }
 
-    /// The outcomes that `certify` writes into `out`.
+    /// Certifies into `out` and returns the outcomes.
     fn certify(&self, line: &str, more: &[&str]) -> BTreeSet<Outcome> {
         let run = self.run(&format!("certify {line} --out out"), more);
         assert_eq!(run.code, Some(0), "{line} {more:?}\n{}{}", run.stdout, run.stderr);
@@ -118,14 +118,14 @@ impl Desk {
         }
     }
 
-    /// What a command prints that must succeed, with plain spaces.
+    /// Asserts that a command succeeds, and returns its stdout with no-break spaces replaced.
     fn said(&self, line: &str) -> String {
         let run = self.run(line, &[]);
         assert_eq!(run.code, Some(0), "{line}\n{}{}", run.stdout, run.stderr);
         run.stdout.replace(['\u{a0}', '\u{202f}'], " ")
     }
 
-    /// Both streams of a command that must succeed: the warnings, then the result.
+    /// Asserts that a command succeeds, and returns its stderr followed by its stdout.
     fn printed(&self, line: &str) -> String {
         let run = self.run(line, &[]);
         assert_eq!(run.code, Some(0), "{line}\n{}{}", run.stdout, run.stderr);
@@ -136,7 +136,7 @@ impl Desk {
         fs::read_to_string(self.path().join(name)).unwrap()
     }
 
-    /// What `certify` says when it ends with this code and writes no result.
+    /// Asserts that `certify` exits with `code` and writes no result. Returns its output.
     fn refused(&self, line: &str, code: i32) -> String {
         let run = self.run(&format!("certify {line} --out out"), &[]);
         assert_eq!(run.code, Some(code), "{line}\n{}{}", run.stdout, run.stderr);
@@ -150,7 +150,7 @@ fn outcome(votes: &[(&str, u64)], kind: &str, named: &[&str]) -> Outcome {
     (votes.collect(), kind.to_owned(), named.iter().map(|name| ((*name).to_owned(), 1)).collect())
 }
 
-/// A file in which each row stands so many times, behind a number that counts up.
+/// Builds a CSV file that repeats each row the given number of times, with a serial number in front.
 fn numbered(header: &str, rows: &[(&str, usize)]) -> String {
     let rows = rows.iter().flat_map(|(row, times)| std::iter::repeat_n(row, *times));
     rows.zip(1..).fold(format!("{header}\n"), |text, (row, number): (_, u32)| text + &format!("{number},{row}\n"))

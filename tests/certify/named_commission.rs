@@ -25,7 +25,7 @@ fn assert_fails(desk: &Desk, line: &str) -> String {
 }
 
 #[test]
-fn only_a_result_that_the_named_commission_signed_passes() {
+fn result_must_be_signed_by_named_commission() {
     let desk = with_three_members();
     desk.save("other.csv", "A,chair,aigul.pub\n").save("fewer-keys.csv", THREE.replace("dana.pub", ""));
     for (out, options) in [
@@ -49,7 +49,7 @@ fn only_a_result_that_the_named_commission_signed_passes() {
 }
 
 #[test]
-fn vote_fails_against_a_commission_and_against_unreadable_inputs() {
+fn vote_fails_with_commission_or_unreadable_inputs() {
     let desk = with_three_members();
     desk.said("example vote --out motion");
     desk.said("vote motion --out out");
@@ -59,14 +59,14 @@ fn vote_fails_against_a_commission_and_against_unreadable_inputs() {
 }
 
 #[test]
-fn inputs_that_cannot_be_counted_fail_the_verification() {
+fn uncountable_inputs_fail_verification() {
     let desk = with_three_members();
     desk.said(&format!("certify {ELECTION} --out out"));
     assert!(assert_fails(&desk, "out --inputs missing").contains("files that cannot be counted"));
 }
 
 #[test]
-fn proof_is_not_checked_against_a_number_of_members() {
+fn proof_rejects_member_count_option() {
     let desk = with_three_members();
     desk.said(&format!("certify {ELECTION} --out out"));
     desk.said("prove out 1");
@@ -89,7 +89,7 @@ fn is_called_certified(desk: &Desk) -> [bool; 5] {
 }
 
 #[test]
-fn result_is_certified_only_when_must_sign_members_have_signed() {
+fn certified_requires_enough_signatures() {
     let desk = with_three_members();
     desk.said(&format!("init {ELECTION} --commission real.csv --out election"));
     let toml = desk.read("election/election.toml").replace("[commission]\n", "[commission]\nmust_sign = 3\n");

@@ -1,4 +1,4 @@
-//! An observer's table beside a result.
+//! Tests comparing an observer's table with a result.
 
 use serde_json::{Value, json};
 
@@ -21,7 +21,7 @@ fn diff(desk: &Desk, table: &str, more: &[&str], code: i32) -> Value {
 }
 
 #[test]
-fn thirty_of_ten_thousand_stations_with_one_other_figure_give_one_difference() {
+fn sample_with_one_changed_figure_gives_one_difference() {
     // Both regions number their stations from 1.
     let station = |at: usize| (["Akmola", "Aktobe"][at / 5000], at % 5000 + 1, 500 + at * 7 % 211, 300 + at * 13 % 199);
     let rows = (0..10_000)
@@ -51,7 +51,7 @@ fn thirty_of_ten_thousand_stations_with_one_other_figure_give_one_difference() {
 }
 
 #[test]
-fn another_winner_is_told_and_so_is_all_that_was_not_compared() {
+fn different_winner_and_uncompared_rows_are_reported() {
     let desk = certified(THREE, PRESIDENT);
     let found = diff(&desk, "station,Ash,Elm,Oak\n1,260,320,3\n9,100,120,5\n", &[], 1);
     assert_eq!((&found["unknown_stations"], &found["unknown_names"]), (&json!(["9"]), &json!(["Oak"])));
@@ -64,7 +64,7 @@ fn another_winner_is_told_and_so_is_all_that_was_not_compared() {
 }
 
 #[test]
-fn figures_that_were_not_compared_do_not_agree() {
+fn uncompared_figures_are_not_reported_as_equal() {
     let desk = certified(THREE, PRESIDENT);
     for (table, agreeing, reason) in [
         ("station,Ash,Elmm\n1,300,980\n2,250,260\n", "0 of 2", "the votes of Elmm"),
@@ -81,7 +81,7 @@ fn figures_that_were_not_compared_do_not_agree() {
 }
 
 #[test]
-fn ballot_totals_are_compared_with_the_sum_of_the_published_figures() {
+fn ballot_totals_are_compared_with_published_sum() {
     let desk = certified(THREE, PRESIDENT);
     assert_eq!(
         diff(&desk, "station,in_boxes,valid,invalid,Ash,Elm\n2,517,510,7,250,260\n", &[], 0)["figures_compared"],
@@ -92,7 +92,7 @@ fn ballot_totals_are_compared_with_the_sum_of_the_published_figures() {
 }
 
 #[test]
-fn results_with_one_record_but_different_stations_are_not_equal() {
+fn same_record_with_different_stations_is_not_equal() {
     let desk = certified(THREE, PRESIDENT);
     desk.said(&format!("certify a.csv {PRESIDENT} --out altered"));
     desk.said("diff out altered");
@@ -102,7 +102,7 @@ fn results_with_one_record_but_different_stations_are_not_equal() {
 }
 
 #[test]
-fn one_protocol_is_enough_and_one_that_does_not_add_up_is_compared_too() {
+fn single_or_inconsistent_protocol_is_compared() {
     let desk = certified(THREE, PRESIDENT);
     assert_eq!(diff(&desk, "station,candidate,votes\n2,Elm,260\n2,Ash,250\n", &[], 0)["figures_compared"], 2);
     let found = diff(&desk, "station,in_boxes,invalid,Ash,Elm\n2,517,9,250,260\n", &[], 1);
@@ -110,7 +110,7 @@ fn one_protocol_is_enough_and_one_that_does_not_add_up_is_compared_too() {
 }
 
 #[test]
-fn the_names_tell_the_round_and_another_first_round_calls_another_runoff() {
+fn round_is_inferred_from_names_and_can_change_runoff() {
     let desk = Desk::new();
     desk.save("a.csv", "station,invalid,Ash,Elm,Fir\n1,4,300,280,270\n2,7,250,260,240\n")
         .save("b.csv", "station,invalid,Ash,Elm\n1,3,450,400\n2,5,390,370\n");
@@ -123,7 +123,7 @@ fn the_names_tell_the_round_and_another_first_round_calls_another_runoff() {
 }
 
 #[test]
-fn a_lot_falls_with_its_tie() {
+fn lot_lapses_with_its_tie() {
     let table = "station,Ash,Elm\n1,30,20\n2,25,35\n";
     let desk = certified(table, "--rule plurality --seats 1 --date 2024-06-09 --lot Elm");
     assert_eq!(diff(&desk, &table.replace("30", "31"), &[], 1)["changes_outcome"], true);
@@ -131,7 +131,7 @@ fn a_lot_falls_with_its_tie() {
 }
 
 #[test]
-fn each_constituency_is_compared_with_its_own() {
+fn constituencies_are_compared_separately() {
     let table = "constituency,station,candidate,votes\n1,1,Ash,30\n1,1,Elm,19\n1,2,Ash,33\n1,2,Elm,21\n\
                  2,1,Oak,28\n2,1,Yew,23\n2,2,Oak,17\n2,2,Yew,16\n";
     let desk = certified(table, "--kind majilis-constituency --date 2023-03-19");
@@ -140,7 +140,7 @@ fn each_constituency_is_compared_with_its_own() {
 }
 
 #[test]
-fn every_copy_of_a_protocol_is_compared_or_fails_the_command() {
+fn every_protocol_copy_is_compared_or_fails() {
     let desk = certified(THREE, PRESIDENT);
     let twice = "station,observer,Ash,Elm\nУИК №1,Kim,260,320\nУИК №1,Lee,300,280\nУИК №2,Kim,250,260\n";
     assert_eq!(diff(&desk, twice, &[], 1)["changes_outcome"], true);
@@ -148,7 +148,7 @@ fn every_copy_of_a_protocol_is_compared_or_fails_the_command() {
 }
 
 #[test]
-fn answers_match_in_any_language_and_against_all_alone_matches_no_ballot_paper() {
+fn answers_match_across_languages_but_against_all_alone_does_not() {
     let table = "region,on_list,invalid,yes,no\nAkmola,900,4,500,180\nAktobe,800,7,450,160\nAtyrau,700,2,410,90\n";
     let desk = certified(table, "--kind referendum --date 2004-09-19");
     assert_eq!(diff(&desk, "область,за,против\nAkmola,500,180\nAtyrau,410,90\n", &[], 0)["figures_compared"], 4);
@@ -157,14 +157,14 @@ fn answers_match_in_any_language_and_against_all_alone_matches_no_ballot_paper()
 }
 
 #[test]
-fn candidates_who_go_by_their_parties_are_not_taken_for_the_lists() {
+fn candidates_named_by_party_are_not_matched_to_lists() {
     let (desk, folder) = (Desk::new(), crate::program::fixtures().join("history/parliament-2004"));
     assert_eq!(desk.run("certify --out out", &[folder.to_str().unwrap()]).code, Some(0));
     for contest in ["constituencies", "lists"] {
         let table = std::fs::read_to_string(folder.join(format!("{contest}.csv"))).unwrap();
         assert_eq!(diff(&desk, &table, &["--missing=zero"], 0)["contests"], json!([contest]));
     }
-    // The same parties stand in both rounds, so nothing tells which is meant.
+    // The same parties stand in both rounds, so the round is ambiguous.
     let runoff = std::fs::read_to_string(folder.join("constituencies-2.csv")).unwrap();
     assert_eq!(diff(&desk, &runoff, &["--missing=zero"], 2)["differences"], json!([]));
     diff(&desk, &runoff, &["--missing=zero", "--against", "constituencies-2"], 0);

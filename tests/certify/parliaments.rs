@@ -1,4 +1,4 @@
-//! Other lists, seats by constituency, national thresholds and thresholds of single lists, from one command.
+//! Tests grouped minor lists, seats per constituency, national thresholds and per-list thresholds.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,7 +13,7 @@ const DISTRICTS: &str = "constituency,seats,party,votes\n\
     North,5,River,500\nNorth,5,Hill,310\nNorth,5,Marsh,20\nNorth,5,Others,170\n\
     South,3,River,200\nSouth,3,Hill,260\nSouth,3,Marsh,190\nSouth,3,Others,350\n";
 
-/// The seats of each list in all constituencies, such as `Hill 3, River 4`.
+/// Returns each list's seats across all constituencies, such as `Hill 3, River 4`.
 fn seats(desk: &Desk, line: &str, more: &[&str]) -> String {
     let mut all: BTreeMap<String, u64> = BTreeMap::new();
     for (list, seats) in desk.certify(line, more).into_iter().flat_map(|(.., seats)| seats) {
@@ -33,7 +33,7 @@ fn seats_of(text: &str, options: &str) -> String {
 }
 
 #[test]
-fn real_parliaments_get_their_official_seats() {
+fn real_parliaments_match_official_seats() {
     let official = |name: &str, options: &str, more: &[&str]| {
         let text = fs::read_to_string(fixtures().join("parliaments").join(name).join("votes.csv")).unwrap();
         seats(&with(&text), &format!("votes.csv {LISTS} --threshold 5 --threshold-in nation {options}"), more)
@@ -59,7 +59,7 @@ fn real_parliaments_get_their_official_seats() {
 }
 
 #[test]
-fn the_threshold_is_measured_where_it_is_stated() {
+fn threshold_applies_at_stated_level() {
     let (with_marsh, without) = ("Hill 3, Marsh 1, River 4", "Hill 4, River 4");
     for (options, expected) in [
         ("--threshold 19", with_marsh),
@@ -77,7 +77,7 @@ fn the_threshold_is_measured_where_it_is_stated() {
 }
 
 #[test]
-fn seats_are_read_from_any_shape_of_table() {
+fn seats_are_read_from_any_layout() {
     let wide = "constituency,seats,River,Hill\nNorth,5,500,310\nSouth,3,200,260\nTotal,8,700,570\n";
     let stations = "constituency,station,seats,party,votes\nNorth,1,5,River,400\nNorth,1,,Hill,10\n\
                     North,2,5,River,100\nNorth,2,,Hill,300\nSouth,1,3,River,200\nSouth,1,3,Hill,260\n";
@@ -89,14 +89,14 @@ fn seats_are_read_from_any_shape_of_table() {
 }
 
 #[test]
-fn a_list_spelt_in_two_ways_is_one_in_the_nation() {
+fn list_spelling_variants_merge_nationally() {
     let text =
         "constituency,seats,party,votes\nA,1,River,99\nA,1,NYT,1\nB,1,River,98\nB,1,NYT,2\nC,1,River,42\nC,1,Nyt,58\n";
     assert_eq!(seats_of(text, "--threshold 20 --threshold-in nation"), "Nyt 1, River 2");
 }
 
 #[test]
-fn mistakes_are_named() {
+fn invalid_settings_are_reported() {
     let refused = |text: &str, options: &str| with(text).refused(&format!("votes.csv {LISTS} {options}"), 2);
     for (text, options, expected) in [
         (&*DISTRICTS.replace("North,5,Marsh", "North,4,Marsh"), "", "votes.csv:4"),
@@ -118,7 +118,7 @@ fn mistakes_are_named() {
 }
 
 #[test]
-fn others_need_no_entry_on_the_ballot_paper() {
+fn others_need_not_be_on_ballot_paper() {
     // Marsh has 6 % with the others and 7.5 % without them.
     let totals = "party,votes\nRiver,50\nHill,24\nMarsh,6\nOthers,20\n";
     let names = [("River", 50), ("Hill", 24), ("Marsh", 6), ("Others", 20)]
@@ -136,7 +136,7 @@ fn others_need_no_entry_on_the_ballot_paper() {
 }
 
 #[test]
-fn ballots_may_have_the_seats_of_their_constituency() {
+fn ballots_can_carry_seat_count() {
     let votes = [("North,4,River", 50), ("North,4,Hill", 26), ("South,2,River", 20), ("South,2,Hill", 61)];
     let rows = votes.into_iter().flat_map(|(row, votes)| vec![row; votes]);
     let rows = rows.zip(1..).map(|(row, number)| format!("{number},{row}\n")).collect::<Vec<_>>().concat();
@@ -147,7 +147,7 @@ fn ballots_may_have_the_seats_of_their_constituency() {
 }
 
 #[test]
-fn write_ins_count_in_the_base_and_are_not_elected() {
+fn write_ins_count_in_base_but_are_not_elected() {
     for rule in ["--rule majority", "--kind president"] {
         let desk = with("candidate,votes\nAsh,300\nElm,200\nOak,10\nWrite-in,350\n");
         let said = desk.said(&format!("certify votes.csv {rule} --date 2024-06-09 --others Write-in --out out"));
@@ -159,7 +159,7 @@ fn write_ins_count_in_the_base_and_are_not_elected() {
 }
 
 #[test]
-fn a_national_threshold_has_no_margins_and_no_audit() {
+fn national_threshold_has_no_margins_or_audit() {
     let desk = with(DISTRICTS);
     let said = desk.said(&format!(
         "certify votes.csv {LISTS} --others Others --threshold 10 --threshold-in nation --steps --out out"
@@ -172,7 +172,7 @@ fn a_national_threshold_has_no_margins_and_no_audit() {
 }
 
 #[test]
-fn invalid_ballots_in_any_constituency_can_move_a_national_threshold() {
+fn invalid_ballots_affect_national_threshold() {
     let line = format!(
         "certify votes.csv {LISTS} --others Others --threshold 10.5 --threshold-in nation --base ballots --out out"
     );
@@ -181,7 +181,7 @@ fn invalid_ballots_in_any_constituency_can_move_a_national_threshold() {
 }
 
 #[test]
-fn the_settings_reach_a_rehearsal_and_the_commission_above() {
+fn settings_carry_over_to_rehearsal_and_aggregate() {
     let (desk, options) =
         (with(DISTRICTS), "--others Others --threshold 19 --threshold-in nation --list-threshold Hill=30");
     assert_eq!(seats(&desk, &format!("votes.csv {LISTS} {options}"), &[]), "River 8");

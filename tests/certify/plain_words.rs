@@ -1,4 +1,4 @@
-//! The answer comes first, once, and in sentences that are true: in the terminal, on the page and on the protocol.
+//! Tests that the terminal, the report and the protocol state the outcome first, once, and accurately.
 
 use super::{Desk, numbered};
 
@@ -14,14 +14,14 @@ fn with_example(name: &str) -> Desk {
     desk
 }
 
-/// Both streams of a command that must succeed, with one space where a table has several.
+/// Asserts that a command succeeds, and returns the lines of both streams with spaces collapsed.
 fn printed(desk: &Desk, line: &str) -> Vec<String> {
     let run = desk.run(line, &[]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     run.said().lines().map(str::to_owned).collect()
 }
 
-/// Holds that each of `wanted` begins exactly one line, in this order.
+/// Asserts that each of `wanted` starts exactly one line, in order.
 #[track_caller]
 fn has_once(lines: &[String], wanted: &[&str]) {
     let places = wanted.iter().map(|start| {
@@ -32,14 +32,14 @@ fn has_once(lines: &[String], wanted: &[&str]) {
     assert!(places.collect::<Vec<_>>().is_sorted(), "{}", lines.join("\n"));
 }
 
-/// The English part of the page.
+/// Returns the English part of the report.
 fn page(desk: &Desk) -> String {
     let page = desk.read("out/report.html");
     page.split("<article id=\"en\"").nth(1).unwrap().split("</article>").next().unwrap().to_owned()
 }
 
 #[test]
-fn a_president_in_two_rounds_fits_a_screen_with_ballots_and_turnout() {
+fn two_round_summary_fits_screen_with_turnout() {
     let desk = with_example("president");
     let lines = printed(&desk, &format!("{PRESIDENT} --voters 800"));
     let wanted = [
@@ -66,7 +66,7 @@ fn a_president_in_two_rounds_fits_a_screen_with_ballots_and_turnout() {
 }
 
 #[test]
-fn three_constituencies_are_not_called_the_whole_majilis() {
+fn partial_majilis_is_not_called_complete() {
     let desk = with_example("majilis");
     let lines = printed(&desk, MAJILIS);
     let wanted = [
@@ -87,7 +87,7 @@ fn three_constituencies_are_not_called_the_whole_majilis() {
 }
 
 #[test]
-fn every_region_of_the_senate_has_its_row_and_with_the_steps_its_arithmetic() {
+fn senate_shows_row_and_steps_per_region() {
     let desk = with_example("senate");
     let lines = printed(&desk, SENATE);
     let wanted = [
@@ -104,7 +104,7 @@ fn every_region_of_the_senate_has_its_row_and_with_the_steps_its_arithmetic() {
 }
 
 #[test]
-fn quiet_does_not_hide_that_a_count_is_not_final() {
+fn quiet_still_reports_provisional_count() {
     let desk = Desk::new();
     desk.save("a.csv", numbered("ballot,choice", &[("Ann", 2), ("Ben", 2)]));
     let lines = printed(&desk, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --provisional -q"));
@@ -112,7 +112,7 @@ fn quiet_does_not_hide_that_a_count_is_not_final() {
 }
 
 #[test]
-fn a_win_by_lot_says_so_and_a_tie_asks_for_no_toml() {
+fn lot_is_reported_and_tie_hint_needs_no_toml() {
     let desk = Desk::new();
     desk.save("a.csv", numbered("ballot,choice", &[("Ann", 2), ("Ben", 2)]));
     let refused = desk.refused("a.csv --rule plurality --seats 1 --date 2024-06-09", 3);
@@ -126,7 +126,7 @@ fn a_win_by_lot_says_so_and_a_tie_asks_for_no_toml() {
 }
 
 #[test]
-fn a_lot_is_named_that_only_helped_the_winner() {
+fn indirectly_decisive_lot_is_reported() {
     let desk = Desk::new();
     let rows = [("Ann,Ben", 4), ("Ben,Ann", 3), ("Cy,Ben", 3)];
     desk.save("a.csv", numbered("ballot,Rank 1,Rank 2", &rows));
@@ -138,7 +138,7 @@ fn a_lot_is_named_that_only_helped_the_winner() {
 }
 
 #[test]
-fn yes_is_an_answer_and_is_not_elected() {
+fn yes_is_not_called_elected() {
     let desk = Desk::new();
     desk.save("a.csv", "Chair,Budget\nAnn,Yes\nAnn,Yes\nBob,No\n");
     let lines =
@@ -153,7 +153,7 @@ fn yes_is_an_answer_and_is_not_elected() {
 }
 
 #[test]
-fn each_of_a_few_questions_is_named_below_the_headline() {
+fn questions_are_listed_below_headline() {
     let desk = Desk::new();
     desk.save("a.csv", "Budget,Statute\nYes,No\nYes,No\nNo,Yes\n");
     let lines = printed(&desk, &format!("certify a.csv --column choice=1-2 --rule question {OWN_RULE} -q"));
@@ -161,7 +161,7 @@ fn each_of_a_few_questions_is_named_below_the_headline() {
 }
 
 #[test]
-fn a_refusal_names_the_file_that_was_given() {
+fn error_names_original_file() {
     let desk = Desk::new();
     desk.save("sum.csv", "station,in_boxes,invalid,Ash,Elm\n1,709,8,400,300\n");
     let refused = desk.refused("sum.csv --kind president --date 1999-01-10", 3);
@@ -171,7 +171,7 @@ fn a_refusal_names_the_file_that_was_given() {
 }
 
 #[test]
-fn the_page_begins_with_ballots_and_turnout_and_a_candidate_keeps_a_colour() {
+fn report_starts_with_turnout_and_keeps_colours_stable() {
     let desk = with_example("president");
     desk.said(&format!("{PRESIDENT} --voters 800"));
     let english = page(&desk);
@@ -187,7 +187,7 @@ fn the_page_begins_with_ballots_and_turnout_and_a_candidate_keeps_a_colour() {
 }
 
 #[test]
-fn the_shares_of_a_ranked_count_are_first_preferences() {
+fn ranked_shares_are_first_preferences() {
     let desk = Desk::new();
     desk.save("a.csv", numbered("ballot,Rank 1,Rank 2", &[("Ash,Birch", 9), ("Birch,Ash", 7), ("Cedar,Birch", 4)]));
     desk.said(&format!("certify a.csv --rule instant-runoff {OWN_RULE}"));
@@ -202,7 +202,7 @@ fn the_shares_of_a_ranked_count_are_first_preferences() {
 }
 
 #[test]
-fn the_protocol_has_voters_turnout_votes_and_decision_and_nothing_that_cannot_be_signed() {
+fn protocol_contains_only_signable_content() {
     let desk = with_example("president");
     desk.said(&format!("{PRESIDENT} --voters 800"));
     desk.said("protocol out --lang en");
@@ -223,7 +223,7 @@ fn the_protocol_has_voters_turnout_votes_and_decision_and_nothing_that_cannot_be
 }
 
 #[test]
-fn why_a_protocol_is_not_printed_is_said_in_one_language() {
+fn protocol_error_uses_one_language() {
     let desk = with_example("president");
     desk.said(PRESIDENT);
     let refused = desk.save("out/notes.txt", "").run("protocol out --lang ru", &[]).stderr;
@@ -231,7 +231,7 @@ fn why_a_protocol_is_not_printed_is_said_in_one_language() {
 }
 
 #[test]
-fn the_short_help_of_certify_fits_a_screen_and_the_long_one_has_every_option() {
+fn short_help_fits_screen_and_long_help_is_complete() {
     let desk = Desk::new();
     let short = desk.said("certify -h");
     assert!(short.lines().count() <= 40 && short.contains("--second-round"), "{short}");
@@ -239,7 +239,7 @@ fn the_short_help_of_certify_fits_a_screen_and_the_long_one_has_every_option() {
 }
 
 #[test]
-fn one_problem_gives_one_message_and_it_comes_first() {
+fn one_problem_gives_one_leading_message() {
     let desk = Desk::new();
     desk.save("a.csv", "candidate,votes\nAsh,50\nElm,5O\n");
     let refused = desk.run("certify a.csv --kind president --date 1999-01-10", &[]).stderr;
@@ -254,7 +254,7 @@ fn one_problem_gives_one_message_and_it_comes_first() {
 }
 
 #[test]
-fn guessed_columns_unused_columns_and_another_law_are_each_said_once() {
+fn notes_are_not_repeated() {
     let desk = Desk::new();
     desk.save("a.csv", "ballot,Voted for,scanner\n1,Ash,a\n2,Elm,a\n3,Ash,a\n4,Ash,a\n5,Elm,a\n");
     let said = desk.printed("certify a.csv --kind president --date 2024-01-10 --law 1998");

@@ -67,7 +67,7 @@ impl Terminal {
 }
 
 #[test]
-fn answer_continues_the_run_and_prints_the_command() {
+fn answer_resumes_run_and_prints_command() {
     let desk = Desk::new();
     desk.save("my votes.csv", BALLOTS);
     let mut terminal = Terminal::start(&desk, "saylau tally 'my votes.csv' --rule plurality --seats 1 --threads 1");
@@ -82,7 +82,7 @@ fn answer_continues_the_run_and_prints_the_command() {
 }
 
 #[test]
-fn only_a_listed_number_answers() {
+fn only_listed_number_is_accepted() {
     let desk = Desk::new();
     desk.save("votes.csv", BALLOTS);
     let mut terminal = Terminal::start(&desk, "saylau tally votes.csv");
@@ -95,7 +95,7 @@ fn only_a_listed_number_answers() {
 }
 
 #[test]
-fn placeholder_is_asked_until_it_is_valid() {
+fn placeholder_is_prompted_until_valid() {
     let desk = Desk::new();
     desk.save("first.csv", "station,Ash,Elm,Oak\n1,40,35,27\n").save("second.csv", "station,Ash,Elm\n1,57,41\n");
     let command = "saylau certify first.csv --kind president --date 1999-01-10 --second-round second.csv --out o";
@@ -110,7 +110,7 @@ fn placeholder_is_asked_until_it_is_valid() {
 }
 
 #[test]
-fn redirection_pipes_and_no_input_stop_without_a_prompt() {
+fn non_interactive_run_does_not_prompt() {
     let desk = Desk::new();
     desk.save("votes.csv", BALLOTS);
     let endings = ["--no-input", "--message-format json", "</dev/null", ">out", "2>err"];

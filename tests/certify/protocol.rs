@@ -1,10 +1,11 @@
-//! What a commission signs, from the files that it has.
+//! Tests the protocol that a commission signs.
 
 use super::{Desk, numbered};
 
 const PRESIDENT: &str = "a.csv --kind president --date 2005-12-04";
 
-/// Certifies a table, and gives the signed text and the annexes of its protocol, with `|` between cells and sentences.
+/// Certifies a table, and returns the signed text and the annexes of its protocol. Cells and sentences are separated by
+/// `|`.
 fn protocol(desk: &Desk, table: &str, line: &str) -> (String, String) {
     desk.save("a.csv", table).said(&format!("certify {line} --out out"));
     desk.said("protocol out --lang en");
@@ -26,7 +27,7 @@ fn has(text: &str, parts: &[&str]) {
 }
 
 #[test]
-fn a_correction_is_signed_with_its_reason_and_with_old_beside_new_figures_and_outcomes() {
+fn correction_shows_reason_and_before_and_after() {
     let (desk, act) = (Desk::new(), "2005-12-05,Secretary,Recount act 5,contest,17");
     desk.save(
         "c.csv",
@@ -40,7 +41,7 @@ fn a_correction_is_signed_with_its_reason_and_with_old_beside_new_figures_and_ou
 }
 
 #[test]
-fn what_was_accepted_is_signed_with_its_station_and_reason_however_many_there_are() {
+fn every_acceptance_shows_station_and_reason() {
     let rows = (1..=120).map(|at| format!("{},{},8,{},300\n", 4700 + at, 768 + at, 400 + at));
     let table = "station,in_boxes,invalid,Ash,Elm\n".to_owned() + &rows.collect::<Vec<_>>().concat();
     let (signed, annexes) =
@@ -53,14 +54,14 @@ fn what_was_accepted_is_signed_with_its_station_and_reason_however_many_there_ar
 }
 
 #[test]
-fn a_lot_is_signed_with_its_day() {
+fn lot_shows_date() {
     let line = "a.csv --rule plurality --seats 1 --date 2024-06-09 --lot Elm --decided-on 2024-06-11";
     let (signed, _) = protocol(&Desk::new(), "candidate,votes\nAsh,40\nElm,40\n", line);
     has(&signed, &["Ash, Elm|Elm (lot)|11 June 2024"]);
 }
 
 #[test]
-fn nothing_is_established_that_was_only_assumed() {
+fn assumption_is_not_stated_as_fact() {
     for (header, more, are_stations) in
         [("region", "", false), ("район", "", false), ("station", "000", false), ("УИК", "", true)]
     {
@@ -74,7 +75,7 @@ fn nothing_is_established_that_was_only_assumed() {
 }
 
 #[test]
-fn the_decision_names_everybody_elected_in_the_natural_order_of_constituencies() {
+fn decision_lists_winners_in_natural_order() {
     let table = "constituency,candidate,votes\n10,Ash,30\n10,Elm,19\n2,Oak,28\n2,Yew,23\n1,Fir,12\n1,Lime,41\n";
     let (signed, _) = protocol(&Desk::new(), table, "a.csv --kind majilis-constituency --date 2023-03-19");
     let elected = "Constituency 1|Lime is elected.|Constituency 2|Oak is elected.|Constituency 10|Ash is elected.";
@@ -82,7 +83,7 @@ fn the_decision_names_everybody_elected_in_the_natural_order_of_constituencies()
 }
 
 #[test]
-fn a_referendum_has_its_question_or_a_line_to_write_it_on() {
+fn referendum_shows_question_or_blank_line() {
     let ballots = numbered("ballot,answer", &[("yes", 50), ("no", 20)]);
     for (title, expected) in [("", "|Question|"), (" --title Build?", "|Question: Build?|")] {
         let line = format!("a.csv --kind referendum --date 2004-09-19 --voters 100{title}");
@@ -91,14 +92,14 @@ fn a_referendum_has_its_question_or_a_line_to_write_it_on() {
 }
 
 #[test]
-fn all_lists_with_the_most_seats_are_named() {
+fn all_leading_lists_are_named() {
     let table = "party,votes\nAsh,4100\nElm,3900\nFir,2000\n";
     let (signed, _) = protocol(&Desk::new(), table, "a.csv --kind majilis-list --date 2004-09-19");
     has(&signed, &["Ash and Elm win 4 seats each, of 10.|Other seats: Fir\u{a0}— 2."]);
 }
 
 #[test]
-fn a_member_has_the_whole_name_and_nothing_else() {
+fn member_line_has_only_full_name() {
     for (header, row) in [
         ("name,party name", "Alder Ann Lee,Harvest"),
         ("party name,user name,surname,first name,middle name", "Harvest,aalder,Alder,Ann,Lee"),
@@ -117,7 +118,7 @@ fn a_member_has_the_whole_name_and_nothing_else() {
 }
 
 #[test]
-fn a_commission_without_keys_lacks_no_digital_signature() {
+fn commission_without_keys_needs_no_digital_signature() {
     let desk = Desk::new();
     desk.save("m.csv", "name,role\nA. Alder,chairperson\nB. Birch,secretary\nC. Cedar,member\n");
     protocol(&desk, "candidate,votes\nAsh,70\nElm,30\n", &format!("{PRESIDENT} --commission m.csv"));
@@ -129,7 +130,7 @@ fn a_commission_without_keys_lacks_no_digital_signature() {
 }
 
 #[test]
-fn the_name_of_a_file_turns_no_text() {
+fn file_name_cannot_change_text_direction() {
     let (desk, name) = (Desk::new(), "north\u{202e}htuos.csv");
     desk.save(name, "station,ballots,invalid,Ash,Elm\n1,961,3,7,950\n2,2372,2,1240,1130\n3,2180,1,1402,777\n");
     let line = format!("certify {name} --rule plurality --seats 1 --date 2024-06-09 --out out");

@@ -1,10 +1,10 @@
-//! Nothing in a file of ballots is dropped or believed in silence, and the option that a question names settles it.
+//! Tests that doubtful ballots raise a question, and that the suggested option answers it.
 
 use super::{Desk, numbered, outcome};
 
 const LINE: &str = "a.csv --kind president --date 1999-01-10";
 
-/// Abenov has 100 of 199 ballots, and whatever the last one is decides whether that is more than half.
+/// Gives Abenov 100 of 199 ballots and appends `row`, which decides whether that is a majority.
 fn with_one_more(row: &str) -> Desk {
     let rows = [("1,Abenov Arman", 50), ("1,Bekova Dana", 60), ("2,Abenov Arman", 50), ("2,Kim Oleg", 39), (row, 1)];
     let desk = Desk::new();
@@ -13,7 +13,7 @@ fn with_one_more(row: &str) -> Desk {
 }
 
 #[test]
-fn an_unknown_word_is_asked_about() {
+fn unknown_word_is_a_question() {
     let desk = with_one_more("2,torn");
     assert!(desk.refused(LINE, 2).contains("--invalid"));
     let votes = [("Abenov Arman", 100), ("Bekova Dana", 60), ("Kim Oleg", 39)];
@@ -24,7 +24,7 @@ fn an_unknown_word_is_asked_about() {
 }
 
 #[test]
-fn a_misspelt_name_is_asked_about() {
+fn misspelt_name_is_a_question() {
     let desk = with_one_more("2,Abenov Armn");
     assert!(desk.refused(LINE, 2).contains("--same"));
     let votes = [("Abenov Arman", 101), ("Bekova Dana", 60), ("Kim Oleg", 39)];
@@ -35,7 +35,7 @@ fn a_misspelt_name_is_asked_about() {
 }
 
 #[test]
-fn a_list_of_candidates_closes_the_ballot_paper() {
+fn candidate_list_restricts_ballot_paper() {
     let desk = with_one_more("2,Ospanov Erlan");
     desk.save("c.csv", "name\nAbenov Arman\nBekova Dana\nKim Oleg\nFrolov Ivan\n");
     let line = format!("{LINE} --candidates c.csv");
@@ -46,7 +46,7 @@ fn a_list_of_candidates_closes_the_ballot_paper() {
 }
 
 #[test]
-fn a_number_that_stands_twice_stops_the_certification_under_any_header() {
+fn duplicate_number_blocks_under_any_header() {
     for header in ["ballot", "№ бюллетеня", "Stub"] {
         let rows = [("1,Abenov", 30), ("1,Bekova", 20), ("2,Abenov", 20), ("2,Bekova", 30)];
         let desk = Desk::new();
@@ -59,7 +59,7 @@ fn a_number_that_stands_twice_stops_the_certification_under_any_header() {
 }
 
 #[test]
-fn a_column_that_is_named_is_obeyed_or_refused() {
+fn named_column_is_used_or_rejected() {
     let rows = [("Abenov,Kim", 30), ("Bekova,Kim", 10), ("Abenov,Ospanov", 5), ("Bekova,Ospanov", 6)];
     let desk = Desk::new();
     desk.save("a.csv", numbered("ballot,choice,clerk", &rows));
@@ -69,7 +69,7 @@ fn a_column_that_is_named_is_obeyed_or_refused() {
 }
 
 #[test]
-fn a_second_round_is_certified_by_the_command_that_the_first_prints() {
+fn suggested_command_certifies_runoff() {
     let desk = with_one_more("2,spoilt");
     let first = desk.run(&format!("certify {LINE} --out first"), &[]);
     let said = first.stdout + &first.stderr;
@@ -81,7 +81,7 @@ fn a_second_round_is_certified_by_the_command_that_the_first_prints() {
 }
 
 #[test]
-fn stations_under_a_header_that_sounds_like_the_choice_win_nothing() {
+fn station_column_with_choice_like_header_is_not_counted() {
     let rows = [("101,Abenov", 30), ("101,Bekova", 20), ("102,Abenov", 25), ("102,Bekova", 25)];
     let expected = [outcome(&[("Abenov", 55), ("Bekova", 45)], "elected", &["Abenov"])].into();
     let file = numbered("ballot,Vote cast at,Mark", &rows);

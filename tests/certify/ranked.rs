@@ -1,4 +1,4 @@
-//! Ranked ballots from their files to a result, and all that refuses to answer from first preferences.
+//! Tests ranked ballots from files to a result, and the commands that must not fall back to first preferences.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -10,7 +10,7 @@ use crate::program::{Run, fixtures, saylau};
 
 const RUNOFF: &str = "--rule instant-runoff --date 2024-06-09";
 
-/// A folder in which commands are run; `@` before a word makes it a path there.
+/// A temporary folder for commands. An argument that starts with `@` is a path inside it.
 struct Place(TempDir);
 
 impl Place {
@@ -22,7 +22,7 @@ impl Place {
         place
     }
 
-    /// The instant runoff with two lots, with a change of its `election.toml`.
+    /// Creates the instant runoff with two lots, and applies `change` to its `election.toml`.
     fn of_runoff(change: impl Fn(String) -> String) -> Self {
         let read =
             |name| fs::read_to_string(fixtures().join("oddities/ranked-runoff-with-two-lots").join(name)).unwrap();
@@ -61,7 +61,7 @@ impl Place {
 }
 
 #[test]
-fn the_record_has_paths_and_no_preference_that_never_counted() {
+fn record_has_paths_but_no_unused_preferences() {
     let place = Place::of_runoff(|toml| toml + "\n[secrecy]\nmin_ballots = 2\n");
     place.printed("certify @ --out @result");
     place.printed("verify @result --inputs @");
@@ -83,7 +83,7 @@ fn the_record_has_paths_and_no_preference_that_never_counted() {
     assert!(record.get("closeness").is_none());
     let findings = fs::read_to_string(place.0.path().join("result/findings.csv")).unwrap();
     assert!(findings.contains("5 paths were taken by fewer than 2 ballots."), "{findings}");
-    // A former export is replaced, with its summaries.
+    // An earlier export is replaced, including its summaries.
     for _ in 0..2 {
         place.printed("export @result --out @export");
     }
@@ -100,7 +100,7 @@ fn the_record_has_paths_and_no_preference_that_never_counted() {
 }
 
 #[test]
-fn the_order_of_ballots_their_files_and_the_threads_change_nothing() {
+fn result_is_independent_of_order_files_and_threads() {
     let names = ["Ash", "Birch", "Cedar", "Dogwood", "Elm", "undervote", "overvote"];
     let row = |n: usize| {
         format!("{n},P{},{},{},{}\n", n % 9, names[n * n % 61 % 5], names[n * n % 59 % 7], names[n % 53 % 7])
@@ -120,7 +120,7 @@ fn the_order_of_ballots_their_files_and_the_threads_change_nothing() {
 }
 
 #[test]
-fn a_ballot_whose_number_stands_twice_moves_no_vote() {
+fn duplicate_ballot_transfers_no_vote() {
     let mut table = "Cast Vote Record,Precinct,Rank 1,Rank 2\n".to_owned();
     for (number, ranks) in
         (1..).zip([["Ash,undervote"; 10].as_slice(), &["Birch,undervote"; 9], &["Cedar,Birch"; 2]].concat())
@@ -135,7 +135,7 @@ fn a_ballot_whose_number_stands_twice_moves_no_vote() {
 }
 
 #[test]
-fn a_tie_names_the_command_with_its_lot_and_a_lot_must_answer_a_tie() {
+fn tie_suggests_lot_and_lot_requires_tie() {
     let place = Place::of_runoff(|toml| toml);
     let tally = format!("tally @ballots.csv {RUNOFF}");
     assert!(place.printed(&tally).trim_end().ends_with("--date 2024-06-09 --lot NAME"));
@@ -147,7 +147,7 @@ fn a_tie_names_the_command_with_its_lot_and_a_lot_must_answer_a_tie() {
 }
 
 #[test]
-fn ballots_with_one_choice_decide_no_ranked_count() {
+fn single_choice_ballots_are_rejected() {
     let rows = (1..=30)
         .map(|number| format!("{number},North,{}\n", ["Ash", "Ash", "Birch"][number % 3]))
         .collect::<Vec<_>>()
@@ -159,7 +159,7 @@ fn ballots_with_one_choice_decide_no_ranked_count() {
 }
 
 #[test]
-fn options_that_the_rule_would_ignore_are_refused() {
+fn inapplicable_options_are_rejected() {
     let place = Place::of_runoff(|toml| toml);
     for (options, said) in [
         ("--rule stv --seats 2", "add --method scotland or --method portland"),
@@ -184,7 +184,7 @@ fn options_that_the_rule_would_ignore_are_refused() {
 }
 
 #[test]
-fn audits_and_corrections_refuse_a_ranked_count() {
+fn audits_and_corrections_reject_ranked_count() {
     let place = Place::of_runoff(|toml| toml);
     place.printed("certify @ --out @result");
     place.refuses("audit plan @result", 2, "a sample is not defined");
@@ -196,7 +196,7 @@ fn audits_and_corrections_refuse_a_ranked_count() {
 }
 
 #[test]
-fn a_blt_file_is_read_however_its_names_are_written() {
+fn blt_accepts_any_name_quoting() {
     for names in [
         "Ash\nBirch (Ind)\nWard 1",
         "\"Ash\" \"Party\"\r\n\"Birch (Ind)\" \"\"\r\n\"Ward 1\"",
@@ -212,7 +212,7 @@ fn a_blt_file_is_read_however_its_names_are_written() {
 }
 
 #[test]
-fn a_broken_blt_file_is_refused_with_its_line() {
+fn malformed_blt_reports_line() {
     for (rest, said) in [
         ("1.5 2 0\n0\nAsh\nBirch", "`1.5` is no number of ballots"),
         ("1 3 0\n0\nAsh\nBirch", "there is no candidate `3`"),
@@ -227,7 +227,7 @@ fn a_broken_blt_file_is_refused_with_its_line() {
     }
 }
 
-/// Ballots by their marks, each a candidate and a rank. Of the four for Cedar, three go on to Birch and one ends at an overvote.
+/// Ballots as pairs of candidate and rank. Of Cedar's four, three transfer to Birch and one ends at an overvote.
 const MARKED: [(usize, &[(usize, u64)]); 4] =
     [(6, &[(0, 1)]), (5, &[(1, 1)]), (3, &[(2, 1), (2, 2), (2, 3), (1, 4)]), (1, &[(2, 1), (0, 2), (1, 2), (1, 3)])];
 
@@ -244,7 +244,7 @@ fn is_counted_by_all_marks(place: &Place) {
 }
 
 #[test]
-fn a_repeated_name_that_dominion_calls_no_vote_is_no_empty_rank() {
+fn dominion_repeated_name_is_not_skipped_rank() {
     let session = |(marks, number): (&[(usize, u64)], u64)| {
         let mark = |(who, rank): &(usize, u64)| json!({ "CandidateId": who + 1, "Rank": rank, "IsAmbiguous": false, "IsVote": matches!(rank, 1 | 4) });
         let contest = json!({ "Id": 1, "Marks": marks.iter().map(mark).collect::<Vec<_>>() });
@@ -260,7 +260,7 @@ fn a_repeated_name_that_dominion_calls_no_vote_is_no_empty_rank() {
 }
 
 #[test]
-fn later_preferences_count_although_a_record_of_nist_does_not_allocate_them_yet() {
+fn nist_unallocated_later_preferences_count() {
     let names = ["Ash", "Birch", "Cedar"];
     let record = |(marks, number): (&[(usize, u64)], u64)| {
         let selection = |&(who, rank): &(usize, u64)| {
@@ -281,7 +281,7 @@ fn later_preferences_count_although_a_record_of_nist_does_not_allocate_them_yet(
 }
 
 #[test]
-fn an_overvote_at_a_later_rank_of_a_form_is_no_empty_rank() {
+fn form_overvote_is_not_skipped_rank() {
     let ranks = [["Ash,,"; 6].as_slice(), &["Birch,,"; 5], &["Cedar,Birch,"; 3], &["Cedar,overvote,Birch"]].concat();
     let mut table = "Timestamp,Email Address,First choice,Second choice,Third choice\n".to_owned();
     for (number, ranks) in (10..).zip(ranks) {
@@ -290,18 +290,18 @@ fn an_overvote_at_a_later_rank_of_a_form_is_no_empty_rank() {
     is_counted_by_all_marks(&Place::with(&[("answers.csv", &table)]));
 }
 
-/// Ash has 8 first preferences, Birch 7 and Cedar 5. All of Cedar's go on to Birch, who has 12.
+/// Ash has 8 first preferences, Birch 7 and Cedar 5. All of Cedar's transfer to Birch, who then has 12.
 const ELECTORATE: [(usize, &[usize]); 5] = [(5, &[0]), (3, &[0, 2, 1]), (7, &[1, 2]), (3, &[2, 1]), (2, &[2, 1, 0])];
 const NAMES: [&str; 3] = ["Ash", "Birch", "Cedar"];
 
-/// A table of that electorate, with the lines that `lines` makes of each ballot and its number.
+/// Builds a table of `ELECTORATE`. `lines` formats each ballot from its number and ranking.
 fn electorate(header: &str, lines: impl Fn(usize, &[usize]) -> Vec<String>) -> String {
     let ballots = ELECTORATE.into_iter().flat_map(|(times, ranking)| std::iter::repeat_n(ranking, times));
     let lines = ballots.enumerate().flat_map(|(number, ranking)| lines(number + 1, ranking));
     lines.fold(format!("{header}\n"), |table, line| table + &line + "\n")
 }
 
-/// A row for each ballot, with three cells behind what stands `before` them.
+/// Builds a table with one row per ballot: the output of `before`, then three cells.
 fn side_by_side(header: &str, before: impl Fn(usize) -> String, cell: impl Fn(usize, &[usize]) -> String) -> String {
     electorate(header, |number, ranking| vec![before(number) + &[0, 1, 2].map(|at| cell(at, ranking)).join(",")])
 }
@@ -310,7 +310,7 @@ fn name_at(rank: usize, ranking: &[usize]) -> String {
     ranking.get(rank).map_or("", |who| NAMES[*who]).to_owned()
 }
 
-/// The rank of a candidate, counted from `first`, or what stands for `none`.
+/// Returns a formatter for a candidate's rank, counted from `first`, or `none` if unranked.
 fn rank_of(first: usize, none: &str) -> impl Fn(usize, &[usize]) -> String {
     move |who, ranking| {
         ranking.iter().position(|one| *one == who).map_or(none.to_owned(), |at| (at + first).to_string())
@@ -330,7 +330,7 @@ fn is_refused(text: &str, said: &str) {
     Place::with(&[("ballots.txt", text)]).refuses(&format!("tally @ballots.txt {RUNOFF}"), 2, said);
 }
 
-/// The electorate as BLT, with what stands `before` each ranking and `behind` the ballots.
+/// Formats `ELECTORATE` as BLT, with `before` ahead of each ranking and `behind` after the ballots.
 fn blt(before: impl Fn(usize) -> String, behind: &str) -> String {
     let line = |number, ranking: &[usize]| {
         vec![ranking.iter().fold(before(number), |line, who| format!("{line} {}", who + 1)) + " 0"]
@@ -341,7 +341,7 @@ fn blt(before: impl Fn(usize) -> String, behind: &str) -> String {
 const QUOTED: &str = "\"Ash\"\n\"Birch\"\n\"Cedar\"\n\"Chair\"\n";
 
 #[test]
-fn a_blt_file_is_read_as_tokens() {
+fn blt_is_tokenised() {
     let plain = blt(|_| "1".to_owned(), QUOTED);
     elects_birch(&plain.replace('\n', " ").replace(" \"C", "\n\"C"), "");
     elects_birch(&plain.replace(" 0\n", " /* a remark */ 0 # another\n"), "");
@@ -355,7 +355,7 @@ fn a_blt_file_is_read_as_tokens() {
 }
 
 #[test]
-fn nothing_in_a_blt_file_is_dropped_or_guessed() {
+fn blt_content_is_never_dropped_or_guessed() {
     let plain = blt(|_| "1".to_owned(), QUOTED);
     is_refused(&plain.repeat(2), "these ballots stand behind the end");
     is_refused("2 1\n3 1 0\n0\n\"Ash\" \"Birch\"\n\"Chair\"\n\"Minutes\"\n", "a candidate or a party");
@@ -371,7 +371,7 @@ fn nothing_in_a_blt_file_is_dropped_or_guessed() {
 }
 
 #[test]
-fn a_stored_election_keeps_its_reading_of_ids_and_of_gaps() {
+fn stored_election_keeps_handling_of_ids_and_gaps() {
     // As 0.3.0 read it, Ash has 4 and Birch 3, and Cedar's 2 pass the gap.
     let place = Place::with(&[("ward.blt", "3 1\n(a) 4 1 0\n(b) 3 2 0\n(c) 2 3 - 2 0\n0\nAsh\nBirch\nCedar\nChair\n")]);
     let toml = "id = \"ward\"\ndate = 2024-06-09\ntitle = \"Ward\"\n[[contest]]\nid = \"chair\"\nkind = \"custom\"\n\
@@ -382,7 +382,7 @@ fn a_stored_election_keeps_its_reading_of_ids_and_of_gaps() {
 }
 
 #[test]
-fn a_scottish_paper_ends_at_a_gap() {
+fn scottish_ballot_ends_at_gap() {
     let place = Place::with(&[("ward.blt", "3 1\n4 1 0\n3 2 0\n2 3 - 2 0\n0\nAsh\nBirch\nCedar\nChair\n")]);
     let tally = "tally @ward.blt --rule stv --method scotland --date 2024-06-09";
     assert!(place.printed(tally).contains("Ash is elected"));
@@ -390,7 +390,7 @@ fn a_scottish_paper_ends_at_a_gap() {
 }
 
 #[test]
-fn a_name_is_one_candidate_at_every_rank() {
+fn name_is_same_candidate_at_every_rank() {
     let numbered = |rank: usize, ranking: &[usize]| match (name_at(rank, ranking), rank) {
         (name, 0) => format!("{name} (547{})", ranking[0]),
         (name, _) => name,
@@ -403,7 +403,7 @@ fn a_name_is_one_candidate_at_every_rank() {
 }
 
 #[test]
-fn the_rows_of_a_ballot_are_put_together_by_whatever_they_share() {
+fn ballot_rows_are_grouped_by_shared_key() {
     let rows = |header: &str, first: usize, key: &dyn Fn(usize) -> String| {
         electorate(header, |number, ranking| {
             (first..).zip(ranking).map(|(rank, who)| format!("{}{rank},{}", key(number), NAMES[*who])).collect()
@@ -424,7 +424,7 @@ fn the_rows_of_a_ballot_are_put_together_by_whatever_they_share() {
 }
 
 #[test]
-fn ranks_stand_side_by_side_in_every_usual_form() {
+fn common_rank_column_layouts_are_read() {
     let member = |number| format!("Member {number},");
     for (first, none) in [(1, "*"), (1, "-1"), (1, "x"), (1, "0"), (0, "")] {
         elects_birch(&side_by_side("Voter,Ash,Birch,Cedar", member, rank_of(first, none)), " --column rank=2-4");
@@ -438,7 +438,7 @@ fn ranks_stand_side_by_side_in_every_usual_form() {
 }
 
 #[test]
-fn a_number_under_a_rank_is_that_of_a_candidate() {
+fn number_in_rank_column_is_candidate() {
     let number = |rank: usize, ranking: &[usize]| ranking.get(rank).map_or(0, |who| who + 1).to_string();
     let names = " --same 0=- --same 1=Ash --same 2=Birch --same 3=Cedar";
     elects_birch(&side_by_side("1st choice,2nd choice,3rd choice", |_| String::new(), number), names);
@@ -448,12 +448,12 @@ fn a_number_under_a_rank_is_that_of_a_candidate() {
 }
 
 #[test]
-fn a_table_with_a_column_for_each_voter_is_refused() {
+fn column_per_voter_is_rejected() {
     is_refused("Candidate,Al,Bo,Cy,Di\nAsh,1,2,1,3\nBirch,2,1,3,1\nCedar,3,3,2,2\n", "a column for each voter");
 }
 
 #[test]
-fn a_reading_that_spoils_many_ballots_is_a_question() {
+fn many_spoilt_ballots_are_a_question() {
     let points = |who: usize, ranking: &[usize]| match ranking.iter().position(|one| *one == who) {
         Some(0) => "3",
         Some(1) if ranking[0] == 2 => "2",
@@ -466,7 +466,7 @@ fn a_reading_that_spoils_many_ballots_is_a_question() {
 }
 
 #[test]
-fn a_cell_may_hold_the_whole_ranking() {
+fn single_cell_can_hold_ranking() {
     let line = |number, ranking: &[usize]| {
         vec![format!("{number},{}", ranking.iter().map(|who| NAMES[*who]).collect::<Vec<_>>().join(" > "))]
     };

@@ -47,7 +47,7 @@ fn repeat_election_and_by_election_fill_their_seats() {
 }
 
 #[test]
-fn only_an_open_seat_is_completed_within_the_term() {
+fn only_open_seat_within_term_can_be_filled() {
     let desk = with_open_seat();
     for (options, refusal) in [
         ("2004-11-14 one.csv --completes first", "add --by-election"),
@@ -61,7 +61,7 @@ fn only_an_open_seat_is_completed_within_the_term() {
 }
 
 #[test]
-fn late_files_of_an_annulled_place_are_refused() {
+fn late_files_for_annulled_place_are_rejected() {
     let desk = with_open_seat();
     desk.save("late.csv", format!("{HEADER}2,202,Oak,31\n2,202,Fir,15\n"));
     let said = desk.refused("first-election late.csv", 2);
@@ -69,7 +69,7 @@ fn late_files_of_an_annulled_place_are_refused() {
 }
 
 #[test]
-fn a_tie_for_akim_is_completed_by_a_repeat_election() {
+fn akim_tie_leads_to_repeat_election() {
     let desk = Desk::new();
     desk.save("tie.csv", "station,Ash,Elm,Against all\n1,300,200,400\n2,150,250,410\n");
     desk.save("repeat.csv", "station,Ash,Oak,Against all\n1,300,200,400\n2,150,240,410\n");
@@ -81,7 +81,7 @@ fn a_tie_for_akim_is_completed_by_a_repeat_election() {
 }
 
 #[test]
-fn a_tie_for_akim_goes_to_repeat_voting_since_july_2026() {
+fn akim_tie_leads_to_repeat_voting_since_july_2026() {
     let desk = Desk::new();
     desk.save("tie.csv", "station,Ash,Elm,Oak\n1,300,200,40\n2,150,250,41\n");
     desk.save("again.csv", "station,Ash,Elm\n1,310,220\n2,150,270\n");

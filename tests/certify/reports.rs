@@ -1,9 +1,9 @@
-//! What the terminal, the page and the protocol say of each kind of election.
+//! Tests how the terminal, the report and the protocol present each kind of election.
 
 use super::{Desk, numbered};
 
 impl Desk {
-    /// Certifies files, and gives the result as the terminal, the English page and the protocol show it.
+    /// Certifies files, and returns the terminal output, the English report and the protocol.
     fn shown(&self, line: &str) -> [String; 3] {
         let terminal = self.printed(&format!("certify {line} --out out"));
         self.said("protocol out --lang en --out protocol.html");
@@ -21,7 +21,7 @@ fn in_this_order(text: &str, parts: &[&str]) {
 }
 
 #[test]
-fn the_deciding_round_comes_first_and_the_first_says_what_it_led_to() {
+fn deciding_round_comes_first() {
     let desk = Desk::new();
     desk.said("example president");
     let rounds = "--second-round president/second.csv --second-date 1999-01-24";
@@ -41,7 +41,7 @@ fn the_deciding_round_comes_first_and_the_first_says_what_it_led_to() {
     );
 }
 
-/// In every third of 67 constituencies nobody has more than half of the 10 ballots; in each, 8 are for one list and 2 for another.
+/// Writes 67 constituencies with 10 ballots each. Every third has no majority. In each, the lists get 8 and 2 votes.
 fn majilis(desk: &Desk) {
     let ballot = |at: usize| {
         let (number, first) = (at / 10 + 1, if (at / 10 + 1).is_multiple_of(3) { 5 } else { 6 });
@@ -60,7 +60,7 @@ fn majilis(desk: &Desk) {
 }
 
 #[test]
-fn the_majilis_is_told_in_seats_then_lists_then_constituencies_with_those_that_wait_apart() {
+fn majilis_shows_seats_then_lists_then_constituencies() {
     let desk = Desk::new();
     majilis(&desk);
     // 45 constituencies elect; the lists have 536 and 134 votes, so 8 and 2 seats.
@@ -82,7 +82,7 @@ fn the_majilis_is_told_in_seats_then_lists_then_constituencies_with_those_that_w
 }
 
 #[test]
-fn nobody_looks_elected_in_a_region_without_a_quorum() {
+fn region_without_quorum_shows_no_winner() {
     let desk = Desk::new();
     desk.said("example senate");
     let [terminal, page, protocol] =
@@ -102,7 +102,7 @@ fn nobody_looks_elected_in_a_region_without_a_quorum() {
 }
 
 #[test]
-fn a_referendum_has_its_turnout_before_its_answers_and_no_share_is_rounded_onto_a_threshold() {
+fn referendum_shows_turnout_first_and_does_not_round_to_threshold() {
     let desk = Desk::new();
     desk.save("ballots.csv", numbered("ballot,answer", &[("yes", 5_001), ("no", 5_000)]));
     let [terminal, page, protocol] = desk.shown("ballots.csv --kind referendum --date 2004-09-19 --voters 20001");
@@ -115,7 +115,7 @@ fn a_referendum_has_its_turnout_before_its_answers_and_no_share_is_rounded_onto_
 }
 
 #[test]
-fn a_list_with_just_the_votes_it_needs_has_none_to_spare_and_one_a_vote_short_is_below() {
+fn list_margins_at_threshold_are_exact() {
     let desk = Desk::new();
     desk.save("akmola.csv", "station,Otan,Asar,Auyl\n1,43000,3500,3499\n2,43001,3500,3500\n");
     for text in desk.shown("akmola.csv --kind majilis-list --date 2004-09-19") {
@@ -126,7 +126,7 @@ fn a_list_with_just_the_votes_it_needs_has_none_to_spare_and_one_a_vote_short_is
 }
 
 #[test]
-fn a_title_that_is_only_an_identifier_gives_way_to_what_is_elected() {
+fn identifier_title_is_replaced_by_office() {
     let desk = Desk::new();
     desk.save("votes.csv", "station,Akhmetov,Berikova\n1,60,40\n2,50,45\n");
     desk.said("init votes.csv --kind president --date 2005-12-04 --id akmola --title akmola --out election");
@@ -136,7 +136,7 @@ fn a_title_that_is_only_an_identifier_gives_way_to_what_is_elected() {
 }
 
 #[test]
-fn what_was_assumed_stands_in_the_result_until_it_is_taken_out() {
+fn assumption_is_shown_until_removed() {
     let desk = Desk::new();
     desk.save("votes.csv", "Polling place,Ann Alder,Ben Birch\nTown hall,0,950\nSchool,1240,1130\nLibrary,1402,777\n");
     let assumed = "Percentages are of the valid ballots";
@@ -157,7 +157,7 @@ fn what_was_assumed_stands_in_the_result_until_it_is_taken_out() {
 }
 
 #[test]
-fn a_hundred_warnings_hide_neither_an_assumption_nor_the_day_of_the_second_round() {
+fn many_warnings_do_not_hide_assumption_or_runoff_date() {
     let desk = Desk::new();
     let round = |names: [&str; 3]| {
         let rows: Vec<String> = (0..150).map(|station| format!("{station},{}", names[station % 3])).collect();

@@ -60,7 +60,7 @@ fn library_and_page_merge_small_station() {
 }
 
 #[test]
-fn stations_stay_separate_on_request_under_the_law_and_in_a_part() {
+fn stations_stay_separate_on_request_under_law_or_in_part() {
     let president = "--kind president --date 2005-12-04".to_owned();
     for options in [format!("{CLUB} --no-merge-small"), president, format!("{CLUB} --part North")] {
         let desk = Desk::new();
@@ -79,7 +79,7 @@ fn single_row_is_not_checked() {
 }
 
 #[test]
-fn small_region_is_pooled_with_the_smallest_other() {
+fn small_region_merges_with_next_smallest() {
     let desk = Desk::new();
     let table = "region,station,Ash,Elm\nAbroad,1,0,1\nEast,2,9,5\nEast,3,4,6\nWest,4,30,20\nWest,5,25,21\n";
     desk.save("t.csv", table).save("recount.csv", format!("{CORRECTIONS}2024-06-11,Chair,Recount,3,Ash,4,5\n"));
@@ -177,7 +177,7 @@ fn digest_of_file_that_names_voters_is_withheld() {
 }
 
 #[test]
-fn definition_that_holds_a_digest_is_withheld_too() {
+fn definition_containing_digest_is_withheld() {
     let desk = Desk::new();
     desk.save("v.csv", ANSWERS).said(&format!("init v.csv {CLUB} --out e"));
     let original = format!("\n[[original]]\nfile = \"v.csv\"\nsha256 = \"{}\"\n", sha256(ANSWERS.as_bytes()));

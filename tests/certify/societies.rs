@@ -1,4 +1,4 @@
-//! The files of tellers in societies and schools. What is right follows from counting the few rows by hand.
+//! Tests the files of tellers in societies and schools. The expected values were counted by hand.
 
 use super::{Desk, numbered, outcome};
 
@@ -30,7 +30,7 @@ fn form(questions: &str, answers: &[(&str, usize)]) -> String {
 }
 
 #[test]
-fn a_column_for_each_of_a_voters_votes_is_one_contest() {
+fn column_per_vote_is_one_contest() {
     let rows = [("Ash,Oak", 12), ("Elm,Oak", 4), ("Ash,Elm", 3), ("Elm,Yew", 3), ("Ash,", 6)];
     elects_ash_and_oak(&numbered("Ballot,Left,Right", &rows), &["--column=choice=2,3"]);
     for header in ["Ballot,Vote 1,Vote 2", "No,Кандидат 1,Кандидат 2"] {
@@ -42,7 +42,7 @@ fn a_column_for_each_of_a_voters_votes_is_one_contest() {
 }
 
 #[test]
-fn the_number_of_marks_is_neither_a_candidate_nor_a_constituency() {
+fn mark_count_is_not_candidate_or_constituency() {
     let rows = [("1,,1,,2", 12), (",1,1,,2", 4), ("1,1,,,2", 3), (",1,,1,2", 3), ("1,,,,1", 6)];
     for number in ["№", "Ballot"] {
         let text = numbered(&format!("{number},Ash,Elm,Oak,Yew,Marks"), &rows);
@@ -52,13 +52,13 @@ fn the_number_of_marks_is_neither_a_candidate_nor_a_constituency() {
 }
 
 #[test]
-fn ballots_with_a_single_mark_do_not_make_a_station_a_constituency() {
+fn single_mark_ballots_do_not_make_station_a_constituency() {
     let rows = [("N,x,,x,", 12), ("S,,x,x,", 4), ("S,x,x,,", 3), ("N,,x,,x", 3), ("N,x,,,", 6)];
     elects_ash_and_oak(&numbered("ballot,station,Ash,Elm,Oak,Yew", &rows), &[]);
 }
 
 #[test]
-fn neither_standings_nor_signatures_are_places() {
+fn standings_and_signatures_are_not_places() {
     let text = "Кандидат,Урна 1,Урна 2,Урна 3,Итого,Место\nAsh,7,8,6,21,1\nElm,5,2,3,10,3\nOak,4,7,5,16,2\nYew,1,0,2,3,4\n\
         Недействительные,1,0,0,1,\nВсего бюллетеней,11,10,9,30,\n,,,,,\nПредседатель комиссии,,Каримова,,,\n";
     assert!(!elects_ash_and_oak(text, &["--column=none=Место"]).read("out/results.csv").contains("Каримова"));
@@ -67,7 +67,7 @@ fn neither_standings_nor_signatures_are_places() {
 }
 
 #[test]
-fn a_number_of_ballots_takes_no_seat_in_silence() {
+fn ballot_count_is_not_silently_elected() {
     let people = "Candidate,Votes\nAnn Ash,21\nBo Elm,10\nCy Oak,16\nDi Yew,3\nSpoilt,1\n";
     for line in ["Papers handed in", "Проголосовало пайщиков"] {
         let text = format!("{people}{line},29\n");
@@ -92,7 +92,7 @@ fn a_number_of_ballots_takes_no_seat_in_silence() {
 }
 
 #[test]
-fn a_form_keeps_apart_the_look_alikes_that_are_two_candidates() {
+fn form_keeps_similar_candidates_separate() {
     for (one, other, code) in [("А нұсқасы", "Ә нұсқасы", 2), ("Java", "Java++", 2), ("Қалиев", "Калиев", 0)]
     {
         let text = form("Who?", &[(one, 10), (other, 9), ("Бек", 15)]);
@@ -112,7 +112,7 @@ fn a_form_keeps_apart_the_look_alikes_that_are_two_candidates() {
 }
 
 #[test]
-fn classes_with_kazakh_letters_each_elect_their_own() {
+fn classes_with_kazakh_letters_are_separate() {
     let ballots = numbered("ballot,constituency,choice", &[("5А,Ash", 9), ("5А,Elm", 4), ("5Ә,Oak", 7), ("5Ә,Yew", 3)]);
     for text in [&ballots, "constituency,candidate,votes\n5А,Ash,9\n5А,Elm,4\n5Ә,Oak,7\n5Ә,Yew,3\n"] {
         let expected = [
@@ -124,7 +124,7 @@ fn classes_with_kazakh_letters_each_elect_their_own() {
 }
 
 #[test]
-fn a_column_that_is_no_vote_can_be_left_out() {
+fn non_vote_column_can_be_skipped() {
     let answers = form("Your staircase,Who?", &[("Left,Ash", 6), ("Right,Ash", 3), ("Right,Elm", 2), ("Left,Elm", 2)]);
     assert!(with(&answers).said(&format!("certify {ONE_SEAT} --out o")).contains("Ash is elected"));
     let marks = numbered("ballot,Late,Ash,Elm", &[("x,x,", 1), (",x,", 8), (",,x", 4)]);
@@ -140,7 +140,7 @@ fn a_column_that_is_no_vote_can_be_left_out() {
 }
 
 #[test]
-fn more_votes_than_the_valid_ballots_hold_stop_the_certification() {
+fn votes_exceeding_valid_ballots_block_certification() {
     for (ballots, code) in [(27, 3), (28, 0)] {
         let text = format!(
             "Кандидат;Голоса\nAsh;21\nElm;10\nOak;16\nYew;3\nБюллетеней в урне;{ballots}\nИз них недействительных;3\n"
@@ -155,14 +155,14 @@ fn more_votes_than_the_valid_ballots_hold_stop_the_certification() {
 }
 
 #[test]
-fn a_line_among_the_people_of_a_protocol_is_asked_about_even_if_it_loses() {
+fn doubtful_protocol_row_is_a_question_even_if_it_loses() {
     let text = "Число выборщиков;37\nОсталось невыданных;10\nAnn Ash;15\nBo Elm;11\nНедействительных бюллетеней;1\n";
     let said = with(text).refused(ONE_SEAT, 2);
     assert!(said.contains("Is “Осталось невыданных” a candidate?"), "{said}");
 }
 
 #[test]
-fn several_votes_allow_any_control_figure_that_they_can_come_from() {
+fn multiple_votes_allow_any_feasible_control_figure() {
     // 50 votes are on 25 to 50 valid ballots.
     let desk = with("Candidate,Votes\nAsh,21\nElm,10\nOak,16\nYew,3\nSpoilt,2\n");
     for (ballots, code) in [(26, 3), (27, 0), (30, 0), (52, 0), (53, 3)] {
@@ -176,7 +176,7 @@ fn several_votes_allow_any_control_figure_that_they_can_come_from() {
 }
 
 #[test]
-fn a_name_in_two_grids_is_left_out_of_each() {
+fn name_in_two_grids_is_excluded_from_both() {
     let header = "Chair [Ash],Chair [Elm],Chair [Late],Treasurer [Oak],Treasurer [Yew],Treasurer [Late]";
     let desk = with(&form(header, &[("x,,,x,,", 9), (",x,,,x,", 4), (",,x,,,x", 1)]));
     let listed = format!("{ONE_SEAT} --candidates Ash,Elm,Oak,Yew");
@@ -185,7 +185,7 @@ fn a_name_in_two_grids_is_left_out_of_each() {
 }
 
 #[test]
-fn shuffled_serial_numbers_do_not_split_the_votes_of_a_ballot() {
+fn shuffled_serial_numbers_do_not_split_ballot() {
     let rows = [("Ash,Oak", 12), ("Elm,Oak", 4), ("Ash,Elm", 3), ("Elm,Yew", 3), ("Ash,", 6)];
     let rows = rows.iter().flat_map(|(row, times)| std::iter::repeat_n(row, *times)).zip(1..);
     let text = rows

@@ -1,4 +1,4 @@
-//! Totals give what their ballots give, under every kind of election and every option.
+//! Tests that totals give the same result as their ballots, for every kind of election and every option.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -20,7 +20,8 @@ impl Seeded {
         (self.0 >> 8) % bound
     }
 
-    /// The ballots of two stations in each region. The first of the names of a region is drawn with the weight `lead`, and some ballots are spoilt or blank.
+    /// Generates ballots for two stations in each region. A region's first name has the weight `lead`. Some ballots are
+    /// spoilt or blank.
     fn ballots(&mut self, lead: usize, names: impl Fn(usize) -> &'static [&'static str]) -> Vec<Ballot> {
         let mut all = Vec::new();
         for (region, station) in
@@ -37,11 +38,11 @@ impl Seeded {
     }
 }
 
-/// How ballots are written down.
+/// The layout of a file.
 #[derive(Clone, Copy, Debug)]
 enum Shape {
     Ballots,
-    /// As a database groups them, by so many of their places.
+    /// One row per choice, grouped by this many location columns.
     Long(usize),
     /// A column for each choice.
     Wide(usize),
@@ -80,7 +81,7 @@ fn table(ballots: &[Ballot], header: &str, shape: Shape) -> String {
 type File<'b> = (&'b [Ballot], &'b str);
 
 #[test]
-fn ballots_added_up_by_station_and_by_region_give_the_same_outcomes() {
+fn totals_and_ballots_give_same_outcomes() {
     let (nation, local) = (|_| &PEOPLE[..3], |region: usize| &PEOPLE[3 * region..3 * region + 3]);
     for (seed, lead) in [(1, 45), (2, 60)] {
         let mut seeded = Seeded(seed);
@@ -124,7 +125,7 @@ fn ballots_added_up_by_station_and_by_region_give_the_same_outcomes() {
 }
 
 #[test]
-fn the_official_totals_of_2004_give_the_official_seats() {
+fn official_2004_totals_give_official_seats() {
     let votes = [
         ("Otan", 2_883_706),
         ("Ak Zhol", 572_672),
@@ -154,7 +155,7 @@ fn the_official_totals_of_2004_give_the_official_seats() {
 }
 
 #[test]
-fn one_table_may_hold_both_rounds_but_lists_are_no_constituency() {
+fn table_can_hold_both_rounds_but_lists_are_not_constituency() {
     let runoff = outcome(&[("Ash", 48), ("Elm", 52)], "elected", &["Elm"]);
     let table = "round,candidate,votes\n1,Ash,45\n1,Elm,35\n1,Fir,20\n2,Ash,48\n2,Elm,52\n";
     let (desk, line) = (Desk::new(), "a.csv --kind president --date 2005-12-04");
@@ -169,7 +170,7 @@ fn one_table_may_hold_both_rounds_but_lists_are_no_constituency() {
 }
 
 #[test]
-fn a_runoff_may_be_totals_after_ballots_and_may_number_its_candidates_anew() {
+fn runoff_can_change_layout_and_candidate_numbers() {
     let desk = Desk::new();
     desk.save("a.csv", super::numbered("ballot,choice", &[("Ash", 20), ("Elm", 35), ("Fir", 45)]));
     desk.save("w.csv", "station,1. Ash,2. Elm,3. Fir,invalid\n11,8,20,21,1\n12,12,15,24,2\n");
@@ -187,7 +188,7 @@ fn a_runoff_may_be_totals_after_ballots_and_may_number_its_candidates_anew() {
 }
 
 #[test]
-fn what_cannot_be_is_not_certified() {
+fn impossible_figures_are_rejected() {
     let president = "--kind president --date 2005-12-04";
     let regions = "region,candidate,votes\nAkmola,Ash,70\nAkmola,Elm,30\nAktobe,Ash,20\nAktobe,Elm,45\n";
     let lists = "region,party,votes\nAkmola,Altyn,70\nAkmola,Dala,30\nAktobe,Altyn,20\nAktobe,Dala,45\n";
@@ -236,7 +237,7 @@ fn what_cannot_be_is_not_certified() {
 }
 
 #[test]
-fn a_table_of_stations_gives_totals_their_voters_however_it_spells_them() {
+fn station_table_supplies_voters_despite_spelling() {
     let totals = "constituency,station,candidate,votes\n1,11,Ash,70\n1,11,Elm,30\n1,12,Ash,20\n1,12,Elm,25\n2,21,Fir,9\n2,21,Oak,46\n";
     let line = "a.csv --kind majilis-constituency --date 2004-09-19 --voters v.csv";
     for voters in [

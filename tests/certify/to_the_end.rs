@@ -1,4 +1,4 @@
-//! Whatever an election meets, the commands that are printed bring it to its end, and nobody edits an `election.toml`.
+//! Tests that the suggested commands complete an election without manual edits to `election.toml`.
 
 use std::fs;
 
@@ -9,7 +9,7 @@ const PRESIDENT: &str = "--kind president --date 2005-12-04";
 const FIRST: &str = "candidate,votes\nAsh,45\nElm,35\nFir,20\n";
 
 impl Desk {
-    /// Runs the last command that a run has printed, with these words for its placeholders.
+    /// Runs the last command that `run` suggested, substituting `words` for its placeholders.
     #[track_caller]
     fn follow(&self, run: &Run, words: &[(&str, &str)], more: &[&str]) -> Run {
         let said = format!("{}{}", run.stderr, run.stdout);
@@ -28,7 +28,7 @@ fn ends(run: &Run, code: i32, said: &str) {
 }
 
 #[test]
-fn a_tie_a_correction_and_a_runoff_lead_to_a_signed_result() {
+fn tie_correction_and_runoff_lead_to_signed_result() {
     let desk = Desk::new();
     let commission = fixtures().join("oddities/a-commission-of-seven");
     let members = fs::read_to_string(commission.join("election.toml")).unwrap();
@@ -66,7 +66,7 @@ fn a_tie_a_correction_and_a_runoff_lead_to_a_signed_result() {
 }
 
 #[test]
-fn a_folder_takes_the_runoff_of_one_constituency_and_refuses_another_election() {
+fn folder_accepts_partial_runoff_and_rejects_other_election() {
     let desk = Desk::new();
     desk.save("a.csv", "constituency,candidate,votes\n7,Ash,45\n7,Elm,35\n7,Fir,20\n8,Oak,70\n8,Yew,30\n");
     desk.save("b.csv", "candidate,votes\nAsh,48\nElm,52\n").save("c.csv", "candidate,votes\nAsh,58\nElm,52\n");
@@ -78,7 +78,7 @@ fn a_folder_takes_the_runoff_of_one_constituency_and_refuses_another_election() 
 }
 
 #[test]
-fn the_next_by_votes_takes_the_place_of_who_withdrew() {
+fn next_candidate_replaces_withdrawn_one() {
     let desk = Desk::new();
     desk.save("a.csv", FIRST).save("b.csv", "candidate,votes\nAsh,48\nFir,52\n");
     desk.save("list.csv", "name,status\nAsh,\nElm,withdrew before the runoff\nFir,\n");
@@ -94,7 +94,7 @@ fn the_next_by_votes_takes_the_place_of_who_withdrew() {
 }
 
 #[test]
-fn a_vote_may_be_unanimous() {
+fn vote_can_be_unanimous() {
     for second in ["candidate,votes\nElm,60\n".to_owned(), numbered("ballot,choice", &[("Elm", 60)])] {
         let desk = Desk::new();
         desk.save("a.csv", FIRST).save("b.csv", second).save("list.csv", "name\nAsh\nElm\n");
@@ -117,7 +117,7 @@ fn a_vote_may_be_unanimous() {
 }
 
 #[test]
-fn one_candidate_is_voted_for_and_against_once_the_commission_accepts_it() {
+fn sole_candidate_needs_acceptance_and_is_voted_for_or_against() {
     let ballots = numbered("ballot,choice", &[("Ash", 40), ("against all", 57)]);
     for table in [
         "station,Ash,against all,invalid\n31,22,30,1\n32,18,27,2\n",
@@ -134,7 +134,7 @@ fn one_candidate_is_voted_for_and_against_once_the_commission_accepts_it() {
 }
 
 #[test]
-fn the_table_of_candidates_says_who_withdrew_who_was_registered_first_and_how_long_a_list_is() {
+fn candidate_table_gives_withdrawals_registration_and_list_length() {
     let ballots = |rows: &[(&str, usize)]| numbered("ballot,choice", rows);
     for table in
         ["candidate,votes\nAsh,55\nElm,35\nFir,10\n".to_owned(), ballots(&[("Ash", 55), ("Elm", 35), ("Fir", 10)])]
@@ -163,8 +163,8 @@ fn the_table_of_candidates_says_who_withdrew_who_was_registered_first_and_how_lo
 }
 
 #[test]
-fn the_senate_is_counted_as_its_sitting_records_it() {
-    // Of 40 electors 20 vote: a quorum of 30 who are present, and none of 40.
+fn senate_quorum_uses_electors_present() {
+    // 20 electors vote. That is a quorum if 30 are present, but not if all 40 are.
     let line = "a.csv --kind senate --date 2011-08-19";
     let rows = |present: usize| {
         let row = |at: usize| format!("E{at},Aktobe,{}\n", if at < present { "yes" } else { "no" });
@@ -195,7 +195,7 @@ fn the_senate_is_counted_as_its_sitting_records_it() {
 }
 
 #[test]
-fn two_questions_are_two_however_alike_they_are_answered() {
+fn questions_with_identical_answers_stay_separate() {
     let desk = Desk::new();
     desk.save("a.csv", numbered("ballot,question 1,question 2", &[("yes,yes", 19), ("no,no", 18), ("yes,spoilt", 3)]));
     let expected =

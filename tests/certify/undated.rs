@@ -1,4 +1,4 @@
-//! A decision has a date and an author only if somebody stated them.
+//! Tests that a decision has a date and an author only if they were stated.
 
 use serde_json::{Value, json};
 

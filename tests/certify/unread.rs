@@ -1,4 +1,5 @@
-//! An election folder is counted as its `election.toml` says, and no votes in it are passed over.
+//! Tests that an election folder is counted according to its `election.toml`, and that unread files with votes are
+//! detected.
 
 use saylau::{Election, Input};
 

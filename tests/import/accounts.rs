@@ -1,4 +1,4 @@
-//! Figures that cannot all be true are findings of the engine, so they also hold for a stored folder.
+//! Tests that inconsistent figures are findings of the engine, so they also apply to a stored folder.
 
 use std::fs;
 
@@ -8,7 +8,7 @@ const SEATS: [&str; 6] =
     ["--rule=party-list", "--seats=25", "--threshold=5", "--base=ballots", "--method=d-hondt", "--date=2024-06-09"];
 
 #[test]
-fn stated_ballots_are_the_votes_and_the_blank_and_overvoted_ones() {
+fn stated_ballots_include_blank_and_overvoted() {
     let table = |ballots| {
         format!("candidate,votes\nFir,40\nYew,52\nOak,0\nOvervotes,2\nUndervotes,4\nBallots Cast,{ballots}\n")
     };
@@ -19,14 +19,14 @@ fn stated_ballots_are_the_votes_and_the_blank_and_overvoted_ones() {
 }
 
 #[test]
-fn blank_ballots_that_exceed_the_invalid_ones_count_beside_them() {
+fn blank_ballots_exceeding_invalid_are_counted_separately() {
     let election = Election::of(&SEATS, "party,votes\nDawn,520\nDusk,380\nNoon,49\nblank,55\ninvalid,16\n");
     // 49 is less than 5 % of 1,020 ballots, and more than 5 % of 965.
     let said = election.says(&format!("certify a.csv {} --out=o", SEATS.join(" ")), "1,020");
     assert!(!said.contains("Noon wins"), "{said}");
     election.says("verify o --inputs=o-election", "");
 
-    // A folder of an earlier release is counted as it was.
+    // A folder from an earlier release keeps its count.
     let toml = election.folder.path().join("o-election/election.toml");
     let text = fs::read_to_string(&toml).unwrap();
     let earlier = ["revision = 3\n", "revision = 2\n", "blank = \"invalid\"\n"];

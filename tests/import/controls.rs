@@ -1,4 +1,4 @@
-//! Control figures show what no file can: that something is missing, or there twice.
+//! Tests that control figures detect missing or duplicated data.
 
 use saylau::{Date, Input, Kind, Language};
 
@@ -8,7 +8,7 @@ const NAMES: [&str; 4] = ["Ash", "Elm", "Oak", "invalid"];
 
 const STATIONS: &str = "region,station,Ash,Elm,Oak,invalid\nNorth,7,40,30,20,1\nSouth,8,30,35,10,2\n";
 
-/// The lines of one file or sheet with two stations, in one of five shapes.
+/// Returns the lines of a file or sheet with two stations, in one of five layouts.
 fn part(shape: usize, part: usize, votes: &[[usize; 4]]) -> Vec<String> {
     let header = [
         "station,Ash,Elm,Oak,invalid",
@@ -33,7 +33,7 @@ fn part(shape: usize, part: usize, votes: &[[usize; 4]]) -> Vec<String> {
     lines
 }
 
-/// The votes that are certified with the ballot paper and the control figures of the true `sums`.
+/// Certifies with a ballot paper and with control figures from the true `sums`, and returns the votes.
 fn certified(parts: &[Vec<String>], as_sheets: bool, sums: [usize; 4]) -> Result<Vec<u64>, saylau::Error> {
     let file = |(lines, name): (&Vec<String>, char)| Input::bytes(&format!("{name}.csv"), lines.join("\n") + "\n");
     let inputs = if as_sheets {
@@ -49,7 +49,7 @@ fn certified(parts: &[Vec<String>], as_sheets: bool, sums: [usize; 4]) -> Result
 }
 
 #[test]
-fn nothing_that_is_dropped_doubled_or_cut_is_certified_with_other_votes() {
+fn dropped_duplicated_or_truncated_input_is_never_miscounted() {
     let mut state = 1998_u64;
     let mut below = |bound: usize| {
         state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -78,7 +78,7 @@ fn nothing_that_is_dropped_doubled_or_cut_is_certified_with_other_votes() {
 }
 
 #[test]
-fn a_difference_is_told_with_its_size_and_place() {
+fn mismatch_reports_size_and_place() {
     let election = |table: &str| Election::of(&PRESIDENT, STATIONS).and("--expect=b.csv", table);
     Election::of(&PRESIDENT, STATIONS).stops(&["--expect=stations=3"], "Stations: 3 expected and 2 counted");
     Election::of(&PRESIDENT, STATIONS).asks(&["--expect=ballots=1O"], "ballots=N");
@@ -95,7 +95,7 @@ fn a_difference_is_told_with_its_size_and_place() {
 }
 
 #[test]
-fn a_folder_keeps_its_control_figures_and_takes_those_of_its_runoff() {
+fn folder_keeps_control_figures_for_both_rounds() {
     let election = Election::of(&[], STATIONS).and("b.csv", "region,station,Ash,Elm\nNorth,7,45,41\nSouth,8,30,44\n");
     election.says("init a.csv --kind=president --date=1999-01-10 --expect=ballots=186 --out=folder", "election.toml");
     assert_eq!(election.run("certify folder").code, Some(3));
@@ -107,7 +107,7 @@ fn a_folder_keeps_its_control_figures_and_takes_those_of_its_runoff() {
 }
 
 #[test]
-fn the_advice_accepts_all_findings_with_one_reason() {
+fn suggested_command_accepts_all_findings() {
     let election = Election::of(&PRESIDENT, "station,Ash,Elm,invalid,ballots\n1,60,39,1,100\n2,50,41,2,94\n");
     let accepted = "--accept control-figure-differs --accept boxes-not-accounted --reason TEXT";
     election.stops(&["--expect=ballots=200"], accepted);

@@ -1,4 +1,4 @@
-//! Damage stops the certification with its file and line.
+//! Tests that damaged input blocks certification and reports its file and line.
 
 use super::election::{CLUB, Election, MAJORITY, PRESIDENT, SENATE, rows};
 
@@ -6,7 +6,7 @@ const WIDE: &str =
     "station,registered,Ash,Elm,invalid\n101,900,410,300,4\n102,880,385,290,2\n103,870,120,480,6\n104,910,450,155,3\n";
 
 #[test]
-fn a_damaged_row_of_totals_stops_wherever_it_stands() {
+fn damaged_total_row_blocks_in_any_position() {
     for (sound, damaged, place) in [
         ("300,4", "300,4O", "a.csv:2"),
         ("880", "#N/A", "a.csv:3"),
@@ -21,21 +21,21 @@ fn a_damaged_row_of_totals_stops_wherever_it_stands() {
 }
 
 #[test]
-fn subtotals_beside_a_grand_total_are_all_checked() {
+fn subtotals_and_grand_total_are_checked() {
     let table = "region,station,Ash,Elm\nNorth,1,410,300\nNorth,2,385,290\nNorth,Total,795,590\nSouth,3,120,480\nSouth,4,450,155\nSouth,Total,570,635\nTotal,,1365,1225\n";
     assert_eq!(Election::of(&PRESIDENT, table).votes(&[]), "Ash 1365, Elm 1225");
     Election::of(&PRESIDENT, &table.replace("795", "796")).stops(&[], "a.csv:4");
 }
 
 #[test]
-fn long_ballot_numbers_in_json_keep_their_digits() {
+fn long_json_ballot_numbers_keep_digits() {
     let line = |(number, name)| format!("{{\"ballot\":2005120400010100000{number},\"choice\":\"{name}\"}}\n");
     let ballots = [(1, "Ash"), (2, "Ash"), (3, "Ash"), (4, "Elm"), (5, "Elm"), (5, "Elm")].map(line).concat();
     Election::of(&PRESIDENT, &ballots).stops(&[], "20051204000101000005");
 }
 
 #[test]
-fn damage_stops_with_its_line() {
+fn damage_reports_line() {
     let long = "station,candidate,votes\n1,Ash,900\n1,Elm,800\n1,Fir,20\n2,Ash,880\n2,Elm,790\n";
     for (table, line) in [
         (format!("{long}2,Fir,30\n2,Elm,795\n"), "a.csv:8"),
@@ -61,7 +61,7 @@ fn damage_stops_with_its_line() {
 }
 
 #[test]
-fn a_mistake_in_json_lines_is_reported_in_its_own_line() {
+fn json_lines_error_reports_its_line() {
     let ballot = |(number, name)| format!("{{\"ballot\": {number}, \"choice\": \"{name}\"}}\n");
     let ballots = [(1, "Ash"), (2, "Ash"), (1, "Elm"), (4, "Elm"), (5, "Ash")].map(ballot).concat();
     let said = Election::of(&MAJORITY, &ballots).certify(&[]).run;
@@ -76,7 +76,7 @@ fn a_mistake_in_json_lines_is_reported_in_its_own_line() {
 }
 
 #[test]
-fn repeated_ballots_of_an_export_are_found_however_many() {
+fn any_number_of_duplicate_export_ballots_is_detected() {
     let header = "RowNumber,BoxID,BoxPosition,BallotID,PrecinctID,BallotStyleID,PrecinctStyleName,ScanComputerName,Status,Remade,\
                   Choice_1_1:Mayor:Vote For 1:Ash:NP,Choice_2_1:Mayor:Vote For 1:Elm:NP";
     let ballots = rows(1..21, |at| {
@@ -86,7 +86,7 @@ fn repeated_ballots_of_an_export_are_found_however_many() {
 }
 
 #[test]
-fn an_imprinted_number_stands_once() {
+fn imprinted_number_must_be_unique() {
     let head = "Club election,5.10,,,,,,,\n,,,,,,,Chair (Vote For=1),Chair (Vote For=1)\n,,,,,,,Fir,Yew\n\
                 CvrNumber,TabulatorNum,BatchId,RecordId,ImprintedId,PrecinctPortion,BallotType,,\n";
     let export = |records: &mut dyn Iterator<Item = u32>| {
@@ -100,7 +100,7 @@ fn an_imprinted_number_stands_once() {
 }
 
 #[test]
-fn negative_points_are_neither_added_nor_passed_over() {
+fn negative_points_are_rejected() {
     for points in ["-5", "-1", "−5", "-5.0", "-2 (poor)"] {
         let election = Election::with_ballots(&format!("voter,Ash,Birch\nv1,{points},2\nv2,3,3\nv3,4,2\n"));
         election.ends(3, &["b.csv --column score=2-3", &CLUB.join(" ")], &["mark-unknown", points]);

@@ -1,4 +1,4 @@
-//! The example of `docs/guides/describing.md`, done as the page says.
+//! Tests profiles and the example in `docs/guides/describing.md`.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -11,7 +11,7 @@ use saylau_tally::count::Account;
 
 use crate::program::saylau;
 
-/// The figures that are not 0, by contest, constituency, and choice or account.
+/// The non-zero figures by contest, constituency, and choice or account.
 type Sums = BTreeMap<[String; 3], u64>;
 
 fn sums(loaded: &saylau_ingest::Loaded) -> Sums {
@@ -31,7 +31,7 @@ fn sums(loaded: &saylau_ingest::Loaded) -> Sums {
 }
 
 #[test]
-fn each_profile_gives_the_sums_of_its_sample() {
+fn profiles_match_sample_totals() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     assert_eq!(fs::read_dir(root.join("crates/ingest/profiles")).unwrap().count(), Profile::shipped().count());
     for profile in Profile::shipped() {
@@ -56,7 +56,7 @@ fn each_profile_gives_the_sums_of_its_sample() {
 }
 
 #[test]
-fn a_publishers_files_are_known_in_their_folder() {
+fn publisher_files_are_detected_in_folder() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/import/profiles/czechia-deputies-turnout");
     let counted = saylau([Path::new("tally"), &folder]);
     assert!(counted.stderr.contains("czechia-deputies-turnout, which has the same columns"), "{}", counted.stderr);
@@ -65,7 +65,7 @@ fn a_publishers_files_are_known_in_their_folder() {
 }
 
 #[test]
-fn a_publishers_file_is_known_by_its_columns() {
+fn publisher_file_is_detected_by_columns() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let page = fs::read_to_string(root.join("docs/guides/describing.md")).unwrap();
     for profile in fs::read_dir(root.join("crates/ingest/profiles")).unwrap() {
@@ -92,7 +92,7 @@ fn a_publishers_file_is_known_by_its_columns() {
 }
 
 #[test]
-fn the_file_that_the_manual_describes_is_counted_as_it_says() {
+fn manual_example_is_counted_as_documented() {
     let page = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/guides/describing.md")).unwrap();
     let block = |language: &str| {
         let (_, rest) = page.split_once(&format!("```{language}\n")).unwrap();
@@ -108,14 +108,14 @@ fn the_file_that_the_manual_describes_is_counted_as_it_says() {
     for line in block("text").lines() {
         assert!(run.stdout.contains(line), "{line}: {}", run.stdout);
     }
-    // The description alone is a profile, for any file of the publisher.
+    // The description alone is a profile for any file from the publisher.
     let toml = block("toml");
     let source = toml.split_once("[[source]]").unwrap().1;
     let profile = scratch.path().join("town.toml");
     fs::write(&profile, format!("[[source]]{}", source.replace("files = \"results.csv\"\n", ""))).unwrap();
     let counted = saylau([Path::new("tally"), &folder.join("results.csv"), Path::new("--profile"), &profile]);
     assert!(counted.stdout.contains("630    46.63%  Free voters"), "{}{}", counted.stdout, counted.stderr);
-    // The total is looked at.
+    // The total is checked.
     fs::write(folder.join("results.csv"), block("csv").replace(",630,", ",631,")).unwrap();
     let run = saylau([Path::new("certify"), &folder, Path::new("--out"), &scratch.path().join("other")]);
     assert!(run.code == Some(3) && run.stderr.contains("631") && run.stderr.contains("630"), "{}", run.stderr);

@@ -21,16 +21,16 @@ pub(super) const RANKED: [&str; 2] = ["--rule=instant-runoff", "--date=2024-06-0
 
 const ACCOUNTS: [&str; 6] = ["on_list", "in_boxes", "valid", "invalid", "blank", "overvoted"];
 
-/// Files in a folder of their own, and the command that counts them.
+/// Input files in a temporary folder, and the arguments that count them.
 pub(super) struct Election {
     pub(super) folder: TempDir,
     arguments: Vec<String>,
 }
 
-/// What `certify` made of them.
+/// The result of `certify`.
 pub(super) struct Certified {
     pub(super) run: Run,
-    /// Who has how many votes, by the alphabet.
+    /// The votes of each name, sorted by name.
     pub(super) votes: String,
     pub(super) findings: String,
     /// The text of `election.toml`.
@@ -48,21 +48,21 @@ impl Election {
         files.iter().fold(empty, |election, (name, text)| election.and(name, text))
     }
 
-    /// The same with one more file, or an option that names one.
+    /// Adds a file, or an option that names a file.
     pub(super) fn and(mut self, argument: &str, text: &str) -> Self {
         fs::write(self.folder.path().join(argument.rsplit('=').next().unwrap()), text).unwrap();
         self.arguments.push(argument.to_owned());
         self
     }
 
-    /// Runs any command in its folder.
+    /// Runs a command in the folder.
     pub(super) fn run(&self, command: &str) -> Run {
         let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
         program.current_dir(&self.folder).env("LC_ALL", "C").args(command.split(' '));
         Run::from(program.output().unwrap())
     }
 
-    /// A command succeeds, and prints this text.
+    /// Asserts that a command succeeds and prints `text`.
     #[track_caller]
     pub(super) fn says(&self, command: &str, text: &str) -> String {
         let run = self.run(command);
@@ -70,7 +70,7 @@ impl Election {
         run.said()
     }
 
-    /// Certifies it with `more` options. A kind or a date among them replaces the election's own.
+    /// Certifies with `more` options. A kind or date in `more` overrides the default.
     pub(super) fn certify(&self, more: &[&str]) -> Certified {
         let is_replaced = |argument: &str| {
             ["--kind", "--date"]
@@ -102,7 +102,7 @@ impl Election {
         }
     }
 
-    /// The votes of an election that is certified without a warning.
+    /// Asserts that certification gives no warning, and returns the votes.
     #[track_caller]
     pub(super) fn votes(&self, more: &[&str]) -> String {
         let Certified { run, votes, findings, .. } = self.certify(more);
@@ -111,7 +111,7 @@ impl Election {
         votes
     }
 
-    /// It is certified, and a finding has this text.
+    /// Asserts that certification succeeds with a finding that contains `text`.
     #[track_caller]
     pub(super) fn finds(&self, more: &[&str], text: &str) {
         let Certified { run, findings, .. } = self.certify(more);
@@ -119,7 +119,7 @@ impl Election {
         assert!(findings.contains(text), "{findings}");
     }
 
-    /// It stops with this text.
+    /// Asserts that certification stops with `text`.
     #[track_caller]
     pub(super) fn asks(&self, more: &[&str], text: &str) -> String {
         let run = self.certify(more).run;
@@ -127,14 +127,14 @@ impl Election {
         run.stderr
     }
 
-    /// A question or a finding with this text stops it, and no result is written.
+    /// Asserts that a question or finding with `text` stops certification, and that no result is written.
     #[track_caller]
     pub(super) fn stops(&self, more: &[&str], text: &str) {
         let Certified { run, votes, .. } = self.certify(more);
         assert!(matches!(run.code, Some(2 | 3)) && votes.is_empty() && run.stderr.contains(text), "{}", run.said());
     }
 
-    /// It is certified with this outcome and these votes.
+    /// Asserts that certification gives this outcome and these votes.
     #[track_caller]
     pub(super) fn ends_in(&self, more: &[&str], outcome: &str, votes: &str) {
         let result = self.certify(more);
@@ -146,12 +146,12 @@ impl Election {
         );
     }
 
-    /// Files that no argument names yet.
+    /// Writes files without adding them to the arguments.
     pub(super) fn with_files(files: &[(&str, &str)]) -> Self {
         Self { arguments: Vec::new(), ..Self::of_files(&[], files) }
     }
 
-    /// The same for the single file `b.csv`.
+    /// Like [`Self::with_files`], for the single file `b.csv`.
     pub(super) fn with_ballots(text: &str) -> Self {
         Self::with_files(&[("b.csv", text)])
     }
@@ -165,14 +165,14 @@ impl Election {
         run.stderr + &run.stdout
     }
 
-    /// Certifies, and warns of nothing.
+    /// Asserts that certification succeeds without a warning.
     #[track_caller]
     pub(super) fn ends_without_warning(&self, words: &[&str], expected: &[&str]) {
         let said = self.ends(0, words, expected);
         assert!(!said.contains("warning"), "{said}");
     }
 
-    /// Asks a question, and gives the options that it offers.
+    /// Asserts that a question is asked, and returns the options that it suggests.
     #[track_caller]
     pub(super) fn offers(&self, words: &[&str], expected: &[&str]) -> Vec<String> {
         let said = self.ends(2, words, expected);
@@ -188,12 +188,12 @@ impl Election {
     }
 }
 
-/// Numbered ballots, so many of each choice.
+/// Builds numbered ballots with the given count of each choice.
 pub(super) fn ballots(votes: &[(&str, usize)]) -> String {
     numbered("choice", &votes.iter().map(|&(name, times)| (times, name)).collect::<Vec<_>>())
 }
 
-/// Numbered ballots: so many with each of these cells.
+/// Builds numbered ballots with the given count of each row.
 pub(super) fn numbered(header: &str, rows: &[(usize, &str)]) -> String {
     let rows = rows.iter().flat_map(|(times, row)| std::iter::repeat_n(row, *times));
     [format!("ballot,{header}\n")]
@@ -206,12 +206,12 @@ pub(super) fn rows(numbers: Range<usize>, row: impl Fn(usize) -> String) -> Stri
     numbers.map(|number| row(number) + "\n").collect()
 }
 
-/// Ash has two ballots of three.
+/// Gives Ash two of every three ballots.
 pub(super) fn choice(number: usize) -> &'static str {
     ["Ash", "Ash", "Elm"][number % 3]
 }
 
-/// An OpenDocument workbook with a sheet for each part.
+/// Builds an OpenDocument workbook with one sheet per part.
 pub(super) fn workbook(parts: &[Vec<String>], names: &[&str]) -> Vec<u8> {
     let cell =
         |cell| format!(r#"<table:table-cell office:value-type="string"><text:p>{cell}</text:p></table:table-cell>"#);

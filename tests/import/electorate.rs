@@ -1,5 +1,5 @@
-//! One electorate in every shape of file, with each fault at the start and at the end, under each option. However the votes are written down, they come to
-//! the same figures, or the count stops for the same reason. What is right is added up here, ballot by ballot.
+//! Tests one electorate in every layout, with each fault at the start and at the end, under each option. Every layout
+//! must give the same figures or stop for the same reason. The expected values are summed here, ballot by ballot.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -14,7 +14,7 @@ use saylau_tally::text::Language;
 
 const NAMES: [&str; 3] = ["Ann Ashworth", "Ben Beechcroft", "Cem Colebrook"];
 
-/// More than the first rows, by which the columns of a file are told.
+/// Exceeds the sample of rows from which column roles are inferred.
 const VOTERS: usize = 360;
 
 #[derive(Clone)]
@@ -59,13 +59,13 @@ impl Fault {
     const ALL: [Self; 7] =
         [Self::None, Self::Cancelled, Self::Misspelt, Self::Capitals, Self::Torn, Self::NumberTwice, Self::VoterTwice];
 
-    /// Puts it into the first station or the last.
+    /// Injects the fault into the first or last station.
     fn apply(self, ballots: &mut Vec<Ballot>, at_end: bool) {
         let near = if at_end { VOTERS - 90 } else { 0 };
         let those = |name: &str| (near..near + 90).filter(|at| ballots[*at].choice == name).collect::<Vec<_>>();
         let five = |all: Vec<usize>| if at_end { all[all.len() - 5..].to_vec() } else { all[..5].to_vec() };
         let (winners, losers) = (those(NAMES[0]), five(those(NAMES[1])));
-        // A clerk spells a name in one way throughout the station.
+        // A clerk spells a name consistently within a station.
         for at in winners.into_iter().filter(|_| matches!(self, Self::Misspelt | Self::Capitals)) {
             if self == Self::Misspelt { "Ann Ashwerth" } else { "ANN ASHWORTH" }.clone_into(&mut ballots[at].choice);
         }
@@ -85,7 +85,7 @@ impl Fault {
         }
     }
 
-    /// What the reason for stopping has to name; nothing where the count goes on.
+    /// Returns the text that the error must contain, or `None` if the count continues.
     fn cause(self) -> Option<&'static str> {
         match self {
             Self::None | Self::Capitals => None,
@@ -96,7 +96,7 @@ impl Fault {
         }
     }
 
-    /// The option that settles it, if there is one.
+    /// Returns the option that resolves the fault, if any.
     fn answer(self) -> Option<(&'static str, &'static str)> {
         match self {
             Self::Cancelled => Some(("skip", "status=cancelled")),
@@ -134,7 +134,7 @@ impl Shape {
         Self::Totals,
     ];
 
-    /// Whether it has the column that a fault stands in.
+    /// Returns whether this layout has the column that the fault affects.
     fn shows(self, fault: Fault) -> bool {
         match fault {
             Fault::VoterTwice => matches!(self, Self::Voters | Self::Form | Self::Marks),
@@ -198,7 +198,7 @@ impl Shape {
     }
 }
 
-/// Each says something true of the election, so none may change what is found.
+/// Returns variants whose options only state true facts, so all must give the same result.
 fn elections(shape: Shape, files: &[PathBuf]) -> [(&'static str, Election); 4] {
     let of = |kind| files.iter().map(Input::path).fold(Election::new(kind, date(1999, 1, 10)), Election::ballots);
     let plurality = || of(Kind::Custom).option("rule", "plurality").seats(1);
@@ -211,7 +211,7 @@ fn elections(shape: Shape, files: &[PathBuf]) -> [(&'static str, Election); 4] {
     ]
 }
 
-/// The votes of each name, or why there are none.
+/// Returns the votes of each name, or the error.
 fn count(election: &Election) -> Result<BTreeMap<String, u64>, String> {
     let planned = election.plan(Purpose::Result, Digests::Wanted).map_err(|error| error.to_string())?;
     let loaded = planned.plan.count.map_err(|error| error.to_string())?;
@@ -229,7 +229,7 @@ fn count(election: &Election) -> Result<BTreeMap<String, u64>, String> {
     Ok(votes)
 }
 
-/// What does not come out as it should in one shape.
+/// Returns the failures for one layout.
 fn exceptions(shape: Shape) -> Vec<String> {
     let mut right: BTreeMap<String, u64> = BTreeMap::new();
     for ballot in electorate() {
@@ -266,7 +266,7 @@ fn exceptions(shape: Shape) -> Vec<String> {
 }
 
 #[test]
-fn every_shape_gives_the_same_votes_or_stops_for_the_same_reason() {
+fn all_layouts_give_same_votes_or_same_error() {
     let exceptions: Vec<String> = std::thread::scope(|scope| {
         let threads = Shape::ALL.map(|shape| scope.spawn(move || exceptions(shape)));
         threads.into_iter().flat_map(|thread| thread.join().unwrap()).collect()

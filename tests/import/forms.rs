@@ -1,4 +1,4 @@
-//! Ballots of forms, meetings and societies. What is right follows from counting the few rows by hand.
+//! Tests ballots from forms, meetings and societies. The expected values were counted by hand.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -20,7 +20,7 @@ fn tally(text: &str, more: &[&str]) -> Run {
     saylau([&["tally", file.to_str().unwrap()], more].concat())
 }
 
-/// The votes of each contest, by name.
+/// Returns the votes of each contest by name.
 #[track_caller]
 fn votes(text: &str, more: &[&str]) -> Vec<String> {
     let run = tally(text, &[more, &["--json"]].concat());
@@ -46,7 +46,7 @@ fn asks(text: &str, more: &[&str], expected: &[&str]) {
     assert_eq!((run.code, run.stdout.as_str()), (Some(2), ""));
 }
 
-/// The answers of a form of Google, each from another address.
+/// Builds a Google Forms export with a different address in each row.
 fn form(questions: &str, answers: &[&str]) -> String {
     let mut text = format!("Timestamp,Email Address,{questions}\n");
     for (at, answer) in answers.iter().enumerate() {
@@ -61,7 +61,7 @@ const TWICE: &str = "Timestamp,Email,Chair,Clerk\n\
     5/6/2024 9:04,two@mail.example,Beech,Dale\n";
 
 #[test]
-fn a_voter_who_answers_again_stops_the_count_until_it_is_said_which_answer_counts() {
+fn repeat_voter_blocks_until_keep_is_chosen() {
     asks(TWICE, PLURALITY, &["answers.csv:5: A voter has several ballots", "--keep last"]);
     assert_eq!(votes(TWICE, &["--keep=first"]), ["Ash 2; Beech 1", "Cole 1; Dale 2"]);
     assert_eq!(votes(TWICE, &["--keep=last"]), ["Ash 0; Beech 2", "Cole 0; Dale 3"]);
@@ -70,7 +70,7 @@ fn a_voter_who_answers_again_stops_the_count_until_it_is_said_which_answer_count
 }
 
 #[test]
-fn a_voter_who_answers_again_in_a_file_with_other_columns_stops_the_count_too() {
+fn repeat_voter_is_detected_across_layouts() {
     let scratch = tempfile::tempdir().unwrap();
     let with = |other: &str| {
         let files = ["first.csv", "other.csv"].map(|name| scratch.path().join(name));
@@ -85,14 +85,14 @@ fn a_voter_who_answers_again_in_a_file_with_other_columns_stops_the_count_too() 
 }
 
 #[test]
-fn the_last_answer_is_the_latest_also_where_it_stands_first() {
+fn last_answer_is_chosen_by_time_not_position() {
     let (header, rows) = TWICE.split_once('\n').unwrap();
     let newest_first = format!("{header}\n{}\n", rows.lines().rev().collect::<Vec<_>>().join("\n"));
     assert_eq!(votes(&newest_first, &["--keep=last"]), votes(TWICE, &["--keep=last"]));
 }
 
 #[test]
-fn a_second_answer_that_comes_after_the_draft_stops_the_certification() {
+fn repeat_answer_added_after_draft_blocks_certification() {
     let scratch = tempfile::tempdir().unwrap();
     let [file, folder, out] = ["answers.csv", "e", "r"].map(|name| scratch.path().join(name).display().to_string());
     fs::write(&file, form("Who should be chair?", &["Ash", "Ash", "Beech"])).unwrap();
@@ -104,7 +104,7 @@ fn a_second_answer_that_comes_after_the_draft_stops_the_certification() {
     assert_ne!(run.code, Some(0));
 }
 
-/// The texts of all files in a folder, or of one file.
+/// Returns the text of a file, or of all files in a folder.
 fn written(path: &Path) -> String {
     match fs::read_dir(path) {
         Ok(files) => files.map(|file| written(&file.unwrap().path())).collect(),
@@ -113,7 +113,7 @@ fn written(path: &Path) -> String {
 }
 
 #[test]
-fn no_file_of_a_result_names_a_voter() {
+fn result_never_names_voter() {
     let mut seed = 54_u64;
     let mut below = |most: u64| {
         seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -161,7 +161,7 @@ fn no_file_of_a_result_names_a_voter() {
 }
 
 #[test]
-fn a_voter_cannot_be_made_a_station() {
+fn voter_column_cannot_be_station() {
     asks(
         &form("Vote", &["Ash", "Beech", "Ash"]),
         &["--column=station=2"],
@@ -170,7 +170,7 @@ fn a_voter_cannot_be_made_a_station() {
 }
 
 #[test]
-fn ranks_give_first_preferences_in_a_column_for_each_rank_or_each_candidate() {
+fn first_preferences_from_rank_or_candidate_columns() {
     for header in ["rank1,rank2", "first_pref,second_pref", "1-й выбор,2-й выбор"] {
         let text = format!("{header}\nAsh,Beech\nAsh,Cole\nBeech,Cole\n,Cole\nAsh,\nBeech,Ash\n");
         assert_eq!(votes(&text, &[]), ["Ash 3; Beech 2; Cole 1"], "{header}");
@@ -187,7 +187,7 @@ fn ranks_give_first_preferences_in_a_column_for_each_rank_or_each_candidate() {
 }
 
 #[test]
-fn a_replaced_answer_is_in_no_round_of_a_runoff() {
+fn replaced_answer_is_excluded_from_all_rounds() {
     // Ash leads with 4 of 9, and Cole's two ballots elect Beech. The first answer of v7 would have elected Ash.
     let text = "Voter,Rank 1,Rank 2\nv7,Cole,Ash\nv1,Ash,\nv2,Ash,\nv3,Ash,\nv4,Beech,\nv5,Beech,\nv8,Beech,\nv6,Ash,\n\
                 v9,Cole,Beech\nv7,Cole,Beech\n";
@@ -197,7 +197,7 @@ fn a_replaced_answer_is_in_no_round_of_a_runoff() {
 }
 
 #[test]
-fn names_without_a_header_may_be_ranks_or_several_votes() {
+fn headerless_names_may_be_ranks_or_multiple_votes() {
     let text = "Ash,Beech,Cole\nAsh,Beech,\nBeech,Ash,\nAsh,Cole,Beech\nCole,Beech,\n";
     asks(text, &[], &["--column preference=1-3", "--column choice=1-3"]);
     assert_eq!(votes(text, &["--column=preference=1-3"]), ["Ash 3; Beech 1; Cole 1"]);
@@ -206,7 +206,7 @@ fn names_without_a_header_may_be_ranks_or_several_votes() {
 }
 
 #[test]
-fn a_roll_call_with_a_row_for_each_member_and_motion_has_no_second_answers() {
+fn roll_call_rows_are_not_repeat_answers() {
     let text =
         "Deputy,Vote,Link\nAsh,For,p1\nBeech,Against,p1\nCole,For,p1\nAsh,Against,p2\nBeech,Against,p2\nCole,For,p2\n";
     asks(text, &[], &["A voter has several ballots"]);
@@ -215,7 +215,7 @@ fn a_roll_call_with_a_row_for_each_member_and_motion_has_no_second_answers() {
 }
 
 #[test]
-fn numbers_that_may_be_ranks_or_points_are_asked_about() {
+fn ranks_or_points_is_a_question() {
     let text = form("Ash,Beech,Cole", &["3,3,1", "2,3,3", "1,2,3", "3,2,2", "1,1,1"]);
     asks(&text, &[], &["What are the numbers under “Ash”", "--column rank=3-5", "--column score=3-5"]);
     assert_eq!(votes(&text, &["--column=score=3-5", "--votes-each=9"]), ["Ash 10; Beech 11; Cole 10"]);
@@ -223,7 +223,7 @@ fn numbers_that_may_be_ranks_or_points_are_asked_about() {
 }
 
 #[test]
-fn several_choices_stand_in_one_cell_in_several_columns_or_in_several_rows() {
+fn multiple_choices_in_cell_columns_or_rows() {
     let expected = ["Ash, Rowan 2; Beech, Lily 2; Cole, Tom 1"];
     let commas = [r#""Ash, Rowan, Beech, Lily""#, r#""Ash, Rowan""#, r#""Beech, Lily, Cole, Tom""#];
     asks(&form("Board", &commas), ANY, &["“Ash” and “Rowan” are always chosen together", "--candidates FILE"]);
@@ -238,14 +238,14 @@ fn several_choices_stand_in_one_cell_in_several_columns_or_in_several_rows() {
 }
 
 #[test]
-fn a_ballot_with_more_choices_than_votes_is_spoilt_unless_any_number_may_be_approved() {
+fn overvote_is_spoilt_except_under_approval() {
     let answers = ["Ash;Beech;Cole", "Ash", "Beech;Cole", "Ash;Cole"];
     assert_eq!(votes(&form("Board", &answers), &["--votes-each=2"]), ["Ash 2; Beech 1; Cole 2"]);
     assert_eq!(votes(&form("Board (choose up to 2)", &answers), &["--votes-each=any"]), ["Ash 3; Beech 2; Cole 3"]);
 }
 
 #[test]
-fn weights_are_counted_exactly_or_refused() {
+fn weights_are_exact_or_rejected() {
     let whole = "Shareholder,Shares,Vote\nAl,\"1,500\",Against\nBo,20,For\nCy,30,For\nDi,45,For\n";
     assert_eq!(votes(whole, &[]), ["Against 1500; For 95"]);
     assert_eq!(votes(whole, &["--column=choice=3", "--column=weight=2"]), ["Against 1500; For 95"]);
@@ -259,7 +259,7 @@ fn weights_are_counted_exactly_or_refused() {
 }
 
 #[test]
-fn yes_and_no_are_decided_in_any_words_and_who_is_absent_has_no_ballot() {
+fn yes_no_synonyms_count_and_absence_is_no_ballot() {
     for [yes, also_yes, no, abstains, absent] in [
         ["Yes", "Yea", "Nay", "I abstain", "Absent"],
         ["За", "да", "Против", "Воздержалась", "Отсутствовал"],
@@ -281,7 +281,7 @@ fn yes_and_no_are_decided_in_any_words_and_who_is_absent_has_no_ballot() {
 }
 
 #[test]
-fn an_abstention_is_never_elected() {
+fn abstention_is_never_elected() {
     let answers = ["I abstain", "I abstain", "I abstain", "Ash", "Ash", "Beech"];
     says(&tally(&form("Chair", &answers), PLURALITY), &["Ash is elected"]);
     let mut numbered = "ballot,station,choice\n".to_owned();
@@ -290,7 +290,7 @@ fn an_abstention_is_never_elected() {
 }
 
 #[test]
-fn exports_of_qualtrics_microsoft_and_surveymonkey_are_read_as_they_come() {
+fn qualtrics_microsoft_and_surveymonkey_exports_are_read() {
     let ids = [r#""{""ImportId"":""x""}""#; 8].join(",");
     let qualtrics = format!(
         "StartDate,Status,Progress,Duration (in seconds),ResponseId,Q1,Q2_1,Q2_2\n\
@@ -310,14 +310,14 @@ fn exports_of_qualtrics_microsoft_and_surveymonkey_are_read_as_they_come() {
 }
 
 #[test]
-fn what_is_not_offered_is_refused_by_name() {
+fn unsupported_method_is_rejected_by_name() {
     asks(TWICE, &["--rule=schulze"], &["Condorcet methods are not offered"]);
     asks(TWICE, &["--date=2024-06-09", "--rule=majority", "--seats=10"], &["--rule majority does not use --seats"]);
     asks(TWICE, &[PLURALITY, &["--threshold=50"]].concat(), &["--rule plurality does not use --threshold"]);
 }
 
 #[test]
-fn an_export_with_many_measures_is_no_form() {
+fn export_with_many_measures_is_not_form() {
     let mut text = "Town election,5.10.11.24,,,,,,,,,,,,,\n,,,,,,".to_owned();
     for contest in ["Mayor", "Measure A", "Measure B", "Measure C"] {
         write!(text, ",{contest} (Vote For=1),{contest} (Vote For=1)").unwrap();
@@ -331,7 +331,7 @@ fn an_export_with_many_measures_is_no_form() {
 }
 
 #[test]
-fn voters_of_several_counties_are_counted_in_their_own() {
+fn voters_are_counted_in_their_own_county() {
     let mut text = "Voter ID,County,Candidate\n".to_owned();
     for at in 0..20 {
         writeln!(text, "{},{},{}", 70_000 + 7 * at, ["Hill", "Dale"][at % 2], ["Ash", "Ash", "Beech"][at % 3]).unwrap();
@@ -340,13 +340,13 @@ fn voters_of_several_counties_are_counted_in_their_own() {
 }
 
 #[test]
-fn no_ballot_is_taken_for_a_sum_where_voters_and_choices_are_both_numbers() {
+fn numeric_ballots_are_not_mistaken_for_totals() {
     let rows = (1..).zip([4, 5, 5, 4, 4, 5, 4, 5, 4, 5, 4]).map(|(voter, choice)| format!("{voter},{choice}\n"));
     let text: String = ["Voter ID,Candidate\n".to_owned()].into_iter().chain(rows).collect();
     assert_eq!(votes(&text, PLURALITY), ["4 6; 5 5"]);
 }
 
-/// An export of Qualtrics with these columns, their questions, and for each answer its status and its cells.
+/// Builds a Qualtrics export from its columns, their questions, and the status and cells of each answer.
 fn qualtrics(columns: &str, questions: &str, answers: &[&str]) -> String {
     let ids = vec![r#""{""ImportId"":""x""}""#; 3 + columns.split(',').count()].join(",");
     let mut text =
@@ -358,14 +358,14 @@ fn qualtrics(columns: &str, questions: &str, answers: &[&str]) -> String {
 }
 
 #[test]
-fn the_codes_of_qualtrics_are_no_votes() {
+fn qualtrics_codes_are_not_votes() {
     let answers =
         ["0,2", "0,2", "16,1", "8,1", "2,1", "1,1", "0,-99", "0,-99", "0,-99", "0,-99", "0,-99", "0,-99", "0,-99"];
     assert_eq!(votes(&qualtrics("Q1", "Chair", &answers), &[]), ["1 1; 2 2"]);
 }
 
 #[test]
-fn other_is_the_name_that_is_written_in_and_is_never_elected() {
+fn other_uses_write_in_name_and_is_never_elected() {
     let answers = ["0,Ash,", "0,Ash,", "0,Beech,", "0,Other,Beech", "0,Other,Beech", "0,Other,Cole", "0,Other,"];
     let text = qualtrics("Q1,Q1_3_TEXT", "Chair - Selected Choice,Chair - Other - Text", &answers);
     assert_eq!(votes(&text, PLURALITY), ["Ash 2; Beech 3; Cole 1; Write-in 1"]);
@@ -374,7 +374,7 @@ fn other_is_the_name_that_is_written_in_and_is_never_elected() {
 }
 
 #[test]
-fn the_sign_of_most_cells_separates_ticks_and_a_place_makes_no_ranks_of_them() {
+fn most_common_separator_splits_choices_without_ranking() {
     for (typed, name) in [("no idea; sorry", "no idea; sorry 1"), ("a > b", "a > b 1")] {
         let answers = [r#""Ash, Beech""#, r#""Ash, Beech""#, r#""Beech, Cole""#, "Ash", "Cole", "Beech", typed];
         assert_eq!(
@@ -387,14 +387,14 @@ fn the_sign_of_most_cells_separates_ticks_and_a_place_makes_no_ranks_of_them() {
 }
 
 #[test]
-fn the_last_answer_is_the_latest_across_days() {
+fn last_answer_is_latest_across_days() {
     let text = "Start Date,Email,Chair\n06/01/2024 08:00 AM,one@mail.example,Beech\n05/31/2024 09:00 AM,two@mail.example,Beech\n\
                 05/30/2024 10:00 AM,one@mail.example,Ash\n";
     assert_eq!(votes(text, &["--keep=last"]), ["Ash 0; Beech 2"]);
 }
 
 #[test]
-fn a_weight_is_not_applied_twice_and_may_have_a_point_for_thousands() {
+fn weight_applies_once_and_allows_thousands_separator() {
     let spread = "Voter,Ash,Beech,Voting power\na@mail.example,10,0,10\nb@mail.example,0,7,7\nc@mail.example,1,5,6\n";
     asks(spread, &["--column=score=2-3"], &["weighted already?", "--column none=Voting power"]);
     let points = |more| votes(spread, &["--column=score=2-3", "--votes-each=10", more]);
@@ -406,7 +406,7 @@ fn a_weight_is_not_applied_twice_and_may_have_a_point_for_thousands() {
 }
 
 #[test]
-fn a_column_with_one_answer_in_every_row_is_asked_about() {
+fn constant_column_is_a_question() {
     let answers = ["Spring,1,1,Ash,Cole", "Spring,1,1,Beech,Cole", "Spring,1,1,Ash,Cole"];
     let text = form("utm_campaign,retake,build,Chair,Snack buyer", &answers);
     asks(&text, &[], &["Is “utm_campaign” a question of the vote?"]);
@@ -414,13 +414,13 @@ fn a_column_with_one_answer_in_every_row_is_asked_about() {
 }
 
 #[test]
-fn two_columns_of_one_contest_in_an_export_are_one() {
+fn duplicate_contest_columns_are_merged() {
     let text = "Cast Vote Record,Precinct,Delegate 4 (027023),Delegate 4 1 (027023)\n1,A,Ash,Beech\n2,A,Beech,Cole\n3,A,Ash,undervote\n";
     assert_eq!(votes(text, &[]), ["Ash 2; Beech 2; Cole 1"]);
 }
 
 #[test]
-fn cells_that_are_blacked_out_are_named_and_are_no_votes() {
+fn redacted_cells_are_reported_and_not_counted() {
     let dominion = "Town,5.17,,\n,,Mayor (Vote For=1),Mayor (Vote For=1)\n,,Ash,Beech\nCvrNumber,BallotType,,\n1,A,1,0\n2,A,0,1\n3,A,1,0\n4,B,?,0\n5,B,?,?\n";
     let ess = "Cast Vote Record,Precinct,Mayor 1st Choice,Mayor 2nd Choice\n1,A,Ash,Beech\n2,A,Beech,Ash\n3,A,Ash,undervote\n4,B,?,?\n5,B,?,?\n";
     for (table, cell) in
@@ -435,7 +435,7 @@ fn cells_that_are_blacked_out_are_named_and_are_no_votes() {
 }
 
 #[test]
-fn totals_with_a_rank_for_each_candidate_are_no_ballots() {
+fn totals_with_rank_column_are_not_ballots() {
     let text = "race_id,order,parish,party,candidate,votes\n7,1,North,DEM,Ash,52\n7,2,North,REP,Beech,41\n\
                 7,2,South,DEM,Ash,30\n7,1,South,REP,Beech,45\n7,1,West,DEM,Ash,20\n7,2,West,REP,Beech,10\n";
     assert_eq!(votes(text, &[]), ["Ash 102; Beech 96"]);
@@ -443,7 +443,7 @@ fn totals_with_a_rank_for_each_candidate_are_no_ballots() {
 }
 
 #[test]
-fn options_select_the_rows_contests_and_names_of_an_export() {
+fn options_select_export_rows_contests_and_names() {
     let text = "Cast Vote Record,Precinct,Ballot Style,Mayor,Clerk\n\
                 1,A,N,Ash,Cole\n2,A,S,Ashe,Dale\n3,B,S,Beech,Dale\n4,B,S,Torn,Dale\n";
     assert_eq!(votes(text, &["--contest=mayor", "--same=Ashe=Ash", "--invalid=Torn"]), ["Ash 2; Beech 1"]);
@@ -455,7 +455,7 @@ fn options_select_the_rows_contests_and_names_of_an_export() {
 }
 
 #[test]
-fn forms_are_known_in_russian_and_kazakh() {
+fn russian_and_kazakh_forms_are_detected() {
     let rows = "06.05.2024 9:00:00,a@club.example,Ash\n06.05.2024 9:01:00,b@club.example,Ash\n06.05.2024 9:02:00,c@club.example,Elm\n";
     for header in [
         "Отметка времени,Адрес электронной почты,Кого выбираем",
@@ -466,7 +466,7 @@ fn forms_are_known_in_russian_and_kazakh() {
 }
 
 #[test]
-fn a_person_whose_name_is_also_a_word_for_a_share_is_a_candidate() {
+fn name_resembling_share_header_is_candidate() {
     let table = |name: &str| format!("station,candidate,votes\n1,Andres Herkel,222\n1,{name},305\n");
     assert_eq!(votes(&table("TOIVO TASA"), &[]), ["Andres Herkel 222; TOIVO TASA 305"]);
     for share in ["Tasa", "Tasa paro", "Tasa Participación", "Tasa De Paro"] {

@@ -1,4 +1,4 @@
-//! `saylau inspect` and `saylau init` as an observer uses them: from a file nobody has described to a result.
+//! Tests `saylau inspect` and `saylau init`, from an undescribed file to a result.
 
 use std::ffi::OsStr;
 use std::fmt::Write;
@@ -8,7 +8,7 @@ use std::path::Path;
 use crate::program::{fixtures, saylau};
 use serde_json::Value;
 
-/// The protocols of a made-up election with the headers of real ones; the lists have 40, 30 and 20 votes in every hundred.
+/// Generates protocols with realistic headers. The lists have 40, 30 and 20 % of the votes.
 fn protocols(stations: u64) -> String {
     let mut csv = String::from(
         "область;участок;Число избирателей, внесённых в список;Число бюллетеней, полученных комиссией;\
@@ -43,7 +43,7 @@ fn certify(folder: &Path, out: &Path, more: &[&str]) -> crate::program::Run {
     saylau(arguments.into_iter().chain(more.iter().map(OsStr::new)))
 }
 
-/// What `inspect --json` says of one file.
+/// Returns the output of `inspect --json` for one file.
 fn inspected(path: &Path) -> Value {
     let run = saylau(["inspect".as_ref(), path.as_os_str(), "--json".as_ref()]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
@@ -52,7 +52,7 @@ fn inspected(path: &Path) -> Value {
     groups[0].clone()
 }
 
-/// What each column is taken for; the account, where it is a line of the protocol.
+/// Returns the role of each column, or its account if it is a protocol line.
 fn roles(inspected: &Value) -> Vec<String> {
     let columns = inspected["columns"].as_array().unwrap().iter();
     let role = |column: &Value| column["role"].as_str().unwrap().to_owned();
@@ -60,7 +60,7 @@ fn roles(inspected: &Value) -> Vec<String> {
 }
 
 #[test]
-fn the_columns_of_a_protocol_are_recognised_by_their_headers() {
+fn protocol_columns_are_recognised_by_header() {
     let scratch = tempfile::tempdir().unwrap();
     let path = scratch.path().join("protocols.csv");
     fs::write(&path, protocols(90)).unwrap();
@@ -76,7 +76,7 @@ fn the_columns_of_a_protocol_are_recognised_by_their_headers() {
 }
 
 #[test]
-fn a_file_goes_from_init_to_a_result_without_a_line_written_by_hand() {
+fn init_output_certifies_without_edits() {
     let scratch = tempfile::tempdir().unwrap();
     let (file, folder, out) =
         (scratch.path().join("p.csv"), scratch.path().join("election"), scratch.path().join("out"));
@@ -93,7 +93,7 @@ fn a_file_goes_from_init_to_a_result_without_a_line_written_by_hand() {
 }
 
 #[test]
-fn files_of_one_constituency_elect_once() {
+fn files_of_one_constituency_are_combined() {
     let scratch = tempfile::tempdir().unwrap();
     let files = [("1", "Ann\n1001,Ann\n1002,Ben"), ("2", "Ben\n2001,Ben\n2002,Ben"), ("3", "Ann\n3001,Ann\n3002,Ann")];
     let paths = files.map(|(number, ballots)| {
@@ -117,7 +117,7 @@ fn files_of_one_constituency_elect_once() {
 }
 
 #[test]
-fn the_votes_of_a_fixture_come_out_whoever_describes_it() {
+fn drafted_and_handwritten_definitions_agree() {
     let scratch = tempfile::tempdir().unwrap();
     let fixture = |name: &str| fixtures().join("inputs").join(name);
     for (name, file) in [
@@ -138,7 +138,7 @@ fn the_votes_of_a_fixture_come_out_whoever_describes_it() {
         let run = init(&file, &folder, &[&["--kind=majilis-list", "--date=2004-09-19"], more].concat());
         assert_eq!(run.code, Some(0), "{name}: {}", run.stderr);
         let votes = |folder: &Path, out: &Path| {
-            // Some of the ballots are set aside as doubtful, by whoever describes them.
+            // Both definitions exclude some ballots as doubtful.
             certify(folder, out, &["--provisional"]);
             let record = fs::read_to_string(out.join("record.json")).unwrap();
             let record: Value = serde_json::from_str(&record).unwrap();
@@ -153,7 +153,7 @@ fn the_votes_of_a_fixture_come_out_whoever_describes_it() {
 }
 
 #[test]
-fn the_contests_of_cast_vote_records_are_listed_and_all_are_drafted_or_the_one_named() {
+fn cvr_contests_are_listed_and_selectable() {
     let scratch = tempfile::tempdir().unwrap();
     for (name, file, other) in [
         ("a-dominion-cast-vote-record", "cvr.csv", "Mayor"),
@@ -182,7 +182,7 @@ fn the_contests_of_cast_vote_records_are_listed_and_all_are_drafted_or_the_one_n
 }
 
 #[test]
-fn a_cast_vote_record_that_is_cut_off_is_an_error_and_other_json_is_not() {
+fn truncated_cvr_is_error_but_other_json_is_not() {
     let run = saylau(["inspect".as_ref(), fixtures().join("bad/a-cast-vote-record-cut-off/cvr.json").as_os_str()]);
     assert_eq!(run.code, Some(2), "{}", run.stdout);
     assert!(run.stderr.contains("cvr.json"), "{}", run.stderr);
@@ -193,7 +193,7 @@ fn a_cast_vote_record_that_is_cut_off_is_an_error_and_other_json_is_not() {
 }
 
 #[test]
-fn nothing_that_exists_is_overwritten() {
+fn init_never_overwrites() {
     let scratch = tempfile::tempdir().unwrap();
     let (file, folder) = (scratch.path().join("p.csv"), scratch.path().join("election"));
     fs::write(&file, protocols(9)).unwrap();
@@ -213,7 +213,7 @@ fn nothing_that_exists_is_overwritten() {
 }
 
 #[test]
-fn a_file_that_lies_in_the_folder_already_is_left_where_it_is() {
+fn file_already_in_folder_is_not_moved() {
     let scratch = tempfile::tempdir().unwrap();
     let folder = scratch.path().join("election");
     fs::create_dir_all(folder.join("data")).unwrap();
@@ -228,7 +228,7 @@ fn a_file_that_lies_in_the_folder_already_is_left_where_it_is() {
 }
 
 #[test]
-fn no_result_comes_of_a_day_that_nobody_named() {
+fn missing_date_prevents_result() {
     let scratch = tempfile::tempdir().unwrap();
     let (file, folder) = (scratch.path().join("p.csv"), scratch.path().join("election"));
     fs::write(&file, protocols(9)).unwrap();
@@ -241,7 +241,7 @@ fn no_result_comes_of_a_day_that_nobody_named() {
 }
 
 #[test]
-fn columns_are_what_a_person_says_they_are() {
+fn stated_column_roles_override_inference() {
     let scratch = tempfile::tempdir().unwrap();
     let (file, folder) = (scratch.path().join("p.csv"), scratch.path().join("election"));
     fs::write(&file, "k,x,y,z,w\na,10,4,5,1\nb,20,9,10,1\nc,17,14,2,1\n").unwrap();
@@ -269,7 +269,7 @@ fn columns_are_what_a_person_says_they_are() {
 }
 
 #[test]
-fn what_cannot_be_inspected_is_said_with_its_name() {
+fn inspect_error_names_file() {
     let scratch = tempfile::tempdir().unwrap();
     let empty = scratch.path().join("empty.csv");
     fs::write(&empty, "\u{feff}\n \n").unwrap();
@@ -290,7 +290,7 @@ fn what_cannot_be_inspected_is_said_with_its_name() {
 }
 
 #[test]
-fn a_table_of_more_columns_than_a_workbook_has_is_refused() {
+fn too_many_columns_are_rejected() {
     let scratch = tempfile::tempdir().unwrap();
     let path = scratch.path().join("wide.csv");
     fs::write(&path, format!("{}\n{}\n", "a,".repeat(300_000), "1,".repeat(300_000))).unwrap();
@@ -300,7 +300,7 @@ fn a_table_of_more_columns_than_a_workbook_has_is_refused() {
 }
 
 #[test]
-fn every_message_in_json_is_one_object_a_line_with_its_code() {
+fn json_messages_are_one_per_line_with_code() {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
     let said = |folder: &Path| certify(folder, &out, &["--message-format=json"]);
@@ -323,14 +323,14 @@ fn every_message_in_json_is_one_object_a_line_with_its_code() {
 }
 
 #[test]
-fn doubts_about_an_election_that_cannot_be_decided_are_said_in_the_language_asked_for() {
+fn undecidable_election_errors_are_localised() {
     let scratch = tempfile::tempdir().unwrap();
     let folder = scratch.path().join("election");
     fs::create_dir(&folder).unwrap();
     for file in ["election.toml", "round-1.csv", "round-2.csv"] {
         fs::copy(fixtures().join("oddities/second-round").join(file), folder.join(file)).unwrap();
     }
-    // The only row of the first round cannot be read, so nobody knows who stands in the second.
+    // The first round's only row is unreadable, so the runoff candidates are unknown.
     fs::write(folder.join("round-1.csv"), "station,in_boxes,invalid,a,b,c,d\nnation,1010,10,450,3OO,200,50\n").unwrap();
     let out = scratch.path().join("out");
     let run = certify(&folder, &out, &["--lang=kk"]);
@@ -340,7 +340,7 @@ fn doubts_about_an_election_that_cannot_be_decided_are_said_in_the_language_aske
 }
 
 #[test]
-fn a_header_does_not_steer_the_terminal() {
+fn control_characters_in_header_are_escaped() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("results.csv");
     std::fs::write(&file, "station,a\u{1b}[2Jx,b\n1,3,4\n2,5,6\n").unwrap();
@@ -349,7 +349,7 @@ fn a_header_does_not_steer_the_terminal() {
 }
 
 #[test]
-fn nobody_is_elected_by_a_table_that_is_not_counted() {
+fn uncounted_table_elects_nobody() {
     let scratch = tempfile::tempdir().unwrap();
     let (file, folder) = (scratch.path().join("list.csv"), scratch.path().join("election"));
     let ages = (1..=30).map(|at| format!(",{},,{},{},{}", at % 3, at % 2, 20 + at * 7 % 19, 1200 + at * 53 % 300));

@@ -1,4 +1,4 @@
-//! The law or the rule that is named holds on any day.
+//! Tests that a named law or rule applies on any date.
 
 use super::election::{DEPUTIES, Election, MAJORITY, PRESIDENT, choice, numbered, rows};
 
@@ -7,7 +7,7 @@ const PARTIES: &str = "party,votes\nRiver,5130\nHill,3020\nLake,1250\nMarsh,600\
 const SITTING: &str = "candidate,votes\nAsh,35\nElm,14\ninvalid,2\n";
 
 #[test]
-fn the_law_of_1998_holds_on_any_day_and_stays_with_the_folder() {
+fn law_of_1998_applies_on_any_date_and_is_stored() {
     for (kind, table, outcome) in [
         ("majilis", PARTIES, "River wins 6 of the 10 seats"),
         ("majilis-list --seats=10", PARTIES, "Marsh misses the threshold by 100"),
@@ -27,7 +27,7 @@ fn the_law_of_1998_holds_on_any_day_and_stays_with_the_folder() {
 }
 
 #[test]
-fn a_day_with_another_chamber_or_threshold_names_the_law_of_1998() {
+fn date_under_other_law_suggests_law_of_1998() {
     let election = Election::of(&[], PARTIES);
     election.says("tally a.csv --kind=majilis --date=2023-03-19", "the threshold is 5%. For 7%, add --law 1998");
     assert!(!election.says("tally a.csv --kind=majilis --date=2016-03-20", "River").contains("--law"));
@@ -38,7 +38,7 @@ fn a_day_with_another_chamber_or_threshold_names_the_law_of_1998() {
 }
 
 #[test]
-fn a_count_without_a_day_makes_none_up() {
+fn undated_count_invents_no_date() {
     let election = Election::of(&[], "date,candidate,votes\n2024-06-09,Ash,40\n2024-06-09,Elm,35\n2024-06-09,Oak,25\n")
         .and("b.csv", SITTING)
         .and("c.csv", "name,withdrawn\nAsh,2024-06-01\nElm,\nOak,\n");
@@ -49,7 +49,7 @@ fn a_count_without_a_day_makes_none_up() {
 }
 
 #[test]
-fn every_rule_takes_a_quorum_to_which_spoilt_ballots_count() {
+fn quorum_works_with_every_rule_and_includes_spoilt_ballots() {
     let ranked = format!("rank 1,rank 2\n{}{}", "Ash,Elm\n".repeat(31), "Elm,Ash\n".repeat(20));
     for (rule, table, outcome) in [
         ("majority", SITTING, "Ash is elected"),
@@ -74,7 +74,7 @@ fn every_rule_takes_a_quorum_to_which_spoilt_ballots_count() {
 }
 
 #[test]
-fn a_rule_has_runoffs_in_several_constituencies() {
+fn custom_rule_supports_several_runoffs() {
     let first = "constituency,candidate,votes\nNorth,Ash,41\nNorth,Elm,35\nNorth,Fir,24\nSouth,Oak,62\nSouth,Yew,38\nWest,Bay,30\nWest,Ivy,42\nWest,Rue,28\n";
     let second = "constituency,candidate,votes\nNorth,Ash,44\nNorth,Elm,47\nWest,Bay,39\nWest,Ivy,51\n";
     let election = |second: &str| Election::of(&MAJORITY, first).and("--second-round=b.csv", second);
@@ -84,7 +84,7 @@ fn a_rule_has_runoffs_in_several_constituencies() {
 }
 
 #[test]
-fn a_runoff_may_keep_zeros_for_those_who_are_out() {
+fn runoff_allows_zeros_for_eliminated_candidates() {
     let first = "constituency,station,Red,Blue,Green\n1,11,200,180,120\n2,21,150,140,210\n";
     for second in [
         "constituency,station,Red,Blue,Green\n1,11,220,240,0\n2,21,190,0,260\n",
@@ -100,7 +100,7 @@ fn a_runoff_may_keep_zeros_for_those_who_are_out() {
 }
 
 #[test]
-fn a_rehearsal_keeps_the_law_and_has_no_ranked_ballots() {
+fn rehearsal_keeps_law_and_rejects_ranked_ballots() {
     let election = Election::of(&[], PARTIES).and("b.csv", "rank 1,rank 2\nAsh,Elm\nAsh,Elm\nElm,Ash\n");
     election.says("init a.csv --kind=majilis --law=1998 --date=2026-12-28 --out=lists", "election.toml");
     election.says("generate lists --out=rehearsal", "10000 ballots");
@@ -112,7 +112,7 @@ fn a_rehearsal_keeps_the_law_and_has_no_ranked_ballots() {
 const TOTALS: &str = "station,registered,Ash,Elm,invalid\n11,900,340,221,6\n12,850,305,240,8\n";
 
 #[test]
-fn the_named_law_says_which_votes_there_are() {
+fn named_law_determines_contests() {
     let ballots = rows(0..24, |at| {
         format!("{at},{},{}", 1 + at / 12, if at < 12 { choice(at) } else { ["Oak", "Oak", "Fir"][at % 3] })
     });
@@ -123,12 +123,12 @@ fn the_named_law_says_which_votes_there_are() {
 }
 
 #[test]
-fn a_rule_beside_a_kind_is_refused() {
+fn rule_and_kind_conflict() {
     Election::of(&PRESIDENT, TOTALS).stops(&["--rule=plurality"], "does not use --rule");
 }
 
 #[test]
-fn a_runoff_that_lacks_stations_of_the_first_round_is_not_certified() {
+fn runoff_missing_stations_is_not_certified() {
     let first = numbered("station,choice", &[(4, "1,Ash"), (3, "1,Beech"), (2, "2,Cole"), (1, "2,Ash")]);
     let election = Election::with_files(&[
         ("b.csv", &first),

@@ -1,4 +1,4 @@
-//! Files as people have them: how they are read, and what is asked about them.
+//! Tests how real-world files are read, and which questions they raise.
 
 mod accounts;
 mod controls;

@@ -1,4 +1,4 @@
-//! A file has one reading, whichever command asks. It is shown, a person can correct it, and what a person says holds.
+//! Tests that all commands read a file the same way, show how they read it, and obey the user's overrides.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -18,7 +18,7 @@ const RACES: &str = "race,state,special,candidate,votes\n1,North,false,Ames,900\
 const PROTOCOLS: &str = "constituency,station,registered,valid,invalid,Unity,Progress,Farmers\n1,101,1900,1110,12,580,390,140\n\
     1,102,1990,1167,13,610,420,137\n2,201,1500,900,9,300,450,150\n2,202,1400,800,7,250,400,150\n";
 
-/// Runs a command on a file of this name and text.
+/// Runs a command on a file with this name and text.
 fn on(name: &str, text: &str, command: &str, more: &[&str]) -> Run {
     let scratch = tempfile::tempdir().unwrap();
     let file = scratch.path().join(name);
@@ -30,7 +30,7 @@ fn json(run: &Run) -> Value {
     serde_json::from_str(&run.stdout).unwrap_or_else(|_| panic!("{}", run.stderr))
 }
 
-/// Every table of results among the fixtures, each text once.
+/// Returns every distinct table of results among the fixtures.
 fn tables() -> Vec<PathBuf> {
     let folders = ["inputs", "history"].into_iter().flat_map(|kind| fs::read_dir(fixtures().join(kind)).unwrap());
     let files = folders
@@ -45,7 +45,7 @@ fn tables() -> Vec<PathBuf> {
     tables.into_iter().map(|(_, path)| path).collect()
 }
 
-/// The votes and the accounts of all stations in `results.csv` of a result, or in what `tally --json` prints, each without its name.
+/// Returns the votes and accounts of all stations in a result's `results.csv`, without their names.
 fn certified(result: &Path) -> Vec<u64> {
     let mut rows = csv::Reader::from_path(result.join("results.csv")).unwrap();
     let first = 1 + rows.headers().unwrap().iter().position(|header| header == "stations").unwrap();
@@ -69,7 +69,7 @@ fn sorted(figures: impl Iterator<Item = u64>) -> Vec<u64> {
 }
 
 #[test]
-fn tally_inspect_and_certify_show_the_same_roles_votes_and_accounts() {
+fn tally_inspect_and_certify_agree() {
     let mut counted = 0;
     for table in tables() {
         let (scratch, file) = (tempfile::tempdir().unwrap(), table.to_str().unwrap());
@@ -102,7 +102,7 @@ fn tally_inspect_and_certify_show_the_same_roles_votes_and_accounts() {
 }
 
 #[test]
-fn every_role_of_every_column_is_obeyed_or_refused_with_the_reason() {
+fn every_stated_role_is_obeyed_or_rejected() {
     let roles = [
         "station",
         "region",
@@ -130,7 +130,7 @@ fn every_role_of_every_column_is_obeyed_or_refused_with_the_reason() {
             }
             let shown = &inspected["columns"][column - 1];
             let has = shown["account"].as_str().or(shown["role"].as_str()).unwrap();
-            // A column of names is the column of the choices, and beside candidates the votes are their sum.
+            // A column of names is the choice column, and `votes` next to candidate columns is their sum.
             let same = [(role, role), ("votes", "valid"), ("option", "choice")].contains(&(role, has));
             assert!(same, "{given} became {has}: {}", inspected["reading"]);
         }
@@ -138,7 +138,7 @@ fn every_role_of_every_column_is_obeyed_or_refused_with_the_reason() {
 }
 
 #[test]
-fn a_column_of_contests_that_a_person_names_tells_them_apart() {
+fn stated_contest_column_splits_contests() {
     let tally = json(&on("t.csv", RACES, "tally", &["--json", "--column", "contest=race", "--column", "none=special"]));
     let firsts: Vec<u64> = tally["contests"]
         .as_array()
@@ -150,7 +150,7 @@ fn a_column_of_contests_that_a_person_names_tells_them_apart() {
 }
 
 #[test]
-fn a_column_that_is_used_is_shown_with_its_role_and_its_position() {
+fn used_column_shows_role_and_position() {
     let ranked = "Rank 1,Rank 2,Count\nAsh,Birch,8\nBirch,Ash,6\nCedar,Birch,3\n";
     let read = on("r.csv", ranked, "tally", &[]).stderr;
     assert!(read.contains("   3  Count   weight"), "{read}");
@@ -159,7 +159,7 @@ fn a_column_that_is_used_is_shown_with_its_role_and_its_position() {
 }
 
 #[test]
-fn the_options_that_are_shown_give_the_same_count_and_leave_nothing_assumed() {
+fn shown_options_reproduce_count_without_assumptions() {
     for text in [COUNCILS, &PROTOCOLS.replace("constituency", "region")] {
         let guessed = on("t.csv", text, "tally", &["--json"]);
         let options = guessed.stderr.lines().find_map(|line| line.strip_prefix("As options: ")).unwrap();
@@ -171,7 +171,7 @@ fn the_options_that_are_shown_give_the_same_count_and_leave_nothing_assumed() {
 }
 
 #[test]
-fn the_name_of_a_file_changes_no_verdict() {
+fn file_name_does_not_affect_verdict() {
     let areas = "Area,Oak,Beech,Pine\nNorth,1200,950,310\nSouth,880,1090,290\nEast,1402,777,198\nWest,654,432,1021\n";
     for text in [areas, COUNCILS, PROTOCOLS] {
         let runs = ["t.csv", "election-results.csv", "seats.csv", "primary.csv", "constituency-turnout.csv"]
@@ -181,7 +181,7 @@ fn the_name_of_a_file_changes_no_verdict() {
 }
 
 #[test]
-fn a_cell_without_a_figure_switches_no_other_check_off() {
+fn non_numeric_cell_does_not_disable_other_checks() {
     for cell in ["n/a", "ca. 1900", ""] {
         let text = PROTOCOLS.replace("1900", cell).replace(",420,", ",4200,");
         let run = on("t.csv", &text, "tally", &[&RULE[..], &["--column=place=1"]].concat());
@@ -196,7 +196,7 @@ fn a_cell_without_a_figure_switches_no_other_check_off() {
 }
 
 #[test]
-fn a_quote_that_is_never_closed_swallows_no_station() {
+fn unclosed_quote_does_not_hide_stations() {
     let text = "Station,Hill,Lake\nSchool,120,80\nLibrary,140,95\n\"Harbour,40,210\nMill,55,190\n\"Chapel\",131,160\n";
     let run = on("t.csv", text, "tally", &RULE);
     assert!(
@@ -208,7 +208,7 @@ fn a_quote_that_is_never_closed_swallows_no_station() {
 }
 
 #[test]
-fn no_option_is_offered_for_ballots_that_a_quote_has_swallowed() {
+fn unclosed_quote_offers_no_override() {
     let row = |ballot: u32| match ballot {
         1..=40 => format!("{ballot},North,Ann Alder\n"),
         45 => format!("{ballot},North,\"Ben Birch\n"),
@@ -223,7 +223,7 @@ fn no_option_is_offered_for_ballots_that_a_quote_has_swallowed() {
 }
 
 #[test]
-fn lines_of_markup_are_no_ballots() {
+fn markup_lines_are_not_ballots() {
     let text = format!(
         "<?xml version=\"1.0\"?>\n<Count>\n{}</Count>\n",
         "<Selection>\n<Candidate>\n</Candidate>\n</Selection>\n".repeat(30)
@@ -238,7 +238,7 @@ fn lines_of_markup_are_no_ballots() {
 }
 
 #[test]
-fn codes_that_steer_a_terminal_or_turn_a_text_reach_no_output() {
+fn control_and_bidi_characters_never_reach_output() {
     let scratch = tempfile::tempdir().unwrap();
     let page = scratch.path().join("result.html");
     let wide = "Station\u{1b}[2J,Ann\u{1b}[2J Alder,Ben\u{202e}Birch,Valid votes\nNo\u{202e}rth,412,380,792\nSouth,520,301,821\nEast,195,177,372\n";

@@ -1,9 +1,9 @@
-//! Options about rows and names apply to what they name, and a mistake in one is reported.
+//! Tests the options that select rows and names, and errors in them.
 
 use super::election::{CLUB, Election, LISTS, MAJORITY, PRESIDENT, SENATE, SHARES, ballots, numbered};
 
 #[test]
-fn a_mistake_in_an_option_names_the_option() {
+fn option_error_names_option() {
     let table = "station,Ash,Elm,Fir\n1,10,9,8\n2,7,6,5\n";
     let ballots = "ballot,choice\n1,Ash\n2,Ash\n3,Elm\n";
     let runoff =
@@ -27,7 +27,7 @@ fn a_mistake_in_an_option_names_the_option() {
 }
 
 #[test]
-fn options_about_names_work_on_rows_and_on_columns() {
+fn name_options_apply_to_rows_and_columns() {
     let long = "station,candidate,votes\n1,Ash,310\n1,Elm,335\n1,Torn,4\n1,invalid,3\n2,Ash,301\n2,Elm,327\n2,Torn,6\n2,invalid,1\n";
     for table in [long, "station,Ash,Elm,Torn,invalid\n1,310,335,4,3\n2,301,327,6,1\n"] {
         let election = Election::of(&PRESIDENT, table);
@@ -42,7 +42,7 @@ fn options_about_names_work_on_rows_and_on_columns() {
 }
 
 #[test]
-fn a_loser_keeps_the_votes_of_the_first_round() {
+fn loser_keeps_first_round_votes() {
     let round = |ash, elm, oak| ballots(&[("Ash", ash), ("Elm", elm), ("Oak", oak)]);
     let election = Election::of(&PRESIDENT, &round(18, 16, 4)).and("runoff.csv", &round(14, 18, 2));
     let options =
@@ -51,7 +51,7 @@ fn a_loser_keeps_the_votes_of_the_first_round() {
 }
 
 #[test]
-fn a_filter_that_meets_no_row_is_an_error_and_one_ballot_can_be_left_out_by_its_number() {
+fn unmatched_filter_fails_and_ballot_can_be_skipped_by_number() {
     let election = Election::with_ballots(&numbered("choice,box", &[(4, "Ash,a"), (5, "Beech,b")]));
     election.offers(&["b.csv", &PRESIDENT.join(" "), "--skip=box=c"], &["no row has this value", "“b”"]);
     election.offers(&["b.csv", &PRESIDENT.join(" "), "--only=urn=a"], &["no column `urn`"]);
@@ -59,14 +59,14 @@ fn a_filter_that_meets_no_row_is_an_error_and_one_ballot_can_be_left_out_by_its_
 }
 
 #[test]
-fn ballots_of_exports_that_overlap_count_once_when_that_is_said() {
+fn overlapping_exports_are_deduplicated_on_request() {
     let election = Election::with_ballots("ballot,choice\n1,Ash\n2,Ash\n3,Ash\n4,Beech\n5,Beech\n4,Beech\n5,Beech\n");
     election.ends(3, &["b.csv", &PRESIDENT.join(" ")], &["ballot-repeated"]);
     election.ends(0, &["b.csv --keep first", &PRESIDENT.join(" ")], &["Ash is elected"]);
 }
 
 #[test]
-fn the_last_ballot_of_a_voter_is_not_guessed_from_a_sheet_in_another_order() {
+fn last_ballot_is_not_guessed_from_reordered_sheet() {
     let rows = "Timestamp,Email,Chair\n2024-06-09 09:00,a@x.org,Ash\n2024-06-09 10:00,a@x.org,Beech\n2024-06-09 11:00,b@x.org,Ash\n2024-06-09 09:30,b@x.org,Beech\n";
     Election::with_ballots(rows)
         .offers(&["b.csv --keep=last --confirm=other-day", &CLUB.join(" ")], &["not in the order of their times"]);

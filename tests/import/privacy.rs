@@ -5,7 +5,7 @@ use std::fs;
 use super::election::{CLUB, Election, PRESIDENT, numbered};
 
 #[test]
-fn no_result_names_a_voter_and_the_folder_that_does_is_said_to_be_private() {
+fn result_omits_voters_and_folder_is_marked_private() {
     let rows = (0..24).map(|at| {
         format!(
             "{},{}\n",
@@ -29,7 +29,7 @@ fn no_result_names_a_voter_and_the_folder_that_does_is_said_to_be_private() {
 }
 
 #[test]
-fn comments_are_in_no_warning() {
+fn warnings_omit_comments() {
     let rows = [(3, "Ash,"), (2, "Beech,"), (2, "Ash,Call me after six")];
     let election = Election::with_ballots(&numbered("choice,Your feedback", &rows));
     election.ends(0, &["b.csv", &CLUB.join(" ")], &["Ash 5 "]);

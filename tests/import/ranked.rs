@@ -3,7 +3,7 @@
 use super::election::{Election, RANKED, numbered};
 
 #[test]
-fn ranked_ballots_keep_their_constituencies_and_numbers() {
+fn constituencies_and_ballot_numbers_are_kept() {
     let north = "N,1,Ash,Birch,8\nN,2,Birch,Ash,6\nN,2,Cedar,Birch,3\n";
     let south = "S,3,Ash,Birch,5\nS,3,Birch,,4\nS,4,Elm,Ash,2\n";
     for (header, option) in [("constituency,station", "b.csv"), ("zone,station", "b.csv --column constituency=1")] {
@@ -21,7 +21,7 @@ fn ranked_ballots_keep_their_constituencies_and_numbers() {
 }
 
 #[test]
-fn ranked_ballots_of_two_rounds_are_not_added_up() {
+fn rounds_are_not_summed() {
     let rows = numbered("Round,Rank 1,Rank 2", &[(5, "1,Ash,Birch"), (1, "2,Ash,Birch"), (2, "2,Birch,Ash")]);
     for words in ["b.csv", "b.csv --column round=2"] {
         let election = Election::with_ballots(&rows);
@@ -35,7 +35,7 @@ fn ranked_ballots_of_two_rounds_are_not_added_up() {
 }
 
 #[test]
-fn swapped_letters_at_a_later_rank_are_a_question() {
+fn typo_at_later_rank_is_a_question() {
     let rows = numbered("Rank 1,Rank 2", &[(4, "Ann Ash,"), (3, "Ben Birch,"), (2, "Cy Cedar,Ben Brich")]);
     Election::with_ballots(&rows).offers(&["b.csv", &RANKED.join(" ")], &["Ben Brich=Ben Birch"]);
 }

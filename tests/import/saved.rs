@@ -1,4 +1,4 @@
-//! Files as people and their programs save them.
+//! Tests quirks of files saved by spreadsheets and other programs.
 
 use std::fs;
 use std::io::{Cursor, Write};
@@ -101,14 +101,14 @@ fn unseen_votes() -> [Vec<u8>; 3] {
 }
 
 #[test]
-fn text_box_and_value_under_merged_cells_are_no_votes() {
+fn text_boxes_and_values_under_merged_cells_are_ignored() {
     for book in unseen_votes() {
         Folder::with("book", book).ends("tally book --missing=zero", 0, "Ash is 156 votes ahead");
     }
 }
 
 #[test]
-fn earlier_revision_asks_about_unseen_votes_and_still_verifies() {
+fn earlier_revision_asks_about_hidden_votes_and_verifies() {
     for book in unseen_votes() {
         let folder = Folder::with("book", book);
         folder.ends(&format!("init book --missing=zero --out=e {PLURALITY}"), 0, "");
@@ -165,7 +165,7 @@ fn array_of_records_is_a_table() {
 }
 
 #[test]
-fn certify_stores_what_it_reads_from_a_pipe() {
+fn certify_stores_piped_input() {
     let folder = Folder(tempfile::tempdir().unwrap());
     let run = folder.run(&format!("certify - --out=out {PLURALITY}"), b"candidate,votes\nAsh,30\nElm,20\n");
     assert!(run.code == Some(0) && run.stdout.contains("Ash is elected"), "{}", run.said());
@@ -173,7 +173,7 @@ fn certify_stores_what_it_reads_from_a_pipe() {
 }
 
 #[test]
-fn options_take_figures_and_dates_as_tables_do() {
+fn options_parse_numbers_and_dates_like_tables() {
     let folder = Folder::with("a.csv", "party;votes\nAsh;1 850,00\nElm;149\nOak;1\n");
     let line = "tally a.csv --rule=party-list --seats=100 --date=09.06.2024 --voters=2.500 --expect=ballots=2.000";
     folder.ends(&format!("{line} --threshold=7,5"), 0, "Elm misses the threshold by 1 vote");
@@ -181,7 +181,7 @@ fn options_take_figures_and_dates_as_tables_do() {
 }
 
 #[test]
-fn key_may_have_any_comment_but_must_be_on_its_curve() {
+fn key_allows_any_comment_but_must_be_on_curve() {
     // The y-coordinates 3 and 2: only the first has a point on Ed25519.
     let key = |y: char| format!("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIA{y}{} chair@", "A".repeat(41));
     let folder = Folder::with("a.csv", "candidate,votes\nAsh,30\nElm,20\n")
@@ -210,7 +210,7 @@ fn renamed_column_is_against_all_beside_a_given_paper() {
 }
 
 #[test]
-fn line_break_in_a_cell_does_not_change_which_rows_count() {
+fn line_break_in_cell_does_not_affect_row_selection() {
     let ballots = "choice,status\nAsh,cast\nAsh,cast\nElm,cast\nElm,\"was\nvoid\"\nElm,\"was\nvoid\"\n";
     let totals = "station,status,Ash,Elm\n1,cast,20,10\n2,\"was\nvoid\",5,40\n";
     for text in [ballots, totals] {
@@ -221,7 +221,7 @@ fn line_break_in_a_cell_does_not_change_which_rows_count() {
 }
 
 #[test]
-fn votes_with_units_are_asked_about() {
+fn votes_with_units_are_a_question() {
     let folder = Folder::with("a.csv", "party,winner_votes\nAsh,48 票\nElm,40 票\nAsh,7 票\n");
     folder.ends("tally a.csv", 2, "may hold votes");
 }

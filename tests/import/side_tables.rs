@@ -3,7 +3,7 @@
 use super::election::{CLUB, Election, LISTS, PRESIDENT, ballots, choice, numbered, rows};
 
 #[test]
-fn names_can_be_typed_and_against_all_need_not_be() {
+fn candidates_can_be_typed_without_against_all() {
     let votes = [("Ash", 6), ("Elm", 3), ("Against all", 2), ("against all", 1)];
     let election = Election::of(&["--kind=president", "--date=2022-11-20"], &ballots(&votes));
     assert_eq!(election.votes(&["--candidates=Ash, Elm,Oak", "--strict"]), "Against all 3, Ash 6, Elm 3, Oak 0");
@@ -14,7 +14,7 @@ fn names_can_be_typed_and_against_all_need_not_be() {
 }
 
 #[test]
-fn several_unknown_names_are_asked_about_at_once() {
+fn unknown_names_are_reported_together() {
     let names = ["Ash", "Elm", "Box", "Fir", "Ivy", "Oak", "Rue", "Yew", "Pine", "Teak"];
     let totals: Vec<String> = names.iter().zip(20..).map(|(name, votes)| format!("{name},{votes}\n")).collect();
     for table in [ballots(&names.map(|name| (name, 5))), format!("candidate,votes\n{}", totals.concat())] {
@@ -26,7 +26,7 @@ fn several_unknown_names_are_asked_about_at_once() {
 const MAJILIS: [&str; 2] = ["--kind=majilis", "--date=1999-10-10"];
 
 #[test]
-fn the_ballot_paper_says_which_column_has_the_choice() {
+fn ballot_paper_identifies_choice_column() {
     let ballots = rows(0..30, |at| format!("{at},{}", [1, 1, 2][at % 3]));
     let election = Election::of(&LISTS, &format!("ballot,code\n{ballots}"))
         .and("--candidates=c.csv", "code,name\n1,Hill\n2,Lake\n");
@@ -34,7 +34,7 @@ fn the_ballot_paper_says_which_column_has_the_choice() {
 }
 
 #[test]
-fn both_votes_share_a_table_of_voters() {
+fn both_votes_share_voter_table() {
     let candidates =
         "constituency,station,candidate,votes\n1,101,Ash,307\n1,101,Elm,111\n2,201,Fir,321\n2,201,Oak,185\n";
     let election = Election::of(&MAJILIS, candidates)
@@ -45,7 +45,7 @@ fn both_votes_share_a_table_of_voters() {
 }
 
 #[test]
-fn damage_in_a_side_table_stops() {
+fn damaged_side_table_blocks() {
     for (option, table, text) in [
         ("--voters=s.csv", "station,voters\n1,900\n2,800\n3,700\nTotal,2500\n", "line 5"),
         ("--voters=s.csv", "station,voters\n1,900\n2,800\n3,700,200\n", "s.csv:4"),
@@ -59,7 +59,7 @@ fn damage_in_a_side_table_stops() {
 }
 
 #[test]
-fn a_cell_of_a_side_table_is_understood_or_refused() {
+fn side_table_cell_is_parsed_or_rejected() {
     let election = || Election::of(&PRESIDENT, "station,Ash,Elm\n11,1340,221\n12,1305,240\n");
     let voters = "station,name,voters\n11,School,\"3,860\"\n12,Library,\"3,607\"\n";
     assert!(election().and("--voters=v.csv", voters).certify(&[]).run.stdout.contains("7,467"));
@@ -67,7 +67,7 @@ fn a_cell_of_a_side_table_is_understood_or_refused() {
 }
 
 #[test]
-fn the_last_voter_of_a_long_file_is_held_against_the_roll() {
+fn last_voter_of_long_file_is_checked_against_roll() {
     let address = |at| format!("{at:0>200}@example.org");
     let ballots = rows(0..6001, |at| format!("{},{}", address(at), choice(at)));
     Election::of(&PRESIDENT, &format!("voter,choice\n{ballots}"))
@@ -76,7 +76,7 @@ fn the_last_voter_of_a_long_file_is_held_against_the_roll() {
 }
 
 #[test]
-fn codes_are_joined_to_their_names_and_two_codes_are_two_people() {
+fn codes_map_to_names_and_stay_distinct() {
     let rows = numbered("candidate_id", &[(3, "1"), (2, "2.0"), (4, "3")]);
     let election = Election::with_files(&[("b.csv", &rows), ("c.csv", "id,name\n1,Ann Ash\n2,Ann Ash\n3,Ben Beech\n")]);
     election.ends(
@@ -97,7 +97,7 @@ fn codes_are_joined_to_their_names_and_two_codes_are_two_people() {
 }
 
 #[test]
-fn a_place_in_other_letters_is_the_same_and_a_table_of_voters_is_used_whole() {
+fn places_match_across_alphabets_and_all_voter_rows_are_used() {
     let rows = numbered(
         "region,candidate",
         &[
@@ -119,7 +119,7 @@ fn a_place_in_other_letters_is_the_same_and_a_table_of_voters_is_used_whole() {
 }
 
 #[test]
-fn a_withdrawal_dated_after_the_vote_does_not_change_it() {
+fn withdrawal_after_vote_has_no_effect() {
     let rows = numbered("choice", &[(4, "Ash"), (2, "Birch"), (1, "Cedar")]);
     for (day, outcome) in [("1999-01-05", "Birch and Cedar go to a runoff"), ("15.01.1999", "Ash is elected")] {
         let listed = format!("name,withdrawn\nAsh,{day}\nBirch,\nCedar,\n");
@@ -132,7 +132,7 @@ fn a_withdrawal_dated_after_the_vote_does_not_change_it() {
 }
 
 #[test]
-fn a_roll_gives_the_number_of_voters_and_shows_who_may_not_vote() {
+fn roll_gives_electorate_and_detects_ineligible_voters() {
     let election = Election::with_files(&[
         ("b.csv", "voter_id,answer\n11,yes\n12,no\n13,no\n77,yes\n78,yes\n"),
         ("roll.csv", "voter_id\n11\n12\n13\n14\n15\n"),
@@ -144,7 +144,7 @@ fn a_roll_gives_the_number_of_voters_and_shows_who_may_not_vote() {
 }
 
 #[test]
-fn a_table_of_members_is_read_by_its_headers() {
+fn member_table_is_read_by_header() {
     let key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIClzL7NpoO2iXXg9yMxr9Mwz1+KQAB606tmw4fvhIhzb";
     let election = Election::with_files(&[
         ("b.csv", &numbered("choice", &[(3, "Ash"), (1, "Beech")])),

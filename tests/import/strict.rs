@@ -1,4 +1,4 @@
-//! `--strict` takes documented headers and stated columns, and infers nothing.
+//! Tests that `--strict` accepts documented headers and stated columns, and infers nothing.
 
 use std::fmt::Write;
 use std::fs;
@@ -6,7 +6,7 @@ use std::fs;
 use super::election::{CLUB, Election, PRESIDENT, RANKED, numbered};
 
 #[test]
-fn strict_takes_documented_headers_alone() {
+fn documented_headers_are_accepted() {
     let of = |header: &str| {
         let table = format!("{header}\n1,900,310,335,7\n2,950,301,327,5\n");
         Election::of(&PRESIDENT, &table).and("--candidates=list.csv", "candidate\nAsh\nElm\n")
@@ -18,7 +18,7 @@ fn strict_takes_documented_headers_alone() {
 }
 
 #[test]
-fn strict_takes_documented_headers_and_a_given_ballot_paper_and_nothing_else() {
+fn only_documented_headers_and_given_ballot_paper_are_accepted() {
     let paper = ("c.csv", "name\nAsh\nBeech\n");
     let clean = numbered("region,station,choice", &[(4, "North,1,Ash"), (3, "South,2,Beech")]);
     let election = Election::with_files(&[("b.csv", &clean), paper]);
@@ -37,7 +37,7 @@ fn strict_takes_documented_headers_and_a_given_ballot_paper_and_nothing_else() {
 }
 
 #[test]
-fn the_encoding_of_the_ballot_paper_is_obeyed_and_under_strict_never_guessed() {
+fn ballot_paper_encoding_is_obeyed_and_never_guessed() {
     let election = Election::with_ballots("ballot,choice\n1,A1\n2,B2\n3,A1\n");
     fs::write(election.folder.path().join("c.csv"), b"code,name\nA1,\xdeahin\nB2,Do\xf0an\n").unwrap();
     election.offers(&["b.csv --strict --candidates c.csv", &CLUB.join(" ")], &["c.csv as UTF-8"]);
@@ -49,7 +49,7 @@ fn the_encoding_of_the_ballot_paper_is_obeyed_and_under_strict_never_guessed() {
 }
 
 #[test]
-fn strict_does_not_advise_the_encoding_of_the_voters_for_ballots_in_utf8() {
+fn voter_table_encoding_is_not_suggested_for_utf8_ballots() {
     let ballots = "station,choice\n1,Şahin\n1,Doğan\n1,Şahin\n";
     let election = Election::with_files(&[("b.csv", ballots), ("c.csv", "name\nŞahin\nDoğan\n")]);
     // «Участок,Избиратели» in Windows-1251.
@@ -62,7 +62,7 @@ fn strict_does_not_advise_the_encoding_of_the_voters_for_ballots_in_utf8() {
 }
 
 #[test]
-fn under_a_ranked_rule_the_columns_with_names_of_the_ballot_paper_are_preferences() {
+fn candidate_columns_are_preferences_under_ranked_rule() {
     let rows = numbered("Rank 1,Rank 2", &[(2, "Ash,Birch"), (1, "Birch,Ash")]);
     let election = Election::with_files(&[("b.csv", &rows), ("c.csv", "name\nAsh\nBirch\n")]);
     election.ends(0, &["b.csv --strict --candidates c.csv", &RANKED.join(" ")], &["Ash is elected"]);
@@ -70,7 +70,7 @@ fn under_a_ranked_rule_the_columns_with_names_of_the_ballot_paper_are_preference
 
 const NAMES: [&str; 3] = ["Ash", "Elm", "Fir"];
 
-/// The votes of six stations, with one of five coincidences.
+/// Generates votes for six stations, with one of five numeric coincidences.
 fn figures(seed: u64) -> [[u64; 3]; 6] {
     let mut state = seed;
     let mut next = |least: u64| {
@@ -94,7 +94,7 @@ fn figures(seed: u64) -> [[u64; 3]; 6] {
 }
 
 #[test]
-fn no_figure_changes_what_is_stated() {
+fn figures_never_change_stated_roles() {
     for is_wide in [true, false] {
         let mut sources = Vec::new();
         for seed in 0..15 {

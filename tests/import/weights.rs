@@ -1,9 +1,9 @@
-//! Ballots that count several times.
+//! Tests weighted ballots.
 
 use super::election::{CLUB, Election, MAJORITY, RANKED};
 
 #[test]
-fn counts_and_shares_under_russian_and_kazakh_headers_weigh_the_ballots() {
+fn russian_and_kazakh_weight_headers_are_applied() {
     for header in ["Выбор 1,Выбор 2,Кол-во бюллетеней", "Бірінші таңдау,Екінші таңдау,Саны"]
     {
         let election = Election::with_ballots(&format!("{header}\nAsh,Birch,2\nAsh,Cedar,3\nBirch,Ash,40\n"));
@@ -16,13 +16,13 @@ fn counts_and_shares_under_russian_and_kazakh_headers_weigh_the_ballots() {
 const FIRSTS: &str = "Ash 5, Elm 4, Oak 3";
 
 #[test]
-fn a_count_without_a_ranking_is_that_of_blank_ballots() {
+fn count_without_ranking_is_blank_ballots() {
     let sheet = "Count,Rank 1,Rank 2\n5,Ash,Elm\n2,,\n4,Elm,Oak\n3,Oak,Elm\n";
     Election::of(&RANKED, sheet).ends_in(&[], "Ballots 14", FIRSTS);
 }
 
 #[test]
-fn grouped_ballots_are_counted_by_their_counts() {
+fn grouped_ballots_use_their_counts() {
     for header in ["precinct,vote,count", "region,choice,n", "station,candidate,0", "участок,кандидат,количество"]
     {
         let table = format!("{header}\nNorth,Ash,50\nNorth,Elm,130.0\nSouth,Ash,40\nSouth,Elm,90\n");

@@ -1,8 +1,10 @@
-//! The manual's examples, done as a reader does them: files are written, commands run, and what they print is compared.
+//! Runs the manual's examples: writes their files, runs their commands and compares the output.
 //!
-//! In a page a block ```` ```toml town/election.toml ```` is a file, a block ```` ```sh ```` is run in the folder above it and must succeed
-//! (```` ```sh 3 ```` must end with that code, and ```` ```sh pdf ```` is run where the program has PDF), and the lines of a block ```` ```text ```` must be printed by the commands before it, in their order;
-//! `…` stands for anything. `cargo run` is the program that is built already, and `cargo test` is not run again. Blocks of another language, such as ```` ```bash ````, are only shown.
+//! A ```` ```toml town/election.toml ```` block is a file. A ```` ```sh ```` block is run and must succeed; ````
+//! ```sh 3 ```` must exit with that code, and ```` ```sh pdf ```` runs only if the program has PDF support. The
+//! preceding commands must print the lines of a ```` ```text ```` block in order, where `…` matches anything. `cargo
+//! run` uses the program that is already built, and `cargo
+//! test` is skipped. Blocks in other languages, such as ```` ```bash ````, are not run.
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -38,7 +40,7 @@ fn follow(page: &str) {
                     .current_dir(folder)
                     .output()
                     .unwrap();
-                // Spaces that do not break look the same in a page.
+                // No-break spaces look like ordinary spaces in a page.
                 printed = String::from_utf8(told.stdout).unwrap().replace(['\u{a0}', '\u{202f}'], " ");
                 let expected = code.parse().unwrap_or(0);
                 assert_eq!(told.status.code(), Some(expected), "{page}: {body}\n{printed}");
@@ -68,14 +70,14 @@ pub(super) fn has(program: &str) -> bool {
     env::split_paths(&env::var_os("PATH").unwrap()).any(|folder| folder.join(program).is_file())
 }
 
-/// The program first, then what a reader has.
+/// Returns `PATH` with the program's directory in front.
 pub(super) fn path() -> OsString {
     let program = PathBuf::from(env!("CARGO_BIN_EXE_saylau"));
     let others = env::var_os("PATH").unwrap();
     env::join_paths([program.parent().unwrap().to_owned()].into_iter().chain(env::split_paths(&others))).unwrap()
 }
 
-/// Whether a printed line is the one in the page, in which `…` stands for anything.
+/// Returns whether a printed line matches a line of the page, where `…` matches anything.
 fn is_shown_as(found: &str, line: &str) -> bool {
     let mut parts = line.trim().split('…');
     let mut rest = found.trim().strip_prefix(parts.next().unwrap());
@@ -86,18 +88,18 @@ fn is_shown_as(found: &str, line: &str) -> bool {
 }
 
 #[test]
-fn the_readme() {
+fn readme() {
     follow("README.md");
 }
 
 #[test]
-fn the_readme_shows_the_example_of_the_three_crates() {
+fn readme_shows_three_crates_example() {
     let (_, program) = include_str!("../../crates/report/examples/certify_csv.rs").split_once("\n\n").unwrap();
     assert!(include_str!("../../README.md").contains(program));
 }
 
 #[test]
-fn your_first_election_in_three_languages() {
+fn first_election_in_three_languages() {
     follow("docs/guides/first-election.md");
     follow("docs/guides/first-election.kk.md");
     follow("docs/guides/first-election.ru.md");
@@ -129,27 +131,27 @@ fn correct_a_result() {
 }
 
 #[test]
-fn from_the_districts_to_the_deputies() {
+fn districts_to_deputies() {
     follow("docs/guides/districts.md");
 }
 
 #[test]
-fn a_whole_election_toml() {
+fn full_election_toml() {
     follow("docs/reference/election-toml.md");
 }
 
 #[test]
-fn from_ballots_to_a_certified_result() {
+fn ballots_to_certified_result() {
     follow("docs/guides/ballots.md");
 }
 
 #[test]
-fn ballots_from_a_form_or_a_meeting() {
+fn forms_and_meetings() {
     follow("docs/guides/forms.md");
 }
 
 #[test]
-fn the_guide_to_ranked_ballots_can_be_followed() {
+fn ranked_ballots() {
     follow("docs/guides/ranked-ballots.md");
 }
 
@@ -204,22 +206,22 @@ fn export_a_result() {
 }
 
 #[test]
-fn a_whole_vote_toml() {
+fn full_vote_toml() {
     follow("docs/reference/vote-toml.md");
 }
 
 #[test]
-fn count_some_stations_again() {
+fn audit_stations() {
     follow("docs/guides/audit.md");
 }
 
 #[test]
-fn election_toml_is_explained_to_the_last_key() {
+fn every_election_toml_key_is_documented() {
     let read = |page| fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(page)).unwrap();
     let page = read("docs/reference/election-toml.md") + &read("docs/reference/layouts.md");
     let scratch = tempfile::tempdir().unwrap();
     let mut known = 0;
-    // The program lists the keys of a table that has a strange one.
+    // The error for an unknown key lists the valid keys of its table.
     let layouts =
         ["wide", "columns", "long", "choice", "marks", "cvr"].map(|name| format!("[[source]]\nlayout = '{name}'"));
     let columns = layouts.clone().map(|source| source + "\n[source.columns]");
@@ -254,7 +256,7 @@ fn election_toml_is_explained_to_the_last_key() {
         fs::write(scratch.path().join("election.toml"), format!("{table}\nstrange = 1\n")).unwrap();
         let run = saylau([Path::new("certify"), scratch.path(), Path::new("--out"), &scratch.path().join("out")]);
         let keys = run.stderr.split("the keys are: ").nth(1).unwrap_or_else(|| panic!("{table}: {}", run.stderr));
-        // Earlier spellings of what has another place.
+        // Skip legacy aliases of keys that have moved.
         for key in keys.trim().split(", ").filter(|key| *key != "contest_in_file") {
             let shown = [format!("`{key}`"), format!("{key} = "), format!("[{key}]"), format!(".{key}]")];
             assert!(

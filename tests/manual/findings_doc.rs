@@ -1,5 +1,5 @@
-//! `docs/reference/findings.md` lists every code of a finding and of an error, and is made here from the words of the findings.
-//! `SAYLAU_BLESS=1 cargo test --test program findings_doc` writes it anew.
+//! Generates `docs/reference/findings.md`, which lists every finding and error code, from the messages. Regenerate it
+//! with `SAYLAU_BLESS=1 cargo test --test program findings_doc`.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -23,7 +23,7 @@ This page is made from the words of the program.
 ";
 
 #[test]
-fn the_page_of_findings_lists_every_code() {
+fn page_lists_every_code() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/reference/findings.md");
     let made = page();
     if std::env::var_os("SAYLAU_BLESS").is_some() {
@@ -38,7 +38,7 @@ fn page() -> String {
     let severities = severities();
     page.push_str("\n## Findings\n\n| Code | | What it is | What to do |\n|---|---|---|---|\n");
     for (code, words) in words() {
-        // What no fixture leads to is about signed results from below and about rolls, and all of it is blocking.
+        // Codes that no fixture triggers concern lower commissions' results or rolls, and are all blocking.
         let severity = severities.get(&code).map_or("blocking", String::as_str);
         let help = words.get("help").unwrap_or_else(|| panic!("say what to do about {code}: add .help to its words"));
         let _ = writeln!(page, "| `{code}` | {severity} | {} | {} |", words["heading"], help.replace('|', "\\|"));
@@ -58,7 +58,7 @@ fn page() -> String {
     page
 }
 
-/// Codes of errors that have nothing to do with a line of the inputs.
+/// Codes of errors that do not refer to an input line.
 const OTHERS: &[(&str, &str)] = &[
     ("usage", "the command line asks for something that is not there or has no meaning"),
     ("undecidable", "the election cannot be decided as it is defined; its findings come before it"),
@@ -92,7 +92,7 @@ const OTHERS: &[(&str, &str)] = &[
     ("result-document", "a document cannot be put together"),
 ];
 
-/// Every finding that has words, with its heading and what to do, by code.
+/// Returns the heading and advice of every finding, by code.
 fn words() -> BTreeMap<String, BTreeMap<String, String>> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/i18n/en");
     let mut all: BTreeMap<String, BTreeMap<String, String>> = BTreeMap::new();
@@ -110,10 +110,10 @@ fn words() -> BTreeMap<String, BTreeMap<String, String>> {
     all
 }
 
-/// How grave the findings are that the program has of the fixtures, by code.
+/// Returns the severity of each finding in the fixtures, by code.
 fn severities() -> BTreeMap<String, String> {
     let scratch = tempfile::tempdir().unwrap();
-    // No fixture leads to these; `tests/certify`, `tests/import` and the tests of the desk do.
+    // No fixture triggers these; `tests/certify`, `tests/import` and the desk's tests do.
     let mild = [
         ("last-line-unfinished", "warning"),
         ("list-deputies", "warning"),

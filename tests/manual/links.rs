@@ -1,4 +1,4 @@
-//! No link of the manual is dead, and every document that a message, a help text or a stored result names can be found.
+//! Checks the manual's links, and the documents that messages, help texts and stored results refer to.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,7 +7,7 @@ fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
-/// All files with one of these endings in a folder and below it, but for those of a build.
+/// Returns all files under a folder with one of these suffixes, excluding build output.
 fn files(folder: &Path, endings: &[&str]) -> Vec<PathBuf> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder).unwrap() {
@@ -22,18 +22,18 @@ fn files(folder: &Path, endings: &[&str]) -> Vec<PathBuf> {
     found
 }
 
-/// The lines of a page outside its blocks of code.
+/// Returns the lines of a page outside code blocks.
 fn prose(page: &str) -> impl Iterator<Item = &str> {
     page.split("\n```").step_by(2).flat_map(str::lines)
 }
 
-/// Where the links and pictures of a page lead, but for other sites.
+/// Returns the targets of a page's links and images, excluding external ones.
 fn links(page: &str) -> Vec<&str> {
     let targets = prose(page).flat_map(|line| line.split("](").skip(1));
     targets.filter_map(|rest| Some(rest.split_once(')')?.0)).filter(|target| !target.contains("://")).collect()
 }
 
-/// What follows `#` in a link to a heading, as GitHub and GitLab make it.
+/// Returns a heading's anchor, as GitHub and GitLab generate it.
 fn anchor(heading: &str) -> String {
     let words = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
     words.chars().filter(|letter| letter.is_alphanumeric() || ['-', '_'].contains(letter)).collect()
@@ -46,7 +46,7 @@ fn leads_somewhere(page: &Path, link: &str) -> bool {
     target.exists() && (part.is_empty() || fs::read_to_string(target).is_ok_and(has_part))
 }
 
-/// The files of `docs/` that a text names.
+/// Returns the files in `docs/` that a text mentions.
 fn documents(text: &str) -> Vec<&str> {
     let words = text.split(|letter: char| !letter.is_ascii_alphanumeric() && !"/.-_".contains(letter));
     let paths = words.map(|word| word.trim_matches(['.', '/']));
@@ -59,7 +59,7 @@ fn is_moved(index: &str, document: &str) -> bool {
 }
 
 #[test]
-fn every_link_leads_to_a_file_and_a_heading() {
+fn links_resolve() {
     let mut dead = Vec::new();
     let mut all = 0;
     for page in files(root(), &["md"]) {
@@ -77,7 +77,7 @@ fn every_link_leads_to_a_file_and_a_heading() {
 }
 
 #[test]
-fn the_index_leads_to_every_page() {
+fn index_links_to_every_page() {
     let index = root().join("docs/README.md");
     let text = fs::read_to_string(&index).unwrap();
     let listed: Vec<_> = links(&text).into_iter().map(|link| index.with_file_name(link)).collect();
@@ -103,7 +103,7 @@ fn named_documents_exist_or_are_listed_as_moved() {
     }
     assert_eq!(missing, [""; 0]);
     assert!(all > 100, "{all}");
-    // What the messages and the help of releases up to 0.2.0 name.
+    // Documents mentioned in the messages and help of releases up to 0.2.0.
     for name in ["audit", "describing", "export", "protocol", "record", "vote-toml"] {
         assert!(is_moved(&index, &format!("docs/{name}.md")), "{name}");
     }

@@ -1,4 +1,4 @@
-//! The manual is followed to the letter.
+//! Tests that the manual matches the program.
 
 mod examples;
 mod findings_doc;

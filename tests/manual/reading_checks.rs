@@ -1,5 +1,6 @@
-//! Every check of the reading has an example that asks it, and whose answers work. `docs/reference/reading-checks.md`
-//! is generated from them: `SAYLAU_BLESS=1 cargo test --test program reading_checks` writes it.
+//! Tests that every reading check has an example that triggers it and whose answers work.
+//! `docs/reference/reading-checks.md` is generated from the examples with
+//! `SAYLAU_BLESS=1 cargo test --test program reading_checks`.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;

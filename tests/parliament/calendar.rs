@@ -1,4 +1,4 @@
-//! `saylau calendar` and `saylau eligibility` from end to end.
+//! End-to-end tests of `saylau calendar` and `saylau eligibility`.
 
 use std::fs;
 
@@ -13,7 +13,7 @@ fn register() -> String {
 }
 
 #[test]
-fn a_lawful_date_exits_0_an_unlawful_one_1_and_one_that_cannot_be_judged_3() {
+fn exit_code_reflects_lawfulness() {
     let check =
         |day: &str| calendar(&format!("majilis-election --given majilis-term-began=1999-12-01 --check {day}")).code;
     assert_eq!(check("2004-09-19"), Some(0));
@@ -25,7 +25,7 @@ fn a_lawful_date_exits_0_an_unlawful_one_1_and_one_that_cannot_be_judged_3() {
 }
 
 #[test]
-fn the_answer_names_the_article_in_the_language_asked_for() {
+fn answer_cites_article_in_chosen_language() {
     let arguments = "president-oath --given president-elected=2005-12-04 --given council-appeal=never --lang";
     for (lang, words) in [
         ("en", ["Lawful on 11 January 2006 only", "Constitution, Art. 42(2)"]),
@@ -38,7 +38,7 @@ fn the_answer_names_the_article_in_the_language_asked_for() {
 }
 
 #[test]
-fn the_working_days_of_a_term_follow_the_days_off_given() {
+fn working_days_respect_given_holidays() {
     let last = |arguments: &str| {
         let run = calendar(&format!("president-signing --given law-with-president=2004-03-15 {arguments}"));
         run.stdout.lines().nth(1).map(str::to_owned)
@@ -51,7 +51,7 @@ fn the_working_days_of_a_term_follow_the_days_off_given() {
 }
 
 #[test]
-fn the_same_calendar_file_is_written_twice() {
+fn calendar_file_is_deterministic() {
     let scratch = tempfile::tempdir().unwrap();
     let write = |name: &str| {
         let path = scratch.path().join(name);
@@ -67,7 +67,7 @@ fn the_same_calendar_file_is_written_twice() {
 }
 
 #[test]
-fn a_wrong_command_line_says_what_to_do() {
+fn usage_error_gives_hint() {
     for (arguments, help) in [
         ("", "--list"),
         ("no-such-matter", "--list"),
@@ -85,18 +85,18 @@ fn a_wrong_command_line_says_what_to_do() {
 }
 
 #[test]
-fn everything_that_can_be_asked_about_is_listed() {
+fn all_topics_are_listed() {
     let run = calendar("--list");
     assert!(run.stdout.contains("president-election         Constitution, Art. 41(3)"), "{}", run.stdout);
     assert!(run.stdout.contains("  previous-dissolution\n"));
 }
 
 #[test]
-fn a_register_is_held_against_the_office_on_the_day() {
+fn register_is_checked_for_office_and_date() {
     let run = saylau(["eligibility", &register(), "--office", "senate", "--on", "2004-09-19", "--format", "csv"]);
     assert_eq!(run.code, Some(1), "{}", run.stderr);
     let mut rows = csv::Reader::from_reader(run.stdout.as_bytes());
-    // The reasons themselves are sentences; who is what, and by which provision, is what must agree.
+    // Compare only the verdicts and provisions, not the wording of the reasons.
     let found: Vec<Vec<String>> =
         rows.records().map(|row| row.unwrap().iter().take(3).map(str::to_owned).collect()).collect();
     let mut rows = csv::Reader::from_path(fixtures().join("eligibility/senate-2004/expected.csv")).unwrap();
@@ -105,14 +105,14 @@ fn a_register_is_held_against_the_office_on_the_day() {
 }
 
 #[test]
-fn the_verdicts_can_be_had_as_a_table_and_as_json() {
+fn verdicts_are_available_as_table_and_json() {
     let of = |form| saylau(["eligibility", &register(), "--office", "majilis", "--on", "2004-09-19", "--format", form]);
     assert!(of("csv").stdout.starts_with("candidate,verdict,provision,reason\n"));
     assert!(of("json").stdout.contains("\"verdict\": \"eligible\""));
 }
 
 #[test]
-fn a_register_that_cannot_be_read_is_shown_where_it_breaks() {
+fn malformed_register_reports_location() {
     let scratch = tempfile::tempdir().unwrap();
     let path = scratch.path().join("candidates.csv");
     fs::write(&path, "name,birth\nA,1970-05-05\nB,1970-13-05\n").unwrap();

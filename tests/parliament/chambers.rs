@@ -1,6 +1,6 @@
-//! Every folder of `fixtures/votes` and `fixtures/procedures`, run through the program as its users do.
+//! Runs every folder in `fixtures/votes` and `fixtures/procedures` through the program.
 //!
-//! A folder holds the input and what must come of it, worked out from the Constitution by hand.
+//! Each folder has the input and the expected result, derived by hand from the Constitution.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -16,20 +16,20 @@ use serde_json::Value;
 struct ExpectedVote {
     exit: i32,
     outcome: Option<String>,
-    /// The articles of the reasons, in their order.
+    /// The articles of the reasons, in order.
     #[serde(default)]
     reasons: Vec<String>,
-    /// How many votes a body is short of its bar.
+    /// How many votes each body is short of its threshold.
     #[serde(default)]
     short: BTreeMap<String, u64>,
-    /// What the Constitution attaches to the outcome: the key of its step after `effect-`.
+    /// The constitutional consequence of the outcome: its step's key without the `effect-` prefix.
     consequence: Option<String>,
-    /// Findings by code; all there are.
+    /// The number of findings with each code. No others may occur.
     #[serde(default)]
     findings: BTreeMap<String, usize>,
     #[serde(default)]
     set_aside: usize,
-    /// The articles of the flags that must be there.
+    /// The articles of the required flags.
     #[serde(default)]
     flags: Vec<String>,
     place: Option<String>,
@@ -46,7 +46,7 @@ struct ExpectedCase {
     #[serde(default)]
     path: Vec<String>,
     refused: Option<Refused>,
-    /// The article of the term after which nothing is said.
+    /// The article of a deadline whose expiry has no stated consequence.
     open_question: Option<String>,
     place: Option<String>,
     has: Option<String>,
@@ -77,7 +77,7 @@ fn json(run: &Run, folder: &Path) -> Value {
     serde_json::from_str(&run.stdout).unwrap_or_else(|error| panic!("{}: {error}\n{}", folder.display(), run.stderr))
 }
 
-/// A broken input: its place and what the message must hold.
+/// Checks the location and text of the error for an invalid input.
 fn check_error(run: &Run, folder: &Path, place: Option<&str>, has: Option<&str>) {
     let said = run.stderr.replace('\\', "/");
     for part in [place, has] {
@@ -93,7 +93,7 @@ fn texts(array: &Value, pointer: &str) -> Vec<String> {
 }
 
 #[test]
-fn every_vote_of_the_fixtures_has_the_outcome_the_constitution_gives_it() {
+fn vote_fixtures_match_constitution() {
     for folder in folders("votes") {
         let expected: ExpectedVote = expected(&folder.join("expected-vote.toml"));
         let run = saylau([Path::new("vote"), &folder, Path::new("--format"), Path::new("json")]);
@@ -131,7 +131,7 @@ fn every_vote_of_the_fixtures_has_the_outcome_the_constitution_gives_it() {
 }
 
 #[test]
-fn every_case_of_the_fixtures_goes_the_way_the_constitution_leads_it() {
+fn procedure_fixtures_match_constitution() {
     for folder in folders("procedures") {
         let expected: ExpectedCase = expected(&folder.join("expected-case.toml"));
         let file = folder.join("case.toml");
@@ -165,7 +165,7 @@ fn every_case_of_the_fixtures_goes_the_way_the_constitution_leads_it() {
 }
 
 #[test]
-fn every_vote_and_case_is_said_in_three_languages_without_a_missing_word() {
+fn votes_and_cases_are_fully_translated() {
     let votes = folders("votes").into_iter().map(|folder| ("vote", folder));
     let cases = folders("procedures").into_iter().map(|folder| ("procedure", folder.join("case.toml")));
     for (command, path) in votes.chain(cases) {
@@ -183,7 +183,7 @@ fn every_vote_and_case_is_said_in_three_languages_without_a_missing_word() {
 }
 
 #[test]
-fn two_votes_short_of_58_is_said_in_words() {
+fn shortfall_is_stated_in_words() {
     let folder = fixtures().join("votes/discharge-two-short-of-58");
     let run = saylau([Path::new("vote"), &folder]);
     assert!(run.stdout.contains("2 short of the 58 needed"), "{}", run.stdout);
@@ -192,7 +192,7 @@ fn two_votes_short_of_58_is_said_in_words() {
 }
 
 #[test]
-fn a_list_alone_leads_to_a_sentence_for_the_minutes_in_each_language() {
+fn roll_call_gives_minutes_sentence_in_each_language() {
     let list = fixtures().join("votes/list-as-a-secretary-keeps-it/votes.csv");
     let vote = |list: &Path, more: &[&str]| {
         let all = ["vote", list.to_str().unwrap(), "--motion", "senate-consent", "--date", "14.04.2004"];
@@ -213,7 +213,7 @@ fn a_list_alone_leads_to_a_sentence_for_the_minutes_in_each_language() {
     let open = vote(&list, &[]);
     assert_eq!(open.code, Some(3));
     assert!(open.stdout.contains("--fact proposed_by=") && !open.stdout.contains("For the minutes"), "{}", open.stdout);
-    // 30 names are not all 39 senators, and nobody says so.
+    // The list has 30 of the 39 senators, and the total is not stated.
     let folder = tempfile::tempdir().unwrap();
     let short = folder.path().join("short.csv");
     let text = fs::read_to_string(&list).unwrap();
@@ -228,7 +228,7 @@ fn a_list_alone_leads_to_a_sentence_for_the_minutes_in_each_language() {
 }
 
 #[test]
-fn a_diagram_is_printed_and_an_unknown_procedure_is_refused() {
+fn diagram_is_printed_and_unknown_procedure_is_rejected() {
     let run = saylau(["procedure", "--diagram", "impeachment"]);
     assert_eq!(run.code, Some(0));
     assert!(run.stdout.starts_with("stateDiagram-v2\n"), "{}", run.stdout);
@@ -239,7 +239,7 @@ fn a_diagram_is_printed_and_an_unknown_procedure_is_refused() {
 }
 
 #[test]
-fn the_same_vote_gives_the_same_bytes() {
+fn vote_output_is_deterministic() {
     let folder = fixtures().join("votes/override-hanging-on-one-deputy");
     let print = |threads: &str| {
         let arguments = [Path::new("--threads"), Path::new(threads), Path::new("vote"), &folder];
@@ -249,9 +249,9 @@ fn the_same_vote_gives_the_same_bytes() {
 }
 
 #[test]
-fn absences_are_added_up_over_several_lists() {
+fn absences_are_summed_across_lists() {
     let scratch = tempfile::tempdir().unwrap();
-    // Ким is absent from four sittings, Ли from three; who is written otherwise has one name by the roll.
+    // Ким is absent from four sittings and Ли from three. The roll unifies spelling variants.
     let roll = scratch.path().join("roll.csv");
     fs::write(&roll, "deputy\nКим Анна\nЛи Олег\nАхметов Айдар\n").unwrap();
     let lists: Vec<String> = (1..=4)

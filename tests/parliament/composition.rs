@@ -1,4 +1,4 @@
-//! `saylau composition` from end to end.
+//! End-to-end tests of `saylau composition`.
 
 use std::fs;
 use std::path::Path;
@@ -7,7 +7,7 @@ use crate::program::{fixtures, saylau};
 use serde_json::Value;
 
 #[test]
-fn the_majilis_of_2004_has_the_official_seats_of_each_party() {
+fn majilis_2004_matches_official_seats() {
     let folder = fixtures().join("history/parliament-2004");
     let parties = fixtures().join("composition/majilis-2004-parties.csv");
     let arguments = [Path::new("composition"), &folder, Path::new("--parties"), &parties, Path::new("--json")];
@@ -27,7 +27,7 @@ fn the_majilis_of_2004_has_the_official_seats_of_each_party() {
 }
 
 #[test]
-fn the_senate_says_that_the_appointed_are_not_counted_and_what_is_open() {
+fn senate_reports_appointed_and_open_seats() {
     let folder = fixtures().join("history/senate-2014").display().to_string();
     let half = saylau(["composition", &folder, "--sitting", "1"]);
     assert_eq!(half.code, Some(3), "{}", half.stderr);
@@ -41,11 +41,11 @@ fn the_senate_says_that_the_appointed_are_not_counted_and_what_is_open() {
 }
 
 #[test]
-fn both_senators_of_a_region_are_elected_on_one_day_in_contests_of_their_own() {
+fn two_senators_of_region_are_elected_on_one_day() {
     let one = fixtures().join("oddities/senate-elected");
     let (scratch, votes) = (tempfile::tempdir().unwrap(), fs::read_to_string(one.join("electors.csv")).unwrap());
     let definition = fs::read_to_string(one.join("election.toml")).unwrap();
-    // The second seat has a contest and figures of its own; there it is b who has more than half: 45 of 78.
+    // The second seat has its own contest and figures, in which b has a majority: 45 of 78.
     let (head, contest) = definition.split_at(definition.find("[[contest]]").unwrap());
     let second = contest
         .replace("\"senate\"\ntitle", "\"senate-3\"\ntitle")
@@ -68,7 +68,7 @@ fn both_senators_of_a_region_are_elected_on_one_day_in_contests_of_their_own() {
 }
 
 #[test]
-fn whoever_is_elected_under_an_appeal_to_the_council_does_not_sit_yet() {
+fn winner_under_appeal_is_not_seated() {
     let folder = fixtures().join("history/senate-2014").display().to_string();
     let whole = ["composition", &folder, "--sitting", "1", "--appointed", "15"];
     let with = |more: &[&str]| saylau(whole.iter().chain(more));
@@ -84,7 +84,7 @@ fn whoever_is_elected_under_an_appeal_to_the_council_does_not_sit_yet() {
 }
 
 #[test]
-fn an_election_of_nobody_and_a_broken_list_of_parties_are_errors() {
+fn election_without_winner_and_malformed_party_list_are_errors() {
     let president = fixtures().join("history/president-2005").display().to_string();
     let run = saylau(["composition", &president]);
     assert_eq!(run.code, Some(2));

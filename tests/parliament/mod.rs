@@ -1,4 +1,4 @@
-//! Votes in the chambers, who sits there, and when elections are due.
+//! Tests chamber votes, chamber composition and the election calendar.
 
 mod calendar;
 mod chambers;

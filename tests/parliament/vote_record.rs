@@ -1,4 +1,4 @@
-//! The result of a vote, end to end: written, verified alone and against its folder, and given away by every change.
+//! Tests writing the result of a vote, verifying it with and without its folder, and detecting changes to it.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,7 +11,7 @@ fn by_name() -> PathBuf {
     fixtures().join("votes/override-by-name")
 }
 
-/// The folders of votes that can be read, each with its exit code.
+/// Returns the valid vote folders with their exit codes.
 fn votes() -> Vec<(PathBuf, i64)> {
     let exit = |folder: &Path| {
         let expected: toml::Table = fs::read_to_string(folder.join("expected-vote.toml")).unwrap().parse().unwrap();
@@ -45,7 +45,7 @@ fn names(folder: &Path) -> Vec<String> {
     files(folder).iter().map(|file| file.file_name().unwrap().to_str().unwrap().to_owned()).collect()
 }
 
-/// Changes the byte at each of these places of a file in turn, and expects every change to be found.
+/// Changes the byte at each of `places` in turn, and asserts that verification fails.
 fn check_changes(file: &Path, whole: &[u8], places: impl IntoIterator<Item = usize>, verify: impl Fn() -> Run) {
     for at in places {
         let mut changed = whole.to_vec();
@@ -58,7 +58,7 @@ fn check_changes(file: &Path, whole: &[u8], places: impl IntoIterator<Item = usi
 }
 
 #[test]
-fn every_vote_of_the_fixtures_is_written_and_verified_alone_and_with_its_folder() {
+fn vote_fixtures_verify_with_and_without_inputs() {
     for (folder, exit) in votes() {
         let scratch = tempfile::tempdir().unwrap();
         let out = scratch.path().join("out");
@@ -86,7 +86,7 @@ fn every_vote_of_the_fixtures_is_written_and_verified_alone_and_with_its_folder(
 }
 
 #[test]
-fn an_open_vote_is_not_written_unless_it_is_asked_for_as_provisional() {
+fn open_vote_is_written_only_as_provisional() {
     let open: Vec<_> = votes().into_iter().filter(|(_, exit)| *exit == 3).collect();
     assert_ne!(open, [] as [(std::path::PathBuf, i64); 0]);
     for (folder, _) in open {
@@ -99,7 +99,7 @@ fn an_open_vote_is_not_written_unless_it_is_asked_for_as_provisional() {
 }
 
 #[test]
-fn one_changed_byte_anywhere_in_a_result_is_found() {
+fn modified_output_is_detected() {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
     assert_eq!(vote(&by_name(), &out, &[]).code, Some(0));
@@ -113,7 +113,7 @@ fn one_changed_byte_anywhere_in_a_result_is_found() {
 }
 
 #[test]
-fn a_missing_and_an_added_file_are_found() {
+fn missing_or_extra_file_is_detected() {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
     assert_eq!(vote(&by_name(), &out, &[]).code, Some(0));
@@ -128,7 +128,7 @@ fn a_missing_and_an_added_file_are_found() {
 }
 
 #[test]
-fn one_changed_byte_in_any_input_is_found() {
+fn modified_input_is_detected() {
     let scratch = tempfile::tempdir().unwrap();
     let (out, inputs) = (scratch.path().join("out"), scratch.path().join("inputs"));
     assert_eq!(vote(&by_name(), &out, &[]).code, Some(0));
@@ -145,7 +145,7 @@ fn one_changed_byte_in_any_input_is_found() {
 }
 
 #[test]
-fn a_secret_vote_leaves_no_list_of_names() {
+fn secret_vote_writes_no_names() {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
     assert_eq!(vote(&fixtures().join("votes/chairperson-by-secret-ballot"), &out, &[]).code, Some(0));
@@ -162,7 +162,7 @@ fn a_secret_vote_leaves_no_list_of_names() {
 }
 
 #[test]
-fn the_list_of_names_holds_every_member_of_the_roll_with_the_line_of_their_vote() {
+fn name_list_has_every_member_with_source_line() {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
     assert_eq!(vote(&by_name(), &out, &[]).code, Some(0));
@@ -173,7 +173,7 @@ fn the_list_of_names_holds_every_member_of_the_roll_with_the_line_of_their_vote(
     given.sort_by_key(|(row, _)| (row[1] != *"senate", row[0].to_owned()));
     assert_eq!(listed.len(), given.len());
     for (listed, (given, line)) in listed.iter().zip(given) {
-        // The program's own name of a choice has hyphens.
+        // The program writes choices with hyphens.
         let choice = given[2].replace(' ', "-");
         assert_eq!([&listed[0], &listed[1], &listed[2]], [&given[1], &given[0], choice.as_str()]);
         assert_eq!([&listed[3], &listed[4]], ["votes.csv", line.to_string().as_str()]);
@@ -181,7 +181,7 @@ fn the_list_of_names_holds_every_member_of_the_roll_with_the_line_of_their_vote(
 }
 
 #[test]
-fn a_second_run_gives_the_same_bytes_and_the_result_of_an_election_is_left_alone() {
+fn rerun_is_identical_and_election_result_is_preserved() {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
     let whole = || files(&out).iter().map(|file| fs::read(file).unwrap()).collect::<Vec<_>>();
@@ -206,7 +206,7 @@ fn record_of(folder: &Path, scratch: &Path) -> Value {
 }
 
 #[test]
-fn every_record_of_a_vote_fits_its_schema() {
+fn vote_records_match_schema() {
     let schema: Value = serde_json::from_str(SCHEMA).unwrap();
     let scratch = tempfile::tempdir().unwrap();
     for (folder, _) in votes() {
@@ -216,7 +216,7 @@ fn every_record_of_a_vote_fits_its_schema() {
 }
 
 #[test]
-fn the_schema_of_a_vote_notices_a_missing_a_strange_and_a_wrong_member() {
+fn schema_rejects_missing_unknown_and_invalid_fields() {
     let schema: Value = serde_json::from_str(SCHEMA).unwrap();
     let scratch = tempfile::tempdir().unwrap();
     let record = record_of(&by_name(), scratch.path());

@@ -1,4 +1,4 @@
-//! Audits by hand from the plan to the conclusion.
+//! Tests manual audits from the plan to the conclusion.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,7 +13,7 @@ use crate::program::{Run, fixtures};
 
 const SEED: &str = "271828182845904523536028";
 
-/// Runs the program in a folder, as a page tells it.
+/// Runs a command line in a folder.
 fn told(line: &str, folder: &Path) -> Run {
     let fixtures = fixtures().display().to_string();
     let words = line.split_whitespace().skip(1).map(|word| word.replacen("fixtures", &fixtures, 1));
@@ -25,7 +25,7 @@ fn schema() -> Value {
     serde_json::from_str(include_str!("../../docs/audit.schema.json")).unwrap()
 }
 
-/// A certified election, its stations made up from the sums of a fixture.
+/// A certified election whose stations are generated from the totals of a fixture.
 struct Certified(TempDir);
 
 impl Certified {
@@ -63,7 +63,7 @@ impl Certified {
         fs::write(self.0.path().join("result-audit").join(file), text).unwrap();
     }
 
-    /// Assesses what was counted. Whatever follows, its record has the form that is described.
+    /// Assesses the counts, and checks the audit record against its schema.
     fn assess(&self) -> Run {
         let run = self.run(&["audit", "assess", "result", "result-audit/counts.csv", "--seed", SEED]);
         let record: Value = serde_json::from_str(&self.read("audit.json")).unwrap();
@@ -71,7 +71,7 @@ impl Certified {
         run
     }
 
-    /// Counts the stations whose cells are empty, as the protocols have them but for what `change` makes of it.
+    /// Fills in the uncounted stations from their protocols, after applying `change`.
     fn count(&self, change: impl Fn(usize, &mut [u64])) {
         let sheet = self.0.path().join("result-audit/counts.csv");
         let rows = |path: &Path| {
@@ -88,7 +88,7 @@ impl Certified {
         for (number, row) in stations.iter().enumerate() {
             let own = reported[&[&row[0], &row[2], &row[3]]];
             let of = |name: &str| own[columns.iter().position(|column| column == name).unwrap()].to_owned();
-            // Lines of other ballot papers have a mark already.
+            // Cells for other ballot papers are already marked.
             let open: Vec<usize> = (4..header.len()).filter(|column| row[*column].is_empty()).collect();
             let mut found: Vec<u64> = open.iter().map(|column| of(&header[*column]).parse().unwrap()).collect();
             if !found.is_empty() {
@@ -103,16 +103,16 @@ impl Certified {
     }
 }
 
-/// Votes read in the wrong line.
+/// Simulates votes recorded for the wrong candidate.
 fn exchange(found: &mut [u64], votes: u64) {
     (found[0], found[1]) = (found[0] - votes, found[1] + votes);
 }
 
 #[test]
-fn two_errors_take_some_more_stations_and_a_changed_result_is_not_audited() {
+fn errors_enlarge_sample_and_altered_result_is_rejected() {
     let nation = Certified::of("history/president-2019", "600");
     nation.done(&["audit", "draw", "result", "--seed", SEED]);
-    // What was drawn is not drawn over.
+    // An existing sample is not redrawn.
     let again = nation.run(&["audit", "draw", "result", "--seed", SEED]);
     assert!(again.code == Some(2) && again.stderr.contains("already exists"), "{}", again.stderr);
 
@@ -135,9 +135,9 @@ fn two_errors_take_some_more_stations_and_a_changed_result_is_not_audited() {
     assert!(refused.code == Some(2) && refused.stderr.contains("does not verify"), "{}", refused.stderr);
 }
 
-/// Four of seven members sign it, and whoever has their keys from elsewhere makes it again.
+/// Four of seven members sign the audit, and a verifier with independently obtained keys recomputes it.
 #[test]
-fn an_audit_is_signed_and_verified_like_the_result_that_it_is_of() {
+fn audit_is_signed_and_verified() {
     let nation = Certified::of("oddities/a-commission-of-seven", "200 --scale 500");
     // A generated nation has no commission of its own.
     let definition = fs::read_to_string(fixtures().join("oddities/a-commission-of-seven/election.toml")).unwrap();
@@ -190,7 +190,7 @@ fn an_audit_is_signed_and_verified_like_the_result_that_it_is_of() {
         assert!(misfit(&other, &schema(), &schema(), "audit").is_some(), "{place}");
     }
 
-    // Whoever changes it can make its digests anew, but no signature; and the reason is told before that.
+    // A forger can recompute the digests but not the signatures. The discrepancy is reported before the signatures.
     let (record, counts) = (nation.read("audit.json"), nation.read("counts.csv"));
     let sealed = |counts: &str| {
         let digest = |text: &str| saylau_record::digest::sha256(text.as_bytes());
@@ -257,7 +257,7 @@ fn one_sample_serves_all_contests() {
     let run = two.assess();
     assert!(run.code == Some(0) && run.stdout.contains("✓ Confirmed"), "{}", run.stdout);
     two.done(&["verify", "result-audit"]);
-    // That the second question alone was counted wrongly is noticed too.
+    // A miscount of only the second question is also detected.
     two.done(&["audit", "draw", "result", "--seed", SEED, "--out", "again"]);
     fs::rename(two.0.path().join("again/counts.csv"), two.0.path().join("result-audit/counts.csv")).unwrap();
     two.count(|row, found| {
@@ -269,10 +269,11 @@ fn one_sample_serves_all_contests() {
 }
 
 #[test]
-fn a_wrong_winner_leads_to_a_full_count() {
+fn wrong_winner_leads_to_full_count() {
     let nation = Certified::of("history/president-2019", "300");
     nation.done(&["audit", "draw", "result", "--seed", SEED]);
-    // Everywhere the votes of the first two candidates stand in each other's line. More stations are asked for until they change the outcome alone.
+    // The first two candidates' votes are swapped at every station. The sample grows until it alone changes the
+    // outcome.
     for _ in 0..10 {
         nation.count(|_, found| found.swap(0, 1));
         let run = nation.assess();
@@ -285,7 +286,7 @@ fn a_wrong_winner_leads_to_a_full_count() {
 }
 
 #[test]
-fn constituencies_are_audited_together_or_alone() {
+fn constituencies_are_audited_jointly_or_separately() {
     let nation = Certified::of("history/parliament-2004", "1000");
     let several = nation.run(&["audit", "plan", "result", "--constituency", "2"]);
     assert!(several.stderr.contains("with --contest: lists, constituencies"), "{}", several.stderr);
@@ -301,7 +302,7 @@ fn constituencies_are_audited_together_or_alone() {
 }
 
 #[test]
-fn what_a_sample_cannot_confirm_is_said_with_what_to_do() {
+fn unconfirmable_outcome_is_reported_with_hint() {
     let folder = Certified(tempfile::tempdir().unwrap());
     let planned = |fixture: &str, more: &[&str]| {
         let _ = fs::remove_dir_all(folder.0.path().join("result"));
@@ -326,7 +327,7 @@ fn what_a_sample_cannot_confirm_is_said_with_what_to_do() {
 }
 
 #[test]
-fn an_audit_keeps_the_terms_of_its_plan() {
+fn audit_keeps_plan_parameters() {
     let made = Certified::of("history/president-2005", "400");
     let plan = made.done(&["audit", "plan", "result", "--risk", "1%", "--contest", "president"]);
     let next = plan.lines().last().unwrap().trim().replace('…', SEED);

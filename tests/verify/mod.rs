@@ -1,4 +1,4 @@
-//! A finished result is signed, checked and audited.
+//! Tests signing, verifying and auditing a result.
 
 mod audit;
 mod released;

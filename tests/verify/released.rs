@@ -1,4 +1,4 @@
-//! Whatever an earlier release wrote still opens: `fixtures/released/` has results of every release with the folders they were made from.
+//! Tests backward compatibility with `fixtures/released/`, which has results and election folders from every release.
 
 use std::collections::BTreeSet;
 use std::ffi::OsStr;
@@ -12,7 +12,7 @@ use tempfile::TempDir;
 
 use crate::program::{Run, fixtures, saylau};
 
-/// A copy of what the releases wrote, each result with the `verify.html` that all results of its release have.
+/// Copies the released fixtures, and adds its release's shared `verify.html` to each result.
 pub(super) fn released() -> TempDir {
     let folder = tempfile::tempdir().unwrap();
     copy(&fixtures().join("released"), folder.path());
@@ -36,7 +36,7 @@ fn copy(from: &Path, to: &Path) {
     }
 }
 
-/// Every file of a name in a folder and below it, in order.
+/// Returns every file with this name under a folder, sorted.
 fn find(folder: &Path, name: &str) -> Vec<PathBuf> {
     let mut paths: Vec<_> = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.sort();
@@ -44,14 +44,14 @@ fn find(folder: &Path, name: &str) -> Vec<PathBuf> {
     paths.into_iter().flat_map(below).filter(|path| path.ends_with(name)).collect()
 }
 
-/// The records of all results, without those that an election folder takes as its inputs.
+/// Returns the records of all results, except those that are inputs of an election folder.
 fn records(folder: &Path) -> Vec<PathBuf> {
     let mut records = find(folder, "record.json");
     records.retain(|record| !record.ancestors().any(|folder| folder.ends_with("election/below")));
     records
 }
 
-/// The folder that a result was made from.
+/// Returns the election folder of a result.
 fn inputs(result: &Path) -> PathBuf {
     let beside = result.parent().unwrap();
     let named = ["election", "vote"].map(|name| beside.join(name));
@@ -64,7 +64,7 @@ fn verify(result: &Path, more: &[&str]) -> Run {
     saylau(all.iter().chain(more))
 }
 
-/// Runs the program, which must do it.
+/// Runs the program and asserts that it succeeds.
 fn done<A: AsRef<OsStr>>(arguments: impl IntoIterator<Item = A>) -> Run {
     let run = saylau(arguments);
     assert_eq!(run.code, Some(0), "{}{}", run.stdout, run.stderr);
@@ -77,7 +77,7 @@ fn edit(file: &Path, from: &str, to: &str) {
     fs::write(file, text.replacen(from, to, 1)).unwrap();
 }
 
-/// Gives a changed file its digest in the lists that have the old one.
+/// Updates the digest of a changed file in every list that has its old digest.
 fn reseal(result: &Path, name: &str, old: &[u8]) {
     let digests = [old, &fs::read(result.join(name)).unwrap()].map(sha256);
     for list in ["record.json", "outputs.sha256"].map(|list| result.join(list)) {
@@ -86,9 +86,10 @@ fn reseal(result: &Path, name: &str, old: &[u8]) {
     }
 }
 
-/// Where this version is one of the releases, its page and its second program are the same to the byte: raise the version in `Cargo.toml` before you change them.
+/// If the current version has been released, its report and `verify.html` must be byte-identical to the stored ones.
+/// Raise the version in `Cargo.toml` before changing them.
 #[test]
-fn every_result_audit_and_proof_of_every_release_verifies() {
+fn released_results_audits_and_proofs_verify() {
     let folder = released();
     let (mut wrong, mut opened) = (Vec::new(), 0);
     let mut hold = |file: &Path, run: &Run| {
@@ -100,7 +101,7 @@ fn every_result_audit_and_proof_of_every_release_verifies() {
     for record in records(folder.path()) {
         let result = record.parent().unwrap();
         hold(result, &verify(result, &[]));
-        // The page can be made anew, and then it is compared.
+        // The report can be regenerated, and is then compared.
         hold(result, &saylau(["page".as_ref(), result.as_os_str()]));
         let run = verify(result, &[]);
         hold(result, &run);
@@ -119,7 +120,7 @@ fn every_result_audit_and_proof_of_every_release_verifies() {
 }
 
 #[test]
-fn verify_says_that_a_copy_was_not_compared_with_its_original() {
+fn verify_reports_uncompared_original() {
     const CAVEAT: &str = "it was not compared with its original";
     let folder = released();
     for record in records(folder.path()) {
@@ -141,7 +142,8 @@ fn verify_says_that_a_copy_was_not_compared_with_its_original() {
 
 type Change = fn(&Path, &Path);
 
-/// A change of the result, whose folder comes first, or of the election, and what names it. Whoever changes a file gives it its new digest, too.
+/// Modifications of a result (the first folder) or its election, with the text that reports each. They also update the
+/// changed file's digest.
 const CHANGES: [(&str, &str, Change); 6] = [
     ("a vote", "sums[0]", |result, _| {
         let old = fs::read(result.join("results.csv")).unwrap();
@@ -179,7 +181,7 @@ const CHANGES: [(&str, &str, Change); 6] = [
 ];
 
 #[test]
-fn what_somebody_changed_in_the_result_of_an_earlier_release_is_found() {
+fn tampering_with_released_result_is_detected() {
     for release in ["754e451", "f5c453a"] {
         for (changed, named, change) in CHANGES {
             let folder = released();
@@ -196,7 +198,7 @@ fn what_somebody_changed_in_the_result_of_an_earlier_release_is_found() {
 }
 
 #[test]
-fn a_result_of_a_later_version_is_told_from_one_that_was_altered() {
+fn newer_version_is_distinguished_from_tampering() {
     let folder = released();
     let result = folder.path().join("f5c453a/lists-2004/result");
     let change = |from: &str, to: &str| {
@@ -204,7 +206,7 @@ fn a_result_of_a_later_version_is_told_from_one_that_was_altered() {
         edit(&result.join("record.json"), from, to);
         reseal(&result, "record.json", &old);
     };
-    // As long as it says nothing that this version does not know, all of it can be checked.
+    // A newer record can be fully checked if it has no unknown fields.
     change("saylau 0.1.0", "saylau 99.0.0");
     let run = verify(&result, &[]);
     assert!(run.code == Some(0) && run.stdout.contains("\nOtan wins 7"), "{}{}", run.stdout, run.stderr);
@@ -219,7 +221,7 @@ fn a_result_of_a_later_version_is_told_from_one_that_was_altered() {
 }
 
 #[test]
-fn results_of_earlier_releases_are_compared_proved_exported_signed_and_named_by_later_ones() {
+fn released_results_work_with_current_commands() {
     for release in ["754e451", "f5c453a"] {
         let folder = released();
         let at = |path: &str| folder.path().join(release).join(path).into_os_string().into_string().unwrap();
@@ -251,7 +253,7 @@ fn results_of_earlier_releases_are_compared_proved_exported_signed_and_named_by_
     }
 }
 
-/// The path of every key, and the type of every value that is not null.
+/// Returns the path of every key, and the type of every non-null value.
 fn keys(value: &Value, path: &str) -> BTreeSet<String> {
     let typed = |name: &str| BTreeSet::from([format!("{path} as {name}")]);
     match value {
@@ -267,7 +269,7 @@ fn keys(value: &Value, path: &str) -> BTreeSet<String> {
     }
 }
 
-/// The names and votes of each contest, in no order.
+/// Returns the names and votes of each contest.
 fn votes(printed: &Value) -> BTreeSet<BTreeSet<String>> {
     let contests = printed["contests"].as_array().into_iter().flatten();
     let options = contests.map(|contest| contest["options"].as_array().into_iter().flatten());
@@ -275,7 +277,7 @@ fn votes(printed: &Value) -> BTreeSet<BTreeSet<String>> {
 }
 
 #[test]
-fn every_key_that_tally_printed_is_still_there() {
+fn released_json_keys_are_still_present() {
     // `bench` writes beside its inputs.
     let copy = released();
     for (release, lines) in [("a50d1edf", 10), ("54a2a695", 11), ("b5242833", 9), ("4bcaa01f", 7), ("32fabe17", 4)] {
@@ -283,7 +285,7 @@ fn every_key_that_tally_printed_is_still_there() {
         let calls = fs::read_to_string(folder.join("calls.txt")).unwrap();
         assert_eq!(calls.lines().count(), lines);
         for (call, printed) in calls.lines().map(|line| line.split_once(" > ").unwrap()) {
-            // The statistics that `inspect` printed of each column are withdrawn.
+            // `inspect` no longer prints column statistics.
             if call.starts_with("saylau inspect") {
                 continue;
             }
@@ -313,7 +315,7 @@ fn every_key_that_tally_printed_is_still_there() {
 }
 
 #[test]
-fn the_sources_of_a_table_name_their_mappings_as_they_did_in_the_first_version() {
+fn first_version_mapping_names_are_preserved() {
     let table = fixtures().join("released/a50d1edf/json/wide.csv");
     let run = done(["tally", table.to_str().unwrap(), "--format", "json"]);
     let printed: Value = serde_json::from_str(&run.stdout).unwrap();

@@ -1,7 +1,7 @@
-//! The second program, `verify.html`, held against this one: run by Node.js where it is to be had.
+//! Compares the independent verifier, `verify.html`, with this program.
 //!
-//! What is tested is JavaScript and so are its tests, in `tests/second_program/`; here they are only started. Where Node.js is not on the
-//! PATH they cannot run: then that is said, and with `SECOND_PROGRAM_REQUIRED` set, as in `.ci/run`, it is a failure.
+//! The tests are JavaScript, in `tests/second_program/`; this module only starts them. They are skipped with a notice
+//! if Node.js is not on the `PATH`, unless `SECOND_PROGRAM_REQUIRED` is set, as in `.ci/run`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -16,10 +16,10 @@ use serde::Deserialize;
 
 use crate::program::saylau;
 
-/// The oldest version of Node.js that has what the second program uses.
+/// The oldest version of Node.js that supports the second program.
 const OLDEST: u32 = 20;
 
-/// One of the scripts of `tests/second_program/`, and the version of Node.js that runs it; nothing where there is none.
+/// Returns a command for a script in `tests/second_program/` and the Node.js version, or `None` without Node.js.
 pub(crate) fn script(name: &str) -> Option<(Command, String)> {
     let Some(version) = node() else {
         assert!(
@@ -41,7 +41,7 @@ pub(crate) fn check(result: &Path) -> Option<(bool, String)> {
     Some((output.status.success(), String::from_utf8_lossy(&output.stdout).into_owned()))
 }
 
-/// Runs one group of the tests of `tests/second_program/run.mjs`.
+/// Runs one group of tests in `tests/second_program/run.mjs`.
 fn run(group: &str) {
     let Some((mut command, version)) = script("run.mjs") else { return };
     let output = command.arg(group).output().expect("Node.js can be started");
@@ -49,7 +49,7 @@ fn run(group: &str) {
     assert!(output.status.success(), "Node.js {version}: {said}");
 }
 
-/// The version of Node.js, where there is one that is new enough.
+/// Returns the version of Node.js, if a recent enough one is installed.
 fn node() -> Option<String> {
     let output = Command::new("node").arg("--version").output().ok()?;
     let version = String::from_utf8(output.stdout).ok()?.trim().to_owned();
@@ -58,63 +58,63 @@ fn node() -> Option<String> {
 }
 
 #[test]
-fn the_page_is_sealed_speaks_three_languages_and_holds_the_law_and_the_schema_of_the_docs() {
+fn page_is_self_contained_translated_and_matches_docs() {
     run("page");
 }
 
 #[test]
-fn the_second_program_comes_to_the_same_result_for_every_election() {
+fn verifiers_agree_on_every_election() {
     run("fixtures");
 }
 
 #[test]
-fn both_programs_check_the_summary_table_the_deputies_and_earlier_states() {
+fn verifiers_check_summary_deputies_and_history() {
     run("notes");
 }
 
 #[test]
-fn a_result_with_one_thing_wrong_is_refused_by_both_programs_for_that_reason() {
+fn verifiers_reject_each_defect_for_same_reason() {
     run("changes");
 }
 
 #[test]
-fn true_signatures_are_told_from_others_by_both_programs() {
+fn verifiers_check_signatures() {
     run("signatures");
 }
 
 #[test]
-fn verdict_is_green_only_if_the_entered_checksum_belongs_to_the_result() {
+fn verdict_is_green_only_with_matching_checksum() {
     run("checksums");
 }
 
 #[test]
-fn proofs_hold_for_both_programs_and_changed_ones_for_neither() {
+fn verifiers_accept_proofs_and_reject_altered_ones() {
     run("proofs");
 }
 
 #[test]
-fn votes_of_the_chambers_are_checked_by_both_programs() {
+fn verifiers_check_chamber_votes() {
     run("votes");
 }
 
 #[test]
-fn merged_small_stations_are_checked_by_both_programs() {
+fn verifiers_check_merged_stations() {
     run("secrecy");
 }
 
 #[test]
 #[cfg(unix)]
-fn the_second_program_follows_no_link_and_steers_no_terminal() {
+fn symlinks_and_control_characters_are_handled_safely() {
     run("terminal");
 }
 
 #[test]
-fn audits_are_made_again_by_both_programs() {
+fn verifiers_recompute_audits() {
     run("audits");
 }
 
 #[test]
-fn stored_majilis_tie_settled_by_lot_verifies_in_both_programs() {
+fn stored_majilis_lot_verifies() {
     let folder = super::released::released();
     let [result, election] = ["result", "election"].map(|name| folder.path().join("32fabe17/majilis-tie").join(name));
     let run = saylau(["verify".as_ref(), result.as_os_str(), "--inputs".as_ref(), election.as_os_str()]);
@@ -125,7 +125,7 @@ fn stored_majilis_tie_settled_by_lot_verifies_in_both_programs() {
 }
 
 #[test]
-fn second_program_verifies_records_of_format_1() {
+fn format_1_records_verify() {
     let folder = super::released::released();
     for name in ["quorum/result", "lists/result", "named-law/result", "nation/result-3"] {
         let Some((mut command, _)) = script("verify.mjs") else { return };
@@ -135,7 +135,7 @@ fn second_program_verifies_records_of_format_1() {
 }
 
 #[test]
-fn second_program_verifies_akims_and_linked_results() {
+fn akims_and_linked_results_verify() {
     let folder = tempfile::tempdir().unwrap();
     let save = |name: &str, text: &str| std::fs::write(folder.path().join(name), text).unwrap();
     save("tie.csv", "station,Ash,Elm,Oak\n1,300,200,40\n2,150,250,41\n");
@@ -162,17 +162,17 @@ fn second_program_verifies_akims_and_linked_results() {
     }
 }
 
-/// What the second program says of a result that was altered.
+/// The second program's report on an altered result.
 #[derive(Deserialize)]
 struct Altered {
     what: String,
-    /// The files that are others than those before.
+    /// The files that changed.
     files: BTreeMap<String, String>,
-    /// The checks that were made, each with what differs.
+    /// The checks performed, each with its difference.
     said: Vec<(String, String)>,
 }
 
-/// The checks of the second program that look at the same as one of the first.
+/// Returns the second program's checks that correspond to `kind`.
 fn counterparts(kind: CheckKind) -> &'static [&'static str] {
     match kind {
         CheckKind::Record => &["form"],
@@ -191,16 +191,16 @@ fn counterparts(kind: CheckKind) -> &'static [&'static str] {
     }
 }
 
-/// Whether a row of findings differs in nothing but its sentences, which name people and parties: only the first program writes them anew.
+/// Returns whether a row of findings differs only in its sentences, which only the first program regenerates.
 fn in_words_alone(difference: &Difference) -> bool {
     let facts = |row: &str| row.split(',').take(8).map(str::to_owned).collect::<Vec<_>>();
     difference.file == "findings.csv" && facts(&difference.expected.to_string()) == facts(&difference.found.to_string())
 }
 
-/// Where the two programs disagree about a result; how close an outcome was only the first one checks.
+/// Describes any disagreement between the programs about a result. Only the first checks margins.
 fn disagreement(altered: &Altered, folder: &Path) -> Option<String> {
     let own = match verify(folder, None) {
-        // Of what a later version wrote only that version judges.
+        // Only a newer version can judge what it wrote.
         Err(Error::Later { .. }) => return None,
         own => own.expect("the folder can be read"),
     };
@@ -235,9 +235,9 @@ fn disagreement(altered: &Altered, folder: &Path) -> Option<String> {
     (!agree).then(|| format!("{}\n  saylau:      {refused:?}\n  verify.html: {said:?}", altered.what))
 }
 
-/// With `SECOND_PROGRAM_ALTERED=100000` so many, from every fixture.
+/// `SECOND_PROGRAM_ALTERED=100000` tests that many alterations, across all fixtures.
 #[test]
-fn what_one_program_refuses_of_altered_results_the_other_refuses_for_the_same_reason() {
+fn verifiers_agree_on_altered_results() {
     const SOME: [&str; 8] = [
         "oddities/a-commission-of-seven",
         "oddities/a-seat-moved-by-corrections",

@@ -1,4 +1,4 @@
-//! What is hidden in a published result stays hidden: from whoever guesses, compares two results, or paid for a vote.
+//! Tests that hidden figures cannot be recovered by guessing, by comparing two results, or by a vote buyer.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -16,7 +16,7 @@ id = "a"
 id = "b"
 "#;
 
-/// A folder with an election of this id whose protocols have these rows.
+/// Creates an election folder with this id and these protocol rows.
 fn village(scratch: &TempDir, name: &str, secrecy: &str, rows: &str) -> PathBuf {
     let folder = scratch.path().join(name);
     fs::create_dir_all(&folder).unwrap();
@@ -32,7 +32,7 @@ fn merged(folder: &Path, out: &Path) -> Run {
 }
 
 #[test]
-fn no_digest_lets_a_hidden_row_be_guessed_and_the_inputs_still_verify() {
+fn digests_do_not_reveal_hidden_row() {
     let scratch = tempfile::tempdir().unwrap();
     let folder = village(&scratch, "in", "", "001,90,1,50,39\n002,2,0,1,1\n003,70,0,30,40\n");
     let out = scratch.path().join("out");
@@ -51,7 +51,7 @@ fn no_digest_lets_a_hidden_row_be_guessed_and_the_inputs_still_verify() {
 }
 
 #[test]
-fn a_later_result_does_not_tell_what_the_former_one_hides() {
+fn later_result_does_not_reveal_hidden_row() {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
     let night = village(&scratch, "night", "", "001,90,1,50,39\n002,2,0,1,1\n004,70,0,30,40\n");
@@ -63,7 +63,7 @@ fn a_later_result_does_not_tell_what_the_former_one_hides() {
         assert!(run.stderr.contains("how station `002` voted"), "{}", run.stderr);
         assert!(run.stderr.contains("`together = [[\"002\",\"004\"]]`"), "{}", run.stderr);
     }
-    // What the message says, to the letter.
+    // Follow the message's advice exactly.
     let morning = village(&scratch, "morning", "[secrecy]\ntogether = [[\"002\",\"004\"]]\n", rows);
     let run = merged(&morning, &out);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
@@ -73,7 +73,7 @@ fn a_later_result_does_not_tell_what_the_former_one_hides() {
 }
 
 #[test]
-fn a_small_station_that_comes_late_is_not_told_by_its_neighbours_published_before() {
+fn late_small_station_is_not_revealed_by_earlier_result() {
     let scratch = tempfile::tempdir().unwrap();
     let [night, morning] = [scratch.path().join("night"), scratch.path().join("morning")];
     let early = village(&scratch, "early", "", "001,90,1,50,39\n003,90,1,39,50\n");
@@ -82,7 +82,7 @@ fn a_small_station_that_comes_late_is_not_told_by_its_neighbours_published_befor
     let run = merged(&village(&scratch, "late", "", rows), &night);
     assert_eq!(run.code, Some(2), "{}", run.stdout);
     assert!(run.stderr.contains("how station `002` voted") && run.stderr.contains("arrived after"), "{}", run.stderr);
-    // In another folder nothing is replaced, and whoever has both results is told.
+    // Nothing is replaced in another folder, so `diff` warns anyone who has both results.
     let digest = saylau_record::digest::sha256(&fs::read(night.join("record.json")).unwrap());
     let late = village(&scratch, "late", "", rows);
     let toml = fs::read_to_string(late.join("election.toml")).unwrap();
@@ -94,7 +94,7 @@ fn a_small_station_that_comes_late_is_not_told_by_its_neighbours_published_befor
 }
 
 #[test]
-fn a_ballot_with_three_votes_is_one_ballot() {
+fn ballot_with_three_votes_counts_as_one() {
     let scratch = tempfile::tempdir().unwrap();
     let contest = "[secrecy]\nmin_ballots = 3\n[[contest]]\nid = \"board\"\nkind = \"custom\"\nvotes_each = 3\n[contest.rule]\nrule = \"plurality\"\nseats = 3\n";
     let options: String = ["a", "b", "c", "d"].map(|id| format!("[[contest.option]]\nid = \"{id}\"\n")).concat();
@@ -111,7 +111,7 @@ fn a_ballot_with_three_votes_is_one_ballot() {
 }
 
 #[test]
-fn what_a_voter_wrote_is_not_published_beside_the_station() {
+fn write_in_text_is_not_published_by_station() {
     let scratch = tempfile::tempdir().unwrap();
     let source = "[[source]]\nkind = \"ballots\"\nlayout = \"choice\"\ncontest = \"lists\"\nfiles = [\"uik-*.csv\"]\n[source.columns]\nballot = \"ballot\"\nstation = { file = \"name\", pattern = \"uik-*\" }\nchoice = \"choice\"\n";
     let accepted = "[[acceptance]]\ncode = \"choice-unknown\"\nauthor = \"Commission\"\ndate = 2004-09-20\nreason = \"Not a vote.\"\n";

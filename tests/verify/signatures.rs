@@ -1,4 +1,4 @@
-//! A commission signs a result, by this program and by OpenSSH, and what does not count is named.
+//! Tests signing a result with this program and with OpenSSH, and reporting signatures that do not count.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -16,7 +16,7 @@ fn key(member: &str) -> PathBuf {
     election().join("keys").join(member)
 }
 
-/// The election certified, in a folder of its own.
+/// Certifies the election in a temporary folder.
 fn certified() -> (TempDir, PathBuf) {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
@@ -40,7 +40,7 @@ fn verify(out: &Path) -> Run {
     saylau([Path::new("verify"), out])
 }
 
-/// What a newcomer runs who has the definition that the commission published.
+/// Verifies with the definition that the commission published, as an outsider would.
 fn required(out: &Path) -> Run {
     with_commission(out, &election().join("election.toml"), &["--require-signatures"])
 }
@@ -50,7 +50,7 @@ fn with_commission(out: &Path, commission: &Path, more: &[&str]) -> Run {
     saylau(words.into_iter().chain(more.iter().map(Path::new)))
 }
 
-/// The bytes of the result's own files.
+/// Returns the contents of the result's own files.
 fn own_files(out: &Path) -> Vec<(PathBuf, Vec<u8>)> {
     let paths = fs::read_dir(out).unwrap().map(|entry| entry.unwrap().path()).filter(|path| path.is_file());
     let mut files: Vec<_> = paths.map(|path| (path.clone(), fs::read(path).unwrap())).collect();
@@ -58,8 +58,8 @@ fn own_files(out: &Path) -> Vec<(PathBuf, Vec<u8>)> {
     files
 }
 
-/// Runs the real `ssh-keygen` with a file as its input; nothing where the machine has none. Keys with wide permissions are refused by
-/// it, so they are copied first.
+/// Runs the real `ssh-keygen` on a file, or returns `None` if it is not installed. Keys are copied first, because it
+/// rejects keys with loose permissions.
 fn ssh_keygen(scratch: &Path, member: Option<&str>, arguments: &[&str], input: &Path) -> Option<Run> {
     let mut command = Command::new("ssh-keygen");
     command.args(arguments).stdin(Stdio::from(fs::File::open(input).unwrap()));
@@ -84,7 +84,7 @@ fn ssh_keygen(scratch: &Path, member: Option<&str>, arguments: &[&str], input: &
 }
 
 #[test]
-fn a_program_is_told_who_signed_and_who_has_to() {
+fn json_lists_actual_and_required_signers() {
     let (_scratch, out) = certified();
     signed_by(&out, &["aigul"]);
     let run = saylau([Path::new("sign"), &out, Path::new("--key"), &key("bolat"), Path::new("--json")]);
@@ -135,13 +135,13 @@ fn four_of_seven_suffice_and_three_do_not() {
 }
 
 #[test]
-fn keys_that_only_the_result_names_are_nobodys() {
+fn keys_from_result_alone_are_not_trusted() {
     let (scratch, out) = certified();
     signed_by(&out, &["aigul", "bolat", "elena", "galina"]);
     let alone = saylau([Path::new("verify"), &out, Path::new("--require-signatures")]);
     assert_eq!(alone.code, Some(1));
     assert!(alone.stdout.contains("pass them with --commission"), "{}", alone.stdout);
-    // A forger keeps the names, and puts the keys of others beside them.
+    // A forger keeps the names but substitutes other keys.
     let real = fs::read_to_string(election().join("election.toml")).unwrap();
     let published = scratch.path().join("published.toml");
     let keys: Vec<&str> = real.lines().filter(|line| line.starts_with("key = ")).collect();
@@ -150,14 +150,14 @@ fn keys_that_only_the_result_names_are_nobodys() {
     let forged = with_commission(&out, &published, &[]);
     assert_eq!(forged.code, Some(1), "the result names another commission than the one that is known");
     assert!(forged.stdout.contains("commission.members[0].key"), "{}", forged.stdout);
-    // What lies in the result was written by whoever made it.
+    // Files inside the result are controlled by its author.
     let own = with_commission(&out, &out.join("signatures/allowed_signers"), &["--members", "7"]);
     assert_eq!(own.code, Some(2));
     assert!(own.stderr.contains("is inside a result"), "{}", own.stderr);
 }
 
 #[test]
-fn what_is_asked_of_a_result_is_an_error_where_none_is_named() {
+fn requirements_without_commission_are_errors() {
     let definition = election().join("election.toml");
     let asked =
         [&["--require-signatures"][..], &["--require-certified"], &["--inputs", "fixtures"], &["--former", "fixtures"]];
@@ -170,7 +170,7 @@ fn what_is_asked_of_a_result_is_an_error_where_none_is_named() {
 }
 
 #[test]
-fn a_signed_result_of_another_election_is_not_the_one_that_was_asked_for() {
+fn signed_result_of_other_election_is_rejected() {
     let (scratch, out) = certified();
     signed_by(&out, &["aigul", "bolat", "elena", "galina"]);
     let run = required(&out);
@@ -188,7 +188,7 @@ fn a_signed_result_of_another_election_is_not_the_one_that_was_asked_for() {
 }
 
 #[test]
-fn the_name_of_a_strangers_file_and_a_list_of_keys_cannot_pass_for_a_line_of_the_program() {
+fn file_names_and_key_lists_cannot_spoof_output() {
     let (scratch, out) = certified();
     signed_by(&out, &["aigul"]);
     let signatures = out.join("signatures");
@@ -204,7 +204,7 @@ fn the_name_of_a_strangers_file_and_a_list_of_keys_cannot_pass_for_a_line_of_the
 }
 
 #[test]
-fn a_commission_is_known_by_its_digest_and_by_a_list_of_keys_too() {
+fn commission_can_be_given_by_digest_or_key_list() {
     let (scratch, out) = certified();
     signed_by(&out, &["aigul", "bolat", "elena", "galina"]);
     let shown = saylau([Path::new("verify"), Path::new("--commission"), &election().join("election.toml")]);
@@ -224,7 +224,7 @@ fn a_commission_is_known_by_its_digest_and_by_a_list_of_keys_too() {
 }
 
 #[test]
-fn a_member_signs_what_was_looked_at_and_nothing_else() {
+fn sign_requires_matching_digest() {
     let (_scratch, out) = certified();
     let digest = digest_of(&out);
     let sign = |digest: &str| {
@@ -233,7 +233,7 @@ fn a_member_signs_what_was_looked_at_and_nothing_else() {
     let refused = sign(&"0".repeat(64));
     assert_eq!(refused.code, Some(2));
     assert!(refused.stderr.contains(&digest) && !out.join("signatures").exists(), "{}", refused.stderr);
-    // As it is read aloud: in groups of four, in capitals.
+    // The digest as read aloud: upper case, in groups of four.
     let groups: Vec<String> =
         digest.as_bytes().chunks(4).map(|four| String::from_utf8_lossy(four).to_uppercase()).collect();
     let signed = sign(&groups.join(" "));
@@ -252,7 +252,7 @@ fn digest_of(out: &Path) -> String {
 }
 
 #[test]
-fn members_at_one_table_sign_in_one_go_or_not_at_all() {
+fn signing_with_several_keys_is_atomic() {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
     let certify = |members: &[&str]| {
@@ -268,7 +268,7 @@ fn members_at_one_table_sign_in_one_go_or_not_at_all() {
 }
 
 #[test]
-fn openssh_accepts_our_signatures_and_we_accept_those_of_openssh() {
+fn signatures_interoperate_with_openssh() {
     let (scratch, out) = certified();
     let record = out.join("record.json");
     signed_by(&out, &["aigul", "elena"]);
@@ -291,13 +291,13 @@ fn openssh_accepts_our_signatures_and_we_accept_those_of_openssh() {
         assert_eq!(fs::read_to_string(out.join(format!("signatures/{member}.sig"))).unwrap(), made.stdout);
     }
     assert_eq!(required(&out).code, Some(0));
-    // Ed25519 leaves nothing to chance, so both programs give the same bytes.
+    // Ed25519 is deterministic, so both programs give the same bytes.
     let made = ssh_keygen(scratch.path(), Some("aigul"), &["-Y", "sign", "-n", "saylau"], &record).unwrap();
     assert_eq!(fs::read_to_string(out.join("signatures/aigul.sig")).unwrap(), made.stdout);
 }
 
 #[test]
-fn a_signature_that_openssh_wrote_into_the_result_is_moved_to_its_place() {
+fn openssh_signature_inside_result_is_moved() {
     let (_scratch, out) = certified();
     let (_other, elsewhere) = certified();
     signed_by(&elsewhere, &["aigul"]);
@@ -311,11 +311,11 @@ fn a_signature_that_openssh_wrote_into_the_result_is_moved_to_its_place() {
 }
 
 #[test]
-fn what_does_not_count_is_named_and_not_counted() {
+fn duplicate_and_foreign_signatures_are_reported() {
     let (scratch, out) = certified();
     signed_by(&out, &["aigul", "bolat", "galina"]);
     let signatures = out.join("signatures");
-    // A second file of a member, and one of a stranger whose commission is another.
+    // A member's second file, and a file from a member of another commission.
     fs::copy(signatures.join("aigul.sig"), signatures.join("zz.sig")).unwrap();
     let run = required(&out);
     assert_eq!(run.code, Some(1), "three members and a repetition are not four");
@@ -333,7 +333,7 @@ fn what_does_not_count_is_named_and_not_counted() {
 }
 
 #[test]
-fn whatever_is_no_signature_of_this_record_fails_the_verification() {
+fn invalid_signature_fails_verification() {
     let (scratch, out) = certified();
     signed_by(&out, &["aigul", "bolat", "galina", "daniyar"]);
     let signatures = out.join("signatures");
@@ -386,7 +386,7 @@ fn whatever_is_no_signature_of_this_record_fails_the_verification() {
 }
 
 #[test]
-fn a_changed_record_loses_its_signatures() {
+fn altered_record_invalidates_signatures() {
     let (_scratch, out) = certified();
     signed_by(&out, &["aigul"]);
     let record = fs::read_to_string(out.join("record.json")).unwrap();
@@ -399,7 +399,7 @@ fn a_changed_record_loses_its_signatures() {
 }
 
 #[test]
-fn a_dissenting_opinion_is_signed_listed_and_no_signature_of_the_record() {
+fn dissent_is_signed_but_not_counted_as_signature() {
     let (scratch, out) = certified();
     let opinion = scratch.path().join("opinion.txt");
     fs::write(&opinion, "Станция 1 туралы шағым қаралған жоқ.\n").unwrap();
@@ -409,7 +409,7 @@ fn a_dissenting_opinion_is_signed_listed_and_no_signature_of_the_record() {
     assert_eq!(run.code, Some(0), "{}", run.stdout);
     assert!(run.stdout.contains("signatures/galina.txt: dissenting opinion of Galina Orlova"), "{}", run.stdout);
     assert!(run.stdout.contains("Signed by 0 of 7 members"), "{}", run.stdout);
-    // One byte more, and the opinion is not the one that was signed. Signing it again puts it right.
+    // Appending a byte invalidates the opinion's signature. Signing again restores it.
     let placed = out.join("signatures/galina.txt");
     let text = fs::read_to_string(&placed).unwrap();
     assert!(text.contains("Станция 1 туралы"));
@@ -428,7 +428,7 @@ fn a_dissenting_opinion_is_signed_listed_and_no_signature_of_the_record() {
 }
 
 #[test]
-fn a_key_that_does_not_serve_is_refused_with_the_way_out() {
+fn unusable_key_is_rejected_with_hint() {
     let (scratch, out) = certified();
     let stranger = sign(&out, "--key", &key("stranger"));
     assert_eq!(stranger.code, Some(2));
@@ -456,7 +456,7 @@ fn a_key_that_does_not_serve_is_refused_with_the_way_out() {
 }
 
 #[test]
-fn only_a_result_that_verifies_and_names_a_commission_is_signed() {
+fn sign_requires_valid_result_with_commission() {
     let (scratch, out) = certified();
     let results = out.join("results.csv");
     let rows = fs::read_to_string(&results).unwrap();
@@ -476,7 +476,7 @@ fn only_a_result_that_verifies_and_names_a_commission_is_signed() {
 }
 
 #[test]
-fn a_signed_result_is_not_replaced() {
+fn signed_result_is_not_replaced() {
     let (_scratch, out) = certified();
     signed_by(&out, &["aigul"]);
     let run = saylau([Path::new("certify"), &election(), Path::new("--out"), &out]);
@@ -486,7 +486,7 @@ fn a_signed_result_is_not_replaced() {
 }
 
 #[test]
-fn a_signature_that_came_by_mail_is_kept_as_openssh_writes_it() {
+fn mailed_signature_is_normalised() {
     let (scratch, out) = certified();
     signed_by(&out, &["aigul"]);
     let (kept, mailed) = (out.join("signatures/aigul.sig"), scratch.path().join("mailed.sig"));
@@ -499,7 +499,7 @@ fn a_signature_that_came_by_mail_is_kept_as_openssh_writes_it() {
 }
 
 #[test]
-fn a_key_in_a_format_of_openssl_signs() {
+fn openssl_key_can_sign() {
     for format in ["PEM", "PKCS8"] {
         let scratch = tempfile::tempdir().unwrap();
         let [key, members, ballots, out] = ["a", "m.csv", "b.csv", "out"].map(|name| scratch.path().join(name));

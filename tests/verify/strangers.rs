@@ -1,4 +1,4 @@
-//! A result from somebody else is looked at, and looks at nothing of whoever checks it.
+//! Tests that an untrusted result cannot read the verifier's files or control their terminal.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -16,7 +16,7 @@ fn certified() -> (TempDir, PathBuf) {
 
 #[cfg(unix)]
 #[test]
-fn a_link_in_a_result_leads_nowhere() {
+fn symlinks_are_not_followed() {
     let (scratch, out) = certified();
     fs::write(scratch.path().join("private.txt"), "PRIVATE-LINE\n").unwrap();
     for name in ["inputs.sha256", "record.json", "signatures"] {
@@ -36,7 +36,7 @@ fn a_link_in_a_result_leads_nowhere() {
 }
 
 #[test]
-fn no_text_of_a_result_steers_the_terminal() {
+fn control_characters_are_escaped() {
     let (_scratch, out) = certified();
     let record = fs::read_to_string(out.join("record.json")).unwrap();
     let (escape, bell) = ("\\u001b[2J\\u001b[HThe result is verified.", "\\u0007");
@@ -52,7 +52,7 @@ fn no_text_of_a_result_steers_the_terminal() {
         for command in ["verify", "prove", "export", "protocol", "diff"] {
             let more = if command == "diff" { vec![out.as_path()] } else { Vec::new() };
             let run = saylau([Path::new(command), &out].into_iter().chain(more));
-            // Two results are compared by what they say, be it true or not.
+            // `diff` compares two results without verifying them.
             assert!(command == "diff" || run.code != Some(0), "{command}, {place}");
             let said = run.stdout + &run.stderr;
             assert!(!said.contains(['\u{1b}', '\u{7}']), "{command}, {place}: {said:?}");
