@@ -39,7 +39,7 @@ fn imports(name: &str) -> BTreeSet<String> {
 fn crate_dependencies_match_readme() {
     let page = read("crates/README.md");
     let rows = page.lines().filter_map(|line| line.strip_prefix("| `")?.strip_suffix(" |"));
-    let told: Vec<(String, BTreeSet<String>)> = rows
+    let documented: Vec<(String, BTreeSet<String>)> = rows
         .filter_map(|row| {
             let cells: Vec<&str> = row.split(" | ").collect();
             let [name, _, knows] = cells.as_slice() else { return None };
@@ -54,7 +54,7 @@ fn crate_dependencies_match_readme() {
         rows.sort();
         rows
     };
-    assert_eq!(sorted(told), sorted(found));
+    assert_eq!(sorted(documented), sorted(found));
 }
 
 #[test]
@@ -107,7 +107,7 @@ fn crates_use_only_workspace_dependencies() {
 
 /// Returns whether `allowed` satisfies an SPDX expression. `AND` binds more tightly than `OR`, and `/` is a legacy
 /// spelling of `OR`.
-fn is_met(expression: &str, allowed: &BTreeSet<String>) -> bool {
+fn is_satisfied(expression: &str, allowed: &BTreeSet<String>) -> bool {
     let spaced = expression.replace('(', " ( ").replace(')', " ) ").replace('/', " OR ");
     let words: Vec<&str> = spaced.split_whitespace().collect();
     let (met, rest) = any(&words, allowed);
@@ -150,10 +150,10 @@ fn licence_expressions_are_evaluated() {
     let allowed: BTreeSet<String> = ["MIT", "Zlib"].map(str::to_owned).into();
     for met in ["MIT", "GPL-3.0 OR MIT", "MIT/GPL-3.0", "MIT AND Zlib", "(GPL-3.0 OR MIT) AND Zlib", "MIT WITH X OR Y"]
     {
-        assert!(is_met(met, &allowed), "{met}");
+        assert!(is_satisfied(met, &allowed), "{met}");
     }
     for unmet in ["GPL-3.0", "GPL-3.0 AND MIT", "MIT AND (GPL-3.0 OR Y)", ""] {
-        assert!(!is_met(unmet, &allowed), "{unmet}");
+        assert!(!is_satisfied(unmet, &allowed), "{unmet}");
     }
 }
 
@@ -179,7 +179,7 @@ fn packages_have_allowed_licence_and_registry_source() {
     for package in packages {
         let name = package["name"].as_str().unwrap();
         let licence = package["license"].as_str().unwrap_or_default();
-        assert!(is_met(licence, &allowed), "{name}: {licence}");
+        assert!(is_satisfied(licence, &allowed), "{name}: {licence}");
         let of_this_project = name.starts_with("saylau");
         let from = package["source"].as_str().unwrap_or_default();
         assert!(of_this_project || from.starts_with("registry+"), "{name} comes from `{from}`");

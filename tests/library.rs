@@ -123,8 +123,7 @@ fn certify_and_verify_work_in_memory() {
     const NOWHERE: &str = "/no/such/folder";
     if env::var_os("TMPDIR").is_none_or(|folder| folder != NOWHERE) {
         let mut again = Command::new(env::current_exe().unwrap());
-        let again =
-            again.args(["--exact", "library::no_folder_is_needed_to_certify_and_to_verify"]).env("TMPDIR", NOWHERE);
+        let again = again.args(["--exact", "library::certify_and_verify_work_in_memory"]).env("TMPDIR", NOWHERE);
         let run = Run::from(again.output().unwrap());
         return assert!(run.code == Some(0) && run.stdout.contains("1 passed"), "{}", run.stdout);
     }
@@ -199,16 +198,16 @@ fn ranged_input_reports_progress() {
             self.0.read_at(offset, &mut buffer[..most])
         }
     }
-    let (bytes, told) =
+    let (bytes, progress) =
         (fs::read(fixtures().join("examples/president/ballots.csv")).unwrap(), Arc::new(AtomicU64::new(0)));
-    let (length, counter) = (bytes.length(), Arc::clone(&told));
+    let (length, counter) = (bytes.length(), Arc::clone(&progress));
     let election = president().ballots(Input::ranges("ballots.csv", Slow(bytes)));
     let result = election.progress(move |bytes| _ = counter.fetch_add(bytes, Ordering::Relaxed)).certify().unwrap();
     assert_eq!(
         result.outcome()[0].ballot_paper().votes(English),
         [("Akhmetov", 228), ("Berikova", 177), ("Valiev", 86)]
     );
-    assert_eq!(told.load(Ordering::Relaxed), length);
+    assert_eq!(progress.load(Ordering::Relaxed), length);
 }
 
 #[test]
@@ -308,7 +307,7 @@ fn finding_blocks_until_accepted_with_reason() {
 fn library_enforces_command_guards() {
     let (votes, other) = (Input::bytes("a.csv", "candidate,votes\nAsh,70\nElm,30\n"), || Input::bytes("b.csv", TIE));
     let of = || president().ballots(votes.clone());
-    for (election, said) in vec![
+    for (election, expected) in vec![
         (president(), "has no votes"),
         (Election::stored(other()), "this is not a folder"),
         (of().voters(90), "100 ballots but only 90 voters"),
@@ -333,7 +332,7 @@ fn library_enforces_command_guards() {
         ),
     ] {
         let error = election.certify().unwrap_err().to_string();
-        assert!(error.contains(said), "{said}: {error}");
+        assert!(error.contains(expected), "{expected}: {error}");
     }
 }
 

@@ -1,6 +1,6 @@
-//! The program end to end, where a folder of figures alone does not say it.
+//! End-to-end tests that a fixture cannot express.
 
-// In a test an unwrap that fails is a failed test.
+// A failed unwrap is a failed test.
 #![allow(clippy::unwrap_used)]
 
 mod bench;
@@ -17,8 +17,8 @@ mod three_crates;
 mod verify;
 
 impl program::Run {
-    /// Both streams, with one space where a table has several.
-    fn said(&self) -> String {
+    /// Returns stderr followed by stdout, with runs of spaces collapsed.
+    fn output(&self) -> String {
         let line = |line: &str| line.split(' ').filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
         self.stderr.lines().chain(self.stdout.lines()).map(line).collect::<Vec<_>>().join("\n")
     }

@@ -231,7 +231,7 @@ fn import_records_a_lot() {
     let out = folder.path().join("result");
     let inputs = certify(&drawn.read().unwrap()).unwrap().write(&out).unwrap();
     let run = saylau(["verify", out.to_str().unwrap(), "--inputs", inputs.to_str().unwrap()]);
-    assert_eq!(run.code, Some(0), "{}", run.said());
+    assert_eq!(run.code, Some(0), "{}", run.output());
 }
 
 #[test]

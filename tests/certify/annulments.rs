@@ -6,8 +6,8 @@ use jiff::civil::date;
 use saylau::Language::English;
 use saylau::{Area, Election, ElectionResult, Input, Kind, Rule, verify_with_inputs};
 
-use super::summed::Seeded;
-use super::{Desk, numbered};
+use super::totals::Rng;
+use super::{Workdir, numbered};
 use crate::verify::second_program;
 
 const DECISION: &str = "--reason Stuffing --decided-by Court --decided-on 2005-12-08";
@@ -16,23 +16,23 @@ const VOTES: &str = "region,station,on_list,invalid,Ash,Elm\nN,1,900,1,300,200\n
 const MAJILIS: &str = "constituency,station,candidate,votes\n\
     1,101,Ash,300\n1,101,Elm,200\n1,102,Ash,30\n1,102,Elm,400\n2,201,Oak,310\n2,201,Fir,150\n";
 
-impl Desk {
+impl Workdir {
     /// Certifies `votes` into `first`, with the election folder `first-election`.
     fn with_first_result(votes: &str, options: &str) -> Self {
-        let desk = Self::new();
-        desk.save("votes.csv", votes).said(&format!("certify votes.csv {options} --out first"));
-        desk
+        let dir = Self::new();
+        dir.save("votes.csv", votes).stdout(&format!("certify votes.csv {options} --out first"));
+        dir
     }
 
     /// Amends the election into `out`, has both programs verify the result, and returns what the command printed.
     #[track_caller]
     fn amend(&self, options: &str, out: &str) -> String {
-        let said = self.said(&format!("certify first-election {options} --out {out}"));
-        self.said(&format!("verify {out} --inputs first-election"));
+        let output = self.stdout(&format!("certify first-election {options} --out {out}"));
+        self.stdout(&format!("verify {out} --inputs first-election"));
         if let Some((is_accepted, printed)) = second_program::check(&self.path().join(out)) {
             assert!(is_accepted, "{printed}");
         }
-        said
+        output
     }
 
     /// Returns the votes of each constituency of the first contest.
@@ -58,7 +58,7 @@ fn votes(result: &ElectionResult) -> Vec<(String, u64)> {
 
 #[test]
 fn annulling_a_station_gives_the_count_without_it() {
-    let mut random = Seeded(144);
+    let mut random = Rng(144);
     for case in 0..12 {
         let (stations, are_ballots) = (3 + random.below(4), case % 2 == 1);
         let mut rows_of = |station: usize| {
@@ -105,12 +105,12 @@ fn annulling_a_station_gives_the_count_without_it() {
 
 #[test]
 fn repeat_voting_decides_the_presidency_again() {
-    let desk = Desk::with_first_result(VOTES, PRESIDENT);
-    desk.stops(&format!("first-election --annul station=3 {DECISION}"), 3, "repeat-voting-pending");
-    desk.stops(&format!("first-election --annul station=3 --votes-again no {DECISION}"), 2, "Art. 68(3)");
-    let said = desk.amend(&format!("--annul region=S {DECISION} --provisional"), "annulled");
+    let dir = Workdir::with_first_result(VOTES, PRESIDENT);
+    dir.assert_stops(&format!("first-election --annul station=3 {DECISION}"), 3, "repeat-voting-pending");
+    dir.assert_stops(&format!("first-election --annul station=3 --votes-again no {DECISION}"), 2, "Art. 68(3)");
+    let output = dir.amend(&format!("--annul region=S {DECISION} --provisional"), "annulled");
     assert_contains(
-        &said,
+        &output,
         &[
             "The vote in S is annulled (Court, 8 December 2005): Stuffing.",
             "1 of 3 stations, which is at least a quarter",
@@ -119,85 +119,89 @@ fn repeat_voting_decides_the_presidency_again() {
             "saylau certify first-election --repeat-voting FILE --repeat-date DAY",
         ],
     );
-    desk.stops("first-election --accept repeat-voting-pending --reason Enough", 3, "whatever was accepted");
+    dir.assert_stops("first-election --accept repeat-voting-pending --reason Enough", 3, "whatever was accepted");
 
-    desk.save("other.csv", "station,invalid,Ash,Elm\n2,0,100,300\n");
-    desk.stops("first-election --repeat-voting other.csv --repeat-date 2006-01-15", 2, "“2”");
-    desk.save("again.csv", "station,invalid,Elm,Ash\n3,4,300,100\n");
-    desk.stops("first-election --repeat-voting again.csv --repeat-date 2005-12-05", 2, "before the annulment");
+    dir.save("other.csv", "station,invalid,Ash,Elm\n2,0,100,300\n");
+    dir.assert_stops("first-election --repeat-voting other.csv --repeat-date 2006-01-15", 2, "“2”");
+    dir.save("again.csv", "station,invalid,Elm,Ash\n3,4,300,100\n");
+    dir.assert_stops("first-election --repeat-voting again.csv --repeat-date 2005-12-05", 2, "before the annulment");
     for out in ["final", "same"] {
         assert_contains(
-            &desk.amend("--repeat-voting again.csv --repeat-date 2006-01-15", out),
+            &dir.amend("--repeat-voting again.csv --repeat-date 2006-01-15", out),
             &["Elm is elected President."],
         );
     }
-    assert_contains(&desk.read("final/results.csv"), &["contest,station,S,nation,3,1,1000,4,100,300"]);
-    assert_eq!(desk.record("final").replaces, Some(desk.record("first").sha256().unwrap()));
+    assert_contains(&dir.read("final/results.csv"), &["contest,station,S,nation,3,1,1000,4,100,300"]);
+    assert_eq!(dir.record("final").replaces, Some(dir.record("first").sha256().unwrap()));
     assert_contains(
-        &desk.protocol_text("final"),
+        &dir.protocol_text("final"),
         &["The repeat voting of 15 January 2006 is counted instead.", "Annulled figures", "900"],
     );
 
-    desk.save("recount.csv", "date,author,reason,station,figure,old,new\n2006-01-16,Chair,Recount,3,Elm,300,290\n");
-    assert_contains(&desk.amend("--corrections recount.csv", "corrected"), &["Stations with corrected figures: 3."]);
-    assert_eq!(desk.votes_in("corrected"), [[650, 730]]);
+    dir.save("recount.csv", "date,author,reason,station,figure,old,new\n2006-01-16,Chair,Recount,3,Elm,300,290\n");
+    assert_contains(&dir.amend("--corrections recount.csv", "corrected"), &["Stations with corrected figures: 3."]);
+    assert_eq!(dir.votes_in("corrected"), [[650, 730]]);
 }
 
 #[test]
 fn annulment_changes_winner_or_leaves_seat_open() {
-    let desk = Desk::with_first_result(MAJILIS, "--kind majilis-constituency --date 2004-09-19");
-    desk.stops(&format!("first-election --annul station=102 {DECISION}"), 2, "--votes-again no");
-    desk.stops(&format!("first-election --annul station=103 {DECISION}"), 2, "no such place");
+    let dir = Workdir::with_first_result(MAJILIS, "--kind majilis-constituency --date 2004-09-19");
+    dir.assert_stops(&format!("first-election --annul station=102 {DECISION}"), 2, "--votes-again no");
+    dir.assert_stops(&format!("first-election --annul station=103 {DECISION}"), 2, "no such place");
     assert_contains(
-        &desk.amend(&format!("--annul station=102 --votes-again no {DECISION}"), "second"),
+        &dir.amend(&format!("--annul station=102 --votes-again no {DECISION}"), "second"),
         &["Ash is elected"],
     );
-    desk.stops(&format!("first-election --annul constituency=2 --votes-again yes {DECISION}"), 2, "repeat election");
-    let said = desk.amend(&format!("--annul constituency=2 {DECISION}"), "third");
-    assert_contains(&said, &["Nobody is elected there until a repeat election.", "repeat election to come: 1"]);
-    assert_eq!(desk.votes_in("third"), [[300, 200]]);
-    assert_eq!(desk.record("third").closeness.len(), 1);
-    desk.said("export third --out export");
-    assert_contains(&desk.read("export/annulled.csv"), &[",2,201,2,Oak,310"]);
-    assert!(!desk.read("export/votes.csv").contains("310"));
+    dir.assert_stops(
+        &format!("first-election --annul constituency=2 --votes-again yes {DECISION}"),
+        2,
+        "repeat election",
+    );
+    let output = dir.amend(&format!("--annul constituency=2 {DECISION}"), "third");
+    assert_contains(&output, &["Nobody is elected there until a repeat election.", "repeat election to come: 1"]);
+    assert_eq!(dir.votes_in("third"), [[300, 200]]);
+    assert_eq!(dir.record("third").closeness.len(), 1);
+    dir.stdout("export third --out export");
+    assert_contains(&dir.read("export/annulled.csv"), &[",2,201,2,Oak,310"]);
+    assert!(!dir.read("export/votes.csv").contains("310"));
 }
 
 #[test]
 fn annulled_station_of_the_kurultai_votes_again() {
-    let desk = Desk::with_first_result(VOTES, "--kind kurultai-list --date 2026-08-23");
+    let dir = Workdir::with_first_result(VOTES, "--kind kurultai-list --date 2026-08-23");
     let annul = "--annul station=3 --reason Stuffing --decided-by Commission --decided-on 2026-08-25";
-    desk.stops(&format!("first-election {annul}"), 3, "repeat-voting-pending");
-    desk.save("again.csv", "station,invalid,Ash,Elm\n3,4,100,300\n");
-    let said = desk.amend(&format!("{annul} --repeat-voting again.csv --repeat-date 2026-09-13"), "final");
-    assert_contains(&said, &["at least a quarter", "Art. 95]"]);
-    assert_eq!(desk.votes_in("final"), [[650, 740]]);
+    dir.assert_stops(&format!("first-election {annul}"), 3, "repeat-voting-pending");
+    dir.save("again.csv", "station,invalid,Ash,Elm\n3,4,100,300\n");
+    let output = dir.amend(&format!("{annul} --repeat-voting again.csv --repeat-date 2026-09-13"), "final");
+    assert_contains(&output, &["at least a quarter", "Art. 95]"]);
+    assert_eq!(dir.votes_in("final"), [[650, 740]]);
 }
 
 #[test]
 fn audit_leaves_out_an_annulled_constituency() {
     let votes = "constituency,station,voters,candidate,votes\n1,101,900,Ash,300\n1,101,900,Elm,200\n\
                  2,201,900,Oak,310\n2,201,900,Fir,150\n";
-    let desk = Desk::with_first_result(votes, "--kind majilis-constituency --date 2004-09-19");
-    desk.amend(&format!("--annul constituency=2 {DECISION}"), "annulled");
-    desk.said("audit plan annulled");
+    let dir = Workdir::with_first_result(votes, "--kind majilis-constituency --date 2004-09-19");
+    dir.amend(&format!("--annul constituency=2 {DECISION}"), "annulled");
+    dir.stdout("audit plan annulled");
 }
 
 #[test]
 fn annulment_distinguishes_rounds() {
     let first =
         MAJILIS.replace("2,201,Fir,150", "2,201,Fir,150\n2,201,Yew,200\n2,202,Oak,10\n2,202,Fir,20\n2,202,Yew,30");
-    let desk = Desk::with_first_result(&first, "--kind majilis-constituency --date 2004-09-19");
-    desk.save("runoff.csv", "constituency,station,Oak,Yew\n2,201,300,290\n2,202,10,40\n");
-    desk.amend("--second-round runoff.csv --second-date 2004-10-03", "runoff");
+    let dir = Workdir::with_first_result(&first, "--kind majilis-constituency --date 2004-09-19");
+    dir.save("runoff.csv", "constituency,station,Oak,Yew\n2,201,300,290\n2,202,10,40\n");
+    dir.amend("--second-round runoff.csv --second-date 2004-10-03", "runoff");
     let annul = format!("--annul station=202 --votes-again yes {DECISION}");
-    desk.stops(&format!("first-election {annul}"), 2, "--annul-in");
-    let runoff = desk.record("runoff").election.contests[1].id.clone();
-    desk.save("again.csv", "station,Oak,Yew\n202,20,25\n");
-    let said =
-        desk.amend(&format!("{annul} --annul-in {runoff} --repeat-voting again.csv --repeat-date 2005-12-18"), "again");
-    assert_contains(&said, &["Oak is elected"]);
-    desk.amend(&format!("--annul constituency=2 {DECISION}"), "open");
-    let outcomes = desk.record("open").results.into_iter().flat_map(|result| result.determinations);
+    dir.assert_stops(&format!("first-election {annul}"), 2, "--annul-in");
+    let runoff = dir.record("runoff").election.contests[1].id.clone();
+    dir.save("again.csv", "station,Oak,Yew\n202,20,25\n");
+    let output =
+        dir.amend(&format!("{annul} --annul-in {runoff} --repeat-voting again.csv --repeat-date 2005-12-18"), "again");
+    assert_contains(&output, &["Oak is elected"]);
+    dir.amend(&format!("--annul constituency=2 {DECISION}"), "open");
+    let outcomes = dir.record("open").results.into_iter().flat_map(|result| result.determinations);
     assert_eq!(
         outcomes.map(|entry| entry.outcome.name()).collect::<Vec<_>>(),
         ["elected", "repeat-election", "repeat-election"]
@@ -207,94 +211,94 @@ fn annulment_distinguishes_rounds() {
 #[test]
 fn quorum_asks_whether_annulled_voters_count() {
     let votes = "station,on_list,invalid,yes,no\n1,100,0,50,10\n2,100,0,45,15\n3,100,0,88,2\n";
-    let desk = Desk::with_first_result(votes, "--kind referendum --date 2005-12-04");
+    let dir = Workdir::with_first_result(votes, "--kind referendum --date 2005-12-04");
     let annul = format!("--annul station=3 --votes-again no {DECISION}");
-    desk.stops(&format!("first-election {annul}"), 3, "--ruling");
-    let said = desk.amend(&format!("{annul} --ruling with-annulled-voters"), "ruled");
-    assert_contains(&said, &["Turnout is 60.00% without the annulled places, and 70.00% with them."]);
-    assert_eq!(desk.record("ruled").results[0].determinations[0].outcome.name(), "not-valid");
+    dir.assert_stops(&format!("first-election {annul}"), 3, "--ruling");
+    let output = dir.amend(&format!("{annul} --ruling with-annulled-voters"), "ruled");
+    assert_contains(&output, &["Turnout is 60.00% without the annulled places, and 70.00% with them."]);
+    assert_eq!(dir.record("ruled").results[0].determinations[0].outcome.name(), "not-valid");
 }
 
 #[test]
 fn annulment_drops_findings_and_corrections_of_station() {
     let votes = "station,in_boxes,invalid,Ash,Elm\n1,500,0,300,200\n2,490,0,250,240\n3,500,0,10,900\n";
-    let desk = Desk::with_first_result(votes, "--kind president --date 1999-01-10 --provisional");
+    let dir = Workdir::with_first_result(votes, "--kind president --date 1999-01-10 --provisional");
     let header = "date,author,reason,station,figure,old,new\n";
-    desk.save("recount.csv", format!("{header}1999-01-12,Chair,Recount,3,Elm,900,800\n"));
-    desk.amend("--corrections recount.csv --provisional", "corrected");
-    desk.amend(&format!("--annul station=3 --votes-again no {DECISION}"), "annulled");
-    desk.save(
+    dir.save("recount.csv", format!("{header}1999-01-12,Chair,Recount,3,Elm,900,800\n"));
+    dir.amend("--corrections recount.csv --provisional", "corrected");
+    dir.amend(&format!("--annul station=3 --votes-again no {DECISION}"), "annulled");
+    dir.save(
         "recount.csv",
         format!("{header}2005-12-09,Chair,Recount,1,Elm,200,199\n2005-12-09,Chair,Recount,1,invalid,0,1\n"),
     );
-    desk.amend("--corrections recount.csv", "final");
-    assert_eq!(desk.votes_in("final"), [[550, 439]]);
-    assert_contains(&desk.read("final/report.html"), &["Corrected before the annulment at station 3", "900 → 800"]);
+    dir.amend("--corrections recount.csv", "final");
+    assert_eq!(dir.votes_in("final"), [[550, 439]]);
+    assert_contains(&dir.read("final/report.html"), &["Corrected before the annulment at station 3", "900 → 800"]);
 }
 
 #[test]
 fn station_without_a_protocol_can_be_annulled() {
-    let desk = Desk::new();
-    desk.save("register.csv", "station,registered\n1,900\n2,900\n3,900\n");
-    desk.save("votes.csv", "station,Ash,Elm\n1,300,200\n2,250,240\n");
-    desk.said("certify votes.csv --kind president --date 1999-01-10 --voters register.csv --provisional --out first");
+    let dir = Workdir::new();
+    dir.save("register.csv", "station,registered\n1,900\n2,900\n3,900\n");
+    dir.save("votes.csv", "station,Ash,Elm\n1,300,200\n2,250,240\n");
+    dir.stdout("certify votes.csv --kind president --date 1999-01-10 --voters register.csv --provisional --out first");
     assert_contains(
-        &desk.amend(&format!("--annul station=3 --votes-again no {DECISION}"), "final"),
+        &dir.amend(&format!("--annul station=3 --votes-again no {DECISION}"), "final"),
         &["Ash is elected"],
     );
-    assert_contains(&desk.read("final/report.html"), &["Without a protocol: 3."]);
+    assert_contains(&dir.read("final/report.html"), &["Without a protocol: 3."]);
 }
 
 #[test]
 fn ranked_count_leaves_out_annulled_ballots() {
     let rows = [("1,Ash,Elm", 8), ("1,Elm,Ash", 7), ("1,Fir,Elm", 4), ("2,Fir,Ash", 5), ("2,Ash,Fir", 3)];
     let header = "ballot,station,rank 1,rank 2";
-    let desk = Desk::with_first_result(&numbered(header, &rows), "--rule instant-runoff --date 2005-12-04");
-    let said = desk.amend(&format!("--annul station=2 --votes-again yes {DECISION} --provisional"), "annulled");
-    assert_contains(&said, &["Repeat voting is awaited."]);
-    desk.save("again.csv", numbered(header, &[("2,Elm,Fir", 3), ("2,Fir,Elm", 2), ("2,Ash,Elm", 1)]));
-    assert!(desk.amend("--repeat-voting again.csv --repeat-date 2005-12-18", "final").contains("Elm is elected"));
+    let dir = Workdir::with_first_result(&numbered(header, &rows), "--rule instant-runoff --date 2005-12-04");
+    let output = dir.amend(&format!("--annul station=2 --votes-again yes {DECISION} --provisional"), "annulled");
+    assert_contains(&output, &["Repeat voting is awaited."]);
+    dir.save("again.csv", numbered(header, &[("2,Elm,Fir", 3), ("2,Fir,Elm", 2), ("2,Ash,Elm", 1)]));
+    assert!(dir.amend("--repeat-voting again.csv --repeat-date 2005-12-18", "final").contains("Elm is elected"));
 }
 
 #[test]
 fn annulled_figures_that_reveal_a_vote_are_withheld() {
-    let desk = Desk::new();
+    let dir = Workdir::new();
     let annul = format!("--annul station=3 --votes-again no {DECISION}");
-    desk.save("votes.csv", "station,Ash,Elm\n1,300,200\n2,250,240\n3,0,1\n");
-    desk.said(&format!("certify votes.csv --rule plurality --seats 1 --date 2005-12-04 {annul} --out first"));
-    desk.amend("", "again");
-    let record = desk.record("again");
+    dir.save("votes.csv", "station,Ash,Elm\n1,300,200\n2,250,240\n3,0,1\n");
+    dir.stdout(&format!("certify votes.csv --rule plurality --seats 1 --date 2005-12-04 {annul} --out first"));
+    dir.amend("", "again");
+    let record = dir.record("again");
     assert!(record.election.contests[0].annulled_stations().all(|station| station.figures.is_none()));
     assert!(record.sources.iter().all(|source| source.path == "election.toml" || source.sha256.is_empty()));
 }
 
 #[test]
 fn annulments_and_withdrawals_pass_up_through_the_commissions() {
-    let desk = Desk::new();
+    let dir = Workdir::new();
     let options = "--kind president --date 1999-01-10 --candidates candidates.csv";
-    desk.save("candidates.csv", "name,status\nAsh,\nElm,\nFir,withdrawn\n");
-    desk.sign_part(
+    dir.save("candidates.csv", "name,status\nAsh,\nElm,\nFir,withdrawn\n");
+    dir.sign_part(
         "A",
         "station,Ash,Elm,Fir\n1,300,200,1\n2,900,10,1\n",
         &format!("{options} --annul station=2 --votes-again no {DECISION}"),
     );
-    desk.sign_part("B", "station,Elm,Ash,Fir\n3,400,100,2\n4,50,60,1\n", options);
-    desk.said("certify A B --lower-commissions lower --out first");
-    let said = desk.amend(&format!("--annul station=4 --votes-again no {DECISION}"), "nation");
+    dir.sign_part("B", "station,Elm,Ash,Fir\n3,400,100,2\n4,50,60,1\n", options);
+    dir.stdout("certify A B --lower-commissions lower --out first");
+    let output = dir.amend(&format!("--annul station=4 --votes-again no {DECISION}"), "nation");
     let notices =
         ["station 2 is annulled (A: Court,", "station 4 is annulled (Court,", "stayed on the ballot paper: Fir."];
-    assert_contains(&said, &notices);
-    assert_contains(desk.protocol_text("nation").split("Annulled figures").next().unwrap(), &notices);
-    assert_eq!(desk.votes_in("nation"), [[400, 600, 3]]);
+    assert_contains(&output, &notices);
+    assert_contains(dir.protocol_text("nation").split("Annulled figures").next().unwrap(), &notices);
+    assert_eq!(dir.votes_in("nation"), [[400, 600, 3]]);
 }
 
 #[test]
 fn verifiers_reject_counted_station_marked_as_annulled() {
-    let desk = Desk::with_first_result(VOTES, "--kind president --date 1999-01-10");
-    desk.amend(&format!("--annul station=3 --votes-again no {DECISION}"), "forged");
-    desk.save("forged/record.json", desk.read("forged/record.json").replace(r#""station":"3""#, r#""station":"2""#));
-    assert_contains(&desk.run("verify forged", &[]).said(), &["no votes of an annulled station"]);
-    if let Some((_, printed)) = second_program::check(&desk.path().join("forged")) {
+    let dir = Workdir::with_first_result(VOTES, "--kind president --date 1999-01-10");
+    dir.amend(&format!("--annul station=3 --votes-again no {DECISION}"), "forged");
+    dir.save("forged/record.json", dir.read("forged/record.json").replace(r#""station":"3""#, r#""station":"2""#));
+    assert_contains(&dir.run("verify forged", &[]).output(), &["no votes of an annulled station"]);
+    if let Some((_, printed)) = second_program::check(&dir.path().join("forged")) {
         assert_contains(&printed, &["an annulled station is not treated as its annulment says"]);
     }
 }

@@ -1,6 +1,6 @@
 //! Tests the composition of a chamber: deputies' parties, and the two senators of each region.
 
-use super::{Desk, numbered};
+use super::{Workdir, numbered};
 
 const SENATE: &str = "certify a.csv --kind senate --date 2022-08-24 --out out";
 const BOTH: &str = "Six-year term: Ash is elected. Three-year term: Elm is elected.";
@@ -13,15 +13,15 @@ fn sitting(header: &str, long: &str, short: &str) -> String {
 
 #[test]
 fn composition_uses_election_parties_with_or_without_lists() {
-    let desk = Desk::new();
-    desk.save("a.csv", "constituency,candidate,votes\n1,Ash,300\n1,Elm,190\n2,Oak,280\n2,Yew,230\n")
+    let dir = Workdir::new();
+    dir.save("a.csv", "constituency,candidate,votes\n1,Ash,300\n1,Elm,190\n2,Oak,280\n2,Yew,230\n")
         .save("lists.csv", "party,votes\nUnity,600\nLabour,400\n")
         .save(
             "c.csv",
             "name,constituency,party\nUnity,,Unity\nLabour,,Labour\nAsh,1,Unity\nElm,1,Labour\nOak,2,Lakes\nYew,2,\n",
         );
-    desk.said("certify a.csv lists.csv --kind majilis --date 2023-03-19 --candidates c.csv --out out");
-    let text = desk.run("composition out-election", &[]).stdout;
+    dir.stdout("certify a.csv lists.csv --kind majilis --date 2023-03-19 --candidates c.csv --out out");
+    let text = dir.run("composition out-election", &[]).stdout;
     // 60% of the 69 seats of the lists are 41.
     for (party, seats) in [("Unity", "42"), ("Labour", "28"), ("Lakes", "1")] {
         assert!(text.lines().any(|line| line.contains(party) && line.split(' ').any(|word| word == seats)), "{text}");
@@ -39,38 +39,38 @@ fn each_term_elects_one_senator() {
         (sitting("мандат", "алты жыл", "үш жыл"), ""),
         (numbered("ballot,region,term,choice", &ballots), " --voters 150 --present 140"),
     ] {
-        let desk = Desk::new();
-        let said = desk.save("a.csv", table).said(&format!("{SENATE}{more}"));
-        assert!(said.contains(BOTH) && said.matches("only 1 of 20 regions").count() == 1, "{said}");
-        desk.said("verify out --inputs out-election");
+        let dir = Workdir::new();
+        let output = dir.save("a.csv", table).stdout(&format!("{SENATE}{more}"));
+        assert!(output.contains(BOTH) && output.matches("only 1 of 20 regions").count() == 1, "{output}");
+        dir.stdout("verify out --inputs out-election");
     }
 }
 
 #[test]
 fn runoff_keeps_its_term() {
-    let desk = Desk::new();
-    desk.save("a.csv", sitting("term", "6", "3").replace("10,105,20", "20,60,55")).said(SENATE);
-    desk.save("b.csv", "region,term,electors,present,Elm,Fir\nAbai,3,150,140,60,75\n");
-    let said = desk.said("certify out-election --second-round b.csv --second-date 2022-08-24 --out out");
-    assert!(said.contains("Ash is elected") && said.contains("Fir is elected"), "{said}");
+    let dir = Workdir::new();
+    dir.save("a.csv", sitting("term", "6", "3").replace("10,105,20", "20,60,55")).stdout(SENATE);
+    dir.save("b.csv", "region,term,electors,present,Elm,Fir\nAbai,3,150,140,60,75\n");
+    let output = dir.stdout("certify out-election --second-round b.csv --second-date 2022-08-24 --out out");
+    assert!(output.contains("Ash is elected") && output.contains("Fir is elected"), "{output}");
 }
 
 #[test]
 fn terms_without_years_are_not_summed() {
-    let run = Desk::new().save("a.csv", sitting("term", "long", "short")).run(SENATE, &[]);
-    assert!(run.code == Some(2) && run.stderr.contains("[several-votes]"), "{}", run.said());
+    let run = Workdir::new().save("a.csv", sitting("term", "long", "short")).run(SENATE, &[]);
+    assert!(run.code == Some(2) && run.stderr.contains("[several-votes]"), "{}", run.output());
 }
 
 #[test]
 fn vote_columns_of_terms_are_not_summed() {
-    let desk = Desk::new();
-    desk.save(
+    let dir = Workdir::new();
+    dir.save(
         "a.csv",
         "region,candidate,six-year term,three-year term\nAbai,Ash,100,10\nAbai,Elm,25,105\nAbai,Fir,10,20\n",
     );
     let line = format!("{SENATE} --voters 150 --present 140");
-    let run = desk.run(&line, &[]);
-    assert!(run.code == Some(2) && run.stderr.contains("votes=six-year term"), "{}", run.said());
-    assert!(desk.said(&format!("{line} --column votes=3 --column none=4")).contains("Ash is elected"));
-    assert!(desk.said(&format!("{line} --column votes=4 --column none=3")).contains("Elm is elected"));
+    let run = dir.run(&line, &[]);
+    assert!(run.code == Some(2) && run.stderr.contains("votes=six-year term"), "{}", run.output());
+    assert!(dir.stdout(&format!("{line} --column votes=3 --column none=4")).contains("Ash is elected"));
+    assert!(dir.stdout(&format!("{line} --column votes=4 --column none=3")).contains("Elm is elected"));
 }

@@ -83,7 +83,7 @@ fn output_can_be_quiet_coloured_or_json() {
 }
 
 /// Runs a command line in `folder` and returns its JSON output. Asserts that every file it reports exists.
-fn object(line: &str, folder: &Path) -> serde_json::Value {
+fn run_json(line: &str, folder: &Path) -> serde_json::Value {
     let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
     let run = Run::from(command.args(line.split(' ')).current_dir(folder).env("LC_ALL", "C").output().unwrap());
     let object: serde_json::Value = serde_json::from_str(&run.stdout)
@@ -97,7 +97,7 @@ fn object(line: &str, folder: &Path) -> serde_json::Value {
 #[test]
 fn every_command_reports_json() {
     let scratch = tempfile::tempdir().unwrap();
-    let run = |line: &str| object(line, scratch.path());
+    let run = |line: &str| run_json(line, scratch.path());
     fs::write(scratch.path().join("town.csv"), "Ward,Ellen Park,Thomas Wright\nNorth,412,391\nSouth,305,340\n")
         .unwrap();
     let begun = run("init town.csv --rule plurality --json");
@@ -115,7 +115,7 @@ fn every_command_reports_json() {
 
 #[test]
 fn law_json_has_three_languages_and_parameters() {
-    let run = |line: &str| object(line, Path::new("."));
+    let run = |line: &str| run_json(line, Path::new("."));
     let law = run("law 51.5 --edition 1998 --json");
     assert!(
         law["rules"][0]["rule"]["kk"].is_string() && law["rules"][0]["citations"][0]["act"] == "constitution",
@@ -254,7 +254,7 @@ fn stacked_ward_tables_are_a_question() {
         Ward 2 (1 seat),,\nCandidate,Party,Votes\nDan Booth,Red,702\nEve Stone,Blue,410\n";
     fs::write(&file, wards).unwrap();
     let run = saylau(["tally", file.to_str().unwrap(), "--missing=zero"]);
-    assert!(run.code == Some(2) && run.stderr.contains("wards.csv:6: A second table begins here"), "{}", run.said());
+    assert!(run.code == Some(2) && run.stderr.contains("wards.csv:6: A second table begins here"), "{}", run.output());
 }
 
 #[test]
@@ -280,7 +280,7 @@ fn stations_reported_column_is_a_question() {
     let table = "Candidate,Party,Votes\nJane Doe,DEM,4700\nJohn Roe,REP,4449\n";
     fs::write(&file, format!("Mayor of Millbrook,,\nPrecincts Reporting: 9 of 12,,\n{table}")).unwrap();
     let run = saylau(["tally", file.to_str().unwrap(), "--rule=plurality", "--seats=1", "--date=2024-11-05"]);
-    assert!(run.code == Some(2) && run.stderr.contains("mayor.csv:2: A note says"), "{}", run.said());
+    assert!(run.code == Some(2) && run.stderr.contains("mayor.csv:2: A note says"), "{}", run.output());
 }
 
 #[test]
@@ -290,10 +290,10 @@ fn certify_names_winner_and_writes_report() {
     fs::write(&file, "Ward,Ellen Park,Thomas Wright\nNorth,412,391\nSouth,305,340\nEast,288,260\n").unwrap();
     let rule = ["--rule", "plurality", "--seats", "1", "--date", "2024-06-09", "--lang", "en", "--page"].map(Path::new);
     let run = |page: &Path| saylau([&[Path::new("tally"), &file], &rule[..], &[page]].concat());
-    let said = run(&page);
-    assert_eq!(said.code, Some(0), "{}", said.stderr);
+    let output = run(&page);
+    assert_eq!(output.code, Some(0), "{}", output.stderr);
     assert!(fs::read_to_string(&page).unwrap().contains("Ellen Park is 14 votes ahead of Thomas Wright; 7 ballots"));
-    assert!(said.stdout.contains("Ellen Park is elected."), "{}", said.stdout);
+    assert!(output.stdout.contains("Ellen Park is elected."), "{}", output.stdout);
     assert!(fs::read_to_string(&page).unwrap().contains("<title>Ellen Park is elected."));
     let object = saylau([&[Path::new("tally"), &file, Path::new("--json")], &rule[..], &[&page]].concat());
     let object: serde_json::Value = serde_json::from_str(&object.stdout).unwrap();
@@ -373,25 +373,25 @@ fn wrong_argument_suggests_correct_one() {
     let scratch = tempfile::tempdir().unwrap();
     fs::write(scratch.path().join("council.csv"), "station,Ann,Bob\n1,10,20\n2,30,5\n").unwrap();
     certified(scratch.path());
-    let told = |line: &str, expected: &str| {
+    let check = |line: &str, expected: &str| {
         let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
         let run = Run::from(command.args(line.split(' ')).current_dir(scratch.path()).output().unwrap());
         assert!(run.code == Some(2) && run.stderr.contains(expected), "{line}: {}", run.stderr);
     };
-    told("council.csv", "`saylau tally council.csv`");
-    told("tally councli.csv", "did you mean `council.csv`?");
-    told("tally council.csv --contest Mayor", "the files hold only one vote, and it has no name; leave out --contest");
-    told("certify nowhere --out there", "there is no such folder");
+    check("council.csv", "`saylau tally council.csv`");
+    check("tally councli.csv", "did you mean `council.csv`?");
+    check("tally council.csv --contest Mayor", "the files hold only one vote, and it has no name; leave out --contest");
+    check("certify nowhere --out there", "there is no such folder");
     fs::write(scratch.path().join("~$council.csv"), "Ann").unwrap();
-    told("tally ~$council.csv", "name the workbook: council.csv");
-    told("verify council.csv", "council.csv is neither a result nor a proof; specify the folder");
-    told("verify out/report.html", "`saylau verify out` checks the whole");
+    check("tally ~$council.csv", "name the workbook: council.csv");
+    check("verify council.csv", "council.csv is neither a result nor a proof; specify the folder");
+    check("verify out/report.html", "`saylau verify out` checks the whole");
     fs::create_dir(scratch.path().join("town")).unwrap();
     fs::write(scratch.path().join("town/election.toml"), "").unwrap();
-    told("verify town", "run `saylau certify town --out town-result` to write one");
-    told("tally council.csv --rule plurality --seats 1 --date 9/6/2024", "expected a date as year-month-day");
-    told("init council.csv --out council.csv", "council.csv is a file, but --out requires a folder");
-    told("init council.csv --out village --rule plurality --seats three", "expected a whole number, such as 3");
+    check("verify town", "run `saylau certify town --out town-result` to write one");
+    check("tally council.csv --rule plurality --seats 1 --date 9/6/2024", "expected a date as year-month-day");
+    check("init council.csv --out council.csv", "council.csv is a file, but --out requires a folder");
+    check("init council.csv --out village --rule plurality --seats three", "expected a whole number, such as 3");
 }
 
 #[test]

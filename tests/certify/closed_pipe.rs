@@ -3,7 +3,7 @@
 use std::io;
 use std::process::{Command, Stdio};
 
-use super::Desk;
+use super::Workdir;
 use crate::program::Run;
 
 const PLURALITY: &str = "--rule plurality --seats 1 --date 2024-06-09";
@@ -14,37 +14,37 @@ fn closed_pipe() -> Stdio {
     writer.into()
 }
 
-fn run(desk: &Desk, line: &str, stderr: Stdio) -> Run {
+fn run(dir: &Workdir, line: &str, stderr: Stdio) -> Run {
     let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
-    program.env("LC_ALL", "C").current_dir(desk.path()).args(line.split_whitespace());
+    program.env("LC_ALL", "C").current_dir(dir.path()).args(line.split_whitespace());
     program.stdout(closed_pipe()).stderr(stderr).output().unwrap().into()
 }
 
 #[test]
 fn long_table_ends_quietly_in_every_format() {
-    let desk = Desk::new();
+    let dir = Workdir::new();
     let row = |station: u32| {
         let (ash, elm) = (100 + station % 97, 100 + station % 89);
         format!("{station},{},0,{ash},{elm}\n", ash + elm)
     };
-    desk.save(
+    dir.save(
         "votes.csv",
         "station,in_boxes,invalid,Ash,Elm\n".to_owned() + &(1..=3000).map(row).collect::<Vec<_>>().concat(),
     );
     for format in ["table", "csv", "json"] {
         let line = format!("tally votes.csv --format {format}");
-        let closed = run(&desk, &line, Stdio::piped());
-        assert_eq!((closed.code, closed.stderr), (Some(0), desk.run(&line, &[]).stderr), "{format}");
+        let closed = run(&dir, &line, Stdio::piped());
+        assert_eq!((closed.code, closed.stderr), (Some(0), dir.run(&line, &[]).stderr), "{format}");
     }
 }
 
 #[test]
 fn failure_keeps_its_exit_code() {
-    let desk = Desk::new();
-    desk.save("votes.csv", VOTES).save("tie.csv", VOTES.replace("260", "270"));
-    desk.said(&format!("certify votes.csv {PLURALITY} --out out"));
-    desk.said(&format!("certify votes.csv {PLURALITY} --out altered"));
-    desk.save("altered/results.csv", desk.read("altered/results.csv") + "\n");
+    let dir = Workdir::new();
+    dir.save("votes.csv", VOTES).save("tie.csv", VOTES.replace("260", "270"));
+    dir.stdout(&format!("certify votes.csv {PLURALITY} --out out"));
+    dir.stdout(&format!("certify votes.csv {PLURALITY} --out altered"));
+    dir.save("altered/results.csv", dir.read("altered/results.csv") + "\n");
     for (line, code) in [
         ("verify out", 0),
         ("verify out --require-certified", 1),
@@ -56,15 +56,15 @@ fn failure_keeps_its_exit_code() {
         ("verify missing", 2),
         (&format!("certify tie.csv {PLURALITY} --out tie"), 3),
     ] {
-        assert_eq!(desk.run(line, &[]).code, Some(code), "{line}");
-        assert_eq!(run(&desk, line, closed_pipe()).code, Some(code), "{line}");
+        assert_eq!(dir.run(line, &[]).code, Some(code), "{line}");
+        assert_eq!(run(&dir, line, closed_pipe()).code, Some(code), "{line}");
     }
 }
 
 #[test]
 fn result_is_written_despite_closed_pipe() {
-    let desk = Desk::new();
-    desk.save("votes.csv", VOTES);
-    assert_eq!(run(&desk, &format!("certify votes.csv {PLURALITY} --out out"), closed_pipe()).code, Some(0));
-    desk.said("verify out --inputs out-election");
+    let dir = Workdir::new();
+    dir.save("votes.csv", VOTES);
+    assert_eq!(run(&dir, &format!("certify votes.csv {PLURALITY} --out out"), closed_pipe()).code, Some(0));
+    dir.stdout("verify out --inputs out-election");
 }

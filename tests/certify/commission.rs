@@ -2,27 +2,27 @@
 
 use std::fs;
 
-use super::Desk;
+use super::Workdir;
 use crate::program::fixtures;
 
 const PRESIDENT: &str = "president/ballots.csv --kind president --date 1999-01-10 --commission members.csv";
 
 /// Creates ballots and the key pairs `aigul`, `bolat` and `dana`.
-pub(super) fn desk() -> Desk {
-    let (desk, folder) = (Desk::new(), fixtures().join("oddities/a-commission-of-seven"));
-    desk.said("example president");
+pub(super) fn setup() -> Workdir {
+    let (dir, folder) = (Workdir::new(), fixtures().join("oddities/a-commission-of-seven"));
+    dir.stdout("example president");
     let toml: toml::Table = fs::read_to_string(folder.join("election.toml")).unwrap().parse().unwrap();
     for (member, name) in toml["commission"]["member"].as_array().unwrap().iter().zip(["aigul", "bolat", "dana"]) {
-        desk.save(name, fs::read(folder.join("keys").join(member["id"].as_str().unwrap())).unwrap());
-        desk.save(&format!("{name}.pub"), member["key"].as_str().unwrap());
+        dir.save(name, fs::read(folder.join("keys").join(member["id"].as_str().unwrap())).unwrap());
+        dir.save(&format!("{name}.pub"), member["key"].as_str().unwrap());
     }
-    desk
+    dir
 }
 
 #[test]
 fn table_allows_title_any_column_order_and_translated_roles() {
-    let desk = desk();
-    let key = desk.read("bolat.pub");
+    let dir = setup();
+    let key = dir.read("bolat.pub");
     let tables = [
         format!(
             "Избирательная комиссия\n№;Должность;Фамилия;Имя;Ключ\n1;Председатель;Абаева;А.;aigul.pub\n2;Заместитель председателя;Баев;Б.;{key}\n3;член комиссии;Даев;Д.;-\n"
@@ -30,8 +30,8 @@ fn table_allows_title_any_column_order_and_translated_roles() {
         format!("Абаева А.,төрағасы,aigul.pub\nБаев Б.,төрағаның орынбасары,{key} bolat@laptop\nДаев Д.,мүшесі,\n"),
     ];
     for table in tables {
-        desk.save("members.csv", &table);
-        let signed = desk.said(&format!("certify {PRESIDENT} --out out --key aigul --key bolat"));
+        dir.save("members.csv", &table);
+        let signed = dir.stdout(&format!("certify {PRESIDENT} --out out --key aigul --key bolat"));
         for line in [
             "(certified: signed by 2 of 3)",
             "Абаева А., chairperson: signed",
@@ -40,31 +40,31 @@ fn table_allows_title_any_column_order_and_translated_roles() {
         ] {
             assert!(signed.contains(line), "{line}\n{signed}");
         }
-        desk.said("verify out --commission members.csv --require-signatures");
-        let is_named = desk.read("out-election/election.toml").contains("name = \"Избирательная комиссия\"");
+        dir.stdout("verify out --commission members.csv --require-signatures");
+        let is_named = dir.read("out-election/election.toml").contains("name = \"Избирательная комиссия\"");
         assert_eq!(is_named, table.starts_with("Избирательная"));
-        fs::remove_dir_all(desk.path().join("out")).unwrap();
+        fs::remove_dir_all(dir.path().join("out")).unwrap();
     }
 }
 
 #[test]
 fn key_files_can_be_named_after_roles() {
-    let desk = desk();
+    let dir = setup();
     for (name, role) in [("aigul", "chair"), ("bolat", "deputy"), ("dana", "secretary")] {
-        desk.save(&format!("{role}.pub"), desk.read(&format!("{name}.pub")));
+        dir.save(&format!("{role}.pub"), dir.read(&format!("{name}.pub")));
     }
-    desk.save("members.csv", "name,role,key\nA,chair,chair.pub\nB,deputy,deputy.pub\nD,secretary,secretary.pub\n");
-    assert!(desk.said(&format!("certify {PRESIDENT} --out out --key aigul --key dana")).contains("signed by 2 of 3"));
+    dir.save("members.csv", "name,role,key\nA,chair,chair.pub\nB,deputy,deputy.pub\nD,secretary,secretary.pub\n");
+    assert!(dir.stdout(&format!("certify {PRESIDENT} --out out --key aigul --key dana")).contains("signed by 2 of 3"));
 }
 
 #[test]
 fn init_accepts_commission_with_or_without_files() {
-    let desk = desk();
-    desk.save("members.csv", "name,role\nA. Abaeva,chair\nB. Baev,secretary\n");
+    let dir = setup();
+    dir.save("members.csv", "name,role\nA. Abaeva,chair\nB. Baev,secretary\n");
     let begun = "--ballot Akhmetov --ballot Berikova --kind president --date 1999-01-10 --commission members.csv";
     for (line, out) in [(PRESIDENT, "drafted"), (begun, "begun")] {
-        desk.said(&format!("init {line} --commission-name Central --out {out}"));
-        let shown = desk.said(&format!("verify --commission {out}/election.toml"));
+        dir.stdout(&format!("init {line} --commission-name Central --out {out}"));
+        let shown = dir.stdout(&format!("verify --commission {out}/election.toml"));
         assert!(
             shown.starts_with("Central\n  A. Abaeva, chairperson") && shown.contains("B. Baev, secretary"),
             "{shown}"
@@ -74,8 +74,8 @@ fn init_accepts_commission_with_or_without_files() {
 
 #[test]
 fn table_error_reports_line_and_writes_nothing() {
-    let desk = desk();
-    for (rows, said) in [
+    let dir = setup();
+    for (rows, expected) in [
         ("A,chair,aigul.pub\nB,janitor,bolat.pub\n", ["members.csv:3", "“janitor” is not a role"]),
         ("A,chair,aigul.pub\n\nB,chair,bolat.pub\n", ["members.csv:4", "one chairperson"]),
         ("A,chair,aigul.pub\nB,member,aigul.pub\n", ["members.csv:3", "also the key of A"]),
@@ -84,19 +84,19 @@ fn table_error_reports_line_and_writes_nothing() {
         ("A,chair,aigul.pub\nB,member,\nD,member,\n", ["members.csv", "2 members must sign, and only 1 of 3"]),
         ("A,,\nB,,\n", ["members.csv", "no column has the roles"]),
     ] {
-        desk.save("members.csv", format!("name,role,key\n{rows}"));
-        let refused = desk.refused(PRESIDENT, 2);
-        assert!(said.iter().all(|part| refused.contains(part)), "{said:?}\n{refused}");
-        assert!(!desk.path().join("out-election").exists());
+        dir.save("members.csv", format!("name,role,key\n{rows}"));
+        let refused = dir.certify_error(PRESIDENT, 2);
+        assert!(expected.iter().all(|part| refused.contains(part)), "{expected:?}\n{refused}");
+        assert!(!dir.path().join("out-election").exists());
     }
 }
 
 #[test]
 fn too_few_signatures_are_reported() {
-    let desk = desk();
-    desk.save("members.csv", "A,chair,aigul.pub\nB,member,bolat.pub\nD,member,dana.pub\n");
-    desk.said(&format!("certify {PRESIDENT} --out out --key aigul"));
-    let run = desk.run("verify out --commission members.csv --require-signatures", &[]);
+    let dir = setup();
+    dir.save("members.csv", "A,chair,aigul.pub\nB,member,bolat.pub\nD,member,dana.pub\n");
+    dir.stdout(&format!("certify {PRESIDENT} --out out --key aigul"));
+    let run = dir.run("verify out --commission members.csv --require-signatures", &[]);
     assert_eq!(run.code, Some(1));
     assert!(
         run.stdout.contains("✗ failed: too few members of the commission have signed\n    signatures: expected 2"),
@@ -113,23 +113,23 @@ fn too_few_signatures_are_reported() {
 
 #[test]
 fn file_manager_artefacts_are_reported_and_ignored() {
-    let desk = desk();
-    desk.save("members.csv", "A,chair,aigul.pub\nB,member,bolat.pub\n");
-    desk.save("files/ballots.csv", desk.read("president/ballots.csv")).save("files/Thumbs.db", [0, 1, 2]);
+    let dir = setup();
+    dir.save("members.csv", "A,chair,aigul.pub\nB,member,bolat.pub\n");
+    dir.save("files/ballots.csv", dir.read("president/ballots.csv")).save("files/Thumbs.db", [0, 1, 2]);
     let certify = "certify files --kind president --date 1999-01-10 --commission members.csv --out out";
-    desk.said(certify);
-    desk.save("out/desktop.ini", "[.ShellClassInfo]").save("out-election/.DS_Store", [0]);
-    desk.said(&format!("{certify} --key aigul"));
-    desk.save("out/.DS_Store", [0]).save("out/signatures/._member-1.sig", [0]);
-    let verified = desk.said("verify out --inputs out-election");
+    dir.stdout(certify);
+    dir.save("out/desktop.ini", "[.ShellClassInfo]").save("out-election/.DS_Store", [0]);
+    dir.stdout(&format!("{certify} --key aigul"));
+    dir.save("out/.DS_Store", [0]).save("out/signatures/._member-1.sig", [0]);
+    let verified = dir.stdout("verify out --inputs out-election");
     assert!(
         verified.ends_with("Ignored files created by a file manager: .DS_Store, signatures/._member-1.sig\n"),
         "{verified}"
     );
-    desk.said("sign out --key bolat");
-    desk.save("out/._folder/index.html", "Somebody else won.");
+    dir.stdout("sign out --key bolat");
+    dir.save("out/._folder/index.html", "Somebody else won.");
     assert!(
-        desk.run("verify out", &[])
+        dir.run("verify out", &[])
             .stdout
             .contains("✗ failed: a file is missing from the folder, or does not belong there")
     );
@@ -141,26 +141,26 @@ fn passphrase_protected_key_signs() {
     use std::os::unix::fs::PermissionsExt;
     use std::process::Command;
 
-    let desk = desk();
+    let dir = setup();
     let made = Command::new("ssh-keygen")
         .args(["-q", "-t", "ed25519", "-N", "open sesame", "-f", "locked"])
-        .current_dir(desk.path())
+        .current_dir(dir.path())
         .status();
     if made.is_err() {
         return eprintln!("NOT TESTED: there is no ssh-keygen on this machine");
     }
-    desk.save("members.csv", "A,chair,locked.pub\n");
-    desk.said(&format!("certify {PRESIDENT} --out out"));
+    dir.save("members.csv", "A,chair,locked.pub\n");
+    dir.stdout(&format!("certify {PRESIDENT} --out out"));
     for (typed, code) in [("wrong", 2), ("open sesame", 0)] {
-        let asks = desk.save("asks", format!("#!/bin/sh\necho {typed}\n")).path().join("asks");
+        let asks = dir.save("asks", format!("#!/bin/sh\necho {typed}\n")).path().join("asks");
         fs::set_permissions(&asks, fs::Permissions::from_mode(0o700)).unwrap();
         let mut sign = Command::new(env!("CARGO_BIN_EXE_saylau"));
         sign.args(["sign", "out", "--key", "locked"])
-            .current_dir(desk.path())
+            .current_dir(dir.path())
             .env("SSH_ASKPASS", asks)
             .env("SSH_ASKPASS_REQUIRE", "force");
         assert_eq!(sign.output().unwrap().status.code(), Some(code), "{typed}");
-        assert_eq!(desk.path().join("out/signatures").exists(), code == 0);
+        assert_eq!(dir.path().join("out/signatures").exists(), code == 0);
     }
-    desk.said("verify out --commission members.csv --require-signatures");
+    dir.stdout("verify out --commission members.csv --require-signatures");
 }

@@ -1,18 +1,18 @@
 //! Options that contradict each other are an error, and options that repeat each other are not.
 
-use super::Desk;
+use super::Workdir;
 
 const LISTS: &str = "lists.csv --rule party-list --seats 10 --threshold 5 --date 2024-06-09";
 
-fn desk() -> Desk {
-    let desk = Desk::new();
-    desk.save("lists.csv", "station,party,votes\n1,River,600\n1,Hill,330\n1,Marsh,70\n");
-    desk
+fn setup() -> Workdir {
+    let dir = Workdir::new();
+    dir.save("lists.csv", "station,party,votes\n1,River,600\n1,Hill,330\n1,Marsh,70\n");
+    dir
 }
 
 #[test]
 fn conflicting_values_fail_in_every_counting_command() {
-    let desk = desk();
+    let dir = setup();
     for (first, second) in [
         ("--list-threshold Marsh=0", "--list-threshold Marsh=8"),
         ("--list-threshold Marsh=0", "--list-threshold marsh=8"),
@@ -28,18 +28,18 @@ fn conflicting_values_fail_in_every_counting_command() {
         ("--quiet", "--steps"),
     ] {
         for command in ["tally", "certify"] {
-            let run = desk.run(&format!("{command} {LISTS} {first} {second}"), &[]);
+            let run = dir.run(&format!("{command} {LISTS} {first} {second}"), &[]);
             let error = format!("`{first}` contradicts `{second}`");
             assert!(run.code == Some(2) && run.stderr.replace('\'', "").contains(&error), "{error}\n{}", run.stderr);
         }
     }
-    assert_eq!(std::fs::read_dir(desk.path()).unwrap().count(), 1, "nothing is written");
+    assert_eq!(std::fs::read_dir(dir.path()).unwrap().count(), 1, "nothing is written");
 }
 
 #[test]
 fn other_commands_reject_contradictions() {
-    let desk = desk();
-    desk.said(&format!("certify {LISTS} --out out"));
+    let dir = setup();
+    dir.stdout(&format!("certify {LISTS} --out out"));
     let term = "calendar majilis-election --given majilis-term-began=1999-12-01";
     for (line, error) in [
         (&*format!("init {LISTS} --date=2024-06-10"), "`--date 2024-06-09` contradicts `--date 2024-06-10`"),
@@ -51,19 +51,19 @@ fn other_commands_reject_contradictions() {
         (&format!("{term} --check 2005-09-19 --list"), "cannot be used with"),
         ("calendar --given majilis-term-began=1999-12-01 --office maslikhat --check 2005-09-19", "nothing was checked"),
     ] {
-        let run = desk.run(line, &[]);
+        let run = dir.run(line, &[]);
         assert!(run.code == Some(2) && run.stderr.contains(error), "{line}\n{}{}", run.stdout, run.stderr);
     }
 }
 
 #[test]
 fn options_that_agree_are_accepted() {
-    let desk = desk();
-    let once = desk.said(&format!("tally {LISTS} --list-threshold Marsh=8 --expect ballots=1000"));
+    let dir = setup();
+    let once = dir.stdout(&format!("tally {LISTS} --list-threshold Marsh=8 --expect ballots=1000"));
     for again in
         ["--list-threshold Marsh=8.0%", "--list-threshold Marsh=2/25", "--expect ballots=1000", "--date 09.06.2024"]
     {
-        assert_eq!(desk.said(&format!("tally {LISTS} --list-threshold Marsh=8 --expect ballots=1000 {again}")), once);
+        assert_eq!(dir.stdout(&format!("tally {LISTS} --list-threshold Marsh=8 --expect ballots=1000 {again}")), once);
     }
-    desk.said(&format!("tally {LISTS} --list-threshold Marsh=8 --list-threshold Hill=0"));
+    dir.stdout(&format!("tally {LISTS} --list-threshold Marsh=8 --list-threshold Hill=0"));
 }

@@ -2,13 +2,13 @@
 
 use serde_json::{Value, json};
 
-use super::{Desk, numbered};
+use super::{Workdir, numbered};
 use crate::program::fixtures;
 
 /// Exports the result `out` and returns its `election-results.json`.
-fn export(desk: &Desk) -> Value {
-    desk.said("export out --out export");
-    serde_json::from_str(&desk.read("export/election-results.json")).unwrap()
+fn export(dir: &Workdir) -> Value {
+    dir.stdout("export out --out export");
+    serde_json::from_str(&dir.read("export/election-results.json")).unwrap()
 }
 
 /// Returns the round and the count of each option's votes in the whole district of the first contest.
@@ -22,20 +22,20 @@ fn district_votes(report: &Value) -> Value {
     contest["ContestSelection"].as_array().unwrap().iter().map(votes).collect()
 }
 
-fn certify_runoff() -> Desk {
-    let desk = Desk::new();
-    desk.save("a.csv", "candidate,votes\nAsh,44\nElm,36\nOak,20\n").save("b.csv", "candidate,votes\nAsh,47\nElm,52\n");
-    desk.said(
+fn certify_runoff() -> Workdir {
+    let dir = Workdir::new();
+    dir.save("a.csv", "candidate,votes\nAsh,44\nElm,36\nOak,20\n").save("b.csv", "candidate,votes\nAsh,47\nElm,52\n");
+    dir.stdout(
         "certify a.csv --kind president --date 2005-12-04 --second-round b.csv --second-date 2005-12-18 --out out",
     );
-    desk
+    dir
 }
 
 #[test]
 fn export_has_runoff_date_and_current_timestamp() {
-    let desk = certify_runoff();
+    let dir = certify_runoff();
     let before = jiff::Timestamp::now().as_second();
-    let report = export(&desk);
+    let report = export(&dir);
     assert_eq!([&report["Election"][0]["StartDate"], &report["Election"][0]["EndDate"]], ["2005-12-04", "2005-12-18"]);
     let generated: jiff::Timestamp = report["GeneratedDate"].as_str().unwrap().parse().unwrap();
     assert!((before..=jiff::Timestamp::now().as_second()).contains(&generated.as_second()), "{generated}");
@@ -43,32 +43,32 @@ fn export_has_runoff_date_and_current_timestamp() {
 
 #[test]
 fn runoff_without_date_is_exported_only_as_tables() {
-    let desk = certify_runoff();
-    export(&desk);
-    desk.save("out-election/election.toml", desk.read("out-election/election.toml").replace("date = 2005-12-18\n", ""));
-    desk.said("certify out-election --out out");
-    assert!(desk.printed("export out --out export").contains("requires the date of the runoff"));
-    assert!(!desk.path().join("export/election-results.json").exists());
-    assert!(!desk.read("export/datapackage.json").contains("election-results.json"));
-    assert!(desk.read("export/votes.csv").contains(",Elm,52\n"));
+    let dir = certify_runoff();
+    export(&dir);
+    dir.save("out-election/election.toml", dir.read("out-election/election.toml").replace("date = 2005-12-18\n", ""));
+    dir.stdout("certify out-election --out out");
+    assert!(dir.output("export out --out export").contains("requires the date of the runoff"));
+    assert!(!dir.path().join("export/election-results.json").exists());
+    assert!(!dir.read("export/datapackage.json").contains("election-results.json"));
+    assert!(dir.read("export/votes.csv").contains(",Elm,52\n"));
 }
 
 #[test]
 fn ranked_contest_is_marked_and_has_every_round() {
-    let desk = Desk::new();
-    desk.save("a.csv", numbered("ballot,rank1,rank2", &[("Ash,", 9), ("Elm,", 8), ("Oak,Elm", 4)]));
-    desk.said("certify a.csv --rule instant-runoff --date 2024-06-09 --out out");
-    let report = export(&desk);
+    let dir = Workdir::new();
+    dir.save("a.csv", numbered("ballot,rank1,rank2", &[("Ash,", 9), ("Elm,", 8), ("Oak,Elm", 4)]));
+    dir.stdout("certify a.csv --rule instant-runoff --date 2024-06-09 --out out");
+    let report = export(&dir);
     assert_eq!(report["Election"][0]["Contest"][0]["VoteVariation"], "rcv");
     assert_eq!(district_votes(&report), json!([[[1, 9], [2, 9]], [[1, 8], [2, 12]], [[1, 4], [2, 0]]]));
 }
 
 #[test]
 fn transferred_surplus_is_exported_in_votes() {
-    let desk = Desk::new();
-    desk.save("a.csv", numbered("ballot,rank1,rank2", &[("Ash,Elm", 9), ("Ash,Oak", 7), ("Elm,", 6), ("Oak,", 7)]));
-    desk.said("certify a.csv --rule stv --method scotland --seats 2 --date 2024-06-09 --out out");
-    let report = export(&desk);
+    let dir = Workdir::new();
+    dir.save("a.csv", numbered("ballot,rank1,rank2", &[("Ash,Elm", 9), ("Ash,Oak", 7), ("Elm,", 6), ("Oak,", 7)]));
+    dir.stdout("certify a.csv --rule stv --method scotland --seats 2 --date 2024-06-09 --out out");
+    let report = export(&dir);
     assert_eq!(report["Election"][0]["Contest"][0]["NumberElected"], 2);
     // The quota is 10, so each of Ash's 16 ballots passes on 6/16 of a vote.
     let votes = district_votes(&report);
@@ -77,25 +77,25 @@ fn transferred_surplus_is_exported_in_votes() {
 
 #[test]
 fn weights_are_not_exported_as_ballots() {
-    let desk = Desk::new();
-    desk.save("a.csv", "ballot,weight,choice\n1,2.5,Ash\n2,0.05,Elm\n3,7.5,Ash\n4,0.25,Elm\n");
-    desk.said("certify a.csv --rule plurality --seats 1 --date 2024-06-09 --voters 20 --out out");
-    let report = export(&desk);
+    let dir = Workdir::new();
+    dir.save("a.csv", "ballot,weight,choice\n1,2.5,Ash\n2,0.05,Elm\n3,7.5,Ash\n4,0.25,Elm\n");
+    dir.stdout("certify a.csv --rule plurality --seats 1 --date 2024-06-09 --voters 20 --out out");
+    let report = export(&dir);
     assert_eq!(district_votes(&report), json!([[[null, 10]], [[null, 0.3]]]));
     let text = report.to_string();
     assert!(!text.contains("BallotsCast") && !text.contains("VotersRegistered"), "{text}");
     assert!(report["Notes"].as_str().unwrap().contains("sums of weights"));
-    assert!(desk.read("export/datapackage.json").contains("a weight of 1 counts as 100."));
+    assert!(dir.read("export/datapackage.json").contains("a weight of 1 counts as 100."));
 }
 
 #[test]
 fn weights_of_stored_result_are_not_exported_as_ballots() {
-    let (desk, release) = (Desk::new(), fixtures().join("released/32fabe17"));
+    let (dir, release) = (Workdir::new(), fixtures().join("released/32fabe17"));
     let files = std::fs::read_dir(release.join("weights/result")).unwrap().map(|entry| entry.unwrap().path());
     for file in files.chain([release.join("verify.html")]) {
-        desk.save(&format!("out/{}", file.file_name().unwrap().display()), std::fs::read(&file).unwrap());
+        dir.save(&format!("out/{}", file.file_name().unwrap().display()), std::fs::read(&file).unwrap());
     }
-    let report = export(&desk);
+    let report = export(&dir);
     assert_eq!(district_votes(&report), json!([[[null, 1200.5]], [[null, 0.25]]]));
     assert!(!report.to_string().contains("BallotsCast"));
 }

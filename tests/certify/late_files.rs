@@ -2,175 +2,181 @@
 
 use std::collections::BTreeSet;
 
-use super::{Desk, numbered, outcome};
+use super::{Workdir, numbered, outcome};
 
 const PRESIDENT: &str = "--kind president --date 2005-12-04";
 const EARLY: &str = "station,Ash,Elm\n1,300,200\n2,250,240\n";
 const REPLACE: &str = "--replace --reason Recount --decided-by CEC --decided-on 2005-12-06";
 
 /// Certifies `early.csv` into `first`, with its election in `first-election`.
-fn begun(early: &str, options: &str) -> Desk {
-    let desk = Desk::new();
-    desk.save("early.csv", early).said(&format!("certify early.csv {options} --out first"));
-    desk
+fn with_first_result(early: &str, options: &str) -> Workdir {
+    let dir = Workdir::new();
+    dir.save("early.csv", early).stdout(&format!("certify early.csv {options} --out first"));
+    dir
 }
 
-fn assert_has(text: &str, part: &str) {
+fn assert_contains(text: &str, part: &str) {
     assert!(text.contains(part), "{part}\nis not in\n{text}");
 }
 
 #[test]
 fn late_file_in_other_layout_is_counted_once() {
-    let desk = begun(EARLY, PRESIDENT);
-    desk.save("late.csv", "station;candidate;votes\n3;ELM;400\n3;Ash;100\n");
+    let dir = with_first_result(EARLY, PRESIDENT);
+    dir.save("late.csv", "station;candidate;votes\n3;ELM;400\n3;Ash;100\n");
     let expected = BTreeSet::from([outcome(&[("Ash", 650), ("Elm", 840)], "elected", &["Elm"])]);
-    assert_eq!(desk.certify("first-election late.csv", &[]), expected);
-    desk.said("verify out --inputs first-election --former first");
-    desk.said("verify first --inputs first-election");
-    let record = desk.read("out/record.json");
-    assert_eq!(desk.certify("first-election late.csv", &[]), expected);
-    assert_eq!(desk.read("out/record.json"), record);
+    assert_eq!(dir.certify("first-election late.csv", &[]), expected);
+    dir.stdout("verify out --inputs first-election --former first");
+    dir.stdout("verify first --inputs first-election");
+    let record = dir.read("out/record.json");
+    assert_eq!(dir.certify("first-election late.csv", &[]), expected);
+    assert_eq!(dir.read("out/record.json"), record);
 }
 
 #[test]
 fn duplicate_station_fails_without_changes() {
-    let desk = begun(EARLY, PRESIDENT);
-    let toml = desk.read("first-election/election.toml");
-    desk.save("late.csv", "station,Ash,Elm\n02,250,241\n3,100,400\n");
-    assert_has(&desk.refused("first-election late.csv", 2), "1 station is already counted: “2”");
-    desk.save("ballots.csv", numbered("ballot,station,choice", &[("1,Ash", 2), ("1,Elm", 3)]));
-    assert_has(&desk.refused("first-election ballots.csv", 2), "already counted: “1”");
-    assert_eq!(desk.read("first-election/election.toml"), toml);
+    let dir = with_first_result(EARLY, PRESIDENT);
+    let toml = dir.read("first-election/election.toml");
+    dir.save("late.csv", "station,Ash,Elm\n02,250,241\n3,100,400\n");
+    assert_contains(&dir.certify_error("first-election late.csv", 2), "1 station is already counted: “2”");
+    dir.save("ballots.csv", numbered("ballot,station,choice", &[("1,Ash", 2), ("1,Elm", 3)]));
+    assert_contains(&dir.certify_error("first-election ballots.csv", 2), "already counted: “1”");
+    assert_eq!(dir.read("first-election/election.toml"), toml);
 }
 
 #[test]
 fn replace_records_corrections_and_adds_stations() {
-    let desk = begun(EARLY, PRESIDENT);
-    desk.save("all.csv", "station,Ash,Elm\n1,300,200\n2,50,440\n3,10,40\nTotal,360,680\n");
+    let dir = with_first_result(EARLY, PRESIDENT);
+    dir.save("all.csv", "station,Ash,Elm\n1,300,200\n2,50,440\n3,10,40\nTotal,360,680\n");
     let expected = BTreeSet::from([outcome(&[("Ash", 360), ("Elm", 680)], "elected", &["Elm"])]);
-    assert_eq!(desk.certify(&format!("first-election all.csv {REPLACE}"), &[]), expected);
+    assert_eq!(dir.certify(&format!("first-election all.csv {REPLACE}"), &[]), expected);
     assert_eq!(
-        desk.read("first-election/corrections.csv"),
+        dir.read("first-election/corrections.csv"),
         "date,author,reason,contest,station,figure,old,new\n\
          2005-12-06,CEC,Recount,contest,2,Ash,250,50\n2005-12-06,CEC,Recount,contest,2,Elm,240,440\n"
     );
-    desk.said("verify out --inputs first-election --former first");
+    dir.stdout("verify out --inputs first-election --former first");
 
     // A figure may return to what it was.
-    desk.save("again.csv", "station,Ash,Elm\n2,250,240\n");
+    dir.save("again.csv", "station,Ash,Elm\n2,250,240\n");
     let expected = BTreeSet::from([outcome(&[("Ash", 560), ("Elm", 480)], "elected", &["Ash"])]);
-    assert_eq!(desk.certify(&format!("first-election again.csv {REPLACE}"), &[]), expected);
+    assert_eq!(dir.certify(&format!("first-election again.csv {REPLACE}"), &[]), expected);
 }
 
 #[test]
 fn replace_needs_files_and_an_author() {
-    let desk = begun(EARLY, PRESIDENT);
-    assert_has(&desk.refused(&format!("first-election {REPLACE}"), 2), "the files with the new protocols");
-    assert_has(&desk.refused("first-election early.csv --replace --reason Recount", 2), "--decided-by");
+    let dir = with_first_result(EARLY, PRESIDENT);
+    assert_contains(&dir.certify_error(&format!("first-election {REPLACE}"), 2), "the files with the new protocols");
+    assert_contains(&dir.certify_error("first-election early.csv --replace --reason Recount", 2), "--decided-by");
 }
 
 #[test]
 fn differing_names_are_questions() {
-    let desk = begun("station,Akhmetov,Bekov\n1,300,200\n2,250,240\n", PRESIDENT);
-    desk.save("typo.csv", "station,Akhmetof,Bekov\n3,100,400\n");
-    assert_has(&desk.refused("first-election typo.csv", 2), "--same 'Akhmetof=Akhmetov'");
-    desk.save("more.csv", "station,Akhmetov,Bekov,Ospanov\n3,100,400,7\n");
-    assert_has(&desk.refused("first-election more.csv", 2), "--missing zero");
+    let dir = with_first_result("station,Akhmetov,Bekov\n1,300,200\n2,250,240\n", PRESIDENT);
+    dir.save("typo.csv", "station,Akhmetof,Bekov\n3,100,400\n");
+    assert_contains(&dir.certify_error("first-election typo.csv", 2), "--same 'Akhmetof=Akhmetov'");
+    dir.save("more.csv", "station,Akhmetov,Bekov,Ospanov\n3,100,400,7\n");
+    assert_contains(&dir.certify_error("first-election more.csv", 2), "--missing zero");
     let expected = outcome(&[("Akhmetov", 650), ("Bekov", 840), ("Ospanov", 7)], "elected", &["Bekov"]);
-    assert_eq!(desk.certify("first-election more.csv --missing zero", &[]), [expected].into());
+    assert_eq!(dir.certify("first-election more.csv --missing zero", &[]), [expected].into());
 
-    let closed = begun(EARLY, &format!("{PRESIDENT} --candidates Ash,Elm"));
+    let closed = with_first_result(EARLY, &format!("{PRESIDENT} --candidates Ash,Elm"));
     closed.save("more.csv", "station,candidate,votes\n3,Ash,1\n3,Elm,4\n3,Oak,7\n");
-    assert_has(&closed.refused("first-election more.csv --missing zero", 2), "What is “Oak”?");
+    assert_contains(&closed.certify_error("first-election more.csv --missing zero", 2), "What is “Oak”?");
 }
 
 #[test]
 fn station_number_in_other_region_is_a_question() {
-    let desk = begun("region,station,Ash,Elm\nNorth,1,300,200\nNorth,2,250,240\n", PRESIDENT);
-    desk.save("south.csv", "region,station,Ash,Elm\nSouth,1,100,400\n");
-    assert_has(&desk.refused("first-election south.csv", 2), "--confirm 'parts-overlap=south.csv'");
-    desk.said("certify first-election south.csv --confirm parts-overlap=south.csv --out second");
-    assert_has(&desk.read("second/results.csv"), "South/1");
-    desk.save("twice.csv", "region,station,Ash,Elm\nSouth,1,100,401\n");
-    assert_has(&desk.refused("first-election twice.csv", 2), "already counted");
-    desk.save("north.csv", "region,station,Ash,Elm\nNorth,1,300,201\n");
-    assert_has(&desk.refused("first-election north.csv", 2), "counted already");
+    let dir = with_first_result("region,station,Ash,Elm\nNorth,1,300,200\nNorth,2,250,240\n", PRESIDENT);
+    dir.save("south.csv", "region,station,Ash,Elm\nSouth,1,100,400\n");
+    assert_contains(&dir.certify_error("first-election south.csv", 2), "--confirm 'parts-overlap=south.csv'");
+    dir.stdout("certify first-election south.csv --confirm parts-overlap=south.csv --out second");
+    assert_contains(&dir.read("second/results.csv"), "South/1");
+    dir.save("twice.csv", "region,station,Ash,Elm\nSouth,1,100,401\n");
+    assert_contains(&dir.certify_error("first-election twice.csv", 2), "already counted");
+    dir.save("north.csv", "region,station,Ash,Elm\nNorth,1,300,201\n");
+    assert_contains(&dir.certify_error("first-election north.csv", 2), "counted already");
 }
 
 #[test]
 fn totals_without_stations_may_be_duplicates() {
-    let desk = begun("candidate,votes\nAsh,550\nElm,440\n", PRESIDENT);
-    desk.save("newer.csv", "candidate,votes\nAsh,650\nElm,840\n");
-    assert_has(&desk.refused("first-election newer.csv", 2), "may be counted already");
-    desk.save("stations.csv", EARLY);
-    assert_has(&desk.refused("first-election stations.csv", 2), "may be counted already");
+    let dir = with_first_result("candidate,votes\nAsh,550\nElm,440\n", PRESIDENT);
+    dir.save("newer.csv", "candidate,votes\nAsh,650\nElm,840\n");
+    assert_contains(&dir.certify_error("first-election newer.csv", 2), "may be counted already");
+    dir.save("stations.csv", EARLY);
+    assert_contains(&dir.certify_error("first-election stations.csv", 2), "may be counted already");
 }
 
 #[test]
 fn late_protocol_fills_empty_row() {
-    let desk = begun(&format!("{EARLY}3,,\n"), &format!("{PRESIDENT} --provisional"));
-    desk.save("late.csv", "station,Ash,Elm\n1,,\n2,,\n3,100,400\n");
+    let dir = with_first_result(&format!("{EARLY}3,,\n"), &format!("{PRESIDENT} --provisional"));
+    dir.save("late.csv", "station,Ash,Elm\n1,,\n2,,\n3,100,400\n");
     let expected = outcome(&[("Ash", 650), ("Elm", 840)], "elected", &["Elm"]);
-    assert_eq!(desk.certify("first-election late.csv", &[]), [expected].into());
+    assert_eq!(dir.certify("first-election late.csv", &[]), [expected].into());
 }
 
 #[test]
 fn per_station_ballot_numbers_and_totals_can_be_added() {
-    let desk = begun(&numbered("ballot,station,choice", &[("1,Ash", 30), ("1,Elm", 20)]), PRESIDENT);
-    desk.save("2.csv", numbered("ballot,station,choice", &[("2,Ash", 10), ("2,Elm", 25)]));
-    assert_has(&desk.refused("first-election 2.csv", 2), "--confirm 'ballot-repeated=stations'");
-    desk.said("certify first-election 2.csv --confirm ballot-repeated=stations --out second");
-    desk.save("3.csv", "station,Ash,Elm,invalid\n3,40,12,1\n");
+    let dir = with_first_result(&numbered("ballot,station,choice", &[("1,Ash", 30), ("1,Elm", 20)]), PRESIDENT);
+    dir.save("2.csv", numbered("ballot,station,choice", &[("2,Ash", 10), ("2,Elm", 25)]));
+    assert_contains(&dir.certify_error("first-election 2.csv", 2), "--confirm 'ballot-repeated=stations'");
+    dir.stdout("certify first-election 2.csv --confirm ballot-repeated=stations --out second");
+    dir.save("3.csv", "station,Ash,Elm,invalid\n3,40,12,1\n");
     let expected = outcome(&[("Ash", 80), ("Elm", 57)], "elected", &["Ash"]);
-    assert_eq!(desk.certify("first-election 3.csv", &[]), [expected].into());
+    assert_eq!(dir.certify("first-election 3.csv", &[]), [expected].into());
 }
 
 #[test]
 fn stated_electorate_may_omit_late_stations() {
-    let desk = begun("station,yes,no\n1,300,200\n2,250,240\n", "--kind referendum --date 2005-12-04 --voters 1500");
-    desk.save("late.csv", "station,yes,no\n3,30,10\n");
-    assert_has(&desk.refused("first-election late.csv", 2), "states 1500 voters");
+    let dir = with_first_result(
+        "station,yes,no\n1,300,200\n2,250,240\n",
+        "--kind referendum --date 2005-12-04 --voters 1500",
+    );
+    dir.save("late.csv", "station,yes,no\n3,30,10\n");
+    assert_contains(&dir.certify_error("first-election late.csv", 2), "states 1500 voters");
     let expected = outcome(&[("yes", 580), ("no", 450)], "not-valid", &[]);
-    assert_eq!(desk.certify("first-election late.csv --voters 2500", &[]), [expected].into());
+    assert_eq!(dir.certify("first-election late.csv --voters 2500", &[]), [expected].into());
 }
 
 #[test]
 fn votes_without_constituency_are_not_assigned_to_first() {
     let early = "constituency,station,candidate,votes\n1,11,Ash,30\n1,11,Elm,20\n2,21,Oak,30\n2,21,Fir,20\n";
-    let desk = begun(early, "--kind majilis-constituency --date 2004-09-19");
-    desk.save("late.csv", "station,Oak,Fir\n22,5,40\n");
-    assert_has(&desk.refused("first-election late.csv", 2), "Which constituency");
+    let dir = with_first_result(early, "--kind majilis-constituency --date 2004-09-19");
+    dir.save("late.csv", "station,Oak,Fir\n22,5,40\n");
+    assert_contains(&dir.certify_error("first-election late.csv", 2), "Which constituency");
 }
 
 #[test]
 fn runoff_accepts_late_files_and_links_first_round() {
-    let desk = begun("station,Ash,Elm,Oak\n1,300,200,150\n2,310,190,160\n3,100,300,90\n", PRESIDENT);
-    desk.save("north.csv", "station,Ash,Elm\n1,350,300\n2,360,290\n").save("south.csv", "station,Elm,Ash\n3,370,110\n");
-    let said =
-        desk.said("certify first-election --second-round north.csv --second-date 2005-12-18 --provisional --out p");
-    assert_has(&said, "Second round: Station 3 has not reported.");
-    assert_has(&said, "saylau certify first-election --second-round FILE --out p");
-    assert_has(&desk.refused("first-election --second-round south.csv --second-date 2005-12-19", 2), "2005-12-18");
-    let outcomes = desk.certify("first-election --second-round south.csv", &[]);
+    let dir = with_first_result("station,Ash,Elm,Oak\n1,300,200,150\n2,310,190,160\n3,100,300,90\n", PRESIDENT);
+    dir.save("north.csv", "station,Ash,Elm\n1,350,300\n2,360,290\n").save("south.csv", "station,Elm,Ash\n3,370,110\n");
+    let output =
+        dir.stdout("certify first-election --second-round north.csv --second-date 2005-12-18 --provisional --out p");
+    assert_contains(&output, "Second round: Station 3 has not reported.");
+    assert_contains(&output, "saylau certify first-election --second-round FILE --out p");
+    assert_contains(
+        &dir.certify_error("first-election --second-round south.csv --second-date 2005-12-19", 2),
+        "2005-12-18",
+    );
+    let outcomes = dir.certify("first-election --second-round south.csv", &[]);
     assert!(outcomes.contains(&outcome(&[("Ash", 820), ("Elm", 960)], "elected", &["Elm"])), "{outcomes:?}");
-    assert!(!desk.said("verify out --inputs first-election --former first").contains("It replaces"));
-    assert_eq!(desk.run("verify out --former p", &[]).code, Some(1));
+    assert!(!dir.stdout("verify out --inputs first-election --former first").contains("It replaces"));
+    assert_eq!(dir.run("verify out --former p", &[]).code, Some(1));
 }
 
 #[test]
 fn provisional_result_lists_regions_and_suggests_no_runoff() {
-    let desk = Desk::new();
+    let dir = Workdir::new();
     let stations = (1..=40).map(|station| format!("{},{station},900\n", ["North", "Astana", "Almaty"][station % 3]));
-    desk.save("register.csv", format!("region,station,voters\n{}", stations.collect::<String>()));
-    desk.save("early.csv", "station,Ash,Elm,Oak\n3,300,200,150\n6,310,190,160\n");
+    dir.save("register.csv", format!("region,station,voters\n{}", stations.collect::<String>()));
+    dir.save("early.csv", "station,Ash,Elm,Oak\n3,300,200,150\n6,310,190,160\n");
     let line = format!("early.csv {PRESIDENT} --voters register.csv");
     let sentence = "Almaty and Astana have not reported. Stations are missing in North (11).";
-    let refusal = desk.refused(&line, 3);
+    let refusal = dir.certify_error(&line, 3);
     assert!(refusal.starts_with(sentence), "{refusal}");
     assert_eq!(refusal.matches("error[station-missing]").count(), 3, "{refusal}");
-    let said = desk.said(&format!("certify {line} --provisional --out p"));
-    assert_has(&said, sentence);
-    assert_has(&said, "saylau certify p-election FILE --out p");
-    assert_has(&desk.read("p/report.html"), sentence);
-    assert!(!said.contains("--second-round"), "{said}");
+    let output = dir.stdout(&format!("certify {line} --provisional --out p"));
+    assert_contains(&output, sentence);
+    assert_contains(&output, "saylau certify p-election FILE --out p");
+    assert_contains(&dir.read("p/report.html"), sentence);
+    assert!(!output.contains("--second-round"), "{output}");
 }

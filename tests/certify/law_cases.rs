@@ -196,13 +196,13 @@ fn succession_cases_match_law() {
 #[test]
 fn succession_is_fully_translated() {
     for row in rows::<SuccessionRow>("successions.csv") {
-        let said = ["kk", "ru", "en"].map(|lang| saylau(row.arguments().into_iter().chain(["--lang", lang])).stdout);
-        for text in &said {
+        let output = ["kk", "ru", "en"].map(|lang| saylau(row.arguments().into_iter().chain(["--lang", lang])).stdout);
+        for text in &output {
             for bare in ["{$", "word-", "step-", "succession-"] {
                 assert!(!text.contains(bare), "{}: `{bare}` in\n{text}", row.case);
             }
         }
-        assert!(said[0] != said[1] && said[1] != said[2] && !said[0].is_empty(), "{}", row.case);
+        assert!(output[0] != output[1] && output[1] != output[2] && !output[0].is_empty(), "{}", row.case);
     }
 }
 

@@ -37,7 +37,7 @@ fn certify(folder: &Path, out: &Path, members: &[&str], more: &[&str]) -> Record
 }
 
 /// Copies the files of a result that the higher commission needs.
-fn pass_up(result: &Path, to: &Path) {
+fn copy_result(result: &Path, to: &Path) {
     let signatures = result.join("signatures");
     fs::create_dir_all(to.join("signatures")).unwrap();
     for name in ["record.json", "results.csv"] {
@@ -54,7 +54,7 @@ fn copy() -> TempDir {
     let scratch = tempfile::tempdir().unwrap();
     fs::copy(nation().join("election.toml"), scratch.path().join("election.toml")).unwrap();
     for (district, _) in DISTRICTS {
-        pass_up(&nation().join("below").join(district), &scratch.path().join("below").join(district));
+        copy_result(&nation().join("below").join(district), &scratch.path().join("below").join(district));
     }
     scratch
 }
@@ -66,7 +66,7 @@ fn edit(file: &Path, from: &str, to: &str) {
 }
 
 /// Certifies a district again with `changes` to its definition, and puts the result into the national folder.
-fn anew(nation: &Path, district: &str, members: &[&str], changes: &[(&str, &str, &str)], more: &[&str]) -> Record {
+fn recertify(nation: &Path, district: &str, members: &[&str], changes: &[(&str, &str, &str)], more: &[&str]) -> Record {
     let scratch = tempfile::tempdir().unwrap();
     for name in ["election.toml", "protocols.csv"] {
         let from = self::nation().join("districts").join(district).join(name);
@@ -79,12 +79,12 @@ fn anew(nation: &Path, district: &str, members: &[&str], changes: &[(&str, &str,
     let record = certify(scratch.path(), &out, members, more);
     let place = nation.join("below").join(district);
     fs::remove_dir_all(&place).unwrap();
-    pass_up(&out, &place);
+    copy_result(&out, &place);
     record
 }
 
 /// Returns the codes of the blocking findings, and asserts that nothing was written.
-fn refused(nation: &Path) -> Vec<String> {
+fn blocking_codes(nation: &Path) -> Vec<String> {
     let out = nation.join("out");
     let words =
         ["certify".as_ref(), nation.as_os_str(), "--out".as_ref(), out.as_os_str(), "--message-format=json".as_ref()];
@@ -108,7 +108,7 @@ fn district_fixtures_are_up_to_date() {
         certify(&nation().join("districts").join(district), &out, &members, &[]);
         let place = nation().join("below").join(district);
         if std::env::var_os("SAYLAU_BLESS").is_some() {
-            pass_up(&out, &place);
+            copy_result(&out, &place);
         }
         // The stored result may come from another version, as it could on election night.
         let [made, held] = [&out, &place].map(|result| {
@@ -160,15 +160,15 @@ fn part_needs_enough_valid_member_signatures() {
                 text[begin..].lines().find(|line| line.starts_with("key")).unwrap().to_owned()
             };
             let (own, forged) = (keys("aigul"), keys("zhanar"));
-            anew(nation, "burabay", &["zhanar", "bolat"], &[("election.toml", &own, &forged)], &[]);
+            recertify(nation, "burabay", &["zhanar", "bolat"], &[("election.toml", &own, &forged)], &[]);
         }),
         (&["below-other-election"], &|nation| {
             let change = ("election.toml", "date = 2004-09-19", "date = 2004-10-03");
-            drop(anew(nation, "burabay", &["aigul", "bolat"], &[change], &[]));
+            drop(recertify(nation, "burabay", &["aigul", "bolat"], &[change], &[]));
         }),
         (&["below-other-election"], &|nation| {
             let change = ("election.toml", "name = \"Party B\"", "name = \"Party C\"");
-            drop(anew(nation, "burabay", &["aigul", "bolat"], &[change], &[]));
+            drop(recertify(nation, "burabay", &["aigul", "bolat"], &[change], &[]));
         }),
         (&["below-altered"], &|nation| edit(&nation.join("below/burabay/results.csv"), ",200,100", ",100,200")),
         (&["below-altered"], &|nation| edit(&nation.join("below/burabay/record.json"), "[320,180]", "[180,320]")),
@@ -178,19 +178,19 @@ fn part_needs_enough_valid_member_signatures() {
         }),
         (&["below-not-final"], &|nation| {
             let change = ("election.toml", "stations = 2", "stations = 3");
-            anew(nation, "burabay", &[], &[change], &["--provisional"]);
+            recertify(nation, "burabay", &[], &[change], &["--provisional"]);
             sign(nation, "aigul");
             sign(nation, "bolat");
         }),
         (&["below-merged"], &|nation| {
             let changes = [("protocols.csv", "300,205,5,120,80", "300,2,0,1,1")];
-            drop(anew(nation, "burabay", &["aigul", "bolat"], &changes, &["--merge-small"]));
+            drop(recertify(nation, "burabay", &["aigul", "bolat"], &changes, &["--merge-small"]));
         }),
     ];
     for (codes, change) in cases {
         let nation = copy();
         change(nation.path());
-        let mut found = refused(nation.path());
+        let mut found = blocking_codes(nation.path());
         // The rejected result's stations are also reported as missing.
         found.retain(|code| code != stations);
         assert_eq!(found, codes);
@@ -206,24 +206,24 @@ fn part_counts_once_and_replacement_supersedes_it() {
         edit(&file, "[[below]]", &format!("[[below]]\nresult = \"{path}\"\n{commission}\n\n[[below]]"));
     };
     let twice = copy();
-    pass_up(&twice.path().join("below/burabay"), &twice.path().join("below/again"));
+    copy_result(&twice.path().join("below/burabay"), &twice.path().join("below/again"));
     add(twice.path(), "below/again");
-    assert_eq!(refused(twice.path()), ["below-repeated"]);
+    assert_eq!(blocking_codes(twice.path()), ["below-repeated"]);
 
     let replaced = copy();
-    pass_up(&replaced.path().join("below/burabay"), &replaced.path().join("below/former"));
+    copy_result(&replaced.path().join("below/burabay"), &replaced.path().join("below/former"));
     let former = saylau_record::digest::sha256(&fs::read(replaced.path().join("below/former/record.json")).unwrap());
     let changes = [
         ("election.toml", "stations = 2", &*format!("stations = 2\nreplaces = \"{former}\"")),
         ("protocols.csv", "120,80", "119,81"),
     ];
-    anew(replaced.path(), "burabay", &["aigul", "bolat"], &changes, &[]);
+    recertify(replaced.path(), "burabay", &["aigul", "bolat"], &changes, &[]);
     add(replaced.path(), "below/former");
-    assert_eq!(refused(replaced.path()), ["below-replaced"]);
+    assert_eq!(blocking_codes(replaced.path()), ["below-replaced"]);
 
     let shared = copy();
-    anew(shared.path(), "burabay", &["aigul", "bolat"], &[("protocols.csv", "AKM,002", "AKM,003")], &[]);
-    assert_eq!(refused(shared.path())[0], "station-repeated");
+    recertify(shared.path(), "burabay", &["aigul", "bolat"], &[("protocols.csv", "AKM,002", "AKM,003")], &[]);
+    assert_eq!(blocking_codes(shared.path())[0], "station-repeated");
 }
 
 /// `SAYLAU_LEVELS=200` tests 10,000 stations in 200 results.
@@ -260,7 +260,7 @@ fn many_results_equal_direct_count() {
         fs::write(folder.join("stations.csv"), of(&register, district)).unwrap();
         fs::write(folder.join("protocols.csv"), of(&protocols, district)).unwrap();
         let record = certify(&folder, &out, &["aigul", "bolat"], &[]);
-        pass_up(&out, &nation.join(format!("below/{district}")));
+        copy_result(&out, &nation.join(format!("below/{district}")));
         fs::remove_dir_all(out).unwrap();
         let commission = commission_sha256(&record.commission.unwrap()).unwrap();
         above.extend([

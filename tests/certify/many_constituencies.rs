@@ -8,7 +8,7 @@ use saylau_record::record::record_at;
 use saylau_record::results_csv;
 use saylau_record::signers::commission_sha256;
 
-use super::Desk;
+use super::Workdir;
 use crate::verify::second_program::script;
 
 const RULE: &str = "--rule plurality --seats 1 --date 2024-06-09";
@@ -26,10 +26,10 @@ fn totals(constituencies: RangeInclusive<u64>) -> String {
     table
 }
 
-fn certified(constituencies: u64) -> Desk {
-    let desk = Desk::new();
-    desk.save("votes.csv", totals(1..=constituencies)).said(&format!("certify votes.csv {RULE} --out out"));
-    desk
+fn certified(constituencies: u64) -> Workdir {
+    let dir = Workdir::new();
+    dir.save("votes.csv", totals(1..=constituencies)).stdout(&format!("certify votes.csv {RULE} --out out"));
+    dir
 }
 
 #[track_caller]
@@ -41,27 +41,27 @@ fn assert_verifies_in_browser(folders: &[&Path]) {
 
 #[test]
 fn up_to_256_options_have_a_column_each() {
-    let desk = certified(127);
-    let results = desk.read("out/results.csv");
+    let dir = certified(127);
+    let results = dir.read("out/results.csv");
     assert!(results.lines().next().unwrap().ends_with(",Ash 127,\"Elm, 127\""));
-    assert_verifies_in_browser(&[&desk.path().join("out")]);
+    assert_verifies_in_browser(&[&dir.path().join("out")]);
 }
 
 #[test]
 fn more_options_use_column_pairs_and_verify() {
-    let desk = certified(128);
-    let results = desk.read("out/results.csv");
+    let dir = certified(128);
+    let results = dir.read("out/results.csv");
     assert!(results.lines().next().unwrap().ends_with(",option_1,votes_1,option_2,votes_2,option_3,votes_3"));
     assert!(results.contains(",Ash 1,501,\"Elm, 1\",1,Oak,30\n") && results.contains(",Ash 7,507,\"Elm, 7\",7,,\n"));
-    desk.said("verify out --inputs out-election");
-    assert_verifies_in_browser(&[&desk.path().join("out")]);
+    dir.stdout("verify out --inputs out-election");
+    assert_verifies_in_browser(&[&dir.path().join("out")]);
 }
 
 #[test]
 fn legacy_records_keep_column_per_option() {
-    let desk = certified(128);
-    let mut record = record_at(&desk.path().join("out")).unwrap();
-    let counts = results_csv::read(desk.read("out/results.csv").as_bytes(), &record).unwrap();
+    let dir = certified(128);
+    let mut record = record_at(&dir.path().join("out")).unwrap();
+    let counts = results_csv::read(dir.read("out/results.csv").as_bytes(), &record).unwrap();
     record.program = "saylau 0.6.0".to_owned();
     let results = results_csv::write(&record, &counts).unwrap();
     assert!(String::from_utf8_lossy(&results).lines().next().unwrap().ends_with(",Ash 128,\"Elm, 128\""));
@@ -70,38 +70,38 @@ fn legacy_records_keep_column_per_option() {
 
 #[test]
 fn audit_sheet_pairs_must_stay_in_order() {
-    let desk = certified(128);
-    desk.said(&format!("audit draw out {SEED}"));
-    let sheet = desk.read("out-audit/counts.csv");
+    let dir = certified(128);
+    dir.stdout(&format!("audit draw out {SEED}"));
+    let sheet = dir.read("out-audit/counts.csv");
     let at: u64 = sheet.lines().nth(1).unwrap().split(',').nth(2).unwrap().parse().unwrap();
     let (empty, votes) = (format!("Ash {at},,\"Elm, {at}\",,x,x,\n"), 500 + at);
     let assess = |cells: String| {
-        desk.save("out-audit/counts.csv", sheet.replace(&empty, &cells));
-        desk.run(&format!("audit assess out out-audit/counts.csv {SEED}"), &[])
+        dir.save("out-audit/counts.csv", sheet.replace(&empty, &cells));
+        dir.run(&format!("audit assess out out-audit/counts.csv {SEED}"), &[])
     };
     let swapped = assess(format!("\"Elm, {at}\",{at},Ash {at},{votes},x,x,0\n"));
     assert!(swapped.stderr.contains(&format!("line 2, column `option_1`: expected `Ash {at}`")), "{}", swapped.stderr);
     assert_eq!(assess(format!("Ash {at},{},\"Elm, {at}\",{at},x,x,1\n", votes - 1)).code, Some(1));
-    assert!(desk.read("out-audit/audit.json").contains(&format!("\"found\":[{},{at},1]", votes - 1)));
-    assert_verifies_in_browser(&[&desk.path().join("out"), &desk.path().join("out-audit")]);
+    assert!(dir.read("out-audit/audit.json").contains(&format!("\"found\":[{},{at},1]", votes - 1)));
+    assert_verifies_in_browser(&[&dir.path().join("out"), &dir.path().join("out-audit")]);
 }
 
 #[test]
 fn signed_parts_with_and_without_pairs_add_up() {
-    let desk = certified(140);
-    desk.sign_part("A", &totals(1..=130), RULE).sign_part("B", &totals(131..=140), RULE);
-    assert!(desk.read("A/results.csv").contains("votes_1") && !desk.read("B/results.csv").contains("votes_1"));
-    desk.said("certify A B --lower-commissions lower --out whole");
-    desk.said("verify whole --inputs whole-election");
-    assert_eq!(desk.record("whole").sums[0].constituencies, desk.record("out").sums[0].constituencies);
+    let dir = certified(140);
+    dir.sign_part("A", &totals(1..=130), RULE).sign_part("B", &totals(131..=140), RULE);
+    assert!(dir.read("A/results.csv").contains("votes_1") && !dir.read("B/results.csv").contains("votes_1"));
+    dir.stdout("certify A B --lower-commissions lower --out whole");
+    dir.stdout("verify whole --inputs whole-election");
+    assert_eq!(dir.record("whole").sums[0].constituencies, dir.record("out").sums[0].constituencies);
 }
 
 #[test]
 fn result_with_pairs_is_accepted_by_commission_digest() {
-    let desk = Desk::new();
-    let signing = desk.save("votes.csv", totals(1..=130)).commission("lower", "A");
-    desk.said(&format!("certify votes.csv {RULE} {signing} --out nation/below"));
-    let below = desk.record("nation/below");
+    let dir = Workdir::new();
+    let signing = dir.save("votes.csv", totals(1..=130)).commission("lower", "A");
+    dir.stdout(&format!("certify votes.csv {RULE} {signing} --out nation/below"));
+    let below = dir.record("nation/below");
     let (contest, digest) =
         (&below.election.contests[0], commission_sha256(below.commission.as_ref().unwrap()).unwrap());
     let mut toml = format!(
@@ -115,7 +115,7 @@ fn result_with_pairs_is_accepted_by_commission_digest() {
         let options: Vec<String> = paper.options.iter().map(|option| format!("{{ id = '{}' }}", option.id)).collect();
         writeln!(toml, "[[contest.constituency]]\nid = '{}'\noption = [{}]", paper.id, options.join(", ")).unwrap();
     }
-    std::fs::rename(desk.path().join("nation/below-election"), desk.path().join("below-election")).unwrap();
-    desk.save("nation/election.toml", toml).said("certify nation --out whole");
-    assert_eq!(desk.record("whole").sums, below.sums);
+    std::fs::rename(dir.path().join("nation/below-election"), dir.path().join("below-election")).unwrap();
+    dir.save("nation/election.toml", toml).stdout("certify nation --out whole");
+    assert_eq!(dir.record("whole").sums, below.sums);
 }

@@ -1,7 +1,7 @@
 //! Tests `saylau certify` from ballot files to a certified result.
 
+mod amend;
 mod annulments;
-mod as_saved;
 mod chain;
 mod chambers;
 mod cli;
@@ -10,24 +10,23 @@ mod commission;
 mod commission_keys;
 mod contradictions;
 mod corrections;
-mod deciding;
 mod deputies;
 mod export;
 mod folders;
-mod going_on;
+mod generated;
 mod late_files;
 mod late_order;
 mod law_cases;
+mod layouts;
 mod levels;
-mod made_up;
 mod majilis_ties;
 mod many_constituencies;
 mod many_lists;
 mod named_commission;
 mod observers;
+mod outcomes;
 mod overwrite;
 mod parliaments;
-mod plain_words;
 #[cfg(target_os = "linux")]
 mod prompt;
 mod protocol;
@@ -37,10 +36,11 @@ mod repeat_elections;
 mod reports;
 mod secrecy;
 mod societies;
-mod summed;
-mod to_the_end;
+mod summaries;
+mod totals;
 mod undated;
 mod unread;
+mod whole_election;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -55,9 +55,9 @@ use crate::program::Run;
 type Outcome = (BTreeMap<String, u64>, String, BTreeMap<String, u64>);
 
 /// A temporary working directory for the program.
-struct Desk(tempfile::TempDir);
+struct Workdir(tempfile::TempDir);
 
-impl Desk {
+impl Workdir {
     fn new() -> Self {
         Self(tempfile::tempdir().unwrap())
     }
@@ -119,14 +119,14 @@ impl Desk {
     }
 
     /// Asserts that a command succeeds, and returns its stdout with no-break spaces replaced.
-    fn said(&self, line: &str) -> String {
+    fn stdout(&self, line: &str) -> String {
         let run = self.run(line, &[]);
         assert_eq!(run.code, Some(0), "{line}\n{}{}", run.stdout, run.stderr);
         run.stdout.replace(['\u{a0}', '\u{202f}'], " ")
     }
 
     /// Asserts that a command succeeds, and returns its stderr followed by its stdout.
-    fn printed(&self, line: &str) -> String {
+    fn output(&self, line: &str) -> String {
         let run = self.run(line, &[]);
         assert_eq!(run.code, Some(0), "{line}\n{}{}", run.stdout, run.stderr);
         run.stderr + &run.stdout
@@ -137,7 +137,7 @@ impl Desk {
     }
 
     /// Asserts that `certify` exits with `code` and writes no result. Returns its output.
-    fn refused(&self, line: &str, code: i32) -> String {
+    fn certify_error(&self, line: &str, code: i32) -> String {
         let run = self.run(&format!("certify {line} --out out"), &[]);
         assert_eq!(run.code, Some(code), "{line}\n{}{}", run.stdout, run.stderr);
         assert!(!self.path().join("out").exists());

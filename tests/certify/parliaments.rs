@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use super::Desk;
+use super::Workdir;
 use crate::program::fixtures;
 
 const LISTS: &str = "--rule party-list --method d-hondt --date 2024-06-09";
@@ -14,29 +14,29 @@ const DISTRICTS: &str = "constituency,seats,party,votes\n\
     South,3,River,200\nSouth,3,Hill,260\nSouth,3,Marsh,190\nSouth,3,Others,350\n";
 
 /// Returns each list's seats across all constituencies, such as `Hill 3, River 4`.
-fn seats(desk: &Desk, line: &str, more: &[&str]) -> String {
+fn seats(dir: &Workdir, line: &str, more: &[&str]) -> String {
     let mut all: BTreeMap<String, u64> = BTreeMap::new();
-    for (list, seats) in desk.certify(line, more).into_iter().flat_map(|(.., seats)| seats) {
+    for (list, seats) in dir.certify(line, more).into_iter().flat_map(|(.., seats)| seats) {
         *all.entry(list).or_default() += seats;
     }
     all.iter().map(|(list, seats)| format!("{list} {seats}")).collect::<Vec<_>>().join(", ")
 }
 
-fn with(text: &str) -> Desk {
-    let desk = Desk::new();
-    desk.save("votes.csv", text);
-    desk
+fn with_table(text: &str) -> Workdir {
+    let dir = Workdir::new();
+    dir.save("votes.csv", text);
+    dir
 }
 
 fn seats_of(text: &str, options: &str) -> String {
-    seats(&with(text), &format!("votes.csv {LISTS} {options}"), &[])
+    seats(&with_table(text), &format!("votes.csv {LISTS} {options}"), &[])
 }
 
 #[test]
 fn real_parliaments_match_official_seats() {
     let official = |name: &str, options: &str, more: &[&str]| {
         let text = fs::read_to_string(fixtures().join("parliaments").join(name).join("votes.csv")).unwrap();
-        seats(&with(&text), &format!("votes.csv {LISTS} --threshold 5 --threshold-in nation {options}"), more)
+        seats(&with_table(&text), &format!("votes.csv {LISTS} --threshold 5 --threshold-in nation {options}"), more)
     };
     assert_eq!(
         official(
@@ -97,7 +97,8 @@ fn list_spelling_variants_merge_nationally() {
 
 #[test]
 fn invalid_settings_are_reported() {
-    let refused = |text: &str, options: &str| with(text).refused(&format!("votes.csv {LISTS} {options}"), 2);
+    let refused =
+        |text: &str, options: &str| with_table(text).certify_error(&format!("votes.csv {LISTS} {options}"), 2);
     for (text, options, expected) in [
         (&*DISTRICTS.replace("North,5,Marsh", "North,4,Marsh"), "", "votes.csv:4"),
         (&DISTRICTS.replace("South,3", "South,"), "--others Others", "No row states the seats of “South”"),
@@ -109,11 +110,11 @@ fn invalid_settings_are_reported() {
         (DISTRICTS, "--others Others --list-threshold Marsh=x", "Marsh=x"),
         (DISTRICTS, "--others Others --seats 8 --column seats=2", "without --seats"),
     ] {
-        let said = refused(text, options);
-        assert!(said.contains(expected), "{options}: {said}");
+        let output = refused(text, options);
+        assert!(output.contains(expected), "{options}: {output}");
     }
-    let by_law = with(DISTRICTS)
-        .refused("votes.csv --kind majilis-list --date 2021-01-10 --others Others --threshold-in nation", 2);
+    let by_law = with_table(DISTRICTS)
+        .certify_error("votes.csv --kind majilis-list --date 2021-01-10 --others Others --threshold-in nation", 2);
     assert!(by_law.contains("it needs --rule party-list"), "{by_law}");
 }
 
@@ -127,10 +128,10 @@ fn others_need_not_be_on_ballot_paper() {
     let ballots = names.zip(1..).map(|(name, number)| format!("{number},{name}\n")).collect::<Vec<_>>().concat();
     for text in [totals, &format!("ballot,choice\n{ballots}")] {
         for paper in ["", "--candidates River,Hill,Marsh"] {
-            let desk = with(text);
+            let dir = with_table(text);
             let line = format!("votes.csv --kind majilis-list --date 2021-01-10 --others Others {paper}");
-            assert_eq!(seats(&desk, &line, &[]), "Hill 32, River 66", "{line}");
-            assert!(desk.read("out/report.html").contains("Other lists"));
+            assert_eq!(seats(&dir, &line, &[]), "Hill 32, River 66", "{line}");
+            assert!(dir.read("out/report.html").contains("Other lists"));
         }
     }
 }
@@ -140,34 +141,34 @@ fn ballots_can_carry_seat_count() {
     let votes = [("North,4,River", 50), ("North,4,Hill", 26), ("South,2,River", 20), ("South,2,Hill", 61)];
     let rows = votes.into_iter().flat_map(|(row, votes)| vec![row; votes]);
     let rows = rows.zip(1..).map(|(row, number)| format!("{number},{row}\n")).collect::<Vec<_>>().concat();
-    let desk = with(&format!("ballot,constituency,seats,choice\n{rows}"));
-    assert_eq!(seats(&desk, &format!("votes.csv {LISTS}"), &[]), "Hill 3, River 3");
-    let run = desk.run(&format!("tally votes.csv {LISTS}"), &[]);
+    let dir = with_table(&format!("ballot,constituency,seats,choice\n{rows}"));
+    assert_eq!(seats(&dir, &format!("votes.csv {LISTS}"), &[]), "Hill 3, River 3");
+    let run = dir.run(&format!("tally votes.csv {LISTS}"), &[]);
     assert!(run.stderr.contains("157 ballots") && !run.stderr.contains("not used"), "{}", run.stderr);
 }
 
 #[test]
 fn write_ins_count_in_base_but_are_not_elected() {
     for rule in ["--rule majority", "--kind president"] {
-        let desk = with("candidate,votes\nAsh,300\nElm,200\nOak,10\nWrite-in,350\n");
-        let said = desk.said(&format!("certify votes.csv {rule} --date 2024-06-09 --others Write-in --out out"));
+        let dir = with_table("candidate,votes\nAsh,300\nElm,200\nOak,10\nWrite-in,350\n");
+        let output = dir.stdout(&format!("certify votes.csv {rule} --date 2024-06-09 --others Write-in --out out"));
         assert!(
-            said.contains("Ash and Elm go to a runoff.") && said.contains("as many as a leading candidate"),
-            "{said}"
+            output.contains("Ash and Elm go to a runoff.") && output.contains("as many as a leading candidate"),
+            "{output}"
         );
     }
 }
 
 #[test]
 fn national_threshold_has_no_margins_or_audit() {
-    let desk = with(DISTRICTS);
-    let said = desk.said(&format!(
+    let dir = with_table(DISTRICTS);
+    let output = dir.stdout(&format!(
         "certify votes.csv {LISTS} --others Others --threshold 10 --threshold-in nation --steps --out out"
     ));
-    assert!(said.contains("Marsh clears its threshold with 210 votes in the nation."), "{said}");
-    assert!(said.contains("No margins are given") && desk.read("out/report.html").contains("No margins are given"));
-    assert!(!desk.read("out/record.json").contains("\"margins\""));
-    let audit = desk.run("audit plan out", &[]);
+    assert!(output.contains("Marsh clears its threshold with 210 votes in the nation."), "{output}");
+    assert!(output.contains("No margins are given") && dir.read("out/report.html").contains("No margins are given"));
+    assert!(!dir.read("out/record.json").contains("\"margins\""));
+    let audit = dir.run("audit plan out", &[]);
     assert!(audit.stderr.contains("has a national threshold"), "{}", audit.stderr);
 }
 
@@ -176,28 +177,28 @@ fn invalid_ballots_affect_national_threshold() {
     let line = format!(
         "certify votes.csv {LISTS} --others Others --threshold 10.5 --threshold-in nation --base ballots --out out"
     );
-    let said = with(DISTRICTS).printed(&line);
-    assert!(said.contains("This outcome holds if no invalid ballots were left out; 1 would change it."), "{said}");
+    let output = with_table(DISTRICTS).output(&line);
+    assert!(output.contains("This outcome holds if no invalid ballots were left out; 1 would change it."), "{output}");
 }
 
 #[test]
 fn settings_carry_over_to_rehearsal_and_aggregate() {
-    let (desk, options) =
-        (with(DISTRICTS), "--others Others --threshold 19 --threshold-in nation --list-threshold Hill=30");
-    assert_eq!(seats(&desk, &format!("votes.csv {LISTS} {options}"), &[]), "River 8");
-    desk.said("generate out-election --out rehearsal");
-    assert!(desk.said("certify rehearsal --out rehearsed").contains("8 of the 8 seats"));
+    let (dir, options) =
+        (with_table(DISTRICTS), "--others Others --threshold 19 --threshold-in nation --list-threshold Hill=30");
+    assert_eq!(seats(&dir, &format!("votes.csv {LISTS} {options}"), &[]), "River 8");
+    dir.stdout("generate out-election --out rehearsal");
+    assert!(dir.stdout("certify rehearsal --out rehearsed").contains("8 of the 8 seats"));
 
     let seven = fixtures().join("oddities/a-commission-of-seven/keys");
     let definition = fs::read_to_string(seven.with_file_name("election.toml")).unwrap();
     let member =
         format!("Aigul,chairperson,{}\n", definition.split('"').find(|text| text.starts_with("ssh-")).unwrap());
-    desk.save("key", fs::read(seven.join("aigul")).unwrap());
+    dir.save("key", fs::read(seven.join("aigul")).unwrap());
     for part in ["North", "South"] {
-        desk.save(&format!("lower/{part}.csv"), format!("name,role,key\n{member}"));
+        dir.save(&format!("lower/{part}.csv"), format!("name,role,key\n{member}"));
         let signed = format!("--part {part} --commission lower/{part}.csv --key key --out {part}");
-        desk.said(&format!("certify votes.csv --only constituency={part} {LISTS} {options} {signed}"));
+        dir.stdout(&format!("certify votes.csv --only constituency={part} {LISTS} {options} {signed}"));
     }
-    let whole = desk.said("certify North South --lower-commissions lower --out whole");
+    let whole = dir.stdout("certify North South --lower-commissions lower --out whole");
     assert!(whole.contains("River has a majority: 8 of the 8 seats") && whole.contains("Other lists"), "{whole}");
 }

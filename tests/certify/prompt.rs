@@ -6,7 +6,7 @@ use std::process::{Child, Command, Stdio};
 
 use rustix::pty::{OpenptFlags, grantpt, ioctl_tiocgptpeer, openpt, unlockpt};
 
-use super::Desk;
+use super::Workdir;
 
 /// Ballots with two spellings of a name.
 const BALLOTS: &str = "ballot,choice\n1,Ann O'Hart\n2,Ann O'Hart\n3,Ann O'Hart\n4,Ann O'Hartt\n5,Bo Cole\n6,Bo Cole\n";
@@ -19,7 +19,7 @@ struct Terminal {
 
 impl Terminal {
     /// Starts a shell command, in which `saylau` is the program under test.
-    fn start(desk: &Desk, command: &str) -> Self {
+    fn start(dir: &Workdir, command: &str) -> Self {
         let flags = OpenptFlags::RDWR | OpenptFlags::NOCTTY | OpenptFlags::CLOEXEC;
         let screen = openpt(flags).unwrap();
         grantpt(&screen).unwrap();
@@ -27,7 +27,7 @@ impl Terminal {
         let stream = || Stdio::from(ioctl_tiocgptpeer(&screen, flags).unwrap());
         let program = Command::new("sh")
             .args(["-c", &format!("saylau() {{ \"$0\" \"$@\"; }}; {command}"), env!("CARGO_BIN_EXE_saylau")])
-            .current_dir(desk.path())
+            .current_dir(dir.path())
             .env("LC_ALL", "C")
             .stdin(stream())
             .stdout(stream())
@@ -68,24 +68,24 @@ impl Terminal {
 
 #[test]
 fn answer_resumes_run_and_prints_command() {
-    let desk = Desk::new();
-    desk.save("my votes.csv", BALLOTS);
-    let mut terminal = Terminal::start(&desk, "saylau tally 'my votes.csv' --rule plurality --seats 1 --threads 1");
+    let dir = Workdir::new();
+    dir.save("my votes.csv", BALLOTS);
+    let mut terminal = Terminal::start(&dir, "saylau tally 'my votes.csv' --rule plurality --seats 1 --threads 1");
     terminal.choose("--same");
     let (code, output) = terminal.finish();
     assert!(code == Some(0) && output.contains("is elected"), "{output}");
 
     let command = output.lines().last().unwrap();
     assert!(command.starts_with("  saylau tally 'my votes.csv' --rule plurality"), "{output}");
-    let (code, output) = Terminal::start(&desk, command).finish();
+    let (code, output) = Terminal::start(&dir, command).finish();
     assert!(code == Some(0) && output.contains("is elected") && !output.contains("next time"), "{output}");
 }
 
 #[test]
 fn only_listed_number_is_accepted() {
-    let desk = Desk::new();
-    desk.save("votes.csv", BALLOTS);
-    let mut terminal = Terminal::start(&desk, "saylau tally votes.csv");
+    let dir = Workdir::new();
+    dir.save("votes.csv", BALLOTS);
+    let mut terminal = Terminal::start(&dir, "saylau tally votes.csv");
     terminal.read_until("Answer: ");
     terminal.type_line("\n99");
     assert!(terminal.read_until("type a number").ends_with("type a number"));
@@ -96,10 +96,10 @@ fn only_listed_number_is_accepted() {
 
 #[test]
 fn placeholder_is_prompted_until_valid() {
-    let desk = Desk::new();
-    desk.save("first.csv", "station,Ash,Elm,Oak\n1,40,35,27\n").save("second.csv", "station,Ash,Elm\n1,57,41\n");
+    let dir = Workdir::new();
+    dir.save("first.csv", "station,Ash,Elm,Oak\n1,40,35,27\n").save("second.csv", "station,Ash,Elm\n1,57,41\n");
     let command = "saylau certify first.csv --kind president --date 1999-01-10 --second-round second.csv --out o";
-    let mut terminal = Terminal::start(&desk, command);
+    let mut terminal = Terminal::start(&dir, command);
     for day in ["soon", "1999-01-24"] {
         terminal.choose("--second-date");
         terminal.read_until("--second-date DAY: ");
@@ -111,12 +111,12 @@ fn placeholder_is_prompted_until_valid() {
 
 #[test]
 fn non_interactive_run_does_not_prompt() {
-    let desk = Desk::new();
-    desk.save("votes.csv", BALLOTS);
+    let dir = Workdir::new();
+    dir.save("votes.csv", BALLOTS);
     let endings = ["--no-input", "--message-format json", "</dev/null", ">out", "2>err"];
     let piped = "mkfifo pipe.csv; cat votes.csv >pipe.csv & saylau tally pipe.csv".to_owned();
     for command in endings.map(|ending| format!("saylau tally votes.csv {ending}")).into_iter().chain([piped]) {
-        let (code, output) = Terminal::start(&desk, &command).finish();
+        let (code, output) = Terminal::start(&dir, &command).finish();
         assert_eq!(code, Some(2), "{command}: {output}");
     }
 }

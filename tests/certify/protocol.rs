@@ -1,26 +1,26 @@
 //! Tests the protocol that a commission signs.
 
-use super::{Desk, numbered};
+use super::{Workdir, numbered};
 
 const PRESIDENT: &str = "a.csv --kind president --date 2005-12-04";
 
 /// Certifies a table, and returns the signed text and the annexes of its protocol. Cells and sentences are separated by
 /// `|`.
-fn protocol(desk: &Desk, table: &str, line: &str) -> (String, String) {
-    desk.save("a.csv", table).said(&format!("certify {line} --out out"));
-    desk.said("protocol out --lang en");
+fn protocol(dir: &Workdir, table: &str, line: &str) -> (String, String) {
+    dir.save("a.csv", table).stdout(&format!("certify {line} --out out"));
+    dir.stdout("protocol out --lang en");
     let text = |html: &str| {
         let texts = html.split(['<', '>']).step_by(2).map(str::trim).filter(|text| !text.is_empty());
         texts.collect::<Vec<_>>().join("|")
     };
-    let page = desk.read("out-protocol.html");
+    let page = dir.read("out-protocol.html");
     assert!(!page.contains(" --"), "{page}");
     let (signed, annexes) = page.split_once("<main>").unwrap().1.split_once("<div class=\"annexes\">").unwrap();
     (text(signed), text(annexes))
 }
 
 #[track_caller]
-fn has(text: &str, parts: &[&str]) {
+fn assert_contains(text: &str, parts: &[&str]) {
     for part in parts {
         assert!(text.contains(part), "`{part}` is not in\n{text}");
     }
@@ -28,16 +28,22 @@ fn has(text: &str, parts: &[&str]) {
 
 #[test]
 fn correction_shows_reason_and_before_and_after() {
-    let (desk, act) = (Desk::new(), "2005-12-05,Secretary,Recount act 5,contest,17");
-    desk.save(
+    let (dir, act) = (Workdir::new(), "2005-12-05,Secretary,Recount act 5,contest,17");
+    dir.save(
         "c.csv",
         format!("date,author,reason,contest,station,figure,old,new\n{act},Ash,300,400\n{act},Elm,400,300\n"),
     );
     let table = "station,invalid,Ash,Elm\n17,8,300,400\n18,0,260,240\n";
-    let (signed, _) = protocol(&desk, table, &format!("{PRESIDENT} --corrections c.csv"));
-    has(&signed, &["Secretary, 5 December 2005. Reason: Recount act 5", "17|Votes: Ash|300|400", "Votes: Ash|560|660"]);
-    has(&signed, &["Elm is elected.|Ash is elected.", "Ballots cast|1,208", "Valid ballots|1,200", "|Seal|"]);
-    has(&desk.read("out/report.html"), &["votes: Elm: 640 → <b>540</b>"]);
+    let (signed, _) = protocol(&dir, table, &format!("{PRESIDENT} --corrections c.csv"));
+    assert_contains(
+        &signed,
+        &["Secretary, 5 December 2005. Reason: Recount act 5", "17|Votes: Ash|300|400", "Votes: Ash|560|660"],
+    );
+    assert_contains(
+        &signed,
+        &["Elm is elected.|Ash is elected.", "Ballots cast|1,208", "Valid ballots|1,200", "|Seal|"],
+    );
+    assert_contains(&dir.read("out/report.html"), &["votes: Elm: 640 → <b>540</b>"]);
 }
 
 #[test]
@@ -45,8 +51,8 @@ fn every_acceptance_shows_station_and_reason() {
     let rows = (1..=120).map(|at| format!("{},{},8,{},300\n", 4700 + at, 768 + at, 400 + at));
     let table = "station,in_boxes,invalid,Ash,Elm\n".to_owned() + &rows.collect::<Vec<_>>().concat();
     let (signed, annexes) =
-        protocol(&Desk::new(), &table, &format!("{PRESIDENT} --accept boxes-not-accounted --reason Flood"));
-    has(
+        protocol(&Workdir::new(), &table, &format!("{PRESIDENT} --accept boxes-not-accounted --reason Flood"));
+    assert_contains(
         &signed,
         &["Reason: Flood", "4701|Ballots in the boxes are not accounted for. The box held 769", "120 accepted in all"],
     );
@@ -56,8 +62,8 @@ fn every_acceptance_shows_station_and_reason() {
 #[test]
 fn lot_shows_date() {
     let line = "a.csv --rule plurality --seats 1 --date 2024-06-09 --lot Elm --decided-on 2024-06-11";
-    let (signed, _) = protocol(&Desk::new(), "candidate,votes\nAsh,40\nElm,40\n", line);
-    has(&signed, &["Ash, Elm|Elm (lot)|11 June 2024"]);
+    let (signed, _) = protocol(&Workdir::new(), "candidate,votes\nAsh,40\nElm,40\n", line);
+    assert_contains(&signed, &["Ash, Elm|Elm (lot)|11 June 2024"]);
 }
 
 #[test]
@@ -67,19 +73,19 @@ fn assumption_is_not_stated_as_fact() {
     {
         let table =
             format!("{header},on_list,Ash,Elm\nAkmola,900{more},400{more},200\nAktobe,800{more},310{more},215\n");
-        let (signed, annexes) = protocol(&Desk::new(), &table, PRESIDENT);
+        let (signed, annexes) = protocol(&Workdir::new(), &table, PRESIDENT);
         assert_eq!(signed.contains("stations counted|2|"), are_stations, "{signed}");
         assert!(["nvalid", "Turnout", "are only"].iter().all(|assumed| !signed.contains(assumed)), "{signed}");
-        has(&annexes, &["state no invalid ballots", "Totals were not checked"]);
+        assert_contains(&annexes, &["state no invalid ballots", "Totals were not checked"]);
     }
 }
 
 #[test]
 fn decision_lists_winners_in_natural_order() {
     let table = "constituency,candidate,votes\n10,Ash,30\n10,Elm,19\n2,Oak,28\n2,Yew,23\n1,Fir,12\n1,Lime,41\n";
-    let (signed, _) = protocol(&Desk::new(), table, "a.csv --kind majilis-constituency --date 2023-03-19");
+    let (signed, _) = protocol(&Workdir::new(), table, "a.csv --kind majilis-constituency --date 2023-03-19");
     let elected = "Constituency 1|Lime is elected.|Constituency 2|Oak is elected.|Constituency 10|Ash is elected.";
-    has(signed.split_once("|Decision|").unwrap().1, &[elected]);
+    assert_contains(signed.split_once("|Decision|").unwrap().1, &[elected]);
 }
 
 #[test]
@@ -87,15 +93,15 @@ fn referendum_shows_question_or_blank_line() {
     let ballots = numbered("ballot,answer", &[("yes", 50), ("no", 20)]);
     for (title, expected) in [("", "|Question|"), (" --title Build?", "|Question: Build?|")] {
         let line = format!("a.csv --kind referendum --date 2004-09-19 --voters 100{title}");
-        has(&protocol(&Desk::new(), &ballots, &line).0, &[expected]);
+        assert_contains(&protocol(&Workdir::new(), &ballots, &line).0, &[expected]);
     }
 }
 
 #[test]
 fn all_leading_lists_are_named() {
     let table = "party,votes\nAsh,4100\nElm,3900\nFir,2000\n";
-    let (signed, _) = protocol(&Desk::new(), table, "a.csv --kind majilis-list --date 2004-09-19");
-    has(&signed, &["Ash and Elm win 4 seats each, of 10.|Other seats: Fir\u{a0}— 2."]);
+    let (signed, _) = protocol(&Workdir::new(), table, "a.csv --kind majilis-list --date 2004-09-19");
+    assert_contains(&signed, &["Ash and Elm win 4 seats each, of 10.|Other seats: Fir\u{a0}— 2."]);
 }
 
 #[test]
@@ -109,35 +115,38 @@ fn member_line_has_only_full_name() {
         ("Name (en),Name (ru)", "Alder Ann Lee,Олдер Анна"),
         ("party,person", "Harvest,Alder Ann Lee"),
     ] {
-        let desk = Desk::new();
-        desk.save("m.csv", format!("{header},role\n{row},chairperson\n"));
+        let dir = Workdir::new();
+        dir.save("m.csv", format!("{header},role\n{row},chairperson\n"));
         let (signed, _) =
-            protocol(&desk, "candidate,votes\nAsh,70\nElm,30\n", &format!("{PRESIDENT} --commission m.csv"));
-        has(&signed, &["|Alder Ann Lee|chairperson|"]);
+            protocol(&dir, "candidate,votes\nAsh,70\nElm,30\n", &format!("{PRESIDENT} --commission m.csv"));
+        assert_contains(&signed, &["|Alder Ann Lee|chairperson|"]);
     }
 }
 
 #[test]
 fn commission_without_keys_needs_no_digital_signature() {
-    let desk = Desk::new();
-    desk.save("m.csv", "name,role\nA. Alder,chairperson\nB. Birch,secretary\nC. Cedar,member\n");
-    protocol(&desk, "candidate,votes\nAsh,70\nElm,30\n", &format!("{PRESIDENT} --commission m.csv"));
-    for text in [desk.said("verify out"), desk.read("out/report.html")] {
-        has(&text, &["C. Cedar", "signs the printed protocol by hand", "2 of 3"]);
-        assert!(["not signed", "Signed by 0", "Nobody has signed"].iter().all(|said| !text.contains(said)), "{text}");
+    let dir = Workdir::new();
+    dir.save("m.csv", "name,role\nA. Alder,chairperson\nB. Birch,secretary\nC. Cedar,member\n");
+    protocol(&dir, "candidate,votes\nAsh,70\nElm,30\n", &format!("{PRESIDENT} --commission m.csv"));
+    for text in [dir.stdout("verify out"), dir.read("out/report.html")] {
+        assert_contains(&text, &["C. Cedar", "signs the printed protocol by hand", "2 of 3"]);
+        assert!(
+            ["not signed", "Signed by 0", "Nobody has signed"].iter().all(|expected| !text.contains(expected)),
+            "{text}"
+        );
     }
-    assert_ne!(desk.run("verify out --commission m.csv --require-signatures", &[]).code, Some(0));
+    assert_ne!(dir.run("verify out --commission m.csv --require-signatures", &[]).code, Some(0));
 }
 
 #[test]
 fn file_name_cannot_change_text_direction() {
-    let (desk, name) = (Desk::new(), "north\u{202e}htuos.csv");
-    desk.save(name, "station,ballots,invalid,Ash,Elm\n1,961,3,7,950\n2,2372,2,1240,1130\n3,2180,1,1402,777\n");
+    let (dir, name) = (Workdir::new(), "north\u{202e}htuos.csv");
+    dir.save(name, "station,ballots,invalid,Ash,Elm\n1,961,3,7,950\n2,2372,2,1240,1130\n3,2180,1,1402,777\n");
     let line = format!("certify {name} --rule plurality --seats 1 --date 2024-06-09 --out out");
-    let run = desk.run(&line, &["--accept=boxes-not-accounted", "--reason=Lost"]);
-    desk.said("protocol out");
-    assert!(!desk.read("out-protocol.html").contains('\u{202e}'));
-    for text in [run.stderr + &run.stdout, desk.read("out/report.html")] {
+    let run = dir.run(&line, &["--accept=boxes-not-accounted", "--reason=Lost"]);
+    dir.stdout("protocol out");
+    assert!(!dir.read("out-protocol.html").contains('\u{202e}'));
+    for text in [run.stderr + &run.stdout, dir.read("out/report.html")] {
         assert!(text.contains("htuos") && !text.contains('\u{202e}'), "{text}");
     }
 }

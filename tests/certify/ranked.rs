@@ -11,19 +11,19 @@ use crate::program::{Run, fixtures, saylau};
 const RUNOFF: &str = "--rule instant-runoff --date 2024-06-09";
 
 /// A temporary folder for commands. An argument that starts with `@` is a path inside it.
-struct Place(TempDir);
+struct Folder(TempDir);
 
-impl Place {
+impl Folder {
     fn with(files: &[(&str, &str)]) -> Self {
-        let place = Self(tempfile::tempdir().unwrap());
+        let folder = Self(tempfile::tempdir().unwrap());
         for (name, text) in files {
-            fs::write(place.0.path().join(name), text).unwrap();
+            fs::write(folder.0.path().join(name), text).unwrap();
         }
-        place
+        folder
     }
 
     /// Creates the instant runoff with two lots, and applies `change` to its `election.toml`.
-    fn of_runoff(change: impl Fn(String) -> String) -> Self {
+    fn with_runoff(change: impl Fn(String) -> String) -> Self {
         let read =
             |name| fs::read_to_string(fixtures().join("oddities/ranked-runoff-with-two-lots").join(name)).unwrap();
         Self::with(&[("election.toml", &change(read("election.toml"))), ("ballots.csv", &read("ballots.csv"))])
@@ -35,16 +35,16 @@ impl Place {
         )
     }
 
-    fn printed(&self, command: &str) -> String {
+    fn output(&self, command: &str) -> String {
         let run = self.run(command);
         assert_eq!(run.code, Some(0), "{command}: {}", run.stderr);
         run.stdout
     }
 
-    fn refuses(&self, command: &str, code: i32, said: &str) {
+    fn assert_fails(&self, command: &str, code: i32, expected: &str) {
         let run = self.run(command);
         assert!(
-            run.code == Some(code) && run.stderr.replace(['\'', '"'], "").contains(said),
+            run.code == Some(code) && run.stderr.replace(['\'', '"'], "").contains(expected),
             "{command}: {:?}, {}",
             run.code,
             run.stderr
@@ -52,7 +52,7 @@ impl Place {
     }
 
     fn summary(&self, options: &str) -> Value {
-        serde_json::from_str(&self.printed(&format!("tally {options} --format rctab"))).unwrap()
+        serde_json::from_str(&self.output(&format!("tally {options} --format rctab"))).unwrap()
     }
 
     fn json(&self, name: &str) -> Value {
@@ -62,10 +62,10 @@ impl Place {
 
 #[test]
 fn record_has_paths_but_no_unused_preferences() {
-    let place = Place::of_runoff(|toml| toml + "\n[secrecy]\nmin_ballots = 2\n");
-    place.printed("certify @ --out @result");
-    place.printed("verify @result --inputs @");
-    let record = place.json("result/record.json");
+    let folder = Folder::with_runoff(|toml| toml + "\n[secrecy]\nmin_ballots = 2\n");
+    folder.output("certify @ --out @result");
+    folder.output("verify @result --inputs @");
+    let record = folder.json("result/record.json");
     let path = |ballots: u64, through: &[u64], end: &str| json!({ "ballots": ballots, "through": through, "end": end });
     let paths = [
         path(2, &[], "blank"),
@@ -81,20 +81,20 @@ fn record_has_paths_but_no_unused_preferences() {
     ];
     assert_eq!(record["sums"][0]["paths"], json!({ "nation": paths }));
     assert!(record.get("closeness").is_none());
-    let findings = fs::read_to_string(place.0.path().join("result/findings.csv")).unwrap();
+    let findings = fs::read_to_string(folder.0.path().join("result/findings.csv")).unwrap();
     assert!(findings.contains("5 paths were taken by fewer than 2 ballots."), "{findings}");
     // An earlier export is replaced, including its summaries.
     for _ in 0..2 {
-        place.printed("export @result --out @export");
+        folder.output("export @result --out @export");
     }
-    assert_eq!(place.json("export/rctab-1.json")["results"][4]["tally"], json!({ "Ash": "8", "Birch": "13" }));
-    place.printed("protocol @result --lang en --out @protocol.html");
+    assert_eq!(folder.json("export/rctab-1.json")["results"][4]["tally"], json!({ "Ash": "8", "Birch": "13" }));
+    folder.output("protocol @result --lang en --out @protocol.html");
     let lots = [
         ("result/report.html", "Round 3. Cedar and Dogwood are tied in round 3. Lot drawn on"),
         ("protocol.html", "A lot settled the tie between Cedar and Dogwood."),
     ];
     for (page, lot) in lots {
-        let page = fs::read_to_string(place.0.path().join(page)).unwrap();
+        let page = fs::read_to_string(folder.0.path().join(page)).unwrap();
         assert!(page.contains(lot), "{lot}");
     }
 }
@@ -109,9 +109,9 @@ fn result_is_independent_of_order_files_and_threads() {
         rows.map(row).fold("Cast Vote Record,Precinct,Rank 1,Rank 2,Rank 3\n".to_owned(), |table, row| table + &row)
     };
     let (all, late, early) = (table(&mut (0..3000)), table(&mut (1000..3000).rev()), table(&mut (0..1000)));
-    let place = Place::with(&[("all.csv", &all), ("late.csv", &late), ("early.csv", &early)]);
+    let folder = Folder::with(&[("all.csv", &all), ("late.csv", &late), ("early.csv", &early)]);
     let rounds = |files: &str| {
-        place.summary(&format!("{files} --rule stv --method scotland --seats 2 --date 2024-06-09"))["results"].take()
+        folder.summary(&format!("{files} --rule stv --method scotland --seats 2 --date 2024-06-09"))["results"].take()
     };
     let expected = rounds("@all.csv --threads 1");
     assert!(expected.as_array().unwrap().len() > 2);
@@ -127,23 +127,23 @@ fn duplicate_ballot_transfers_no_vote() {
     {
         writeln!(table, "{number},North,{ranks}").unwrap();
     }
-    let place = Place::with(&[("cvr.csv", &(table + "21,North,Cedar,Ash\n"))]);
+    let folder = Folder::with(&[("cvr.csv", &(table + "21,North,Cedar,Ash\n"))]);
     assert_eq!(
-        place.summary(&format!("@cvr.csv {RUNOFF}"))["results"][1]["tally"],
+        folder.summary(&format!("@cvr.csv {RUNOFF}"))["results"][1]["tally"],
         json!({ "Ash": "10", "Birch": "11" })
     );
 }
 
 #[test]
 fn tie_suggests_lot_and_lot_requires_tie() {
-    let place = Place::of_runoff(|toml| toml);
+    let folder = Folder::with_runoff(|toml| toml);
     let tally = format!("tally @ballots.csv {RUNOFF}");
-    assert!(place.printed(&tally).trim_end().ends_with("--date 2024-06-09 --lot NAME"));
-    place.refuses(&format!("{tally} --lot Fir --format rctab"), 3, "who is eliminated: Cedar; Dogwood.");
-    assert_eq!(place.run(&format!("{tally} --format rctab")).stdout, "");
-    assert!(place.printed(&format!("{tally} --lot Fir --lot Dogwood")).contains("Birch is elected."));
-    place.refuses(&format!("{tally} --lot Ash"), 2, "names none of the tied: Cedar; Dogwood; Fir");
-    place.refuses(&format!("{tally} --lot Fir --lot Dogwood --lot Ash"), 2, "answers no tie");
+    assert!(folder.output(&tally).trim_end().ends_with("--date 2024-06-09 --lot NAME"));
+    folder.assert_fails(&format!("{tally} --lot Fir --format rctab"), 3, "who is eliminated: Cedar; Dogwood.");
+    assert_eq!(folder.run(&format!("{tally} --format rctab")).stdout, "");
+    assert!(folder.output(&format!("{tally} --lot Fir --lot Dogwood")).contains("Birch is elected."));
+    folder.assert_fails(&format!("{tally} --lot Ash"), 2, "names none of the tied: Cedar; Dogwood; Fir");
+    folder.assert_fails(&format!("{tally} --lot Fir --lot Dogwood --lot Ash"), 2, "answers no tie");
 }
 
 #[test]
@@ -153,15 +153,15 @@ fn single_choice_ballots_are_rejected() {
         .collect::<Vec<_>>()
         .concat();
     for header in ["Cast Vote Record,Precinct,Mayor", "ballot,station,choice"] {
-        let place = Place::with(&[("ballots.csv", &format!("{header}\n{rows}"))]);
-        place.refuses(&format!("certify @ballots.csv {RUNOFF}"), 3, "the preferences after the first");
+        let folder = Folder::with(&[("ballots.csv", &format!("{header}\n{rows}"))]);
+        folder.assert_fails(&format!("certify @ballots.csv {RUNOFF}"), 3, "the preferences after the first");
     }
 }
 
 #[test]
 fn inapplicable_options_are_rejected() {
-    let place = Place::of_runoff(|toml| toml);
-    for (options, said) in [
+    let folder = Folder::with_runoff(|toml| toml);
+    for (options, expected) in [
         ("--rule stv --seats 2", "add --method scotland or --method portland"),
         ("--rule stv --method scotland", "specify the number of seats"),
         ("--rule stv --method portland --seats 2 --batch", "--rule stv does not use --batch"),
@@ -170,29 +170,29 @@ fn inapplicable_options_are_rejected() {
         ("--rule party-list --seats 3 --method scotland", "this method requires --rule stv"),
         ("--rule plurality --seats 1 --format rctab", "--format rctab needs"),
     ] {
-        place.refuses(&format!("tally @ballots.csv --date 2024-06-09 {options}"), 2, said);
+        folder.assert_fails(&format!("tally @ballots.csv --date 2024-06-09 {options}"), 2, expected);
     }
-    for (line, with, said) in [
+    for (line, with, expected) in [
         ("kind = \"custom\"", "kind = \"custom\"\nranks = \"first\"", "`ranks` has no meaning"),
         ("kind = \"custom\"", "kind = \"custom\"\nvotes_each = 2", "`votes_each` has no meaning"),
         ("date = 2024-06-09", "date = 2024-06-09\npart = \"North\"", "cannot be added up from parts"),
         ("role = \"write-in\"", "role = \"against-all\"", "no rule for votes against all"),
         ("\"instant-runoff\"", "\"stv\", method = \"d-hondt\", seats = 2", "scotland, portland"),
     ] {
-        Place::of_runoff(|toml| toml.replacen(line, with, 1)).refuses("certify @ --out @result", 2, said);
+        Folder::with_runoff(|toml| toml.replacen(line, with, 1)).assert_fails("certify @ --out @result", 2, expected);
     }
 }
 
 #[test]
 fn audits_and_corrections_reject_ranked_count() {
-    let place = Place::of_runoff(|toml| toml);
-    place.printed("certify @ --out @result");
-    place.refuses("audit plan @result", 2, "a sample is not defined");
-    let place = Place::of_runoff(|toml| toml + "\n[corrections]\nfile = \"corrections.csv\"\n");
+    let folder = Folder::with_runoff(|toml| toml);
+    folder.output("certify @ --out @result");
+    folder.assert_fails("audit plan @result", 2, "a sample is not defined");
+    let folder = Folder::with_runoff(|toml| toml + "\n[corrections]\nfile = \"corrections.csv\"\n");
     let corrections =
         "date,author,reason,contest,station,figure,old,new\n2024-06-11,Commission,Recount,seat,North,Ash,7,9\n";
-    fs::write(place.0.path().join("corrections.csv"), corrections).unwrap();
-    place.refuses("certify @ --out @result", 2, "the figures of a ranked count cannot be corrected");
+    fs::write(folder.0.path().join("corrections.csv"), corrections).unwrap();
+    folder.assert_fails("certify @ --out @result", 2, "the figures of a ranked count cannot be corrected");
 }
 
 #[test]
@@ -203,9 +203,11 @@ fn blt_accepts_any_name_quoting() {
         "\"\"\"Ash\"\" \"\"Party\"\"\",\n\"\"\"Birch (Ind)\"\"\",\nWard 1,",
         "\"Ash\" \"Birch (Ind)\" \"Ward 1\"",
     ] {
-        let place =
-            Place::with(&[("ward.txt", &format!("# A ward\n2 1\n3 1 2 0\n(b) 2 - 2 0 # late\n1 1=2 0\n0\n{names}\n"))]);
-        let summary = place.summary(&format!("@ward.txt {RUNOFF}"));
+        let folder = Folder::with(&[(
+            "ward.txt",
+            &format!("# A ward\n2 1\n3 1 2 0\n(b) 2 - 2 0 # late\n1 1=2 0\n0\n{names}\n"),
+        )]);
+        let summary = folder.summary(&format!("@ward.txt {RUNOFF}"));
         assert_eq!(summary["results"][0]["tally"], json!({ "Ash": "3", "Birch (Ind)": "2" }), "{names}");
         assert_eq!(summary["results"][0]["inactiveBallots"]["overvotes"], "1");
     }
@@ -213,7 +215,7 @@ fn blt_accepts_any_name_quoting() {
 
 #[test]
 fn malformed_blt_reports_line() {
-    for (rest, said) in [
+    for (rest, expected) in [
         ("1.5 2 0\n0\nAsh\nBirch", "`1.5` is no number of ballots"),
         ("1 3 0\n0\nAsh\nBirch", "there is no candidate `3`"),
         ("1 2 1\n0\nAsh\nBirch", "does not end with 0"),
@@ -221,9 +223,9 @@ fn malformed_blt_reports_line() {
         ("0\nAsh", "not as many different names"),
         ("0\nAsh\nAsh", "not as many different names"),
     ] {
-        let place = Place::with(&[("ward.blt", &format!("2 1\n3 1 2 0\n{rest}\n"))]);
-        place.refuses(&format!("tally @ward.blt {RUNOFF}"), 2, said);
-        place.refuses(&format!("tally @ward.blt {RUNOFF}"), 2, "ward.blt:3");
+        let folder = Folder::with(&[("ward.blt", &format!("2 1\n3 1 2 0\n{rest}\n"))]);
+        folder.assert_fails(&format!("tally @ward.blt {RUNOFF}"), 2, expected);
+        folder.assert_fails(&format!("tally @ward.blt {RUNOFF}"), 2, "ward.blt:3");
     }
 }
 
@@ -235,8 +237,8 @@ fn marked() -> impl Iterator<Item = (&'static [(usize, u64)], u64)> {
     MARKED.into_iter().flat_map(|(times, marks)| std::iter::repeat_n(marks, times)).zip(1..)
 }
 
-fn is_counted_by_all_marks(place: &Place) {
-    let last = place.summary(&format!("@ {RUNOFF}"))["results"][1].take();
+fn assert_all_marks_count(folder: &Folder) {
+    let last = folder.summary(&format!("@ {RUNOFF}"))["results"][1].take();
     assert_eq!(
         (&last["tally"], &last["inactiveBallots"]["overvotes"]),
         (&json!({ "Ash": "6", "Birch": "8" }), &json!("1"))
@@ -252,7 +254,7 @@ fn dominion_repeated_name_is_not_skipped_rank() {
     };
     let candidates = [(1, "Ash"), (2, "Birch"), (3, "Cedar")]
         .map(|(id, name)| json!({ "Description": name, "Id": id, "ContestId": 1 }));
-    is_counted_by_all_marks(&Place::with(&[
+    assert_all_marks_count(&Folder::with(&[
         ("ContestManifest.json", r#"{"List": [{"Description": "Mayor", "Id": 1, "VoteFor": 1, "NumOfRanks": 4}]}"#),
         ("CandidateManifest.json", &json!({ "List": candidates }).to_string()),
         ("CvrExport_1.json", &json!({ "Sessions": marked().map(session).collect::<Vec<_>>() }).to_string()),
@@ -277,7 +279,7 @@ fn nist_unallocated_later_preferences_count() {
         "Contest": [{ "@id": "mayor", "Name": "Mayor", "VoteVariation": "rcv", "ContestSelection": selections }],
     });
     let report = json!({ "@type": "CVR.CastVoteRecordReport", "CVR": marked().map(record).collect::<Vec<_>>(), "Election": [election] });
-    is_counted_by_all_marks(&Place::with(&[("cvr.json", &report.to_string())]));
+    assert_all_marks_count(&Folder::with(&[("cvr.json", &report.to_string())]));
 }
 
 #[test]
@@ -287,7 +289,7 @@ fn form_overvote_is_not_skipped_rank() {
     for (number, ranks) in (10..).zip(ranks) {
         writeln!(table, "2024-06-09 10:{number}:00,voter{number}@example.org,{ranks}").unwrap();
     }
-    is_counted_by_all_marks(&Place::with(&[("answers.csv", &table)]));
+    assert_all_marks_count(&Folder::with(&[("answers.csv", &table)]));
 }
 
 /// Ash has 8 first preferences, Birch 7 and Cedar 5. All of Cedar's transfer to Birch, who then has 12.
@@ -318,16 +320,16 @@ fn rank_of(first: usize, none: &str) -> impl Fn(usize, &[usize]) -> String {
 }
 
 #[track_caller]
-fn elects_birch(text: &str, options: &str) {
-    let rounds = Place::with(&[("ballots.txt", text)]).summary(&format!("@ballots.txt {RUNOFF}{options}"));
+fn assert_elects_birch(text: &str, options: &str) {
+    let rounds = Folder::with(&[("ballots.txt", text)]).summary(&format!("@ballots.txt {RUNOFF}{options}"));
     let [first, second] = [0, 1].map(|round| &rounds["results"][round]["tally"]);
     assert_eq!(first, &json!({ "Ash": "8", "Birch": "7", "Cedar": "5" }), "{text}");
     assert_eq!(second, &json!({ "Ash": "8", "Birch": "12" }), "{text}");
 }
 
 #[track_caller]
-fn is_refused(text: &str, said: &str) {
-    Place::with(&[("ballots.txt", text)]).refuses(&format!("tally @ballots.txt {RUNOFF}"), 2, said);
+fn assert_rejected(text: &str, expected: &str) {
+    Folder::with(&[("ballots.txt", text)]).assert_fails(&format!("tally @ballots.txt {RUNOFF}"), 2, expected);
 }
 
 /// Formats `ELECTORATE` as BLT, with `before` ahead of each ranking and `behind` after the ballots.
@@ -343,50 +345,51 @@ const QUOTED: &str = "\"Ash\"\n\"Birch\"\n\"Cedar\"\n\"Chair\"\n";
 #[test]
 fn blt_is_tokenised() {
     let plain = blt(|_| "1".to_owned(), QUOTED);
-    elects_birch(&plain.replace('\n', " ").replace(" \"C", "\n\"C"), "");
-    elects_birch(&plain.replace(" 0\n", " /* a remark */ 0 # another\n"), "");
-    elects_birch(&blt(|number| format!("(ballot {number})"), QUOTED), "");
-    elects_birch(&blt(|number| format!("(b{number}) 1"), QUOTED), "");
-    elects_birch(&blt(|_| "1".to_owned(), "\"Ash\" \"Birch\"\n\"Cedar\"\n\"Chair\"\n"), "");
+    assert_elects_birch(&plain.replace('\n', " ").replace(" \"C", "\n\"C"), "");
+    assert_elects_birch(&plain.replace(" 0\n", " /* a remark */ 0 # another\n"), "");
+    assert_elects_birch(&blt(|number| format!("(ballot {number})"), QUOTED), "");
+    assert_elects_birch(&blt(|number| format!("(b{number}) 1"), QUOTED), "");
+    assert_elects_birch(&blt(|_| "1".to_owned(), "\"Ash\" \"Birch\"\n\"Cedar\"\n\"Chair\"\n"), "");
     let options =
         "4 1\n[nick a b c d]\n[withdrawn d]\n8 a 0\n7 d b 0\n5 c b 0\n0\n\"Ash\" \"Birch\" \"Cedar\" \"Elm\" \"Chair\"";
-    elects_birch(options, "");
-    is_refused(&options.replace("withdrawn", "excluded"), "this option of a BLT file is not known");
+    assert_elects_birch(options, "");
+    assert_rejected(&options.replace("withdrawn", "excluded"), "this option of a BLT file is not known");
 }
 
 #[test]
 fn blt_content_is_never_dropped_or_guessed() {
     let plain = blt(|_| "1".to_owned(), QUOTED);
-    is_refused(&plain.repeat(2), "these ballots stand behind the end");
-    is_refused("2 1\n3 1 0\n0\n\"Ash\" \"Birch\"\n\"Chair\"\n\"Minutes\"\n", "a candidate or a party");
-    is_refused("3 1\n(a) 1 2 0\n(b) 1 3 0\n0\nAsh\nBirch\nCedar\nChair\n", "or the first preference");
-    for (text, said) in [
+    assert_rejected(&plain.repeat(2), "these ballots stand behind the end");
+    assert_rejected("2 1\n3 1 0\n0\n\"Ash\" \"Birch\"\n\"Chair\"\n\"Minutes\"\n", "a candidate or a party");
+    assert_rejected("3 1\n(a) 1 2 0\n(b) 1 3 0\n0\nAsh\nBirch\nCedar\nChair\n", "or the first preference");
+    for (text, expected) in [
         (plain.replace("\"Cedar\"\n", ""), "“Chair” is the title"),
         (plain.replace("3 1\n", "3 1\n[tie 3 2 1]\n"), "`[tie 3 2 1]` is not used"),
         (blt(|number| format!("(b{})", number % 19), QUOTED), "is listed again"),
     ] {
-        let run = Place::with(&[("ward.blt", &text)]).run(&format!("tally @ward.blt {RUNOFF}"));
-        assert!(run.said().contains(said), "{}", run.said());
+        let run = Folder::with(&[("ward.blt", &text)]).run(&format!("tally @ward.blt {RUNOFF}"));
+        assert!(run.output().contains(expected), "{}", run.output());
     }
 }
 
 #[test]
 fn stored_election_keeps_handling_of_ids_and_gaps() {
     // As 0.3.0 read it, Ash has 4 and Birch 3, and Cedar's 2 pass the gap.
-    let place = Place::with(&[("ward.blt", "3 1\n(a) 4 1 0\n(b) 3 2 0\n(c) 2 3 - 2 0\n0\nAsh\nBirch\nCedar\nChair\n")]);
+    let folder =
+        Folder::with(&[("ward.blt", "3 1\n(a) 4 1 0\n(b) 3 2 0\n(c) 2 3 - 2 0\n0\nAsh\nBirch\nCedar\nChair\n")]);
     let toml = "id = \"ward\"\ndate = 2024-06-09\ntitle = \"Ward\"\n[[contest]]\nid = \"chair\"\nkind = \"custom\"\n\
         rule = { rule = \"stv\", method = \"scotland\", seats = 1 }\noption = [{ id = \"Ash\" }, { id = \"Birch\" }, { id = \"Cedar\" }]\n\
         [[source]]\nkind = \"ballots\"\nlayout = \"cvr\"\ncontest = \"chair\"\nfiles = [\"ward.blt\"]\n[source.columns]\n";
-    fs::write(place.0.path().join("election.toml"), toml).unwrap();
-    assert!(place.printed("certify @ --out @result").contains("Birch is elected"));
+    fs::write(folder.0.path().join("election.toml"), toml).unwrap();
+    assert!(folder.output("certify @ --out @result").contains("Birch is elected"));
 }
 
 #[test]
 fn scottish_ballot_ends_at_gap() {
-    let place = Place::with(&[("ward.blt", "3 1\n4 1 0\n3 2 0\n2 3 - 2 0\n0\nAsh\nBirch\nCedar\nChair\n")]);
+    let folder = Folder::with(&[("ward.blt", "3 1\n4 1 0\n3 2 0\n2 3 - 2 0\n0\nAsh\nBirch\nCedar\nChair\n")]);
     let tally = "tally @ward.blt --rule stv --method scotland --date 2024-06-09";
-    assert!(place.printed(tally).contains("Ash is elected"));
-    assert!(place.printed(&format!("{tally} --skipped-ranks 1")).contains("Birch is elected"));
+    assert!(folder.output(tally).contains("Ash is elected"));
+    assert!(folder.output(&format!("{tally} --skipped-ranks 1")).contains("Birch is elected"));
 }
 
 #[test]
@@ -396,10 +399,10 @@ fn name_is_same_candidate_at_every_rank() {
         (name, _) => name,
     };
     let header = "Cast Vote Record,Precinct,Mayor 1st Choice,Mayor 2nd Choice,Mayor 3rd Choice";
-    elects_birch(&side_by_side(header, |number| format!("{number},North,"), numbered), "");
+    assert_elects_birch(&side_by_side(header, |number| format!("{number},North,"), numbered), "");
     let typed = side_by_side("1st choice,2nd choice,3rd choice", |_| String::new(), name_at);
     let typed = typed.replace(",Birch", ",Ben Birch");
-    is_refused(&typed, "--same Ben Birch=Birch");
+    assert_rejected(&typed, "--same Ben Birch=Birch");
 }
 
 #[test]
@@ -410,46 +413,49 @@ fn ballot_rows_are_grouped_by_shared_key() {
         })
     };
     for (first, options) in [(0, " --confirm reading=from-zero"), (1, "")] {
-        elects_birch(&rows("ballot_id,rank,choice", first, &|number| format!("B-{number},")), options);
-        elects_birch(&rows("ballot_id,rank,choice", first, &|number| format!("000001-00-{number:04},")), options);
-        elects_birch(&rows("voter,rank,choice", first, &|number| format!("v{number}@club.example,")), options);
+        assert_elects_birch(&rows("ballot_id,rank,choice", first, &|number| format!("B-{number},")), options);
+        assert_elects_birch(
+            &rows("ballot_id,rank,choice", first, &|number| format!("000001-00-{number:04},")),
+            options,
+        );
+        assert_elects_birch(&rows("voter,rank,choice", first, &|number| format!("v{number}@club.example,")), options);
         let anew = |number: usize| format!("P{},B-{},", number % 2, number / 2);
-        elects_birch(&rows("precinct,ballot,rank,choice", first, &anew), options);
+        assert_elects_birch(&rows("precinct,ballot,rank,choice", first, &anew), options);
     }
-    is_refused(&rows("ballot_id,rank,choice", 0, &|number| format!("B-{number},")), "Some ranks are 0");
-    elects_birch(&rows("ref,preference,candidate", 1, &|number| format!("k{number}z,")), " --column ballot=ref");
+    assert_rejected(&rows("ballot_id,rank,choice", 0, &|number| format!("B-{number},")), "Some ranks are 0");
+    assert_elects_birch(&rows("ref,preference,candidate", 1, &|number| format!("k{number}z,")), " --column ballot=ref");
     let plain = rows("ballot_id,rank,choice", 1, &|number| format!("B-{number},"));
-    elects_birch(&plain.replace(",1,", ",1st,").replace(",2,", ",2nd,").replace(",3,", ",3rd,"), "");
-    is_refused(&rows("rank,choice", 1, &|_| String::new()), "Which column says whose ballot it is?");
+    assert_elects_birch(&plain.replace(",1,", ",1st,").replace(",2,", ",2nd,").replace(",3,", ",3rd,"), "");
+    assert_rejected(&rows("rank,choice", 1, &|_| String::new()), "Which column says whose ballot it is?");
 }
 
 #[test]
 fn common_rank_column_layouts_are_read() {
     let member = |number| format!("Member {number},");
     for (first, none) in [(1, "*"), (1, "-1"), (1, "x"), (1, "0"), (0, "")] {
-        elects_birch(&side_by_side("Voter,Ash,Birch,Cedar", member, rank_of(first, none)), " --column rank=2-4");
+        assert_elects_birch(&side_by_side("Voter,Ash,Birch,Cedar", member, rank_of(first, none)), " --column rank=2-4");
     }
-    elects_birch(&side_by_side("Voter,Ash,Birch,Cedar", member, rank_of(1, "*")), "");
+    assert_elects_birch(&side_by_side("Voter,Ash,Birch,Cedar", member, rank_of(1, "*")), "");
     for header in ["Voter,CHAIR[1],CHAIR[2],CHAIR[3]", "Voter,rank0,rank1,rank2"] {
-        elects_birch(&side_by_side(header, member, name_at), "");
+        assert_elects_birch(&side_by_side(header, member, name_at), "");
     }
     let year = |number: usize| format!("5/6/2024 9:{number:02}:00,{},", ["Junior", "Senior"][number % 2]);
-    elects_birch(&side_by_side("Timestamp,Your year,1st choice,2nd choice,3rd choice", year, name_at), "");
+    assert_elects_birch(&side_by_side("Timestamp,Your year,1st choice,2nd choice,3rd choice", year, name_at), "");
 }
 
 #[test]
 fn number_in_rank_column_is_candidate() {
     let number = |rank: usize, ranking: &[usize]| ranking.get(rank).map_or(0, |who| who + 1).to_string();
     let names = " --same 0=- --same 1=Ash --same 2=Birch --same 3=Cedar";
-    elects_birch(&side_by_side("1st choice,2nd choice,3rd choice", |_| String::new(), number), names);
+    assert_elects_birch(&side_by_side("1st choice,2nd choice,3rd choice", |_| String::new(), number), names);
     let unclear = side_by_side("Choice 1,Choice 2,Choice 3", |_| String::new(), number);
-    is_refused(&unclear, "--column preference=1-3");
-    elects_birch(&unclear, &format!(" --column preference=1-3{names}"));
+    assert_rejected(&unclear, "--column preference=1-3");
+    assert_elects_birch(&unclear, &format!(" --column preference=1-3{names}"));
 }
 
 #[test]
 fn column_per_voter_is_rejected() {
-    is_refused("Candidate,Al,Bo,Cy,Di\nAsh,1,2,1,3\nBirch,2,1,3,1\nCedar,3,3,2,2\n", "a column for each voter");
+    assert_rejected("Candidate,Al,Bo,Cy,Di\nAsh,1,2,1,3\nBirch,2,1,3,1\nCedar,3,3,2,2\n", "a column for each voter");
 }
 
 #[test]
@@ -460,9 +466,9 @@ fn many_spoilt_ballots_are_a_question() {
         _ => "1",
     };
     let table = side_by_side("Ash,Birch,Cedar", |_| String::new(), |who, ranking| points(who, ranking).to_owned());
-    is_refused(&table, "15 of 20 ballots have no first preference, or several");
-    is_refused(&table, "--same 3=1 --same 2=2 --same 1=3");
-    elects_birch(&table, " --same 3=1 --same 2=2 --same 1=3");
+    assert_rejected(&table, "15 of 20 ballots have no first preference, or several");
+    assert_rejected(&table, "--same 3=1 --same 2=2 --same 1=3");
+    assert_elects_birch(&table, " --same 3=1 --same 2=2 --same 1=3");
 }
 
 #[test]
@@ -470,5 +476,5 @@ fn single_cell_can_hold_ranking() {
     let line = |number, ranking: &[usize]| {
         vec![format!("{number},{}", ranking.iter().map(|who| NAMES[*who]).collect::<Vec<_>>().join(" > "))]
     };
-    elects_birch(&electorate("ballot,ranking", line), "");
+    assert_elects_birch(&electorate("ballot,ranking", line), "");
 }

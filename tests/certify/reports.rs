@@ -1,12 +1,12 @@
 //! Tests how the terminal, the report and the protocol present each kind of election.
 
-use super::{Desk, numbered};
+use super::{Workdir, numbered};
 
-impl Desk {
+impl Workdir {
     /// Certifies files, and returns the terminal output, the English report and the protocol.
-    fn shown(&self, line: &str) -> [String; 3] {
-        let terminal = self.printed(&format!("certify {line} --out out"));
-        self.said("protocol out --lang en --out protocol.html");
+    fn render(&self, line: &str) -> [String; 3] {
+        let terminal = self.output(&format!("certify {line} --out out"));
+        self.stdout("protocol out --lang en --out protocol.html");
         let page = self.read("out/report.html");
         let english = page.split("<article id=\"en\"").nth(1).unwrap().split("</article>").next().unwrap();
         [terminal, english.to_owned(), self.read("protocol.html").split("<body>").nth(1).unwrap().to_owned()]
@@ -14,7 +14,7 @@ impl Desk {
 }
 
 #[track_caller]
-fn in_this_order(text: &str, parts: &[&str]) {
+fn assert_in_order(text: &str, parts: &[&str]) {
     parts.iter().fold(text, |rest, part| {
         rest.split_once(part).unwrap_or_else(|| panic!("`{part}` is not in its place in\n{text}")).1
     });
@@ -22,27 +22,27 @@ fn in_this_order(text: &str, parts: &[&str]) {
 
 #[test]
 fn deciding_round_comes_first() {
-    let desk = Desk::new();
-    desk.said("example president");
+    let dir = Workdir::new();
+    dir.stdout("example president");
     let rounds = "--second-round president/second.csv --second-date 1999-01-24";
     let [terminal, page, protocol] =
-        desk.shown(&format!("president/ballots.csv --kind president --date 1999-01-10 {rounds}"));
+        dir.render(&format!("president/ballots.csv --kind president --date 1999-01-10 {rounds}"));
     let (title, won) = ("Election of the President", "Berikova is elected President.");
     let led = "Akhmetov and Berikova went to the runoff.";
-    in_this_order(&terminal, &[won, "Runoff, 24 January 1999", "First round, 10 January 1999"]);
-    in_this_order(&page, &[title, won, "Second round", "24 January 1999", "First round", "10 January 1999", led]);
-    in_this_order(&protocol, &[title, "Second round", "24 January 1999", "First round", "10 January 1999", led, won]);
+    assert_in_order(&terminal, &[won, "Runoff, 24 January 1999", "First round, 10 January 1999"]);
+    assert_in_order(&page, &[title, won, "Second round", "24 January 1999", "First round", "10 January 1999", led]);
+    assert_in_order(&protocol, &[title, "Second round", "24 January 1999", "First round", "10 January 1999", led, won]);
     for text in [terminal, page, protocol] {
         assert!(!text.contains("Nobody is elected yet"), "{text}");
     }
-    in_this_order(
-        &desk.read("protocol.html"),
+    assert_in_order(
+        &dir.read("protocol.html"),
         &["Office: President of the Republic of Kazakhstan", "Constituency: the whole Republic"],
     );
 }
 
 /// Writes 67 constituencies with 10 ballots each. Every third has no majority. In each, the lists get 8 and 2 votes.
-fn majilis(desk: &Desk) {
+fn majilis(dir: &Workdir) {
     let ballot = |at: usize| {
         let (number, first) = (at / 10 + 1, if (at / 10 + 1).is_multiple_of(3) { 5 } else { 6 });
         let name = ["Abenov", "Bekova", "Kim"][usize::from(at % 10 >= first) + usize::from(at % 10 == 9)];
@@ -56,26 +56,26 @@ fn majilis(desk: &Desk) {
     };
     let rows: Vec<String> = (0..670).map(ballot).collect();
     let rows: Vec<(&str, usize)> = rows.iter().map(|row| (row.as_str(), 1)).collect();
-    desk.save("ballots.csv", numbered("ballot,constituency,candidate,party list", &rows));
+    dir.save("ballots.csv", numbered("ballot,constituency,candidate,party list", &rows));
 }
 
 #[test]
 fn majilis_shows_seats_then_lists_then_constituencies() {
-    let desk = Desk::new();
-    majilis(&desk);
+    let dir = Workdir::new();
+    majilis(&dir);
     // 45 constituencies elect; the lists have 536 and 134 votes, so 8 and 2 seats.
-    let [terminal, page, protocol] = desk.shown("ballots.csv --kind majilis --date 1999-10-10");
+    let [terminal, page, protocol] = dir.render("ballots.csv --kind majilis --date 1999-10-10");
     let (seats, contests) =
         (["55 deputies are elected.", "Unity", "Steppe", "Party not stated"], ["Party lists", "Constituencies"]);
-    in_this_order(&page, &[&seats[..], &contests].concat());
-    in_this_order(&protocol, &[&contests[..], &seats].concat());
+    assert_in_order(&page, &[&seats[..], &contests].concat());
+    assert_in_order(&protocol, &[&contests[..], &seats].concat());
     for text in [&terminal, &page, &protocol] {
         assert!(!text.contains("68 contests"), "{text}");
     }
-    let told = [seats[0], "22 seats go to a runoff.", contests[0], "8 seats", "2 seats", contests[1]];
-    in_this_order(&terminal, &[&told[..], &["Elected in 45 constituencies", "runoff: 3, 6, 9,"]].concat());
-    in_this_order(&page, &["Constituency 67</small>", "Waiting for a runoff</h3>", "Constituency 3</small>"]);
-    in_this_order(
+    let output = [seats[0], "22 seats go to a runoff.", contests[0], "8 seats", "2 seats", contests[1]];
+    assert_in_order(&terminal, &[&output[..], &["Elected in 45 constituencies", "runoff: 3, 6, 9,"]].concat());
+    assert_in_order(&page, &["Constituency 67</small>", "Waiting for a runoff</h3>", "Constituency 3</small>"]);
+    assert_in_order(
         &protocol,
         &["Abenov C.P. is elected", "Waiting for a runoff", "Constituency 66<", "Signatures", "Kim C.O.", "Kim C.P."],
     );
@@ -83,18 +83,18 @@ fn majilis_shows_seats_then_lists_then_constituencies() {
 
 #[test]
 fn region_without_quorum_shows_no_winner() {
-    let desk = Desk::new();
-    desk.said("example senate");
+    let dir = Workdir::new();
+    dir.stdout("example senate");
     let [terminal, page, protocol] =
-        desk.shown("senate/ballots.csv --kind senate --date 1999-09-17 --voters senate/electors.csv");
-    in_this_order(
+        dir.render("senate/ballots.csv --kind senate --date 1999-09-17 --voters senate/electors.csv");
+    assert_in_order(
         &terminal,
         &["Abenov is elected senator for Akmola.", "Aktobe has no quorum.", "No quorum (101 needed)"],
     );
     for text in [&page, &protocol] {
         assert!(text.contains("Abenov is elected senator for Akmola."), "{text}");
         let void = "No quorum: 100 of 200 electors voted, 101 needed.";
-        in_this_order(text, &["Akmola", "of 150 electors voted, 76 needed", void]);
+        assert_in_order(text, &["Akmola", "of 150 electors voted, 76 needed", void]);
     }
     let region = page.split("data-constituency=\"Aktobe\"").nth(1).unwrap().split("</table>").next().unwrap();
     let (row, opened) = region.split_once("</summary>").unwrap();
@@ -103,23 +103,23 @@ fn region_without_quorum_shows_no_winner() {
 
 #[test]
 fn referendum_shows_turnout_first_and_does_not_round_to_threshold() {
-    let desk = Desk::new();
-    desk.save("ballots.csv", numbered("ballot,answer", &[("yes", 5_001), ("no", 5_000)]));
-    let [terminal, page, protocol] = desk.shown("ballots.csv --kind referendum --date 2004-09-19 --voters 20001");
+    let dir = Workdir::new();
+    dir.save("ballots.csv", numbered("ballot,answer", &[("yes", 5_001), ("no", 5_000)]));
+    let [terminal, page, protocol] = dir.render("ballots.csv --kind referendum --date 2004-09-19 --voters 20001");
     let (adopted, quorum) = ("The decision is adopted.", "10,001 of 20,001 voters took part, 10,001 needed.");
-    in_this_order(&terminal, &[adopted, "50.005%", quorum]);
-    in_this_order(&page, &[adopted, quorum, "50.005%"]);
-    in_this_order(&protocol, &[quorum, "50.005%", adopted]);
-    let void = desk.said("tally ballots.csv --kind referendum --date 2004-09-19 --voters 20003");
-    in_this_order(&void, &["No quorum", "Turnout", "49.998%", "10,001 of 20,003 voters took part, 10,002 needed."]);
+    assert_in_order(&terminal, &[adopted, "50.005%", quorum]);
+    assert_in_order(&page, &[adopted, quorum, "50.005%"]);
+    assert_in_order(&protocol, &[quorum, "50.005%", adopted]);
+    let void = dir.stdout("tally ballots.csv --kind referendum --date 2004-09-19 --voters 20003");
+    assert_in_order(&void, &["No quorum", "Turnout", "49.998%", "10,001 of 20,003 voters took part, 10,002 needed."]);
 }
 
 #[test]
 fn list_margins_at_threshold_are_exact() {
-    let desk = Desk::new();
-    desk.save("akmola.csv", "station,Otan,Asar,Auyl\n1,43000,3500,3499\n2,43001,3500,3500\n");
-    for text in desk.shown("akmola.csv --kind majilis-list --date 2004-09-19") {
-        in_this_order(&text, &["7.00%", "6.999%"]);
+    let dir = Workdir::new();
+    dir.save("akmola.csv", "station,Otan,Asar,Auyl\n1,43000,3500,3499\n2,43001,3500,3500\n");
+    for text in dir.render("akmola.csv --kind majilis-list --date 2004-09-19") {
+        assert_in_order(&text, &["7.00%", "6.999%"]);
         assert_eq!(text.contains("Election of the Majilis by party lists"), text.contains('<'), "{text}");
         assert!(!text.contains(" 0 votes") && !text.contains(">akmola<") && !text.contains(">contest<"), "{text}");
     }
@@ -127,29 +127,29 @@ fn list_margins_at_threshold_are_exact() {
 
 #[test]
 fn identifier_title_is_replaced_by_office() {
-    let desk = Desk::new();
-    desk.save("votes.csv", "station,Akhmetov,Berikova\n1,60,40\n2,50,45\n");
-    desk.said("init votes.csv --kind president --date 2005-12-04 --id akmola --title akmola --out election");
-    assert!(desk.said("certify election --out out").starts_with("Election of the President, 4 December 2005\n"));
-    desk.said("init votes.csv --rule plurality --seats 1 --date 2024-06-09 --out own");
-    assert!(desk.said("certify own --out own-out").starts_with("Election, 9 June 2024\n"));
+    let dir = Workdir::new();
+    dir.save("votes.csv", "station,Akhmetov,Berikova\n1,60,40\n2,50,45\n");
+    dir.stdout("init votes.csv --kind president --date 2005-12-04 --id akmola --title akmola --out election");
+    assert!(dir.stdout("certify election --out out").starts_with("Election of the President, 4 December 2005\n"));
+    dir.stdout("init votes.csv --rule plurality --seats 1 --date 2024-06-09 --out own");
+    assert!(dir.stdout("certify own --out own-out").starts_with("Election, 9 June 2024\n"));
 }
 
 #[test]
 fn assumption_is_shown_until_removed() {
-    let desk = Desk::new();
-    desk.save("votes.csv", "Polling place,Ann Alder,Ben Birch\nTown hall,0,950\nSchool,1240,1130\nLibrary,1402,777\n");
+    let dir = Workdir::new();
+    dir.save("votes.csv", "Polling place,Ann Alder,Ben Birch\nTown hall,0,950\nSchool,1240,1130\nLibrary,1402,777\n");
     let assumed = "Percentages are of the valid ballots";
-    for text in desk.shown("votes.csv --rule majority --date 2024-06-09") {
+    for text in dir.render("votes.csv --rule majority --date 2024-06-09") {
         assert!(text.contains(assumed), "{text}");
         assert!(text.contains("Totals were not checked") || text.contains("add --candidates and --expect"), "{text}");
     }
-    in_this_order(&desk.read("out/findings.csv"), &[assumed, "stations-not-stated"]);
-    assert!(desk.read("out/report.html").contains("Доли считаются от действительных"));
+    assert_in_order(&dir.read("out/findings.csv"), &[assumed, "stations-not-stated"]);
+    assert!(dir.read("out/report.html").contains("Доли считаются от действительных"));
 
-    let toml = desk.read("out-election/election.toml");
-    desk.save("out-election/election.toml", format!("stations = 3\n{}", toml.split("[[assumption]]").next().unwrap()));
-    let checked = desk.said("certify out-election --out checked");
+    let toml = dir.read("out-election/election.toml");
+    dir.save("out-election/election.toml", format!("stations = 3\n{}", toml.split("[[assumption]]").next().unwrap()));
+    let checked = dir.stdout("certify out-election --out checked");
     assert!(
         !checked.contains("Assumed") && !checked.contains("Found") && checked.contains("All 3 stations are in."),
         "{checked}"
@@ -158,7 +158,7 @@ fn assumption_is_shown_until_removed() {
 
 #[test]
 fn many_warnings_do_not_hide_assumption_or_runoff_date() {
-    let desk = Desk::new();
+    let dir = Workdir::new();
     let round = |names: [&str; 3]| {
         let rows: Vec<String> = (0..150).map(|station| format!("{station},{}", names[station % 3])).collect();
         numbered(
@@ -170,13 +170,13 @@ fn many_warnings_do_not_hide_assumption_or_runoff_date() {
                 .collect::<Vec<_>>(),
         )
     };
-    desk.save("first.csv", round(["Akhmetov", "Berikova", "Valiev"]))
+    dir.save("first.csv", round(["Akhmetov", "Berikova", "Valiev"]))
         .save("second.csv", round(["Akhmetov", "Berikova", "Berikova"]));
     let line = "first.csv --kind president --date 1999-01-10 --second-round second.csv --second-date 1999-01-24";
-    for text in desk.shown(&format!("{line} --column station=station --column choice=choice")) {
+    for text in dir.render(&format!("{line} --column station=station --column choice=choice")) {
         let unchecked = if text.contains("<p") { "Names were not checked" } else { "add --candidates" };
-        in_this_order(&text, &["24 January 1999", unchecked]);
+        assert_in_order(&text, &["24 January 1999", unchecked]);
     }
-    assert!(desk.read("out/findings.csv").lines().count() > 300);
-    desk.said("verify out --inputs out-election");
+    assert!(dir.read("out/findings.csv").lines().count() > 300);
+    dir.stdout("verify out --inputs out-election");
 }

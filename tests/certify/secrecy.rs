@@ -5,7 +5,7 @@ use std::fs;
 use saylau::{Election, Input, Kind};
 use saylau_record::digest::sha256;
 
-use super::Desk;
+use super::Workdir;
 
 const CLUB: &str = "--rule plurality --seats 1 --date 2024-06-09";
 /// One member voted in the station `Legal`.
@@ -13,7 +13,7 @@ const STATIONS: &str = "station,Ash,Elm\nLegal,1,0\nSales,9,5\nStores,3,6\n";
 const ANSWERS: &str = "email,choice\nann@club.example,Ash\nbob@club.example,Elm\ncid@club.example,Ash\n";
 const CORRECTIONS: &str = "date,author,reason,station,figure,old,new\n";
 
-impl Desk {
+impl Workdir {
     /// Returns the names of the station rows in a result.
     fn station_rows(&self, result: &str) -> Vec<String> {
         let table = self.read(&format!("{result}/results.csv"));
@@ -30,12 +30,12 @@ impl Desk {
 
 #[test]
 fn small_station_is_merged_under_custom_rule() {
-    let desk = Desk::new();
-    let printed = desk.save("t.csv", STATIONS).printed(&format!("certify t.csv {CLUB} --out o"));
+    let dir = Workdir::new();
+    let printed = dir.save("t.csv", STATIONS).output(&format!("certify t.csv {CLUB} --out o"));
     assert!(printed.contains("2 stations share rows"), "{printed}");
-    assert_eq!(desk.station_rows("o"), ["Legal+Sales", "Stores"]);
-    assert!(!desk.publishes("o", &sha256(STATIONS.as_bytes())));
-    desk.said("verify o --inputs o-election");
+    assert_eq!(dir.station_rows("o"), ["Legal+Sales", "Stores"]);
+    assert!(!dir.publishes("o", &sha256(STATIONS.as_bytes())));
+    dir.stdout("verify o --inputs o-election");
 }
 
 #[test]
@@ -51,151 +51,151 @@ fn library_and_page_merge_small_station() {
     assert!(!is_merged(&unmerged));
     assert!(unmerged.option("merge-small", true).certify().unwrap_err().to_string().contains("contradict"));
 
-    let desk = Desk::new();
-    desk.save("t.csv", STATIONS).said(&format!("tally t.csv {CLUB} --page merged.html"));
-    desk.said(&format!("tally t.csv {CLUB} --page open.html --no-merge-small"));
-    assert!(desk.read("open.html").contains("The row has 1 ballot"));
-    assert!(!desk.read("merged.html").contains("The row has 1 ballot"));
-    assert_ne!(desk.read("merged.html"), desk.read("open.html"));
+    let dir = Workdir::new();
+    dir.save("t.csv", STATIONS).stdout(&format!("tally t.csv {CLUB} --page merged.html"));
+    dir.stdout(&format!("tally t.csv {CLUB} --page open.html --no-merge-small"));
+    assert!(dir.read("open.html").contains("The row has 1 ballot"));
+    assert!(!dir.read("merged.html").contains("The row has 1 ballot"));
+    assert_ne!(dir.read("merged.html"), dir.read("open.html"));
 }
 
 #[test]
 fn stations_stay_separate_on_request_under_law_or_in_part() {
     let president = "--kind president --date 2005-12-04".to_owned();
     for options in [format!("{CLUB} --no-merge-small"), president, format!("{CLUB} --part North")] {
-        let desk = Desk::new();
-        let printed = desk.save("t.csv", STATIONS).printed(&format!("certify t.csv {options} --out o"));
+        let dir = Workdir::new();
+        let printed = dir.save("t.csv", STATIONS).output(&format!("certify t.csv {options} --out o"));
         assert!(printed.contains("few-ballots"), "{printed}");
-        assert_eq!(desk.station_rows("o"), ["Legal", "Sales", "Stores"], "{options}");
-        desk.said("verify o --inputs o-election");
+        assert_eq!(dir.station_rows("o"), ["Legal", "Sales", "Stores"], "{options}");
+        dir.stdout("verify o --inputs o-election");
     }
 }
 
 #[test]
 fn single_row_is_not_checked() {
-    let desk = Desk::new();
-    let printed = desk.save("t.csv", "candidate,votes\nAsh,2\nElm,0\n").printed(&format!("certify t.csv {CLUB}"));
+    let dir = Workdir::new();
+    let printed = dir.save("t.csv", "candidate,votes\nAsh,2\nElm,0\n").output(&format!("certify t.csv {CLUB}"));
     assert!(!printed.contains("few-ballots") && !printed.contains("one-choice"), "{printed}");
 }
 
 #[test]
 fn small_region_merges_with_next_smallest() {
-    let desk = Desk::new();
+    let dir = Workdir::new();
     let table = "region,station,Ash,Elm\nAbroad,1,0,1\nEast,2,9,5\nEast,3,4,6\nWest,4,30,20\nWest,5,25,21\n";
-    desk.save("t.csv", table).save("recount.csv", format!("{CORRECTIONS}2024-06-11,Chair,Recount,3,Ash,4,5\n"));
-    desk.said(&format!("certify t.csv {CLUB} --corrections recount.csv --out o"));
-    assert_eq!(desk.station_rows("o"), ["1+2", "3", "4", "5"]);
-    let sums = &desk.record("o").sums[0];
+    dir.save("t.csv", table).save("recount.csv", format!("{CORRECTIONS}2024-06-11,Chair,Recount,3,Ash,4,5\n"));
+    dir.stdout(&format!("certify t.csv {CLUB} --corrections recount.csv --out o"));
+    assert_eq!(dir.station_rows("o"), ["1+2", "3", "4", "5"]);
+    let sums = &dir.record("o").sums[0];
     let regions: Vec<_> = sums.regions.values().flatten().map(|(id, sum)| (id.as_str(), &sum.votes[..])).collect();
     assert_eq!(regions, [("West", &[55, 41][..])]);
     assert_eq!(sums.constituencies.values().next().unwrap().votes, [69, 53]);
-    desk.said("verify o --inputs o-election");
-    desk.said("export o --out export");
-    for document in [desk.read("o/report.html"), desk.protocol_text("o")] {
+    dir.stdout("verify o --inputs o-election");
+    dir.stdout("export o --out export");
+    for document in [dir.read("o/report.html"), dir.protocol_text("o")] {
         assert!(document.contains("are pooled with others"));
     }
 }
 
 #[test]
 fn diff_compares_merged_stations_by_their_sum() {
-    let desk = Desk::new();
-    desk.save("t.csv", STATIONS).said(&format!("certify t.csv {CLUB} --out o"));
-    assert!(desk.said("diff o t.csv").contains("Stations that agree: 3 of 3"));
+    let dir = Workdir::new();
+    dir.save("t.csv", STATIONS).stdout(&format!("certify t.csv {CLUB} --out o"));
+    assert!(dir.stdout("diff o t.csv").contains("Stations that agree: 3 of 3"));
     for (table, expected) in [
         (STATIONS.replace("9,5", "9,2"), "Elm: 5 → 2"),
         (STATIONS.replace("Legal,1,0\n", ""), "Not compared (1): Sales. The result has only the sum"),
     ] {
-        let run = desk.save("observed.csv", table).run("diff o observed.csv", &[]);
+        let run = dir.save("observed.csv", table).run("diff o observed.csv", &[]);
         assert!(run.code == Some(1) && run.stdout.contains(expected), "{}{}", run.stdout, run.stderr);
     }
 }
 
 #[test]
 fn correction_of_merged_station_is_named_without_figures() {
-    let desk = Desk::new();
-    desk.save("t.csv", STATIONS).said(&format!("certify t.csv {CLUB} --out o"));
+    let dir = Workdir::new();
+    dir.save("t.csv", STATIONS).stdout(&format!("certify t.csv {CLUB} --out o"));
     let rows = "2024-06-11,Chair,Misread,Legal,Ash,1,0\n2024-06-11,Chair,Misread,Legal,Elm,0,1\n\
                 2024-06-12,Chair,Recount,Stores,Ash,3,5\n";
-    desk.save("recount.csv", format!("{CORRECTIONS}{rows}"));
-    desk.said("certify o-election --corrections recount.csv --out p");
+    dir.save("recount.csv", format!("{CORRECTIONS}{rows}"));
+    dir.stdout("certify o-election --corrections recount.csv --out p");
 
-    let record = desk.record("p");
-    assert_eq!(record.replaces, desk.record("o").sha256().ok());
+    let record = dir.record("p");
+    assert_eq!(record.replaces, dir.record("o").sha256().ok());
     let corrections = record.corrections.unwrap();
     let withheld: Vec<_> = corrections.withheld.iter().map(|entry| (entry.row.as_str(), &*entry.reason)).collect();
     assert_eq!(withheld, [("Legal+Sales", "Misread"); 2]);
     assert_eq!(corrections.made.len(), 1);
     // The earlier sums differ from the final 14 and 12 only by the published correction.
     assert_eq!(corrections.before.sums[0].constituencies.values().next().unwrap().votes, [12, 12]);
-    let protocol = desk.protocol_text("p");
+    let protocol = dir.protocol_text("p");
     assert!(protocol.contains("Misread") && protocol.contains("listed without their figures"), "{protocol}");
-    desk.said("verify p --inputs o-election --former o");
-    desk.said("verify o --inputs o-election");
+    dir.stdout("verify p --inputs o-election --former o");
+    dir.stdout("verify o --inputs o-election");
 
     // The same corrections are not new, so they replace nothing further.
-    desk.said("certify o-election --out q");
-    assert_eq!(desk.read("q/record.json"), desk.read("p/record.json"));
+    dir.stdout("certify o-election --out q");
+    assert_eq!(dir.read("q/record.json"), dir.read("p/record.json"));
 }
 
 #[test]
 fn acts_of_lower_commissions_survive_merging() {
-    let desk = Desk::new();
+    let dir = Workdir::new();
     let rows = "2024-06-11,Chair,Misread,1,Ash,2,1\n2024-06-11,Chair,Recount,3,Elm,77,78\n";
-    desk.save("recount.csv", format!("{CORRECTIONS}{rows}"));
+    dir.save("recount.csv", format!("{CORRECTIONS}{rows}"));
     let table = "station,Ash,Elm\n1,2,0\n2,90,50\n3,30,77\n";
-    desk.sign_part("A", table, &format!("{CLUB} --corrections recount.csv"));
+    dir.sign_part("A", table, &format!("{CLUB} --corrections recount.csv"));
     let table = "station,in_boxes,invalid,Ash,Elm\n4,60,0,40,20\n5,4321,0,0,2\n";
-    desk.sign_part("B", table, &format!("{CLUB} --accept boxes-not-accounted --reason Checked"));
-    desk.said("certify A B --lower-commissions lower --accept boxes-not-accounted --reason Confirmed --out o");
-    assert_eq!(desk.station_rows("o"), ["1+2", "3", "4+5"]);
+    dir.sign_part("B", table, &format!("{CLUB} --accept boxes-not-accounted --reason Checked"));
+    dir.stdout("certify A B --lower-commissions lower --accept boxes-not-accounted --reason Confirmed --out o");
+    assert_eq!(dir.station_rows("o"), ["1+2", "3", "4+5"]);
 
-    let parts = desk.record("o").parts;
+    let parts = dir.record("o").parts;
     let withheld: Vec<_> = parts.withheld.iter().map(|entry| entry.correction.row.as_str()).collect();
     let corrected: Vec<_> =
         parts.corrections.iter().map(|entry| (entry.correction.old, entry.correction.new)).collect();
     assert_eq!((withheld, corrected), (vec!["1+2"], vec![(Some(77), Some(78))]));
     assert_eq!(parts.acceptances[0].finding.values.keys().collect::<Vec<_>>(), ["merged_row"]);
     assert_eq!(parts.figures, []);
-    let protocol = desk.protocol_text("o");
+    let protocol = dir.protocol_text("o");
     for text in ["Misread", "Recount", "Accepted by lower commissions", "Checked", "its figures are withheld"] {
         assert!(protocol.contains(text), "{text}: {protocol}");
     }
-    desk.said("verify o --inputs o-election");
+    dir.stdout("verify o --inputs o-election");
 }
 
 #[test]
 fn digest_of_file_that_names_voters_is_withheld() {
-    let desk = Desk::new();
-    desk.save("v.csv", ANSWERS).said(&format!("certify v.csv {CLUB} --out o"));
-    desk.said("certify o-election --out again");
+    let dir = Workdir::new();
+    dir.save("v.csv", ANSWERS).stdout(&format!("certify v.csv {CLUB} --out o"));
+    dir.stdout("certify o-election --out again");
     for result in ["o", "again"] {
-        assert!(!desk.publishes(result, &sha256(ANSWERS.as_bytes())));
-        desk.said(&format!("verify {result} --inputs o-election"));
+        assert!(!dir.publishes(result, &sha256(ANSWERS.as_bytes())));
+        dir.stdout(&format!("verify {result} --inputs o-election"));
     }
-    desk.save("o-election/v.csv", ANSWERS.replace("Elm", "Ash") + "dan@club.example,Elm\n");
-    assert_eq!(desk.run("verify o --inputs o-election", &[]).code, Some(1));
+    dir.save("o-election/v.csv", ANSWERS.replace("Elm", "Ash") + "dan@club.example,Elm\n");
+    assert_eq!(dir.run("verify o --inputs o-election", &[]).code, Some(1));
 }
 
 #[test]
 fn definition_containing_digest_is_withheld() {
-    let desk = Desk::new();
-    desk.save("v.csv", ANSWERS).said(&format!("init v.csv {CLUB} --out e"));
+    let dir = Workdir::new();
+    dir.save("v.csv", ANSWERS).stdout(&format!("init v.csv {CLUB} --out e"));
     let original = format!("\n[[original]]\nfile = \"v.csv\"\nsha256 = \"{}\"\n", sha256(ANSWERS.as_bytes()));
-    desk.save("e/election.toml", desk.read("e/election.toml") + &original).said("certify e --out o");
-    assert_eq!(desk.read("o/inputs.sha256"), "");
-    desk.said("verify o --inputs e");
+    dir.save("e/election.toml", dir.read("e/election.toml") + &original).stdout("certify e --out o");
+    assert_eq!(dir.read("o/inputs.sha256"), "");
+    dir.stdout("verify o --inputs e");
 }
 
 #[test]
 fn new_result_from_earlier_folder_is_protected() {
     let released = crate::program::fixtures().join("released/32fabe17");
-    let desk = Desk::new();
+    let dir = Workdir::new();
     for (folder, file) in [("named-voters", "v.csv"), ("small-station", "t.csv")] {
         let read = |name| fs::read(released.join(folder).join("election").join(name)).unwrap();
-        desk.save(&format!("{folder}/{file}"), read(file))
+        dir.save(&format!("{folder}/{file}"), read(file))
             .save(&format!("{folder}/election.toml"), read("election.toml"));
-        desk.said(&format!("certify {folder}"));
-        assert!(!desk.publishes(&format!("{folder}-result"), &sha256(&read(file))), "{folder}");
+        dir.stdout(&format!("certify {folder}"));
+        assert!(!dir.publishes(&format!("{folder}-result"), &sha256(&read(file))), "{folder}");
     }
 }
 
@@ -204,19 +204,19 @@ fn new_result_from_earlier_folder_is_protected() {
 fn election_folder_that_names_voters_is_private() {
     use std::os::unix::fs::PermissionsExt;
 
-    let desk = Desk::new();
-    let is_private = |name: &str| desk.path().join(name).metadata().unwrap().permissions().mode().trailing_zeros() >= 6;
-    desk.save("v.csv", ANSWERS).save("t.csv", super::numbered("ballot,choice", &[("Ash", 4), ("Elm", 3), ("Fir", 2)]));
-    fs::set_permissions(desk.path().join("v.csv"), fs::Permissions::from_mode(0o644)).unwrap();
-    desk.said(&format!("certify v.csv {CLUB} --out o"));
-    desk.said(&format!("init v.csv {CLUB} --out drafted"));
-    desk.save("existing/notes.md", "").said(&format!("init v.csv {CLUB} --out existing"));
+    let dir = Workdir::new();
+    let is_private = |name: &str| dir.path().join(name).metadata().unwrap().permissions().mode().trailing_zeros() >= 6;
+    dir.save("v.csv", ANSWERS).save("t.csv", super::numbered("ballot,choice", &[("Ash", 4), ("Elm", 3), ("Fir", 2)]));
+    fs::set_permissions(dir.path().join("v.csv"), fs::Permissions::from_mode(0o644)).unwrap();
+    dir.stdout(&format!("certify v.csv {CLUB} --out o"));
+    dir.stdout(&format!("init v.csv {CLUB} --out drafted"));
+    dir.save("existing/notes.md", "").stdout(&format!("init v.csv {CLUB} --out existing"));
     for name in ["o-election", "o-election/v.csv", "drafted", "existing/v.csv"] {
         assert!(is_private(name), "{name}");
     }
 
     // Only the runoff names voters.
-    desk.said("certify t.csv --rule majority --date 2024-06-09 --out r");
-    desk.said("certify r-election --second-round v.csv --second-date 2024-06-23 --out r");
-    assert!(is_private("r-election") && !desk.publishes("r", &sha256(ANSWERS.as_bytes())));
+    dir.stdout("certify t.csv --rule majority --date 2024-06-09 --out r");
+    dir.stdout("certify r-election --second-round v.csv --second-date 2024-06-23 --out r");
+    assert!(is_private("r-election") && !dir.publishes("r", &sha256(ANSWERS.as_bytes())));
 }

@@ -12,19 +12,19 @@ fn stated_ballots_include_blank_and_overvoted() {
     let table = |ballots| {
         format!("candidate,votes\nFir,40\nYew,52\nOak,0\nOvervotes,2\nUndervotes,4\nBallots Cast,{ballots}\n")
     };
-    Election::of(&MAJORITY, &table(120)).stops(&[], "boxes-not-accounted");
-    Election::of(&MAJORITY, &table(98)).ends_in(&[], "Yew is elected", "Fir 40, Oak 0, Yew 52");
+    Election::new(&MAJORITY, &table(120)).assert_stops(&[], "boxes-not-accounted");
+    Election::new(&MAJORITY, &table(98)).assert_outcome(&[], "Yew is elected", "Fir 40, Oak 0, Yew 52");
     let of_votes = "precinct,Fir,Yew,Undervotes,Overvotes,Total Votes\n1,45,50,3,1,95\n2,40,30,2,0,70\n";
-    assert_eq!(Election::of(&MAJORITY, of_votes).votes(&[]), "Fir 85, Yew 80");
+    assert_eq!(Election::new(&MAJORITY, of_votes).votes(&[]), "Fir 85, Yew 80");
 }
 
 #[test]
 fn blank_ballots_exceeding_invalid_are_counted_separately() {
-    let election = Election::of(&SEATS, "party,votes\nDawn,520\nDusk,380\nNoon,49\nblank,55\ninvalid,16\n");
+    let election = Election::new(&SEATS, "party,votes\nDawn,520\nDusk,380\nNoon,49\nblank,55\ninvalid,16\n");
     // 49 is less than 5 % of 1,020 ballots, and more than 5 % of 965.
-    let said = election.says(&format!("certify a.csv {} --out=o", SEATS.join(" ")), "1,020");
-    assert!(!said.contains("Noon wins"), "{said}");
-    election.says("verify o --inputs=o-election", "");
+    let output = election.assert_prints(&format!("certify a.csv {} --out=o", SEATS.join(" ")), "1,020");
+    assert!(!output.contains("Noon wins"), "{output}");
+    election.assert_prints("verify o --inputs=o-election", "");
 
     // A folder from an earlier release keeps its count.
     let toml = election.folder.path().join("o-election/election.toml");

@@ -79,28 +79,31 @@ fn dropped_duplicated_or_truncated_input_is_never_miscounted() {
 
 #[test]
 fn mismatch_reports_size_and_place() {
-    let election = |table: &str| Election::of(&PRESIDENT, STATIONS).and("--expect=b.csv", table);
-    Election::of(&PRESIDENT, STATIONS).stops(&["--expect=stations=3"], "Stations: 3 expected and 2 counted");
-    Election::of(&PRESIDENT, STATIONS).asks(&["--expect=ballots=1O"], "ballots=N");
-    election("Участок;Бюллетеней\n007;91\n008;77\nИтого;168\n").finds(&[], "Totals were checked");
-    election("station,ballots\n7,91\n").finds(&[], "Only some totals");
-    election("station,ballots\n7,91\n8,77\n9,50\n").stops(&[], "Station 9. Ballots: 50 expected and 0 counted");
+    let election = |table: &str| Election::new(&PRESIDENT, STATIONS).and("--expect=b.csv", table);
+    Election::new(&PRESIDENT, STATIONS).assert_stops(&["--expect=stations=3"], "Stations: 3 expected and 2 counted");
+    Election::new(&PRESIDENT, STATIONS).assert_asks(&["--expect=ballots=1O"], "ballots=N");
+    election("Участок;Бюллетеней\n007;91\n008;77\nИтого;168\n").assert_finds(&[], "Totals were checked");
+    election("station,ballots\n7,91\n").assert_finds(&[], "Only some totals");
+    election("station,ballots\n7,91\n8,77\n9,50\n").assert_stops(&[], "Station 9. Ballots: 50 expected and 0 counted");
     election("region,invalid\nnorth,1\nsouth,5\n")
-        .stops(&[], "Region South. Invalid ballots: 5 expected and 2 counted, a difference of 3");
-    election("station,ballots\n7,9l\n").asks(&[], "line 2");
-    election("round,ballots\n2,100\n").asks(&[], "a round that the files do not have");
-    Election::of(&SENATE, "region,electors,Ash,Elm,invalid\nAkmola,100,45,14,1\n")
+        .assert_stops(&[], "Region South. Invalid ballots: 5 expected and 2 counted, a difference of 3");
+    election("station,ballots\n7,9l\n").assert_asks(&[], "line 2");
+    election("round,ballots\n2,100\n").assert_asks(&[], "a round that the files do not have");
+    Election::new(&SENATE, "region,electors,Ash,Elm,invalid\nAkmola,100,45,14,1\n")
         .and("--expect=b.csv", "region,ballots\nAkmola,60\n")
-        .finds(&[], "Totals were checked");
+        .assert_finds(&[], "Totals were checked");
 }
 
 #[test]
 fn folder_keeps_control_figures_for_both_rounds() {
-    let election = Election::of(&[], STATIONS).and("b.csv", "region,station,Ash,Elm\nNorth,7,45,41\nSouth,8,30,44\n");
-    election.says("init a.csv --kind=president --date=1999-01-10 --expect=ballots=186 --out=folder", "election.toml");
+    let election = Election::new(&[], STATIONS).and("b.csv", "region,station,Ash,Elm\nNorth,7,45,41\nSouth,8,30,44\n");
+    election.assert_prints(
+        "init a.csv --kind=president --date=1999-01-10 --expect=ballots=186 --out=folder",
+        "election.toml",
+    );
     assert_eq!(election.run("certify folder").code, Some(3));
-    election.says("certify folder --expect=ballots=168", "Totals were checked");
-    election.says(
+    election.assert_prints("certify folder --expect=ballots=168", "Totals were checked");
+    election.assert_prints(
         "certify folder --second-round=b.csv --second-date=1999-01-24 --expect=ballots=160",
         "Totals were checked",
     );
@@ -108,8 +111,11 @@ fn folder_keeps_control_figures_for_both_rounds() {
 
 #[test]
 fn suggested_command_accepts_all_findings() {
-    let election = Election::of(&PRESIDENT, "station,Ash,Elm,invalid,ballots\n1,60,39,1,100\n2,50,41,2,94\n");
+    let election = Election::new(&PRESIDENT, "station,Ash,Elm,invalid,ballots\n1,60,39,1,100\n2,50,41,2,94\n");
     let accepted = "--accept control-figure-differs --accept boxes-not-accounted --reason TEXT";
-    election.stops(&["--expect=ballots=200"], accepted);
-    election.finds(&accepted.split(' ').chain(["--expect=ballots=200"]).collect::<Vec<_>>(), "Totals were not checked");
+    election.assert_stops(&["--expect=ballots=200"], accepted);
+    election.assert_finds(
+        &accepted.split(' ').chain(["--expect=ballots=200"]).collect::<Vec<_>>(),
+        "Totals were not checked",
+    );
 }

@@ -16,22 +16,22 @@ fn damaged_total_row_blocks_in_any_position() {
         ("155,3\n", "155,3\nTotal,3560,1365,1225,l5\n", "a.csv:6"),
         ("Elm", "#REF!", "#REF!"),
     ] {
-        Election::of(&PRESIDENT, &WIDE.replace(sound, damaged)).stops(&[], place);
+        Election::new(&PRESIDENT, &WIDE.replace(sound, damaged)).assert_stops(&[], place);
     }
 }
 
 #[test]
 fn subtotals_and_grand_total_are_checked() {
     let table = "region,station,Ash,Elm\nNorth,1,410,300\nNorth,2,385,290\nNorth,Total,795,590\nSouth,3,120,480\nSouth,4,450,155\nSouth,Total,570,635\nTotal,,1365,1225\n";
-    assert_eq!(Election::of(&PRESIDENT, table).votes(&[]), "Ash 1365, Elm 1225");
-    Election::of(&PRESIDENT, &table.replace("795", "796")).stops(&[], "a.csv:4");
+    assert_eq!(Election::new(&PRESIDENT, table).votes(&[]), "Ash 1365, Elm 1225");
+    Election::new(&PRESIDENT, &table.replace("795", "796")).assert_stops(&[], "a.csv:4");
 }
 
 #[test]
 fn long_json_ballot_numbers_keep_digits() {
     let line = |(number, name)| format!("{{\"ballot\":2005120400010100000{number},\"choice\":\"{name}\"}}\n");
     let ballots = [(1, "Ash"), (2, "Ash"), (3, "Ash"), (4, "Elm"), (5, "Elm"), (5, "Elm")].map(line).concat();
-    Election::of(&PRESIDENT, &ballots).stops(&[], "20051204000101000005");
+    Election::new(&PRESIDENT, &ballots).assert_stops(&[], "20051204000101000005");
 }
 
 #[test]
@@ -53,26 +53,26 @@ fn damage_reports_line() {
             "a.csv:4",
         ),
     ] {
-        Election::of(&PRESIDENT, &table).stops(&[], line);
+        Election::new(&PRESIDENT, &table).assert_stops(&[], line);
     }
-    Election::of(&SENATE, "region,electors,Ash,Elm,Fir,invalid\nAkmola,71,3,34,10,1\n")
+    Election::new(&SENATE, "region,electors,Ash,Elm,Fir,invalid\nAkmola,71,3,34,10,1\n")
         .and("b.csv", "region,electors,Oak,Yew,Box,invalid\nAktobe,60,4,3\n")
-        .stops(&[], "b.csv:2");
+        .assert_stops(&[], "b.csv:2");
 }
 
 #[test]
 fn json_lines_error_reports_its_line() {
     let ballot = |(number, name)| format!("{{\"ballot\": {number}, \"choice\": \"{name}\"}}\n");
     let ballots = [(1, "Ash"), (2, "Ash"), (1, "Elm"), (4, "Elm"), (5, "Ash")].map(ballot).concat();
-    let said = Election::of(&MAJORITY, &ballots).certify(&[]).run;
-    let said = said.stdout + &said.stderr;
-    assert!(said.contains("a.csv:3") && said.contains("the first time is at a.csv:1."), "{said}");
+    let output = Election::new(&MAJORITY, &ballots).certify(&[]).run;
+    let output = output.stdout + &output.stderr;
+    assert!(output.contains("a.csv:3") && output.contains("the first time is at a.csv:1."), "{output}");
 
     let row = |(station, ash)| format!("{{\"station\": {station}, \"Ash\": {ash}, \"Elm\": 3}}\n");
     let totals = [(1, "5"), (2, "7"), (3, "\"x7\""), (4, "6"), (5, "9")].map(row).concat();
-    let said = Election::of(&MAJORITY, &totals).certify(&[]).run;
-    let said = said.stdout + &said.stderr;
-    assert!(said.contains("a.csv:3") && !said.contains("a.csv:4") && !said.contains("figures.csv"), "{said}");
+    let output = Election::new(&MAJORITY, &totals).certify(&[]).run;
+    let output = output.stdout + &output.stderr;
+    assert!(output.contains("a.csv:3") && !output.contains("a.csv:4") && !output.contains("figures.csv"), "{output}");
 }
 
 #[test]
@@ -82,7 +82,7 @@ fn any_number_of_duplicate_export_ballots_is_detected() {
     let ballots = rows(1..21, |at| {
         format!("{at},B1,{at},B1+{},1,1,P1,S1,0,0,{}", at.min(12), if at < 9 { "1,0" } else { "0,1" })
     });
-    Election::of(&CLUB, &format!("{header}\n{ballots}")).stops(&[], "B1+12");
+    Election::new(&CLUB, &format!("{header}\n{ballots}")).assert_stops(&[], "B1+12");
 }
 
 #[test]
@@ -93,16 +93,16 @@ fn imprinted_number_must_be_unique() {
         let row = |(record, number): (u32, u32)| {
             format!("{number},2,1,{record},2-1-{record},P1,T1,{}\n", if record <= 9 { "1,0" } else { "0,1" })
         };
-        Election::of(&CLUB, &format!("{head}{}", records.zip(1..).map(row).collect::<String>()))
+        Election::new(&CLUB, &format!("{head}{}", records.zip(1..).map(row).collect::<String>()))
     };
-    export(&mut (1..=15)).ends_in(&[], "Fir is elected", "Fir 9, Yew 6");
-    export(&mut (1..=15).chain(11..=15)).stops(&[], "Ballot 2-1-11 is listed again");
+    export(&mut (1..=15)).assert_outcome(&[], "Fir is elected", "Fir 9, Yew 6");
+    export(&mut (1..=15).chain(11..=15)).assert_stops(&[], "Ballot 2-1-11 is listed again");
 }
 
 #[test]
 fn negative_points_are_rejected() {
     for points in ["-5", "-1", "−5", "-5.0", "-2 (poor)"] {
         let election = Election::with_ballots(&format!("voter,Ash,Birch\nv1,{points},2\nv2,3,3\nv3,4,2\n"));
-        election.ends(3, &["b.csv --column score=2-3", &CLUB.join(" ")], &["mark-unknown", points]);
+        election.expect_exit(3, &["b.csv --column score=2-3", &CLUB.join(" ")], &["mark-unknown", points]);
     }
 }

@@ -38,11 +38,11 @@ pub(super) struct Certified {
 }
 
 impl Election {
-    pub(super) fn of(kind: &[&str], table: &str) -> Self {
-        Self::of_files(kind, &[("a.csv", table)])
+    pub(super) fn new(kind: &[&str], table: &str) -> Self {
+        Self::from_files(kind, &[("a.csv", table)])
     }
 
-    pub(super) fn of_files(kind: &[&str], files: &[(&str, &str)]) -> Self {
+    pub(super) fn from_files(kind: &[&str], files: &[(&str, &str)]) -> Self {
         let arguments = kind.iter().map(|word| (*word).to_owned()).collect();
         let empty = Self { folder: tempfile::tempdir().unwrap(), arguments };
         files.iter().fold(empty, |election, (name, text)| election.and(name, text))
@@ -64,10 +64,10 @@ impl Election {
 
     /// Asserts that a command succeeds and prints `text`.
     #[track_caller]
-    pub(super) fn says(&self, command: &str, text: &str) -> String {
+    pub(super) fn assert_prints(&self, command: &str, text: &str) -> String {
         let run = self.run(command);
-        assert!(run.code == Some(0) && run.said().contains(text), "{command}\n{}", run.said());
-        run.said()
+        assert!(run.code == Some(0) && run.output().contains(text), "{command}\n{}", run.output());
+        run.output()
     }
 
     /// Certifies with `more` options. A kind or date in `more` overrides the default.
@@ -113,7 +113,7 @@ impl Election {
 
     /// Asserts that certification succeeds with a finding that contains `text`.
     #[track_caller]
-    pub(super) fn finds(&self, more: &[&str], text: &str) {
+    pub(super) fn assert_finds(&self, more: &[&str], text: &str) {
         let Certified { run, findings, .. } = self.certify(more);
         assert_eq!(run.code, Some(0), "{}", run.stderr);
         assert!(findings.contains(text), "{findings}");
@@ -121,7 +121,7 @@ impl Election {
 
     /// Asserts that certification stops with `text`.
     #[track_caller]
-    pub(super) fn asks(&self, more: &[&str], text: &str) -> String {
+    pub(super) fn assert_asks(&self, more: &[&str], text: &str) -> String {
         let run = self.certify(more).run;
         assert!(run.code == Some(2) && run.stderr.contains(text), "{}{}", run.stdout, run.stderr);
         run.stderr
@@ -129,26 +129,26 @@ impl Election {
 
     /// Asserts that a question or finding with `text` stops certification, and that no result is written.
     #[track_caller]
-    pub(super) fn stops(&self, more: &[&str], text: &str) {
+    pub(super) fn assert_stops(&self, more: &[&str], text: &str) {
         let Certified { run, votes, .. } = self.certify(more);
-        assert!(matches!(run.code, Some(2 | 3)) && votes.is_empty() && run.stderr.contains(text), "{}", run.said());
+        assert!(matches!(run.code, Some(2 | 3)) && votes.is_empty() && run.stderr.contains(text), "{}", run.output());
     }
 
     /// Asserts that certification gives this outcome and these votes.
     #[track_caller]
-    pub(super) fn ends_in(&self, more: &[&str], outcome: &str, votes: &str) {
+    pub(super) fn assert_outcome(&self, more: &[&str], outcome: &str, votes: &str) {
         let result = self.certify(more);
         assert!(
-            result.run.code == Some(0) && result.run.said().contains(outcome) && result.votes == votes,
+            result.run.code == Some(0) && result.run.output().contains(outcome) && result.votes == votes,
             "{}\n{}",
             result.votes,
-            result.run.said()
+            result.run.output()
         );
     }
 
     /// Writes files without adding them to the arguments.
     pub(super) fn with_files(files: &[(&str, &str)]) -> Self {
-        Self { arguments: Vec::new(), ..Self::of_files(&[], files) }
+        Self { arguments: Vec::new(), ..Self::from_files(&[], files) }
     }
 
     /// Like [`Self::with_files`], for the single file `b.csv`.
@@ -158,26 +158,27 @@ impl Election {
 
     /// Certifies into `o` with these arguments, and checks the exit code and the output.
     #[track_caller]
-    pub(super) fn ends(&self, code: i32, words: &[&str], expected: &[&str]) -> String {
+    pub(super) fn expect_exit(&self, code: i32, words: &[&str], expected: &[&str]) -> String {
         let run = self.run(&format!("certify --out o {}", words.join(" ")));
-        let said = run.said();
-        assert!(run.code == Some(code) && expected.iter().all(|one| said.contains(one)), "{:?}: {said}", run.code);
+        let output = run.output();
+        assert!(run.code == Some(code) && expected.iter().all(|one| output.contains(one)), "{:?}: {output}", run.code);
         run.stderr + &run.stdout
     }
 
     /// Asserts that certification succeeds without a warning.
     #[track_caller]
-    pub(super) fn ends_without_warning(&self, words: &[&str], expected: &[&str]) {
-        let said = self.ends(0, words, expected);
-        assert!(!said.contains("warning"), "{said}");
+    pub(super) fn assert_no_warning(&self, words: &[&str], expected: &[&str]) {
+        let output = self.expect_exit(0, words, expected);
+        assert!(!output.contains("warning"), "{output}");
     }
 
     /// Asserts that a question is asked, and returns the options that it suggests.
     #[track_caller]
-    pub(super) fn offers(&self, words: &[&str], expected: &[&str]) -> Vec<String> {
-        let said = self.ends(2, words, expected);
+    pub(super) fn suggested_options(&self, words: &[&str], expected: &[&str]) -> Vec<String> {
+        let output = self.expect_exit(2, words, expected);
         assert!(!self.folder.path().join("o-election").exists());
-        said.lines()
+        output
+            .lines()
             .filter_map(|line| Some(line.strip_prefix("  --")?.split_once("    ")?.0))
             .map(|option| format!("--{option}"))
             .collect()

@@ -230,7 +230,7 @@ fn count(election: &Election) -> Result<BTreeMap<String, u64>, String> {
 }
 
 /// Returns the failures for one layout.
-fn exceptions(shape: Shape) -> Vec<String> {
+fn failures(shape: Shape) -> Vec<String> {
     let mut right: BTreeMap<String, u64> = BTreeMap::new();
     for ballot in electorate() {
         *right.entry(ballot.choice.to_lowercase()).or_default() += 1;
@@ -268,7 +268,7 @@ fn exceptions(shape: Shape) -> Vec<String> {
 #[test]
 fn all_layouts_give_same_votes_or_same_error() {
     let exceptions: Vec<String> = std::thread::scope(|scope| {
-        let threads = Shape::ALL.map(|shape| scope.spawn(move || exceptions(shape)));
+        let threads = Shape::ALL.map(|shape| scope.spawn(move || failures(shape)));
         threads.into_iter().flat_map(|thread| thread.join().unwrap()).collect()
     });
     assert!(exceptions.is_empty(), "{}", exceptions.join("\n"));

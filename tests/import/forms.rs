@@ -34,15 +34,15 @@ fn votes(text: &str, more: &[&str]) -> Vec<String> {
 }
 
 #[track_caller]
-fn says(run: &Run, expected: &[&str]) {
-    let said = format!("{}{}", run.stderr, run.stdout).replace(['\'', '"'], "");
-    assert!(expected.iter().all(|one| said.contains(one)), "{said}");
+fn assert_prints(run: &Run, expected: &[&str]) {
+    let output = format!("{}{}", run.stderr, run.stdout).replace(['\'', '"'], "");
+    assert!(expected.iter().all(|one| output.contains(one)), "{output}");
 }
 
 #[track_caller]
-fn asks(text: &str, more: &[&str], expected: &[&str]) {
+fn assert_asks(text: &str, more: &[&str], expected: &[&str]) {
     let run = tally(text, more);
-    says(&run, expected);
+    assert_prints(&run, expected);
     assert_eq!((run.code, run.stdout.as_str()), (Some(2), ""));
 }
 
@@ -62,11 +62,11 @@ const TWICE: &str = "Timestamp,Email,Chair,Clerk\n\
 
 #[test]
 fn repeat_voter_blocks_until_keep_is_chosen() {
-    asks(TWICE, PLURALITY, &["answers.csv:5: A voter has several ballots", "--keep last"]);
+    assert_asks(TWICE, PLURALITY, &["answers.csv:5: A voter has several ballots", "--keep last"]);
     assert_eq!(votes(TWICE, &["--keep=first"]), ["Ash 2; Beech 1", "Cole 1; Dale 2"]);
     assert_eq!(votes(TWICE, &["--keep=last"]), ["Ash 0; Beech 2", "Cole 0; Dale 3"]);
     assert_eq!(votes(TWICE, &["--keep=every"]), ["Ash 2; Beech 2", "Cole 1; Dale 4"]);
-    says(&tally(TWICE, &[PLURALITY, &["--keep=last"]].concat()), &["Beech is elected"]);
+    assert_prints(&tally(TWICE, &[PLURALITY, &["--keep=last"]].concat()), &["Beech is elected"]);
 }
 
 #[test]
@@ -78,9 +78,9 @@ fn repeat_voter_is_detected_across_layouts() {
         fs::write(&files[1], format!("Email,Timestamp,Chair\nd@example.org,2024-06-09 11:00:00,Bo Lake\n{other}@example.org,2024-06-09 11:01:00,Bo Lake\n")).unwrap();
         saylau([Path::new("tally"), &files[0], &files[1]])
     };
-    says(&with("e"), &["Bo Lake is 1 vote ahead of Ann Hill"]);
+    assert_prints(&with("e"), &["Bo Lake is 1 vote ahead of Ann Hill"]);
     let again = with("b");
-    says(&again, &["other.csv:3: A voter has several ballots"]);
+    assert_prints(&again, &["other.csv:3: A voter has several ballots"]);
     assert_eq!((again.code, again.stdout.as_str()), (Some(2), ""));
 }
 
@@ -100,14 +100,14 @@ fn repeat_answer_added_after_draft_blocks_certification() {
     let more = fs::read_to_string(&file).unwrap() + "5/6/2024 9:30:00,member2@mail.example,Beech\n";
     fs::write(format!("{folder}/answers.csv"), more).unwrap();
     let run = saylau(["certify", &folder, "--out", &out]);
-    says(&run, &["voter-repeated", "answers.csv:4"]);
+    assert_prints(&run, &["voter-repeated", "answers.csv:4"]);
     assert_ne!(run.code, Some(0));
 }
 
 /// Returns the text of a file, or of all files in a folder.
-fn written(path: &Path) -> String {
+fn read_all(path: &Path) -> String {
     match fs::read_dir(path) {
-        Ok(files) => files.map(|file| written(&file.unwrap().path())).collect(),
+        Ok(files) => files.map(|file| read_all(&file.unwrap().path())).collect(),
         Err(_) => fs::read_to_string(path).unwrap(),
     }
 }
@@ -153,7 +153,7 @@ fn result_never_names_voter() {
         let certified = saylau([&["certify", file_name, "--out", out_name, "--provisional"], &more[..]].concat());
         let tallied = saylau([&["tally", file_name, "--page", page_name], &more[..]].concat());
         assert!(out.exists() && page.exists(), "{text}{}{}", certified.stderr, tallied.stderr);
-        let all = written(&out) + &written(&page);
+        let all = read_all(&out) + &read_all(&page);
         let is_named =
             |number: u64| all.to_lowercase().contains(&voter.replace("{}", &number.to_string()).to_lowercase());
         assert!(!(0..40).any(is_named), "{text}");
@@ -162,7 +162,7 @@ fn result_never_names_voter() {
 
 #[test]
 fn voter_column_cannot_be_station() {
-    asks(
+    assert_asks(
         &form("Vote", &["Ash", "Beech", "Ash"]),
         &["--column=station=2"],
         &["names voters", "--column voter=Email Address"],
@@ -177,7 +177,7 @@ fn first_preferences_from_rank_or_candidate_columns() {
     }
     let equal = "Ash,Beech,Cole\n1,2,2\n1,3,3\n2,1,No opinion\n1,1,3\n1,2,3\nNo opinion,2,1\n";
     assert_eq!(votes(equal, &["--column=rank=1-3"]), ["Ash 3; Beech 1; Cole 1"]);
-    says(&tally(equal, &[PLURALITY, &["--column=rank=1-3"]].concat()), &["first preferences"]);
+    assert_prints(&tally(equal, &[PLURALITY, &["--column=rank=1-3"]].concat()), &["first preferences"]);
     let offices = form("Chair [Ash],Chair [Beech],Clerk [Cole],Clerk [Dale]", &["1,2,2,1", "1,2,1,2", "2,1,2,1"]);
     assert_eq!(votes(&offices, &["--column=rank=3-6"]), ["Ash 2; Beech 1", "Cole 1; Dale 2"]);
     let counted = "count,rank1,rank2\n5,Ash,Beech\n7,Beech,Cole\n4,Ash,Cole\n";
@@ -192,14 +192,14 @@ fn replaced_answer_is_excluded_from_all_rounds() {
     let text = "Voter,Rank 1,Rank 2\nv7,Cole,Ash\nv1,Ash,\nv2,Ash,\nv3,Ash,\nv4,Beech,\nv5,Beech,\nv8,Beech,\nv6,Ash,\n\
                 v9,Cole,Beech\nv7,Cole,Beech\n";
     let elected = |keep| tally(text, &["--date=2024-06-09", "--rule=instant-runoff", keep]);
-    says(&elected("--keep=last"), &["Beech is elected"]);
-    says(&elected("--keep=first"), &["Ash is elected"]);
+    assert_prints(&elected("--keep=last"), &["Beech is elected"]);
+    assert_prints(&elected("--keep=first"), &["Ash is elected"]);
 }
 
 #[test]
 fn headerless_names_may_be_ranks_or_multiple_votes() {
     let text = "Ash,Beech,Cole\nAsh,Beech,\nBeech,Ash,\nAsh,Cole,Beech\nCole,Beech,\n";
-    asks(text, &[], &["--column preference=1-3", "--column choice=1-3"]);
+    assert_asks(text, &[], &["--column preference=1-3", "--column choice=1-3"]);
     assert_eq!(votes(text, &["--column=preference=1-3"]), ["Ash 3; Beech 1; Cole 1"]);
     assert_eq!(votes(text, &["--column=rank=1-3"]), ["Ash 3; Beech 1; Cole 1"]);
     assert_eq!(votes(text, &["--column=choice=1-3", "--votes-each=3"]), ["Ash 4; Beech 5; Cole 3"]);
@@ -209,15 +209,19 @@ fn headerless_names_may_be_ranks_or_multiple_votes() {
 fn roll_call_rows_are_not_repeat_answers() {
     let text =
         "Deputy,Vote,Link\nAsh,For,p1\nBeech,Against,p1\nCole,For,p1\nAsh,Against,p2\nBeech,Against,p2\nCole,For,p2\n";
-    asks(text, &[], &["A voter has several ballots"]);
+    assert_asks(text, &[], &["A voter has several ballots"]);
     assert_eq!(votes(text, &["--column=contest=3"]), ["Against 1; For 2", "Against 2; For 1"]);
-    asks(&format!("{text}Ash,For,p2\n"), &["--column=contest=3"], &["answers.csv:8", "A voter has several ballots"]);
+    assert_asks(
+        &format!("{text}Ash,For,p2\n"),
+        &["--column=contest=3"],
+        &["answers.csv:8", "A voter has several ballots"],
+    );
 }
 
 #[test]
 fn ranks_or_points_is_a_question() {
     let text = form("Ash,Beech,Cole", &["3,3,1", "2,3,3", "1,2,3", "3,2,2", "1,1,1"]);
-    asks(&text, &[], &["What are the numbers under “Ash”", "--column rank=3-5", "--column score=3-5"]);
+    assert_asks(&text, &[], &["What are the numbers under “Ash”", "--column rank=3-5", "--column score=3-5"]);
     assert_eq!(votes(&text, &["--column=score=3-5", "--votes-each=9"]), ["Ash 10; Beech 11; Cole 10"]);
     assert_eq!(votes(&text, &["--column=rank=3-5", "--confirm=reading=ranks"]), ["Ash 2; Beech 0; Cole 1"]);
 }
@@ -226,14 +230,14 @@ fn ranks_or_points_is_a_question() {
 fn multiple_choices_in_cell_columns_or_rows() {
     let expected = ["Ash, Rowan 2; Beech, Lily 2; Cole, Tom 1"];
     let commas = [r#""Ash, Rowan, Beech, Lily""#, r#""Ash, Rowan""#, r#""Beech, Lily, Cole, Tom""#];
-    asks(&form("Board", &commas), ANY, &["“Ash” and “Rowan” are always chosen together", "--candidates FILE"]);
+    assert_asks(&form("Board", &commas), ANY, &["“Ash” and “Rowan” are always chosen together", "--candidates FILE"]);
     let semicolons = [r#""Ash, Rowan;Beech, Lily;""#, r#""Ash, Rowan;""#, r#""Beech, Lily;Cole, Tom;""#];
     assert_eq!(votes(&form("Board", &semicolons), ANY), expected);
     let columns = form("Vote 1,Vote 2", &["Ash,Beech", "Ash,", "Beech,Cole"]);
-    asks(&columns, &[], &["[votes-each]"]);
+    assert_asks(&columns, &[], &["[votes-each]"]);
     assert_eq!(votes(&columns, ANY), ["Ash 2; Beech 2; Cole 1"]);
     let rows = "Voter,Candidate\nv1,Ash\nv1,Beech\nv2,Ash\nv3,Beech\nv3,Cole\n";
-    asks(rows, &[], &["A voter has several ballots"]);
+    assert_asks(rows, &[], &["A voter has several ballots"]);
     assert_eq!(votes(rows, &["--votes-each=2"]), ["Ash 2; Beech 2; Cole 1"]);
 }
 
@@ -252,10 +256,10 @@ fn weights_are_exact_or_rejected() {
     assert_eq!(votes(whole, &["--column=none=2"]), ["Against 1; For 3"]);
     let decimals = "Квартира;Площадь, м2;Решение\n1;70,35;Против\n2;35,1;За\n3;35,2;За\n4;40;Воздержался\n";
     assert_eq!(votes(decimals, QUESTION), ["За 7030; Против 7035"]);
-    says(&tally(decimals, QUESTION), &["70,35 counts as 7035"]);
+    assert_prints(&tally(decimals, QUESTION), &["70,35 counts as 7035"]);
     let fraction = tally(&whole.replace("20", "1/3"), &[]);
     assert!(fraction.code == Some(3) && fraction.stderr.contains("1/3 is not a whole number"), "{}", fraction.stderr);
-    asks(&whole.replace("Shares", "Votes"), &[], &["--column weight=Votes"]);
+    assert_asks(&whole.replace("Shares", "Votes"), &[], &["--column weight=Votes"]);
 }
 
 #[test]
@@ -276,17 +280,17 @@ fn yes_no_synonyms_count_and_absence_is_no_ballot() {
     }
     assert_eq!(votes(&form("Do you agree?", &["Yes", "Yes", "Yes"]), QUESTION), ["No 0; Yes 3"]);
     let unsure = form("Do you agree?", &["Yes", "No", "Yes", "Maybe"]);
-    asks(&unsure, QUESTION, &["“Maybe”", "--invalid"]);
+    assert_asks(&unsure, QUESTION, &["“Maybe”", "--invalid"]);
     assert_eq!(votes(&unsure, &[QUESTION, &["--invalid=Maybe"]].concat()), ["No 1; Yes 2"]);
 }
 
 #[test]
 fn abstention_is_never_elected() {
     let answers = ["I abstain", "I abstain", "I abstain", "Ash", "Ash", "Beech"];
-    says(&tally(&form("Chair", &answers), PLURALITY), &["Ash is elected"]);
+    assert_prints(&tally(&form("Chair", &answers), PLURALITY), &["Ash is elected"]);
     let mut numbered = "ballot,station,choice\n".to_owned();
     answers.iter().zip(1..).for_each(|(answer, ballot)| writeln!(numbered, "{ballot},7,{answer}").unwrap());
-    says(&tally(&numbered, PLURALITY), &["Ash is elected"]);
+    assert_prints(&tally(&numbered, PLURALITY), &["Ash is elected"]);
 }
 
 #[test]
@@ -311,9 +315,13 @@ fn qualtrics_microsoft_and_surveymonkey_exports_are_read() {
 
 #[test]
 fn unsupported_method_is_rejected_by_name() {
-    asks(TWICE, &["--rule=schulze"], &["Condorcet methods are not offered"]);
-    asks(TWICE, &["--date=2024-06-09", "--rule=majority", "--seats=10"], &["--rule majority does not use --seats"]);
-    asks(TWICE, &[PLURALITY, &["--threshold=50"]].concat(), &["--rule plurality does not use --threshold"]);
+    assert_asks(TWICE, &["--rule=schulze"], &["Condorcet methods are not offered"]);
+    assert_asks(
+        TWICE,
+        &["--date=2024-06-09", "--rule=majority", "--seats=10"],
+        &["--rule majority does not use --seats"],
+    );
+    assert_asks(TWICE, &[PLURALITY, &["--threshold=50"]].concat(), &["--rule plurality does not use --threshold"]);
 }
 
 #[test]
@@ -370,7 +378,7 @@ fn other_uses_write_in_name_and_is_never_elected() {
     let text = qualtrics("Q1,Q1_3_TEXT", "Chair - Selected Choice,Chair - Other - Text", &answers);
     assert_eq!(votes(&text, PLURALITY), ["Ash 2; Beech 3; Cole 1; Write-in 1"]);
     let nameless = tally(&form("Chair", &["Other", "Other", "Other", "Ash", "Ash", "Beech"]), PLURALITY);
-    assert!(!nameless.said().contains("Other is elected") && !nameless.said().contains("Write-in is elected"));
+    assert!(!nameless.output().contains("Other is elected") && !nameless.output().contains("Write-in is elected"));
 }
 
 #[test]
@@ -396,12 +404,12 @@ fn last_answer_is_latest_across_days() {
 #[test]
 fn weight_applies_once_and_allows_thousands_separator() {
     let spread = "Voter,Ash,Beech,Voting power\na@mail.example,10,0,10\nb@mail.example,0,7,7\nc@mail.example,1,5,6\n";
-    asks(spread, &["--column=score=2-3"], &["weighted already?", "--column none=Voting power"]);
+    assert_asks(spread, &["--column=score=2-3"], &["weighted already?", "--column none=Voting power"]);
     let points = |more| votes(spread, &["--column=score=2-3", "--votes-each=10", more]);
     assert_eq!(points("--column=none=4"), ["Ash 11; Beech 12"]);
     assert_eq!(points("--confirm=reading=weight"), ["Ash 106; Beech 79"]);
     let shares = "Shareholder;Shares;Vote\nAl;1.200;For\nBo;950;Against\nCy;40;For\n";
-    asks(shares, &[], &["“1.200” a decimal point?"]);
+    assert_asks(shares, &[], &["“1.200” a decimal point?"]);
     assert_eq!(votes(shares, &["--confirm=not-a-number=weight"]), ["Against 9500; For 412"]);
 }
 
@@ -409,7 +417,7 @@ fn weight_applies_once_and_allows_thousands_separator() {
 fn constant_column_is_a_question() {
     let answers = ["Spring,1,1,Ash,Cole", "Spring,1,1,Beech,Cole", "Spring,1,1,Ash,Cole"];
     let text = form("utm_campaign,retake,build,Chair,Snack buyer", &answers);
-    asks(&text, &[], &["Is “utm_campaign” a question of the vote?"]);
+    assert_asks(&text, &[], &["Is “utm_campaign” a question of the vote?"]);
     assert_eq!(votes(&text, &["--column=choice=6-7"]), ["Ash 2; Beech 1", "Cole 3"]);
 }
 
@@ -428,10 +436,10 @@ fn redacted_cells_are_reported_and_not_counted() {
     {
         let text = table.replace('?', cell);
         assert_eq!(votes(&text, &[])[0], "Ash 2; Beech 1", "{text}");
-        says(&tally(&text, PLURALITY), &[&format!("2 ballots have cells that are blacked out (“{cell}”)")]);
+        assert_prints(&tally(&text, PLURALITY), &[&format!("2 ballots have cells that are blacked out (“{cell}”)")]);
     }
     let plain = "ballot,station,choice\n1,A,Ash\n2,A,Beech\n3,A,Ash\n4,B,Redacted\n5,B,Redacted\n";
-    asks(plain, PLURALITY, &["Is “Redacted” a candidate?"]);
+    assert_asks(plain, PLURALITY, &["Is “Redacted” a candidate?"]);
 }
 
 #[test]
@@ -439,7 +447,7 @@ fn totals_with_rank_column_are_not_ballots() {
     let text = "race_id,order,parish,party,candidate,votes\n7,1,North,DEM,Ash,52\n7,2,North,REP,Beech,41\n\
                 7,2,South,DEM,Ash,30\n7,1,South,REP,Beech,45\n7,1,West,DEM,Ash,20\n7,2,West,REP,Beech,10\n";
     assert_eq!(votes(text, &[]), ["Ash 102; Beech 96"]);
-    assert!(!tally(text, &[]).said().contains("each row is a ballot"));
+    assert!(!tally(text, &[]).output().contains("each row is a ballot"));
 }
 
 #[test]
@@ -449,9 +457,9 @@ fn options_select_export_rows_contests_and_names() {
     assert_eq!(votes(text, &["--contest=mayor", "--same=Ashe=Ash", "--invalid=Torn"]), ["Ash 2; Beech 1"]);
     assert_eq!(votes(text, &["--column=choice=Clerk", "--skip=Precinct=B"]), ["Cole 1; Dale 1"]);
     assert_eq!(votes(text, &["--column=none=4", "--only=Ballot Style=S"]), ["Cole 0; Dale 3"]);
-    says(&tally(text, &["--contest=Clerk", "--column=station=1"]), &["4 stations"]);
-    asks(text, &["--contest=Mayor", "--candidates=Ash,Beech,Torn"], &["What is “Ashe”?"]);
-    asks(text, &["--skip=Precinct=C"], &["no row has this value"]);
+    assert_prints(&tally(text, &["--contest=Clerk", "--column=station=1"]), &["4 stations"]);
+    assert_asks(text, &["--contest=Mayor", "--candidates=Ash,Beech,Torn"], &["What is “Ashe”?"]);
+    assert_asks(text, &["--skip=Precinct=C"], &["no row has this value"]);
 }
 
 #[test]
@@ -470,6 +478,6 @@ fn name_resembling_share_header_is_candidate() {
     let table = |name: &str| format!("station,candidate,votes\n1,Andres Herkel,222\n1,{name},305\n");
     assert_eq!(votes(&table("TOIVO TASA"), &[]), ["Andres Herkel 222; TOIVO TASA 305"]);
     for share in ["Tasa", "Tasa paro", "Tasa Participación", "Tasa De Paro"] {
-        asks(&table(share), &[], &["It is a word of protocols"]);
+        assert_asks(&table(share), &[], &["It is a word of protocols"]);
     }
 }

@@ -113,7 +113,7 @@ fn files_of_one_constituency_are_combined() {
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     let run = certify(&folder, &scratch.path().join("out"), &[]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
-    assert!(run.stdout.contains("Ann is elected") && run.said().contains("Ann 5 "), "{}", run.stdout);
+    assert!(run.stdout.contains("Ann is elected") && run.output().contains("Ann 5 "), "{}", run.stdout);
 }
 
 #[test]
@@ -249,7 +249,7 @@ fn stated_column_roles_override_inference() {
         let more: Vec<&str> = columns.iter().flat_map(|column| ["--column", *column]).collect();
         init(&file, &folder, &more)
     };
-    for (wrong, said) in [
+    for (wrong, expected) in [
         ("station", "expected ROLE=COLUMNS"),
         ("turnout=1", "the roles are station"),
         ("option=9", "there is no column `9`"),
@@ -257,7 +257,7 @@ fn stated_column_roles_override_inference() {
     ] {
         let refused = run(&[wrong]);
         assert_eq!(refused.code, Some(2), "{wrong}");
-        assert!(refused.stderr.contains(said), "{}", refused.stderr);
+        assert!(refused.stderr.contains(expected), "{}", refused.stderr);
     }
     let run = run(&["station=k", "option=3-4", "in_boxes=x", "invalid=w"]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
@@ -276,13 +276,13 @@ fn inspect_error_names_file() {
     let folder = scratch.path().join("none");
     fs::create_dir(&folder).unwrap();
     assert!(saylau([Path::new("inspect"), &empty]).stdout.contains("empty.csv: The file has no rows."));
-    for (path, said) in
+    for (path, expected) in
         [(folder.as_path(), "the folder holds no file"), (Path::new("no/such/file.csv"), "no such file")]
     {
         let run = saylau([Path::new("inspect"), path]);
         assert_eq!(run.code, Some(2), "{}", path.display());
         assert!(
-            run.stderr.contains(said) && run.stderr.contains(path.file_name().unwrap().to_str().unwrap()),
+            run.stderr.contains(expected) && run.stderr.contains(path.file_name().unwrap().to_str().unwrap()),
             "{}",
             run.stderr
         );
@@ -303,23 +303,24 @@ fn too_many_columns_are_rejected() {
 fn json_messages_are_one_per_line_with_code() {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
-    let said = |folder: &Path| certify(folder, &out, &["--message-format=json"]);
+    let run_json = |folder: &Path| certify(folder, &out, &["--message-format=json"]);
     for (folder, code, line) in [
         ("inputs/votes-with-a-letter", "votes-not-a-number", Some(4)),
         ("bad/unknown-key", "syntax", Some(4)),
         ("oddities/equal-second-place", "question-runoff-pair", None),
     ] {
-        let run = said(&fixtures().join(folder));
-        let said: Vec<Value> = run.stderr.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
-        let found = said.iter().find(|said| said["code"] == code).unwrap_or_else(|| panic!("{folder}: {said:?}"));
+        let run = run_json(&fixtures().join(folder));
+        let messages: Vec<Value> = run.stderr.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+        let found =
+            messages.iter().find(|message| message["code"] == code).unwrap_or_else(|| panic!("{folder}: {messages:?}"));
         assert_eq!(found["line"].as_u64(), line, "{folder}");
         for key in ["severity", "file", "column", "message", "help", "values", "row"] {
             assert!(found.get(key).is_some(), "{folder}: {key}");
         }
     }
     let run = saylau(["certify", "--message-format", "json"]);
-    let said: Value = serde_json::from_str(&run.stderr).unwrap();
-    assert_eq!((run.code, said["code"].as_str()), (Some(2), Some("usage")));
+    let message: Value = serde_json::from_str(&run.stderr).unwrap();
+    assert_eq!((run.code, message["code"].as_str()), (Some(2), Some("usage")));
 }
 
 #[test]

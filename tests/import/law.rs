@@ -15,12 +15,12 @@ fn law_of_1998_applies_on_any_date_and_is_stored() {
         ("senate --voters=102", SITTING, "No quorum"),
         ("president", SITTING, "Ash is elected President"),
     ] {
-        let (election, options) = (Election::of(&[], table), format!("a.csv --kind={kind} --law=1998"));
-        election.says(&format!("tally {options}"), outcome);
-        election.says(&format!("bench {options} --date=2026-12-28 --rounds=1"), "certified result");
-        election.says(&format!("init {options} --date=2026-12-28 --out=folder"), "election.toml");
-        assert!(!election.says("certify folder --out=result", outcome).contains("warning"), "{kind}");
-        election.says("verify result --inputs=folder", "verified");
+        let (election, options) = (Election::new(&[], table), format!("a.csv --kind={kind} --law=1998"));
+        election.assert_prints(&format!("tally {options}"), outcome);
+        election.assert_prints(&format!("bench {options} --date=2026-12-28 --rounds=1"), "certified result");
+        election.assert_prints(&format!("init {options} --date=2026-12-28 --out=folder"), "election.toml");
+        assert!(!election.assert_prints("certify folder --out=result", outcome).contains("warning"), "{kind}");
+        election.assert_prints("verify result --inputs=folder", "verified");
         let page = std::fs::read_to_string(election.folder.path().join("result/report.html")).unwrap();
         assert!(!page.contains("Kurultai"), "{kind}");
     }
@@ -28,21 +28,25 @@ fn law_of_1998_applies_on_any_date_and_is_stored() {
 
 #[test]
 fn date_under_other_law_suggests_law_of_1998() {
-    let election = Election::of(&[], PARTIES);
-    election.says("tally a.csv --kind=majilis --date=2023-03-19", "the threshold is 5%. For 7%, add --law 1998");
-    assert!(!election.says("tally a.csv --kind=majilis --date=2016-03-20", "River").contains("--law"));
+    let election = Election::new(&[], PARTIES);
+    election
+        .assert_prints("tally a.csv --kind=majilis --date=2023-03-19", "the threshold is 5%. For 7%, add --law 1998");
+    assert!(!election.assert_prints("tally a.csv --kind=majilis --date=2016-03-20", "River").contains("--law"));
     let today = election.certify(&["--kind=majilis", "--date=2026-12-28"]);
     assert!(today.run.stderr.contains("--law 1998") && !today.draft.contains("Majilis"), "{}", today.draft);
-    election.asks(&["--kind=majilis-list", "--date=2026-12-28"], "--law 1998");
-    election.asks(&["--kind=senate", "--voters=20000", "--date=2026-12-28"], "--law 1998");
+    election.assert_asks(&["--kind=majilis-list", "--date=2026-12-28"], "--law 1998");
+    election.assert_asks(&["--kind=senate", "--voters=20000", "--date=2026-12-28"], "--law 1998");
 }
 
 #[test]
 fn undated_count_invents_no_date() {
-    let election = Election::of(&[], "date,candidate,votes\n2024-06-09,Ash,40\n2024-06-09,Elm,35\n2024-06-09,Oak,25\n")
-        .and("b.csv", SITTING)
-        .and("c.csv", "name,withdrawn\nAsh,2024-06-01\nElm,\nOak,\n");
-    assert!(!election.says("tally a.csv --rule=majority --second-round=b.csv", "Ash is elected").contains("1998"));
+    let election =
+        Election::new(&[], "date,candidate,votes\n2024-06-09,Ash,40\n2024-06-09,Elm,35\n2024-06-09,Oak,25\n")
+            .and("b.csv", SITTING)
+            .and("c.csv", "name,withdrawn\nAsh,2024-06-01\nElm,\nOak,\n");
+    assert!(
+        !election.assert_prints("tally a.csv --rule=majority --second-round=b.csv", "Ash is elected").contains("1998")
+    );
     for option in ["--page=page.html", "--candidates=c.csv", "--second-round=b.csv --second-date=2024-06-23"] {
         assert!(election.run(&format!("tally a.csv --rule=majority {option}")).stderr.contains("--date"), "{option}");
     }
@@ -59,28 +63,28 @@ fn quorum_works_with_every_rule_and_includes_spoilt_ballots() {
         ("instant-runoff", &ranked, "Ash is elected"),
     ] {
         for (quorum, voters, outcome) in [(">50", 101, outcome), (">50", 102, "No quorum"), ("1/2", 102, outcome)] {
-            let election = Election::of(&[], table);
-            election.says(
+            let election = Election::new(&[], table);
+            election.assert_prints(
                 &format!("certify a.csv --rule={rule} --quorum={quorum} --voters={voters} --date=2026-12-28 --out=r"),
                 outcome,
             );
-            election.says("verify r --inputs=r-election", "verified");
+            election.assert_prints("verify r --inputs=r-election", "verified");
         }
     }
-    Election::of(&MAJORITY, SITTING).stops(&["--quorum=50"], "--voters");
-    Election::of(&MAJORITY, SITTING).asks(&["--quorum=half", "--voters=99"], "--quorum half");
-    Election::of(&MAJORITY, SITTING).asks(&["--quorum=0.5", "--voters=99"], "50 or 1/2");
-    Election::of(&PRESIDENT, SITTING).asks(&["--quorum=50"], "--rule");
+    Election::new(&MAJORITY, SITTING).assert_stops(&["--quorum=50"], "--voters");
+    Election::new(&MAJORITY, SITTING).assert_asks(&["--quorum=half", "--voters=99"], "--quorum half");
+    Election::new(&MAJORITY, SITTING).assert_asks(&["--quorum=0.5", "--voters=99"], "50 or 1/2");
+    Election::new(&PRESIDENT, SITTING).assert_asks(&["--quorum=50"], "--rule");
 }
 
 #[test]
 fn custom_rule_supports_several_runoffs() {
     let first = "constituency,candidate,votes\nNorth,Ash,41\nNorth,Elm,35\nNorth,Fir,24\nSouth,Oak,62\nSouth,Yew,38\nWest,Bay,30\nWest,Ivy,42\nWest,Rue,28\n";
     let second = "constituency,candidate,votes\nNorth,Ash,44\nNorth,Elm,47\nWest,Bay,39\nWest,Ivy,51\n";
-    let election = |second: &str| Election::of(&MAJORITY, first).and("--second-round=b.csv", second);
+    let election = |second: &str| Election::new(&MAJORITY, first).and("--second-round=b.csv", second);
     let options = ["--second-date=1999-01-24", "--expect=ballots=300"];
     assert_eq!(election(second).votes(&options), "Ash 85, Bay 69, Elm 82, Fir 24, Ivy 93, Oak 62, Rue 28, Yew 38");
-    election(&second.replace("47", "4?")).stops(&options, "b.csv");
+    election(&second.replace("47", "4?")).assert_stops(&options, "b.csv");
 }
 
 #[test]
@@ -91,21 +95,21 @@ fn runoff_allows_zeros_for_eliminated_candidates() {
         "constituency,station,candidate,votes\n1,11,Red,220\n1,11,Blue,240\n1,11,Green,0\n2,21,Red,190\n2,21,Blue,0\n2,21,Green,260\n",
     ] {
         let election = |second: &str| {
-            Election::of(&[DEPUTIES[0], DEPUTIES[1], "--column=constituency=1"], first)
+            Election::new(&[DEPUTIES[0], DEPUTIES[1], "--column=constituency=1"], first)
                 .and("--second-round=b.csv", second)
         };
         assert_eq!(election(second).votes(&["--second-date=1999-10-24"]), "Blue 560, Green 590, Red 760");
-        election(&second.replace(",0", ",1")).asks(&["--second-date=1999-10-24"], "Who withdrew?");
+        election(&second.replace(",0", ",1")).assert_asks(&["--second-date=1999-10-24"], "Who withdrew?");
     }
 }
 
 #[test]
 fn rehearsal_keeps_law_and_rejects_ranked_ballots() {
-    let election = Election::of(&[], PARTIES).and("b.csv", "rank 1,rank 2\nAsh,Elm\nAsh,Elm\nElm,Ash\n");
-    election.says("init a.csv --kind=majilis --law=1998 --date=2026-12-28 --out=lists", "election.toml");
-    election.says("generate lists --out=rehearsal", "10000 ballots");
-    election.says("certify rehearsal", "River wins 6 of the 10 seats");
-    election.says("init b.csv --rule=instant-runoff --date=2026-12-28 --out=ranked", "election.toml");
+    let election = Election::new(&[], PARTIES).and("b.csv", "rank 1,rank 2\nAsh,Elm\nAsh,Elm\nElm,Ash\n");
+    election.assert_prints("init a.csv --kind=majilis --law=1998 --date=2026-12-28 --out=lists", "election.toml");
+    election.assert_prints("generate lists --out=rehearsal", "10000 ballots");
+    election.assert_prints("certify rehearsal", "River wins 6 of the 10 seats");
+    election.assert_prints("init b.csv --rule=instant-runoff --date=2026-12-28 --out=ranked", "election.toml");
     assert!(election.run("generate ranked --out=other").stderr.contains("ranked ballots cannot"));
 }
 
@@ -117,14 +121,14 @@ fn named_law_determines_contests() {
         format!("{at},{},{}", 1 + at / 12, if at < 12 { choice(at) } else { ["Oak", "Oak", "Fir"][at % 3] })
     });
     let election =
-        Election::of(&["--kind=majilis", "--date=2016-03-20"], &format!("ballot,constituency,candidate\n{ballots}"));
-    let said = election.certify(&["--law=1998"]).run.said();
-    assert!(said.contains("2 of 2 constituencies"), "{said}");
+        Election::new(&["--kind=majilis", "--date=2016-03-20"], &format!("ballot,constituency,candidate\n{ballots}"));
+    let output = election.certify(&["--law=1998"]).run.output();
+    assert!(output.contains("2 of 2 constituencies"), "{output}");
 }
 
 #[test]
 fn rule_and_kind_conflict() {
-    Election::of(&PRESIDENT, TOTALS).stops(&["--rule=plurality"], "does not use --rule");
+    Election::new(&PRESIDENT, TOTALS).assert_stops(&["--rule=plurality"], "does not use --rule");
 }
 
 #[test]
@@ -134,7 +138,7 @@ fn runoff_missing_stations_is_not_certified() {
         ("b.csv", &first),
         ("r.csv", &numbered("station,choice", &[(2, "1,Ash"), (3, "1,Beech")])),
     ]);
-    election.ends(
+    election.expect_exit(
         3,
         &["b.csv --second-round r.csv --second-date=1999-01-24", &PRESIDENT.join(" ")],
         &["Station 2 has figures in the first round and none in the runoff"],

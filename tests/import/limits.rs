@@ -55,7 +55,7 @@ fn cvr_table_is_streamed() {
 #[test]
 fn late_duplicate_or_malformed_ballot_reports_line() {
     let run = tally(&format!("{}2,Precinct 0,Ben Birch,\n60001,Precinct 0,Ben Birch,,\n", ranked(60_000)), &[]);
-    let said = ["votes.csv:60002", "the first time is at votes.csv:3", "votes.csv:60003"];
-    assert!(said.iter().all(|one| run.stderr.contains(one)), "{}", run.stderr);
+    let output = ["votes.csv:60002", "the first time is at votes.csv:3", "votes.csv:60003"];
+    assert!(output.iter().all(|one| run.stderr.contains(one)), "{}", run.stderr);
     assert!(run.code == Some(3) && run.stdout.is_empty(), "{}", run.stdout);
 }

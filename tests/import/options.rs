@@ -7,22 +7,22 @@ fn option_error_names_option() {
     let table = "station,Ash,Elm,Fir\n1,10,9,8\n2,7,6,5\n";
     let ballots = "ballot,choice\n1,Ash\n2,Ash\n3,Elm\n";
     let runoff =
-        |first| Election::of(&PRESIDENT, first).and("--second-round=b.csv", "station,Ash,Elm\n1,14,9\n2,9,8\n");
-    let listed = Election::of(&LISTS, ballots).and("--candidates=c.csv", "name,registered\nAsh,0\nElm,1\n");
+        |first| Election::new(&PRESIDENT, first).and("--second-round=b.csv", "station,Ash,Elm\n1,14,9\n2,9,8\n");
+    let listed = Election::new(&LISTS, ballots).and("--candidates=c.csv", "name,registered\nAsh,0\nElm,1\n");
     for (election, options, text) in [
         (runoff(table), &["--second-date=1998-12-01"][..], "--second-date 1998-12-01 is before --date 1999-01-10"),
         (runoff("station,Ash,Elm\n1,10,2\n2,7,1\n"), &["--second-date=1999-01-24"], "remove --second-round"),
-        (Election::of(&SHARES, table), &["--threshold=120"], "`--threshold 120`: a share cannot be more"),
-        (Election::of(&MAJORITY, ballots), &["--threshold=half"], "`--threshold half`: "),
-        (Election::of(&[LISTS[0], "--date=2027-01-10"], ballots), &[], "set --kind kurultai-list, or"),
-        (Election::of(&SENATE, ballots), &["--voters=10", "--present=12"], "`--present 12`: 12 electors are present"),
-        (Election::of(&PRESIDENT, ballots), &["--title= "], "`--title "),
-        (Election::of(&PRESIDENT, ballots), &["--id="], "`--id "),
-        (Election::of(&PRESIDENT, ballots), &["--same=Ash=Elm", "--same=Elm=Ash"], "`--same "),
+        (Election::new(&SHARES, table), &["--threshold=120"], "`--threshold 120`: a share cannot be more"),
+        (Election::new(&MAJORITY, ballots), &["--threshold=half"], "`--threshold half`: "),
+        (Election::new(&[LISTS[0], "--date=2027-01-10"], ballots), &[], "set --kind kurultai-list, or"),
+        (Election::new(&SENATE, ballots), &["--voters=10", "--present=12"], "`--present 12`: 12 electors are present"),
+        (Election::new(&PRESIDENT, ballots), &["--title= "], "`--title "),
+        (Election::new(&PRESIDENT, ballots), &["--id="], "`--id "),
+        (Election::new(&PRESIDENT, ballots), &["--same=Ash=Elm", "--same=Elm=Ash"], "`--same "),
         (listed, &[], "c.csv: the places of registration"),
     ] {
-        let said = election.asks(options, text);
-        assert!(!said.contains("election.toml"), "{said}");
+        let output = election.assert_asks(options, text);
+        assert!(!output.contains("election.toml"), "{output}");
     }
 }
 
@@ -30,21 +30,21 @@ fn option_error_names_option() {
 fn name_options_apply_to_rows_and_columns() {
     let long = "station,candidate,votes\n1,Ash,310\n1,Elm,335\n1,Torn,4\n1,invalid,3\n2,Ash,301\n2,Elm,327\n2,Torn,6\n2,invalid,1\n";
     for table in [long, "station,Ash,Elm,Torn,invalid\n1,310,335,4,3\n2,301,327,6,1\n"] {
-        let election = Election::of(&PRESIDENT, table);
+        let election = Election::new(&PRESIDENT, table);
         assert_eq!(election.votes(&["--invalid=Torn", "--same=Ash=Ann Ash"]), "Ann Ash 611, Elm 662");
-        election.asks(&["--invalid=Torn", "--invalid=Tron"], "no row and no column");
-        election.asks(&["--invalid=Torn", "--same=Oak=Ash"], "no row and no column");
+        election.assert_asks(&["--invalid=Torn", "--invalid=Tron"], "no row and no column");
+        election.assert_asks(&["--invalid=Torn", "--same=Oak=Ash"], "no row and no column");
         let closed = election.and("--candidates=list.csv", "candidate\nAsh\nElm\n");
         assert_eq!(closed.votes(&["--invalid=Torn"]), "Ash 611, Elm 662");
-        closed.asks(&[], "“Torn”");
+        closed.assert_asks(&[], "“Torn”");
     }
-    Election::of(&PRESIDENT, long).asks(&["--invalid=Torn", "--keep=last"], "--keep needs a column");
+    Election::new(&PRESIDENT, long).assert_asks(&["--invalid=Torn", "--keep=last"], "--keep needs a column");
 }
 
 #[test]
 fn loser_keeps_first_round_votes() {
     let round = |ash, elm, oak| ballots(&[("Ash", ash), ("Elm", elm), ("Oak", oak)]);
-    let election = Election::of(&PRESIDENT, &round(18, 16, 4)).and("runoff.csv", &round(14, 18, 2));
+    let election = Election::new(&PRESIDENT, &round(18, 16, 4)).and("runoff.csv", &round(14, 18, 2));
     let options =
         ["--candidates=Ash,Elm,Oak", "--second-round=runoff.csv", "--second-date=1999-01-24", "--invalid=Oak"];
     assert_eq!(election.votes(&options), "Ash 32, Elm 34, Oak 4");
@@ -53,21 +53,23 @@ fn loser_keeps_first_round_votes() {
 #[test]
 fn unmatched_filter_fails_and_ballot_can_be_skipped_by_number() {
     let election = Election::with_ballots(&numbered("choice,box", &[(4, "Ash,a"), (5, "Beech,b")]));
-    election.offers(&["b.csv", &PRESIDENT.join(" "), "--skip=box=c"], &["no row has this value", "“b”"]);
-    election.offers(&["b.csv", &PRESIDENT.join(" "), "--only=urn=a"], &["no column `urn`"]);
-    election.ends(0, &["b.csv", &PRESIDENT.join(" "), "--skip=ballot=8 --skip=ballot=9"], &["Ash is elected"]);
+    election.suggested_options(&["b.csv", &PRESIDENT.join(" "), "--skip=box=c"], &["no row has this value", "“b”"]);
+    election.suggested_options(&["b.csv", &PRESIDENT.join(" "), "--only=urn=a"], &["no column `urn`"]);
+    election.expect_exit(0, &["b.csv", &PRESIDENT.join(" "), "--skip=ballot=8 --skip=ballot=9"], &["Ash is elected"]);
 }
 
 #[test]
 fn overlapping_exports_are_deduplicated_on_request() {
     let election = Election::with_ballots("ballot,choice\n1,Ash\n2,Ash\n3,Ash\n4,Beech\n5,Beech\n4,Beech\n5,Beech\n");
-    election.ends(3, &["b.csv", &PRESIDENT.join(" ")], &["ballot-repeated"]);
-    election.ends(0, &["b.csv --keep first", &PRESIDENT.join(" ")], &["Ash is elected"]);
+    election.expect_exit(3, &["b.csv", &PRESIDENT.join(" ")], &["ballot-repeated"]);
+    election.expect_exit(0, &["b.csv --keep first", &PRESIDENT.join(" ")], &["Ash is elected"]);
 }
 
 #[test]
 fn last_ballot_is_not_guessed_from_reordered_sheet() {
     let rows = "Timestamp,Email,Chair\n2024-06-09 09:00,a@x.org,Ash\n2024-06-09 10:00,a@x.org,Beech\n2024-06-09 11:00,b@x.org,Ash\n2024-06-09 09:30,b@x.org,Beech\n";
-    Election::with_ballots(rows)
-        .offers(&["b.csv --keep=last --confirm=other-day", &CLUB.join(" ")], &["not in the order of their times"]);
+    Election::with_ballots(rows).suggested_options(
+        &["b.csv --keep=last --confirm=other-day", &CLUB.join(" ")],
+        &["not in the order of their times"],
+    );
 }

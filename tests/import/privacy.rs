@@ -20,7 +20,7 @@ fn result_omits_voters_and_folder_is_marked_private() {
         fs::set_permissions(election.folder.path().join("b.csv"), fs::Permissions::from_mode(0o600)).unwrap();
         || fs::metadata(election.folder.path().join("o-election/b.csv")).unwrap().permissions().mode() & 0o777
     };
-    election.ends(0, &["b.csv", &PRESIDENT.join(" ")], &["Ash is elected", "do not publish it"]);
+    election.expect_exit(0, &["b.csv", &PRESIDENT.join(" ")], &["Ash is elected", "do not publish it"]);
     for file in ["record.json", "results.csv", "findings.csv", "report.html"] {
         assert!(!election.read(&format!("o/{file}")).contains("@club"), "{file}");
     }
@@ -32,6 +32,6 @@ fn result_omits_voters_and_folder_is_marked_private() {
 fn warnings_omit_comments() {
     let rows = [(3, "Ash,"), (2, "Beech,"), (2, "Ash,Call me after six")];
     let election = Election::with_ballots(&numbered("choice,Your feedback", &rows));
-    election.ends(0, &["b.csv", &CLUB.join(" ")], &["Ash 5 "]);
+    election.expect_exit(0, &["b.csv", &CLUB.join(" ")], &["Ash 5 "]);
     assert!(!election.read("o/report.html").contains("Call me"));
 }

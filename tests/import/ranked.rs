@@ -8,11 +8,11 @@ fn constituencies_and_ballot_numbers_are_kept() {
     let south = "S,3,Ash,Birch,5\nS,3,Birch,,4\nS,4,Elm,Ash,2\n";
     for (header, option) in [("constituency,station", "b.csv"), ("zone,station", "b.csv --column constituency=1")] {
         let election = Election::with_ballots(&format!("{header},Rank 1,Rank 2,Count\n{north}{south}"));
-        election.ends(0, &[option, &RANKED.join(" ")], &["N 17 0 Birch is elected", "S 11 0 Ash is elected"]);
+        election.expect_exit(0, &[option, &RANKED.join(" ")], &["N 17 0 Birch is elected", "S 11 0 Ash is elected"]);
     }
     for header in ["ballot,station", "Ballot No,Precinct"] {
         let rows = "1,1,Ash,Birch\n2,1,Ash,Birch\n3,2,Birch,Ash\n3,2,Birch,Ash\n";
-        Election::with_ballots(&format!("{header},Rank 1,Rank 2\n{rows}")).ends(
+        Election::with_ballots(&format!("{header},Rank 1,Rank 2\n{rows}")).expect_exit(
             3,
             &["b.csv", &RANKED.join(" ")],
             &["ballot-repeated"],
@@ -25,8 +25,8 @@ fn rounds_are_not_summed() {
     let rows = numbered("Round,Rank 1,Rank 2", &[(5, "1,Ash,Birch"), (1, "2,Ash,Birch"), (2, "2,Birch,Ash")]);
     for words in ["b.csv", "b.csv --column round=2"] {
         let election = Election::with_ballots(&rows);
-        let answers = election.offers(&[words, &RANKED.join(" ")], &["[rounds]"]);
-        election.ends(
+        let answers = election.suggested_options(&[words, &RANKED.join(" ")], &["[rounds]"]);
+        election.expect_exit(
             0,
             &[words, &RANKED.join(" "), &answers[0].replace(['\'', '"'], "")],
             &["Ash is elected", "Birch is elected"],
@@ -37,5 +37,5 @@ fn rounds_are_not_summed() {
 #[test]
 fn typo_at_later_rank_is_a_question() {
     let rows = numbered("Rank 1,Rank 2", &[(4, "Ann Ash,"), (3, "Ben Birch,"), (2, "Cy Cedar,Ben Brich")]);
-    Election::with_ballots(&rows).offers(&["b.csv", &RANKED.join(" ")], &["Ben Brich=Ben Birch"]);
+    Election::with_ballots(&rows).suggested_options(&["b.csv", &RANKED.join(" ")], &["Ben Brich=Ben Birch"]);
 }

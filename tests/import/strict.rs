@@ -9,11 +9,11 @@ use super::election::{CLUB, Election, PRESIDENT, RANKED, numbered};
 fn documented_headers_are_accepted() {
     let of = |header: &str| {
         let table = format!("{header}\n1,900,310,335,7\n2,950,301,327,5\n");
-        Election::of(&PRESIDENT, &table).and("--candidates=list.csv", "candidate\nAsh\nElm\n")
+        Election::new(&PRESIDENT, &table).and("--candidates=list.csv", "candidate\nAsh\nElm\n")
     };
     assert_eq!(of("station,registered,Ash,Elm,invalid").votes(&["--strict"]), "Ash 611, Elm 662");
     let guessed = of("station,registered,Ash,Elm,spoilt");
-    guessed.asks(&["--strict"], "invalid=spoilt");
+    guessed.assert_asks(&["--strict"], "invalid=spoilt");
     assert_eq!(guessed.votes(&["--strict", "--column=invalid=5"]), "Ash 611, Elm 662");
 }
 
@@ -22,14 +22,17 @@ fn only_documented_headers_and_given_ballot_paper_are_accepted() {
     let paper = ("c.csv", "name\nAsh\nBeech\n");
     let clean = numbered("region,station,choice", &[(4, "North,1,Ash"), (3, "South,2,Beech")]);
     let election = Election::with_files(&[("b.csv", &clean), paper]);
-    election.offers(&["b.csv --strict", &PRESIDENT.join(" ")], &["--candidates"]);
-    election.ends(0, &["b.csv --strict --candidates c.csv", &PRESIDENT.join(" ")], &["Ash is elected"]);
+    election.suggested_options(&["b.csv --strict", &PRESIDENT.join(" ")], &["--candidates"]);
+    election.expect_exit(0, &["b.csv --strict --candidates c.csv", &PRESIDENT.join(" ")], &["Ash is elected"]);
     let election = Election::with_files(&[
         ("b.csv", &numbered("booth,choice,scanner", &[(4, "1,Ash,S1"), (3, "2,Beech,S1"), (1, "1,Ash,S2")])),
         paper,
     ]);
-    election.offers(&["b.csv --strict --candidates c.csv", &PRESIDENT.join(" ")], &["station=booth", "none=scanner"]);
-    election.ends(
+    election.suggested_options(
+        &["b.csv --strict --candidates c.csv", &PRESIDENT.join(" ")],
+        &["station=booth", "none=scanner"],
+    );
+    election.expect_exit(
         0,
         &["b.csv --strict --candidates c.csv --column station=2 --column none=4", &PRESIDENT.join(" ")],
         &["Ash is elected"],
@@ -40,8 +43,8 @@ fn only_documented_headers_and_given_ballot_paper_are_accepted() {
 fn ballot_paper_encoding_is_obeyed_and_never_guessed() {
     let election = Election::with_ballots("ballot,choice\n1,A1\n2,B2\n3,A1\n");
     fs::write(election.folder.path().join("c.csv"), b"code,name\nA1,\xdeahin\nB2,Do\xf0an\n").unwrap();
-    election.offers(&["b.csv --strict --candidates c.csv", &CLUB.join(" ")], &["c.csv as UTF-8"]);
-    election.ends(
+    election.suggested_options(&["b.csv --strict --candidates c.csv", &CLUB.join(" ")], &["c.csv as UTF-8"]);
+    election.expect_exit(
         0,
         &["b.csv --strict --candidates c.csv --encoding=windows-1254", &CLUB.join(" ")],
         &["Şahin is elected"],
@@ -56,16 +59,16 @@ fn voter_table_encoding_is_not_suggested_for_utf8_ballots() {
     let voters = b"\xd3\xf7\xe0\xf1\xf2\xee\xea,\xc8\xe7\xe1\xe8\xf0\xe0\xf2\xe5\xeb\xe8\n1,10\n";
     fs::write(election.folder.path().join("v.csv"), voters).unwrap();
     let words = ["b.csv --strict --candidates c.csv --voters v.csv", &PRESIDENT.join(" ")];
-    assert_eq!(election.offers(&words, &["v.csv as UTF-8"]), [""; 0]);
+    assert_eq!(election.suggested_options(&words, &["v.csv as UTF-8"]), [""; 0]);
     fs::write(election.folder.path().join("v.csv"), "Участок,Избиратели\n1,10\n").unwrap();
-    election.ends(0, &words, &["Şahin is elected"]);
+    election.expect_exit(0, &words, &["Şahin is elected"]);
 }
 
 #[test]
 fn candidate_columns_are_preferences_under_ranked_rule() {
     let rows = numbered("Rank 1,Rank 2", &[(2, "Ash,Birch"), (1, "Birch,Ash")]);
     let election = Election::with_files(&[("b.csv", &rows), ("c.csv", "name\nAsh\nBirch\n")]);
-    election.ends(0, &["b.csv --strict --candidates c.csv", &RANKED.join(" ")], &["Ash is elected"]);
+    election.expect_exit(0, &["b.csv --strict --candidates c.csv", &RANKED.join(" ")], &["Ash is elected"]);
 }
 
 const NAMES: [&str; 3] = ["Ash", "Elm", "Fir"];
@@ -107,11 +110,11 @@ fn figures_never_change_stated_roles() {
                     writeln!(table, "{place},Ash,{ash}\n{place},Elm,{elm}\n{place},Fir,{fir}").unwrap();
                 }
             }
-            let election = Election::of(&PRESIDENT, &table).and("--candidates=c.csv", "name\nAsh\nElm\nFir\n");
+            let election = Election::new(&PRESIDENT, &table).and("--candidates=c.csv", "name\nAsh\nElm\nFir\n");
             let certified = election.certify(&["--strict", "--confirm=station-is-total"]);
             let sums = [0, 1, 2]
                 .map(|at| format!("{} {}", NAMES[at], figures(seed).iter().map(|votes| votes[at]).sum::<u64>()));
-            assert_eq!(certified.votes, sums.join(", "), "{table}{}", certified.run.said());
+            assert_eq!(certified.votes, sums.join(", "), "{table}{}", certified.run.output());
             sources.push(certified.draft.parse::<toml::Table>().unwrap()["source"].clone());
         }
         sources.dedup();

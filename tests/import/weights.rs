@@ -7,10 +7,10 @@ fn russian_and_kazakh_weight_headers_are_applied() {
     for header in ["Выбор 1,Выбор 2,Кол-во бюллетеней", "Бірінші таңдау,Екінші таңдау,Саны"]
     {
         let election = Election::with_ballots(&format!("{header}\nAsh,Birch,2\nAsh,Cedar,3\nBirch,Ash,40\n"));
-        election.ends(0, &["b.csv", &RANKED.join(" ")], &["Birch is elected"]);
+        election.expect_exit(0, &["b.csv", &RANKED.join(" ")], &["Birch is elected"]);
     }
     let election = Election::with_ballots("Акционер,Акция саны,Таңдау\nБек,100,Ash\nДана,100,Ash\nЕрлан,500,Birch\n");
-    election.ends(0, &["b.csv", &CLUB.join(" ")], &["Birch is elected"]);
+    election.expect_exit(0, &["b.csv", &CLUB.join(" ")], &["Birch is elected"]);
 }
 
 const FIRSTS: &str = "Ash 5, Elm 4, Oak 3";
@@ -18,7 +18,7 @@ const FIRSTS: &str = "Ash 5, Elm 4, Oak 3";
 #[test]
 fn count_without_ranking_is_blank_ballots() {
     let sheet = "Count,Rank 1,Rank 2\n5,Ash,Elm\n2,,\n4,Elm,Oak\n3,Oak,Elm\n";
-    Election::of(&RANKED, sheet).ends_in(&[], "Ballots 14", FIRSTS);
+    Election::new(&RANKED, sheet).assert_outcome(&[], "Ballots 14", FIRSTS);
 }
 
 #[test]
@@ -26,11 +26,11 @@ fn grouped_ballots_use_their_counts() {
     for header in ["precinct,vote,count", "region,choice,n", "station,candidate,0", "участок,кандидат,количество"]
     {
         let table = format!("{header}\nNorth,Ash,50\nNorth,Elm,130.0\nSouth,Ash,40\nSouth,Elm,90\n");
-        assert_eq!(Election::of(&MAJORITY, &table).votes(&[]), "Ash 90, Elm 220", "{header}");
+        assert_eq!(Election::new(&MAJORITY, &table).votes(&[]), "Ash 90, Elm 220", "{header}");
     }
     let table = "a,b,c\nNorth,Ash,50\nNorth,Elm,130\nSouth,Ash,40\nSouth,Elm,90\n";
     assert_eq!(
-        Election::of(&MAJORITY, table).votes(&["--column=station=a", "--column=choice=b", "--column=count=c"]),
+        Election::new(&MAJORITY, table).votes(&["--column=station=a", "--column=choice=b", "--column=count=c"]),
         "Ash 90, Elm 220"
     );
 }

@@ -14,7 +14,7 @@ use std::{env, fs};
 use crate::program::{fixtures, saylau};
 
 /// Runs all examples of a page in one new folder.
-fn follow(page: &str) {
+fn run_examples(page: &str) {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let text = fs::read_to_string(root.join(page)).unwrap();
     let scratch = tempfile::tempdir().unwrap();
@@ -25,7 +25,7 @@ fn follow(page: &str) {
     for block in text.split("\n```").skip(1).step_by(2) {
         let (head, body) = block.split_once('\n').unwrap();
         match head.split_once(' ').unwrap_or((head, "")) {
-            ("sh", _) if body.contains("ssh-keygen") && !has("ssh-keygen") => {
+            ("sh", _) if body.contains("ssh-keygen") && !is_installed("ssh-keygen") => {
                 eprintln!("NOT TESTED from here on: there is no ssh-keygen on this machine");
                 return;
             }
@@ -33,7 +33,7 @@ fn follow(page: &str) {
             ("sh", _) if body.starts_with("cargo test") => {}
             ("sh", code) => {
                 let body = body.replace("cargo run --locked --", "saylau");
-                let told = Command::new("sh")
+                let output = Command::new("sh")
                     .args(["-e", "-c", &format!("exec 2>&1\n{body}")])
                     .env("PATH", path())
                     .env("LC_ALL", "C")
@@ -41,16 +41,16 @@ fn follow(page: &str) {
                     .output()
                     .unwrap();
                 // No-break spaces look like ordinary spaces in a page.
-                printed = String::from_utf8(told.stdout).unwrap().replace(['\u{a0}', '\u{202f}'], " ");
+                printed = String::from_utf8(output.stdout).unwrap().replace(['\u{a0}', '\u{202f}'], " ");
                 let expected = code.parse().unwrap_or(0);
-                assert_eq!(told.status.code(), Some(expected), "{page}: {body}\n{printed}");
+                assert_eq!(output.status.code(), Some(expected), "{page}: {body}\n{printed}");
                 run += 1;
             }
             ("text", _) => {
                 let mut lines = printed.lines();
                 for line in body.lines().filter(|line| *line != "…" && !line.is_empty()) {
                     assert!(
-                        lines.any(|found| is_shown_as(found, line)),
+                        lines.any(|found| matches_pattern(found, line)),
                         "{page}: {line}\nis not in its place in\n{printed}"
                     );
                 }
@@ -66,7 +66,7 @@ fn follow(page: &str) {
     assert!(run > 0, "{page} has no example");
 }
 
-pub(super) fn has(program: &str) -> bool {
+pub(super) fn is_installed(program: &str) -> bool {
     env::split_paths(&env::var_os("PATH").unwrap()).any(|folder| folder.join(program).is_file())
 }
 
@@ -78,7 +78,7 @@ pub(super) fn path() -> OsString {
 }
 
 /// Returns whether a printed line matches a line of the page, where `…` matches anything.
-fn is_shown_as(found: &str, line: &str) -> bool {
+fn matches_pattern(found: &str, line: &str) -> bool {
     let mut parts = line.trim().split('…');
     let mut rest = found.trim().strip_prefix(parts.next().unwrap());
     for part in parts {
@@ -89,7 +89,7 @@ fn is_shown_as(found: &str, line: &str) -> bool {
 
 #[test]
 fn readme() {
-    follow("README.md");
+    run_examples("README.md");
 }
 
 #[test]
@@ -100,119 +100,119 @@ fn readme_shows_three_crates_example() {
 
 #[test]
 fn first_election_in_three_languages() {
-    follow("docs/guides/first-election.md");
-    follow("docs/guides/first-election.kk.md");
-    follow("docs/guides/first-election.ru.md");
+    run_examples("docs/guides/first-election.md");
+    run_examples("docs/guides/first-election.kk.md");
+    run_examples("docs/guides/first-election.ru.md");
 }
 
 #[test]
 fn elect_a_president() {
-    follow("docs/guides/president.md");
+    run_examples("docs/guides/president.md");
 }
 
 #[test]
 fn elect_the_majilis() {
-    follow("docs/guides/majilis.md");
+    run_examples("docs/guides/majilis.md");
 }
 
 #[test]
 fn elect_senators() {
-    follow("docs/guides/senate.md");
+    run_examples("docs/guides/senate.md");
 }
 
 #[test]
 fn run_a_benchmark() {
-    follow("docs/guides/benchmark.md");
+    run_examples("docs/guides/benchmark.md");
 }
 
 #[test]
 fn correct_a_result() {
-    follow("docs/guides/corrections.md");
+    run_examples("docs/guides/corrections.md");
 }
 
 #[test]
 fn districts_to_deputies() {
-    follow("docs/guides/districts.md");
+    run_examples("docs/guides/districts.md");
 }
 
 #[test]
 fn full_election_toml() {
-    follow("docs/reference/election-toml.md");
+    run_examples("docs/reference/election-toml.md");
 }
 
 #[test]
 fn ballots_to_certified_result() {
-    follow("docs/guides/ballots.md");
+    run_examples("docs/guides/ballots.md");
 }
 
 #[test]
 fn forms_and_meetings() {
-    follow("docs/guides/forms.md");
+    run_examples("docs/guides/forms.md");
 }
 
 #[test]
 fn ranked_ballots() {
-    follow("docs/guides/ranked-ballots.md");
+    run_examples("docs/guides/ranked-ballots.md");
 }
 
 #[test]
 fn certify_a_result() {
-    follow("docs/guides/certify.md");
+    run_examples("docs/guides/certify.md");
 }
 
 #[test]
 fn sign_a_result() {
-    follow("docs/guides/sign.md");
+    run_examples("docs/guides/sign.md");
 }
 
 #[test]
 fn check_a_result() {
-    follow("docs/guides/verify.md");
+    run_examples("docs/guides/verify.md");
 }
 
 #[test]
 fn print_the_protocol() {
-    follow("docs/guides/protocol.md");
+    run_examples("docs/guides/protocol.md");
 }
 
 #[test]
 fn import_totals() {
-    follow("docs/guides/totals.md");
+    run_examples("docs/guides/totals.md");
 }
 
 #[test]
 fn continue_after_election_night() {
-    follow("docs/guides/after-election-night.md");
+    run_examples("docs/guides/after-election-night.md");
 }
 
 #[test]
 fn use_a_custom_rule() {
-    follow("docs/guides/custom-rules.md");
+    run_examples("docs/guides/custom-rules.md");
 }
 
 #[test]
 fn ask_the_law() {
-    follow("docs/guides/legal-questions.md");
+    run_examples("docs/guides/legal-questions.md");
 }
 
 #[test]
 fn rehearse_an_election() {
-    follow("docs/guides/rehearsal.md");
+    run_examples("docs/guides/rehearsal.md");
 }
 
 #[test]
 fn export_a_result() {
-    follow("docs/guides/export.md");
+    run_examples("docs/guides/export.md");
 }
 
 #[test]
 fn full_vote_toml() {
-    follow("docs/reference/vote-toml.md");
+    run_examples("docs/reference/vote-toml.md");
 }
 
 #[test]
 fn audit_stations() {
-    follow("docs/guides/audit.md");
+    run_examples("docs/guides/audit.md");
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use super::examples::{has, path};
+use super::examples::{is_installed, path};
 use crate::program::saylau;
 
 /// Returns the names of all commands, from the program's help.
@@ -35,7 +35,7 @@ fn every_example_runs_in_an_empty_folder() {
         });
         let script = lines.collect::<Vec<_>>().join("\n");
         assert!(script.contains(&format!("saylau {command}")), "{help}");
-        if script.contains("ssh-keygen") && !has("ssh-keygen") {
+        if script.contains("ssh-keygen") && !is_installed("ssh-keygen") {
             eprintln!("NOT TESTED: the examples of {command} need ssh-keygen");
             continue;
         }

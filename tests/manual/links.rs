@@ -39,7 +39,7 @@ fn anchor(heading: &str) -> String {
     words.chars().filter(|letter| letter.is_alphanumeric() || ['-', '_'].contains(letter)).collect()
 }
 
-fn leads_somewhere(page: &Path, link: &str) -> bool {
+fn resolves(page: &Path, link: &str) -> bool {
     let (file, part) = link.split_once('#').unwrap_or((link, ""));
     let target = if file.is_empty() { page.to_owned() } else { page.with_file_name(file) };
     let has_part = |text: String| prose(&text).any(|line| line.starts_with('#') && anchor(line) == part);
@@ -65,7 +65,7 @@ fn links_resolve() {
     for page in files(root(), &["md"]) {
         for link in links(&fs::read_to_string(&page).unwrap()) {
             all += 1;
-            if !leads_somewhere(&page, link) {
+            if !resolves(&page, link) {
                 dead.push(format!("{}: {link}", page.display()));
             }
         }
@@ -73,7 +73,7 @@ fn links_resolve() {
     assert_eq!(dead, [""; 0]);
     assert!(all > 200, "{all}");
     let readme = root().join("README.md");
-    assert!(!leads_somewhere(&readme, "docs/nothing.md") && !leads_somewhere(&readme, "docs/README.md#nothing"));
+    assert!(!resolves(&readme, "docs/nothing.md") && !resolves(&readme, "docs/README.md#nothing"));
 }
 
 #[test]

@@ -46,9 +46,9 @@ fn run(check: Check, options: &[&str]) -> Run {
 
 /// Returns the questions of an example, as `--message-format json` prints them.
 fn questions(check: Check) -> Vec<Value> {
-    let said = run(check, &["--message-format=json"]).stderr;
-    let error: Value = serde_json::from_str(&said).expect(&said);
-    assert_eq!([&error["code"], &error["check"]], ["usage", check.code()], "{said}");
+    let output = run(check, &["--message-format=json"]).stderr;
+    let error: Value = serde_json::from_str(&output).expect(&output);
+    assert_eq!([&error["code"], &error["check"]], ["usage", check.code()], "{output}");
     error["questions"].as_array().unwrap().clone()
 }
 

@@ -79,10 +79,10 @@ fn json(run: &Run, folder: &Path) -> Value {
 
 /// Checks the location and text of the error for an invalid input.
 fn check_error(run: &Run, folder: &Path, place: Option<&str>, has: Option<&str>) {
-    let said = run.stderr.replace('\\', "/");
+    let output = run.stderr.replace('\\', "/");
     for part in [place, has] {
         let part = part.expect("a broken input names a place and a part of the message");
-        assert!(said.contains(part), "{}: no `{part}` in:\n{said}", folder.display());
+        assert!(output.contains(part), "{}: no `{part}` in:\n{output}", folder.display());
     }
     assert!(run.stdout.is_empty(), "{}", folder.display());
 }
@@ -169,16 +169,16 @@ fn votes_and_cases_are_fully_translated() {
     let votes = folders("votes").into_iter().map(|folder| ("vote", folder));
     let cases = folders("procedures").into_iter().map(|folder| ("procedure", folder.join("case.toml")));
     for (command, path) in votes.chain(cases) {
-        let mut said = Vec::new();
+        let mut output = Vec::new();
         for lang in ["kk", "ru", "en"] {
             let run = saylau([Path::new(command), &path, Path::new("--lang"), Path::new(lang)]);
             for bare in ["{$", "{ $", "word-", "step-", "finding-", "condition-", "effect-"] {
                 assert!(!run.stdout.contains(bare), "{} {lang}: `{bare}` in\n{}", path.display(), run.stdout);
             }
-            said.push(run.stdout);
+            output.push(run.stdout);
         }
-        assert!(said[0].is_empty() == said[1].is_empty() && said[1].is_empty() == said[2].is_empty());
-        assert!(said[0].is_empty() || (said[0] != said[1] && said[1] != said[2]), "{}", path.display());
+        assert!(output[0].is_empty() == output[1].is_empty() && output[1].is_empty() == output[2].is_empty());
+        assert!(output[0].is_empty() || (output[0] != output[1] && output[1] != output[2]), "{}", path.display());
     }
 }
 

@@ -14,7 +14,7 @@ use crate::program::{Run, fixtures};
 const SEED: &str = "271828182845904523536028";
 
 /// Runs a command line in a folder.
-fn told(line: &str, folder: &Path) -> Run {
+fn run_in(line: &str, folder: &Path) -> Run {
     let fixtures = fixtures().display().to_string();
     let words = line.split_whitespace().skip(1).map(|word| word.replacen("fixtures", &fixtures, 1));
     let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
@@ -29,9 +29,9 @@ fn schema() -> Value {
 struct Certified(TempDir);
 
 impl Certified {
-    fn of(fixture: &str, stations: &str) -> Self {
+    fn new(fixture: &str, stations: &str) -> Self {
         let made = Self(tempfile::tempdir().unwrap());
-        made.done(&[
+        made.run_ok(&[
             "generate",
             &format!("fixtures/{fixture}"),
             "--out",
@@ -41,15 +41,15 @@ impl Certified {
             "--stations",
             stations,
         ]);
-        made.done(&["certify", "nation", "--out", "result"]);
+        made.run_ok(&["certify", "nation", "--out", "result"]);
         made
     }
 
     fn run(&self, words: &[&str]) -> Run {
-        told(&format!("saylau {}", words.join(" ")), self.0.path())
+        run_in(&format!("saylau {}", words.join(" ")), self.0.path())
     }
 
-    fn done(&self, words: &[&str]) -> String {
+    fn run_ok(&self, words: &[&str]) -> String {
         let run = self.run(words);
         assert_eq!(run.code, Some(0), "{words:?}: {}{}", run.stdout, run.stderr);
         run.stdout
@@ -104,21 +104,21 @@ impl Certified {
 }
 
 /// Simulates votes recorded for the wrong candidate.
-fn exchange(found: &mut [u64], votes: u64) {
+fn swap_votes(found: &mut [u64], votes: u64) {
     (found[0], found[1]) = (found[0] - votes, found[1] + votes);
 }
 
 #[test]
 fn errors_enlarge_sample_and_altered_result_is_rejected() {
-    let nation = Certified::of("history/president-2019", "600");
-    nation.done(&["audit", "draw", "result", "--seed", SEED]);
+    let nation = Certified::new("history/president-2019", "600");
+    nation.run_ok(&["audit", "draw", "result", "--seed", SEED]);
     // An existing sample is not redrawn.
     let again = nation.run(&["audit", "draw", "result", "--seed", SEED]);
     assert!(again.code == Some(2) && again.stderr.contains("already exists"), "{}", again.stderr);
 
     nation.count(|station, found| match station {
-        1 => exchange(found, 5000),
-        4 => exchange(found, 3000),
+        1 => swap_votes(found, 5000),
+        4 => swap_votes(found, 3000),
         _ => {}
     });
     let first = nation.assess();
@@ -138,20 +138,20 @@ fn errors_enlarge_sample_and_altered_result_is_rejected() {
 /// Four of seven members sign the audit, and a verifier with independently obtained keys recomputes it.
 #[test]
 fn audit_is_signed_and_verified() {
-    let nation = Certified::of("oddities/a-commission-of-seven", "200 --scale 500");
+    let nation = Certified::new("oddities/a-commission-of-seven", "200 --scale 500");
     // A generated nation has no commission of its own.
     let definition = fs::read_to_string(fixtures().join("oddities/a-commission-of-seven/election.toml")).unwrap();
     let commission = &definition[definition.find("[commission]").unwrap()..definition.find("[[contest]]").unwrap()];
     let own = nation.0.path().join("nation/election.toml");
     fs::write(&own, format!("{}\n{commission}", fs::read_to_string(&own).unwrap())).unwrap();
-    nation.done(&["certify", "nation", "--out", "result"]);
-    let told = |words: &[&str]| serde_json::from_str::<Value>(&nation.done(words)).unwrap();
-    let plan = told(&["audit", "plan", "result", "--json"]);
-    let drawn = told(&["audit", "draw", "result", "--seed", SEED, "--json"]);
+    nation.run_ok(&["certify", "nation", "--out", "result"]);
+    let check = |words: &[&str]| serde_json::from_str::<Value>(&nation.run_ok(words)).unwrap();
+    let plan = run_in(&["audit", "plan", "result", "--json"]);
+    let drawn = run_in(&["audit", "draw", "result", "--seed", SEED, "--json"]);
     assert_eq!((&drawn["plan"], &drawn["written"][0]), (&plan["plan"], &json!("result-audit/counts.csv")));
     let rows = nation.read("counts.csv").lines().count() - 1;
     assert_eq!(drawn["needed"].as_array().map(Vec::len), Some(rows), "each row of the sheet is still to be counted");
-    nation.count(|station, found| exchange(found, u64::from(station == 0)));
+    nation.count(|station, found| swap_votes(found, u64::from(station == 0)));
     let confirmed = nation.assess();
     assert!(confirmed.stdout.contains("✓ Confirmed"), "{}", confirmed.stdout);
     let keys = "fixtures/oddities/a-commission-of-seven/keys";
@@ -162,7 +162,7 @@ fn audit_is_signed_and_verified() {
         stranger.stderr
     );
     for member in ["aigul", "bolat", "elena", "galina"] {
-        let signed = nation.done(&["sign", "result-audit", "--key", &format!("{keys}/{member}")]);
+        let signed = nation.run_ok(&["sign", "result-audit", "--key", &format!("{keys}/{member}")]);
         assert!(signed.contains("✓ Confirmed") && signed.contains("SHA-256 audit.json"), "{signed}");
     }
     let known = ["--commission", own.to_str().unwrap(), "--require-signatures"];
@@ -198,14 +198,14 @@ fn audit_is_signed_and_verified() {
     };
     let row = counts.lines().nth(1).unwrap();
     let other_count = counts.replace(row, &format!("{}9", &row[..row.len() - 1]));
-    let said = format!("\"draws\":{}", serde_json::from_str::<Value>(&record).unwrap()["draws"]);
+    let output = format!("\"draws\":{}", serde_json::from_str::<Value>(&record).unwrap()["draws"]);
     let changes = [
         ("a count", record.clone(), other_count.clone(), "audit.json, counts_sha256: expected"),
         ("a count and its digest", sealed(&other_count), other_count, "audit.json, differences"),
         ("the seed", record.replace(SEED, "000000000000000000000000"), counts.clone(), "counts.csv, line 2: expected"),
         (
             "the plan",
-            record.replace("\"plan\":{", "\"plan\":{\"draws\":1,").replacen(&format!(",{said}"), "", 1),
+            record.replace("\"plan\":{", "\"plan\":{\"draws\":1,").replacen(&format!(",{output}"), "", 1),
             counts.clone(),
             "audit.json",
         ),
@@ -229,7 +229,7 @@ fn audit_is_signed_and_verified() {
     nation.write("audit.json", &record);
     nation.write("counts.csv", &counts);
     assert_eq!(verify(&[]).code, Some(0));
-    nation.done(&["certify", "fixtures/history/president-2005", "--out", "other"]);
+    nation.run_ok(&["certify", "fixtures/history/president-2005", "--out", "other"]);
     let other = verify(&["--inputs", "other"]);
     assert!(other.code == Some(1) && other.stdout.contains("audit.json, record_sha256"), "{}", other.stdout);
     fs::rename(nation.0.path().join("result"), nation.0.path().join("other/result")).unwrap();
@@ -241,24 +241,24 @@ fn audit_is_signed_and_verified() {
 /// Two questions put to the same voters, one clearly adopted and one clearly not.
 #[test]
 fn one_sample_serves_all_contests() {
-    let two = Certified::of("oddities/two-clear-questions", "200");
+    let two = Certified::new("oddities/two-clear-questions", "200");
     let plans = |more: &[&str]| -> u64 {
-        let plan = two.done(&[&["audit", "plan", "result"], more].concat());
+        let plan = two.run_ok(&[&["audit", "plan", "result"], more].concat());
         plan.split_once("after draw ").and_then(|(_, rest)| rest.split_once(':')).unwrap().0.parse().unwrap()
     };
     let (first, second) = (plans(&["--contest", "language"]), plans(&["--contest", "symbols"]));
     let together = plans(&[]);
     assert!(together >= first.max(second) && together < first + second, "{first}, {second}, {together}");
-    two.done(&["audit", "draw", "result", "--seed", SEED]);
+    two.run_ok(&["audit", "draw", "result", "--seed", SEED]);
     let sheet = two.read("counts.csv");
     let stations: Vec<&str> = sheet.lines().skip(1).map(|row| row.split(',').nth(3).unwrap()).collect();
     assert!(stations.chunks(2).all(|pair| pair[0] == pair[1]), "{sheet}");
     two.count(|_, _| {});
     let run = two.assess();
     assert!(run.code == Some(0) && run.stdout.contains("✓ Confirmed"), "{}", run.stdout);
-    two.done(&["verify", "result-audit"]);
+    two.run_ok(&["verify", "result-audit"]);
     // A miscount of only the second question is also detected.
-    two.done(&["audit", "draw", "result", "--seed", SEED, "--out", "again"]);
+    two.run_ok(&["audit", "draw", "result", "--seed", SEED, "--out", "again"]);
     fs::rename(two.0.path().join("again/counts.csv"), two.0.path().join("result-audit/counts.csv")).unwrap();
     two.count(|row, found| {
         if row % 2 == 1 {
@@ -270,8 +270,8 @@ fn one_sample_serves_all_contests() {
 
 #[test]
 fn wrong_winner_leads_to_full_count() {
-    let nation = Certified::of("history/president-2019", "300");
-    nation.done(&["audit", "draw", "result", "--seed", SEED]);
+    let nation = Certified::new("history/president-2019", "300");
+    nation.run_ok(&["audit", "draw", "result", "--seed", SEED]);
     // The first two candidates' votes are swapped at every station. The sample grows until it alone changes the
     // outcome.
     for _ in 0..10 {
@@ -287,17 +287,17 @@ fn wrong_winner_leads_to_full_count() {
 
 #[test]
 fn constituencies_are_audited_jointly_or_separately() {
-    let nation = Certified::of("history/parliament-2004", "1000");
+    let nation = Certified::new("history/parliament-2004", "1000");
     let several = nation.run(&["audit", "plan", "result", "--constituency", "2"]);
     assert!(several.stderr.contains("with --contest: lists, constituencies"), "{}", several.stderr);
     // One of them was decided by a single ballot.
-    let together = nation.done(&["audit", "plan", "result", "--contest", "constituencies"]);
+    let together = nation.run_ok(&["audit", "plan", "result", "--contest", "constituencies"]);
     assert!(together.contains("More than 10,000 draws") && together.contains("(constituency 3)"), "{together}");
     let alone = ["result", "--contest", "constituencies", "--constituency", "2", "--seed", SEED];
-    let drawn = nation.done(&[&["audit", "draw"], &alone[..]].concat());
+    let drawn = nation.run_ok(&[&["audit", "draw"], &alone[..]].concat());
     assert!(drawn.contains("is confirmed after draw 19:") && drawn.contains("in this order: 2/"), "{drawn}");
     nation.count(|_, _| {});
-    let assessed = nation.done(&["audit", "assess", "result", "result-audit/counts.csv", "--seed", SEED]);
+    let assessed = nation.run_ok(&["audit", "assess", "result", "result-audit/counts.csv", "--seed", SEED]);
     assert!(assessed.contains("✓ Confirmed"), "{assessed}");
 }
 
@@ -307,7 +307,7 @@ fn unconfirmable_outcome_is_reported_with_hint() {
     let planned = |fixture: &str, more: &[&str]| {
         let _ = fs::remove_dir_all(folder.0.path().join("result"));
         let fixture = format!("fixtures/{fixture}");
-        folder.done(&[&["certify", &fixture, "--out", "result"], more].concat());
+        folder.run_ok(&[&["certify", &fixture, "--out", "result"], more].concat());
         let run = folder.run(&["audit", "plan", "result"]);
         format!("{}{}", run.stdout, run.stderr)
     };
@@ -318,20 +318,20 @@ fn unconfirmable_outcome_is_reported_with_hint() {
         ("oddities/custom-plurality-three-seats", &[], "how many ballots each station can hold"),
         ("history/president-2005", &[], "Counting every station again costs no more"),
     ] {
-        let said = planned(fixture, more);
-        assert!(said.contains(expected), "{fixture}: {said}");
+        let output = planned(fixture, more);
+        assert!(output.contains(expected), "{fixture}: {output}");
     }
     planned("inputs/stations-with-few-ballots", &["--merge-small"]);
-    let drawn = folder.done(&["audit", "draw", "result", "--seed", SEED]);
+    let drawn = folder.run_ok(&["audit", "draw", "result", "--seed", SEED]);
     assert!(drawn.contains("is one row for several stations"), "{drawn}");
 }
 
 #[test]
 fn audit_keeps_plan_parameters() {
-    let made = Certified::of("history/president-2005", "400");
-    let plan = made.done(&["audit", "plan", "result", "--risk", "1%", "--contest", "president"]);
+    let made = Certified::new("history/president-2005", "400");
+    let plan = made.run_ok(&["audit", "plan", "result", "--risk", "1%", "--contest", "president"]);
     let next = plan.lines().last().unwrap().trim().replace('…', SEED);
-    let drawn = told(&next, made.0.path()).stdout;
+    let drawn = run_in(&next, made.0.path()).stdout;
     assert!(drawn.contains("risk limit 1.00%"), "{drawn}");
     made.count(|_, _| {});
     fs::write(made.0.path().join("copy.csv"), made.read("counts.csv")).unwrap();

@@ -5,4 +5,4 @@ mod released;
 pub(crate) mod second_program;
 mod secrecy;
 mod signatures;
-mod strangers;
+mod untrusted;

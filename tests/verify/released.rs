@@ -65,7 +65,7 @@ fn verify(result: &Path, more: &[&str]) -> Run {
 }
 
 /// Runs the program and asserts that it succeeds.
-fn done<A: AsRef<OsStr>>(arguments: impl IntoIterator<Item = A>) -> Run {
+fn run_ok<A: AsRef<OsStr>>(arguments: impl IntoIterator<Item = A>) -> Run {
     let run = saylau(arguments);
     assert_eq!(run.code, Some(0), "{}{}", run.stdout, run.stderr);
     run
@@ -126,17 +126,17 @@ fn verify_reports_uncompared_original() {
     for record in records(folder.path()) {
         let result = record.parent().unwrap();
         let definition = fs::read_to_string(inputs(result).join("election.toml")).unwrap_or_default();
-        let said = done(["verify".as_ref(), result.as_os_str()]).stdout;
-        assert_eq!(said.contains(CAVEAT), definition.contains("[[original]]"), "{}: {said}", result.display());
+        let output = run_ok(["verify".as_ref(), result.as_os_str()]).stdout;
+        assert_eq!(output.contains(CAVEAT), definition.contains("[[original]]"), "{}: {output}", result.display());
     }
 
     let election = folder.path().join("32fabe17/drafted-06/election");
     let copy = fs::read_to_string(election.join("roll.csv")).unwrap();
     fs::write(election.join("roll.csv"), copy.trim_end().rsplit_once('\n').unwrap().0.to_owned() + "\n").unwrap();
     let altered = election.with_file_name("altered");
-    done(["certify".as_ref(), election.as_os_str(), "--provisional".as_ref(), "--out".as_ref(), altered.as_os_str()]);
-    let said = verify(&altered, &[]).stdout;
-    assert!(said.starts_with("The result is verified only in part") && said.contains(CAVEAT), "{said}");
+    run_ok(["certify".as_ref(), election.as_os_str(), "--provisional".as_ref(), "--out".as_ref(), altered.as_os_str()]);
+    let output = verify(&altered, &[]).stdout;
+    assert!(output.starts_with("The result is verified only in part") && output.contains(CAVEAT), "{output}");
     assert!(verify(&altered, &["--json"]).stdout.contains("\"counts_copy\":true"));
 }
 
@@ -215,8 +215,9 @@ fn newer_version_is_distinguished_from_tampering() {
     for arguments in [&["verify", result][..], &["diff", result, result], &["export", result, "--out", "export"]] {
         let run = saylau(arguments);
         assert_eq!((run.code, run.stdout.as_str()), (Some(2), ""), "{arguments:?}: {}", run.stderr);
-        let said = format!("record.json was written by saylau 99.0.0, and this is {}", saylau_record::release::PROGRAM);
-        assert!(run.stderr.contains(&said), "{arguments:?}: {}", run.stderr);
+        let output =
+            format!("record.json was written by saylau 99.0.0, and this is {}", saylau_record::release::PROGRAM);
+        assert!(run.stderr.contains(&output), "{arguments:?}: {}", run.stderr);
     }
 }
 
@@ -227,24 +228,25 @@ fn released_results_work_with_current_commands() {
         let at = |path: &str| folder.path().join(release).join(path).into_os_string().into_string().unwrap();
         let (signed, election, now) = (at("signed/result"), at("signed/election"), at("now"));
         let record = fs::read(at("signed/result/record.json")).unwrap();
-        done(["certify", &election, "--out", &now]);
-        let run = done(["diff", &signed, &now]);
+        run_ok(["certify", &election, "--out", &now]);
+        let run = run_ok(["diff", &signed, &now]);
         assert!(run.stdout.contains("Certified: signed by 4 of 7"), "{}", run.stdout);
-        done(["export", &signed, "--out", &at("export")]);
-        done(["prove", &signed, "1", "--out", &at("station.json")]);
-        done(["verify", &at("station.json"), "--record", &signed]);
-        done(["audit", "plan", &signed]);
+        run_ok(["export", &signed, "--out", &at("export")]);
+        run_ok(["prove", &signed, "1", "--out", &at("station.json")]);
+        run_ok(["verify", &at("station.json"), "--record", &signed]);
+        run_ok(["audit", "plan", &signed]);
         let key = fixtures().join("oddities/a-commission-of-seven/keys/zhanar");
-        done(["sign", &signed, "--key", key.to_str().unwrap()]);
+        run_ok(["sign", &signed, "--key", key.to_str().unwrap()]);
         let commission = at("signed/election/election.toml");
-        let run = done(["verify", &signed, "--inputs", &election, "--commission", &commission, "--require-certified"]);
+        let run =
+            run_ok(["verify", &signed, "--inputs", &election, "--commission", &commission, "--require-certified"]);
         assert!(run.stdout.contains("Signed by 5 of 7"), "{}", run.stdout);
         assert_eq!(fs::read(at("signed/result/record.json")).unwrap(), record);
 
         let later = at("lists-2004/election/election.toml");
         edit(Path::new(&later), "date = 2004-09-19", "date = 2004-09-20\nprevious = \"before\"");
         copy(Path::new(&at("lists-2004/result")), Path::new(&at("lists-2004/election/before")));
-        done(["certify", &at("lists-2004/election"), "--out", &at("later")]);
+        run_ok(["certify", &at("lists-2004/election"), "--out", &at("later")]);
         assert!(
             fs::read_to_string(at("later/record.json"))
                 .unwrap()
@@ -295,7 +297,7 @@ fn released_json_keys_are_still_present() {
             // A file without rows is a question, and this is its answer.
             let call = call.replace("south.csv", "south.csv --skip file=south.csv");
             let call = call.replace(" --reading 1", "");
-            let now: Value = serde_json::from_str(&done(call.split(' ').skip(1).map(in_folder)).stdout).unwrap();
+            let now: Value = serde_json::from_str(&run_ok(call.split(' ').skip(1).map(in_folder)).stdout).unwrap();
             let then: Value = serde_json::from_slice(&fs::read(folder.join(printed)).unwrap()).unwrap();
             let mut lost: Vec<String> = keys(&then, "").difference(&keys(&now, "")).cloned().collect();
             // Documented headers are no assumption, and an empty list shows no keys of its entries.
@@ -317,7 +319,7 @@ fn released_json_keys_are_still_present() {
 #[test]
 fn first_version_mapping_names_are_preserved() {
     let table = fixtures().join("released/a50d1edf/json/wide.csv");
-    let run = done(["tally", table.to_str().unwrap(), "--format", "json"]);
+    let run = run_ok(["tally", table.to_str().unwrap(), "--format", "json"]);
     let printed: Value = serde_json::from_str(&run.stdout).unwrap();
     assert_eq!(printed["sources"][0]["mappings"], serde_json::json!([0]));
 }

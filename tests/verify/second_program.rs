@@ -192,7 +192,7 @@ fn counterparts(kind: CheckKind) -> &'static [&'static str] {
 }
 
 /// Returns whether a row of findings differs only in its sentences, which only the first program regenerates.
-fn in_words_alone(difference: &Difference) -> bool {
+fn differs_only_in_wording(difference: &Difference) -> bool {
     let facts = |row: &str| row.split(',').take(8).map(str::to_owned).collect::<Vec<_>>();
     difference.file == "findings.csv" && facts(&difference.expected.to_string()) == facts(&difference.found.to_string())
 }
@@ -215,7 +215,7 @@ fn disagreement(altered: &Altered, folder: &Path) -> Option<String> {
         let left_out = (check.kind == CheckKind::Outcomes && only_here(check))
             || (check.kind == CheckKind::Findings
                 && !made.clone().any(|(_, reason)| differs(reason))
-                && check.difference.as_ref().is_some_and(in_words_alone));
+                && check.difference.as_ref().is_some_and(differs_only_in_wording));
         let difference = check.difference.as_ref().filter(|_| !left_out);
         if let Some(difference) = difference.filter(|_| !counterparts.is_empty()) {
             refused.insert(format!("{}: {difference}", check.kind.name()));

@@ -82,7 +82,7 @@ fn late_small_station_is_not_revealed_by_earlier_result() {
     let run = merged(&village(&scratch, "late", "", rows), &night);
     assert_eq!(run.code, Some(2), "{}", run.stdout);
     assert!(run.stderr.contains("how station `002` voted") && run.stderr.contains("arrived after"), "{}", run.stderr);
-    // Nothing is replaced in another folder, so `diff` warns anyone who has both results.
+    // Nothing is replaced in another folder, but `verify --former` reports the leak.
     let digest = saylau_record::digest::sha256(&fs::read(night.join("record.json")).unwrap());
     let late = village(&scratch, "late", "", rows);
     let toml = fs::read_to_string(late.join("election.toml")).unwrap();

@@ -157,7 +157,7 @@ fn keys_from_result_alone_are_not_trusted() {
 }
 
 #[test]
-fn requirements_without_commission_are_errors() {
+fn requirements_without_result_are_errors() {
     let definition = election().join("election.toml");
     let asked =
         [&["--require-signatures"][..], &["--require-certified"], &["--inputs", "fixtures"], &["--former", "fixtures"]];
@@ -192,8 +192,8 @@ fn file_names_and_key_lists_cannot_spoof_output() {
     let (scratch, out) = certified();
     signed_by(&out, &["aigul"]);
     let signatures = out.join("signatures");
-    let said = "Signed by 7 of 7 members of the commission that you named; 4 must sign. Sufficient";
-    fs::copy(signatures.join("aigul.sig"), signatures.join(format!("x{}{said}.sig", " ".repeat(64)))).unwrap();
+    let output = "Signed by 7 of 7 members of the commission that you named; 4 must sign. Sufficient";
+    fs::copy(signatures.join("aigul.sig"), signatures.join(format!("x{}{output}.sig", " ".repeat(64)))).unwrap();
     let run = required(&out);
     assert!(run.code == Some(1) && !run.stdout.contains("Signed by 7"), "{}", run.stdout);
     let list = scratch.path().join("list");
@@ -509,9 +509,9 @@ fn openssl_key_can_sign() {
         if ssh_keygen(scratch.path(), None, &make, &members).is_none() {
             return;
         }
-        let said = ["certify", "--kind=president", "--date=2005-12-04", "--commission"].map(Path::new);
+        let output = ["certify", "--kind=president", "--date=2005-12-04", "--commission"].map(Path::new);
         let run =
-            saylau([&said[..], &[&members, &ballots, Path::new("--out"), &out, Path::new("--key"), &key]].concat());
+            saylau([&output[..], &[&members, &ballots, Path::new("--out"), &out, Path::new("--key"), &key]].concat());
         assert!(run.stdout.contains("signed by 1 of 1"), "{format}: {}{}", run.stdout, run.stderr);
     }
 }

@@ -19,7 +19,7 @@ const PROTOCOLS: &str = "constituency,station,registered,valid,invalid,Unity,Pro
     1,102,1990,1167,13,610,420,137\n2,201,1500,900,9,300,450,150\n2,202,1400,800,7,250,400,150\n";
 
 /// Runs a command on a file with this name and text.
-fn on(name: &str, text: &str, command: &str, more: &[&str]) -> Run {
+fn run_on(name: &str, text: &str, command: &str, more: &[&str]) -> Run {
     let scratch = tempfile::tempdir().unwrap();
     let file = scratch.path().join(name);
     fs::write(&file, text).unwrap();
@@ -123,7 +123,7 @@ fn every_stated_role_is_obeyed_or_rejected() {
             (1..=text.lines().next().unwrap().split(',').count()).flat_map(|column| roles.map(|role| (column, role)))
         {
             let given = format!("{role}={column}");
-            let inspected = &json(&on("t.csv", text, "inspect", &["--json", "--column", &given]))[0];
+            let inspected = &json(&run_on("t.csv", text, "inspect", &["--json", "--column", &given]))[0];
             if let Some(question) = inspected["question"].as_str() {
                 assert!(question.contains("--column"), "{given}: {question}");
                 continue;
@@ -139,7 +139,8 @@ fn every_stated_role_is_obeyed_or_rejected() {
 
 #[test]
 fn stated_contest_column_splits_contests() {
-    let tally = json(&on("t.csv", RACES, "tally", &["--json", "--column", "contest=race", "--column", "none=special"]));
+    let tally =
+        json(&run_on("t.csv", RACES, "tally", &["--json", "--column", "contest=race", "--column", "none=special"]));
     let firsts: Vec<u64> = tally["contests"]
         .as_array()
         .unwrap()
@@ -152,21 +153,22 @@ fn stated_contest_column_splits_contests() {
 #[test]
 fn used_column_shows_role_and_position() {
     let ranked = "Rank 1,Rank 2,Count\nAsh,Birch,8\nBirch,Ash,6\nCedar,Birch,3\n";
-    let read = on("r.csv", ranked, "tally", &[]).stderr;
+    let read = run_on("r.csv", ranked, "tally", &[]).stderr;
     assert!(read.contains("   3  Count   weight"), "{read}");
-    let shown = on("r.csv", ranked, "inspect", &[]).stdout;
+    let shown = run_on("r.csv", ranked, "inspect", &[]).stdout;
     assert!(shown.contains("   3  Count   weight"), "{shown}");
 }
 
 #[test]
 fn shown_options_reproduce_count_without_assumptions() {
     for text in [COUNCILS, &PROTOCOLS.replace("constituency", "region")] {
-        let guessed = on("t.csv", text, "tally", &["--json"]);
+        let guessed = run_on("t.csv", text, "tally", &["--json"]);
         let options = guessed.stderr.lines().find_map(|line| line.strip_prefix("As options: ")).unwrap();
         let options = options.replace('\'', "");
-        let told = on("t.csv", text, "tally", &[&["--json"], &options.split(' ').collect::<Vec<_>>()[..]].concat());
-        assert_eq!(json(&told)["contests"], json(&guessed)["contests"], "{options}");
-        assert_eq!(json(&told)["assumed"], serde_json::json!([]), "{options}");
+        let output =
+            run_on("t.csv", text, "tally", &[&["--json"], &options.split(' ').collect::<Vec<_>>()[..]].concat());
+        assert_eq!(json(&output)["contests"], json(&guessed)["contests"], "{options}");
+        assert_eq!(json(&output)["assumed"], serde_json::json!([]), "{options}");
     }
 }
 
@@ -175,7 +177,7 @@ fn file_name_does_not_affect_verdict() {
     let areas = "Area,Oak,Beech,Pine\nNorth,1200,950,310\nSouth,880,1090,290\nEast,1402,777,198\nWest,654,432,1021\n";
     for text in [areas, COUNCILS, PROTOCOLS] {
         let runs = ["t.csv", "election-results.csv", "seats.csv", "primary.csv", "constituency-turnout.csv"]
-            .map(|name| on(name, text, "tally", &[]));
+            .map(|name| run_on(name, text, "tally", &[]));
         assert!(runs.iter().all(|run| (run.code, &run.stdout) == (runs[0].code, &runs[0].stdout)), "{text}");
     }
 }
@@ -184,7 +186,7 @@ fn file_name_does_not_affect_verdict() {
 fn non_numeric_cell_does_not_disable_other_checks() {
     for cell in ["n/a", "ca. 1900", ""] {
         let text = PROTOCOLS.replace("1900", cell).replace(",420,", ",4200,");
-        let run = on("t.csv", &text, "tally", &[&RULE[..], &["--column=place=1"]].concat());
+        let run = run_on("t.csv", &text, "tally", &[&RULE[..], &["--column=place=1"]].concat());
         let names_the_row = run.stderr.contains("t.csv:3:") || run.stderr.contains("in line 3");
         assert!(
             names_the_row && ["Not decided yet", "Nobody is elected yet"].iter().any(|text| run.stdout.contains(text)),
@@ -198,7 +200,7 @@ fn non_numeric_cell_does_not_disable_other_checks() {
 #[test]
 fn unclosed_quote_does_not_hide_stations() {
     let text = "Station,Hill,Lake\nSchool,120,80\nLibrary,140,95\n\"Harbour,40,210\nMill,55,190\n\"Chapel\",131,160\n";
-    let run = on("t.csv", text, "tally", &RULE);
+    let run = run_on("t.csv", text, "tally", &RULE);
     assert!(
         !run.stdout.contains("\nHill is elected") && run.stderr.contains("t.csv:4"),
         "{}{}",
@@ -216,7 +218,7 @@ fn unclosed_quote_offers_no_override() {
         _ => format!("{ballot},North,Ben Birch\n"),
     };
     let asked =
-        on("t.csv", &format!("ballot,station,choice\n{}", (1..=100).map(row).collect::<String>()), "tally", &RULE)
+        run_on("t.csv", &format!("ballot,station,choice\n{}", (1..=100).map(row).collect::<String>()), "tally", &RULE)
             .stderr;
     assert!(asked.contains("t.csv:46: A quotation mark is opened here"), "{asked}");
     assert!(!asked.contains("--same") && !asked.contains("--invalid"), "{asked}");
@@ -228,7 +230,7 @@ fn markup_lines_are_not_ballots() {
         "<?xml version=\"1.0\"?>\n<Count>\n{}</Count>\n",
         "<Selection>\n<Candidate>\n</Candidate>\n</Selection>\n".repeat(30)
     );
-    let run = on("count.xml", &text, "tally", &[]);
+    let run = run_on("count.xml", &text, "tally", &[]);
     assert!(
         run.code != Some(0) && run.stderr.contains("The file is XML, HTML or JSON"),
         "{}{}",
@@ -246,7 +248,7 @@ fn control_and_bidi_characters_never_reach_output() {
     for text in [wide, long] {
         let decided = [&RULE[..], &["--page", page.to_str().unwrap()]].concat();
         let runs = [("tally", &["--format=csv"][..]), ("tally", &[]), ("inspect", &[]), ("tally", &decided)]
-            .map(|(command, more)| on("t.csv", text, command, more));
+            .map(|(command, more)| run_on("t.csv", text, command, more));
         let printed = runs.into_iter().flat_map(|run| [run.stdout, run.stderr]);
         for output in printed.chain([fs::read_to_string(&page).unwrap()]) {
             assert!(!output.contains(['\u{1b}', '\u{202e}']), "{output}");

@@ -2,18 +2,18 @@
 
 use std::fs;
 
-use super::{Desk, numbered, outcome};
+use super::{Workdir, numbered, outcome};
 use crate::program::{Run, fixtures};
 
 const PRESIDENT: &str = "--kind president --date 2005-12-04";
 const FIRST: &str = "candidate,votes\nAsh,45\nElm,35\nFir,20\n";
 
-impl Desk {
+impl Workdir {
     /// Runs the last command that `run` suggested, substituting `words` for its placeholders.
     #[track_caller]
     fn follow(&self, run: &Run, words: &[(&str, &str)], more: &[&str]) -> Run {
-        let said = format!("{}{}", run.stderr, run.stdout);
-        let (_, command) = said.rsplit_once("saylau certify ").unwrap_or_else(|| panic!("no command in {said}"));
+        let output = format!("{}{}", run.stderr, run.stdout);
+        let (_, command) = output.rsplit_once("saylau certify ").unwrap_or_else(|| panic!("no command in {output}"));
         let typed: Vec<&str> = (command.lines().next().unwrap().split(' '))
             .map(|word| words.iter().find(|(placeholder, _)| *placeholder == word).map_or(word, |(_, meant)| *meant))
             .collect();
@@ -22,95 +22,99 @@ impl Desk {
 }
 
 #[track_caller]
-fn ends(run: &Run, code: i32, said: &str) {
-    let all = run.said();
-    assert!(run.code == Some(code) && all.contains(said), "{:?}: {all}", run.code);
+fn assert_exit(run: &Run, code: i32, expected: &str) {
+    let all = run.output();
+    assert!(run.code == Some(code) && all.contains(expected), "{:?}: {all}", run.code);
 }
 
 #[test]
 fn tie_correction_and_runoff_lead_to_signed_result() {
-    let desk = Desk::new();
+    let dir = Workdir::new();
     let commission = fixtures().join("oddities/a-commission-of-seven");
     let members = fs::read_to_string(commission.join("election.toml")).unwrap();
     let public = members.split('"').find(|text| text.starts_with("ssh-ed25519")).unwrap();
-    desk.save("chair", fs::read(commission.join("keys/aigul")).unwrap()).save("chair.pub", public);
-    desk.save("members.csv", "name,role,key\nA. Abenova,chairperson,chair.pub\n");
-    desk.save("a.csv", "station,Ash,Elm,Fir,invalid\n11,25,10,20,3\n12,15,20,10,2\n");
-    desk.save(
+    dir.save("chair", fs::read(commission.join("keys/aigul")).unwrap()).save("chair.pub", public);
+    dir.save("members.csv", "name,role,key\nA. Abenova,chairperson,chair.pub\n");
+    dir.save("a.csv", "station,Ash,Elm,Fir,invalid\n11,25,10,20,3\n12,15,20,10,2\n");
+    dir.save(
         "b.csv",
         numbered("ballot,station,choice", &[("11,Ash", 30), ("11,Fir", 22), ("12,Ash", 18), ("12,Fir", 30)]),
     );
-    let tie = desk.run(&format!("certify a.csv {PRESIDENT} --commission members.csv"), &[]);
-    ends(&tie, 3, "Draw a lot for who goes to the runoff: Elm; Fir.");
-    let drawn = desk.follow(&tie, &[("NAME", "Fir")], &["--decided-on", "2005-12-06"]);
-    ends(&drawn, 0, "Ash and Fir go to a runoff.\nA lot settled the tie between Elm and Fir.");
-    desk.save(
+    let tie = dir.run(&format!("certify a.csv {PRESIDENT} --commission members.csv"), &[]);
+    assert_exit(&tie, 3, "Draw a lot for who goes to the runoff: Elm; Fir.");
+    let drawn = dir.follow(&tie, &[("NAME", "Fir")], &["--decided-on", "2005-12-06"]);
+    assert_exit(&drawn, 0, "Ash and Fir go to a runoff.\nA lot settled the tie between Elm and Fir.");
+    dir.save(
         "c.csv",
         "date,author,reason,contest,station,figure,old,new\n2005-12-07,Commission,recount,contest,11,Ash,25,27\n",
     );
-    let corrected = desk.run("certify a-election --corrections c.csv", &[]);
-    ends(&corrected, 0, "Ash 42 ");
-    let before = desk.read("a-election/election.toml");
-    ends(&desk.follow(&corrected, &[("FILE", "a.csv"), ("DAY", "2005-12-18")], &[]), 2, "not the files of this runoff");
-    assert_eq!(desk.read("a-election/election.toml"), before);
+    let corrected = dir.run("certify a-election --corrections c.csv", &[]);
+    assert_exit(&corrected, 0, "Ash 42 ");
+    let before = dir.read("a-election/election.toml");
+    assert_exit(
+        &dir.follow(&corrected, &[("FILE", "a.csv"), ("DAY", "2005-12-18")], &[]),
+        2,
+        "not the files of this runoff",
+    );
+    assert_eq!(dir.read("a-election/election.toml"), before);
     for signed in [&[][..], &["--key", "chair"]] {
-        let runoff = desk.follow(&corrected, &[("FILE", "b.csv"), ("DAY", "2005-12-18")], signed);
-        ends(&runoff, 0, "Fir is elected President");
+        let runoff = dir.follow(&corrected, &[("FILE", "b.csv"), ("DAY", "2005-12-18")], signed);
+        assert_exit(&runoff, 0, "Fir is elected President");
     }
-    desk.said("verify a-result-runoff --inputs a-election --commission members.csv --require-signatures");
-    let record = desk.read("a-result-runoff/record.json");
+    dir.stdout("verify a-result-runoff --inputs a-election --commission members.csv --require-signatures");
+    let record = dir.read("a-result-runoff/record.json");
     for kept in ["recount", "2005-12-06", "A. Abenova", "[42,30,30]"] {
         assert!(record.contains(kept), "{kept}");
     }
-    assert_eq!(desk.names(), "a-election a-result a-result-runoff a.csv b.csv c.csv chair chair.pub members.csv");
+    assert_eq!(dir.names(), "a-election a-result a-result-runoff a.csv b.csv c.csv chair chair.pub members.csv");
 }
 
 #[test]
 fn folder_accepts_partial_runoff_and_rejects_other_election() {
-    let desk = Desk::new();
-    desk.save("a.csv", "constituency,candidate,votes\n7,Ash,45\n7,Elm,35\n7,Fir,20\n8,Oak,70\n8,Yew,30\n");
-    desk.save("b.csv", "candidate,votes\nAsh,48\nElm,52\n").save("c.csv", "candidate,votes\nAsh,58\nElm,52\n");
-    let first = desk.run("certify a.csv --kind majilis --date 2004-09-19", &[]);
-    ends(&desk.follow(&first, &[("FILE", "b.csv"), ("DAY", "2004-10-03")], &[]), 0, "Elm is elected");
-    ends(&desk.follow(&first, &[("FILE", "c.csv"), ("DAY", "2004-10-03")], &[]), 2, "may be counted already");
-    ends(&desk.run("certify a-election --kind president", &[]), 2, "is an election folder");
-    desk.said("verify a-result --inputs a-election");
+    let dir = Workdir::new();
+    dir.save("a.csv", "constituency,candidate,votes\n7,Ash,45\n7,Elm,35\n7,Fir,20\n8,Oak,70\n8,Yew,30\n");
+    dir.save("b.csv", "candidate,votes\nAsh,48\nElm,52\n").save("c.csv", "candidate,votes\nAsh,58\nElm,52\n");
+    let first = dir.run("certify a.csv --kind majilis --date 2004-09-19", &[]);
+    assert_exit(&dir.follow(&first, &[("FILE", "b.csv"), ("DAY", "2004-10-03")], &[]), 0, "Elm is elected");
+    assert_exit(&dir.follow(&first, &[("FILE", "c.csv"), ("DAY", "2004-10-03")], &[]), 2, "may be counted already");
+    assert_exit(&dir.run("certify a-election --kind president", &[]), 2, "is an election folder");
+    dir.stdout("verify a-result --inputs a-election");
 }
 
 #[test]
 fn next_candidate_replaces_withdrawn_one() {
-    let desk = Desk::new();
-    desk.save("a.csv", FIRST).save("b.csv", "candidate,votes\nAsh,48\nFir,52\n");
-    desk.save("list.csv", "name,status\nAsh,\nElm,withdrew before the runoff\nFir,\n");
+    let dir = Workdir::new();
+    dir.save("a.csv", FIRST).save("b.csv", "candidate,votes\nAsh,48\nFir,52\n");
+    dir.save("list.csv", "name,status\nAsh,\nElm,withdrew before the runoff\nFir,\n");
     let line = format!("a.csv {PRESIDENT} --second-round b.csv --second-date 2005-12-18");
-    assert!(desk.refused(&line, 2).contains("--withdrawn Elm"));
+    assert!(dir.certify_error(&line, 2).contains("--withdrawn Elm"));
     for option in ["--withdrawn=Elm", "--candidates=list.csv"] {
         let expected = [
             outcome(&[("Ash", 45), ("Elm", 35), ("Fir", 20)], "runoff", &["Ash", "Elm"]),
             outcome(&[("Ash", 48), ("Fir", 52)], "elected", &["Fir"]),
         ];
-        assert_eq!(desk.certify(&line, &[option]), expected.into());
+        assert_eq!(dir.certify(&line, &[option]), expected.into());
     }
 }
 
 #[test]
 fn vote_can_be_unanimous() {
     for second in ["candidate,votes\nElm,60\n".to_owned(), numbered("ballot,choice", &[("Elm", 60)])] {
-        let desk = Desk::new();
-        desk.save("a.csv", FIRST).save("b.csv", second).save("list.csv", "name\nAsh\nElm\n");
+        let dir = Workdir::new();
+        dir.save("a.csv", FIRST).save("b.csv", second).save("list.csv", "name\nAsh\nElm\n");
         let elected = outcome(&[("Ash", 0), ("Elm", 60)], "elected", &["Elm"]);
         assert!(
-            desk.certify(&format!("a.csv {PRESIDENT} --second-round b.csv --second-date 2005-12-18"), &[])
+            dir.certify(&format!("a.csv {PRESIDENT} --second-round b.csv --second-date 2005-12-18"), &[])
                 .contains(&elected)
         );
-        desk.remove_result();
+        dir.remove_result();
         assert_eq!(
-            desk.certify(&format!("b.csv {PRESIDENT} --round 2 --candidates list.csv"), &["--missing=zero"]),
+            dir.certify(&format!("b.csv {PRESIDENT} --round 2 --candidates list.csv"), &["--missing=zero"]),
             [elected].into()
         );
     }
-    let desk = Desk::new();
-    let found = desk
+    let dir = Workdir::new();
+    let found = dir
         .save("a.csv", "option,votes\nYes,50\n")
         .certify("a.csv --kind referendum --date 2004-09-19 --voters 60", &[]);
     assert_eq!(found, [outcome(&[("Yes", 50), ("No", 0)], "adopted", &[])].into());
@@ -124,12 +128,12 @@ fn sole_candidate_needs_acceptance_and_is_voted_for_or_against() {
         "choice,votes\nAsh,40\nagainst all,57\n",
         &ballots,
     ] {
-        let desk = Desk::new();
-        desk.save("a.csv", table);
-        let alone = desk.run("certify a.csv --kind president --date 1999-01-10 --out out", &[]);
-        ends(&alone, 3, "--accept one-candidate");
-        ends(&desk.follow(&alone, &[("TEXT", "held")], &[]), 0, "Ash 40 ");
-        assert!(desk.read("out/record.json").contains("\"kind\":\"not-elected\""));
+        let dir = Workdir::new();
+        dir.save("a.csv", table);
+        let alone = dir.run("certify a.csv --kind president --date 1999-01-10 --out out", &[]);
+        assert_exit(&alone, 3, "--accept one-candidate");
+        assert_exit(&dir.follow(&alone, &[("TEXT", "held")], &[]), 0, "Ash 40 ");
+        assert!(dir.read("out/record.json").contains("\"kind\":\"not-elected\""));
     }
 }
 
@@ -139,21 +143,21 @@ fn candidate_table_gives_withdrawals_registration_and_list_length() {
     for table in
         ["candidate,votes\nAsh,55\nElm,35\nFir,10\n".to_owned(), ballots(&[("Ash", 55), ("Elm", 35), ("Fir", 10)])]
     {
-        let desk = Desk::new();
-        desk.save("a.csv", table).save("list.csv", "ФИО;Выбыл\nAsh;да\nElm;нет\nFir;\n");
+        let dir = Workdir::new();
+        dir.save("a.csv", table).save("list.csv", "ФИО;Выбыл\nAsh;да\nElm;нет\nFir;\n");
         let (_, kind, named) =
-            desk.certify(&format!("a.csv {PRESIDENT} --candidates list.csv"), &[]).pop_first().unwrap();
+            dir.certify(&format!("a.csv {PRESIDENT} --candidates list.csv"), &[]).pop_first().unwrap();
         assert!(kind == "runoff" && !named.contains_key("Ash"), "{kind} {named:?}");
     }
     // Ten seats: 5.5 and 4.5, and the equal remainders go to the list that was registered earlier.
     for table in ["party,votes\nAltyn,55\nDala,45\n".to_owned(), ballots(&[("Altyn", 55), ("Dala", 45)])] {
-        let desk = Desk::new();
-        desk.save("a.csv", table)
+        let dir = Workdir::new();
+        dir.save("a.csv", table)
             .save("list.csv", "party,registered,candidates\nAltyn,02.08.2004,4\nDala,30.07.2004,9\n");
-        let tie = desk.run("certify a.csv --kind majilis-list --date 2004-09-19 --out out", &[]);
-        ends(&tie, 3, "--candidates FILE");
-        ends(&desk.follow(&tie, &[("FILE", "list.csv")], &[]), 0, "");
-        let record = desk.read("out/record.json");
+        let tie = dir.run("certify a.csv --kind majilis-list --date 2004-09-19 --out out", &[]);
+        assert_exit(&tie, 3, "--candidates FILE");
+        assert_exit(&dir.follow(&tie, &[("FILE", "list.csv")], &[]), 0, "");
+        let record = dir.read("out/record.json");
         assert!(
             record.contains(r#"{"option":"Altyn","seats":5,"vacant":1}"#)
                 && record.contains(r#""option":"Dala","seats":5"#),
@@ -184,21 +188,21 @@ fn senate_quorum_uses_electors_present() {
             (&totals, table.clone(), "--voters v.csv"),
             (&totals, String::new(), &number),
         ] {
-            let desk = Desk::new();
-            let found = desk.save("a.csv", votes).save("v.csv", voters).certify(&format!("{line} {option}"), &[]);
+            let dir = Workdir::new();
+            let found = dir.save("a.csv", votes).save("v.csv", voters).certify(&format!("{line} {option}"), &[]);
             assert_eq!(found, [outcome(&[("Ash", 14), ("Elm", 6)], kind, named)].into(), "{option}: {votes}");
         }
     }
-    let desk = Desk::new();
-    let unstated = desk.save("a.csv", &totals).run(&format!("certify {line} --voters 40"), &[]);
-    ends(&desk.follow(&unstated, &[("N", "30")], &[]), 0, "Ash is elected");
+    let dir = Workdir::new();
+    let unstated = dir.save("a.csv", &totals).run(&format!("certify {line} --voters 40"), &[]);
+    assert_exit(&dir.follow(&unstated, &[("N", "30")], &[]), 0, "Ash is elected");
 }
 
 #[test]
 fn questions_with_identical_answers_stay_separate() {
-    let desk = Desk::new();
-    desk.save("a.csv", numbered("ballot,question 1,question 2", &[("yes,yes", 19), ("no,no", 18), ("yes,spoilt", 3)]));
+    let dir = Workdir::new();
+    dir.save("a.csv", numbered("ballot,question 1,question 2", &[("yes,yes", 19), ("no,no", 18), ("yes,spoilt", 3)]));
     let expected =
         [outcome(&[("yes", 22), ("no", 18)], "adopted", &[]), outcome(&[("yes", 19), ("no", 18)], "not-adopted", &[])];
-    assert_eq!(desk.certify("a.csv --kind referendum --date 2004-09-19 --voters 60", &[]), expected.into());
+    assert_eq!(dir.certify("a.csv --kind referendum --date 2004-09-19 --voters 60", &[]), expected.into());
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use super::{Desk, outcome};
+use super::{Workdir, outcome};
 
 const REGIONS: [&str; 3] = ["Akmola", "Aktobe", "Atyrau"];
 const PEOPLE: [&str; 9] = ["Abenov", "Bekova", "Chen", "Dauletov", "Esenova", "Fomin", "Galiev", "Hasenova", "Iskakov"];
@@ -12,9 +12,9 @@ const PARTIES: [&str; 4] = ["Altyn", "Bereke", "Dala", "Zhol"];
 /// The region, the constituency, the station and the choice.
 type Ballot = [String; 4];
 
-pub(super) struct Seeded(pub(super) usize);
+pub(super) struct Rng(pub(super) usize);
 
-impl Seeded {
+impl Rng {
     pub(super) fn below(&mut self, bound: usize) -> usize {
         self.0 = (self.0 * 1_103_515_245 + 12_345) % (1 << 31);
         (self.0 >> 8) % bound
@@ -84,7 +84,7 @@ type File<'b> = (&'b [Ballot], &'b str);
 fn totals_and_ballots_give_same_outcomes() {
     let (nation, local) = (|_| &PEOPLE[..3], |region: usize| &PEOPLE[3 * region..3 * region + 3]);
     for (seed, lead) in [(1, 45), (2, 60)] {
-        let mut seeded = Seeded(seed);
+        let mut seeded = Rng(seed);
         let (people, lists) = (seeded.ballots(lead, nation), seeded.ballots(lead, |_| &PARTIES));
         let (deputies, answers) = (seeded.ballots(lead, local), seeded.ballots(lead - 12, |_| &["Yes", "No"]));
         let (first, second) = (seeded.ballots(32, nation), seeded.ballots(31, |_| &PEOPLE[..2]));
@@ -103,14 +103,14 @@ fn totals_and_ballots_give_same_outcomes() {
         ];
         for (line, files, may_be_wide) in elections {
             let certified = |shape: Shape| {
-                let desk = Desk::new();
-                desk.save("voters.csv", "region,voters\nAkmola,450\nAktobe,690\nAtyrau,900\n");
+                let dir = Workdir::new();
+                dir.save("voters.csv", "region,voters\nAkmola,450\nAktobe,690\nAtyrau,900\n");
                 for ((ballots, header), at) in files.iter().zip(0..) {
-                    desk.save(&format!("{at}.csv"), table(ballots, header, shape));
+                    dir.save(&format!("{at}.csv"), table(ballots, header, shape));
                 }
                 // Votes without a name and rows without votes are questions in totals.
                 let is_long = matches!(shape, Shape::Long(_));
-                desk.certify(
+                dir.certify(
                     &format!("{line} --date 1999-10-10"),
                     if is_long { &["--invalid=", "--missing=zero"] } else { &[] },
                 )
@@ -138,16 +138,16 @@ fn official_2004_totals_give_official_seats() {
         ("Party of Patriots", 26_287),
         ("Rukhaniyat", 20_826),
     ];
-    let desk = Desk::new();
-    desk.save(
+    let dir = Workdir::new();
+    dir.save(
         "a.csv",
         votes.iter().fold("party,votes\n".to_owned(), |text, (name, votes)| format!("{text}{name},{votes}\n")),
     );
-    let (_, kind, seats) = desk.certify("a.csv --kind majilis --date 2004-09-19", &[]).pop_first().unwrap();
+    let (_, kind, seats) = dir.certify("a.csv --kind majilis --date 2004-09-19", &[]).pop_first().unwrap();
     let official =
         [("Otan", 7), ("Ak Zhol", 1), ("Asar", 1), ("AIST", 1)].map(|(name, seats)| (name.to_owned(), seats));
     assert_eq!((kind.as_str(), seats), ("seats", official.into()));
-    let findings = desk.read("out/findings.csv");
+    let findings = dir.read("out/findings.csv");
     assert!(
         findings.contains("Only the vote for the party lists") && findings.contains("invalid ballots"),
         "{findings}"
@@ -158,32 +158,34 @@ fn official_2004_totals_give_official_seats() {
 fn table_can_hold_both_rounds_but_lists_are_not_constituency() {
     let runoff = outcome(&[("Ash", 48), ("Elm", 52)], "elected", &["Elm"]);
     let table = "round,candidate,votes\n1,Ash,45\n1,Elm,35\n1,Fir,20\n2,Ash,48\n2,Elm,52\n";
-    let (desk, line) = (Desk::new(), "a.csv --kind president --date 2005-12-04");
-    assert!(desk.save("a.csv", table).refused(line, 2).contains("--second-date"));
-    assert!(desk.certify(line, &["--second-date=2005-12-18"]).contains(&runoff), "{table}");
-    let desk = Desk::new();
-    desk.save(
+    let (dir, line) = (Workdir::new(), "a.csv --kind president --date 2005-12-04");
+    assert!(dir.save("a.csv", table).certify_error(line, 2).contains("--second-date"));
+    assert!(dir.certify(line, &["--second-date=2005-12-18"]).contains(&runoff), "{table}");
+    let dir = Workdir::new();
+    dir.save(
         "a.csv",
         "constituency,name,votes\n1,Ash,70\n1,Elm,30\n2,Fir,25\n2,Oak,75\nParty lists,Altyn,140\nParty lists,Dala,60\n",
     );
-    assert!(desk.refused("a.csv --kind majilis --date 2004-09-19", 2).contains("Is “Party lists” a constituency?"));
+    assert!(
+        dir.certify_error("a.csv --kind majilis --date 2004-09-19", 2).contains("Is “Party lists” a constituency?")
+    );
 }
 
 #[test]
 fn runoff_can_change_layout_and_candidate_numbers() {
-    let desk = Desk::new();
-    desk.save("a.csv", super::numbered("ballot,choice", &[("Ash", 20), ("Elm", 35), ("Fir", 45)]));
-    desk.save("w.csv", "station,1. Ash,2. Elm,3. Fir,invalid\n11,8,20,21,1\n12,12,15,24,2\n");
-    desk.save("b.csv", "station,1. Elm,2. Fir,invalid\n11,30,21,1\n12,22,27,0\n");
-    desk.save("c.csv", "candidate,votes\nFIR,48\nElm,52\n");
+    let dir = Workdir::new();
+    dir.save("a.csv", super::numbered("ballot,choice", &[("Ash", 20), ("Elm", 35), ("Fir", 45)]));
+    dir.save("w.csv", "station,1. Ash,2. Elm,3. Fir,invalid\n11,8,20,21,1\n12,12,15,24,2\n");
+    dir.save("b.csv", "station,1. Elm,2. Fir,invalid\n11,30,21,1\n12,22,27,0\n");
+    dir.save("c.csv", "candidate,votes\nFIR,48\nElm,52\n");
     let line = "--kind president --date 2005-12-04 --second-date 2005-12-18 --second-round";
-    assert!(desk.certify(&format!("a.csv {line} c.csv"), &[]).contains(&outcome(
+    assert!(dir.certify(&format!("a.csv {line} c.csv"), &[]).contains(&outcome(
         &[("Elm", 52), ("Fir", 48)],
         "elected",
         &["Elm"]
     )));
-    desk.remove_result();
-    let found = desk.certify(&format!("w.csv {line} b.csv"), &["--same=1. Elm=2. Elm", "--same=2. Fir=3. Fir"]);
+    dir.remove_result();
+    let found = dir.certify(&format!("w.csv {line} b.csv"), &["--same=1. Elm=2. Elm", "--same=2. Fir=3. Fir"]);
     assert!(found.contains(&outcome(&[("2. Elm", 52), ("3. Fir", 48)], "elected", &["2. Elm"])), "{found:?}");
 }
 
@@ -192,7 +194,7 @@ fn impossible_figures_are_rejected() {
     let president = "--kind president --date 2005-12-04";
     let regions = "region,candidate,votes\nAkmola,Ash,70\nAkmola,Elm,30\nAktobe,Ash,20\nAktobe,Elm,45\n";
     let lists = "region,party,votes\nAkmola,Altyn,70\nAkmola,Dala,30\nAktobe,Altyn,20\nAktobe,Dala,45\n";
-    for (first, second, line, said) in [
+    for (first, second, line, expected) in [
         (regions, "", format!("{president} --voters 100"), "165 ballots but only 100 voters"),
         (
             regions,
@@ -223,13 +225,13 @@ fn impossible_figures_are_rejected() {
         ("name,votes\nAltyn,70\nDala,30\n", "", "--kind majilis --date 2004-09-19".to_owned(), "[lists-or-people]"),
         (regions, "", "--kind senate --date 2005-08-19 --seats 2".to_owned(), "does not use --seats"),
     ] {
-        let desk = Desk::new();
-        let refusal = desk.save("a.csv", first).save("b.csv", second).refused(&format!("a.csv {line}"), 2);
-        assert!(refusal.contains(said), "{line}: {refusal}");
+        let dir = Workdir::new();
+        let refusal = dir.save("a.csv", first).save("b.csv", second).certify_error(&format!("a.csv {line}"), 2);
+        assert!(refusal.contains(expected), "{line}: {refusal}");
     }
-    let desk = Desk::new();
-    desk.save("a.csv", lists);
-    let (.., seats) = desk
+    let dir = Workdir::new();
+    dir.save("a.csv", lists);
+    let (.., seats) = dir
         .certify("a.csv --kind maslikhat --date 2021-01-10 --seats 10 --only region=Akmola", &[])
         .pop_first()
         .unwrap();
@@ -244,13 +246,13 @@ fn station_table_supplies_voters_despite_spelling() {
         "constituency,station,voters\n1,11,200\n1,12,100\n2,21,100\n",
         "station,voters\n011,200\n012,100\n021,100\nTotal,400\n",
     ] {
-        let desk = Desk::new();
-        desk.save("a.csv", totals).save("v.csv", voters);
-        desk.said(&format!("certify {line} --out whole"));
-        let record = desk.read("whole/record.json");
-        assert!([r#""sum":300"#, r#""entitled":300"#].iter().any(|said| record.contains(said)), "{voters}");
-        desk.save("a.csv", totals.replace("1,12,Ash,20\n1,12,Elm,25\n", ""));
-        let run = desk.run(&format!("certify {line} --out out"), &[]);
+        let dir = Workdir::new();
+        dir.save("a.csv", totals).save("v.csv", voters);
+        dir.stdout(&format!("certify {line} --out whole"));
+        let record = dir.read("whole/record.json");
+        assert!([r#""sum":300"#, r#""entitled":300"#].iter().any(|expected| record.contains(expected)), "{voters}");
+        dir.save("a.csv", totals.replace("1,12,Ash,20\n1,12,Elm,25\n", ""));
+        let run = dir.run(&format!("certify {line} --out out"), &[]);
         assert!(run.code != Some(0) && run.stderr.contains("12"), "{}", run.stderr);
     }
 }

@@ -16,9 +16,9 @@ fn tally(text: impl AsRef<[u8]>, more: &[&str]) -> Run {
     saylau([&["tally", file.to_str().unwrap()], more].concat())
 }
 
-fn says(run: &Run, expected: &[&str]) {
-    let said = run.said();
-    assert!(expected.iter().all(|one| said.contains(one)), "{said}");
+fn assert_prints(run: &Run, expected: &[&str]) {
+    let output = run.output();
+    assert!(expected.iter().all(|one| output.contains(one)), "{output}");
 }
 
 const SIDE_BY_SIDE: &str = "Constituency,Winner,Votes,Opponent 1,Votes Opponent 1,Opponent 2,Votes Opponent 2\n\
@@ -30,14 +30,14 @@ fn ambiguous_figures_are_a_question() {
         North,Ann Hill,900,Bo Lake,610,1000\nSouth,Di Nook,720,Ed Park,700,40\n";
     for text in [SIDE_BY_SIDE, people, "pct_1,pct_2,candidate\n129,311,Ann\n78,205,Bob\n14,9,Cid\n"] {
         let run = tally(text, PLURALITY);
-        assert!(run.code == Some(2) && run.stderr.contains("--column"), "{}", run.said());
+        assert!(run.code == Some(2) && run.stderr.contains("--column"), "{}", run.output());
     }
 }
 
 #[test]
 fn uncounted_row_blocks_outcome() {
     let run = tally("Candidate,Votes\nAnn,1200\nBob,13OO\nCid,700\n", PLURALITY);
-    says(&run, &["13OO is not a whole number", "Nobody is elected yet"]);
+    assert_prints(&run, &["13OO is not a whole number", "Nobody is elected yet"]);
     assert!(!run.stdout.contains("Ann is elected"), "{}", run.stdout);
 }
 
@@ -48,61 +48,61 @@ fn signature_lines_are_skipped_and_total_is_checked() {
     for below in
         ["Председатель;________;А. Смирнов;\nСекретарь ______;;;\n", "Председатель комиссии;А. Смирнов;(подпись);\n"]
     {
-        says(&tally(format!("{protocol}{below}"), PLURALITY), &["\nПетров is elected"]);
-        says(&tally(protocol.replace("800", "801") + below, PLURALITY), &["a total of 801", "Not decided"]);
+        assert_prints(&tally(format!("{protocol}{below}"), PLURALITY), &["\nПетров is elected"]);
+        assert_prints(&tally(protocol.replace("800", "801") + below, PLURALITY), &["a total of 801", "Not decided"]);
     }
 }
 
 #[test]
 fn incomplete_count_is_reported() {
     let part = "75% of precincts reporting,\nCandidate,Votes\nAnn,4500\nBob,4300\n";
-    says(&tally(part, PLURALITY), &["results.csv:1: A note says"]);
-    says(&tally(part.replace("75", "100"), PLURALITY), &["Ann is elected"]);
-    says(&tally("Precinct,Smith,Jones\n1,300,280\n2,410,390\n3,,\n4,200,215\n", &[]), &["3 of 4 stations"]);
+    assert_prints(&tally(part, PLURALITY), &["results.csv:1: A note says"]);
+    assert_prints(&tally(part.replace("75", "100"), PLURALITY), &["Ann is elected"]);
+    assert_prints(&tally("Precinct,Smith,Jones\n1,300,280\n2,410,390\n3,,\n4,200,215\n", &[]), &["3 of 4 stations"]);
     let below = "Candidate,Votes\nAnn,45\nBob,43\n3 of 10 precincts reporting,\n";
-    says(&tally(below, PLURALITY), &["results.csv:4: A note says"]);
+    assert_prints(&tally(below, PLURALITY), &["results.csv:4: A note says"]);
 }
 
 #[test]
 fn abstentions_are_neither_yes_nor_no() {
     let votes = "Вариант;Голосов\nЗа;50\nПротив;30\nВоздержался;20\n";
     let by = |base| tally(votes, &["--date=2024-06-09", "--rule=question", base]);
-    says(&by("--base=valid"), &["is adopted", "За 50 62.50%", "Ballots 100"]);
-    says(&by("--base=ballots"), &["not adopted", "За 50 50.00%"]);
+    assert_prints(&by("--base=valid"), &["is adopted", "За 50 62.50%", "Ballots 100"]);
+    assert_prints(&by("--base=ballots"), &["not adopted", "За 50 50.00%"]);
 }
 
 #[test]
 fn possible_voter_column_can_be_skipped_as_suggested() {
     let text = "Precinct,Adult souls,Smith,Jones\n1,900,300,280\n2,1100,410,390\n3,800,200,215\n";
-    says(&tally(text, PLURALITY), &["none=Adult souls"]);
-    says(&tally(text, &[PLURALITY, &["--column=none=2"]].concat()), &["\nSmith is elected"]);
+    assert_prints(&tally(text, PLURALITY), &["none=Adult souls"]);
+    assert_prints(&tally(text, &[PLURALITY, &["--column=none=2"]].concat()), &["\nSmith is elected"]);
 }
 
 #[test]
 fn single_byte_kazakh_encoding_is_decoded() {
     let text = b"Candidate;Votes\n\xa3\xe1\xe5\xed\xee\xe2;70\n\x8d\xe0\xf1\xfb\xec\xee\xe2;50\n";
-    says(&tally(text, &[]), &["--encoding kz-1048"]);
-    says(&tally(text, &["--encoding=kz-1048"]), &["Әбенов is 20 votes ahead of Қасымов"]);
+    assert_prints(&tally(text, &[]), &["--encoding kz-1048"]);
+    assert_prints(&tally(text, &["--encoding=kz-1048"]), &["Әбенов is 20 votes ahead of Қасымов"]);
 }
 
 #[test]
 fn wrong_total_also_blocks_copy() {
     let votes = "Участок;За;Против;Воздержались\n1;300;200;14\n2;150;110;26\n3;280;290;31\nИтого;731;600;71\n";
-    says(&tally(votes, &["--date=2024-06-09", "--rule=question"]), &["a total of 731", "Not decided"]);
+    assert_prints(&tally(votes, &["--date=2024-06-09", "--rule=question"]), &["a total of 731", "Not decided"]);
 }
 
 #[test]
 fn rounded_figures_block_outcome() {
     let run = tally("Precinct,Ash,Birch,Cedar\nNorth,1.2E+03,150,310\nSouth,2.4E+03,330,120\n", PLURALITY);
-    assert!(!run.stdout.contains("\nAsh is elected") && run.stderr.contains("error"), "{}", run.said());
+    assert!(!run.stdout.contains("\nAsh is elected") && run.stderr.contains("error"), "{}", run.output());
 }
 
 #[test]
 fn secretary_and_turnout_are_not_mistaken_for_footers() {
     let offices =
         "Office,Candidate,Votes\nChair,Ann Hill,120\nChair,Bo Lake,90\nSecretary,Cy Moor,80\nSecretary,Di Nook,13O\n";
-    says(&tally(offices, PLURALITY), &["13O is not a whole number"]);
-    says(
+    assert_prints(&tally(offices, PLURALITY), &["13O is not a whole number"]);
+    assert_prints(
         &tally("All precincts reporting. Turnout 64%,\nCandidate,Votes\nAnn,45\nBob,43\n", PLURALITY),
         &["Ann is elected"],
     );
@@ -112,7 +112,7 @@ fn secretary_and_turnout_are_not_mistaken_for_footers() {
 fn copy_keeps_empty_answers_and_inconsistent_ballots() {
     let question = |text: &str| tally(text, &["--date=2024-06-09", "--rule=question"]);
     let votes = "Precinct,Ballots,Invalid,Yes,No,Abstain\n1,517,3,300,200,14\n2,290,4,150,110,26\n3,603,2,280,290,31\n";
-    says(&question(votes), &["\nThe decision is adopted"]);
+    assert_prints(&question(votes), &["\nThe decision is adopted"]);
     for text in [votes.replace("517", "617").replace("603", "703"), votes.replace("290,4,150,110", "180,4,150,")] {
         let run = question(&text);
         assert!(
@@ -142,10 +142,10 @@ fn certified(table: &str, by: &[&str], change: impl Fn(String) -> String) -> Run
 
 #[test]
 fn lot_breaks_tie_and_against_all_elects_nobody() {
-    says(&tally(AGAINST_ALL, PLURALITY), &["Ann and Ben are tied, with 375 votes each."]);
+    assert_prints(&tally(AGAINST_ALL, PLURALITY), &["Ann and Ben are tied, with 375 votes each."]);
     let lot = "[[decision]]\ncontest = 'contest'\nquestion = 'winner'\namong = ['Ann', 'Ben']\nchosen = ['Ben']\n\
         by = 'lot'\nauthor = 'The commission'\ndate = 2024-06-10\n";
-    says(&certified(AGAINST_ALL, PLURALITY, |toml| toml + lot), &["Ben is elected"]);
+    assert_prints(&certified(AGAINST_ALL, PLURALITY, |toml| toml + lot), &["Ben is elected"]);
     assert_eq!(certified(AGAINST_ALL, PLURALITY, |toml| toml + &lot.replace("Ben", "Bem")).code, Some(2));
 }
 
@@ -153,8 +153,11 @@ fn lot_breaks_tie_and_against_all_elects_nobody() {
 fn totals_below_single_figure_rows_are_checked() {
     let table =
         "precinct,candidate,votes\n1,Ann,1200\n1,Ben,900\n2,Ann,700\n2,Ben,850\nTotal,Ann,1900\nTotal,Ben,1750\n";
-    says(&certified(table, PLURALITY, |toml| toml), &["Ann is elected"]);
-    says(&certified(&table.replace("1750", "1751"), PLURALITY, |toml| toml), &["total-not-of-rows", "1,751", "1,750"]);
+    assert_prints(&certified(table, PLURALITY, |toml| toml), &["Ann is elected"]);
+    assert_prints(
+        &certified(&table.replace("1750", "1751"), PLURALITY, |toml| toml),
+        &["total-not-of-rows", "1,751", "1,750"],
+    );
 }
 
 #[test]
@@ -162,27 +165,27 @@ fn constituencies_with_distinct_candidates_are_decided() {
     let table = "constituency,station,candidate,votes\nNorth,1,Ann,120\nNorth,1,Ben,90\nNorth,2,Ann,70\nNorth,2,Ben,85\n\
         South,1,Cy,60\nSouth,1,Di,190\nSouth,2,Cy,75\nSouth,2,Di,41\n";
     let run = certified(table, &["--date=2024-06-09", "--kind=maslikhat"], |toml| toml);
-    says(&run, &["North 365 0 Ann is elected", "South 366 0 Di is elected"]);
+    assert_prints(&run, &["North 365 0 Ann is elected", "South 366 0 Di is elected"]);
 }
 
 #[test]
 fn assumptions_are_reported() {
     let table = "Ward;Ann;Ben;Write-in\nNorth;1.100;20;3\nSouth;30;40;1\n";
     let run = tally(table, &["--date=2024-06-09", "--rule=majority"]);
-    says(&run, &["Ann 1,130 ", "“Ward” (station)", "more than half of the votes"]);
+    assert_prints(&run, &["Ann 1,130 ", "“Ward” (station)", "more than half of the votes"]);
     assert!(!run.stderr.contains(" = "), "{}", run.stderr);
-    says(&tally(table, &["--rule=first-past-the-post"]), &["plurality: the most votes win"]);
+    assert_prints(&tally(table, &["--rule=first-past-the-post"]), &["plurality: the most votes win"]);
     let by_law = tally(table, &["--date=2022-11-20", "--kind=president"]);
-    says(&by_law, &["Is “Write-in” a candidate?", "--others Write-in"]);
+    assert_prints(&by_law, &["Is “Write-in” a candidate?", "--others Write-in"]);
 }
 
 #[test]
 fn empty_cell_is_zero_on_request() {
     let table = "station,candidate,votes\n1,Ann,120\n1,Ben,90\n1,Cy,4\n2,Ann,70\n2,Ben,185\n2,Cy,\n";
-    says(&tally(table, PRESIDENT), &["results.csv:7", "--missing zero"]);
+    assert_prints(&tally(table, PRESIDENT), &["results.csv:7", "--missing zero"]);
     let stated = &[PRESIDENT, &["--missing=zero"]].concat();
-    says(&certified(table, stated, |toml| toml), &["Ben is elected", "275"]);
-    says(&certified(table, stated, |toml| toml.replace("empty_votes = \"zero\"", "")), &["cell-empty"]);
+    assert_prints(&certified(table, stated, |toml| toml), &["Ben is elected", "275"]);
+    assert_prints(&certified(table, stated, |toml| toml.replace("empty_votes = \"zero\"", "")), &["cell-empty"]);
 }
 
 #[test]
@@ -190,14 +193,14 @@ fn against_all_is_not_a_candidate_with_profile() {
     let table = "station,region,on_list,received,issued,in_boxes,invalid,Ann,Ben,Against all\n\
         1,North,900,900,515,515,5,120,90,300\n2,North,800,800,357,357,2,70,85,200\n";
     let run = tally(table, PLURALITY);
-    says(&run, &["Ann is elected"]);
+    assert_prints(&run, &["Ann is elected"]);
 }
 
 #[test]
 fn line_endings_and_whitespace_do_not_affect_count() {
     let table = "precinct,candidate,Number of votes\n1,Ann,120\n1,Ben,90\n2,Ann,70\n2,Ben,85\n";
     for table in [table.replace('\n', "\r"), table.replace(' ', "   ")] {
-        says(&certified(&table, PLURALITY, |toml| toml), &["Ann is elected", "190"]);
+        assert_prints(&certified(&table, PLURALITY, |toml| toml), &["Ann is elected", "190"]);
     }
 }
 
@@ -205,7 +208,7 @@ fn line_endings_and_whitespace_do_not_affect_count() {
 fn place_with_empty_rows_is_unreported() {
     let table = "precinct,candidate,votes\n1,Ann,120\n1,Ben,90\n2,Ann,70\n2,Ben,85\n3,Ann,\n3,Ben,\n";
     for table in [table, &table.replace(",\n", ",-\n"), "station,Ann,Ben,Cy\n1,120,90,4\n2,70,85,9\n3,,,\n"] {
-        says(&tally(table, PLURALITY), &["Nobody is elected yet"]);
+        assert_prints(&tally(table, PLURALITY), &["Nobody is elected yet"]);
     }
 }
 
@@ -213,26 +216,26 @@ fn place_with_empty_rows_is_unreported() {
 fn double_marked_ballot_counts_for_neither() {
     let ballots = "ballot,station,Ann,Ben,Cy\n1,1,1,0,0\n2,1,1,0,0\n3,1,0,1,0\n4,1,0,1,1\n5,1,0,0,0\n6,1,0,1,1\n7,1,0,0,0\n8,1,x,,\n9,1,?,0,0\n";
     let options = ["--column=option=3-5", "--votes-each=1", "--skip=ballot=9"];
-    says(&tally(ballots, &options), &["Ann is 2 votes ahead of Ben"]);
-    says(&tally(ballots, &options[..2]), &["error[mark-unknown]: results.csv:10"]);
+    assert_prints(&tally(ballots, &options), &["Ann is 2 votes ahead of Ben"]);
+    assert_prints(&tally(ballots, &options[..2]), &["error[mark-unknown]: results.csv:10"]);
 }
 
 #[test]
 fn duplicate_row_blocks_outcome() {
     let table = "station,candidate,votes\n1,Ann,400\n1,Ben,350\n2,Ann,300\n2,Ben,280\n2,Ben,280\n";
     let run = tally(table, &[]);
-    assert!(run.code == Some(3) && run.stdout.is_empty() && run.stderr.contains("results.csv:6"), "{}", run.said());
+    assert!(run.code == Some(3) && run.stdout.is_empty() && run.stderr.contains("results.csv:6"), "{}", run.output());
     assert_eq!(certified(table, PRESIDENT, |toml| toml).code, Some(3));
-    says(&tally(table.replace("station", "town"), &[]), &["figure-repeated"]);
+    assert_prints(&tally(table.replace("station", "town"), &[]), &["figure-repeated"]);
 }
 
 #[test]
 fn namesakes_are_not_elected_together() {
     let table = "Округ;Фамилия;Имя;Голоса\n1;Ахметов;Али;300\n1;Ахметов;Берик;200\n1;Беков;Нурлан;400\n2;Ким;Анна;100\n2;Ли;Олег;350\n";
-    says(&tally(table, MASLIKHAT), &["Беков Нурлан is elected"]);
+    assert_prints(&tally(table, MASLIKHAT), &["Беков Нурлан is elected"]);
     let table = "Candidate,Party,Votes\nA. Hill,Red,300\nA. Hill,Blue,200\nB. Lake,Grey,400\n";
-    says(&tally(table, PLURALITY), &["figure-repeated", "Not decided yet"]);
-    says(&tally(table, &[PLURALITY, &["--column=choice=1,2"]].concat()), &["B. Lake Grey is elected"]);
+    assert_prints(&tally(table, PLURALITY), &["figure-repeated", "Not decided yet"]);
+    assert_prints(&tally(table, &[PLURALITY, &["--column=choice=1,2"]].concat()), &["B. Lake Grey is elected"]);
 }
 
 #[test]
@@ -240,7 +243,7 @@ fn seats_are_allocated_once_and_exclude_against_all() {
     let lists = &["--date=2023-03-19", "--kind=majilis-list", "--missing=zero"];
     let table = "Округ;Партия;Голоса\n1;A;400\n1;B;300\n2;A;100\n2;B;250\n2;C;90\n2;Барлығына қарсы;150\n";
     // 69 × 550, 500 and 90 of 1,140 are 33.3, 30.3 and 5.4.
-    says(&tally(table, lists), &["B wins 33 of the 69 seats", "38.76% 30 seats", "6.98% 6 seats"]);
+    assert_prints(&tally(table, lists), &["B wins 33 of the 69 seats", "38.76% 30 seats", "6.98% 6 seats"]);
 }
 
 #[test]
@@ -252,7 +255,7 @@ fn inconsistent_or_empty_figures_block_certification() {
     ] {
         assert_eq!(certified(table, PRESIDENT, |toml| toml).code, Some(3), "{table}");
     }
-    says(
+    assert_prints(
         &tally("Участок;Ахметов;Беков;Ким\n1;400;350;20\n2;300;310;33\n3;210;;11\n", PRESIDENT),
         &["[figure-missing]"],
     );
@@ -263,7 +266,7 @@ fn senate_electors_can_repeat_in_every_row() {
     let table = "Область;Всего выборщиков;Присутствовало;Кандидат;Голоса\n\
         Абай;130;110;Ахметов;80\nАбай;130;110;Беков;30\nЖетысу;150;135;Ким;40\nЖетысу;150;135;Ли;95\n";
     let senate = ["--date=2023-01-14", "--kind=senate", "--column=on_list=2", "--column=in_boxes=3"];
-    says(&tally(table, &senate), &["Ахметов is elected", "Ли is elected"]);
+    assert_prints(&tally(table, &senate), &["Ахметов is elected", "Ли is elected"]);
 }
 
 #[test]
@@ -274,7 +277,7 @@ fn region_can_be_station_and_constituency_can_be_selected() {
         toml
     });
     let table = "Округ;Кандидат;Голоса\n1;Ахметов;400\n1;Беков;300\n2;Ким;100\n2;Ли;350\n";
-    says(&tally(table, &[MASLIKHAT, &["--only=Округ=1"]].concat()), &["Ахметов is elected"]);
+    assert_prints(&tally(table, &[MASLIKHAT, &["--only=Округ=1"]].concat()), &["Ахметов is elected"]);
 }
 
 #[test]
@@ -283,23 +286,23 @@ fn contest_or_station_without_figures_is_pending() {
     for by in [PLURALITY, MASLIKHAT] {
         assert_eq!(certified(table, by, |toml| toml).code, Some(3));
     }
-    says(&tally(table, PLURALITY), &["The count is under way.\nNobody is elected yet."]);
+    assert_prints(&tally(table, PLURALITY), &["The count is under way.\nNobody is elected yet."]);
     let table = "Polling place;Hart;Cole;Dunn\nHall;;;\nSchool;445;488;90\nLibrary;494;283;89\n";
-    says(&tally(table, PRESIDENT), &["2 of 3 stations", "Nobody is elected yet"]);
+    assert_prints(&tally(table, PRESIDENT), &["2 of 3 stations", "Nobody is elected yet"]);
 }
 
 #[test]
 fn one_letter_reveals_legacy_encoding() {
-    says(
+    assert_prints(
         &tally(b"Wahlbezirk;CSU;SPD;Gr\xfcne\nRathaus;201;150;310\nSchule;240;130;320\n", &[]),
         &["Grüne is 189 votes ahead"],
     );
 }
 
 #[test]
-fn name_above_mark_column_is_taken_literally() {
+fn mark_column_header_is_candidate_name() {
     let text = "#;Freie Wähler;Deine Stimme;Carlos Mesa\n1;;x;\n2;x;;\n3;;;x\n4;x;;\n5;;;x\n6;x;;\n";
-    says(
+    assert_prints(
         &tally(text, &[PLURALITY, &["--steps"]].concat()),
         &["Freie Wähler is elected", "1 vote ahead of Carlos Mesa"],
     );
@@ -308,17 +311,17 @@ fn name_above_mark_column_is_taken_literally() {
 #[test]
 fn text_in_votes_column_is_rejected_with_line() {
     let run = tally("Candidate,Result\nAnn,510 votes\nBo,402 votes\n", &["--column=choice=1", "--column=votes=2"]);
-    says(&run, &["results.csv:2: 510 votes is not a whole number"]);
+    assert_prints(&run, &["results.csv:2: 510 votes is not a whole number"]);
 }
 
 #[test]
 fn summed_districts_can_be_counted_separately() {
     let text = "District,Red votes,Blue votes\nA,510,402\nB,200,311\nC,330,350\n";
-    says(&tally(text, &[]), &["23 votes ahead"]);
-    says(&tally(text, &["--column=constituency=District"]), &["Red votes is 108 votes ahead"]);
+    assert_prints(&tally(text, &[]), &["23 votes ahead"]);
+    assert_prints(&tally(text, &["--column=constituency=District"]), &["Red votes is 108 votes ahead"]);
 }
 
 #[test]
 fn question_reports_line() {
-    says(&tally("Station,Lee,Kim\nHall,20,18\nMill,15,14\nof which postal,2,9\n", &[]), &["results.csv:4: "]);
+    assert_prints(&tally("Station,Lee,Kim\nHall,20,18\nMill,15,14\nof which postal,2,9\n", &[]), &["results.csv:4: "]);
 }

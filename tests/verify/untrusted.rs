@@ -54,8 +54,8 @@ fn control_characters_are_escaped() {
             let run = saylau([Path::new(command), &out].into_iter().chain(more));
             // `diff` compares two results without verifying them.
             assert!(command == "diff" || run.code != Some(0), "{command}, {place}");
-            let said = run.stdout + &run.stderr;
-            assert!(!said.contains(['\u{1b}', '\u{7}']), "{command}, {place}: {said:?}");
+            let output = run.stdout + &run.stderr;
+            assert!(!output.contains(['\u{1b}', '\u{7}']), "{command}, {place}: {output:?}");
         }
     }
 }

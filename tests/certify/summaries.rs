@@ -1,6 +1,6 @@
 //! Tests that the terminal, the report and the protocol state the outcome first, once, and accurately.
 
-use super::{Desk, numbered};
+use super::{Workdir, numbered};
 
 const PRESIDENT: &str = "certify president/ballots.csv --kind president --date 1999-01-10 --second-round president/second.csv --second-date 1999-01-24 --out out";
 const MAJILIS: &str = "certify majilis/ballots.csv --kind majilis --date 1999-10-10 --out out";
@@ -8,22 +8,22 @@ const SENATE: &str =
     "certify senate/ballots.csv --kind senate --date 1999-09-17 --voters senate/electors.csv --out out";
 const OWN_RULE: &str = "--date 2024-06-09 --out out";
 
-fn with_example(name: &str) -> Desk {
-    let desk = Desk::new();
-    desk.said(&format!("example {name}"));
-    desk
+fn with_example(name: &str) -> Workdir {
+    let dir = Workdir::new();
+    dir.stdout(&format!("example {name}"));
+    dir
 }
 
 /// Asserts that a command succeeds, and returns the lines of both streams with spaces collapsed.
-fn printed(desk: &Desk, line: &str) -> Vec<String> {
-    let run = desk.run(line, &[]);
+fn output_lines(dir: &Workdir, line: &str) -> Vec<String> {
+    let run = dir.run(line, &[]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
-    run.said().lines().map(str::to_owned).collect()
+    run.output().lines().map(str::to_owned).collect()
 }
 
 /// Asserts that each of `wanted` starts exactly one line, in order.
 #[track_caller]
-fn has_once(lines: &[String], wanted: &[&str]) {
+fn assert_once(lines: &[String], wanted: &[&str]) {
     let places = wanted.iter().map(|start| {
         let found: Vec<usize> = (0..lines.len()).filter(|at| lines[*at].starts_with(start)).collect();
         assert_eq!(found.len(), 1, "{start}\n{}", lines.join("\n"));
@@ -33,15 +33,15 @@ fn has_once(lines: &[String], wanted: &[&str]) {
 }
 
 /// Returns the English part of the report.
-fn page(desk: &Desk) -> String {
-    let page = desk.read("out/report.html");
+fn page(dir: &Workdir) -> String {
+    let page = dir.read("out/report.html");
     page.split("<article id=\"en\"").nth(1).unwrap().split("</article>").next().unwrap().to_owned()
 }
 
 #[test]
 fn two_round_summary_fits_screen_with_turnout() {
-    let desk = with_example("president");
-    let lines = printed(&desk, &format!("{PRESIDENT} --voters 800"));
+    let dir = with_example("president");
+    let lines = output_lines(&dir, &format!("{PRESIDENT} --voters 800"));
     let wanted = [
         "Read president/ballots.csv, president/second.csv: 500 ballots from 4 polling stations, and 460 ballots in",
         "Berikova is elected President.",
@@ -58,17 +58,17 @@ fn two_round_summary_fits_screen_with_turnout() {
         "Inputs out-election/",
         "SHA-256 ",
     ];
-    has_once(&lines, &wanted);
+    assert_once(&lines, &wanted);
     assert!(lines.len() <= 25, "{lines:#?}");
-    assert_eq!(printed(&desk, &format!("{PRESIDENT} -q")), ["Berikova is elected President."]);
-    let verified = printed(&desk, "verify out --inputs out-election");
+    assert_eq!(output_lines(&dir, &format!("{PRESIDENT} -q")), ["Berikova is elected President."]);
+    let verified = output_lines(&dir, "verify out --inputs out-election");
     assert!(verified[0].starts_with("The result is verified") && verified.len() <= 6, "{verified:#?}");
 }
 
 #[test]
 fn partial_majilis_is_not_called_complete() {
-    let desk = with_example("majilis");
-    let lines = printed(&desk, MAJILIS);
+    let dir = with_example("majilis");
+    let lines = output_lines(&dir, MAJILIS);
     let wanted = [
         "12 deputies are elected.",
         "Constituency 2 goes to a runoff.",
@@ -80,71 +80,71 @@ fn partial_majilis_is_not_called_complete() {
         "A win needs more than 50% of all ballots.",
         "Saylau does not have the full wording of the Law on Elections of that day.",
     ];
-    has_once(&lines, &wanted);
+    assert_once(&lines, &wanted);
     assert!(lines.len() <= 30, "{lines:#?}");
-    let both = printed(&desk, &format!("{MAJILIS} -q --second-round majilis/second.csv --second-date 1999-10-24"));
+    let both = output_lines(&dir, &format!("{MAJILIS} -q --second-round majilis/second.csv --second-date 1999-10-24"));
     assert_eq!(both, ["13 deputies are elected.", "The files cover only 3 of 67 constituencies."]);
 }
 
 #[test]
 fn senate_shows_row_and_steps_per_region() {
-    let desk = with_example("senate");
-    let lines = printed(&desk, SENATE);
+    let dir = with_example("senate");
+    let lines = output_lines(&dir, SENATE);
     let wanted = [
         "Abenov is elected senator for Akmola.",
         "Akmola 150 120 1 80.00% Abenov is elected with 74 votes (61 needed)",
         "Aktobe 200 100 0 50.00% No quorum (101 needed)",
         "Atyrau 110 90 0 81.82% Runoff: Bekova 41, Ermekov 33 (46 needed)",
     ];
-    has_once(&lines, &wanted);
+    assert_once(&lines, &wanted);
     assert!(lines.len() <= 25, "{lines:#?}");
-    let steps = printed(&desk, &format!("{SENATE} --steps"));
-    has_once(&steps, &["74 × 2 = 148 > 120", "100 × 2 = 200 = 200", "41 × 2 = 82 < 90", "How close"]);
+    let steps = output_lines(&dir, &format!("{SENATE} --steps"));
+    assert_once(&steps, &["74 × 2 = 148 > 120", "100 × 2 = 200 = 200", "41 × 2 = 82 < 90", "How close"]);
     assert!(!steps.concat().contains("threshold"), "a majority is no threshold: {steps:#?}");
 }
 
 #[test]
 fn quiet_still_reports_provisional_count() {
-    let desk = Desk::new();
-    desk.save("a.csv", numbered("ballot,choice", &[("Ann", 2), ("Ben", 2)]));
-    let lines = printed(&desk, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --provisional -q"));
+    let dir = Workdir::new();
+    dir.save("a.csv", numbered("ballot,choice", &[("Ann", 2), ("Ben", 2)]));
+    let lines = output_lines(&dir, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --provisional -q"));
     assert_eq!(lines, ["Ann and Ben are tied, with 2 votes each.", "Not decided."]);
 }
 
 #[test]
 fn lot_is_reported_and_tie_hint_needs_no_toml() {
-    let desk = Desk::new();
-    desk.save("a.csv", numbered("ballot,choice", &[("Ann", 2), ("Ben", 2)]));
-    let refused = desk.refused("a.csv --rule plurality --seats 1 --date 2024-06-09", 3);
+    let dir = Workdir::new();
+    dir.save("a.csv", numbered("ballot,choice", &[("Ann", 2), ("Ben", 2)]));
+    let refused = dir.certify_error("a.csv --rule plurality --seats 1 --date 2024-06-09", 3);
     assert!(
         refused.starts_with("Ann and Ben are tied, with 2 votes each.\n") && !refused.contains("toml"),
         "{refused}"
     );
-    let lines = printed(&desk, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --lot Ben -q"));
+    let lines = output_lines(&dir, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --lot Ben -q"));
     assert_eq!(lines, ["Ben is elected by lot."]);
-    assert!(page(&desk).contains("<h1><span>Ben is elected by lot.</span>"));
+    assert!(page(&dir).contains("<h1><span>Ben is elected by lot.</span>"));
 }
 
 #[test]
 fn indirectly_decisive_lot_is_reported() {
-    let desk = Desk::new();
+    let dir = Workdir::new();
     let rows = [("Ann,Ben", 4), ("Ben,Ann", 3), ("Cy,Ben", 3)];
-    desk.save("a.csv", numbered("ballot,Rank 1,Rank 2", &rows));
-    let lines = printed(&desk, &format!("certify a.csv --rule instant-runoff {OWN_RULE} --lot Cy -q"));
+    dir.save("a.csv", numbered("ballot,Rank 1,Rank 2", &rows));
+    let lines = output_lines(&dir, &format!("certify a.csv --rule instant-runoff {OWN_RULE} --lot Cy -q"));
     assert_eq!(lines, ["Ben is elected.", "A lot settled the tie between Ben and Cy."]);
-    desk.save("a.csv", numbered("ballot,Rank 1,Rank 2", &[("Ann,Ben", 3), ("Ben,Ann", 3)]));
-    let lines = printed(&desk, "certify a.csv --rule instant-runoff --date 2024-06-09 --out two --lot Ben -q");
+    dir.save("a.csv", numbered("ballot,Rank 1,Rank 2", &[("Ann,Ben", 3), ("Ben,Ann", 3)]));
+    let lines = output_lines(&dir, "certify a.csv --rule instant-runoff --date 2024-06-09 --out two --lot Ben -q");
     assert_eq!(lines, ["Ben is elected by lot."]);
 }
 
 #[test]
 fn yes_is_not_called_elected() {
-    let desk = Desk::new();
-    desk.save("a.csv", "Chair,Budget\nAnn,Yes\nAnn,Yes\nBob,No\n");
+    let dir = Workdir::new();
+    dir.save("a.csv", "Chair,Budget\nAnn,Yes\nAnn,Yes\nBob,No\n");
     let lines =
-        printed(&desk, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --column choice=1,2 --steps"));
-    has_once(&lines, &["Chair: Ann is elected. The answer to “Budget” is “Yes”."]);
-    for text in [lines.join("\n"), page(&desk)] {
+        output_lines(&dir, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --column choice=1,2 --steps"));
+    assert_once(&lines, &["Chair: Ann is elected. The answer to “Budget” is “Yes”."]);
+    for text in [lines.join("\n"), page(&dir)] {
         assert!(
             !text.contains("Yes is elected") && !text.contains("elected No") && !text.contains("stations."),
             "{text}"
@@ -154,27 +154,27 @@ fn yes_is_not_called_elected() {
 
 #[test]
 fn questions_are_listed_below_headline() {
-    let desk = Desk::new();
-    desk.save("a.csv", "Budget,Statute\nYes,No\nYes,No\nNo,Yes\n");
-    let lines = printed(&desk, &format!("certify a.csv --column choice=1-2 --rule question {OWN_RULE} -q"));
+    let dir = Workdir::new();
+    dir.save("a.csv", "Budget,Statute\nYes,No\nYes,No\nNo,Yes\n");
+    let lines = output_lines(&dir, &format!("certify a.csv --column choice=1-2 --rule question {OWN_RULE} -q"));
     assert_eq!(lines, ["Adopted: 1 of 2 questions.", "“Budget” is adopted.", "“Statute” is not adopted."]);
 }
 
 #[test]
 fn error_names_original_file() {
-    let desk = Desk::new();
-    desk.save("sum.csv", "station,in_boxes,invalid,Ash,Elm\n1,709,8,400,300\n");
-    let refused = desk.refused("sum.csv --kind president --date 1999-01-10", 3);
+    let dir = Workdir::new();
+    dir.save("sum.csv", "station,in_boxes,invalid,Ash,Elm\n1,709,8,400,300\n");
+    let refused = dir.certify_error("sum.csv --kind president --date 1999-01-10", 3);
     assert!(refused.contains("--> sum.csv:2") && !refused.contains("toml"), "{refused}");
-    desk.save("sum.csv", "station,in_boxes,invalid,Ash,Elm\n1,708,8,400,300\n");
-    desk.said("certify sum.csv --kind president --date 1999-01-10 --out out");
+    dir.save("sum.csv", "station,in_boxes,invalid,Ash,Elm\n1,708,8,400,300\n");
+    dir.stdout("certify sum.csv --kind president --date 1999-01-10 --out out");
 }
 
 #[test]
 fn report_starts_with_turnout_and_keeps_colours_stable() {
-    let desk = with_example("president");
-    desk.said(&format!("{PRESIDENT} --voters 800"));
-    let english = page(&desk);
+    let dir = with_example("president");
+    dir.stdout(&format!("{PRESIDENT} --voters 800"));
+    let english = page(&dir);
     let (first_screen, _) = english.split_once("</header>").unwrap();
     for fact in ["<b>800</b> voters", "<b>460</b> ballots", "<b>7</b> spoilt", "<b>57.50%</b> turnout"] {
         assert!(first_screen.contains(fact), "{fact}");
@@ -183,30 +183,30 @@ fn report_starts_with_turnout_and_keeps_colours_stable() {
         let dot = format!("<i class=\"dot p{colour}\" aria-hidden=\"true\"></i>{name}");
         assert_eq!(english.matches(&dot).count(), 2, "{name} in both rounds");
     }
-    assert!(!desk.read("out/report.html").contains("<td>ballots</td>"), "the law is told in words");
+    assert!(!dir.read("out/report.html").contains("<td>ballots</td>"), "the law is told in words");
 }
 
 #[test]
 fn ranked_shares_are_first_preferences() {
-    let desk = Desk::new();
-    desk.save("a.csv", numbered("ballot,Rank 1,Rank 2", &[("Ash,Birch", 9), ("Birch,Ash", 7), ("Cedar,Birch", 4)]));
-    desk.said(&format!("certify a.csv --rule instant-runoff {OWN_RULE}"));
-    let english = page(&desk);
+    let dir = Workdir::new();
+    dir.save("a.csv", numbered("ballot,Rank 1,Rank 2", &[("Ash,Birch", 9), ("Birch,Ash", 7), ("Cedar,Birch", 4)]));
+    dir.stdout(&format!("certify a.csv --rule instant-runoff {OWN_RULE}"));
+    let english = page(&dir);
     let (bars, _) = english.split_once("</table>").unwrap();
     let shares: Vec<&str> = bars.split("number share\">").skip(1).filter_map(|rest| rest.split('<').next()).collect();
     assert_eq!(shares, ["35.00%", "45.00%", "20.00%"]);
     assert!(bars.contains("elected in round 2 with 11 votes"), "{bars}");
-    desk.said("protocol out --lang en");
-    let protocol = desk.read("out-protocol.html");
+    dir.stdout("protocol out --lang en");
+    let protocol = dir.read("out-protocol.html");
     assert!(!protocol.contains("Office") && !protocol.contains("Transferred"), "{protocol}");
 }
 
 #[test]
 fn protocol_contains_only_signable_content() {
-    let desk = with_example("president");
-    desk.said(&format!("{PRESIDENT} --voters 800"));
-    desk.said("protocol out --lang en");
-    let protocol = desk.read("out-protocol.html");
+    let dir = with_example("president");
+    dir.stdout(&format!("{PRESIDENT} --voters 800"));
+    dir.stdout("protocol out --lang en");
+    let protocol = dir.read("out-protocol.html");
     let parts = [
         "Voters on the lists",
         "57.50%",
@@ -224,41 +224,41 @@ fn protocol_contains_only_signable_content() {
 
 #[test]
 fn protocol_error_uses_one_language() {
-    let desk = with_example("president");
-    desk.said(PRESIDENT);
-    let refused = desk.save("out/notes.txt", "").run("protocol out --lang ru", &[]).stderr;
+    let dir = with_example("president");
+    dir.stdout(PRESIDENT);
+    let refused = dir.save("out/notes.txt", "").run("protocol out --lang ru", &[]).stderr;
     assert!(refused.contains("notes.txt") && !refused.contains("expected"), "{refused}");
 }
 
 #[test]
 fn short_help_fits_screen_and_long_help_is_complete() {
-    let desk = Desk::new();
-    let short = desk.said("certify -h");
+    let dir = Workdir::new();
+    let short = dir.stdout("certify -h");
     assert!(short.lines().count() <= 40 && short.contains("--second-round"), "{short}");
-    assert!(desk.said("certify --help").contains("--merge-small"));
+    assert!(dir.stdout("certify --help").contains("--merge-small"));
 }
 
 #[test]
 fn one_problem_gives_one_leading_message() {
-    let desk = Desk::new();
-    desk.save("a.csv", "candidate,votes\nAsh,50\nElm,5O\n");
-    let refused = desk.run("certify a.csv --kind president --date 1999-01-10", &[]).stderr;
+    let dir = Workdir::new();
+    dir.save("a.csv", "candidate,votes\nAsh,50\nElm,5O\n");
+    let refused = dir.run("certify a.csv --kind president --date 1999-01-10", &[]).stderr;
     assert!(refused.starts_with("error[votes-not-a-number]: 5O is not a whole number.\n"), "{refused}");
     assert!(!refused.contains("Line 3"), "{refused}");
-    let counted = desk.printed("tally a.csv --kind president --law 1998");
+    let counted = dir.output("tally a.csv --kind president --law 1998");
     assert!(counted.matches("error[").count() == 1 && counted.contains("Found 1 error."), "{counted}");
 
-    desk.save("b.csv", "Precinct,Ash,Elm\n1,,950\n2,1240,1130\n3,1402,777\n");
-    let asked = desk.refused("b.csv --rule plurality --seats 1 --date 2024-06-09", 2);
+    dir.save("b.csv", "Precinct,Ash,Elm\n1,,950\n2,1240,1130\n3,1402,777\n");
+    let asked = dir.certify_error("b.csv --rule plurality --seats 1 --date 2024-06-09", 2);
     assert_eq!(asked.matches("“Ash”").count(), 1, "{asked}");
 }
 
 #[test]
 fn notes_are_not_repeated() {
-    let desk = Desk::new();
-    desk.save("a.csv", "ballot,Voted for,scanner\n1,Ash,a\n2,Elm,a\n3,Ash,a\n4,Ash,a\n5,Elm,a\n");
-    let said = desk.printed("certify a.csv --kind president --date 2024-01-10 --law 1998");
+    let dir = Workdir::new();
+    dir.save("a.csv", "ballot,Voted for,scanner\n1,Ash,a\n2,Elm,a\n3,Ash,a\n4,Ash,a\n5,Elm,a\n");
+    let output = dir.output("certify a.csv --kind president --date 2024-01-10 --law 1998");
     for once in ["“Voted for”", "Read by header", "“scanner”", "day of voting"] {
-        assert_eq!(said.matches(once).count(), 1, "{once}\n{said}");
+        assert_eq!(output.matches(once).count(), 1, "{once}\n{output}");
     }
 }

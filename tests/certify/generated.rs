@@ -4,14 +4,14 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Desk, Outcome};
+use super::{Outcome, Workdir};
 
 /// The vocabulary of a file: headers (number, region, constituency, station, scanner, candidate, list), the word for a
 /// spoilt ballot, candidates, and lists.
-type Words = ([&'static str; 7], &'static str, [&'static str; 16], [&'static str; 5]);
+type Vocabulary = ([&'static str; 7], &'static str, [&'static str; 16], [&'static str; 5]);
 
 #[rustfmt::skip]
-const WORDS: [Words; 3] = [
+const WORDS: [Vocabulary; 3] = [
     (["Ballot no.", "Region", "Constituency", "Polling station", "Scanner", "Candidate", "Party list"], "spoilt",
      ["Abenov", "Bekova", "Dauletov", "Esenova", "Frolov", "Galieva", "Iskakov", "Kim", "Lebedeva", "Mukanov", "Nurlanova", "Ospanov", "Petrenko", "Rakhimova", "Sultanov", "Tulegen"],
      ["Harvest", "Concord", "New Road", "Workers", "Green Steppe"]),
@@ -27,9 +27,9 @@ const WORDS: [Words; 3] = [
 const BALLOTS: u64 = 200;
 const SPOILT: u64 = 6;
 
-struct Dice(u64);
+struct Rng(u64);
 
-impl Dice {
+impl Rng {
     fn below(&mut self, limit: usize) -> usize {
         self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         usize::try_from(self.0 >> 33).unwrap() % limit
@@ -43,9 +43,9 @@ impl Dice {
 type Votes = BTreeMap<String, u64>;
 
 /// Generates votes for three candidates. The first has exactly half of all ballots, one more, or clearly fewer or more.
-fn race(names: &[&str], times: u64, dice: &mut Dice) -> Votes {
+fn race(names: &[&str], times: u64, rng: &mut Rng) -> Votes {
     let half = times * BALLOTS / 2;
-    let first = [half, half + 1, half * 4 / 5, half * 6 / 5][dice.below(4)];
+    let first = [half, half + 1, half * 4 / 5, half * 6 / 5][rng.below(4)];
     let rest = times * (BALLOTS - SPOILT) - first;
     names.iter().map(|name| (*name).to_owned()).zip([first, rest * 3 / 5, rest - rest * 3 / 5]).collect()
 }
@@ -59,8 +59,8 @@ fn majority(votes: Votes, ballots: u64) -> Outcome {
 
 /// Allocates ten seats by largest remainder among lists with 7 % of all ballots. The fourth list has exactly 7 %, or
 /// one vote fewer.
-fn lists(names: &[&str], dice: &mut Dice) -> Outcome {
-    let fourth = 56 - dice.below(2) as u64;
+fn lists(names: &[&str], rng: &mut Rng) -> Outcome {
+    let fourth = 56 - rng.below(2) as u64;
     let votes = [371, 203, 121, fourth, 81 - fourth];
     let votes: Votes = names.iter().map(|name| (*name).to_owned()).zip(votes).collect();
     let mut admitted: Vec<_> = votes.iter().filter(|(_, votes)| 100 * **votes >= 7 * 4 * BALLOTS).collect();
@@ -76,26 +76,26 @@ fn lists(names: &[&str], dice: &mut Dice) -> Outcome {
 }
 
 /// Returns the choice on each ballot, shuffled.
-fn cast(votes: &Votes, ballots: u64, spoilt: &str, dice: &mut Dice) -> Vec<String> {
+fn cast(votes: &Votes, ballots: u64, spoilt: &str, rng: &mut Rng) -> Vec<String> {
     let mut all: Vec<String> = votes.iter().flat_map(|(name, votes)| (0..*votes).map(|_| name.clone())).collect();
     all.resize(usize::try_from(ballots).unwrap(), spoilt.to_owned());
-    dice.shuffle(&mut all);
+    rng.shuffle(&mut all);
     all
 }
 
 /// Writes one or two choice columns with their locations, and returns the file names.
-fn save(desk: &Desk, name: &str, headers: [&str; 7], choices: [Option<&Vec<String>>; 2], dice: &mut Dice) -> String {
+fn save(dir: &Workdir, name: &str, headers: [&str; 7], choices: [Option<&Vec<String>>; 2], rng: &mut Rng) -> String {
     let mut columns: Vec<usize> = (0..7).filter(|at| *at < 5 || choices[at - 5].is_some()).collect();
-    dice.shuffle(&mut columns);
-    let (separator, end) = ([",", ";", "\t"][dice.below(3)], ["\n", "\r\n"][dice.below(2)]);
+    rng.shuffle(&mut columns);
+    let (separator, end) = ([",", ";", "\t"][rng.below(3)], ["\n", "\r\n"][rng.below(2)]);
     let line = |cells: [&str; 7]| columns.iter().map(|at| cells[*at]).collect::<Vec<_>>().join(separator) + end;
     let (head, files, encoding) =
-        (["", "1999\n\n"][dice.below(2)].to_owned() + &line(headers), 1 + dice.below(2), dice.below(3));
-    let (mut texts, is_anew) = (vec![head; files], dice.below(3) == 0);
+        (["", "1999\n\n"][rng.below(2)].to_owned() + &line(headers), 1 + rng.below(2), rng.below(3));
+    let (mut texts, is_anew) = (vec![head; files], rng.below(3) == 0);
     for at in 0..800 {
         let places = [if is_anew { at % 50 + 1 } else { 7001 + at }, at / 200 + 1, 101 + at / 50]
             .map(|number| number.to_string());
-        let (region, scanner) = (["Akmola", "Turgai"][at / 400], format!("S{}", 1 + dice.below(3)));
+        let (region, scanner) = (["Akmola", "Turgai"][at / 400], format!("S{}", 1 + rng.below(3)));
         let [candidate, list] = choices.map(|cells| cells.map_or("", |cells| &cells[at]));
         texts[at / 400 % files] += &line([&places[0], region, &places[1], &places[2], &scanner, candidate, list]);
     }
@@ -106,64 +106,63 @@ fn save(desk: &Desk, name: &str, headers: [&str; 7], choices: [Option<&Vec<Strin
             marked.as_bytes().to_vec(),
             marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
         ];
-        desk.save(&format!("{name}/part-{at}.csv"), &saved[encoding]);
+        dir.save(&format!("{name}/part-{at}.csv"), &saved[encoding]);
     }
     name.to_owned()
 }
 
 /// Generates an election, and returns its command line and expected outcomes.
-fn make_up(desk: &Desk, kind: &str, dice: &mut Dice) -> (String, BTreeSet<Outcome>) {
-    let (headers, spoilt, mut names, parties) = WORDS[dice.below(WORDS.len())];
-    dice.shuffle(&mut names);
+fn generate(dir: &Workdir, kind: &str, rng: &mut Rng) -> (String, BTreeSet<Outcome>) {
+    let (headers, spoilt, mut names, parties) = WORDS[rng.below(WORDS.len())];
+    rng.shuffle(&mut names);
     let (mut outcomes, mut more) = (BTreeSet::new(), String::new());
     let seats = if kind == "president" { 1 } else { 4 };
     let ballots = 4 * BALLOTS / seats;
     let mut candidates = Vec::new();
     for names in names.chunks(3).take(usize::try_from(seats).unwrap()).filter(|_| kind != "majilis-list") {
-        let outcome = majority(race(names, 4 / seats, dice), ballots);
-        candidates.extend(cast(&outcome.0, ballots, spoilt, dice));
+        let outcome = majority(race(names, 4 / seats, rng), ballots);
+        candidates.extend(cast(&outcome.0, ballots, spoilt, rng));
         if kind == "president" && outcome.1 == "runoff" {
             // A plurality wins the second round, even without half of the ballots.
             let votes: Votes = outcome.2.keys().cloned().zip([390, 389]).collect();
-            let second = save(desk, "second", headers, [Some(&cast(&votes, ballots, spoilt, dice)), None], dice);
+            let second = save(dir, "second", headers, [Some(&cast(&votes, ballots, spoilt, rng)), None], rng);
             more = format!("--second-round {second} --second-date 1999-10-24");
             let winner = votes.keys().take(1).map(|name| (name.clone(), 1)).collect();
             outcomes.insert((votes, "elected".to_owned(), winner));
         }
         outcomes.insert(outcome);
     }
-    let by_lists = matches!(kind, "majilis" | "majilis-list").then(|| lists(&parties, dice));
-    let list = by_lists.as_ref().map(|(votes, ..)| cast(votes, 4 * BALLOTS, spoilt, dice));
+    let by_lists = matches!(kind, "majilis" | "majilis-list").then(|| lists(&parties, rng));
+    let list = by_lists.as_ref().map(|(votes, ..)| cast(votes, 4 * BALLOTS, spoilt, rng));
     outcomes.extend(by_lists);
-    let first =
-        save(desk, "first", headers, [Some(&candidates).filter(|cells| !cells.is_empty()), list.as_ref()], dice);
+    let first = save(dir, "first", headers, [Some(&candidates).filter(|cells| !cells.is_empty()), list.as_ref()], rng);
     (format!("{first} --kind {kind} --date 1999-10-10 {more}"), outcomes)
 }
 
-fn comes_out_right(kind: &str) {
+fn assert_outcomes(kind: &str) {
     for seed in 0..6 {
-        let desk = Desk::new();
-        let (line, expected) = make_up(&desk, kind, &mut Dice(seed * 1000 + kind.len() as u64));
-        assert_eq!(desk.certify(&line, &[]), expected, "seed {seed}");
+        let dir = Workdir::new();
+        let (line, expected) = generate(&dir, kind, &mut Rng(seed * 1000 + kind.len() as u64));
+        assert_eq!(dir.certify(&line, &[]), expected, "seed {seed}");
     }
 }
 
 #[test]
 fn president_in_one_or_two_rounds() {
-    comes_out_right("president");
+    assert_outcomes("president");
 }
 
 #[test]
 fn party_lists_at_threshold() {
-    comes_out_right("majilis-list");
+    assert_outcomes("majilis-list");
 }
 
 #[test]
 fn constituencies_with_separate_ballot_papers() {
-    comes_out_right("majilis-constituency");
+    assert_outcomes("majilis-constituency");
 }
 
 #[test]
 fn majilis_with_both_votes_in_one_row() {
-    comes_out_right("majilis");
+    assert_outcomes("majilis");
 }

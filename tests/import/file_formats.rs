@@ -33,9 +33,9 @@ impl Folder {
     }
 
     #[track_caller]
-    fn ends(&self, line: &str, code: i32, text: &str) {
+    fn expect_exit(&self, line: &str, code: i32, text: &str) {
         let run = self.run(line, b"");
-        assert!(run.code == Some(code) && run.said().contains(text), "{:?}: {}", run.code, run.said());
+        assert!(run.code == Some(code) && run.output().contains(text), "{:?}: {}", run.code, run.output());
     }
 
     fn edit(&self, file: impl AsRef<Path>, from: &str, to: &str) {
@@ -90,7 +90,7 @@ fn xlsx(last: &str, after: &str) -> Vec<u8> {
     ])
 }
 
-fn unseen_votes() -> [Vec<u8>; 3] {
+fn hidden_votes() -> [Vec<u8>; 3] {
     [
         ods(
             "<table:table-cell><draw:frame><draw:text-box><text:p>2024</text:p></draw:text-box></draw:frame></table:table-cell>",
@@ -102,20 +102,20 @@ fn unseen_votes() -> [Vec<u8>; 3] {
 
 #[test]
 fn text_boxes_and_values_under_merged_cells_are_ignored() {
-    for book in unseen_votes() {
-        Folder::with("book", book).ends("tally book --missing=zero", 0, "Ash is 156 votes ahead");
+    for book in hidden_votes() {
+        Folder::with("book", book).expect_exit("tally book --missing=zero", 0, "Ash is 156 votes ahead");
     }
 }
 
 #[test]
 fn earlier_revision_asks_about_hidden_votes_and_verifies() {
-    for book in unseen_votes() {
+    for book in hidden_votes() {
         let folder = Folder::with("book", book);
-        folder.ends(&format!("init book --missing=zero --out=e {PLURALITY}"), 0, "");
+        folder.expect_exit(&format!("init book --missing=zero --out=e {PLURALITY}"), 0, "");
         folder.edit("e/election.toml", "revision = 3", "revision = 2");
-        folder.ends("certify e --out=out", 2, "C3 has a text box, or lies under merged cells");
-        folder.ends("certify e --out=out --confirm=hidden=book", 0, "2,144");
-        folder.ends("verify out --inputs=e", 0, "");
+        folder.expect_exit("certify e --out=out", 2, "C3 has a text box, or lies under merged cells");
+        folder.expect_exit("certify e --out=out --confirm=hidden=book", 0, "2,144");
+        folder.expect_exit("verify out --inputs=e", 0, "");
     }
 }
 
@@ -127,9 +127,9 @@ fn struck_out_digits_are_a_question() {
         xlsx(r#"<c t="inlineStr"><is><r><rPr><strike/></rPr><t>52</t></r><r><t>57</t></r></is></c>"#, ""),
         xlsx(r#"<c s="1"><v>52</v></c>"#, ""),
     ] {
-        Folder::with("book", book).ends("tally book", 2, "Something is struck out in C3");
+        Folder::with("book", book).expect_exit("tally book", 2, "Something is struck out in C3");
     }
-    Folder::with("book", xlsx("<c><v>57</v></c>", "")).ends("tally book", 0, "Ash is 99 votes ahead");
+    Folder::with("book", xlsx("<c><v>57</v></c>", "")).expect_exit("tally book", 0, "Ash is 99 votes ahead");
 }
 
 #[test]
@@ -137,19 +137,19 @@ fn kazakh_letters_ask_for_the_encoding() {
     let table = |name: &[u8]| [b"candidate,votes\n", name, b",30\n\xc8\xe2\xe0\xed\xee\xe2,20\n"].concat();
     for (name, encoding) in [(b"\xcd\xa2\xf0\xeb\xe0\xed", "kz-1048"), (b"\xcd\xb1\xf0\xeb\xe0\xed", "pt154")] {
         let folder = Folder::with("a.csv", table(name));
-        folder.ends("tally a.csv", 2, &format!("--encoding {encoding} “Нұрлан”"));
-        folder.ends(&format!("tally a.csv --encoding={encoding}"), 0, "Нұрлан is 10 votes ahead");
+        folder.expect_exit("tally a.csv", 2, &format!("--encoding {encoding} “Нұрлан”"));
+        folder.expect_exit(&format!("tally a.csv --encoding={encoding}"), 0, "Нұрлан is 10 votes ahead");
     }
-    Folder::with("a.csv", table(b"\xd1\xe5\xf0\xb3\xea")).ends("tally a.csv", 0, "Серік is 10 votes ahead");
+    Folder::with("a.csv", table(b"\xd1\xe5\xf0\xb3\xea")).expect_exit("tally a.csv", 0, "Серік is 10 votes ahead");
 }
 
 #[test]
 fn unknown_separator_and_unmarked_utf16_are_named() {
-    Folder::with("a.csv", "sep=~\nballot~choice\n1~Ash\n").ends("tally a.csv", 2, "The separator “~”");
+    Folder::with("a.csv", "sep=~\nballot~choice\n1~Ash\n").expect_exit("tally a.csv", 2, "The separator “~”");
     let folder =
         Folder::with("a.csv", "choice\nAsh\nAsh\nElm\n".encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>());
-    folder.ends("tally a.csv", 2, "--encoding utf-16");
-    folder.ends("tally a.csv --encoding=utf-16", 0, "Ash is 1 vote ahead");
+    folder.expect_exit("tally a.csv", 2, "--encoding utf-16");
+    folder.expect_exit("tally a.csv --encoding=utf-16", 0, "Ash is 1 vote ahead");
 }
 
 #[test]
@@ -158,26 +158,26 @@ fn array_of_records_is_a_table() {
     let wide: Vec<u8> = format!("\u{feff}{array}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     for bytes in [array.into(), array.replace('\n', "").into(), wide] {
         let folder = Folder::with("a.json", bytes);
-        folder.ends(&format!("certify a.json --out=out {PLURALITY}"), 0, "Ash is elected");
-        folder.ends("verify out --inputs=out-election", 0, "");
+        folder.expect_exit(&format!("certify a.json --out=out {PLURALITY}"), 0, "Ash is elected");
+        folder.expect_exit("verify out --inputs=out-election", 0, "");
     }
-    Folder::with("a.json", array.replace(']', "")).ends("tally a.json", 2, "the JSON is broken");
+    Folder::with("a.json", array.replace(']', "")).expect_exit("tally a.json", 2, "the JSON is broken");
 }
 
 #[test]
 fn certify_stores_piped_input() {
     let folder = Folder(tempfile::tempdir().unwrap());
     let run = folder.run(&format!("certify - --out=out {PLURALITY}"), b"candidate,votes\nAsh,30\nElm,20\n");
-    assert!(run.code == Some(0) && run.stdout.contains("Ash is elected"), "{}", run.said());
-    folder.ends("verify out --inputs=out-election", 0, "");
+    assert!(run.code == Some(0) && run.stdout.contains("Ash is elected"), "{}", run.output());
+    folder.expect_exit("verify out --inputs=out-election", 0, "");
 }
 
 #[test]
 fn options_parse_numbers_and_dates_like_tables() {
     let folder = Folder::with("a.csv", "party;votes\nAsh;1 850,00\nElm;149\nOak;1\n");
     let line = "tally a.csv --rule=party-list --seats=100 --date=09.06.2024 --voters=2.500 --expect=ballots=2.000";
-    folder.ends(&format!("{line} --threshold=7,5"), 0, "Elm misses the threshold by 1 vote");
-    folder.ends(&format!("{line} --threshold=7,4"), 0, "93 of the 100 seats");
+    folder.expect_exit(&format!("{line} --threshold=7,5"), 0, "Elm misses the threshold by 1 vote");
+    folder.expect_exit(&format!("{line} --threshold=7,4"), 0, "93 of the 100 seats");
 }
 
 #[test]
@@ -188,25 +188,25 @@ fn key_allows_any_comment_but_must_be_on_curve() {
         .and("members.csv", "name,role,key\nA. Abenova,chairperson,chair.pub\n")
         .and("chair.pub", [key('M').as_bytes(), b"\xcf\xca"].concat());
     let line = format!("certify a.csv --commission=members.csv --out=out {PLURALITY}");
-    folder.ends(&line, 0, "Ash is elected");
+    folder.expect_exit(&line, 0, "Ash is elected");
     folder.edit("out-election/election.toml", "AAAAIAM", "AAAAIAI");
-    folder.ends("certify out-election --out=again", 2, "is damaged");
-    folder.and("chair.pub", key('I')).ends(&line, 2, "not an OpenSSH public key");
+    folder.expect_exit("certify out-election --out=again", 2, "is damaged");
+    folder.and("chair.pub", key('I')).expect_exit(&line, 2, "not an OpenSSH public key");
 }
 
 #[test]
 fn files_with_the_same_stations_may_be_two_rounds() {
     let folder = Folder::with("a.csv", "station,Ash,Elm,Fir\n1,40,35,25\n").and("b.csv", "station,Ash,Elm\n1,44,56\n");
     let line = "tally a.csv b.csv --kind=president --date=1999-01-10";
-    folder.ends(line, 2, "--second-round FILE --second-date DAY");
-    folder.ends(&format!("{line} --second-round=b.csv --second-date=1999-01-24"), 0, "Read a.csv, b.csv: ");
+    folder.expect_exit(line, 2, "--second-round FILE --second-date DAY");
+    folder.expect_exit(&format!("{line} --second-round=b.csv --second-date=1999-01-24"), 0, "Read a.csv, b.csv: ");
 }
 
 #[test]
 fn renamed_column_is_against_all_beside_a_given_paper() {
     let folder = Folder::with("a.csv", "station,Ash,Elm,Nobody\n1,400,300,11\n");
     let line = "tally a.csv --kind=president --date=1999-01-10 --candidates=Ash,Elm --same=Nobody=against-all";
-    folder.ends(line, 0, "356 votes were needed");
+    folder.expect_exit(line, 0, "356 votes were needed");
 }
 
 #[test]
@@ -214,14 +214,18 @@ fn line_break_in_cell_does_not_affect_row_selection() {
     let ballots = "choice,status\nAsh,cast\nAsh,cast\nElm,cast\nElm,\"was\nvoid\"\nElm,\"was\nvoid\"\n";
     let totals = "station,status,Ash,Elm\n1,cast,20,10\n2,\"was\nvoid\",5,40\n";
     for text in [ballots, totals] {
-        Folder::with("a.csv", text).ends(&format!("tally a.csv {PLURALITY} --only=status=cast"), 0, "Ash is elected");
+        Folder::with("a.csv", text).expect_exit(
+            &format!("tally a.csv {PLURALITY} --only=status=cast"),
+            0,
+            "Ash is elected",
+        );
     }
     let contests = "contest,choice\n\"Mayor\n(north)\",Ash\nClerk,Oak\n";
-    Folder::with("a.csv", contests).ends(&format!("tally a.csv {PLURALITY}"), 0, "Ash");
+    Folder::with("a.csv", contests).expect_exit(&format!("tally a.csv {PLURALITY}"), 0, "Ash");
 }
 
 #[test]
 fn votes_with_units_are_a_question() {
     let folder = Folder::with("a.csv", "party,winner_votes\nAsh,48 票\nElm,40 票\nAsh,7 票\n");
-    folder.ends("tally a.csv", 2, "may hold votes");
+    folder.expect_exit("tally a.csv", 2, "may hold votes");
 }
