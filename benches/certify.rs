@@ -1,9 +1,10 @@
-//! From files to a certified result: the ballots of a nation, the protocols of a thousand to a hundred thousand stations, and the three crates.
+//! Benchmarks certification from files: nationwide ballots, protocols of 1,000 to 100,000 stations, and the three
+//! library crates.
 //!
-//! Protocols are made up from the result of 2004 by `saylau generate`. Ten times the stations should take ten times as long, but for what every
-//! start takes.
+//! `saylau generate` derives the protocols from the 2004 result. Apart from start-up, the time should be linear in the
+//! number of stations.
 
-#![allow(clippy::unwrap_used, reason = "a benchmark that cannot make its data has nothing to measure")]
+#![allow(clippy::unwrap_used, reason = "a benchmark should panic if its setup fails")]
 
 mod program;
 
@@ -15,10 +16,10 @@ use program::{NATION, ballots, saylau};
 use saylau_ingest::{Column, ContestKind, Import, Options, load};
 use saylau_report::certify;
 
-/// A result whose sums the made-up stations have.
+/// The result whose totals the generated stations add up to.
 const RESULT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/fixtures/history/majilis-2004-lists");
 
-/// An election whose options and protocols are still to come.
+/// The start of a definition, without options or protocols.
 const WIDE: &str = r#"id = "options"
 date = 2024-06-09
 title = "Options"
@@ -37,7 +38,7 @@ rule = "plurality"
 seats = 1
 "#;
 
-/// A folder with the protocols of so many stations.
+/// Generates an election folder with this many stations.
 fn generated(folder: &Path, stations: u64) -> PathBuf {
     let out = folder.join(stations.to_string());
     let number = stations.to_string();
@@ -62,14 +63,14 @@ fn protocols(criterion: &mut Criterion) {
     group.finish();
 }
 
-/// Certifies into a new folder inside `folder`: beside an earlier result the program would compare the two.
-fn certify_anew(folder: &Path, arguments: &[&str]) {
+/// Certifies into a new subfolder, because the program would compare with an earlier result.
+fn certify_fresh(folder: &Path, arguments: &[&str]) {
     let scratch = tempfile::tempdir_in(folder).unwrap();
     let out = scratch.path().join("result").display().to_string();
     saylau(&[&["certify", "--date=2004-09-19", "--out", &out], arguments].concat());
 }
 
-/// Writes a file with these columns, in which each of so many stations has `each` rows that go through the lists in turn.
+/// Writes a file in which each station has `each` rows that cycle through the lists.
 fn stated_file(folder: &Path, header: &str, [stations, each, lists]: [u64; 3]) -> String {
     let mut text = format!("{header}\n");
     for row in 0..stations * each {
@@ -87,7 +88,7 @@ fn stated_file(folder: &Path, header: &str, [stations, each, lists]: [u64; 3]) -
     path.display().to_string()
 }
 
-/// Files whose headers and options state every column, so that nothing is guessed.
+/// Benchmarks files whose columns are all stated by headers or options, so that nothing is inferred.
 fn stated(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("stated");
     group.sample_size(10).sampling_mode(SamplingMode::Flat);
@@ -104,7 +105,7 @@ fn stated(criterion: &mut Criterion) {
         group.bench_function(name, |bencher| {
             let file = file.get_or_insert_with(|| stated_file(folder.path(), header, size));
             let arguments = [&[file, "--rule=party-list", "--seats=12"], told].concat();
-            bencher.iter(|| certify_anew(folder.path(), &arguments));
+            bencher.iter(|| certify_fresh(folder.path(), &arguments));
         });
     }
     group.finish();
@@ -117,13 +118,13 @@ fn whole_job(criterion: &mut Criterion) {
         let (folder, mut file) = (tempfile::tempdir().unwrap(), None);
         group.bench_function(kind, |bencher| {
             let file = file.get_or_insert_with(|| ballots(folder.path(), shape));
-            bencher.iter(|| certify_anew(folder.path(), &[file, "--kind", kind]));
+            bencher.iter(|| certify_fresh(folder.path(), &[file, "--kind", kind]));
         });
     }
     group.finish();
 }
 
-/// The three crates on the ballots of a nation in 10,000 stations.
+/// Benchmarks the three library crates on nationwide ballots in 10,000 stations.
 fn crates(criterion: &mut Criterion) {
     const LISTS: [&str; 10] = ["OTAN", "AKZHOL", "ASAR", "AIST", "KOMDVK", "KNPK", "AUYL", "DPK", "PPK", "RUHANIYAT"];
     let folder = tempfile::tempdir().unwrap();
@@ -145,7 +146,7 @@ fn crates(criterion: &mut Criterion) {
     group.finish();
 }
 
-/// Twenty stations with hundreds to thousands of options, as where candidates stand without a party.
+/// Benchmarks twenty stations with hundreds to thousands of options, as with many independent candidates.
 fn options(criterion: &mut Criterion) {
     let folder = tempfile::tempdir().unwrap();
     let mut group = criterion.benchmark_group("options");

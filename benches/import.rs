@@ -1,8 +1,8 @@
-//! Importing the ballots of a nation: `saylau tally` as a person types it, on files that nobody has described.
+//! Benchmarks `saylau tally` on undescribed files of nationwide ballots.
 //!
-//! Wall-clock figures of a busy machine say little; compare within one run.
+//! Wall-clock times on a busy machine are unreliable; compare them only within one run.
 
-#![allow(clippy::unwrap_used, reason = "a benchmark that cannot make its data has nothing to measure")]
+#![allow(clippy::unwrap_used, reason = "a benchmark should panic if its setup fails")]
 
 mod program;
 

@@ -1,8 +1,8 @@
-//! The four rules of the Constitution on the sums of a nation, and the outer limits of party lists.
+//! Benchmarks the four constitutional rules on national totals, and party lists at their limits.
 //!
-//! A rule sees sums and no ballots, so its throughput says only that the law is never what a count waits for.
+//! Rules work on totals, not ballots, so the throughput only shows that they are never the bottleneck.
 
-#![allow(clippy::unwrap_used, reason = "a benchmark that cannot make its data has nothing to measure")]
+#![allow(clippy::unwrap_used, reason = "a benchmark should panic if its setup fails")]
 
 use std::collections::BTreeMap;
 use std::hint::black_box;
@@ -38,7 +38,7 @@ fn party_lists(criterion: &mut Criterion) {
     group.finish();
 }
 
-/// A contest whose constituencies all have these votes, and its sums.
+/// Returns a contest whose constituencies all have these votes, and its sums.
 fn contest(id: &str, kind: ContestKind, constituencies: u64, votes: &[u64]) -> (Contest, ContestSums) {
     let option = |number: usize| BallotOption {
         id: Id::new(format!("option-{number}")).unwrap(),
@@ -80,7 +80,7 @@ fn contest(id: &str, kind: ContestKind, constituencies: u64, votes: &[u64]) -> (
     (contest, sums)
 }
 
-/// Times deciding an election of these contests, and finding how close it was.
+/// Times deciding an election of these contests and computing its margins.
 fn rule(criterion: &mut Criterion, name: &str, contests: Vec<(Contest, ContestSums)>) {
     let (contests, sums): (Vec<Contest>, Vec<ContestSums>) = contests.into_iter().unzip();
     let election = Election {

@@ -1,9 +1,9 @@
-//! The program, built as the benchmarks are, and the ballots that it makes up.
+//! Runs the program, built with the benchmark profile, and generates ballots with it.
 
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-/// The voters of Kazakhstan.
+/// The approximate number of voters in Kazakhstan.
 pub(crate) const NATION: u64 = 12_000_000;
 
 pub(crate) fn saylau(arguments: &[&str]) {

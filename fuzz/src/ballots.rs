@@ -1,4 +1,4 @@
-//! The ballot engine against `csv-core`, and against itself with other threads, blocks and instructions.
+//! Compares the ballot engine with `csv-core`, and with itself across thread counts, block sizes and instruction sets.
 
 use std::collections::BTreeMap;
 
@@ -46,13 +46,13 @@ fn seeds() -> Vec<Vec<u8>> {
     let many: Vec<u8> =
         (0..400).flat_map(|row| format!("{row:05},st-{},c{},A\n", row % 3, row % 2 + 1).into_bytes()).collect();
     let files: [&[u8]; 4] = [rows, quoted, narrow, &many];
-    let kinds = 0..PLANS * WAYS.len();
-    // Each plan and each way to count comes with one of the files at least.
+    let kinds = 0..PLANS * CONFIGS.len();
+    // Every combination of plan and configuration gets at least one file.
     kinds.map(|kind| seed(kind, files[kind % files.len()])).collect()
 }
 
-/// A way to count: the engine, the threads and the bytes read at a time.
-const WAYS: [(Scanner, usize, usize); 5] = [
+/// Configurations of the engine: the scanner, the thread count and the block size.
+const CONFIGS: [(Scanner, usize, usize); 5] = [
     (Scanner::Fastest, 1, 1 << 16),
     (Scanner::Fastest, 3, 61),
     (Scanner::Fastest, 1, 7),
@@ -74,11 +74,11 @@ fn grouping(number: usize) -> Grouping {
     }
 }
 
-/// The representative rows, the rows, units and lowest number of each group, and the rows whose number repeats.
+/// The representative rows; the row count, units and lowest number of each group; and the rows with duplicate numbers.
 type Grouped = (Vec<u8>, Vec<[u64; 3]>, Vec<(usize, u64, Vec<u8>)>);
 
 fn grouped(bytes: &[u8], grouping: &Grouping, settings: &Settings) -> Grouped {
-    // The same rows a second time are another file, so all numbers repeat.
+    // Pass the same rows again as a second file, so that every number is a duplicate.
     let inputs = ["1.csv", "2.csv"].map(|name| (Input::from_bytes(name, bytes), grouping.clone()));
     let groups = group(inputs.into(), settings, &|_| {}, &|_, _, _| {}).unwrap();
     let picked = groups.pick(&vec![false; groups.len()], &vec![Some(0); groups.len()]).unwrap();
@@ -100,11 +100,11 @@ fn frequencies(bytes: &[u8]) -> Vec<u64> {
     frequencies
 }
 
-/// The groups do not depend on instructions, threads or block size, and every row is in one.
+/// Checks that every row is in one group, regardless of instruction set, threads and block size.
 fn scanners(bytes: &[u8]) {
     let (kind, file) = split(bytes);
-    let grouping = grouping(kind / WAYS.len());
-    let (scanner, threads, block_size) = WAYS[kind % WAYS.len()];
+    let grouping = grouping(kind / CONFIGS.len());
+    let (scanner, threads, block_size) = CONFIGS[kind % CONFIGS.len()];
     let expected =
         grouped(file, &grouping, &Settings { scanner: Scanner::Portable, threads: 1, ..Settings::default() });
     let (mut rows, all) = (Vec::from_iter(expected.1.iter().map(|[rows, ..]| *rows)), frequencies(file));

@@ -1,4 +1,4 @@
-//! The folder of an election with one of its files changed: read, decided, and written as a result that verifies.
+//! Mutates one file of an election folder, then loads, decides, writes and verifies the election.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -16,7 +16,7 @@ use super::polls::assert_steps_are_listed;
 use super::scratch::Scratch;
 use super::{Target, seed, split};
 
-/// A folder of the fixtures, one file of which is changed.
+/// A fixture folder, and the file in it to mutate.
 struct Template {
     changed: &'static str,
     files: &'static [(&'static str, &'static [u8])],
@@ -237,7 +237,8 @@ fn seeds(templates: &[Template]) -> Vec<Vec<u8>> {
     templates.iter().enumerate().map(|(kind, template)| seed(kind, template.files[0].1)).collect()
 }
 
-/// Calls `check` with the folder of the template that the first byte names, in which the rest of the bytes is the changed file.
+/// Calls `check` with a copy of a template. The first byte selects the template, and the rest replaces its mutated
+/// file.
 fn with_folder(templates: &'static [Template], bytes: &[u8], check: impl Fn(&Path)) {
     thread_local! {
         static FOLDERS: std::cell::RefCell<BTreeMap<(usize, usize), Scratch>> = const { std::cell::RefCell::new(BTreeMap::new()) };
@@ -246,8 +247,8 @@ fn with_folder(templates: &'static [Template], bytes: &[u8], check: impl Fn(&Pat
     let template = &templates[kind % templates.len()];
     FOLDERS.with_borrow_mut(|folders| {
         let key = (templates.as_ptr().addr(), kind % templates.len());
-        let folder = folders.entry(key).or_insert_with(|| Scratch::of(template.files));
-        folder.put(template.changed, file);
+        let folder = folders.entry(key).or_insert_with(|| Scratch::new(template.files));
+        folder.write(template.changed, file);
         check(folder.path());
     });
 }
@@ -271,13 +272,15 @@ fn containers(bytes: &[u8]) {
 fn certified(bytes: &[u8]) {
     with_folder(RESULTS, bytes, |folder| {
         if let Some(loaded) = read(folder) {
-            verifies(&loaded);
+            assert_verifies(&loaded);
         }
     });
 }
 
-/// Reads a folder on one thread and on two: the same answer, in which every row is accounted for and whose doubts can be shown; or
-/// the same error, which has words and a place, and is never the program's own fault.
+/// Loads a folder with one thread and with two, and checks that the results agree.
+///
+/// On success, every row must be accounted for and every finding must render. An error must have a message and a
+/// location, and must not be internal.
 fn read(folder: &Path) -> Option<Loaded> {
     let ways = [1, 2].map(|threads| {
         load(folder, &Options { threads: Some(threads), max_bytes: Some(1 << 20), ..Options::default() })
@@ -285,26 +288,26 @@ fn read(folder: &Path) -> Option<Loaded> {
     match ways {
         [Ok(one), Ok(two)] => {
             assert_eq!(one, two);
-            is_sound(folder, &one);
+            assert_consistent(folder, &one);
             Some(one)
         }
         [Err(one), Err(two)] => {
             assert_eq!(one.render(false), two.render(false));
-            has_words(&one);
+            assert_has_message(&one);
             None
         }
         [one, two] => panic!("{} on one thread, {} on two", one.is_ok(), two.is_ok()),
     }
 }
 
-fn has_words(error: &Error) {
+fn assert_has_message(error: &Error) {
     assert!(error.kind() != ErrorKind::Internal, "{}", error.render(false));
     assert!(!error.message().is_empty() && error.line() != Some(0) && error.column() != Some(0));
-    // Characters that a terminal would obey are shown as others.
+    // Rendering replaces control characters.
     assert!(error.render(false).contains(error.message()) || error.message().chars().any(char::is_control));
 }
 
-fn is_sound(folder: &Path, loaded: &Loaded) {
+fn assert_consistent(folder: &Path, loaded: &Loaded) {
     for source in &loaded.sources {
         assert_eq!(source.rows_read, source.rows_counted + source.rows_set_aside, "{}", source.path);
     }
@@ -319,8 +322,8 @@ fn is_sound(folder: &Path, loaded: &Loaded) {
     }
 }
 
-/// What the law makes of it; `None` where it does not fit the law, or figures do not fit a number.
-pub(crate) fn decided(loaded: &Loaded) -> Option<(&'static Edition, Vec<ContestResult>)> {
+/// Applies the law. Returns `None` if the election is invalid under it, or if a figure overflows.
+pub(crate) fn decide(loaded: &Loaded) -> Option<(&'static Edition, Vec<ContestResult>)> {
     let edition = Edition::on(loaded.election.date).or(Edition::all().first())?;
     let sums = loaded.counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>().ok()?;
     let results = decide_election(&loaded.election, &sums, &loaded.decisions, edition).ok()?;
@@ -363,9 +366,9 @@ pub(crate) fn certification<'a>(
     }
 }
 
-/// A result that can be written verifies, with and without what it was made of.
-fn verifies(loaded: &Loaded) {
-    let Some((edition, results)) = decided(loaded) else { return };
+/// Checks that a result that can be written also verifies, with and without its inputs.
+fn assert_verifies(loaded: &Loaded) {
+    let Some((edition, results)) = decide(loaded) else { return };
     let mut certification = certification(loaded, edition, &results);
     certification.provisional = !certification.can_be_certified();
     // Some results cannot be written, such as one with a figure that JSON cannot hold.

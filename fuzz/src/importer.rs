@@ -1,4 +1,4 @@
-//! Files that nobody has described.
+//! Fuzzes the importer with undescribed files.
 
 use jiff::civil::date;
 use saylau_ingest::checks::Check;
@@ -102,17 +102,17 @@ fn options(kind: usize) -> (DraftChoices, ReadOptions, Vec<Candidate>) {
     (choices, reading, paper)
 }
 
-/// Importing ends in a count, a question or an error that is not internal, and in the same one on any number of threads.
+/// Checks that importing gives a count, a question or a non-internal error, regardless of the number of threads.
 fn run(bytes: &[u8]) {
     thread_local! {
-        static FOLDER: Scratch = Scratch::of(&[]);
+        static FOLDER: Scratch = Scratch::new(&[]);
     }
     let (kind, file) = split(bytes);
     let (choices, mut reading, paper) = options(kind);
     let limits = |threads| Options { threads: Some(threads), max_bytes: Some(1 << 20), ..Options::default() };
-    let files = [FOLDER.with(|folder| InputPath::on_disk(&folder.put("file.csv", file)))];
+    let files = [FOLDER.with(|folder| InputPath::on_disk(&folder.write("file.csv", file)))];
     if kind / KINDS % 2 == 1 {
-        // Answer the questions, to reach what lies behind them. Options other than those of reading are left out.
+        // Answer the questions to reach the code behind them. Only reading options are applied.
         let error =
             import(&Request { paper: &paper, options: limits(1), ..Request::new(&files, choices.clone(), &reading) })
                 .err();

@@ -1,18 +1,18 @@
-//! What the fuzzer throws files at, and what must hold of every one of them.
+//! Fuzz targets and their invariants.
 //!
-//! A target is a function that takes any bytes and panics where something is wrong. The fuzzer calls it with what it thinks up
-//! (`fuzz_targets/`), and the program's own tests call it with seeds, with small changes of them, and with everything that was ever found
-//! (`tests/fuzz.rs`). What each target holds is listed in `docs/development/testing.md`.
+//! A target is a function that takes arbitrary bytes and panics if an invariant is violated. The fuzzer calls it with
+//! generated input (`fuzz_targets/`). `tests/fuzz.rs` calls it with seeds, mutated seeds and all past failures.
+//! `docs/development/testing.md` lists the invariants.
 
-#![allow(clippy::unwrap_used, reason = "a target that falls has found something")]
+#![allow(clippy::unwrap_used, reason = "a panic reports a bug")]
 
 mod ballots;
 mod folders;
 mod importer;
-#[allow(dead_code, reason = "the tests of the crate use the rest")]
+#[allow(dead_code, reason = "the rest is used by the crate's tests")]
 #[path = "../../crates/tally/tests/oracle.rs"]
 mod oracle;
-#[allow(dead_code, reason = "the tests of the crate use the rest")]
+#[allow(dead_code, reason = "the rest is used by the crate's tests")]
 #[path = "../../crates/tally/tests/polls.rs"]
 mod polls;
 mod procedures;
@@ -20,22 +20,22 @@ mod results;
 mod rules;
 mod scratch;
 
-/// Something to throw bytes at.
+/// A fuzz target.
 #[derive(Clone, Copy)]
 pub(crate) struct Target {
-    /// Its name, by which the fuzzer calls it.
+    /// The name that is passed to `cargo fuzz run`.
     pub name: &'static str,
-    /// Panics where something is wrong.
+    /// Panics if an invariant is violated.
     pub run: fn(&[u8]),
-    /// What changes start from.
+    /// Returns the inputs that mutation starts from.
     pub seeds: fn() -> Vec<Vec<u8>>,
-    /// Texts worth to be put in somewhere.
+    /// A dictionary of strings to insert.
     pub words: &'static [&'static str],
-    /// How often the tests run it with changed seeds.
+    /// The number of mutated seeds that the tests run.
     pub tries: usize,
 }
 
-/// Every target.
+/// All targets.
 pub(crate) const TARGETS: &[Target] = &[
     ballots::SCANNERS,
     folders::ELECTION_TOML,
@@ -56,13 +56,15 @@ pub(crate) const TARGETS: &[Target] = &[
     rules::DECISION,
 ];
 
-/// Runs the target of this name for the fuzzer, and ends the process where it falls.
+/// Runs the named target for the fuzzer, and aborts the process if it fails.
 ///
-/// The fuzzer would take any panic for a find. But a library may panic over a broken file, as long as the program makes an error of it.
+/// By default the fuzzer treats every panic as a failure. A library may panic on a malformed file, though, as long as
+/// the program converts the panic to an error.
 ///
 /// # Panics
-/// Where there is no such target.
-#[allow(dead_code, reason = "the tests run all of them")]
+///
+/// Panics if there is no such target.
+#[allow(dead_code, reason = "the tests call the targets directly")]
 pub(crate) fn fuzz(name: &str, bytes: &[u8]) {
     static ONCE: std::sync::Once = std::sync::Once::new();
     ONCE.call_once(|| std::panic::set_hook(Box::new(|panic| eprintln!("{panic}"))));
@@ -72,12 +74,12 @@ pub(crate) fn fuzz(name: &str, bytes: &[u8]) {
     }
 }
 
-/// The first byte, which chooses among several kinds of input, and the rest.
+/// Splits off the first byte, which selects the kind of input.
 fn split(bytes: &[u8]) -> (usize, &[u8]) {
     bytes.split_first().map_or((0, bytes), |(first, rest)| (usize::from(*first), rest))
 }
 
-/// The seed that chooses this kind.
+/// Prefixes `bytes` with the byte that selects `kind`.
 fn seed(kind: usize, bytes: &[u8]) -> Vec<u8> {
     [&[u8::try_from(kind).unwrap()], bytes].concat()
 }

@@ -1,4 +1,4 @@
-//! Votes of the Chambers, cases of the procedures, and registers of persons.
+//! Fuzzes chamber votes, procedure cases and registers of persons.
 
 use jiff::civil::date;
 use saylau_parliament::eligibility::Right;
@@ -44,7 +44,7 @@ pub(crate) const VOTES: Target = Target {
     tries: 80,
 };
 
-/// The file that is changed; the others stay.
+/// The files of a vote. Each run mutates one of them.
 const FILES: [(&str, &[u8]); 3] = [
     ("vote.toml", file!("votes/override-by-name/vote.toml")),
     ("votes.csv", file!("votes/override-by-name/votes.csv")),
@@ -63,22 +63,22 @@ fn vote_seeds() -> Vec<Vec<u8>> {
     files.chain(totals.into_iter().map(|bytes| seed(0, bytes))).collect()
 }
 
-fn has_words(error: &Error) {
+fn assert_has_message(error: &Error) {
     assert!(error.kind() != ErrorKind::Internal && !error.message().is_empty(), "{}", error.render(false));
 }
 
-/// A vote that can be read is decided or refused with words; what is written of it verifies.
+/// Checks that a readable vote is decided or rejected with a message, and that its result verifies.
 fn votes(bytes: &[u8]) {
     thread_local! {
-        static FOLDERS: [Scratch; 3] = [0, 1, 2].map(|_| Scratch::of(&FILES));
+        static FOLDERS: [Scratch; 3] = [0, 1, 2].map(|_| Scratch::new(&FILES));
     }
     let (kind, file) = split(bytes);
     FOLDERS.with(|folders| {
         let kind = kind % FILES.len();
-        folders[kind].put(FILES[kind].0, file);
+        folders[kind].write(FILES[kind].0, file);
         let loaded = match load_vote(folders[kind].path()) {
             Ok(loaded) => loaded,
-            Err(error) => return has_words(&error),
+            Err(error) => return assert_has_message(&error),
         };
         for source in &loaded.sources {
             assert_eq!(source.rows_read, source.rows_counted + source.rows_set_aside, "{}", source.path);
@@ -137,17 +137,17 @@ pub(crate) const CASES: Target = Target {
     tries: 300,
 };
 
-/// A case that can be read is walked to its end, or refused with words.
+/// Checks that a readable case runs to its end or is rejected with a message.
 fn cases(bytes: &[u8]) {
     thread_local! {
-        static FOLDER: Scratch = Scratch::of(&[]);
+        static FOLDER: Scratch = Scratch::new(&[]);
     }
-    FOLDER.with(|folder| match load_case(&folder.put("case.toml", bytes)) {
+    FOLDER.with(|folder| match load_case(&folder.write("case.toml", bytes)) {
         Ok(loaded) => {
             let working = |day| loaded.holidays.is_working_day(day).unwrap_or(true);
             let _ = loaded.procedure.run(&loaded.case, &working);
         }
-        Err(error) => has_words(&error),
+        Err(error) => assert_has_message(&error),
     });
 }
 
@@ -165,16 +165,16 @@ pub(crate) const PERSONS: Target = Target {
     tries: 300,
 };
 
-/// A register of persons that can be read is examined for every office.
+/// Checks that a readable register of persons can be examined for every office.
 fn persons(bytes: &[u8]) {
     thread_local! {
-        static FOLDER: Scratch = Scratch::of(&[]);
+        static FOLDER: Scratch = Scratch::new(&[]);
     }
     let (kind, file) = split(bytes);
     FOLDER.with(|folder| {
-        let path = folder.put("persons.csv", file);
+        let path = folder.write("persons.csv", file);
         if kind % 2 == 1 {
-            return read_affiliations(&path).map_or_else(|error| has_words(&error), drop);
+            return read_affiliations(&path).map_or_else(|error| assert_has_message(&error), drop);
         }
         match read_candidates(&path, &CandidateColumns::default()) {
             Ok(candidates) => {
@@ -185,7 +185,7 @@ fn persons(bytes: &[u8]) {
                     }
                 }
             }
-            Err(error) => has_words(&error),
+            Err(error) => assert_has_message(&error),
         }
     });
 }

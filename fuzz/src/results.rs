@@ -1,4 +1,4 @@
-//! Results, proofs and signatures that somebody changed.
+//! Fuzzes the verification of tampered results, proofs and signatures.
 
 use std::fs;
 
@@ -10,11 +10,11 @@ use saylau_record::signatures::Standing;
 use saylau_report::{Documents, SignWith, ToSign, Verification, verify};
 use saylau_tally::text::Id;
 
-use super::folders::{certification, decided};
+use super::folders::{certification, decide};
 use super::scratch::Scratch;
 use super::{Target, seed, split};
 
-/// An election and the file of it that holds protocols.
+/// An election's definition and its protocols file.
 type Folder = [(&'static str, &'static [u8])];
 
 const CORRECTED: &Folder = &[
@@ -32,22 +32,22 @@ const PAPERS: &Folder = &[
     ("stations.csv", include_bytes!("../../fixtures/inputs/a-ballot-paper-a-constituency/stations.csv")),
 ];
 
-/// A written result, and the bytes it was written with.
-struct Result {
+/// A result on disk, and its original documents.
+struct Written {
     folder: Scratch,
     documents: Documents,
 }
 
-impl Result {
-    fn of(election: &Folder) -> Self {
-        let inputs = Scratch::of(election);
+impl Written {
+    fn new(election: &Folder) -> Self {
+        let inputs = Scratch::new(election);
         let loaded: Loaded =
             load(inputs.path(), &saylau_job::load_options()).unwrap_or_else(|error| panic!("{}", error.message()));
-        let (edition, results) = decided(&loaded).unwrap();
+        let (edition, results) = decide(&loaded).unwrap();
         let mut certification = certification(&loaded, edition, &results);
         certification.provisional = !certification.can_be_certified();
         let documents = Documents::of(&certification).unwrap();
-        let folder = Scratch::of(&[]);
+        let folder = Scratch::new(&[]);
         documents.write(&folder.path().join("out")).unwrap();
         Self { folder, documents }
     }
@@ -56,34 +56,34 @@ impl Result {
         verify(&self.folder.path().join("out"), None).unwrap()
     }
 
-    /// Verifies the result with this file changed, and `outputs.sha256` fitting it where `sealed`.
-    fn verify_with(&self, name: &str, bytes: &[u8], sealed: bool) -> Verification {
-        self.folder.put(&format!("out/{name}"), bytes);
-        if sealed {
+    /// Verifies the result with one file replaced. If `update_digests` is set, `outputs.sha256` is updated to match.
+    fn verify_with(&self, name: &str, bytes: &[u8], update_digests: bool) -> Verification {
+        self.folder.write(&format!("out/{name}"), bytes);
+        if update_digests {
             let lines = self
                 .documents
                 .files()
                 .iter()
                 .filter(|(file, _)| *file != "outputs.sha256")
                 .map(|(file, held)| format!("{}  {file}\n", sha256(if *file == name { bytes } else { held })));
-            self.folder.put("out/outputs.sha256", lines.collect::<String>().as_bytes());
+            self.folder.write("out/outputs.sha256", lines.collect::<String>().as_bytes());
         }
         let verification = self.verify();
         for file in [name, "outputs.sha256"] {
-            self.folder.put(&format!("out/{file}"), self.documents.file(file).unwrap());
+            self.folder.write(&format!("out/{file}"), self.documents.file(file).unwrap());
         }
         verification
     }
 }
 
 thread_local! {
-    static RESULTS: [Result; 3] = [CORRECTED, COMMISSION, PAPERS].map(Result::of);
+    static RESULTS: [Written; 3] = [CORRECTED, COMMISSION, PAPERS].map(Written::new);
 }
 
 pub(crate) const RECORD: Target = Target {
     name: "record",
     run: record,
-    seeds: || of_results(&["record.json"]),
+    seeds: || result_seeds(&["record.json"]),
     words: &[
         "0",
         "1",
@@ -109,8 +109,8 @@ pub(crate) const RECORD: Target = Target {
     tries: 80,
 };
 
-/// The files of this name of every result, each behind the byte that chooses it among `names` and the results.
-fn of_results(names: &[&str]) -> Vec<Vec<u8>> {
+/// Returns the named files of every result as seeds, each prefixed with the byte that selects its name and result.
+fn result_seeds(names: &[&str]) -> Vec<Vec<u8>> {
     RESULTS.with(|results| {
         let all = results.iter().enumerate().flat_map(|(number, result)| {
             let file =
@@ -121,7 +121,7 @@ fn of_results(names: &[&str]) -> Vec<Vec<u8>> {
     })
 }
 
-/// No record but the one that was written fits the other files, also where the list of digests is made to fit.
+/// Checks that only the original record matches the other files, even if the digests are updated.
 fn record(bytes: &[u8]) {
     let (kind, file) = split(bytes);
     RESULTS.with(|results| {
@@ -135,7 +135,7 @@ fn record(bytes: &[u8]) {
 pub(crate) const FILES: Target = Target {
     name: "files",
     run: files,
-    seeds: || of_results(&NAMES),
+    seeds: || result_seeds(&NAMES),
     words: &[
         "0",
         "1",
@@ -158,15 +158,15 @@ pub(crate) const FILES: Target = Target {
 const NAMES: [&str; 7] =
     ["results.csv", "findings.csv", "rejected.csv", "inputs.sha256", "outputs.sha256", "report.html", "verify.html"];
 
-/// No file but the one that was written fits the record, whether or not the list of digests is made to fit.
+/// Checks that only the original files match the record, even if the digests are updated.
 fn files(bytes: &[u8]) {
     let (kind, file) = split(bytes);
     let name = NAMES[kind / 3 % NAMES.len()];
     RESULTS.with(|results| {
         let result = &results[kind % 3];
         let genuine = file == result.documents.file(name).unwrap();
-        let sealed = kind / 3 / NAMES.len() % 2 == 1 && name != "outputs.sha256";
-        let verification = result.verify_with(name, file, sealed);
+        let update_digests = kind / 3 / NAMES.len() % 2 == 1 && name != "outputs.sha256";
+        let verification = result.verify_with(name, file, update_digests);
         assert_eq!(verification.passed(), genuine, "{:?}", verification.first_failure());
     });
 }
@@ -199,10 +199,10 @@ pub(crate) const PROOF: Target = Target {
     tries: 2_000,
 };
 
-/// Every station of every result with its proof, behind the number of its result.
+/// Returns the proof of every station, with the index of its result.
 fn proofs() -> Vec<(usize, Proof)> {
     RESULTS.with(|results| {
-        let of_result = |(number, result): (usize, &Result)| {
+        let of_result = |(number, result): (usize, &Written)| {
             let out = result.folder.path().join("out");
             let record = record_at(&out).unwrap();
             let bytes = fs::read(out.join("record.json")).unwrap();
@@ -216,7 +216,7 @@ fn proofs() -> Vec<(usize, Proof)> {
     })
 }
 
-/// Whatever proof holds for a root shows a place of its result with the figures it has there.
+/// Checks that a proof that is valid for a root shows a real place of that result with its real figures.
 fn proof(bytes: &[u8]) {
     thread_local! {
         static PROOFS: Vec<(usize, Proof)> = proofs();
@@ -225,7 +225,7 @@ fn proof(bytes: &[u8]) {
     let Ok(claimed) = Proof::read(file) else { return };
     match claimed.to_bytes() {
         Ok(bytes) => assert_eq!(Proof::read(&bytes).unwrap(), claimed),
-        // A number that stands in no record makes no proof either.
+        // A number that cannot be serialised cannot be part of a valid proof.
         Err(_) => return assert!(claimed.holds_for_root(&claimed.root).is_err()),
     }
     PROOFS.with(|proofs| {
@@ -233,7 +233,7 @@ fn proof(bytes: &[u8]) {
             if claimed.holds_for_root(&genuine.root).is_ok() {
                 let of_root = |proof: &Proof| proof.root == genuine.root;
                 let same = proofs.iter().any(|(_, other)| of_root(other) && other.subject == claimed.subject);
-                // A part is proved by the rows below it too; only those of stations are listed here.
+                // Proofs of higher-level places are also valid, but only those of stations are listed here.
                 assert!(same || claimed.path.len() < genuine.path.len(), "{claimed:?}");
             }
         }
@@ -259,22 +259,22 @@ pub(crate) const SIGNATURE: Target = Target {
 
 thread_local! {
     /// A result that a member of its commission signed, and the signature.
-    static SIGNED: (Result, Vec<u8>) = {
-        let result = Result::of(COMMISSION);
+    static SIGNED: (Written, Vec<u8>) = {
+        let result = Written::new(COMMISSION);
         let out = result.folder.path().join("out");
         let key = include_bytes!("../../fixtures/oddities/a-commission-of-seven/keys/aigul");
-        let key = result.folder.put("key", key);
+        let key = result.folder.write("key", key);
         let signed = ToSign::read(&out).unwrap().sign(&[SignWith::Key(&key)]).unwrap();
         let signature = fs::read(&signed.by[0].1).unwrap();
         (result, signature)
     };
 }
 
-/// The signature that was made counts, and no other text but for its white space.
+/// Checks that only the genuine signature is accepted, ignoring whitespace.
 fn signature(bytes: &[u8]) {
     let plain = |bytes: &[u8]| bytes.iter().copied().filter(|byte| !byte.is_ascii_whitespace()).collect::<Vec<u8>>();
     SIGNED.with(|(result, genuine)| {
-        result.folder.put("out/signatures/aigul.sig", bytes);
+        result.folder.write("out/signatures/aigul.sig", bytes);
         let signatures = result.verify().signatures.unwrap();
         let counts = |(_, standing): &(String, Standing)| matches!(standing, Standing::Counts(_));
         if signatures.files.iter().any(counts) {

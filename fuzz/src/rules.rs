@@ -1,4 +1,4 @@
-//! The rules as theorems.
+//! Checks mathematical properties of the counting rules.
 
 use std::collections::BTreeSet;
 
@@ -17,7 +17,7 @@ use super::Target;
 use super::oracle::{self, Distribution};
 use super::polls::{id, poll};
 
-/// Numbers taken from bytes one after the other; zeros where there are no more.
+/// Reads numbers from bytes, and yields zeros at the end of the input.
 struct Numbers<'a>(&'a [u8]);
 
 impl Numbers<'_> {
@@ -35,7 +35,7 @@ impl Numbers<'_> {
         (0..8).fold(0, |number, _| number << 8 | self.byte())
     }
 
-    /// Votes of one to eight lists: of a handful of voters, of a nation, or nearly equal.
+    /// Returns votes for one to eight lists: tiny, nationwide, or nearly equal.
     fn votes(&mut self) -> Vec<u64> {
         let (lists, scale) = (self.byte() % 8 + 1, self.byte() % 24);
         (0..lists).map(|_| (self.two() << scale) + self.byte() % 2).collect()
@@ -88,7 +88,7 @@ fn by_averages(votes: &[u64], seats: u64, divisors: Divisors) -> Option<Distribu
     })
 }
 
-/// Each rule with its naive counterpart, and whether it is monotone in the house and in votes.
+/// Each rule with its naive implementation, and whether it is house- and vote-monotone.
 const RULES: [(Rule, Rule, bool); 3] = [
     (by_quota, oracle::largest_remainders, false),
     (
@@ -103,8 +103,8 @@ const RULES: [(Rule, Rule, bool); 3] = [
     ),
 ];
 
-/// The same distribution with the lists moved on by so many places.
-fn turned(distribution: Distribution, by: usize) -> Distribution {
+/// Rotates the lists of a distribution by `by` places.
+fn rotate(distribution: Distribution, by: usize) -> Distribution {
     let lists = distribution.seats.len();
     let mut seats = distribution.seats;
     seats.rotate_left(by);
@@ -112,8 +112,8 @@ fn turned(distribution: Distribution, by: usize) -> Distribution {
     Distribution { seats, tied, ..distribution }
 }
 
-/// Seats add up, equal the naive computation, do not depend on the place on the ballot or on the size of the electorate, and by averages
-/// nobody loses by a larger house or by more votes.
+/// Checks that the seats add up, match the naive computation, and do not depend on ballot order or scale. Under highest
+/// averages, more seats or more votes must never cost a list a seat.
 fn distribution(bytes: &[u8]) {
     let mut numbers = Numbers(bytes);
     let (seats, votes) = (numbers.byte() % 64, numbers.votes());
@@ -126,7 +126,7 @@ fn distribution(bytes: &[u8]) {
         assert_eq!(result.seats.iter().sum::<u64>() + u64::try_from(result.left).unwrap(), seats);
         let mut other = votes.clone();
         other.rotate_left(by);
-        assert_eq!(rule(&other, seats), Some(turned(result.clone(), by)), "{votes:?}, {seats}");
+        assert_eq!(rule(&other, seats), Some(rotate(result.clone(), by)), "{votes:?}, {seats}");
         let times: Vec<u64> = votes.iter().map(|votes| votes * factor).collect();
         assert_eq!(rule(&times, seats).as_ref(), Some(&result), "{votes:?} times {factor}, {seats}");
         if is_monotone {
@@ -152,8 +152,8 @@ pub(crate) const SHARES: Target = Target {
     tries: 3_000,
 };
 
-/// A bar is cleared by exact multiplication, by the least number that clears it and by none below; shares have the order of their
-/// fractions; and who has the most votes does not depend on the ballot paper.
+/// Checks that thresholds agree with exact multiplication and have an exact minimum, that shares are ordered like their
+/// fractions, and that the leader does not depend on ballot order.
 fn shares(bytes: &[u8]) {
     let mut numbers = Numbers(bytes);
     let (part, whole) = (numbers.eight(), numbers.eight());
@@ -207,8 +207,8 @@ pub(crate) const DECISION: Target = Target {
     tries: 600,
 };
 
-/// Who got what, whatever the order on the ballot paper.
-fn plain(outcome: Outcome) -> Outcome {
+/// Normalises an outcome so that it does not depend on ballot order.
+fn normalise(outcome: Outcome) -> Outcome {
     match outcome {
         Outcome::Seats { mut seats, vacant } => {
             seats.sort_by(|a, b| a.option.cmp(&b.option));
@@ -230,8 +230,8 @@ fn plain(outcome: Outcome) -> Outcome {
     }
 }
 
-/// In every edition: the place on the ballot paper wins nothing, every step is one that can be shown and whose comparison holds, and it
-/// does not matter in which station a vote was cast.
+/// Checks, for every edition, that ballot order has no effect, that every step renders and its comparison is true, and
+/// that the station of a vote does not matter.
 fn decision(bytes: &[u8]) {
     const NAMES: [&str; 9] = ["a", "b", "c", "d", "e", "f", "g", "h", "against-all"];
     let mut numbers = Numbers(bytes);
@@ -249,18 +249,18 @@ fn decision(bytes: &[u8]) {
         poll(kind.clone(), options)
             .account(InBoxes, in_boxes)
             .decide(edition)
-            .map(|determination| plain(determination.outcome))
+            .map(|determination| normalise(determination.outcome))
     };
     let mut others = options.clone();
     others.rotate_left(by);
     for edition in Edition::all() {
         assert_eq!(decide(&options, edition.name()), decide(&others, edition.name()), "{options:?}");
     }
-    merges(&votes, numbers);
+    check_sums(&votes, numbers);
 }
 
-/// The sums of stations do not depend on how votes are shared among them, nor on their order.
-fn merges(votes: &[u64], mut numbers: Numbers) {
+/// Checks that sums do not depend on the order of stations or on how votes are split among them.
+fn check_sums(votes: &[u64], mut numbers: Numbers) {
     let station = |name: &str, votes: Vec<u64>| StationCount {
         station: id(name),
         region: None,

@@ -1,4 +1,4 @@
-//! A folder in which one file is written anew for every input.
+//! A temporary folder in which one file is rewritten for each input.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -8,11 +8,11 @@ use tempfile::TempDir;
 pub(crate) struct Scratch(TempDir);
 
 impl Scratch {
-    /// A folder with these files.
-    pub(crate) fn of(files: &[(&str, &[u8])]) -> Self {
+    /// Creates a folder with these files.
+    pub(crate) fn new(files: &[(&str, &[u8])]) -> Self {
         let scratch = Self(tempfile::tempdir().unwrap());
         for (name, bytes) in files {
-            scratch.put(name, bytes);
+            scratch.write(name, bytes);
         }
         scratch
     }
@@ -21,8 +21,8 @@ impl Scratch {
         self.0.path()
     }
 
-    /// Writes a file; in place, since a new one takes longer.
-    pub(crate) fn put(&self, name: &str, bytes: &[u8]) -> PathBuf {
+    /// Overwrites a file in place, which is faster than creating a new one.
+    pub(crate) fn write(&self, name: &str, bytes: &[u8]) -> PathBuf {
         let path = self.path().join(name);
         if let Err(error) = fs::write(&path, bytes) {
             assert_eq!(error.kind(), std::io::ErrorKind::NotFound, "{error}");
