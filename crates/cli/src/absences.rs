@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_parliament::answers::render_absences;
 use saylau_parliament::files::{LoadedVote, VoteList, load_vote};
 use saylau_parliament::votes::absences::absences;
@@ -62,10 +62,7 @@ impl Arguments {
         let loaded = match dated_list {
             // Without a roll, members missing from the list would not be counted as absent.
             Some(_) if self.roll.is_none() => {
-                return Err(say!(
-                    "a vote list may omit absent members: give the roll of members in office with --roll"
-                )
-                .into());
+                return Err(msg!("vote-list-needs-roll").into());
             }
             Some((day, list)) => VoteList {
                 list: list.into(),
@@ -80,12 +77,12 @@ impl Arguments {
             }
             .load()?,
             None if Path::new(vote).is_file() => {
-                return Err(say!("{vote}: a vote list needs a date, as in 2004-03-01={vote}").into());
+                return Err(msg!("vote-list-needs-date", vote).into());
             }
             None => load_vote(Path::new(vote))?,
         };
         if loaded.members.is_none() || loaded.motion.rule().voters == Voters::Together {
-            return Err(say!("{vote}: not a roll-call vote, so absences are not recorded").into());
+            return Err(msg!("not-roll-call", vote).into());
         }
         Ok(loaded)
     }

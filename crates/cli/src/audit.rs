@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use saylau_i18n::Phrases;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_job::paths::nameless;
 use saylau_record::audit::frame::{Frame, Refusal, Scope};
 use saylau_record::audit::plan::Plan;
@@ -190,18 +190,13 @@ fn draw(args: &AuditArgs, draw_args: &DrawArgs) -> Result<Exit, Failure> {
     let (record, lang) = (&audited.record, args.lang.into());
     let mut text = render_audit_plan(record, &audit.frame, &audit.record.plan, args.limit(), lang)?;
     if audit.needed.is_empty() {
-        return Err(
-            say!("the sample would be too large to be useful: recount every station; nothing was written").into()
-        );
+        return Err(msg!("sample-too-large").into());
     }
     let out = ensure_audit_folder(&args.result, draw_args)?;
     let (counts, slips, terms) = (out.join(COUNTS), out.join(SLIPS), out.join(FILE));
     if counts.exists() {
         let counts = counts.display();
-        return Err(say!(
-            "{counts} already exists and may have been filled in: nothing was written; assess it, or choose another folder with --out"
-        )
-        .into());
+        return Err(msg!("counts-file-exists", counts).into());
     }
     put_files(&[
         (&counts, &audit.counts),
@@ -227,7 +222,7 @@ fn to_json(audit: &Audit) -> io::Result<Value> {
 fn assess(args: &AuditArgs, counts: &Path, draw_args: &DrawArgs) -> Result<Exit, Failure> {
     let audited = load_for_audit(&args.result)?;
     let with_sheet_path = |refusal| match refusal {
-        Refusal::Sheet(error) => Failure::from(say!("{}: {error}", counts.display())),
+        Refusal::Sheet(error) => Failure::from(msg!("with-detail", text = counts.display(), detail = error)),
         other => other.into(),
     };
     let sheet = result_file(counts)?;
@@ -289,13 +284,13 @@ fn resolve_terms(args: &AuditArgs, draw_args: &DrawArgs, record: &AuditRecord) -
     let Terms { scope, risk_limit: drawn_limit, seed } = record.terms();
     if seed != draw_args.seed {
         let seed = seed.as_str();
-        return Err(say!("the stations were drawn with the seed {seed}: nothing was written; give that seed, or draw again into another folder with --out").into());
+        return Err(msg!("draw-seed-differs", seed).into());
     }
     let risk_limit = args.risk.as_ref().map_or(drawn_limit, |risk| risk.limit);
     let cross_product = |left: Ratio, right: Ratio| u128::from(left.numerator()) * u128::from(right.denominator());
     if cross_product(risk_limit, drawn_limit) > cross_product(drawn_limit, risk_limit) {
         let limit = Phrases::of(args.lang.into()).percent(drawn_limit.numerator(), drawn_limit.denominator());
-        return Err(say!("the stations were drawn for a risk limit of {limit}, which cannot be raised afterwards: nothing was written; remove --risk").into());
+        return Err(msg!("risk-limit-raised", limit).into());
     }
     let overrides = args.scope();
     let scope = Scope {
@@ -317,24 +312,21 @@ fn check_no_counts_lost(path: &Path, audit: &Audit, audited: &Audited) -> Result
         return Ok(());
     }
     let path = path.display();
-    Err(say!(
-        "{path} contains different counts: nothing was written; assess that file, or choose another folder with --out"
-    )
-    .into())
+    Err(msg!("counts-file-differs", path).into())
 }
 
 /// Returns the audit folder, creating it if necessary.
 fn ensure_audit_folder(result: &Path, draw_args: &DrawArgs) -> Result<PathBuf, Failure> {
     let out = draw_args.out.clone().or_else(|| sibling_path(result, "-audit")).ok_or_else(nameless)?;
     let parent = out.parent().filter(|parent| *parent != Path::new("")).unwrap_or(Path::new("."));
-    let access_error = |error| say!("cannot use {}: {error}; choose another folder with --out", out.display());
+    let access_error = |error| msg!("output-folder-unusable", path = out.display(), error);
     let canonical = if out.exists() { &out } else { parent }.canonicalize().map_err(access_error)?;
     if canonical.starts_with(result.canonicalize()?) {
-        return Err(say!("cannot write into a result folder; choose another folder with --out").into());
+        return Err(msg!("output-inside-result").into());
     }
     if out.join(signatures::FOLDER).exists() {
         let out = out.display();
-        return Err(say!("{out} is a signed audit: nothing was written; choose another folder with --out").into());
+        return Err(msg!("audit-is-signed", out).into());
     }
     if !out.exists() {
         fs::create_dir(&out).map_err(access_error)?;

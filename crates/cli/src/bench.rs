@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 
 use crate::rehearsal::sample::Sample;
 use jiff::civil::date;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
 use saylau_record::staging::Staging;
 use saylau_tally::Kind;
@@ -129,7 +129,7 @@ pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, F
     let Arguments { files, sample_args, election_args, rounds, .. } = arguments;
     if let Some(path) = &sample_args.write {
         OutputKind::GeneratedBallots.check_overwrite(path)?;
-        sample_args.write(path).map_err(|error| cannot(&say!("write"), path, &error))?;
+        sample_args.write(path).map_err(|error| cannot(&msg!("verb-write"), path, &error))?;
         return Ok(Exit::Success);
     }
     let available = || std::thread::available_parallelism().map_or(1, NonZeroUsize::get);

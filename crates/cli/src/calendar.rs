@@ -4,7 +4,7 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_job::contradiction;
 use saylau_parliament::answers::{calendar_ics, render_calendar};
 use saylau_parliament::calendar::{Answer, Fact, Facts, Given, Matter, Office, Verdict, answer, table};
@@ -71,7 +71,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         return Ok(Exit::Success);
     }
     if arguments.matters.is_empty() && arguments.given.is_empty() {
-        return Err(say!("give a matter or a known date; see `saylau calendar --list`").into());
+        return Err(msg!("calendar-needs-date").into());
     }
     let facts = collect_facts(arguments)?;
     let is_selected =
@@ -90,9 +90,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         return write_ics(path, &calendar_ics(&answers, arguments.lang.into()));
     }
     if answers.is_empty() && arguments.check.is_some() {
-        return Err(
-            say!("no deadline follows from these dates, so nothing was checked; see `saylau calendar --list`").into()
-        );
+        return Err(msg!("no-deadline-checked").into());
     }
     let answers: Vec<_> = answers
         .into_iter()
@@ -110,7 +108,7 @@ fn collect_facts(arguments: &Arguments) -> Result<Facts, Failure> {
     let mut facts = Facts::default();
     for (fact, given) in &arguments.given {
         if facts.given.insert(*fact, *given).is_some() {
-            return Err(say!("`{fact}` is given twice").into());
+            return Err(msg!("fact-given-twice", fact).into());
         }
     }
     for day in &arguments.day_off {
@@ -118,7 +116,7 @@ fn collect_facts(arguments: &Arguments) -> Result<Facts, Failure> {
     }
     for day in &arguments.working_day {
         if facts.holidays.corrections.insert(*day, true).is_some() {
-            return Err(say!("{day} is given as a day off and as a working day").into());
+            return Err(msg!("day-off-and-working", day).into());
         }
     }
     Ok(facts)

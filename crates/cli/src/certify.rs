@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_job::{Counted, Election, ElectionResult, Question, Reading, Written};
 use saylau_record::certification::Certification;
 use saylau_report::{Origin, Summary, protocol_command, render_signed};
@@ -183,7 +183,7 @@ fn report_undecided(
     let next = next.as_ref().map(|next| next.get(lang));
     print_refusal(FileLines::from_counted(counted, &folder), &certification, (&reading, next), lang, format)?;
     if counted.drafted().is_some() && format == MessageFormat::Text && !quiet() {
-        let message = say!("The election and its files are in {}.", folder.display());
+        let message = msg!("election-saved-in", folder = folder.display());
         eprint(&format!("{}\n", visible(message.get(lang))))?;
     }
     Ok(Exit::Undecided)
@@ -219,13 +219,13 @@ fn render_summary(
     let path = |path: PathBuf| visible(&path.to_string_lossy()).into_owned();
     let signing = summary.signing.as_ref().map_or_default(|signing| format!(" ({signing})"));
     let merged: usize = record.secrecy.merged.iter().map(|row| row.stations.len()).sum();
-    let merged = (merged > 0).then(|| say!("{merged} stations share rows so that no vote is revealed."));
-    summary.rows.push(say!("Secrecy").get(lang), merged.map(|merged| merged.get(lang).to_owned()));
-    summary.rows.push(say!("Report").get(lang), [path(written.folder.join("report.html")) + &signing]);
+    let merged = (merged > 0).then(|| msg!("stations-share-rows", merged));
+    summary.rows.push(msg!("label-secrecy").get(lang), merged.map(|merged| merged.get(lang).to_owned()));
+    summary.rows.push(msg!("label-report").get(lang), [path(written.folder.join("report.html")) + &signing]);
     // Omit the folder if the next command already names it.
-    summary.rows.push(say!("Inputs").get(lang), (from_files && next.is_none()).then(|| path(folder.join(""))));
+    summary.rows.push(msg!("label-inputs").get(lang), (from_files && next.is_none()).then(|| path(folder.join(""))));
     summary.rows.push("SHA-256", [result.documents().record_sha256()]);
-    summary.rows.push(say!("Next").get(lang), next.or(protocol));
+    summary.rows.push(msg!("label-next").get(lang), next.or(protocol));
     let text = title.unwrap_or_default() + &result_text(summary);
     match written.signed.as_ref().filter(|_| !quiet()) {
         Some(signed) => format!("{text}\n{}", render_signed(signed, lang)),

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::io::{self};
 use std::path::PathBuf;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_parliament::answers::{Chamber, render_composition};
 use saylau_parliament::composition::{
     Affiliations, Composition, Region, appealed, majilis, registration_suspended, senate_of_elections,
@@ -89,9 +89,7 @@ fn read_seats(arguments: &Arguments) -> Result<Seats, Failure> {
             let election = Election::stored(Input::path(folder)).with("law", &arguments.law);
             Ok(Seats::of_decided(&election.with("max-bytes", max_bytes()).count()?.decided))
         }
-        _ if arguments.law.is_some() => {
-            Err(say!("--law applies to an election folder; a result has its own law").into())
-        }
+        _ if arguments.law.is_some() => Err(msg!("law-option-on-result").into()),
         results => Seats::new(&results.iter().map(Input::path).collect::<Vec<_>>()),
     }
 }
@@ -113,7 +111,7 @@ fn suspend(seats: &mut Seats, under_appeal: Option<&[Id]>) -> Result<Option<Step
         Some(named) => named.iter().collect(),
     };
     if let Some(unknown) = suspended.iter().find(|id| !known.contains(**id)) {
-        return Err(say!("--appealed: the election has no constituency `{unknown}`").into());
+        return Err(msg!("appealed-constituency-unknown", unknown).into());
     }
     for race in seats.races.iter_mut().filter(|race| suspended.contains(&race.paper.id)) {
         race.determination = appealed(&race.determination);
@@ -141,8 +139,8 @@ fn compose(arguments: &Arguments, seats: &Seats) -> Result<(Chamber, Composition
             let regions = regions(seats, &colleges, arguments.sitting);
             Ok((Chamber::Senate, senate_of_elections(seats.edition, &regions, &races, arguments.appointed)?))
         }
-        (true, true) => Err(say!("the election elects no deputies of Parliament").into()),
-        (false, false) => Err(say!("the election elects both Chambers; use a separate folder for each").into()),
+        (true, true) => Err(msg!("no-deputies-elected").into()),
+        (false, false) => Err(msg!("election-of-both-chambers").into()),
     }
 }
 
@@ -163,7 +161,7 @@ fn render_deputies(deputies: &[Deputy], language: Language) -> String {
     let groups = deputies.chunk_by(|left, right| left.name(language).is_none() && left == right);
     let row = |group: &[Deputy]| {
         let (deputy, seats) = (&group[0], group.len() as u64);
-        let (by_list, unnamed) = (say!("Party list"), say!("{seats} {seats|deputy|deputies} not named"));
+        let (by_list, unnamed) = (msg!("label-party-list"), msg!("deputies-not-named", seats));
         let date = has_several_dates.then(|| deputy.date().to_string());
         [
             deputy.constituency(language).unwrap_or(by_list.get(language)),
@@ -180,7 +178,7 @@ fn render_deputies(deputies: &[Deputy], language: Language) -> String {
         format!("  {place:first$}  {name:second$}  {party:third$}  {date}").trim_end().to_owned() + "\n"
     };
     let lines: String = rows.iter().map(line).collect();
-    if rows.is_empty() { lines } else { format!("\n{}\n{lines}", say!("Deputies").get(language)) }
+    if rows.is_empty() { lines } else { format!("\n{}\n{lines}", msg!("label-deputies").get(language)) }
 }
 
 /// Serialises the composition. Parties are an array, because independents have no name to use as a key.

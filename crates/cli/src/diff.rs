@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use saylau_i18n::Words;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::Digests;
 use saylau_ingest::Loaded;
 use saylau_job::Election;
@@ -77,9 +77,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     match &arguments.second[..] {
         [second] if second.is_dir() || (!second.exists() && second.extension().is_none()) => {
             if second.is_dir() && (files.is_said() || arguments.against.is_some()) {
-                return Err(
-                    say!("these options are for an observer’s files; leave them out to compare two results").into()
-                );
+                return Err(msg!("observer-options-only").into());
             }
             diff_results(arguments, second)
         }
@@ -122,7 +120,7 @@ fn diff_observer(arguments: &Arguments, files: Election, format: MessageFormat) 
     let election = record_at(result)?.election;
     if let Some(id) = against.filter(|id| election.contest(id).is_none()) {
         let known: Vec<&str> = election.contests.iter().map(|contest| contest.id.as_str()).collect();
-        return Err(say!("--against: the result has no contest `{id}`; it has {}", known.join(", ")).into());
+        return Err(msg!("against-contest-unknown", id, contests = known.join(", ")).into());
     }
     let is_referendum = election.contests.iter().all(|contest| matches!(contest.kind, ContestKind::Referendum { .. }));
     let files = if is_referendum { files.option("kind", "referendum").option("date", election.date) } else { files };
@@ -139,14 +137,10 @@ fn diff_observer(arguments: &Arguments, files: Election, format: MessageFormat) 
     let text = if arguments.json { to_pretty_json(&observation)? } else { render_observation(&observation, language) };
     print_as(arguments.json, &text)?;
     if observation.is_empty() {
-        return Err(say!(
-            "no station could be compared; use the same station and candidate names as {}",
-            result.join("results.csv").display()
-        )
-        .into());
+        return Err(msg!("no-station-compared", path = result.join("results.csv").display()).into());
     }
     if !observation.has_differences() && !loaded.set_aside.is_empty() {
-        return Err(say!("some rows could not be read and were not compared; correct them and run this again").into());
+        return Err(msg!("rows-not-compared").into());
     }
     Ok(if observation.agrees() { Exit::Success } else { Exit::CheckFailed })
 }

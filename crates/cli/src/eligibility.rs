@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use clap::ValueEnum;
 use jiff::civil::Date;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_parliament::eligibility::{Field, Right, Verdict};
 use saylau_parliament::files::{CandidateColumns, read_candidates};
 use saylau_report::{Examined, eligibility_csv, render_eligibility};
@@ -99,7 +99,7 @@ fn column_mapping(arguments: &Arguments) -> Result<CandidateColumns, Failure> {
             None => columns.name.replace(header.clone()),
         };
         if previous.is_some() {
-            return Err(say!("the column of `{name}` is given twice").into());
+            return Err(msg!("column-given-twice", name).into());
         }
     }
     Ok(columns)

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use saylau_i18n::Phrases;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_record::staging::Staging;
 use saylau_report::shell_word;
 use serde_json::json;
@@ -102,9 +102,9 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     }
     let staging = Staging::of(out)?;
     let staged = staging.join("folder");
-    fs::create_dir(&staged).map_err(|error| cannot(&say!("make"), &staged, &error))?;
+    fs::create_dir(&staged).map_err(|error| cannot(&msg!("verb-make"), &staged, &error))?;
     for (name, content) in files {
-        fs::write(staged.join(name), content).map_err(|error| cannot(&say!("write"), &out.join(name), &error))?;
+        fs::write(staged.join(name), content).map_err(|error| cannot(&msg!("verb-write"), &out.join(name), &error))?;
     }
     staging.put("folder", out)?;
     let files: Vec<PathBuf> = files.iter().map(|(name, _)| out.join(name)).collect();

@@ -6,7 +6,7 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use saylau_i18n::message::{ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 pub(crate) use saylau_job::Error as Failure;
 use saylau_sources::error::Error as InputError;
 use saylau_tally::text::Language;
@@ -44,11 +44,18 @@ impl From<Exit> for ExitCode {
 }
 
 /// An error printing the output after all files were written.
-#[derive(Debug, ToMessage, thiserror::Error)]
-#[error("{} was written, but printing the output failed: {source}", written.display())]
+#[derive(Debug, thiserror::Error)]
+#[error("{}", self.to_message())]
 struct PrintError {
     written: PathBuf,
     source: io::Error,
+}
+
+impl ToMessage for PrintError {
+    fn to_message(&self) -> Message {
+        let Self { written, source } = self;
+        msg!("print-failed-after-write", path = written.display(), source)
+    }
 }
 
 /// Prints `text`, unless `--quiet` is set, after `written` has been written.
@@ -81,7 +88,7 @@ impl Exit {
 pub(crate) fn failure_text(failure: &Failure, language: Language) -> String {
     let error = match failure.cause().downcast_ref::<InputError>() {
         Some(error) => error.render_in(use_colour(&io::stderr()), language),
-        None => say!("error: {}", failure.message()).get(language).to_owned(),
+        None => msg!("error-prefix", message = failure.message()).get(language).to_owned(),
     };
     failure_findings(failure, language).0 + &error
 }

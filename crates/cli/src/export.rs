@@ -4,7 +4,7 @@ use std::io::{self, Write as _};
 use std::path::PathBuf;
 
 use jiff::Timestamp;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use serde_json::json;
 
 use crate::arguments::unused_sibling_path;
@@ -44,9 +44,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     };
     let written = saylau_report::export_at(&arguments.result, &out, export_time()?)?;
     if written.files.iter().all(|(name, ..)| *name != "election-results.json") {
-        let warning = say!(
-            "election-results.json is not written, because it requires the date of the runoff; add `date` to that contest in election.toml and certify again"
-        );
+        let warning = msg!("export-needs-runoff-date");
         let warning = warning.get(language_of_locale());
         match format {
             MessageFormat::Text => eprint(&format!("{warning}\n"))?,
@@ -67,5 +65,5 @@ fn export_time() -> Result<Timestamp, Failure> {
         return Ok(Timestamp::now());
     };
     let time = seconds.to_str().and_then(|seconds| Timestamp::from_second(seconds.parse().ok()?).ok());
-    time.ok_or_else(|| say!("SOURCE_DATE_EPOCH is not a number of seconds since 1970; correct or unset it").into())
+    time.ok_or_else(|| msg!("invalid-source-date-epoch").into())
 }

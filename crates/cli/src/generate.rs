@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use crate::rehearsal::{BallotSettings, Column, Fault, Faults, GenerateError, Given, Order, Settings, generate};
 use clap::ValueEnum;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::{Options, load};
 use saylau_job::with_settings_of;
 use saylau_record::staging::Staging;
@@ -129,10 +129,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let loaded = load(&arguments.folder, &Options { max_bytes: max_bytes(), ..saylau_job::load_options() })
         .map_err(|error| error.in_folder(&arguments.folder))?;
     if loaded.election.contests.iter().any(|contest| contest.ranked || contest.ranked_reading().is_some()) {
-        return Err(say!(
-            "ranked ballots cannot be generated; rehearse with an election that has one choice per ballot"
-        )
-        .into());
+        return Err(msg!("cannot-generate-ranked").into());
     }
     let given = Given { election: &loaded.election, counts: &loaded.counts, decisions: &loaded.decisions };
     if arguments.out.symlink_metadata().is_ok() {
@@ -163,13 +160,13 @@ fn settings(arguments: &Arguments) -> Result<Settings, Failure> {
     let order = match (arguments.ballots, arguments.strays) {
         (BallotOrder::Grouped, 0) => Order::Grouped,
         (BallotOrder::Grouped, percent) => Order::Strays { percent },
-        (_, 1..) => return Err(say!("--strays only works with --ballots grouped").into()),
+        (_, 1..) => return Err(msg!("strays-needs-grouped").into()),
         _ => Order::Shuffled,
     };
     let mut faults = Faults::new();
     for (fault, count) in &arguments.faults {
         if faults.insert(*fault, *count).is_some() {
-            return Err(say!("the fault {fault} is given twice").into());
+            return Err(msg!("fault-given-twice", fault).into());
         }
     }
     let ballots = BallotSettings {

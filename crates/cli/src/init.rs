@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
 use saylau_i18n::Phrases;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::Digests;
 use saylau_job::paths::{exists, without_endings};
 use saylau_job::{Beginning, Election, NewContest, NewOption, Plan, Purpose, Reading, election_folder, guards};
@@ -63,7 +63,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         None => default_folder(&arguments.files)?,
     };
     if out.is_file() {
-        return Err(say!("{} is a file, but --out requires a folder", out.display()).into());
+        return Err(msg!("out-requires-folder", path = out.display()).into());
     }
     let toml = out.join("election.toml");
     if toml.symlink_metadata().is_ok() {
@@ -134,21 +134,18 @@ impl NewElection {
 /// Creates the folder for an election that has no figures yet.
 fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &Election) -> Result<Exit, Failure> {
     if !arguments.election_args.ballots.expect.is_empty() {
-        return Err(say!("--expect checks a count; give it to `saylau certify` once the protocols are in").into());
+        return Err(msg!("expect-needs-count").into());
     }
     let rule_args = &arguments.election_args.rule_args;
     if rule_args.threshold_in.is_some() || !rule_args.list_threshold.is_empty() || !rule_args.others.is_empty() {
-        return Err(say!("--others, --threshold-in and --list-threshold need the votes; give them to `saylau certify` once the protocols are in").into());
+        return Err(msg!("options-need-votes").into());
     }
     guards::ranked_options_fit(election.choices())?;
     if rule_args.rule.is_some_and(Rule::is_ranked) {
-        return Err(say!("a ranked count requires individual ballots; specify the ballot files").into());
+        return Err(msg!("ranked-needs-ballots").into());
     }
     if rule_args.kind == Kind::Majilis {
-        return Err(say!(
-            "--kind majilis requires ballot files; without files, use --kind majilis-list or majilis-constituency"
-        )
-        .into());
+        return Err(msg!("majilis-requires-files").into());
     }
     let option = |line: &String| {
         let (constituency, name) = line.split_once('=').unwrap_or(("", line));

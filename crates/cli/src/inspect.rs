@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::path::PathBuf;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::import::{self, ColumnReading, Role, Shape, TableReading};
 use saylau_job::Question;
 use saylau_tally::text::{Language, visible};
@@ -50,7 +50,7 @@ pub(crate) struct Arguments {
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let Arguments { files, column_args, input_args, profile, .. } = arguments;
     if let Some(folder) = files.iter().find(|path| path.join("election.toml").exists()) {
-        return Err(say!("{} is an election folder; inspect the files in it instead", folder.display()).into());
+        return Err(msg!("inspect-election-folder", folder = folder.display()).into());
     }
     let (reading, questions) = election_from_files(files, column_args, input_args, profile.as_deref()).inspect()?;
     let mut out = stdout();

@@ -1,6 +1,6 @@
 //! `saylau law`: shows the rules and parameters of the law.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_parliament::answers::{LawView, editions_apart, render_edition, render_editions_apart, render_law};
 use saylau_parliament::index::{self, Row, Wording};
 use saylau_parliament::votes::motion::Motion;
@@ -62,7 +62,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
             (render_edition(edition, language), json!({ "edition": record::Edition::of(edition)? }))
         }
         (_, article, edition) => {
-            let newest = || Edition::all().last().ok_or(say!("the program contains no edition of the law"));
+            let newest = || Edition::all().last().ok_or(msg!("no-law-editions"));
             let edition = edition.map_or_else(newest, Ok)?;
             let rows = find_rules(article.as_deref())?;
             let rules: Vec<Value> = rows.iter().map(|row| rule_to_json(row)).collect();
@@ -98,8 +98,7 @@ fn find_rules(article: Option<&str>) -> Result<Vec<&'static Row>, Failure> {
     let Some(article) = article else { return Ok(index::rows().collect()) };
     let found = index::find(article);
     if found.is_empty() {
-        let message =
-            say!("no rule cites article `{article}`; `saylau law` lists all articles, written like 51(5) or 97-1");
+        let message = msg!("article-not-cited", article);
         return Err(message.into());
     }
     Ok(found)

@@ -55,7 +55,6 @@ mod sign;
 mod succession;
 mod tally;
 #[cfg_attr(feature = "pdf", allow(dead_code, reason = "one message is only used in builds without PDF support"))]
-mod texts;
 mod verify;
 mod vote;
 mod wrap;

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 
 use crate::reading::questions_json;
 use clap::ValueEnum;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::lines_at;
 use saylau_job::{Counted, Decided, Question};
 use saylau_record::certification::Certification;
@@ -86,7 +86,7 @@ pub(crate) fn print_failure(failure: &Failure, language: Language, format: Messa
 /// Prints the folder in which a replaced result with another outcome was kept, if there is one.
 pub(crate) fn print_kept(kept: Option<&Path>, language: Language, format: MessageFormat) -> io::Result<()> {
     let Some(kept) = kept else { return Ok(()) };
-    let message = say!("This result replaces one with another outcome, which is kept in {}.", kept.display());
+    let message = msg!("result-replaces-outcome", path = kept.display());
     match format {
         MessageFormat::Text => eprint(&format!("{}\n\n", visible(message.get(language)))),
         MessageFormat::Json => {

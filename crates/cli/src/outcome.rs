@@ -4,7 +4,7 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
 use saylau_job::paths::cannot;
 use saylau_job::{Decided, edition_named, guards};
@@ -50,10 +50,10 @@ impl OutcomeArgs {
     pub(crate) fn validate_page(&self) -> Result<(), Failure> {
         if self.page.as_deref().and_then(Path::extension).is_some_and(|extension| extension.eq_ignore_ascii_case("pdf"))
         {
-            return Err(say!("--page writes a web page, such as result.html; a browser can print it as PDF").into());
+            return Err(msg!("page-must-be-html").into());
         }
         if let Some(flag) = self.secrecy.flag().filter(|_| self.page.is_none()) {
-            return Err(say!("{flag} can only be used with --page").into());
+            return Err(msg!("flag-requires-page", flag).into());
         }
         Ok(())
     }
@@ -62,12 +62,10 @@ impl OutcomeArgs {
     pub(crate) fn validate_rule(&self, prints_date: bool) -> Result<(), Failure> {
         let ElectionArgs { rule_args, law, date, .. } = &self.election_args;
         if law.is_some() && !rule_args.has_kind_or_rule() {
-            return Err(say!("--law requires the kind of election, such as --kind president, majilis or senate").into());
+            return Err(msg!("law-requires-kind").into());
         }
         if rule_args.kind != Kind::Custom && law.is_none() && date.is_none() {
-            return Err(
-                say!("add the day of voting, such as --date 2024-06-09, or name the law, such as --law 1998").into()
-            );
+            return Err(msg!("date-or-law-missing").into());
         }
         // The date is only needed to select the law, unless it appears in the output.
         let needs_date = !rule_args.has_kind_or_rule() || prints_date || self.page.is_some();
@@ -94,8 +92,8 @@ impl OutcomeArgs {
     pub(crate) fn render(&self, documents: &Documents, next: Option<String>, lang: Lang) -> String {
         let language = lang.into();
         let mut summary = Summary::new(documents.record(), None, language, Origin::Files, self.steps);
-        summary.rows.push(say!("Report").get(language), self.page.iter().map(|page| page.display().to_string()));
-        summary.rows.push(say!("Next").get(language), next);
+        summary.rows.push(msg!("label-report").get(language), self.page.iter().map(|page| page.display().to_string()));
+        summary.rows.push(msg!("label-next").get(language), next);
         result_text(summary)
     }
 }
@@ -104,11 +102,11 @@ impl OutcomeArgs {
 fn write_page(bytes: &[u8], page: &Path, files: &[PathBuf]) -> Result<(), Failure> {
     let canonical = fs::canonicalize(page).ok();
     if canonical.is_some() && files.iter().any(|file| fs::canonicalize(file).ok() == canonical) {
-        return Err(say!("{} is one of the input files; choose another file with --page", page.display()).into());
+        return Err(msg!("page-overwrites-input", path = page.display()).into());
     }
     OutputKind::Page.check_overwrite(page)?;
     let folder = page.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let write_error = |error: io::Error| cannot(&say!("write"), page, &error);
+    let write_error = |error: io::Error| cannot(&msg!("verb-write"), page, &error);
     fs::create_dir_all(folder).map_err(write_error)?;
     let mut temp_file = NamedTempFile::new_in(folder).map_err(write_error)?;
     temp_file.write_all(bytes).map_err(write_error)?;

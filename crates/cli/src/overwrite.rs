@@ -6,7 +6,7 @@ use std::io::Read;
 use std::path::Path;
 
 use crate::rehearsal::sample::CHOICES;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 
 use crate::exit::Failure;
 use saylau_job::paths::cannot;
@@ -33,15 +33,11 @@ impl OutputKind {
         let mut bytes = Vec::new();
         File::open(path)
             .and_then(|file| file.take(MAX_SNIFF_BYTES).read_to_end(&mut bytes))
-            .map_err(|error| cannot(&say!("read"), path, &error))?;
+            .map_err(|error| cannot(&msg!("verb-read"), path, &error))?;
         if self.matches(&String::from_utf8_lossy(&bytes)) {
             return Ok(());
         }
-        Err(say!(
-            "{} already exists and was not written by this command; choose another file, or move the existing one",
-            path.display()
-        )
-        .into())
+        Err(msg!("foreign-file-exists", path = path.display()).into())
     }
 
     fn matches(self, text: &str) -> bool {

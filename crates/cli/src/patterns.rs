@@ -3,7 +3,7 @@
 use std::io;
 use std::path::{Component, Path, PathBuf};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::import::files::is_clutter;
 
 use crate::exit::Failure;
@@ -18,7 +18,7 @@ pub(crate) fn expand(files: &mut Vec<PathBuf>) -> Result<(), Failure> {
         let mut found = glob_matches(&argument.to_string_lossy())?;
         found.retain(|path| !is_clutter(&path.file_name().unwrap_or_default().to_string_lossy()));
         if found.is_empty() {
-            return Err(say!("no file matches the pattern {}", argument.display()).into());
+            return Err(msg!("pattern-matches-nothing", path = argument.display()).into());
         }
         files.append(&mut found);
     }

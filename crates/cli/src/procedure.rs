@@ -5,7 +5,7 @@ use std::io::Write;
 use std::path::PathBuf;
 
 use jiff::civil::Date;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_parliament::answers::render_case;
 use saylau_parliament::files::{LoadedCase, load_case};
 use saylau_parliament::holidays::HolidaysError;
@@ -51,8 +51,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let mut out = stdout();
     if let Some(name) = &arguments.diagram {
         let names: Vec<&str> = PROCEDURES.iter().map(|table| table.name).collect();
-        let table = procedures::find(name)
-            .ok_or_else(|| say!("unknown procedure `{name}`; expected one of: {}", names.join(", ")))?;
+        let table = procedures::find(name).ok_or_else(|| msg!("unknown-procedure", name, names = names.join(", ")))?;
         write!(out, "{}", (table.diagram)())?;
     }
     let Some(file) = &arguments.file else { return Ok(Exit::Success) };

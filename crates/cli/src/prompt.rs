@@ -9,7 +9,7 @@ use std::{fs, iter};
 
 use clap::{Arg, ArgAction, Command};
 use dialoguer::Input;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_job::{Answer, Question, contradicts};
 use saylau_tally::text::{Language, visible};
 
@@ -37,7 +37,7 @@ pub(crate) fn run_with_answers(typed: &[OsString], attempt: fn(&[OsString]) -> A
             continue;
         }
         if arguments != typed {
-            let (text, command) = (say!("To give the same answers next time, run:"), shell_join(&arguments[1..]));
+            let (text, command) = (msg!("repeat-answers-command"), shell_join(&arguments[1..]));
             // The command is not wrapped, so that it can be copied.
             let _ = writeln!(stderr(), "\n{}\n  saylau {}", text.get(language), visible(&command));
         }
@@ -103,14 +103,14 @@ fn choose(question: &Question, language: Language) -> io::Result<Option<&Answer>
         let options: Vec<OsString> = answer.options().flat_map(|(name, value)| words(name, value)).collect();
         format!("  {number}  {} ({})", answer.meaning(language), shell_join(&options))
     };
-    let stop = format!("  0  {}", say!("stop").get(language));
+    let stop = format!("  0  {}", msg!("choice-stop").get(language));
     let lines = iter::once(question.text(language).to_owned()).chain((1..).zip(answers).map(line)).chain([stop]);
     eprint(&format!("\n{}\n", lines.map(|line| visible(&line).into_owned()).collect::<Vec<_>>().join("\n")))?;
 
     let parse = |text: &str| text.trim().parse::<usize>().ok().filter(|number| *number <= answers.len());
-    let hint = say!("type a number from 0 to {}", answers.len());
+    let hint = msg!("prompt-number-range", last = answers.len());
     let text: String = Input::new()
-        .with_prompt(say!("Answer").get(language))
+        .with_prompt(msg!("prompt-answer").get(language))
         .validate_with(|text: &String| parse(text).map(drop).ok_or(hint.get(language)))
         .interact_text()?;
     Ok(parse(&text).and_then(|number| number.checked_sub(1)).map(|index| &answers[index]))

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_job::paths::nameless;
 use saylau_record::put_files::put_files;
 use saylau_report::protocol_page;
@@ -55,14 +55,14 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     };
     let is_same_path = |a: &Path, b: &Path| Some(a.canonicalize().ok()? == b.canonicalize().ok()?);
     if is_same_path(folder, &arguments.result) == Some(true) {
-        return Err(say!("cannot write into a result folder; write the protocol somewhere else").into());
+        return Err(msg!("protocol-inside-result").into());
     }
     // Typesetting is slow, so check the destination first.
     if !folder.is_dir() {
-        return Err(say!("folder {} does not exist; create it, or choose another file", folder.display()).into());
+        return Err(msg!("folder-does-not-exist", folder = folder.display()).into());
     }
     if file.is_dir() {
-        return Err(say!("{} is a folder; specify a file", file.display()).into());
+        return Err(msg!("path-is-folder", file = file.display()).into());
     }
     OutputKind::Protocol.check_overwrite(&file)?;
     let bytes = match &arguments.pdf {
@@ -81,6 +81,5 @@ fn render_pdf(arguments: &Arguments) -> Result<Vec<u8>, Failure> {
 
 #[cfg(not(feature = "pdf"))]
 fn render_pdf(_arguments: &Arguments) -> Result<Vec<u8>, Failure> {
-    Err(say!("this program was built without PDF support, and nothing was written; omit --pdf to write a page that any browser can print. For PDF output, \
-         build it with `cargo install --git URL --locked --features full saylau`").into())
+    Err(msg!("pdf-not-supported").into())
 }

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_record::proof::{Wanted, prove};
 use saylau_record::record::record_at;
 use saylau_record::{put_files::put_files, result_file::result_file};
@@ -56,7 +56,7 @@ pub(crate) struct Arguments {
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let page_path = arguments.out.with_extension("html");
     if page_path == arguments.out {
-        return Err(say!("the proof and its page cannot be the same file; give --out a name that ends in .json").into());
+        return Err(msg!("proof-and-page-same").into());
     }
     let is_inside_result =
         |path: &Path| Some(path.parent()?.canonicalize().ok()? == arguments.result.canonicalize().ok()?);
@@ -66,7 +66,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         arguments.out.clone()
     };
     if is_inside_result(&parent) == Some(true) {
-        return Err(say!("cannot write into a result folder; write the proof somewhere else").into());
+        return Err(msg!("proof-inside-result").into());
     }
     let record = record_at(&arguments.result)?;
     let read = |name: &str| result_file(&arguments.result.join(name));

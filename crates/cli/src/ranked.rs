@@ -2,7 +2,7 @@
 
 use std::io::Write;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_job::Election;
 use saylau_record::record::Record;
 use saylau_report::rctab_summaries;
@@ -55,9 +55,6 @@ pub(crate) fn print_rctab(record: &Record, mut out: impl Write) -> Result<bool, 
     match &rctab_summaries(record)[..] {
         [Some(summary)] => Ok(writeln!(out, "{summary:#}").map(|()| true)?),
         [None] => Ok(false),
-        _ => Err(say!(
-            "--format rctab requires a single count; select it with --contest, or certify the election and use `saylau export`"
-        )
-        .into()),
+        _ => Err(msg!("rctab-needs-single-count").into()),
     }
 }

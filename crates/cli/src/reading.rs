@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::path::PathBuf;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_i18n::{Phrases, numbers};
 use saylau_job::{Answer, BallotPaper, Column, Finding, Plan, Question, Reading};
 use saylau_record::record::Record;
@@ -38,11 +38,11 @@ pub(crate) fn input_summary(files: &[PathBuf], reading: &Reading, record: &Recor
     let count = files.len();
     let files = match files.iter().map(|file| file.display().to_string()).collect::<Vec<_>>() {
         names if count <= MAX_NAMED_FILES => Message::same(names.join(", ")),
-        _ => say!("{count} {count|file|files}"),
+        _ => msg!("file-count", count),
     };
     let has_stations = reading.columns().iter().any(|column| column.role() == "station" && !column.is_guessed());
     let counted = Summary::counted(record, has_stations, language);
-    visible(say!("Read {files}: {counted}.").get(language)).into_owned()
+    visible(msg!("files-read", files, counted).get(language)).into_owned()
 }
 
 /// Returns a short description of how the files were read.
@@ -67,11 +67,7 @@ pub(crate) fn warnings(reading: &Reading, language: Language) -> Vec<String> {
 
 /// Formats the ballot papers with their votes, one per line.
 fn paper_lines(is_closed: bool, all: &[BallotPaper], language: Language) -> Vec<String> {
-    let heading = if is_closed {
-        say!("The ballot paper:")
-    } else {
-        say!("The ballot paper, as found on the ballots; --candidates FILE gives the printed one:")
-    };
+    let heading = if is_closed { msg!("label-ballot-paper") } else { msg!("label-found-ballot-paper") };
     let mut lines = vec![heading.get(language).to_owned()];
     for contest in all.chunk_by(|left, right| left.contest() == right.contest()) {
         for paper in contest.iter().take(MAX_PAPERS) {
@@ -89,7 +85,7 @@ fn paper_lines(is_closed: bool, all: &[BallotPaper], language: Language) -> Vec<
             lines.push(format!("  {}", visible(&line)));
         }
         if let Some(more) = contest.len().checked_sub(MAX_PAPERS).filter(|more| *more > 0) {
-            lines.push(format!("  {}", say!("and {more} more, which election.toml lists").get(language)));
+            lines.push(format!("  {}", msg!("and-more-listed", more).get(language)));
         }
     }
     lines

@@ -4,7 +4,7 @@ use std::io::{self, IsTerminal as _, Write};
 use std::path::PathBuf;
 
 use saylau_i18n::Phrases;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_report::{SignWith, ToSign, render_signed, render_to_sign};
 use saylau_tally::commission::Member;
 use saylau_tally::text::Id;
@@ -72,7 +72,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let with = match (&arguments.signature.key, &arguments.signature.add) {
         (Some(key), None) => SignWith::Key(key),
         (None, Some(file)) => SignWith::File(file),
-        _ => return Err(say!("give either --key or --add").into()),
+        _ => return Err(msg!("sign-needs-key").into()),
     };
     let lang = arguments.lang.into();
     let to_sign = ToSign::read(&arguments.result)?;
@@ -92,7 +92,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
             let mut answer = String::new();
             io::stdin().read_line(&mut answer)?;
             if !["yes", "да", "иә"].contains(&answer.trim().to_lowercase().as_str()) {
-                return Err(say!("nothing was signed").into());
+                return Err(msg!("nothing-signed").into());
             }
         }
         None => {}

@@ -2,7 +2,7 @@
 
 use clap::ValueEnum;
 use jiff::civil::Date;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_parliament::answers::render_succession;
 use saylau_parliament::succession::{Able, Cause, Outcome, succession};
 
@@ -62,9 +62,7 @@ enum Ability {
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if arguments.term_end.is_some_and(|end| end < arguments.on) {
-        return Err(
-            say!("the term ends before the date on which the powers pass; give the end of the current term").into()
-        );
+        return Err(msg!("term-ends-too-early").into());
     }
     let is_able = |ability: Option<Ability>| ability.map(|ability| ability == Ability::Able);
     let able = Able {

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 
 use clap::ValueEnum;
 use rayon::prelude::*;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_i18n::{Values, Words, numbers};
 use saylau_ingest::Digests;
 use saylau_ingest::Loaded;
@@ -85,7 +85,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         (Words::of((*lang).into()), if arguments.json { Format::Json } else { arguments.format });
     let may_be_ranked = is_stored || outcome.election_args.rule_args.rule.is_some_and(Rule::is_ranked);
     if matches!(output_format, Format::Rctab) && !may_be_ranked {
-        return Err(say!("--format rctab needs --rule instant-runoff or --rule stv").into());
+        return Err(msg!("rctab-needs-ranked-rule").into());
     }
     let purpose = if wants_outcome { Purpose::Outcome } else { Purpose::Sums };
     let digests =

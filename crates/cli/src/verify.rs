@@ -4,7 +4,7 @@ use std::fs::{self, File};
 use std::io::{self, Read as _, Write};
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_job::Members;
 use saylau_job::announced;
 use saylau_record::known::{AllowedSigners, Known};
@@ -89,7 +89,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     let known = arguments.commission.as_ref().map(|source| load_commission(source, arguments)).transpose()?;
     let Some(result) = &arguments.result else {
         let Some(Known::Announced(Announced { commission, .. })) = known else {
-            return Err(say!("specify the result whose signatures should be checked against these keys").into());
+            return Err(msg!("commission-needs-result").into());
         };
         write!(stdout(), "{}", render_commission(&commission, arguments.lang.into()))?;
         return Ok(Exit::Success);
@@ -102,7 +102,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     }
     if result.join("election.toml").is_file() && !result.join("record.json").exists() {
         let (path, command) = (result.display(), certify_command(result));
-        return Err(say!("{path} is an election folder, not a result; run `{command}` to write one").into());
+        return Err(msg!("election-not-result", path, command).into());
     }
     let checked = if is_vote(result) { check_vote(result, arguments)? } else { check_election(result, arguments)? };
     let (mut verification, failure, changed) = checked;
@@ -116,7 +116,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     print_verification(&verification, arguments, &changed.text(arguments.lang.into()), &changed.0)?;
     if let Some(failure) = failure {
         if format == MessageFormat::Text {
-            let message = say!("the inputs cannot be read, so this result cannot be reproduced from them:");
+            let message = msg!("inputs-unreadable");
             writeln!(stderr(), "{}", message.get(arguments.lang.into()))?;
         }
         print_failure(&failure, arguments.lang.into(), format);
@@ -140,10 +140,7 @@ fn check_commission(verification: &mut Verification, known: Option<&Known>, argu
 fn run_audit(folder: &Path, arguments: &Arguments, known: Option<&Known>) -> Result<Exit, Failure> {
     if !arguments.former.is_empty() || arguments.require_certified {
         let folder = folder.display();
-        return Err(say!(
-            "{folder} is an audit, but --former and --require-certified apply to a result: use them when verifying the result"
-        )
-        .into());
+        return Err(msg!("result-options-on-audit", folder).into());
     }
     let AuditVerification { mut verification, audit } = verify_audit(folder, arguments.inputs.as_deref())?;
     check_commission(&mut verification, known, arguments);
@@ -170,7 +167,7 @@ fn print_verification(
     }
     print(&(render_verification(verification, arguments.lang.into()) + suffix))?;
     if !ignored.is_empty() {
-        let message = say!("Ignored files created by a file manager: {}", ignored.join(", "));
+        let message = msg!("ignored-system-files", ignored = ignored.join(", "));
         writeln!(out, "\n{}", message.get(arguments.lang.into()))?;
     }
     Ok(())
@@ -209,27 +206,21 @@ fn load_commission(source: &Path, arguments: &Arguments) -> Result<Known, Failur
     }
     let is_result = |folder: &Path| ["record.json", "audit.json"].iter().any(|file| folder.join(file).is_file());
     if source.canonicalize().is_ok_and(|source| source.ancestors().skip(1).any(is_result)) {
-        return Err(say!(
-            "{path} is inside a result, so the result's author controls it: use the keys that the commission published"
-        )
-        .into());
+        return Err(msg!("keys-inside-result", path).into());
     }
     let bytes = read_limited(source)?;
     let text = String::from_utf8_lossy(&bytes);
     if text.lines().any(|line| line.trim_start().trim_start_matches('[').starts_with("commission")) {
         let announced = announced(&source.to_string_lossy(), &bytes)?;
-        return announced.map(Known::Announced).ok_or_else(|| say!("{path} does not define a commission").into());
+        return announced.map(Known::Announced).ok_or_else(|| msg!("commission-not-defined", path).into());
     }
     let (text, members) = match arguments.members {
         _ if is_table(source) => Members::read(&InputPath::on_disk(source))?.allowed_signers(),
         Some(members) => (text.into_owned(), members),
-        None => return Err(say!(
-            "{path} has no [commission], and a key list does not give the number of members: add it, as in --members 7, including members without a key"
-        )
-        .into()),
+        None => return Err(msg!("key-list-needs-members", path).into()),
     };
     let signers = AllowedSigners::read(&text, members);
-    signers.map(Known::Signers).map_err(|reason| say!("{path} is not a list of signers: {reason}").into())
+    signers.map(Known::Signers).map_err(|reason| msg!("not-signer-list", path, reason).into())
 }
 
 fn is_table(file: &Path) -> bool {
@@ -242,27 +233,20 @@ fn is_table(file: &Path) -> bool {
 fn run_proof(path: &Path, arguments: &Arguments) -> Result<Exit, Failure> {
     if path.is_dir() {
         let path = path.display();
-        return Err(say!("--root and --record check a proof, but {path} is a folder; specify the proof file").into());
+        return Err(msg!("proof-is-folder", path).into());
     }
     if arguments.root.is_none() && arguments.record.is_none() {
         let outputs = fs::read_to_string(path.with_file_name("outputs.sha256")).unwrap_or_default();
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         if outputs.lines().any(|line| line.split_once("  ").is_some_and(|(_, listed)| listed == name)) {
             let (path, folder) = (path.display(), shell_word(parent(path)));
-            return Err(
-                say!("{path} is only one file of a result; `saylau verify {folder}` checks the whole result").into()
-            );
+            return Err(msg!("single-result-file", path, folder).into());
         }
         if Proof::read(&read_limited(path)?).is_err() {
             let path = path.display();
-            return Err(
-                say!("{path} is neither a result nor a proof; specify the folder that `saylau certify` wrote").into()
-            );
+            return Err(msg!("neither-result-nor-proof", path).into());
         }
-        return Err(say!(
-            "a proof is checked against a root: specify the root with --root, or the result with --record"
-        )
-        .into());
+        return Err(msg!("proof-needs-root").into());
     }
     let bytes = read_limited(path)?;
     let record = match &arguments.record {
@@ -276,7 +260,7 @@ fn run_proof(path: &Path, arguments: &Arguments) -> Result<Exit, Failure> {
     });
     let (passed, text) = match checked {
         Ok((proof, Some(proved))) => (true, render_proved(&proof, &proved, arguments.lang.into())),
-        Ok((_, None)) => return Err(say!("the proof was not checked").into()),
+        Ok((_, None)) => return Err(msg!("proof-not-checked").into()),
         Err(refusal) => (false, render_disproved(&refusal, arguments.lang.into())),
     };
     let text = if arguments.json { format!("{}\n", json!({ "passed": passed })) } else { text };
@@ -293,13 +277,9 @@ const MAX_FILE_BYTES: u64 = 16 << 20;
 fn read_limited(path: &Path) -> Result<Vec<u8>, Failure> {
     let mut bytes = Vec::new();
     let read = File::open(path).and_then(|file| file.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes));
-    read.map_err(|error| say!("cannot read {given}: {error}", given = path.display()))?;
+    read.map_err(|error| msg!("cannot-read-given", given = path.display(), error))?;
     if u64::try_from(bytes.len()).is_ok_and(|length| length > MAX_FILE_BYTES) {
-        return Err(say!(
-            "{} is larger than {MAX_FILE_BYTES} bytes, which is too large for a proof or key list",
-            path.display()
-        )
-        .into());
+        return Err(msg!("proof-file-too-large", path = path.display(), max_file_bytes = MAX_FILE_BYTES).into());
     }
     Ok(bytes)
 }

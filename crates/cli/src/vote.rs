@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use saylau_i18n::Words;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_parliament::answers::chambers::minutes;
 use saylau_parliament::answers::{FactsIn, render_open_vote, render_vote};
 use saylau_parliament::files::{LoadedVote, VoteList, load_vote};
@@ -176,17 +176,15 @@ fn vote_list(arguments: &Arguments) -> Result<Option<VoteList>, Failure> {
     let list_args = &arguments.list;
     let (Some(motion), Some(date)) = (&list_args.motion, list_args.date) else {
         if arguments.folder.is_file() {
-            return Err(say!("a vote list does not include the motion or the date: add --motion and --date").into());
+            return Err(msg!("vote-list-needs-motion").into());
         }
         return Ok(None);
     };
     if arguments.folder.is_dir() {
-        return Err(say!("the folder's vote.toml already specifies the motion: remove --motion").into());
+        return Err(msg!("motion-already-specified").into());
     }
     if arguments.out.is_some() {
-        return Err(say!(
-            "writing a record requires a folder, which `saylau verify --inputs` can reread: create a vote.toml next to the list"
-        ).into());
+        return Err(msg!("record-requires-folder").into());
     }
     Ok(Some(VoteList {
         list: arguments.folder.clone(),

@@ -8,7 +8,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_ingest::{load, load_files};
 use saylau_job::keep_before;
 use saylau_job::{Beginning, lapse_warning};
@@ -31,17 +31,15 @@ const FROM: &str = "# What the commission accepted and decided, as the desk writ
 const TO: &str = "# The desk writes up to here.";
 
 /// Why a folder cannot be begun with, or written.
-#[derive(Debug, ToMessage, thiserror::Error)]
+#[derive(Debug, thiserror::Error)]
+#[error("{}", self.to_message())]
 #[non_exhaustive]
 pub enum FolderError {
     /// The election cannot be read.
-    #[error("{0}")]
     Election(#[from] saylau_sources::error::Error),
     /// Somebody counted it already, or in another way.
-    #[error("{0}")]
     Unfit(Message),
     /// A file cannot be read.
-    #[error("cannot read {}: {source}", path.display())]
     Read {
         /// The file.
         path: PathBuf,
@@ -49,8 +47,18 @@ pub enum FolderError {
         source: std::io::Error,
     },
     /// A file cannot be written.
-    #[error("{0}")]
     Write(#[from] saylau_record::error::Error),
+}
+
+impl ToMessage for FolderError {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::Election(error) => error.to_message(),
+            Self::Unfit(error) => error.to_message(),
+            Self::Read { path, source } => msg!("cannot-read-path", path = path.display(), source),
+            Self::Write(error) => error.to_message(),
+        }
+    }
 }
 
 /// Whether a folder holds an election.
@@ -91,19 +99,13 @@ pub(crate) fn tried_files(files: &[(String, String)]) -> Result<Definition, Fold
 pub fn read(folder: &Path) -> Result<Definition, FolderError> {
     let loaded = load(folder, &saylau_job::load_options())?;
     if loaded.election.contests.iter().any(|contest| contest.ranked_reading().is_some()) {
-        return Err(FolderError::Unfit(say!(
-            "protocols cannot decide a ranked count: give the files of its ballots to `saylau certify`"
-        )));
+        return Err(FolderError::Unfit(msg!("desk-ranked-unsupported")));
     }
     if loaded.counts.iter().any(|count| !count.stations.is_empty()) {
-        return Err(FolderError::Unfit(say!(
-            "protocols are counted in this folder already: begin with an empty table of protocols"
-        )));
+        return Err(FolderError::Unfit(msg!("desk-folder-has-protocols")));
     }
     if loaded.corrections.is_none() || loaded.expected.is_empty() {
-        return Err(FolderError::Unfit(say!(
-            "election.toml needs the tables [register], with a row for each station, and [corrections]; `saylau init --ballot NAME` writes both"
-        )));
+        return Err(FolderError::Unfit(msg!("desk-tables-missing")));
     }
     let mut accounts = BTreeMap::new();
     for contest in &loaded.election.contests {
@@ -126,7 +128,7 @@ fn stations(path: &Path, election: &Election) -> Result<Vec<Station>, FolderErro
         let row = row.map_err(|error| unreadable(path, error))?;
         let cell = |name: &str| row.get(header.iter().position(|header| header == name)?).map(str::trim);
         let Some(id) = cell("station").and_then(|id| Id::new(id).ok()) else {
-            return Err(FolderError::Unfit(say!("stations.csv needs a column `station`")));
+            return Err(FolderError::Unfit(msg!("desk-station-column-missing")));
         };
         let (name, voters) = (cell("name").unwrap_or_default(), cell("voters").unwrap_or_default());
         stations.push(station(election, id, name, voters, cell("constituency").unwrap_or_default()));

@@ -17,5 +17,4 @@ pub mod program;
 #[cfg_attr(not(feature = "desk"), allow(dead_code, reason = "the program alone answers requests"))]
 mod route;
 #[cfg_attr(not(feature = "desk"), allow(dead_code, reason = "some are said by the program alone"))]
-mod texts;
 pub mod words;

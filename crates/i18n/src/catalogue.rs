@@ -1,77 +1,148 @@
-//! The messages of one language. Each is parsed when it is first used, because parsing all of them takes longer than
-//! certifying a small election. A message therefore cannot refer to another message or to a term.
+//! The messages of all languages, as indexed by the build script. Each message is parsed when it is first used, because
+//! parsing all of them takes longer than certifying a small election.
 
+use std::cmp::Ordering;
 use std::sync::OnceLock;
 
-use fluent_bundle::FluentResource;
 use fluent_bundle::concurrent::FluentBundle;
+use fluent_bundle::{FluentArgs, FluentResource};
 use saylau_tally::text::Language;
 
-use crate::files;
+// The sorted `KEYS`, the `VARIABLES` of each, and the `OFFSETS` of their definitions in `SOURCES`.
+#[allow(clippy::unreadable_literal)]
+mod index {
+    include!(concat!(env!("OUT_DIR"), "/index.rs"));
+}
+use index::{COUNT, KEYS, OFFSETS, VARIABLES};
 
-type Bundle = FluentBundle<FluentResource>;
+static SOURCES: [&str; 3] = [
+    include_str!(concat!(env!("OUT_DIR"), "/kk.ftl")),
+    include_str!(concat!(env!("OUT_DIR"), "/ru.ftl")),
+    include_str!(concat!(env!("OUT_DIR"), "/en.ftl")),
+];
 
-pub(crate) struct Catalogue {
-    language: Language,
-    /// The messages, sorted by [`sort_key`].
-    messages: Vec<Message>,
+/// A message of the catalogue.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Key(usize);
+
+struct Parsed {
+    /// A bundle that holds only this message.
+    bundle: FluentBundle<FluentResource>,
+    /// Whether the message selects a plural form.
+    has_plural: bool,
+    /// The message formatted without variables.
+    text: OnceLock<String>,
 }
 
-struct Message {
-    key: &'static str,
-    /// The definition, which begins with the key.
-    source: &'static str,
-    parsed: OnceLock<Box<Bundle>>,
-}
-
-impl Catalogue {
-    pub(crate) fn of(language: Language) -> &'static Self {
-        static ALL: [OnceLock<Catalogue>; 3] = [const { OnceLock::new() }; 3];
-        ALL[language as usize].get_or_init(|| {
-            let sources = files(language).iter().flat_map(|(_, file)| split_messages(file));
-            let message = |source: &'static str| {
-                Some(Message { key: source.split_once(' ')?.0, source, parsed: OnceLock::new() })
-            };
-            let mut messages: Vec<Message> = sources.filter_map(message).collect();
-            messages.sort_unstable_by_key(|message| sort_key(message.key));
-            Self { language, messages }
-        })
+impl Key {
+    /// Returns all keys, in alphabetical order.
+    pub fn all() -> impl Iterator<Item = Self> {
+        (0..COUNT).map(Self)
     }
 
-    fn find(&self, key: &str) -> Option<&Message> {
-        Some(&self.messages[self.messages.binary_search_by_key(&sort_key(key), |message| sort_key(message.key)).ok()?])
+    /// Returns the key with this name, if there is one.
+    pub const fn find(name: &str) -> Option<Self> {
+        let (mut low, mut high) = (0, COUNT);
+        while low < high {
+            let middle = usize::midpoint(low, high);
+            match compare(KEYS[middle], name) {
+                Ordering::Less => low = middle + 1,
+                Ordering::Greater => high = middle,
+                Ordering::Equal => return Some(Self(middle)),
+            }
+        }
+        None
     }
 
-    pub(crate) fn contains(&self, key: &str) -> bool {
-        self.find(key).is_some()
+    /// Returns the key with this name, if its message has exactly these variables.
+    pub const fn with_variables(name: &str, given: &[&str]) -> Option<Self> {
+        let Some(key) = Self::find(name) else { return None };
+        let mut wanted = key.variables();
+        if wanted.len() != given.len() {
+            return None;
+        }
+        while let [variable, rest @ ..] = wanted {
+            let mut at = 0;
+            while at < given.len() && compare(variable, given[at]).is_ne() {
+                at += 1;
+            }
+            if at == given.len() {
+                return None;
+            }
+            wanted = rest;
+        }
+        Some(key)
     }
 
-    /// Returns a bundle that holds only the message with this key.
-    pub(crate) fn bundle(&self, key: &str) -> Option<&Bundle> {
-        let Message { source, parsed, .. } = self.find(key)?;
-        Some(parsed.get_or_init(|| {
+    /// Returns the name of the key.
+    pub const fn name(self) -> &'static str {
+        KEYS[self.0]
+    }
+
+    /// Returns the variables of the message, in alphabetical order.
+    pub const fn variables(self) -> &'static [&'static str] {
+        VARIABLES[self.0]
+    }
+
+    /// Formats the message or one of its attributes. Fluent writes `{$name}` for a variable without a value; in that
+    /// case the text is returned as an error.
+    pub(crate) fn format(
+        self,
+        language: Language,
+        attribute: Option<&str>,
+        arguments: &FluentArgs,
+    ) -> Option<Result<String, String>> {
+        let bundle = &self.parsed(language).bundle;
+        let message = bundle.get_message(self.name())?;
+        let pattern = match attribute {
+            Some(attribute) => message.get_attribute(attribute)?.value(),
+            None => message.value()?,
+        };
+        let mut errors = Vec::new();
+        let text = bundle.format_pattern(pattern, Some(arguments), &mut errors).into_owned();
+        Some(if errors.is_empty() { Ok(text) } else { Err(text) })
+    }
+
+    /// Returns the text of a message without variables.
+    pub(crate) fn text(self, language: Language) -> &'static str {
+        let format = || self.format(language, None, &FluentArgs::new()).and_then(Result::ok).unwrap_or_default();
+        self.parsed(language).text.get_or_init(format)
+    }
+
+    pub(crate) fn has_plural(self, language: Language) -> bool {
+        self.parsed(language).has_plural
+    }
+
+    fn parsed(self, language: Language) -> &'static Parsed {
+        static PARSED: [OnceLock<Vec<OnceLock<Box<Parsed>>>>; 3] = [const { OnceLock::new() }; 3];
+        let messages = PARSED[language as usize].get_or_init(|| Self::all().map(|_| OnceLock::new()).collect());
+        messages[self.0].get_or_init(|| {
+            let [start, end] = [self.0, self.0 + 1].map(|at| OFFSETS[language as usize][at] as usize);
+            let source = &SOURCES[language as usize][start..end];
+            // The build script has checked that the message parses.
+            let resource = FluentResource::try_new(source.to_owned());
             // Fluent's plural rules are not used, so an unknown language would do.
-            let mut bundle = Bundle::new_concurrent(vec![self.language.code().parse().unwrap_or_default()]);
+            let mut bundle = FluentBundle::new_concurrent(vec![language.code().parse().unwrap_or_default()]);
             // Isolation marks would end up in files that people search and copy from. No text is right-to-left.
             bundle.set_use_isolating(false);
-            // A test checks that every message parses.
-            let resource = FluentResource::try_new((*source).to_owned()).unwrap_or_else(|(resource, _)| resource);
-            bundle.add_resource_overriding(resource);
-            Box::new(bundle)
-        }))
+            bundle.add_resource_overriding(resource.unwrap_or_else(|(resource, _)| resource));
+            Box::new(Parsed { bundle, has_plural: source.contains("-plural"), text: OnceLock::new() })
+        })
     }
 }
 
-/// Orders keys by length first, which is faster to compare.
-fn sort_key(key: &str) -> (usize, &str) {
-    (key.len(), key)
-}
-
-/// Splits a Fluent file before each line that starts with a letter, which only a key does.
-fn split_messages(file: &str) -> impl Iterator<Item = &str> {
-    let lines = std::iter::once(0).chain(memchr::memchr_iter(b'\n', file.as_bytes()).map(|end| end + 1));
-    let mut starts = lines.filter(|&start| file.as_bytes().get(start).is_some_and(u8::is_ascii_alphabetic)).peekable();
-    std::iter::from_fn(move || Some(&file[starts.next()?..starts.peek().copied().unwrap_or(file.len())]))
+/// Compares two strings as `Ord` does, which cannot be called in a constant.
+const fn compare(left: &str, right: &str) -> Ordering {
+    let (mut left, mut right) = (left.as_bytes(), right.as_bytes());
+    loop {
+        match (left, right) {
+            ([a, left_rest @ ..], [b, right_rest @ ..]) if *a == *b => (left, right) = (left_rest, right_rest),
+            ([], []) => return Ordering::Equal,
+            ([], _) => return Ordering::Less,
+            ([a, ..], [b, ..]) if *a < *b => return Ordering::Less,
+            _ => return Ordering::Greater,
+        }
+    }
 }
 
 #[cfg(test)]
@@ -79,21 +150,26 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_message_alone_equals_the_message_in_its_file() {
-        for language in Language::ALL {
-            let catalogue = Catalogue::of(language);
-            let mut whole = Bundle::new_concurrent(Vec::new());
-            let mut entries = 0;
-            for (_, file) in files(language) {
-                entries += file.lines().filter(|line| line.starts_with(char::is_alphabetic)).count();
-                whole.add_resource(FluentResource::try_new((*file).to_owned()).unwrap()).unwrap();
-            }
-            assert_eq!(catalogue.messages.len(), entries);
-            for Message { key, .. } in &catalogue.messages {
-                let alone = catalogue.bundle(key).unwrap().get_message(key).unwrap();
-                assert_eq!(alone, whole.get_message(key).unwrap());
-                let parsed = format!("{alone:?}");
-                assert!(!parsed.contains("MessageReference") && !parsed.contains("TermReference"), "{key}");
+    fn finds_every_key_and_no_other() {
+        assert!(Key::all().all(|key| Key::find(key.name()) == Some(key)));
+        assert_eq!(["", "list-an", "list-andy", "zzz"].map(Key::find), [None; 4]);
+    }
+
+    #[test]
+    fn variables_must_match_exactly() {
+        let matches = |given: &[&str]| Key::with_variables("list-and", given).is_some();
+        assert!(matches(&["first", "last"]) && matches(&["last", "first"]));
+        assert!(!matches(&["first"]) && !matches(&["first", "first"]) && !matches(&["first", "last", "other"]));
+    }
+
+    #[test]
+    fn every_message_formats_in_every_language() {
+        for key in Key::all() {
+            let names =
+                key.variables().iter().flat_map(|name| ["", "-plural", "-any"].map(|end| format!("{name}{end}")));
+            let arguments: FluentArgs = names.map(|name| (name, "1")).collect();
+            for language in Language::ALL {
+                assert!(key.format(language, None, &arguments).is_none_or(|text| text.is_ok()), "{}", key.name());
             }
         }
     }

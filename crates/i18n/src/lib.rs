@@ -1,6 +1,6 @@
 //! Formats sentences, numbers and legal citations in Kazakh, Russian and English. The sentences are compiled in from
-//! `<language>/*.ftl`, and tests require every key, with the same values, in all three languages. Begin with [`Words`],
-//! then [`wording`] for election outcomes and [`message`] for errors.
+//! `<language>/*.ftl`, and the build requires every key, with the same variables, in all three languages. Begin with
+//! [`tr!`] for a sentence in one language, [`msg!`] for an error, and [`wording`] for election outcomes.
 //!
 //! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
 //!
@@ -13,55 +13,31 @@
 
 #![forbid(unsafe_code)]
 
-// The message macros refer to this crate by name.
-extern crate self as saylau_i18n;
-
 mod catalogue;
 pub mod citation;
 mod law_error;
+mod macros;
 pub mod message;
 pub mod number_words;
 pub mod numbers;
 mod phrases;
 pub mod shell;
 mod tally_errors;
-mod texts;
 pub mod wording;
 
 use std::collections::BTreeMap;
 
 use fluent_bundle::FluentArgs;
+use jiff::civil::Date;
 
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, Language};
 
-use catalogue::Catalogue;
+pub use catalogue::Key;
 pub use law_error::render_law_error;
 pub use phrases::Phrases;
 
-/// The files of one language, each with its name.
-macro_rules! files_of {
-    ($language:literal) => {
-        files_of!(
-            $language, "annulments", "audit", "calendar", "chambers", "checks", "comparison", "composition", "corrections", "documents",
-            "eligibility", "files", "findings", "law", "page", "proof", "protocol", "ranked", "signatures", "states", "steps"
-        )
-    };
-    ($language:literal, $($name:literal),*) => {
-        &[$((concat!($name, ".ftl"), include_str!(concat!("../", $language, "/", $name, ".ftl")))),*]
-    };
-}
-
-/// The files of one language, in the order of their names.
-pub fn files(language: Language) -> &'static [(&'static str, &'static str)] {
-    match language {
-        Language::Kazakh => files_of!("kk"),
-        Language::Russian => files_of!("ru"),
-        Language::English => files_of!("en"),
-    }
-}
-
-/// Names one after another, with semicolons between them where one has a comma of its own: `Kyle, Rupert; Shaw, Beth`.
+/// Joins names with commas, or with semicolons if a name contains a comma: `Kyle, Rupert; Shaw, Beth`.
 fn listed(names: impl Iterator<Item = String>) -> String {
     let names: Vec<String> = names.collect();
     names.join(if names.iter().any(|name| name.contains(',')) { "; " } else { ", " })
@@ -71,68 +47,105 @@ fn listed(names: impl Iterator<Item = String>) -> String {
 #[derive(Clone, Copy)]
 pub struct Words {
     language: Language,
-    catalogue: &'static Catalogue,
 }
 
 impl Words {
-    /// The messages of `language`.
+    /// Returns the messages of `language`.
     pub fn of(language: Language) -> Self {
-        Self { language, catalogue: Catalogue::of(language) }
+        Self { language }
     }
 
-    /// The language.
+    /// Returns the language.
     pub fn language(&self) -> Language {
         self.language
     }
 
-    /// A message without values.
+    /// Formats a message without variables.
     pub fn plain(&self, key: &str) -> String {
         self.say(key, &Values::default())
     }
 
-    /// A message with values. A key without words is shown as it is: better a bare key than a missing sentence.
+    /// Formats a message. An unknown key is returned with its values, so that no information is lost.
     pub fn say(&self, key: &str, values: &Values) -> String {
         self.find(key, None, values).unwrap_or_else(|| format!("{key}{}", values.bare()))
     }
 
-    /// The short heading that belongs to a message, where it has one.
+    /// Formats a message with variables. Use [`tr!`], which checks them.
+    pub fn format(&self, key: Key, variables: &[(&str, &dyn Variable)]) -> String {
+        let add = |values, (name, value): &(&str, &dyn Variable)| value.add_to(values, name, self);
+        self.say(key.name(), &variables.iter().fold(Values::default(), add))
+    }
+
+    /// Returns the message's short heading, or the key if it has none.
     pub fn heading(&self, key: &str) -> String {
         self.find(key, Some("heading"), &Values::default()).unwrap_or_else(|| key.to_owned())
     }
 
-    /// What to do about what a message says; empty where nothing is said of it.
+    /// Returns the message's remedy, or an empty string if it has none.
     pub fn help(&self, key: &str) -> String {
         self.find(key, Some("help"), &Values::default()).unwrap_or_default()
     }
 
-    /// What was expected of the cell that a message is about; empty where nothing is said of it.
+    /// Returns what the cell in a message should contain, or an empty string if the message does not say.
     pub fn expected(&self, key: &str) -> String {
         self.find(key, Some("expected"), &Values::default()).unwrap_or_default()
     }
 
-    /// Whether there is a message of this key.
+    /// Returns `true` if there is a message with this key.
     pub fn has(&self, key: &str) -> bool {
-        self.catalogue.contains(key)
+        Key::find(key).is_some()
     }
 
     fn find(&self, key: &str, attribute: Option<&str>, values: &Values) -> Option<String> {
-        let bundle = self.catalogue.bundle(key)?;
-        let message = bundle.get_message(key)?;
-        let pattern = match attribute {
-            Some(attribute) => message.get_attribute(attribute)?.value(),
-            None => message.value()?,
-        };
-        let mut arguments = FluentArgs::new();
-        for (name, value) in &values.0 {
-            arguments.set(name.as_str(), value.as_str());
-        }
-        let mut errors = Vec::new();
-        let text = bundle.format_pattern(pattern, Some(&arguments), &mut errors).into_owned();
-        Some(with_one_stop(if errors.is_empty() { text } else { without_gaps(&text) }))
+        let arguments: FluentArgs = values.0.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+        let text = Key::find(key)?.format(self.language, attribute, &arguments)?;
+        Some(with_one_stop(text.unwrap_or_else(|text| without_gaps(&text))))
     }
 }
 
-/// The text without a second full stop behind a name that ends with one, such as `Jr.`.
+/// A value that [`tr!`] accepts.
+pub trait Variable {
+    /// Adds the value to `values`, formatted for the language of `words`.
+    fn add_to(&self, values: Values, name: &str, words: &Words) -> Values;
+}
+
+impl<T: Variable + ?Sized> Variable for &T {
+    fn add_to(&self, values: Values, name: &str, words: &Words) -> Values {
+        (**self).add_to(values, name, words)
+    }
+}
+
+impl Variable for str {
+    fn add_to(&self, values: Values, name: &str, _: &Words) -> Values {
+        values.text(name, self)
+    }
+}
+
+impl Variable for String {
+    fn add_to(&self, values: Values, name: &str, _: &Words) -> Values {
+        values.text(name, self)
+    }
+}
+
+impl Variable for u64 {
+    fn add_to(&self, values: Values, name: &str, words: &Words) -> Values {
+        values.number(name, *self, words)
+    }
+}
+
+impl Variable for usize {
+    fn add_to(&self, values: Values, name: &str, words: &Words) -> Values {
+        values.number(name, *self as u64, words)
+    }
+}
+
+impl Variable for Date {
+    fn add_to(&self, values: Values, name: &str, words: &Words) -> Values {
+        values.text(name, numbers::date(*self, words.language)).text(&format!("{name}-any"), "yes")
+    }
+}
+
+/// Removes the second full stop after a name that ends with one, such as `Jr.`.
 fn with_one_stop(text: String) -> String {
     if !text.contains("..") {
         return text;
@@ -147,7 +160,7 @@ fn with_one_stop(text: String) -> String {
     (0..letters.len()).filter(|&at| at == 0 || !second(at)).map(|at| letters[at]).collect()
 }
 
-/// The text with a dash for every variable that has no value; Fluent leaves `{$name}` there.
+/// Replaces each `{$name}`, which Fluent writes for a variable without a value, with a dash.
 fn without_gaps(text: &str) -> String {
     let mut parts = text.split("{$");
     let mut whole = parts.next().unwrap_or_default().to_owned();
@@ -158,22 +171,22 @@ fn without_gaps(text: &str) -> String {
     whole
 }
 
-/// The values of a message, already worded for its language.
+/// The values of a message's variables, formatted for its language.
 ///
-/// A number `n` brings two more values: `n-plural`, the plural form it takes, for messages that inflect a noun, and `n-any`, `yes` or `no`, for those that
-/// leave a zero out. A date `d` brings `d-any`, for messages in which it is optional.
+/// A number `n` also provides `n-plural`, its plural category, and `n-any`, which is `no` for zero and `yes` otherwise.
+/// A date `d` provides `d-any`, for messages in which it is optional.
 #[derive(Default)]
 #[must_use]
 pub struct Values(BTreeMap<String, String>);
 
 impl Values {
-    /// The same values with one more text.
+    /// Adds a text.
     pub fn text(mut self, name: &str, text: impl Into<String>) -> Self {
         self.0.insert(name.to_owned(), text.into());
         self
     }
 
-    /// The same values with one more number.
+    /// Adds a number.
     pub fn number(mut self, name: &str, number: u64, words: &Words) -> Self {
         self.0.insert(name.to_owned(), numbers::whole(number, words.language));
         self.0.insert(format!("{name}-plural"), numbers::plural(number, words.language).to_owned());
@@ -181,7 +194,7 @@ impl Values {
         self
     }
 
-    /// The same values with some names as a sentence lists them, and the plural form of their verb.
+    /// Adds a list of names, such as `A, B and C`, and its plural category.
     pub fn names(self, name: &str, names: impl IntoIterator<Item = String>, words: &Words) -> Self {
         let mut names: Vec<String> = names.into_iter().collect();
         let last = names.pop().unwrap_or_default();
@@ -192,7 +205,7 @@ impl Values {
         self.text(name, words.say("list-and", &both)).text(&format!("{name}-plural"), "other")
     }
 
-    /// The values of a step or a finding; `name` gives the name of an option.
+    /// Formats the values of a step or a finding; `name` returns the name of an option.
     pub fn of(values: &BTreeMap<String, Value>, words: &Words, name: impl Fn(&Id) -> String) -> Self {
         values.iter().fold(Self::accounted(values, words), |all, (key, value)| match value {
             Value::Number(number) => all.number(key, *number, words),
@@ -202,13 +215,13 @@ impl Values {
             Value::Fraction(numerator, denominator) => {
                 all.text(key, numbers::fraction(*numerator, *denominator, words.language))
             }
-            Value::Date(date) => all.text(key, numbers::date(*date, words.language)).text(&format!("{key}-any"), "yes"),
+            Value::Date(date) => date.add_to(all, key, words),
             Value::Word(word) => all.text(key, words.plain(&format!("word-{word}"))),
             Value::Text(text) => all.text(key, text.clone()),
         })
     }
 
-    /// The ballots that a protocol accounts for. Results store only the parts of this sum.
+    /// Adds up the ballots that a protocol accounts for. Results store only the parts of this sum.
     fn accounted(values: &BTreeMap<String, Value>, words: &Words) -> Self {
         let number = |name: &str| if let Some(Value::Number(number)) = values.get(name) { Some(*number) } else { None };
         match ["in_boxes", "votes", "invalid", "not_counted"].map(number) {
@@ -220,12 +233,12 @@ impl Values {
         }
     }
 
-    /// One of the values; empty where there is none of that name.
+    /// Returns one of the values, or an empty string if there is none with this name.
     pub fn take(mut self, name: &str) -> String {
         self.0.remove(name).unwrap_or_default()
     }
 
-    /// The values behind a key that has no words.
+    /// Lists the values, for display after an unknown key.
     fn bare(&self) -> String {
         let values: Vec<_> = self
             .0
@@ -243,89 +256,32 @@ mod tests {
     use std::fs;
     use std::path::Path;
 
-    use fluent_bundle::FluentResource;
     use saylau_tally::count::Account;
     use saylau_tally::finding::Code;
     use saylau_tally::law::{Edition, messages};
 
     use super::*;
 
-    /// The text of every file below a folder, without its tests.
+    /// Reads every file below `folder`, without its unit tests.
     fn read_below(folder: &Path, texts: &mut Vec<String>) {
         for entry in fs::read_dir(folder).unwrap() {
             let path = entry.unwrap().path();
             if path.is_dir() {
                 read_below(&path, texts);
             } else {
-                let text = fs::read_to_string(path).unwrap();
+                let text = String::from_utf8_lossy(&fs::read(path).unwrap()).into_owned();
                 texts.push(text.split("#[cfg(test)]\nmod ").next().unwrap_or_default().to_owned());
             }
         }
     }
 
-    /// The variables of every message and attribute, by its key, read from the text of the files.
-    fn variables(language: Language) -> BTreeMap<String, BTreeSet<String>> {
-        let mut all: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-        let mut message = String::new();
-        let mut key = String::new();
-        for line in files(language).iter().flat_map(|(_, text)| text.lines()) {
-            if let Some((attribute, _)) = line.trim_start().strip_prefix('.').and_then(|line| line.split_once(" =")) {
-                key = format!("{message}.{attribute}");
-                assert!(all.insert(key.clone(), BTreeSet::new()).is_none(), "{key} stands twice");
-            } else if let Some((name, _)) = line.split_once(" =").filter(|_| line.starts_with(char::is_alphabetic)) {
-                message = name.to_owned();
-                key.clone_from(&message);
-                assert!(all.insert(key.clone(), BTreeSet::new()).is_none(), "{key} stands twice");
-            }
-            for part in line.split("{ $").skip(1) {
-                let name = part.split([' ', '}']).next().unwrap().trim_end_matches("-plural").trim_end_matches("-any");
-                all.get_mut(&key).unwrap().insert(name.to_owned());
-            }
-        }
-        all
-    }
-
     #[test]
-    fn the_files_are_well_formed() {
-        for language in Language::ALL {
-            for (name, text) in files(language) {
-                let resource = FluentResource::try_new((*text).to_owned());
-                assert!(resource.is_ok(), "{}/{name}: {:?}", language.code(), resource.err().map(|(_, errors)| errors));
-            }
-        }
-    }
-
-    #[test]
-    fn the_three_languages_have_the_same_messages_with_the_same_variables() {
-        let english = variables(Language::English);
-        assert!(english.len() > 300, "the files are read");
-        for language in [Language::Kazakh, Language::Russian] {
-            let other = variables(language);
-            let keys = |all: &BTreeMap<String, _>| all.keys().cloned().collect::<BTreeSet<_>>();
-            let differing: Vec<_> = keys(&english).symmetric_difference(&keys(&other)).cloned().collect();
-            assert!(differing.is_empty(), "{}: {differing:?}", language.code());
-            for (key, variables) in &english {
-                assert_eq!(variables, &other[key], "{} {key}", language.code());
-            }
-        }
-    }
-
-    #[test]
-    fn every_step_and_flag_of_the_law_has_a_sentence_with_all_its_values() {
-        let words = variables(Language::English);
-        for (key, values) in messages::STEPS.iter().chain(messages::FLAGS) {
-            let said = words.get(&format!("step-{key}")).unwrap_or_else(|| panic!("step-{key} has no words"));
-            let values: BTreeSet<String> = values.iter().map(|value| (*value).to_owned()).collect();
-            assert_eq!(said, &values, "step-{key}");
-        }
-        let listed = |key: &str| messages::STEPS.iter().chain(messages::FLAGS).any(|(listed, _)| *listed == key);
-        let steps = FluentResource::try_new(files(Language::English).last().unwrap().1.to_owned()).unwrap();
-        let stale = steps.source().lines().filter_map(|line| line.strip_prefix("step-")?.split_once(" ="));
-        for (key, _) in stale {
-            assert!(listed(key), "the law does not say step-{key}");
+    fn every_step_of_the_law_has_a_message_with_its_variables() {
+        for (step, variables) in messages::STEPS.iter().chain(messages::FLAGS) {
+            assert!(Key::with_variables(&format!("step-{step}"), variables).is_some(), "step-{step}");
         }
         for word in messages::WORDS {
-            assert!(words.contains_key(&format!("word-{word}")), "word-{word}");
+            assert!(Key::find(&format!("word-{word}")).is_some(), "word-{word}");
         }
     }
 
@@ -341,11 +297,11 @@ mod tests {
     }
 
     #[test]
-    fn everything_that_a_column_can_say_has_a_name() {
+    fn every_column_role_has_a_name() {
         let schema: serde_json::Value =
             serde_json::from_str(include_str!("../../../docs/record.schema.json")).expect("the schema is JSON");
         let columns = &schema["$defs"]["mapping"]["properties"]["columns"]["propertyNames"]["enum"];
-        let columns = columns.as_array().expect("the schema lists what a column can say");
+        let columns = columns.as_array().expect("the schema lists the roles of columns");
         let words = Words::of(Language::English);
         for column in columns.iter().filter_map(serde_json::Value::as_str) {
             assert!(words.has(&format!("meaning-{column}")), "meaning-{column}");
@@ -353,13 +309,33 @@ mod tests {
     }
 
     #[test]
-    fn every_finding_has_a_sentence_a_heading_and_what_to_do() {
-        let words = variables(Language::English);
-        let codes = Code::ALL.iter().map(|code| code.name());
-        let wanted = codes.flat_map(|code| ["", ".heading", ".help"].map(|part| format!("finding-{code}{part}")));
-        let wanted: BTreeSet<String> = wanted.collect();
-        let there = words.keys().filter(|key| key.starts_with("finding-") && !key.ends_with(".expected"));
-        assert_eq!(there.cloned().collect::<BTreeSet<_>>(), wanted);
+    fn every_finding_has_a_message_heading_and_help() {
+        let words = Words::of(Language::English);
+        let wanted: BTreeSet<String> = Code::ALL.iter().map(|code| format!("finding-{}", code.name())).collect();
+        for key in &wanted {
+            assert!(words.heading(key) != *key && !words.help(key).is_empty(), "{key}");
+        }
+        let found = Key::all().map(Key::name).filter(|key| key.starts_with("finding-"));
+        assert_eq!(found.map(str::to_owned).collect::<BTreeSet<_>>(), wanted);
+    }
+
+    #[test]
+    fn every_error_message_is_used() {
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
+        let mut sources = Vec::new();
+        for member in fs::read_dir(folder.join("..")).unwrap().map(|entry| entry.unwrap().path().join("src")) {
+            if member.is_dir() {
+                read_below(&member, &mut sources);
+            }
+        }
+        let literals: BTreeSet<&str> = sources.iter().flat_map(|source| source.split('"')).collect();
+        let files = fs::read_dir(folder.join("en")).unwrap().map(|entry| entry.unwrap().path());
+        for file in files.filter(|file| file.file_name().unwrap().to_string_lossy().starts_with("errors-")) {
+            let text = fs::read_to_string(file).unwrap();
+            let keys = text.lines().filter(|line| line.starts_with(char::is_alphabetic));
+            let keys = keys.filter_map(|line| line.split(' ').next());
+            assert_eq!(keys.filter(|key| !literals.contains(key)).collect::<Vec<_>>(), [""; 0]);
+        }
     }
 
     #[test]
@@ -383,14 +359,14 @@ mod tests {
     }
 
     #[test]
-    fn names_with_commas_are_told_apart() {
+    fn names_with_commas_are_joined_by_semicolons() {
         let of = |names: [&str; 2]| listed(names.into_iter().map(str::to_owned));
         assert_eq!(of(["Kyle, Rupert", "Shaw, Beth"]), "Kyle, Rupert; Shaw, Beth");
         assert_eq!(of(["Rupert Kyle", "Beth Shaw"]), "Rupert Kyle, Beth Shaw");
     }
 
     #[test]
-    fn a_sentence_that_ends_with_an_initial_has_one_full_stop() {
+    fn final_initial_has_one_full_stop() {
         let words = Words::of(Language::Russian);
         let said = |name: &str| words.say("headline-elected", &Values::default().text("option", name));
         assert!(said("Петров П. П.").ends_with("Петров П. П."), "{}", said("Петров П. П."));
@@ -399,7 +375,7 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_value_leaves_no_hole_and_a_missing_message_shows_its_key() {
+    fn missing_value_is_a_dash_and_unknown_key_is_shown() {
         let words = Words::of(Language::English);
         assert_eq!(words.plain("finding-contest-unknown"), "There is no contest –.");
         let values = Values::default().number("votes", 5, &words);

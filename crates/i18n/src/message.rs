@@ -1,118 +1,99 @@
-//! Localised error messages, created with a macro: ``say!("there is no column `{header}`")``.
-//!
-//! The translations are in the `texts` module of the crate that uses the message. A message without translations does
-//! not compile.
+//! Localised error messages, which [`msg!`](crate::msg) creates from the Fluent files.
 
 use std::borrow::Cow;
 use std::{fmt, io, path};
 
+use fluent_bundle::FluentArgs;
 use jiff::civil::{Date, DateTime};
-pub use saylau_messages::{ToMessage, say, texts};
-
 use saylau_tally::text::{Id, Language};
 
+use crate::Key;
+pub use crate::msg;
+use crate::numbers::plural;
+
 /// A formatted message in Kazakh, Russian and English.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Eq)]
 pub struct Message(Repr);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Repr {
-    Static(&'static [&'static str; 3]),
-    Owned(Box<[String; 3]>),
+    /// A message of the catalogue without variables.
+    Fixed(Key),
+    /// A text that is the same in every language.
+    Same(Box<str>),
+    Formatted(Box<[String; 3]>),
 }
 
 impl Message {
-    /// Creates a message without arguments.
-    pub const fn fixed(texts: &'static [&'static str; 3]) -> Self {
-        Self(Repr::Static(texts))
+    /// Creates a message without variables. Use [`msg!`], which checks the key.
+    pub const fn fixed(key: Key) -> Self {
+        Self(Repr::Fixed(key))
     }
 
-    /// Creates a message from templates and arguments.
+    /// Creates a message with variables. Use [`msg!`], which checks them.
     ///
-    /// In a template, the character with code point `n` is replaced with `values[n]`. A plural is written as U+000E,
-    /// such a character, the plural forms separated by `|`, and U+000F.
-    pub fn new(texts: &[&str; 3], values: &[Self]) -> Self {
-        let render = |language: Language| {
-            let value = |ch: char| Some(values.get(usize::try_from(u32::from(ch)).ok()?)?.get(language));
-            let (mut output, mut chars) = (String::new(), texts[language as usize].chars());
-            while let Some(ch) = chars.next() {
-                if ch == '\u{e}' {
-                    let number = chars.next().and_then(value).unwrap_or_default();
-                    let forms: String = chars.by_ref().take_while(|ch| *ch != '\u{f}').collect();
-                    output += plural_form(number, &forms, language);
-                } else if let Some(value) = value(ch) {
-                    output += value;
-                } else {
-                    output.push(ch);
+    /// A variable `n` also provides `n-plural`, the plural category of the digits in its value.
+    pub fn new(key: Key, variables: &[(&str, &dyn ToMessage)]) -> Self {
+        let values: Vec<Self> = variables.iter().map(|(_, value)| value.to_message()).collect();
+        Self::in_each_language(|language| {
+            let mut arguments = FluentArgs::new();
+            for ((name, _), value) in variables.iter().zip(&values) {
+                let text = value.get(language);
+                arguments.set(*name, text);
+                if key.has_plural(language) {
+                    let number = text.replace(|ch: char| !ch.is_ascii_digit(), "").parse().unwrap_or(0);
+                    arguments.set(format!("{name}-plural"), plural(number, language));
                 }
             }
-            output
-        };
-        Self(Repr::Owned(Box::new(Language::ALL.map(render))))
+            key.format(language, None, &arguments).map(|(Ok(text) | Err(text))| text).unwrap_or_default()
+        })
     }
 
     /// Creates a message that is the same in every language, such as a name, a number or the output of another program.
     pub fn same(text: impl Into<String>) -> Self {
-        let text = text.into();
-        Self(Repr::Owned(Box::new([text.clone(), text.clone(), text])))
+        Self(Repr::Same(text.into().into()))
     }
 
     /// Creates a message by calling `text` for each language.
     pub fn in_each_language(text: impl Fn(Language) -> String) -> Self {
-        Self(Repr::Owned(Box::new(Language::ALL.map(text))))
+        Self(Repr::Formatted(Box::new(Language::ALL.map(text))))
     }
 
     /// Returns the message in `language`.
     pub fn get(&self, language: Language) -> &str {
         match &self.0 {
-            Repr::Static(texts) => texts[language as usize],
-            Repr::Owned(texts) => &texts[language as usize],
+            Repr::Fixed(key) => key.text(language),
+            Repr::Same(text) => text,
+            Repr::Formatted(texts) => &texts[language as usize],
         }
     }
 
     /// Encodes the message as one string, so that it can pass through the error type of a library such as a TOML
-    /// parser. Decode it with [`opened`](Self::opened).
-    pub fn sealed(&self) -> String {
+    /// parser. Decode it with [`decode`](Self::decode).
+    pub fn encode(&self) -> String {
         Language::ALL.map(|language| self.get(language)).join("\u{1f}")
     }
 
-    /// Decodes a string produced by [`sealed`](Self::sealed). Any other string is used as is for every language.
-    pub fn opened(text: &str) -> Self {
+    /// Decodes a string produced by [`encode`](Self::encode). Any other string is used as is for every language.
+    pub fn decode(text: &str) -> Self {
         match text.split('\u{1f}').collect::<Vec<_>>().as_slice() {
             [kazakh, russian, english] => {
-                Self(Repr::Owned(Box::new([kazakh, russian, english].map(|text| (*text).to_owned()))))
+                Self(Repr::Formatted(Box::new([kazakh, russian, english].map(|text| (*text).to_owned()))))
             }
             _ => Self::same(text),
         }
     }
 }
 
-/// Returns the CLDR plural category of `number` in `language`: `one`, `few`, `many` or `other`.
-pub fn plural(number: u64, language: Language) -> &'static str {
-    match (language, number % 10, number % 100) {
-        (Language::Russian, 1, tens) if tens != 11 => "one",
-        (Language::Russian, 2..=4, tens) if !(12..=14).contains(&tens) => "few",
-        (Language::Russian, ..) => "many",
-        _ if number == 1 => "one",
-        _ => "other",
+impl PartialEq for Message {
+    fn eq(&self, other: &Self) -> bool {
+        Language::ALL.iter().all(|&language| self.get(language) == other.get(language))
     }
-}
-
-/// Selects the plural form for `number`, which may contain thousands separators.
-fn plural_form<'f>(number: &str, forms: &'f str, language: Language) -> &'f str {
-    let number = number.replace(|ch: char| !ch.is_ascii_digit(), "").parse().unwrap_or(0);
-    let mut forms = forms.split('|');
-    let form = match plural(number, language) {
-        "one" => forms.next(),
-        "few" => forms.nth(1),
-        _ => forms.next_back(),
-    };
-    form.unwrap_or_default()
 }
 
 impl Default for Message {
     fn default() -> Self {
-        Self::fixed(&[""; 3])
+        Self::same("")
     }
 }
 
@@ -159,7 +140,7 @@ impl ToMessage for io::Error {
 
 /// Implements `ToMessage` for types whose `Display` output is the same in every language.
 #[macro_export]
-macro_rules! said_as_written {
+macro_rules! untranslated {
     ($($value:ty),* $(,)?) => {
         $(impl $crate::message::ToMessage for $value {
             fn to_message(&self) -> $crate::message::Message {
@@ -169,8 +150,8 @@ macro_rules! said_as_written {
     };
 }
 
-said_as_written!(i16, u8, u16, u32, u64, u128, usize, char, str, String, Cow<'_, str>);
-said_as_written!(Date, DateTime, Id, fmt::Arguments<'_>, path::Display<'_>);
+untranslated!(i16, u8, u16, u32, u64, u128, usize, char, str, String, Cow<'_, str>);
+untranslated!(Date, DateTime, Id, fmt::Arguments<'_>, path::Display<'_>);
 
 #[cfg(test)]
 mod tests {
@@ -178,21 +159,24 @@ mod tests {
 
     #[test]
     fn substitutes_arguments_in_each_language() {
-        let reason = Message::fixed(&["себеп", "причина", "reason"]);
-        let message = Message::new(&["\u{1}: \u{0}", "\u{0}: \u{1}", "\u{0}, \u{1}"], &[reason, 17_u64.to_message()]);
-        assert_eq!(Language::ALL.map(|language| message.get(language)), ["17: себеп", "причина: 17", "reason, 17"]);
-        assert_eq!(message.to_string(), "reason, 17");
+        let first = Message::in_each_language(|language| language.code().to_owned());
+        let message = msg!("list-and", first, last = 17_u64);
+        assert_eq!(Language::ALL.map(|language| message.get(language)), ["kk және 17", "ru и 17", "en and 17"]);
+        assert_eq!(Message::decode(&message.encode()), message);
+    }
+
+    #[test]
+    fn values_are_not_interpreted() {
+        assert_eq!(msg!("list-and", first = "{ $last }", last = "Jr..").to_string(), "{ $last } and Jr..");
     }
 
     #[test]
     fn selects_plural_form() {
-        let texts = ["\u{0} жол", "\u{0} \u{e}\u{0}строка|строки|строк\u{f}", "\u{0} \u{e}\u{0}row|rows\u{f}."];
-        let render = |rows: &str, language| Message::new(&texts, &[Message::same(rows)]).get(language).to_owned();
-        assert_eq!(
-            ["1", "21", "1,001"].map(|rows| render(rows, Language::English)),
-            ["1 row.", "21 rows.", "1,001 rows."]
-        );
-        let russian = ["21", "3", "12", "0"].map(|rows| render(rows, Language::Russian));
-        assert_eq!(russian, ["21 строка", "3 строки", "12 строк", "0 строк"]);
+        let render = |findings: &str| msg!("reason-findings", findings).get(Language::Russian).to_owned();
+        for (number, form) in
+            [("21", "ошибку"), ("1,001", "ошибку"), ("3", "ошибки"), ("12", "ошибок"), ("0", "ошибок")]
+        {
+            assert!(render(number).ends_with(&format!("{number} {form}.")), "{}", render(number));
+        }
     }
 }

@@ -141,9 +141,15 @@ pub fn date(date: Date, language: Language) -> String {
     }
 }
 
-/// The plural form that a number takes in a language: `one`, `few`, `many` or `other`, as the CLDR names them.
+/// Returns the CLDR plural category of `number` in `language`: `one`, `few`, `many` or `other`.
 pub fn plural(number: u64, language: Language) -> &'static str {
-    crate::message::plural(number, language)
+    match (language, number % 10, number % 100) {
+        (Language::Russian, 1, tens) if tens != 11 => "one",
+        (Language::Russian, 2..=4, tens) if !(12..=14).contains(&tens) => "few",
+        (Language::Russian, ..) => "many",
+        _ if number == 1 => "one",
+        _ => "other",
+    }
 }
 
 fn with_percent_sign(number: &str, language: Language) -> String {

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::ToSpan;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_manifest::{Constituencies, Purpose, StatedAnnulment};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::annulment::{AnnulledStation, Annulment, Area};
@@ -147,12 +147,8 @@ impl Annuller<'_> {
             stations.extend(Id::new(DEFAULT_STATION).map(|all| AnnulledStation::new(all, None, place.clone())));
         }
         if stations.is_empty() {
-            let message = say!("the contest `{}` has no votes of `{place}` to annul", self.contest.id);
-            return Err(self
-                .scope
-                .file
-                .complain(stated.span.clone(), message)
-                .help(say!("spell it as in results.csv")));
+            let message = msg!("nothing-to-annul", contest = self.contest.id, place);
+            return Err(self.scope.file.complain(stated.span.clone(), message).help(msg!("hint-spell-as-results")));
         }
         stations.sort_by(|a, b| (&a.constituency, &a.station).cmp(&(&b.constituency, &b.station)));
         if stated.annulment.repeat_date.is_some() {
@@ -165,7 +161,7 @@ impl Annuller<'_> {
         let is_awaited =
             stated.annulment.votes_again || self.done.iter().flat_map(Annulment::awaited_stations).count() > 0;
         if is_question && self.counted.is_empty() && !is_awaited && self.scope.settings.election.part.is_none() {
-            let message = say!("with this annulment no vote on the question is left, so there is no result to certify");
+            let message = msg!("annulment-leaves-no-votes");
             return Err(self.scope.file.complain(stated.span.clone(), message));
         }
         self.done.push(Annulment { stations, ..stated.annulment.clone() });
@@ -207,11 +203,8 @@ impl Annuller<'_> {
 
 fn not_annulled_error(inputs: &Inputs, entry: &StationEntry) -> Error {
     let file = entry.origin().map_or(saylau_manifest::FILE, |origin| inputs.path(origin.usage));
-    let message =
-        say!("station `{}` has figures of a repeat voting, but was not annulled to vote again", entry.count.station);
-    Error::new(ErrorKind::Setting, file, message).help(say!(
-        "name the stations as in the first vote, and give each annulment that votes again its `repeat_date`"
-    ))
+    let message = msg!("repeat-without-annulment", station = entry.count.station);
+    Error::new(ErrorKind::Setting, file, message).help(msg!("hint-repeat-stations"))
 }
 
 /// Moves each correction of annulled figures to its station. One dated from the repeat voting on applies to that vote.
@@ -289,9 +282,7 @@ pub(crate) fn findings(scope: &Scope, election: &Election) -> Vec<Finding> {
             let months = repeat_voting_months(&contest.kind, annulment.area, edition)?;
             let last = annulment.date.checked_add(months.months()).ok().filter(|last| day > *last)?;
             let article = annulment_rule(&contest.kind, annulment.area, edition).0.article.to_string();
-            Some(notice(&say!(
-                "The repeat voting is dated {day}, and its term ended no later than {last} (Law on Elections, Art. {article})."
-            )))
+            Some(notice(&msg!("repeat-voting-late", day, last, article)))
         }));
     }
     findings

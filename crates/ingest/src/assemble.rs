@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::num::NonZeroUsize;
 
 use rayon::prelude::*;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::sheet::RowPlace;
 use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
@@ -190,8 +190,7 @@ impl Assembler<'_> {
     /// Returns the error for a contest that has both protocols and ballots as counted sources.
     fn mixed_sources_error(&self, contest: usize) -> Error {
         let contest = self.scope.contest_id(contest);
-        Error::new(ErrorKind::Setting, FILE, say!("`{contest}` would be counted from protocols and from ballots"))
-            .help(say!("set `use = \"check\"` in one of the sources"))
+        Error::new(ErrorKind::Setting, FILE, msg!("contest-counted-twice", contest)).help(msg!("hint-use-check"))
     }
 
     /// Removes ballots with a duplicate voter or ballot number from the tallies.

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_manifest::{ElectionFile, FILE, LowerCommission, PartSettings, Settings};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::Folder;
@@ -80,9 +80,5 @@ pub(crate) fn reject_signed<'f>(
     if premises.keys.is_empty() && premises.lower_commissions.is_empty() && settings.below.is_empty() {
         return Ok(Signed::default());
     }
-    Err(Error::new(
-        ErrorKind::Setting,
-        FILE,
-        say!("this election has keys or signed results; open it with the crate `saylau`"),
-    ))
+    Err(Error::new(ErrorKind::Setting, FILE, msg!("signed-needs-full-crate")))
 }

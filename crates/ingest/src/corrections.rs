@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use jiff::civil::Date;
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::Account;
 use saylau_tally::election::BallotOption;
@@ -74,20 +74,19 @@ fn to_error(sheet: &Sheet, place: RowPlace, column: Option<usize>, invalid: Inva
 
 /// Finds the position of each of [`COLUMNS`] in the header; a missing or unknown column is an error.
 fn resolve_columns(sheet: &Sheet) -> Result<[Option<usize>; 9], Error> {
-    let help_text =
-        say!("expected the columns {}, and optionally constituency", COLUMNS[..REQUIRED_COLUMNS].join(", "));
+    let help_text = msg!("expected-columns", columns = COLUMNS[..REQUIRED_COLUMNS].join(", "));
     let mut columns = [None; 9];
     for (column, header) in columns.iter_mut().zip(COLUMNS) {
         *column = sheet.named(header)?;
         if column.is_none() && header != "constituency" {
-            return Err(Error::new(ErrorKind::ColumnMissing, sheet.path(), say!("there is no column `{header}`"))
+            return Err(Error::new(ErrorKind::ColumnMissing, sheet.path(), msg!("column-not-found", header))
                 .spot(sheet.header_row_spot())
                 .help(help_text));
         }
     }
     let used: BTreeSet<usize> = columns.iter().copied().flatten().collect();
     match (0..sheet.headers().len()).find(|column| !used.contains(column)) {
-        Some(unknown) => Err(Error::new(ErrorKind::Setting, sheet.path(), say!("unknown column"))
+        Some(unknown) => Err(Error::new(ErrorKind::Setting, sheet.path(), msg!("unknown-column"))
             .spot(sheet.header_spot(unknown))
             .help(help_text)),
         None => Ok(columns),
@@ -102,31 +101,26 @@ fn apply_row(
     line: u64,
 ) -> Result<Correction, InvalidCorrection> {
     let [date, author, reason, contest, station, figure, old, new, constituency] = cells;
-    let date: Date = date.parse().map_err(|_| {
-        InvalidCorrection::at(0, say!("`{date}` is not a valid date")).help(say!("use the format 2004-09-25"))
-    })?;
+    let date: Date = date
+        .parse()
+        .map_err(|_| InvalidCorrection::at(0, msg!("invalid-date", date)).help(msg!("hint-date-format")))?;
     let parse_text = |column: usize, text: &str| match text {
         text if !text.chars().any(char::is_alphanumeric) => {
-            Err(InvalidCorrection::at(column, say!("the {} is missing", COLUMNS[column]))
-                .help(say!("every correction needs an author and a reason")))
+            Err(InvalidCorrection::at(column, msg!("correction-field-missing", column = COLUMNS[column]))
+                .help(msg!("hint-author-and-reason")))
         }
-        text if text.contains(char::is_control) => Err(InvalidCorrection::at(
-            column,
-            say!("the {} contains a control character, such as a line break", COLUMNS[column]),
-        )),
+        text if text.contains(char::is_control) => {
+            Err(InvalidCorrection::at(column, msg!("field-control-character", column = COLUMNS[column])))
+        }
         text => Ok(text.to_owned()),
     };
     let (author, reason) = (parse_text(1, author)?, parse_text(2, reason)?);
     let contest_index = scope.contest(contest).ok_or_else(|| {
         let known = scope.settings.election.contests.iter().map(|contest| contest.id.as_str());
-        unknown_name_error(3, &say!("contest"), contest, known.collect())
+        unknown_name_error(3, &msg!("noun-contest"), contest, known.collect())
     })?;
     if scope.settings.election.contests[contest_index].ranked_reading().is_some() {
-        return Err(InvalidCorrection::at(
-            3,
-            say!("the figures of a ranked count cannot be corrected, because they are computed from the ballots"),
-        )
-        .help(say!("correct the ballots, and certify again with `replaces` in election.toml")));
+        return Err(InvalidCorrection::at(3, msg!("ranked-not-correctable")).help(msg!("hint-correct-ballots")));
     }
     let (entry, region) = corrected_station(scope, assembled, contest_index, (station, constituency), date)?;
     let options = ballot_options(scope, contest_index, &entry.count.constituency);
@@ -138,13 +132,13 @@ fn apply_row(
     let is_invalid = figure == Corrected::Account(Account::Invalid);
     let assumed = unstated::assumed_invalid(scope, contest_index, &entry.count.count).filter(|_| is_invalid);
     if old != current && (assumed.is_none() || old != assumed) {
-        let describe = |figure: Option<u64>| figure.map_or_else(|| say!("not reported"), |figure| figure.to_message());
-        let message = say!("the current figure is {}, but this line says it was {}", describe(current), describe(old));
-        return Err(InvalidCorrection::at(6, message)
-            .help(say!("corrections are applied in order: use the value that results from the earlier lines")));
+        let describe =
+            |figure: Option<u64>| figure.map_or_else(|| msg!("noun-not-reported"), |figure| figure.to_message());
+        let message = msg!("correction-old-figure-differs", current = describe(current), old = describe(old));
+        return Err(InvalidCorrection::at(6, message).help(msg!("hint-correction-order")));
     }
     if old == new {
-        return Err(InvalidCorrection::at(7, say!("the new figure is the same as the old one")));
+        return Err(InvalidCorrection::at(7, msg!("correction-changes-nothing")));
     }
     let correction = Correction {
         line,
@@ -198,9 +192,9 @@ fn corrected_station<'a>(
 
 /// Builds the error for an unknown name, suggesting the closest `known` name.
 fn unknown_name_error(column: usize, what: &Message, name: &str, known: Vec<&str>) -> InvalidCorrection {
-    let invalid = InvalidCorrection::at(column, say!("there is no {what} `{name}`"));
+    let invalid = InvalidCorrection::at(column, msg!("named-item-not-found", what, name));
     match nearest(name, known) {
-        Some(meant) => invalid.help(say!("did you mean `{meant}`?")),
+        Some(meant) => invalid.help(msg!("hint-did-you-mean", meant)),
         None => invalid,
     }
 }
@@ -219,26 +213,22 @@ fn find_station<'a>(
         1 => {}
         0 if constituency.is_empty() => {
             let known = entries.iter().map(|entry| entry.count.station.as_str()).collect();
-            return Err(unknown_name_error(4, &say!("counted station"), station, known));
+            return Err(unknown_name_error(4, &msg!("noun-counted-station"), station, known));
         }
         0 => {
-            return Err(InvalidCorrection::at(
-                8,
-                say!("no station `{station}` is counted in constituency `{constituency}`"),
-            ));
+            return Err(InvalidCorrection::at(8, msg!("station-not-in-constituency", station, constituency)));
         }
         _ if station.is_empty() => {
-            return Err(InvalidCorrection::at(4, say!("the {} is missing", COLUMNS[4])).help(say!("name the station in the column `station`; for the total of a constituency, add the column `constituency`")));
+            return Err(InvalidCorrection::at(4, msg!("correction-field-missing", column = COLUMNS[4]))
+                .help(msg!("hint-name-station")));
         }
         _ => {
-            return Err(InvalidCorrection::at(4, say!("several constituencies have a station `{station}`"))
-                .help(say!("add the column `constituency`")));
+            return Err(
+                InvalidCorrection::at(4, msg!("station-ambiguous", station)).help(msg!("hint-add-constituency-column"))
+            );
         }
     }
-    entries
-        .iter_mut()
-        .find(|entry| is_match(entry))
-        .ok_or_else(|| InvalidCorrection::at(4, say!("there is no such station")))
+    entries.iter_mut().find(|entry| is_match(entry)).ok_or_else(|| InvalidCorrection::at(4, msg!("station-not-found")))
 }
 
 /// Returns the options on a constituency's ballot paper.
@@ -266,7 +256,7 @@ fn parse_figure_name(name: &str, options: &[BallotOption]) -> Result<Corrected, 
             let options = options.iter().map(|option| option.id.as_str());
             unknown_name_error(
                 5,
-                &say!("option or account"),
+                &msg!("noun-option-or-account"),
                 name,
                 options.chain(Account::ALL.map(Account::name)).collect(),
             )
@@ -283,10 +273,10 @@ fn find_option_by_name(name: &str, options: &[BallotOption]) -> Option<Id> {
 fn parse_figure(column: usize, cell: &str, figure: &Corrected) -> Result<Option<u64>, InvalidCorrection> {
     match (cell, figure) {
         ("", Corrected::Account(_)) => Ok(None),
-        ("", Corrected::Option(_)) => Err(InvalidCorrection::at(column, say!("the number of votes cannot be empty"))),
+        ("", Corrected::Option(_)) => Err(InvalidCorrection::at(column, msg!("votes-empty"))),
         _ => saylau_sources::values::figure(cell)
             .map(Some)
-            .ok_or_else(|| InvalidCorrection::at(column, say!("`{cell}` is not a whole number"))),
+            .ok_or_else(|| InvalidCorrection::at(column, msg!("cell-not-integer", cell))),
     }
 }
 

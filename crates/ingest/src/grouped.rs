@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use saylau_i18n::message::{ToMessage, say};
+use saylau_i18n::message::{ToMessage, msg};
 use saylau_sources::ballots::groups::{Grouping, Groups, group};
 use saylau_sources::ballots::{self, Content, Input, SEEN, Settings};
 use saylau_sources::coded::CodedFile;
@@ -144,25 +144,25 @@ fn may_have_duplicates(files: &[BallotFile]) -> bool {
 
 /// Converts an error of the ballot scanner into this crate's error type.
 pub(crate) fn cannot_count(error: ballots::Error) -> Error {
-    let help = say!("try again when the file is no longer being written");
+    let help = msg!("hint-retry-when-written");
     match error {
         ballots::Error::Read { input, source } => explain(&input, source),
-        ballots::Error::Scratch(source) => {
-            Error::new(ErrorKind::Unreadable, "", say!("cannot use a temporary file: {source}"))
-        }
+        ballots::Error::Scratch(source) => Error::new(ErrorKind::Unreadable, "", msg!("spill-file-failed", source)),
         ballots::Error::RowTooLong { input, line, limit } => {
             let line = usize::try_from(line).unwrap_or(usize::MAX);
-            Error::new(ErrorKind::Syntax, input, say!("a row is longer than {limit} bytes"))
+            Error::new(ErrorKind::Syntax, input, msg!("row-exceeds-limit", limit))
                 .spot(Spot { line, ..Spot::default() })
-                .help(say!("check this row for an unclosed quote"))
+                .help(msg!("hint-unclosed-quote"))
         }
         ballots::Error::Changed { input } => {
-            Error::new(ErrorKind::Unreadable, input, say!("the file changed while it was counted")).help(help)
+            Error::new(ErrorKind::Unreadable, input, msg!("file-changed-during-count")).help(help)
         }
-        error @ ballots::Error::TooManyGroups { .. } => Error::new(ErrorKind::Setting, "", error.to_message())
-            .help(say!("leave that column out, as in --column none=3")),
-        error @ ballots::Error::TooManyPicked { .. } => Error::new(ErrorKind::Setting, "", error.to_message())
-            .help(say!("check whether the same ballots were supplied twice, or two columns were mixed up")),
+        error @ ballots::Error::TooManyGroups { .. } => {
+            Error::new(ErrorKind::Setting, "", error.to_message()).help(msg!("hint-leave-column-out"))
+        }
+        error @ ballots::Error::TooManyPicked { .. } => {
+            Error::new(ErrorKind::Setting, "", error.to_message()).help(msg!("hint-check-duplicates"))
+        }
         error => Error::internal(error.to_string()),
     }
 }

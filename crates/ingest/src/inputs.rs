@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use rayon::prelude::*;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::finding::{Place, SetAside, Source};
 use toml::Spanned;
 
@@ -72,7 +72,7 @@ impl Inputs {
                 for path in paths {
                     let file = InputFile { path: path.clone(), opening: options.with_limit(&source.opening) };
                     if !used.entry(file).or_default().insert(source_index) {
-                        return Err(election.complain(pattern.span(), say!("the source lists `{path}` twice")));
+                        return Err(election.complain(pattern.span(), msg!("source-lists-file-twice", path)));
                     }
                 }
             }
@@ -345,7 +345,6 @@ fn ensure_unchanged(path: &str, expected: &str, actual: &str) -> Result<(), Erro
     if expected == actual {
         return Ok(());
     }
-    let message = say!("the file changed while it was being read: {} became {}", expected, actual);
-    Err(Error::new(ErrorKind::Unreadable, path, message)
-        .help(say!("try again when the file is no longer being written")))
+    let message = msg!("file-digest-changed", expected, actual);
+    Err(Error::new(ErrorKind::Unreadable, path, message).help(msg!("hint-retry-when-written")))
 }

@@ -60,7 +60,6 @@ mod register;
 mod row_set;
 mod scope;
 mod secrecy;
-mod texts;
 mod unstated;
 mod withdrawals;
 

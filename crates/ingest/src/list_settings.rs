@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_manifest::{ElectionFile, StatedLists};
 use saylau_sources::error::Error;
 use saylau_sources::nearest::did_you_mean;
@@ -13,7 +13,7 @@ use saylau_tally::text::{Language, Text};
 use toml::Spanned;
 
 /// The name given to the "other lists" option, if a ballot paper has only one such option.
-const OTHER_LISTS: Message = say!("Other lists");
+const OTHER_LISTS: Message = msg!("title-other-lists");
 
 /// Applies the party list settings to the contests of `election`.
 pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<(), Error> {
@@ -46,8 +46,8 @@ fn validate(file: &ElectionFile, contest: &Contest, stated: &StatedLists) -> Res
     let options = || contest.constituencies.iter().flat_map(|paper| &paper.options);
     let unknown_name = |name: &Spanned<String>| {
         let meant = did_you_mean(name.get_ref(), options().map(|option| option.name.get(Language::English)));
-        let error = file.complain(name.span(), say!("no candidate or list is called “{}”", name.get_ref()));
-        error.help(say!("{meant}spell the name as on the ballot paper"))
+        let error = file.complain(name.span(), msg!("option-name-not-found", name = name.get_ref()));
+        error.help(msg!("hint-spell-as-ballot", meant))
     };
     if let Some(name) = stated.others.iter().find(|name| !options().any(|option| is_others(option, name.get_ref()))) {
         return Err(unknown_name(name));
@@ -63,7 +63,7 @@ fn validate(file: &ElectionFile, contest: &Contest, stated: &StatedLists) -> Res
             return Err(unknown_name(name));
         }
         if !lists.into_iter().all(|list| seen.insert(list)) {
-            return Err(file.complain(name.span(), say!("the list “{}” has two thresholds", name.get_ref())));
+            return Err(file.complain(name.span(), msg!("list-threshold-twice", name = name.get_ref())));
         }
     }
     Ok(())

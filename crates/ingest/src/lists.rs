@@ -1,6 +1,6 @@
 //! Adds the candidates of party lists to an election.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_manifest::ElectionFile;
 use saylau_sources::error::Error;
 use saylau_tally::election::Election;
@@ -15,15 +15,13 @@ pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<Vec<
         let contests = election.contests.iter_mut().filter(|entry| entry.id == *contest);
         let papers = contests.flat_map(|entry| &mut entry.constituencies).filter(|paper| paper.id == *constituency);
         let Some(list) = papers.flat_map(|paper| &mut paper.options).find(|entry| entry.id == *option) else {
-            let message =
-                say!("the list `{option}` is not on this ballot paper; check `contest`, `constituency` and `option`");
+            let message = msg!("list-not-on-ballot", option);
             return Err(file.complain(spanned.span(), message));
         };
         let length = names.len() as u64;
         if let Some(stated) = list.candidates.replace(length).filter(|stated| *stated != length) {
-            let message =
-                say!("the length of the list `{option}` is stated as {stated}, but the number of names is {length}");
-            return Err(file.complain(spanned.span(), message).help(say!("correct the number that is wrong")));
+            let message = msg!("list-length-mismatch", option, stated, length);
+            return Err(file.complain(spanned.span(), message).help(msg!("hint-correct-number")));
         }
         lists.push(spanned.get_ref().clone());
     }

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::input::{InputPath, Store};
 use saylau_tally::annulment::Annulment;
 use saylau_tally::correction::Correction;
@@ -60,11 +60,7 @@ pub fn load(dir: &Path, options: &Options) -> Result<Loaded, Error> {
 pub fn load_folder(dir: &InputPath, options: &Options) -> Result<Loaded, Error> {
     with_thread_pool(options, || {
         let folder = Folder::at(dir)?;
-        let toml = folder.read(FILE).map_err(|error| {
-            error.help(say!(
-                "an election folder must contain this file; create one with `saylau init FILES --out FOLDER`"
-            ))
-        })?;
+        let toml = folder.read(FILE).map_err(|error| error.help(msg!("hint-create-manifest")))?;
         read(&folder, &toml, DraftHints::NONE, options)
     })
 }
@@ -357,10 +353,7 @@ fn require_votes_each(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -
     let contests = tallies.filter(|tally| tally.overvoted > 0).map(|tally| tally.located.contest);
     match contests.min().and_then(|contest| scope.settings.contests[contest].votes_unsaid.clone()) {
         None => Ok(()),
-        Some(span) => Err(scope
-            .file
-            .complain(span, say!("some ballots have several marks, but the number of votes per voter is not set"))
-            .help(say!("set `votes_each = 2` (or the actual number) in the contest; with `votes_each = 1` such ballots are invalid"))),
+        Some(span) => Err(scope.file.complain(span, msg!("votes-each-missing")).help(msg!("hint-set-votes-each"))),
     }
 }
 
@@ -427,8 +420,8 @@ fn add_originals(folder: &Folder, file: &ElectionFile, sources: &mut Vec<Source>
         let (name, span) = (original.file.get_ref(), original.file.span());
         let bytes = folder.read(name).map_err(|error| error.spot_in(file, span.clone()))?;
         if bytes.sha256 != original.sha256 {
-            let error = file.complain(span, say!("`{name}` has changed since its figures were copied"));
-            return Err(error.help(say!("restore the original file, or start again from the changed one")));
+            let error = file.complain(span, msg!("copied-file-changed", name));
+            return Err(error.help(msg!("hint-restore-file")));
         }
         if sources.iter().all(|known| known.path != bytes.path) {
             sources.push(source(&bytes, 0, 0));
@@ -467,9 +460,8 @@ fn check_no_overflow(count: &ContestCount) -> Result<(), Error> {
     if votes.chain(accounts).sum::<u128>() <= u128::from(u64::MAX) {
         return Ok(());
     }
-    let overflow = |error| {
-        Error::new(ErrorKind::Overflow, "", say!("the figures of `{}` cannot be added up: {error}", count.contest))
-    };
+    let overflow =
+        |error| Error::new(ErrorKind::Overflow, "", msg!("contest-sum-failed", contest = count.contest, error));
     let sums = count.sums().map_err(overflow)?;
     sums.constituencies.values().try_for_each(|count| count.votes_cast().map(drop)).map_err(overflow)
 }
@@ -487,7 +479,7 @@ fn protocol_contradictions(scope: &Scope, inputs: &Inputs, assembled: &Assembled
             }
             let votes_each = scope.settings.election.contests[*contest].votes_each;
             let contradictions = relations::contradictions(count, votes_each).map_err(|error| {
-                let message = say!("the figures of the station `{}` cannot be added up: {error}", entry.count.station);
+                let message = msg!("station-sum-failed", station = entry.count.station, error);
                 Error::new(ErrorKind::Overflow, "", message)
             })?;
             let excess =
@@ -623,8 +615,8 @@ fn validated_acceptances(
                 return Ok(acceptance.clone());
             }
             Err(file
-                .complain(span.clone(), say!("there is no finding `{}` that matches this acceptance", acceptance.code))
-                .help(say!("remove the acceptance, or correct its code, contest or station")))
+                .complain(span.clone(), msg!("acceptance-unmatched", code = acceptance.code))
+                .help(msg!("hint-remove-acceptance")))
         })
         .collect()
 }

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::count::Account;
 use saylau_tally::mapping::{Layout, Mapping, Meaning};
 use saylau_tally::text::Id;
@@ -123,7 +123,7 @@ pub(crate) fn read(scope: &Scope, settings: &RegisterSettings, bytes: &Bytes) ->
             .and_then(|()| match register.index.get(name.as_str()) {
                 Some(&first) => {
                     let line = register.stations[first].place.0;
-                    let message = say!("the station `{name}` is already listed on line {line}");
+                    let message = msg!("station-already-listed", name, line);
                     Err(InvalidRow::at(columns.station[0], message))
                 }
                 None => parse_station(scope, &columns, &row, &name, previous_region.as_ref()),
@@ -174,7 +174,7 @@ fn parse_station_name(columns: &RegisterColumns, row: &Row, name: &mut String) -
     name.clear();
     for (index, &column) in columns.station.iter().enumerate() {
         if row.cell(column).is_empty() {
-            return Err(InvalidRow::at(column, say!("the station has no name")));
+            return Err(InvalidRow::at(column, msg!("station-name-missing")));
         }
         if index > 0 {
             name.push('/');
@@ -221,7 +221,7 @@ fn parse_region(
         return Ok(Some(previous.clone()));
     }
     if !scope.is_known_region(name) {
-        return Err(InvalidRow::at(column, say!("there is no region `{name}` in the election")));
+        return Err(InvalidRow::at(column, msg!("region-not-found", name)));
     }
     Id::new(name).map(Some).map_err(|error| InvalidRow::at(column, error.to_message()))
 }
@@ -237,7 +237,7 @@ fn parse_constituency(scope: &Scope, contest: usize, column: usize, row: &Row) -
         None if scope.settings.contests[contest].second_round => Ok(None),
         None => {
             let contest = scope.contest_id(contest);
-            Err(InvalidRow::at(column, say!("there is no constituency `{name}` in the contest `{contest}`")))
+            Err(InvalidRow::at(column, msg!("constituency-not-in-contest", name, contest)))
         }
     }
 }
@@ -249,8 +249,8 @@ fn parse_voters(columns: &RegisterColumns, row: &Row) -> Result<Option<u64>, Inv
         return Ok(None);
     }
     let invalid = || {
-        let setting = Numbers::setting_for(cell).map(|setting| say!("; set `{setting}` to accept this format"));
-        InvalidRow::at(column, say!("`{}` is not a whole number{}", text(cell), setting.unwrap_or_default()))
+        let setting = Numbers::setting_for(cell).map(|setting| msg!("hint-number-format", setting));
+        InvalidRow::at(column, msg!("figure-not-integer", cell = text(cell), hint = setting.unwrap_or_default()))
     };
     row.whole_number(cell).map(Some).ok_or_else(invalid)
 }

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::{Account, Count, Figure};
@@ -25,16 +25,14 @@ pub(crate) fn fill_in_present(scope: &Scope, assembled: &mut Assembled) -> Resul
             let Some(sitting) = stations.next() else { continue };
             // Splitting the number among several stations would publish figures that were never reported.
             if stations.next().is_some() {
-                let message = say!(
-                    "the number of electors present applies to a single sitting, but the constituency `{constituency}` has several stations"
-                );
-                let help = say!("use the same station in all its rows, or omit the number of electors present");
+                let message = msg!("present-several-stations", constituency);
+                let help = msg!("hint-single-station");
                 return Err(scope.file.complain(span.clone(), message).help(help));
             }
             let stated = sitting.count.count.accounts.get_or_insert(Account::Present, station_figure(*present)).sum;
             if stated != *present {
-                let message = say!("the files say that {stated} {stated|elector was|electors were} present");
-                return Err(scope.file.complain(span.clone(), message).help(say!("correct the number that is wrong")));
+                let message = msg!("files-state-present", stated);
+                return Err(scope.file.complain(span.clone(), message).help(msg!("hint-correct-number")));
             }
         }
     }
@@ -54,9 +52,7 @@ pub(crate) fn add_blank_to_invalid(scope: &Scope, assembled: &mut Assembled) -> 
             count.accounts.insert(Account::Invalid, station_figure(invalid));
         }
         if raised > 0 && *group == SourceGroup::Count {
-            let note = say!(
-                "At {raised} {raised|station|stations} the blank and overvoted ballots exceed the stated invalid ones, so they are added to them."
-            );
+            let note = msg!("invalid-ballots-raised", raised);
             notes.push(message_finding(&note, Severity::Note).about(&contest.id));
         }
     }

@@ -1,6 +1,6 @@
 //! Applies candidate withdrawals declared in a first round to the runoff in the same constituency.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_manifest::ElectionFile;
 use saylau_sources::error::Error;
 use saylau_tally::election::{Contest, DroppedOut, Election, Round};
@@ -16,15 +16,15 @@ pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<Vec<
             let first = election.contests[index].id.clone();
             let who = candidate_label(&election.contests[index], withdrawal).ok_or_else(|| {
                 let message =
-                    say!("`{}` did not stand in constituency `{}`", withdrawal.option, withdrawal.constituency);
-                file.complain(span.clone(), message).help(say!("spell both as in results.csv"))
+                    msg!("candidate-did-not-stand", option = withdrawal.option, constituency = withdrawal.constituency);
+                file.complain(span.clone(), message).help(msg!("hint-spell-both"))
             })?;
             let mut runoffs = election.contests.iter_mut().filter(|contest| contest.first_round() == Some(&first));
             let runoff = runoffs.find(|runoff| runoff.constituency(&withdrawal.constituency).is_some());
             if let Some(Contest { round: Round::Second { dropped_out, .. }, .. }) = runoff {
                 dropped_out.extend((!dropped_out.contains(withdrawal)).then(|| withdrawal.clone()));
             } else {
-                let warning = say!("{who} withdrew after the vote, and cannot stand in a runoff.");
+                let warning = msg!("withdrew-after-vote", who);
                 findings.push(notice(&warning).about(&first));
             }
         }
@@ -36,5 +36,5 @@ pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<Vec<
 fn candidate_label(first: &Contest, withdrawal: &DroppedOut) -> Option<Message> {
     let paper = first.constituency(&withdrawal.constituency)?;
     let (name, place) = (in_each_language(&paper.option(&withdrawal.option)?.name), &paper.id);
-    Some(if first.constituencies.len() > 1 { say!("{name} (constituency {place})") } else { name })
+    Some(if first.constituencies.len() > 1 { msg!("name-with-constituency", name, place) } else { name })
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::mem::discriminant;
 
 use jiff::civil::Date;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_record::completion::{last_round, leaves_open};
 use saylau_record::record::Record;
 use saylau_tally::election::{BallotOption, Constituency, ContestKind, Election};
@@ -95,14 +95,14 @@ impl Chamber {
         for result in results {
             let (record, name) = (verified_record(&store.at(&result.path))?, result.path.display().to_string());
             if record.provisional || record.election.part.is_some() {
-                return Err(say!("{name} is provisional or only a part of an election; name the final result").into());
+                return Err(msg!("input-not-final", name).into());
             }
             records.push((record, name));
         }
         records.sort_by_key(|(record, _)| record.election.date);
         let whole = records.iter().rfind(|(record, _)| record.completes.is_none()).or(records.first());
         let edition = whole.and_then(|(record, _)| record.edition.law());
-        let mut chamber = Self::empty(edition.ok_or_else(|| say!("name at least one result"))?);
+        let mut chamber = Self::empty(edition.ok_or_else(|| msg!("no-results-given"))?);
         for (index, (record, name)) in records.iter().enumerate() {
             let races = chamber.races_of(index, &record.election, &record.results, &record.deputies);
             if record.completes.is_some() {
@@ -235,14 +235,13 @@ impl Chamber {
         };
         let Some(index) = earlier.iter().position(is_completed) else {
             let (date, digest) = (completed.date, &completed.sha256);
-            return Err(
-                say!("{name} completes a result of {date} with the SHA-256 {digest}; name that result too").into()
-            );
+            return Err(msg!("completed-result-missing", name, date, digest).into());
         };
         for mut race in races {
             let Some(contest) = record.election.contest(&race.votes[0].1) else { continue };
             let seat = earlier[index].0.seat_for(contest, &race.paper, completed.by_election);
-            let vote = (index, seat.map_err(|why| say!("{name} completes {}: {why}", earlier[index].1))?.clone());
+            let vote =
+                (index, seat.map_err(|why| msg!("completion-invalid", name, earlier = earlier[index].1, why))?.clone());
             let mut known = self.races.iter_mut();
             let Some(old) = known.find(|old| old.paper.id == race.paper.id && old.votes.contains(&vote)) else {
                 continue;
@@ -270,5 +269,5 @@ impl Chamber {
 
 fn same_seat(name: &str, other: &Race, records: &[(Record, String)]) -> Error {
     let other = other.votes.last().map_or("", |(index, _)| &records[*index].1);
-    say!("{other} and {name} fill the same seat; name only the latest result of each election, and certify a repeat election with --completes").into()
+    msg!("seat-filled-twice", other, name).into()
 }

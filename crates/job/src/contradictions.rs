@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_i18n::shell::shell_word;
 use saylau_ingest::import::{Argument, Role};
 use saylau_manifest::threshold;
@@ -90,7 +90,7 @@ pub fn contradicts(option: (&str, &str), earlier: (&str, &str)) -> bool {
 
 /// Returns the error for two options, given as they were typed, that contradict each other.
 pub fn contradiction(first: &str, second: &str) -> Message {
-    say!("`{first}` contradicts `{second}`; keep only the one that is right")
+    msg!("options-contradict", first, second)
 }
 
 impl Claim {

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::Digests;
 use saylau_ingest::Loaded;
 use saylau_record::certification::Certification;
@@ -54,9 +54,7 @@ impl Election {
         let (Loaded { secrecy, counts, .. }, is_disabled) = (&counted.decided.loaded, |minimum: &u64| *minimum == 0);
         let has_stations = counts.iter().any(|count| count.stations.len() > 1);
         if merges_small == Some(true) && has_stations && secrecy.min_ballots.iter().all(is_disabled) {
-            let message = say!(
-                "--merge-small needs a minimum number of ballots: add min_ballots = 10, or another number, under [secrecy] in election.toml"
-            );
+            let message = msg!("merge-needs-minimum");
             return Err(counted.adapt_error(Error::from(message).with_needs_toml(true)).with_reading(counted.reading));
         }
         Ok(counted)
@@ -82,7 +80,7 @@ impl ResolvedElection<'_> {
         match (self.files.iter().find(|path| path.join(TOML).exists()), &self.files[..]) {
             (Some(folder), _) if !guards::can_amend_folder(self) => {
                 let folder = folder.display();
-                Err(say!("{folder} is an election folder, so its election.toml defines what is elected and how the files are read; leave out the options that say so and any other election folder, or pass the files in it instead").into())
+                Err(msg!("folder-with-options", folder).into())
             }
             (None, [only]) if self.settings.is_stored || !(self.has_options() || only.is_file()) => Ok(Some(only)),
             (stored, _) => Ok(stored),
@@ -132,10 +130,7 @@ impl ResolvedElection<'_> {
     fn decide_drafted(&self) -> Result<(Decided, Reading, Origin), Error> {
         let has_results = self.has_results();
         if !self.settings.has_kind_or_rule() && !has_results {
-            return Err(say!(
-                "specify what is elected and when, as in --kind president --date 1999-01-10, or choose a --rule; to certify an election.toml, pass its folder"
-            )
-            .into());
+            return Err(msg!("election-not-described").into());
         }
         if !has_results {
             guards::has_rule_and_day(&self.settings.choices)?;

@@ -3,7 +3,7 @@
 use std::ops::Deref;
 use std::path::Path;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_i18n::render_law_error;
 use saylau_ingest::{Loaded, Options, load_folder};
 use saylau_record::certification::Certification;
@@ -62,12 +62,15 @@ impl Decided {
     pub fn of_loaded(folder: &Path, loaded: Loaded, edition: Option<&'static Edition>) -> Result<Self, Error> {
         let edition = edition.or(loaded.edition()).ok_or_else(|| no_edition_error(&loaded.election))?;
         let previous = loaded.previous.as_ref().map(|(path, bytes)| {
-            let invalid = |reason: Message| Error::from(say!("{}: {reason}", folder.join(path).display()));
+            let invalid =
+                |reason: Message| Error::from(msg!("with-detail", text = folder.join(path).display(), detail = reason));
             Previous::of(bytes, &loaded.election).map_err(invalid)
         });
         let previous = previous.transpose()?;
         let completes = loaded.completes.as_ref().map(|linked| {
-            let invalid = |reason: Message| Error::from(say!("{}: {reason}", folder.join(&linked.path).display()));
+            let invalid = |reason: Message| {
+                Error::from(msg!("with-detail", text = folder.join(&linked.path).display(), detail = reason))
+            };
             Completed::of(&linked.record, &loaded.election, linked.by_election).map_err(invalid)
         });
         let completes = completes.transpose()?;
@@ -96,10 +99,10 @@ fn law_error(error: &law::Error, folder: &Path) -> Error {
     let has_folder = !folder.as_os_str().is_empty();
     match error {
         law::Error::SecondRoundNotCalled { constituency, .. } if !has_folder && *constituency == Id::nation() => {
-            say!("the first round does not lead to a runoff; remove --second-round and --second-date").into()
+            msg!("no-runoff-due").into()
         }
         law::Error::SecondRoundNotCalled { constituency, .. } if !has_folder => {
-            say!("the first round does not lead to a runoff in “{constituency}”; remove that constituency's rows from the second round").into()
+            msg!("no-runoff-in-constituency", constituency).into()
         }
         _ => {
             let location = if has_folder { folder.join("election.toml").display().to_string() } else { String::new() };
@@ -112,7 +115,7 @@ fn law_error(error: &law::Error, folder: &Path) -> Error {
 fn no_edition_error(election: &Election) -> Error {
     let first = Edition::all().first().map_or("", Edition::name);
     let date = election.date;
-    say!("no known edition of the law was in force on {date}; choose one with --law, such as --law {first}").into()
+    msg!("no-edition-in-force", date, first).into()
 }
 
 /// Looks up an edition of the law by name.
@@ -123,6 +126,6 @@ fn no_edition_error(election: &Election) -> Error {
 pub fn edition_named(name: &str) -> Result<&'static Edition, Message> {
     Edition::named(name).ok_or_else(|| {
         let known: Vec<&str> = Edition::all().iter().map(Edition::name).collect();
-        say!("unknown edition of the law `{name}`; use one of {}, or a date such as 2004-09-19", known.join(", "))
+        msg!("unknown-law-edition", name, editions = known.join(", "))
     })
 }

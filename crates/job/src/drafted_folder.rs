@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 use crate::planned::{Planned, ResolvedElection};
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
 use saylau_manifest::ElectionFile;
 use saylau_record::digest;
@@ -158,11 +158,11 @@ impl DraftedFolder {
         for (name, digest) in previous.iter().filter(|(name, digest)| self.digests.get(*name) != Some(digest)) {
             let (from, to) = (self.dir.join(name), staged.join(HISTORY).join(digest));
             if !to.exists() {
-                link_or_copy(&from, &to).map_err(|error| cannot(&say!("copy"), &from, &error))?;
+                link_or_copy(&from, &to).map_err(|error| cannot(&msg!("verb-copy"), &from, &error))?;
                 self.carried_over.push(digest.clone());
             }
         }
-        staging::sync_folder(&staged.join(HISTORY)).map_err(|error| cannot(&say!("write"), staged, &error))
+        staging::sync_folder(&staged.join(HISTORY)).map_err(|error| cannot(&msg!("verb-write"), staged, &error))
     }
 
     /// Deletes the carried-over files that no nearby result needs any longer.
@@ -212,10 +212,7 @@ impl DraftedFolder {
                 let mut results = [format!("{name}-result"), name].map(|name| dir.with_file_name(name)).into_iter();
                 if let Some(other) = results.find(|other| *other != self.out && has_matching_sources(other, digests)) {
                     let (dir, other) = (dir.display(), other.display());
-                    return Err(say!(
-                        "{dir} is needed to verify the result in {other} and will not be replaced; choose another folder with --out"
-                    )
-                    .into());
+                    return Err(msg!("output-needed-by-result", dir, other).into());
                 }
                 let _lock = staging::hold(dir).map_err(|error| staging::overtaken(dir, error))?;
                 if Stamps::from_paths([dir]) != *stamps {
@@ -235,7 +232,7 @@ impl DraftedFolder {
         if matches!(&self.existing, Destination::Unedited(digests, _) if has_matching_sources(&self.out, digests)) {
             // The history stays in the folder that belongs to the existing result.
             if let Some(history) = self.staging.as_ref().map(|staging| staging.join("folder").join(HISTORY)) {
-                fs::remove_dir_all(&history).map_err(|error| cannot(&say!("write"), &history, &error))?;
+                fs::remove_dir_all(&history).map_err(|error| cannot(&msg!("verb-write"), &history, &error))?;
             }
             self.dir.set_file_name(format!("{}-undecided", base_name(&self.out)?));
             self.existing = inspect_destination(&self.dir, &self.election, &self.digests, &self.originals, &self.out)?;
@@ -283,7 +280,7 @@ fn draft_digests(inputs: &[(InputPath, String)], toml: &str, loaded: &Loaded) ->
     let counted: BTreeMap<_, _> = sources.map(|source| (&source.path, &source.sha256)).collect();
     let files = inputs.iter().map(|(from, name)| {
         let digest = counted.get(name).map_or_else(|| from.sha256(), |digest| Ok((*digest).clone()));
-        Ok((name.clone(), digest.map_err(|error| cannot(&say!("read"), from, &error))?))
+        Ok((name.clone(), digest.map_err(|error| cannot(&msg!("verb-read"), from, &error))?))
     });
     files.chain([Ok((TOML.to_owned(), digest::sha256(toml.as_bytes())))]).collect()
 }
@@ -325,10 +322,10 @@ fn inspect_destination(
     if !metadata.is_dir() || manifest.split_once('\n').is_none_or(|(_, written)| written != format_digests(&found)) {
         return Err(edited_folder_error(dir, out));
     }
-    let root = fs::canonicalize(dir).map_err(|error| cannot(&say!("read"), dir, &error))?;
+    let root = fs::canonicalize(dir).map_err(|error| cannot(&msg!("verb-read"), dir, &error))?;
     if let Some(file) = originals.iter().find(|file| fs::canonicalize(file).is_ok_and(|file| file.starts_with(&root))) {
         let (file, dir) = (file.display(), dir.display());
-        return Err(say!("{file} is inside {dir}, which would be replaced; choose another folder with --out").into());
+        return Err(msg!("input-inside-output", file, dir).into());
     }
     reject_other_election(dir, &found, election, expected)?;
     Ok(Destination::Unedited(found, stamps))
@@ -341,7 +338,7 @@ fn reject_other_election(dir: &Path, found: &Digests, election: &Election, expec
     if found.iter().all(|(name, digest)| name == TOML || kept.contains(digest)) {
         return Ok(());
     }
-    let toml = fs::read(dir.join(TOML)).map_err(|error| cannot(&say!("read"), &dir.join(TOML), &error))?;
+    let toml = fs::read(dir.join(TOML)).map_err(|error| cannot(&msg!("verb-read"), &dir.join(TOML), &error))?;
     let other = ElectionFile::new(&toml)?.settings()?.election;
     if is_same_election((&other, found.keys().map(String::as_str)), (election, expected.keys().map(String::as_str))) {
         return Ok(());
@@ -360,13 +357,11 @@ fn has_matching_sources(result: &Path, digests: &Digests) -> bool {
 fn edited_folder_error(folder: &Path, out: &Path) -> Error {
     let command = format!("saylau certify {} --out {}", shell_word(folder), shell_word(out));
     let folder = folder.display();
-    say!("{folder} may contain manual edits and will not be replaced; continue from it with `{command}`, or choose another folder with --out")
-        .into()
+    msg!("folder-may-have-edits", folder, command).into()
 }
 
 pub(crate) fn input_changed_error(file: &Path) -> Error {
-    say!("{} changed while it was being counted; run the command again once nothing is writing to it", file.display())
-        .into()
+    msg!("input-changed", file = file.display()).into()
 }
 
 #[cfg(test)]

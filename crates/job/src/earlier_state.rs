@@ -1,6 +1,6 @@
 //! Recounts an election folder in the state that it had when a given result was produced.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::{Loaded, Options};
 use saylau_record::record::Record;
 use saylau_record::signatures;
@@ -52,7 +52,7 @@ impl EarlierState {
             .iter()
             .find(|(_, name)| name == TOML)
             .map_or_else(|| folder.join(TOML), |(path, _)| path.clone());
-        let text = toml.read_to_string().map_err(|error| cannot(&say!("read"), &toml, &error))?;
+        let text = toml.read_to_string().map_err(|error| cannot(&msg!("verb-read"), &toml, &error))?;
         Ok(saylau_ingest::Digests::Wanted.load(&text, &self.files, options).map_err(|error| error.in_folder(folder))?)
     }
 }

@@ -7,7 +7,7 @@ use std::iter;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_record::staging::{Staging, parent, sync_folder, write_file};
 use saylau_sources::early_copy::{EarlyCopy, mode};
 use saylau_sources::input::InputPath;
@@ -152,19 +152,19 @@ fn write_folder(out: &Path, copies: &Copies, texts: &[(&str, &str)]) -> Result<V
 
 /// Creates the directory `dir`, writes `copies` and `texts` into it, and syncs it to disk.
 pub(crate) fn populate_dir(dir: &Path, copies: &Copies, texts: &[(&str, &str)]) -> Result<(), Error> {
-    fs::create_dir(dir).map_err(|error| cannot(&say!("create"), dir, &error))?;
+    fs::create_dir(dir).map_err(|error| cannot(&msg!("verb-create"), dir, &error))?;
     if copies.is_private {
-        make_private(dir).map_err(|error| cannot(&say!("create"), dir, &error))?;
+        make_private(dir).map_err(|error| cannot(&msg!("verb-create"), dir, &error))?;
     }
     // Use each early copy only once, so that a file copied under two names does not end up hard-linked.
     let mut early = copies.early.clone();
     for (from, name) in &copies.files {
-        let (read_error, to) = (|error| cannot(&say!("read"), from, &error), &dir.join(name));
+        let (read_error, to) = (|error| cannot(&msg!("verb-read"), from, &error), &dir.join(name));
         if let Some(copy) = early.remove(&**from).filter(|_| from.is_on_disk()) {
             let kept = fs::create_dir_all(parent(to)).and_then(|()| copy.keep_as(to));
-            if kept.map_err(|error| cannot(&say!("copy"), from, &error))? {
+            if kept.map_err(|error| cannot(&msg!("verb-copy"), from, &error))? {
                 if copies.is_private {
-                    make_private(to).map_err(|error| cannot(&say!("copy"), from, &error))?;
+                    make_private(to).map_err(|error| cannot(&msg!("verb-copy"), from, &error))?;
                 }
                 continue;
             }
@@ -175,12 +175,13 @@ pub(crate) fn populate_dir(dir: &Path, copies: &Copies, texts: &[(&str, &str)]) 
         } else {
             copy(from.open().map_err(read_error)?, copies.limit(copies.mode), to)
         };
-        result.map_err(|error| cannot(&say!("copy"), from, &error))?;
+        result.map_err(|error| cannot(&msg!("verb-copy"), from, &error))?;
     }
     for (name, text) in texts {
-        write_file(&dir.join(name), text.as_bytes()).map_err(|error| cannot(&say!("write"), name.as_ref(), &error))?;
+        write_file(&dir.join(name), text.as_bytes())
+            .map_err(|error| cannot(&msg!("verb-write"), name.as_ref(), &error))?;
     }
-    sync_folder(dir).map_err(|error| cannot(&say!("write"), dir, &error))
+    sync_folder(dir).map_err(|error| cannot(&msg!("verb-write"), dir, &error))
 }
 
 /// Removes all permissions for `path` except its owner's.
@@ -224,7 +225,7 @@ impl NewParents {
         let dir = parent(path);
         let missing = dir.ancestors().take_while(|folder| folder.symlink_metadata().is_err());
         let new = Self(missing.map(Path::to_owned).collect());
-        fs::create_dir_all(dir).map_err(|error| cannot(&say!("create"), dir, &error))?;
+        fs::create_dir_all(dir).map_err(|error| cannot(&msg!("verb-create"), dir, &error))?;
         Ok(new)
     }
 }
@@ -252,7 +253,7 @@ impl PlacedFiles {
         // Another process may have just created the file. Do not overwrite it.
         result.map_err(|error| match error.kind() {
             io::ErrorKind::AlreadyExists => exists(to),
-            _ => cannot(&say!("write"), to, &error),
+            _ => cannot(&msg!("verb-write"), to, &error),
         })?;
         self.files.push(to.to_owned());
         Ok(())
@@ -264,7 +265,7 @@ impl PlacedFiles {
         let folders: BTreeSet<&Path> = ancestors.filter(|folder| folder.starts_with(root)).collect();
         folders
             .iter()
-            .try_for_each(|folder| sync_folder(folder).map_err(|error| cannot(&say!("write"), folder, &error)))
+            .try_for_each(|folder| sync_folder(folder).map_err(|error| cannot(&msg!("verb-write"), folder, &error)))
     }
 }
 

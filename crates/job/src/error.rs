@@ -3,7 +3,7 @@
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_ingest::import::ImportError;
 use saylau_record::certification::Certification;
 use saylau_report::Refusal;
@@ -144,8 +144,7 @@ impl Error {
         if !self.0.needs_toml {
             return self;
         }
-        let advice =
-            say!("run `saylau init` on the same files to create an election.toml that you can edit and certify");
+        let advice = msg!("hint-run-init");
         let with_advice = |text: &dyn Fn(Language) -> Option<String>| {
             Message::in_each_language(|language| {
                 text(language).into_iter().chain([advice.get(language).to_owned()]).collect::<Vec<_>>().join("; ")

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_record::staging::{Staging, parent, rename, sync_folder};
 
 use crate::Error;
@@ -37,7 +37,7 @@ impl FolderChange {
         let mut change = Self { moves: Vec::new(), _staging: staging };
         for name in copies.names() {
             let to = dir.join(name);
-            let write_error = |error| cannot(&say!("write"), &to, &error);
+            let write_error = |error| cannot(&msg!("verb-write"), &to, &error);
             let (backup, parents) = (to.exists().then(|| backups.join(name)), NewParents::create(&to)?);
             backup.iter().try_for_each(|backup| link_or_copy(&to, backup)).map_err(write_error)?;
             rename(&staged.join(name), &to).map_err(write_error)?;

@@ -2,7 +2,7 @@
 //! expects them to apply.
 
 use saylau_i18n::Phrases;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{DraftChoices, Open};
 use saylau_manifest::manifest::MethodName;
@@ -46,22 +46,19 @@ pub(crate) fn validate_option_combinations(resolved: &ResolvedElection) -> Resul
         ("--commission-name", "--commission", settings.commission_name.is_some() && resolved.members.is_none()),
     ];
     if let Some((option, other, _)) = requirements.into_iter().find(|(.., is_missing)| *is_missing) {
-        return Err(say!("{option} can only be used with {other}").into());
+        return Err(msg!("option-requires-other", option, other).into());
     }
     if settings.quorum.is_some() && settings.choices.rule.is_none() {
-        return Err(say!("the law sets its own quorum; remove --quorum, or use --rule instead of --kind").into());
+        return Err(msg!("quorum-set-by-law").into());
     }
     if settings.merge_small && settings.no_merge_small {
         return Err(contradiction("--merge-small", "--no-merge-small").into());
     }
     if hints.is_runoff && has_second_round {
-        return Err(say!("--round 2 is only for a runoff counted without its first round; remove it").into());
+        return Err(msg!("round-option-unneeded").into());
     }
     if settings.profile.is_some() && resolved.describes_columns() {
-        return Err(say!(
-            "--profile already defines how the files are read; remove either --profile or the other file options"
-        )
-        .into());
+        return Err(msg!("profile-with-file-options").into());
     }
     Ok(())
 }
@@ -89,14 +86,10 @@ pub(crate) fn can_amend_folder(
 /// Returns an error if neither a kind nor a rule is set, or if the date is missing.
 pub fn has_rule_and_day(choices: &DraftChoices) -> Result<(), Error> {
     if choices.kind == Kind::Custom && choices.rule.is_none() {
-        return Err(say!(
-            "a rule is needed to decide who is elected: add --rule plurality if the most votes win, or --rule majority \
-             if more than half are required; the other rules are party-list, question, instant-runoff and stv"
-        )
-        .into());
+        return Err(msg!("rule-missing").into());
     }
     if choices.date.is_none() {
-        return Err(say!("add the day of voting, such as --date 2024-06-09").into());
+        return Err(msg!("voting-date-missing").into());
     }
     Ok(())
 }
@@ -125,9 +118,7 @@ pub(crate) fn reject_unused_options(choices: &DraftChoices, named_edition: Optio
         (kind, _) => (&[threshold, base, method, seats], format!("--kind {}", kind.name())),
     };
     match unused.iter().find(|(_, is_set)| *is_set) {
-        Some((option, _)) => {
-            Err(say!("{by} does not use {option}; remove the option, or choose a rule that uses it").into())
-        }
+        Some((option, _)) => Err(msg!("option-unused-by-rule", by, option).into()),
         None => Ok(()),
     }
 }
@@ -141,17 +132,17 @@ pub fn ranked_options_fit(choices: &DraftChoices) -> Result<(), Error> {
     let has_stv_method = matches!(choices.method, Some(MethodName::Scotland | MethodName::Portland));
     let Some(rule) = choices.rule.filter(|rule| rule.is_ranked()) else {
         return match choices.ranked.first_option() {
-            _ if has_stv_method => Err(say!("this method requires --rule stv").into()),
-            Some(option) => Err(say!("--{} needs --rule instant-runoff or --rule stv", option).into()),
+            _ if has_stv_method => Err(msg!("method-requires-stv").into()),
+            Some(option) => Err(msg!("option-requires-ranked", option).into()),
             None => Ok(()),
         };
     };
     let is_stv = rule == Rule::Stv;
     if is_stv && !has_stv_method {
-        return Err(say!("add --method scotland or --method portland: they transfer surpluses differently and can elect different candidates").into());
+        return Err(msg!("stv-method-missing").into());
     }
     if !is_stv && choices.seats.is_some_and(|seats| seats != 1) {
-        return Err(say!("instant runoff fills one seat; for several, use --rule stv").into());
+        return Err(msg!("instant-runoff-one-seat").into());
     }
     let unused = [
         ("kind", choices.kind != Kind::Custom),
@@ -165,7 +156,7 @@ pub fn ranked_options_fit(choices: &DraftChoices) -> Result<(), Error> {
     match unused.into_iter().find(|(_, is_set)| *is_set) {
         Some((option, _)) => {
             let (by, option) = (format!("--rule {}", rule.name()), format!("--{option}"));
-            Err(say!("{by} does not use {option}; remove the option, or choose a rule that uses it").into())
+            Err(msg!("option-unused-by-rule", by, option).into())
         }
         None => Ok(()),
     }
@@ -178,8 +169,8 @@ pub fn ranked_options_fit(choices: &DraftChoices) -> Result<(), Error> {
 /// Returns an error if there is a second round without a date.
 pub fn has_every_day(plan: &Plan) -> Result<(), Error> {
     if plan.lacks_second_date {
-        let error = Error::from(say!("add the day of the second round, such as --second-date 1999-01-24"));
-        let question = Question::for_option(say!("Specify the date of the second round"), "second-date", "DAY");
+        let error = Error::from(msg!("runoff-date-missing"));
+        let question = Question::for_option(msg!("need-runoff-date"), "second-date", "DAY");
         // Omit the advice, which would repeat the error message.
         return Err(error.with_question(Question { advice: None, ..question }));
     }
@@ -193,7 +184,7 @@ pub fn has_every_day(plan: &Plan) -> Result<(), Error> {
 /// Returns an error that lists the missing values.
 pub fn is_complete(plan: &Plan) -> Result<(), Error> {
     if plan.open == [Open::Seats] {
-        return Err(say!("specify the number of seats, such as --seats 1").into());
+        return Err(msg!("seats-missing").into());
     }
     if !plan.open.is_empty() {
         let open = Message::in_each_language(|language| {
@@ -201,10 +192,7 @@ pub fn is_complete(plan: &Plan) -> Result<(), Error> {
             let open = plan.open.iter().map(|open| phrases.plain(&format!("init-open-{}", open.name())));
             open.collect::<Vec<_>>().join("; ")
         });
-        return Err(say!(
-            "the outcome cannot be decided without knowing {open}; `saylau init` writes a file where you can fill this in"
-        )
-        .into());
+        return Err(msg!("outcome-needs-facts", open).into());
     }
     Ok(())
 }
@@ -223,10 +211,12 @@ pub fn ask_about_numbers(loaded: &Loaded) -> Result<(), Error> {
     let mut ballots = loaded.mappings.iter().filter_map(|mapping| mapping.columns.get(&Meaning::Ballot)?.first());
     let column = ballots.find_map(|column| column.header.clone().or_else(|| Some(column.position?.to_string())));
     match column {
-        Some(column) if repeated > 1 && u64::try_from(repeated).unwrap_or(u64::MAX).saturating_mul(BALLOTS_PER_DUPLICATE) > rows => Err(say!(
-            "{repeated} of {rows} ballots have a duplicate number and would not be counted; if each file numbers its own ballots, add --column \"none={column}\"; if files contain the same ballots, leave one out"
-        )
-        .into()),
+        Some(column)
+            if repeated > 1
+                && u64::try_from(repeated).unwrap_or(u64::MAX).saturating_mul(BALLOTS_PER_DUPLICATE) > rows =>
+        {
+            Err(msg!("duplicate-ballot-numbers", repeated, rows, column).into())
+        }
         _ => Ok(()),
     }
 }
@@ -244,7 +234,7 @@ pub(crate) fn require_voters_for_quorum(resolved: &ResolvedElection, plan: &Plan
         && !has_voters
         && !resolved.settings.is_provisional
     {
-        return Err(say!("the quorum depends on the number of eligible voters; add --voters with that number, or with a table of voters by region").into());
+        return Err(msg!("quorum-needs-voters").into());
     }
     Ok(())
 }

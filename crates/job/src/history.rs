@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
 use saylau_record::corrections::Corrections;
 use saylau_record::digest::sha256;
@@ -116,7 +116,7 @@ impl History {
     pub(crate) fn load(folder: &InputPath) -> Result<Self, Error> {
         let (folder, mut history) = (folder.join(HISTORY), Self::default());
         let entries = if folder.is_dir() { folder.read_dir() } else { Ok(Vec::new()) };
-        for (name, entry) in entries.map_err(|error| cannot(&say!("read"), &folder, &error))? {
+        for (name, entry) in entries.map_err(|error| cannot(&msg!("verb-read"), &folder, &error))? {
             let (path, name) = (folder.join(&name), name.to_string_lossy().into_owned());
             match entry {
                 Entry::File if name == STATES => history.states = read_states(&path)?,
@@ -167,7 +167,7 @@ impl History {
         let mut files = Digests::new();
         for (name, path) in names.chain([TOML]).map(|name| (name, folder.join(name))).filter(|(_, path)| path.is_file())
         {
-            let digest = path.sha256().map_err(|error| cannot(&say!("read"), &path, &error))?;
+            let digest = path.sha256().map_err(|error| cannot(&msg!("verb-read"), &path, &error))?;
             self.copies.entry(digest.clone()).or_insert(path);
             files.insert(name.to_owned(), digest);
         }
@@ -211,10 +211,10 @@ pub(crate) fn in_memory_file(name: &str, bytes: Vec<u8>) -> (InputPath, String) 
 }
 
 fn read_states(path: &InputPath) -> Result<Vec<State>, Error> {
-    let bytes = path.read().map_err(|error| cannot(&say!("read"), path, &error))?;
+    let bytes = path.read().map_err(|error| cannot(&msg!("verb-read"), path, &error))?;
     serde_json::from_slice(&bytes).map_err(|error| {
         let (path, line) = (path.display(), error.line());
-        say!("{path}:{line}: the folder's history file is damaged; restore it from a backup, or delete it and certify the folder again").into()
+        msg!("history-damaged", path, line).into()
     })
 }
 

@@ -1,6 +1,6 @@
 //! Passes files of votes to the importer, or loads an election folder, and applies the amendments.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::checks::{check_folder, check_voters};
 use saylau_ingest::import::{self, Candidate, ImportError, Question, Reading, files};
 use saylau_ingest::{Loaded, Options, load_folder};
@@ -86,9 +86,7 @@ pub(crate) fn check_stored(folder: &InputPath, loaded: &Loaded, options: &Option
 fn check_keys(loaded: &Loaded) -> Result<(), Message> {
     let mut members = loaded.commission.iter().flat_map(|commission| &commission.members);
     match members.find(|member| member.key.as_deref().is_some_and(|key| read_usable(key).is_err())) {
-        Some(member) => {
-            Err(say!("election.toml: the key of `{}` is damaged; ask the member for the file `….pub` again", member.id))
-        }
+        Some(member) => Err(msg!("member-key-damaged", member = member.id)),
         None => Ok(()),
     }
 }

@@ -5,7 +5,7 @@ use std::fmt;
 use std::path::{Component, PathBuf};
 use std::sync::Arc;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::input::{ReadAt, Store};
 
 use crate::Error;
@@ -53,14 +53,10 @@ impl fmt::Debug for Input {
 /// disk.
 pub(crate) fn build_store<'i>(inputs: impl Iterator<Item = &'i Input> + Clone) -> Result<Store, Error> {
     let mut in_memory: BTreeMap<PathBuf, Arc<dyn ReadAt>> = BTreeMap::new();
-    let duplicate_error = |path: &PathBuf| say!("two inputs are called {}; give each a unique name", path.display());
+    let duplicate_error = |path: &PathBuf| msg!("duplicate-input-name", path = path.display());
     for (path, bytes) in inputs.clone().flat_map(|input| input.contents.iter().flatten()) {
         if path.file_name().is_none() || !path.components().all(|part| matches!(part, Component::Normal(_))) {
-            return Err(say!(
-                "“{}” is not a valid input name; use a relative path such as ballots.csv or north/ballots.csv",
-                path.display()
-            )
-            .into());
+            return Err(msg!("invalid-input-name", path = path.display()).into());
         }
         if in_memory.insert(path.clone(), Arc::clone(bytes)).is_some_and(|other| !Arc::ptr_eq(&other, bytes)) {
             return Err(duplicate_error(path).into());

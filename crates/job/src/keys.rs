@@ -1,6 +1,6 @@
 //! Validates the public keys in `election.toml`, so that a mistake is shown at its line and not when members sign.
 
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_manifest::{ElectionFile, StatedKey};
 use saylau_record::public_key::{KeyError, PublicKey};
 use saylau_sources::error::Error;
@@ -25,8 +25,8 @@ pub(crate) fn validate(file: &ElectionFile, keys: &[StatedKey]) -> Result<(), Er
         let Some(member) = member else { continue };
         // One private key signs for all forms of its public half, including those of a hardware token.
         if let Some((other, _)) = members.iter().find(|(_, other)| other.is_of_the_same_holder(&key)) {
-            let message = say!("this is also the key of `{}`", other);
-            return Err(file.complain(line.span(), message).help(say!("each member signs with a key of their own")));
+            let message = msg!("key-duplicate-owner", member = other);
+            return Err(file.complain(line.span(), message).help(msg!("hint-own-key")));
         }
         members.push((member, key));
     }
@@ -34,20 +34,12 @@ pub(crate) fn validate(file: &ElectionFile, keys: &[StatedKey]) -> Result<(), Er
 }
 
 fn parse(file: &ElectionFile, key: &Spanned<String>) -> Result<PublicKey, Error> {
-    let complain = |message: Message| {
-        file.complain(key.span(), message).help(say!(
-            "write the line of the file `….pub`, such as \"ssh-ed25519 AAAA…\"; `ssh-keygen -t ed25519` makes one"
-        ))
-    };
+    let complain = |message: Message| file.complain(key.span(), message).help(msg!("hint-public-key-line"));
     if key.get_ref().contains("PRIVATE KEY") {
-        return Err(complain(say!(
-            "this is a private key, which belongs to its owner alone; it is no secret any more"
-        )));
+        return Err(complain(msg!("private-key-exposed")));
     }
     PublicKey::read(key.get_ref()).map_err(|error| match error {
-        KeyError::Weak => file
-            .complain(key.span(), error.to_message())
-            .help(say!("ask the member for another one; `ssh-keygen -t ed25519` makes it")),
+        KeyError::Weak => file.complain(key.span(), error.to_message()).help(msg!("hint-new-key")),
         error => complain(error.to_message()),
     })
 }

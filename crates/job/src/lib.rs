@@ -44,7 +44,6 @@ mod settings;
 mod side_tables;
 mod signed_results;
 mod succession;
-mod texts;
 mod typed_options;
 mod unread;
 mod verify;

@@ -1,6 +1,6 @@
 //! Compares and quotes the names of candidates and places.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::import::{joined, words};
 use saylau_sources::alike::fold;
 use saylau_sources::sheet::one_line;
@@ -60,6 +60,6 @@ pub(crate) fn can_be_id(name: &str) -> bool {
 /// Formats the first few names in quotes, with an ellipsis if there are more.
 pub(crate) fn quoted_names(names: impl IntoIterator<Item: AsRef<str>>) -> Message {
     let names = Vec::from_iter(names);
-    let shown = names.iter().take(MAX_QUOTED).map(|name| say!("“{}”", visible(name.as_ref())));
+    let shown = names.iter().take(MAX_QUOTED).map(|name| msg!("quoted", text = visible(name.as_ref())));
     joined(shown.chain((names.len() > MAX_QUOTED).then(|| Message::same("…"))), ", ")
 }

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use saylau_i18n::Words;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_i18n::wording::{self, Names};
 use saylau_record::certification::Certification;
 use saylau_tally::election::Election;
@@ -38,13 +38,10 @@ fn describe_acceptance(certification: &Certification) -> Message {
         open.iter().filter_map(|finding| finding.place.as_ref()).map(|place| (&place.file, place.line)).collect();
     let rows = certification.set_aside.iter().filter(|row| lines.contains(&(&row.place.file, row.place.line))).count();
     match (parts.is_empty(), rows) {
-        (true, 0) => say!("If the commission accepts it"),
-        (true, rows) => say!("If the commission accepts it, with {} {0|row|rows} not counted", rows),
-        (false, 0) => say!("If the commission accepts a result without the votes of {parts}"),
-        (false, rows) => say!(
-            "If the commission accepts a result without the votes of {parts}, and with {} {0|row|rows} not counted",
-            rows
-        ),
+        (true, 0) => msg!("if-accepted"),
+        (true, rows) => msg!("if-accepted-without-rows", rows),
+        (false, 0) => msg!("if-accepted-without-parts", parts),
+        (false, rows) => msg!("if-accepted-without-both", parts, rows),
     }
 }
 
@@ -79,49 +76,35 @@ impl Unresolved<'_> {
         let is_single_sitting = election.contest(contest).is_some_and(|contest| contest.constituencies.len() == 1);
         let for_option = Question::for_option;
         Some(match (question.kind, &among[..]) {
-            (QuestionKind::MissingFigure, ["on_list"]) => for_option(
-                say!(
-                    "Specify the number of eligible voters, as a total or as a table of voters by place; a table of stations is also used as the station register"
-                ),
-                "voters",
-                "N",
-            ),
+            (QuestionKind::MissingFigure, ["on_list"]) => for_option(msg!("need-eligible-voters"), "voters", "N"),
             (QuestionKind::MissingFigure, ["present"]) => for_option(
-                say!(
-                    "Specify how many electors were present; for several regions, pass --voters a table with the columns region, electors and present"
-                ),
+                msg!("need-electors-present"),
                 if is_single_sitting { "present" } else { "voters" },
                 if is_single_sitting { "N" } else { "FILE" },
             ),
             (QuestionKind::MissingFigure, _) => return None,
             (QuestionKind::Reading, ["constitutional-amendment", _]) => {
                 let to_answer = |(value, meaning)| new_answer(&[("amends-constitution", value)], meaning);
-                let text = say!("Specify whether the question amends the Constitution (yes or no)");
-                let answers = [("yes", say!("it does")), ("no", say!("it does not"))].map(to_answer).into();
+                let text = msg!("need-amends-constitution");
+                let answers = [("yes", msg!("choice-does")), ("no", msg!("choice-does-not"))].map(to_answer).into();
                 Question { answers, ..for_option(text, "amends-constitution", "ANSWER") }
             }
-            (QuestionKind::Seat, _) if lacks_order => for_option(
-                say!(
-                    "Provide a table of the party lists with the columns name and registered (1 for the list registered first)"
-                ),
-                "candidates",
-                "FILE",
-            ),
+            (QuestionKind::Seat, _) if lacks_order => for_option(msg!("need-registration-order"), "candidates", "FILE"),
             _ if !wording::by_lot(question, &determination.steps) => self.choice_question(
-                say!("A ruling is needed to choose among: {}.", self.tied_names()),
-                &say!("Then enter the ruling"),
+                msg!("need-ruling", names = self.tied_names()),
+                &msg!("then-enter-ruling"),
                 "ruling",
             ),
             (kind, _) => {
                 let text = match kind {
-                    QuestionKind::Elimination => say!("Draw a lot for who is eliminated: {}.", self.tied_names()),
+                    QuestionKind::Elimination => msg!("draw-lot-elimination", names = self.tied_names()),
                     QuestionKind::Surplus => {
-                        say!("Draw a lot for whose surplus is transferred first: {}.", self.tied_names())
+                        msg!("draw-lot-surplus", names = self.tied_names())
                     }
-                    QuestionKind::RunoffPair => say!("Draw a lot for who goes to the runoff: {}.", self.tied_names()),
-                    _ => say!("Draw a lot for who wins: {}.", self.tied_names()),
+                    QuestionKind::RunoffPair => msg!("draw-lot-runoff", names = self.tied_names()),
+                    _ => msg!("draw-lot-winner", names = self.tied_names()),
                 };
-                self.choice_question(text, &say!("Then enter who was drawn"), "lot")
+                self.choice_question(text, &msg!("then-enter-lot"), "lot")
             }
         })
     }

@@ -1,7 +1,7 @@
 //! Maps errors in a generated `election.toml` back to the option or file that caused them, since the user never saw the
 //! generated text.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_i18n::shell::shell_word;
 use saylau_sources::error::Error as InputError;
 use saylau_tally::Kind;
@@ -20,9 +20,11 @@ impl ResolvedElection<'_> {
         let message = Message::in_each_language(localised);
         let (file, message) = match (self.source_option(key, toml_value), self.hints.second_date.zip(choices.date)) {
             (Some(("--second-date", _)), Some((second, first))) if second < first => {
-                (String::new(), say!("--second-date {second} is before --date {first}"))
+                (String::new(), msg!("second-date-too-early", second, first))
             }
-            (Some((option, value)), _) => (String::new(), say!("`{option} {}`: {message}", shell_word(&value))),
+            (Some((option, value)), _) => {
+                (String::new(), msg!("option-with-detail", option, value = shell_word(&value), detail = message))
+            }
             // Only the candidates table can supply an ID; the vote files contain just names.
             (None, _) => match &self.hints.candidates {
                 Some(table) if key == "id" => (table.display().to_string(), message),
@@ -31,9 +33,7 @@ impl ResolvedElection<'_> {
         };
         let mapped = InputError::new(error.kind(), file, message);
         match error.help_text() {
-            _ if toml_value == "\"majilis-list\"" => {
-                mapped.help(say!("set --kind kurultai-list, or add --law 1998 for the Majilis and its 7% threshold"))
-            }
+            _ if toml_value == "\"majilis-list\"" => mapped.help(msg!("hint-kurultai-or-law")),
             Some(_) => mapped.help(Message::in_each_language(|language| help_with_options(&error, language))),
             None => mapped,
         }

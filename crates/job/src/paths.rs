@@ -3,7 +3,7 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_tally::election::Election;
 use saylau_tally::text::Language;
 
@@ -28,7 +28,7 @@ pub fn without_endings(path: &Path) -> PathBuf {
 
 /// Returns the error for a path that has no file name to derive an output name from, such as `/`.
 pub fn nameless() -> Error {
-    say!("specify the output folder with --out").into()
+    msg!("output-folder-missing").into()
 }
 
 /// Returns the default result path for an election folder: a sibling with `-result` appended to the name.
@@ -53,10 +53,10 @@ pub(crate) fn aggregate_folder_name(election: &Election) -> String {
 
 /// Returns the error for a path that already exists and must not be overwritten.
 pub fn exists(path: &Path) -> Error {
-    say!("{} already exists and will not be overwritten; choose another folder with --out", path.display()).into()
+    msg!("output-exists", path = path.display()).into()
 }
 
 /// Returns the error for a failed file operation. `what` is the verb, such as "read".
 pub fn cannot(what: &Message, path: &Path, error: &io::Error) -> Error {
-    say!("cannot {what} {}: {error}", path.display()).into()
+    msg!("file-operation-failed", what, path = path.display(), error).into()
 }

@@ -4,7 +4,7 @@ use std::env;
 use std::fs::File;
 use std::io::{self, Read};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::input::{Entry, InputPath};
 use saylau_sources::opening::explain;
@@ -41,6 +41,5 @@ pub(crate) fn rereadable(path: &InputPath, piped: &mut Option<TempDir>) -> Resul
 }
 
 fn not_copied(name: &str, error: &io::Error) -> Error {
-    Error::new(ErrorKind::Unreadable, name, say!("it cannot be copied to a temporary file: {error}"))
-        .help(say!("make room where temporary files are, or name another folder for them by TMPDIR"))
+    Error::new(ErrorKind::Unreadable, name, msg!("temporary-copy-failed", error)).help(msg!("hint-temporary-space"))
 }

@@ -1,6 +1,6 @@
 //! Resolves an election's inputs and plans how to read and count them.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::Digests;
 use saylau_ingest::import::{self, ByProfile, DraftChoices, ImportError, Profile, ReadOptions};
 use saylau_ingest::{Loaded, Options};
@@ -182,13 +182,13 @@ impl ResolvedElection<'_> {
         if let Some(profile) = builtin.filter(|_| !file.is_file()) {
             return Ok(ByProfile::Named(profile));
         }
-        let text = file.read_to_string().map_err(|error| say!("cannot read {name}: {error}"))?;
+        let text = file.read_to_string().map_err(|error| msg!("cannot-read-input", name, error))?;
         Ok(ByProfile::Named(Profile::new(name, text)))
     }
 
     pub(crate) fn plan(&self, purpose: Purpose, digests: Digests) -> Result<Planned, Error> {
         if self.files.is_empty() {
-            return Err(say!("the election has no votes; add a file of ballots or totals").into());
+            return Err(msg!("election-has-no-votes").into());
         }
         self.plan_with(purpose, digests, plan_files).map_err(Error::hide_draft_location)
     }

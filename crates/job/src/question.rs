@@ -1,6 +1,6 @@
 //! Questions that only the user can answer, and the options that answer them.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{self};
 use saylau_tally::text::Language;
@@ -94,7 +94,7 @@ impl Answer {
 
     pub(crate) fn placeholder_error(&self) -> Option<Message> {
         let (name, value) = &self.options[self.placeholder?];
-        Some(say!("the answer --{name} {value} has a placeholder; set this option to an actual value"))
+        Some(msg!("answer-has-placeholder", name, value))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Describes how the input files were interpreted, for the user to review.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{self, ColumnReading, Role, TableReading};
 use saylau_tally::finding::{self, Code, Severity};
@@ -73,8 +73,7 @@ impl From<&import::Reading> for Reading {
             columns.extend(table.columns.iter().map(|column| Column { file: file.clone(), reading: column.clone() }));
         }
         let unused = columns.iter().filter(|column| column.reading.role.is_none() && !column.header().is_empty());
-        let note =
-            |column: &Column| say!("{}: the column “{header}” is not used.", column.file, header = column.header());
+        let note = |column: &Column| msg!("table-column-unused", file = column.file, header = column.header());
         Self {
             lines: reading.lines(),
             summary: reading.summary(),
@@ -156,9 +155,7 @@ impl Column {
 #[doc(hidden)]
 impl Reading {
     pub fn of(plan: &Plan) -> Self {
-        let privacy_note = say!(
-            "The election folder shows how each person voted, so do not publish it. The result does not name any voter."
-        );
+        let privacy_note = msg!("folder-reveals-voters");
         let counted = plan.count.as_ref().map_or_default(Self::from_loaded);
         let described = Self::from(&plan.reading);
         Self {

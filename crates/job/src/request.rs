@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use jiff::civil::Date;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::Digests;
 use saylau_ingest::Options;
 use saylau_ingest::checks::Check;
@@ -196,12 +196,12 @@ pub(crate) fn ask(
 
 /// Returns the answer that dismisses a doubt. `entry` is the value of `--confirm`.
 pub(crate) fn confirmation(entry: &str) -> Answer {
-    Answer::new([Argument::new("confirm", entry)], say!("it is right as it is"))
+    Answer::new([Argument::new("confirm", entry)], msg!("choice-keep-as-is"))
 }
 
 /// Returns the error for a day that cannot be placed before or after the vote.
 pub(crate) fn lacks_day() -> ImportError {
-    say!("other days are given, so add the day of voting, such as --date 2024-06-09").into()
+    msg!("other-dates-need-date").into()
 }
 
 impl Request<'_> {
@@ -268,11 +268,9 @@ impl Request<'_> {
         let (bar, of_1998) = (law.list_bar().value.ratio(), Edition::named("1998")?.list_bar().value.ratio());
         let percent = 100 * bar.numerator() / bar.denominator();
         match self.choices.kind {
-            Kind::KurultaiList if !law.has_senate() => Some(say!(
-                "On that day the Kurultai is elected, with a threshold of {percent}%. For the Majilis and 7%, add --law 1998."
-            )),
+            Kind::KurultaiList if !law.has_senate() => Some(msg!("date-elects-kurultai", percent)),
             Kind::Majilis | Kind::MajilisList if law.has_senate() && bar != of_1998 => {
-                Some(say!("On that day the threshold is {percent}%. For 7%, add --law 1998."))
+                Some(msg!("date-has-other-threshold", percent))
             }
             _ => None,
         }

@@ -4,7 +4,7 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 
 use saylau_i18n::Words;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_record::disclosure::Disclosed;
 use saylau_report::{Documents, SignWith, Signed, ToSign, who_won};
 use saylau_sources::folder::{Folder, cannot_read};
@@ -124,17 +124,11 @@ impl ElectionResult {
         let merges = !self.documents.record().secrecy.merged.is_empty() || self.counted.merges_small == Some(true);
         let is_late = merges && disclosed.together.iter().all(|list| together.contains(list));
         let remedy = if is_late {
-            say!(
-                "its protocol arrived after the neighbouring stations were published, so its figures could be deduced however it is merged now: leave the protocol out until there are other new stations to merge it with"
-            )
+            msg!("secrecy-late-protocol")
         } else {
-            say!(
-                "merge the same stations as that result: write `together = {list}` under [secrecy] in election.toml, and certify with --merge-small",
-                list = serde_json::json!(disclosed.together).to_string()
-            )
+            msg!("hint-merge-same-stations", list = serde_json::json!(disclosed.together).to_string())
         };
-        Error::from(say!(
-            "the result in {out} and this one together would reveal how station `{stations}` voted, so nothing was written; {remedy}; if that result was never published, move it elsewhere")).with_needs_toml(!is_late)
+        Error::from(msg!("results-reveal-votes", out, stations, remedy)).with_needs_toml(!is_late)
     }
 }
 

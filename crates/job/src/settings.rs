@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use jiff::civil::Date;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_i18n::shell::shell_word;
 use saylau_ingest::import::{DraftChoices, ReadOptions, invalid_value, parse_flag, words};
 use saylau_manifest::threshold;
@@ -87,7 +87,8 @@ impl Value<'_> {
     /// Parses `share`, which is this value or a part of it.
     fn parse_threshold(self, share: &str) -> Result<Threshold, Message> {
         let option = format!("--{} {}", self.option, shell_word(self.text));
-        threshold::parse(share).map_err(|why| say!("`{option}`: {why}; {}", threshold::HELP))
+        threshold::parse(share)
+            .map_err(|why| msg!("code-with-detail-and-help", text = option, detail = why, help = threshold::HELP))
     }
 
     fn parse_bool(self) -> Result<bool, Message> {
@@ -112,9 +113,7 @@ impl Settings {
             "threshold" => choices.threshold = Some(value.parse_threshold(text)?),
             "threshold-in" => hints.threshold_in = Some(value.parse_word()?),
             "list-threshold" => {
-                let (list, share) = split_list_threshold(text).ok_or_else(|| {
-                    say!("--list-threshold takes a name and a share, such as \"Unity=8\", not “{text}”")
-                })?;
+                let (list, share) = split_list_threshold(text).ok_or_else(|| msg!("invalid-list-threshold", text))?;
                 hints.list_thresholds.push((list.to_owned(), value.parse_threshold(share)?));
             }
             "others" => hints.others.push(value.non_empty()?),
@@ -135,9 +134,7 @@ impl Settings {
             "voters" => match words::figure(text) {
                 Some(number) => hints.voters = Some(Voters::Number(number)),
                 None if text.bytes().all(|byte| b"0123456789.,".contains(&byte)) => {
-                    return Err(say!(
-                        "--voters takes a whole number without points or commas; if it has decimals, multiply it and all weights by 10 or 100"
-                    ));
+                    return Err(msg!("voters-not-integer"));
                 }
                 None => self.named_files.push((InputKind::Voters, owned)),
             },
@@ -166,9 +163,7 @@ impl Settings {
                     let area = Area::ALL.into_iter().find(|known| known.name() == area.trim())?;
                     (!place.trim().is_empty()).then(|| (area, place.trim().to_owned()))
                 });
-                decisions.annulled.push(place.ok_or_else(|| {
-                    say!("--annul takes station=NAME, region=NAME or constituency=NAME, not “{text}”")
-                })?);
+                decisions.annulled.push(place.ok_or_else(|| msg!("invalid-annul-option", text))?);
             }
             "annul-in" => decisions.annulled_in.push(value.non_empty()?),
             "votes-again" => decisions.votes_again = Some(value.parse_bool()?),
@@ -184,16 +179,12 @@ impl Settings {
             "by-election" => self.is_by_election = value.parse_bool()?,
             "law" => self.edition = Some(edition_named(text)?),
             "quorum" if text.trim_start_matches(['>', '=', ' ', '0']).starts_with('.') && !text.ends_with('%') => {
-                return Err(say!(
-                    "--quorum takes a percentage or a fraction: write 50 or 1/2 for half, or {share}% if that is what you meant",
-                    share = text
-                ));
+                return Err(msg!("invalid-quorum-option", share = text));
             }
             "quorum" => self.quorum = Some(value.parse_threshold(text)?),
-            "expect" if text.contains('=') => self
-                .controls
-                .state(text)
-                .ok_or_else(|| say!("--expect takes ballots=N, invalid=N, stations=N or a file, not “{text}”"))?,
+            "expect" if text.contains('=') => {
+                self.controls.state(text).ok_or_else(|| msg!("invalid-expect-option", text))?
+            }
             "expect" => self.named_files.push((InputKind::Controls, value.non_empty()?)),
             "provisional" => self.is_provisional = value.parse_bool()?,
             "merge-small" => self.merge_small = value.parse_bool()?,

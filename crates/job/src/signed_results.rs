@@ -1,6 +1,6 @@
 //! Finds and reads the results among the paths that the user names.
 
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_ingest::import::files::{expand, is_clutter};
 use saylau_record::reading;
 use saylau_record::record::Record;
@@ -12,7 +12,7 @@ use crate::Files;
 pub(crate) fn verified_record(folder: &InputPath) -> Result<Record, Message> {
     let name = folder.display().to_string();
     if !is_result(folder) {
-        return Err(say!("{name} is not a result; name the folder that has its record.json"));
+        return Err(msg!("input-not-result", name));
     }
     let read = |path: InputPath| {
         let name = path.strip_prefix(&**folder).ok()?.to_string_lossy().replace('\\', "/");
@@ -20,11 +20,11 @@ pub(crate) fn verified_record(folder: &InputPath) -> Result<Record, Message> {
     };
     let files: Files = expand(std::slice::from_ref(folder)).unwrap_or_default().into_iter().filter_map(read).collect();
     let record = reading::read(files.get("record.json").unwrap_or_default());
-    let record = record.map_err(|unread| say!("{}: {reason}", name, reason = unread.to_message()))?;
+    let record = record.map_err(|unread| msg!("with-detail", text = name, detail = unread.to_message()))?;
     if crate::verify(&files).is_ok_and(|verification| verification.passed()) {
         Ok(record)
     } else {
-        Err(say!("{name} does not verify; `saylau verify` says why"))
+        Err(msg!("input-not-verified", name))
     }
 }
 

@@ -8,7 +8,7 @@ use std::ffi::OsStr;
 use std::io::Read;
 use std::path::Path;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
 use saylau_record::reading;
 use saylau_record::record::Record;
@@ -66,18 +66,14 @@ impl ResolvedElection<'_> {
         }
         let more = if unread.len() > MAX_NAMES { ", …" } else { "" };
         let (folder, names) = (folder.display(), unread[..unread.len().min(MAX_NAMES)].join(", ") + more);
-        Err(say!(
-            "{folder} contains votes that election.toml does not count: {names}; name them after the folder to add them, or pass a runoff with --second-round; if a file must not count, move it out of the folder or write `ignore = [\"{first}\"]` at the top of election.toml",
-            first = &unread[0]
-        )
-        .into())
+        Err(msg!("uncounted-files", folder, names, first = &unread[0]).into())
     }
 }
 
 /// Appends the visible files below `root/prefix` to `names`. A result is represented by its record.
 fn list_files(root: &InputPath, prefix: &str, names: &mut Vec<String>) -> Result<(), Error> {
     let folder = root.join(prefix);
-    for (name, entry) in folder.read_dir().map_err(|error| cannot(&say!("read"), &folder, &error))? {
+    for (name, entry) in folder.read_dir().map_err(|error| cannot(&msg!("verb-read"), &folder, &error))? {
         let name = name.to_string_lossy();
         let (path, relative) = (folder.join(&*name), format!("{prefix}{name}"));
         match entry {

@@ -1,6 +1,6 @@
 //! Verifies a result, either by itself or against its election folder.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::Options;
 use saylau_record::record::Record;
 use saylau_report::{Unverified, render_verification};
@@ -37,9 +37,7 @@ impl GoneOn {
             .map(|name| visible(name))
             .chain((self.0.len() > MAX_NAMES).then(|| "…".into()));
         let names = names.collect::<Vec<_>>().join(", ");
-        let message = say!(
-            "This result was checked against an earlier state of the folder, so there may be a later result. Added or changed since: {names}"
-        );
+        let message = msg!("folder-changed-since", names);
         format!("\n{}\n", message.get(language))
     }
 }

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_tally::annulment::{Annulment, Area};
 use saylau_tally::election::{ContestKind, Election};
@@ -50,8 +50,8 @@ pub(super) fn read(
             (entry.contest, entry.annulment.area, entry.annulment.place.clone(), entry.within.clone())
         };
         if all.iter().any(|earlier| key(earlier) == key(&stated)) {
-            let error = file.complain(stated.span, say!("the vote in `{}` is annulled twice", stated.annulment.place));
-            return Err(error.help(say!("keep one of the two annulments")));
+            let error = file.complain(stated.span, msg!("annulled-twice", place = stated.annulment.place));
+            return Err(error.help(msg!("hint-keep-one-annulment")));
         }
         all.push(stated);
     }
@@ -71,33 +71,31 @@ fn read_table(
         (None, Some(region), None) => (Area::Region, region, None),
         (None, None, Some(constituency)) => (Area::Constituency, constituency, None),
         _ => {
-            return Err(
-                file.complain(table.span(), say!("an annulment names one `station`, `region` or `constituency`"))
-            );
+            return Err(file.complain(table.span(), msg!("annulment-needs-place")));
         }
     };
     let kind = &election.contests[contest].kind;
     if *kind == ContestKind::Senate && area != Area::Constituency {
-        let error = file.complain(place.span(), say!("a senator's election is annulled as a whole"));
-        return Err(error.help(say!("annul the constituency")));
+        let error = file.complain(place.span(), msg!("senate-annulled-whole"));
+        return Err(error.help(msg!("hint-annul-constituency")));
     }
     let runoff_date = format.contest[contest].get_ref().date.as_ref();
     let (voting_day, date) = (runoff_date.map_or(Ok(election.date), |day| file.date(day))?, file.date(&written.date)?);
     if date < voting_day {
-        let error = file.complain(written.date.span(), say!("the annulment is dated before the vote of {voting_day}"));
-        return Err(error.help(say!("correct the date")));
+        let error = file.complain(written.date.span(), msg!("annulment-before-vote", voting_day));
+        return Err(error.help(msg!("hint-correct-date")));
     }
     let repeat_date = written.repeat_date.as_ref().map(|day| file.date(day)).transpose()?;
     if let Some(day) = written.repeat_date.as_ref().filter(|_| repeat_date < Some(date)) {
-        let error = file.complain(day.span(), say!("the repeat voting is dated before the annulment of {date}"));
-        return Err(error.help(say!("correct the date")));
+        let error = file.complain(day.span(), msg!("repeat-before-annulment", date));
+        return Err(error.help(msg!("hint-correct-date")));
     }
     let annulment = Annulment {
         area,
         place: file.id(place)?,
-        author: file.statement(&say!("author"), &written.author)?,
+        author: file.statement(&msg!("noun-author"), &written.author)?,
         date,
-        reason: file.statement(&say!("reason"), &written.reason)?,
+        reason: file.statement(&msg!("noun-reason"), &written.reason)?,
         votes_again: votes_again(file, table, kind, area, election)?,
         repeat_date,
         part: None,
@@ -120,14 +118,12 @@ fn votes_again(
         annulment_rule(kind, area, edition.ok_or_else(|| Error::internal("the law has no edition"))?);
     let article = citation.article.to_string();
     let message = match (votes_again.or(repeat_date.as_ref().map(|_| true)).or(rule.implied()), rule) {
-        (None, _) => say!("the law does not say whether this place votes again; add `votes_again = true` or `false`"),
+        (None, _) => msg!("votes-again-missing"),
         (Some(false), RepeatVoting::Required) => {
-            say!("this place has to vote again (Law on Elections, Art. {article})")
+            msg!("must-vote-again", article)
         }
-        (Some(true), RepeatVoting::Excluded) => say!(
-            "a repeat election follows this annulment, not repeat voting (Law on Elections, Art. {article}); certify it as a new election"
-        ),
-        (Some(false), _) if repeat_date.is_some() => say!("a place that does not vote again has no `repeat_date`"),
+        (Some(true), RepeatVoting::Excluded) => msg!("repeat-election-required", article),
+        (Some(false), _) if repeat_date.is_some() => msg!("repeat-date-unneeded"),
         (Some(votes_again), _) => return Ok(votes_again),
     };
     Err(file.complain(table.span(), message))

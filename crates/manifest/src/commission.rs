@@ -1,6 +1,6 @@
 //! The commission of `election.toml`: who signs the result, and with which keys.
 
-use saylau_i18n::message::{ToMessage, say};
+use saylau_i18n::message::{ToMessage, msg};
 use saylau_tally::commission::{Announced, Commission, Member, Role};
 use saylau_tally::text::Id;
 use serde::Deserialize;
@@ -39,17 +39,15 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<CommissionFormat>) -> R
     }
     let all = u64::try_from(members.len()).unwrap_or(u64::MAX);
     if all == 0 {
-        return Err(file.complain(at, say!("the commission has no members")).help(say!("add `[[commission.member]]`")));
+        return Err(file.complain(at, msg!("commission-empty")).help(msg!("hint-add-member")));
     }
     let majority = Commission::majority(all);
     let must_sign = match &format.must_sign {
         None => majority,
         Some(number) if (majority..=all).contains(number.get_ref()) => *number.get_ref(),
         Some(number) => {
-            let message = say!("`must_sign` cannot be {} of {all} {all|member|members}", number.get_ref());
-            let help = say!(
-                "write a number from {majority} to {all}: a decision takes a majority of all members (Law on Elections, Art. 20)"
-            );
+            let message = msg!("must-sign-out-of-range", number = number.get_ref(), all);
+            let help = msg!("hint-must-sign-range", majority, all);
             return Err(file.complain(number.span(), message).help(help));
         }
     };
@@ -57,8 +55,8 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<CommissionFormat>) -> R
     // A commission that has no keys at all is only named; one that has some, but too few, is a mistake that would be found too late.
     if keys > 0 && u64::try_from(keys).unwrap_or(u64::MAX) < must_sign {
         let span = format.must_sign.as_ref().map_or(at, Spanned::span);
-        let message = say!("{must_sign} members must sign, and only {keys} of {all} {keys|has|have} a key");
-        return Err(file.complain(span, message).help(say!("add the keys of the other members")));
+        let message = msg!("too-few-keys", must_sign, keys, all);
+        return Err(file.complain(span, message).help(msg!("hint-add-keys")));
     }
     Ok(Commission { name, members, must_sign })
 }
@@ -66,10 +64,8 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<CommissionFormat>) -> R
 fn member(file: &ElectionFile, format: &MemberFormat) -> Result<Member, Error> {
     let id = format.id.get_ref();
     if !Member::is_fit(id) {
-        let message = say!("`{id}` cannot be the identifier of a member");
-        let help = say!(
-            "write 1 to 32 of the characters a-z, 0-9, - and _, the first a letter or digit: it names the file of a signature"
-        );
+        let message = msg!("member-id-invalid", id);
+        let help = msg!("hint-member-id");
         return Err(file.complain(format.id.span(), message).help(help));
     }
     Ok(Member {
@@ -82,10 +78,10 @@ fn member(file: &ElectionFile, format: &MemberFormat) -> Result<Member, Error> {
 
 fn refuse_repetition(file: &ElectionFile, format: &MemberFormat, new: &Member, others: &[Member]) -> Result<(), Error> {
     if others.iter().any(|other| other.id == new.id) {
-        return Err(file.complain(format.id.span(), say!("the member `{}` is listed twice", new.id)));
+        return Err(file.complain(format.id.span(), msg!("member-listed-twice", member = new.id)));
     }
     if new.role == Role::Chairperson && others.iter().any(|other| other.role == new.role) {
-        return Err(file.complain(format.id.span(), say!("a commission has one chairperson, and this is the second")));
+        return Err(file.complain(format.id.span(), msg!("second-chairperson")));
     }
     Ok(())
 }

@@ -1,7 +1,7 @@
 //! The contests of `election.toml`, their constituencies and ballot papers.
 
 use jiff::civil::Date;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_tally::count::Account;
 use saylau_tally::election::{
     AnnouncedRegions, BallotOption, Constituency, Contest, ContestKind, DroppedOut, FilledBy, Party, Role, Round,
@@ -25,9 +25,7 @@ pub(super) fn read(
     parties: &[Party],
 ) -> Result<(Vec<Contest>, Vec<ContestSettings>), Error> {
     if format.contest.is_empty() {
-        return Err(file
-            .complain(format.id.span(), say!("the election has no contest"))
-            .help(say!("add a table `[[contest]]`")));
+        return Err(file.complain(format.id.span(), msg!("no-contests")).help(msg!("hint-add-contest")));
     }
     let mut contests: Vec<Contest> = Vec::new();
     let mut settings = Vec::new();
@@ -35,7 +33,7 @@ pub(super) fn read(
         let (read, setting) = read_contest(file, contest, format, parties)?;
         if contests.iter().any(|other| other.id == read.id) {
             let span = contest.get_ref().id.span();
-            return Err(file.complain(span, say!("the contest `{}` is listed twice", read.id)));
+            return Err(file.complain(span, msg!("contest-listed-twice", contest = read.id)));
         }
         ranked::check(file, &read, contest.get_ref(), format)?;
         contests.push(read);
@@ -64,8 +62,8 @@ fn read_contest(
     }
     if let Some(entitled) = format.entitled.as_ref().filter(|_| constituencies != Constituencies::Nation) {
         return Err(file
-            .complain(entitled.span(), say!("this contest has constituencies, each with its own voters"))
-            .help(say!("write `entitled` in each `[[contest.constituency]]`")));
+            .complain(entitled.span(), msg!("voters-per-constituency"))
+            .help(msg!("hint-entitled-per-constituency")));
     }
     let listed = match constituencies {
         Constituencies::Nation => vec![nation(file, format, shared.clone())?],
@@ -112,14 +110,12 @@ fn read_contest(
 fn options_as_found(file: &ElectionFile, format: &ContestFormat, kind: &ContestKind) -> Result<bool, Error> {
     let Some(as_found) = &format.options else { return Ok(false) };
     if is_question(kind) {
-        return Err(file
-            .complain(as_found.span(), say!("no file says which answer of a question means yes"))
-            .help(say!("list the answers as `[[contest.option]]`, with the roles `yes` and `no`")));
+        return Err(file.complain(as_found.span(), msg!("yes-answer-unknown")).help(msg!("hint-list-answers")));
     }
     match format.constituency.iter().find_map(|constituency| constituency.option.first()) {
-        Some(option) => Err(file
-            .complain(option.id.span(), say!("options are either listed or as found in the files, not both"))
-            .help(say!("remove `options = \"as-found\"`, or the tables of the options"))),
+        Some(option) => {
+            Err(file.complain(option.id.span(), msg!("options-listed-and-found")).help(msg!("hint-remove-as-found")))
+        }
         None => Ok(true),
     }
 }
@@ -142,8 +138,8 @@ fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFor
             }
         }
         Kind::Majilis => {
-            let error = file.complain(format.kind.span(), say!("the Majilis is elected in two contests"));
-            return Err(error.help(say!("write one of: {known}", known = "majilis-list, majilis-constituency")));
+            let error = file.complain(format.kind.span(), msg!("majilis-two-contests"));
+            return Err(error.help(msg!("hint-expected-one-of", known = "majilis-list, majilis-constituency")));
         }
         Kind::MajilisConstituency => ContestKind::MajilisConstituency,
         Kind::Senate => ContestKind::Senate,
@@ -158,8 +154,8 @@ fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFor
         },
         Kind::Custom => {
             let missing = || {
-                let error = file.complain(format.kind.span(), say!("a custom contest needs its rule"));
-                error.help(say!("add a table `[contest.rule]`"))
+                let error = file.complain(format.kind.span(), msg!("custom-rule-missing"));
+                error.help(msg!("hint-add-rule"))
             };
             let each_has_seats =
                 !format.constituency.is_empty() && format.constituency.iter().all(|one| one.seats > Some(0));
@@ -168,46 +164,38 @@ fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFor
         }
     };
     if let (Some(amends), false) = (&format.amends_constitution, matches!(kind, ContestKind::Referendum { .. })) {
-        return Err(file
-            .complain(amends.span(), say!("only a referendum can amend the Constitution"))
-            .help(say!("remove `amends_constitution`, or set `kind = \"referendum\"`")));
+        return Err(file.complain(amends.span(), msg!("amendment-needs-referendum")).help(msg!("hint-remove-amends")));
     }
     if let (Some(announced), false) = (&format.announced_regions, matches!(kind, ContestKind::Referendum { .. })) {
         return Err(file
-            .complain(announced.span(), say!("only a referendum needs a majority of regions"))
-            .help(say!("remove `announced_regions`, or set `kind = \"referendum\"`")));
+            .complain(announced.span(), msg!("regions-need-referendum"))
+            .help(msg!("hint-remove-announced-regions")));
     }
     if let (Some(level), false) = (&format.level, matches!(kind, ContestKind::Maslikhat { .. })) {
-        return Err(file
-            .complain(level.span(), say!("only a maslikhat has a level"))
-            .help(say!("remove `level`, or set `kind = \"maslikhat\"`")));
+        return Err(file.complain(level.span(), msg!("level-needs-maslikhat")).help(msg!("hint-remove-level")));
     }
     match &format.rule {
         None => Ok(kind),
-        Some(rule) => Err(file
-            .complain(rule.span(), say!("the law of this kind of contest is known; a rule has no meaning here"))
-            .help(say!("remove `[contest.rule]`, or set `kind = \"custom\"`"))),
+        Some(rule) => Err(file.complain(rule.span(), msg!("rule-set-by-law")).help(msg!("hint-remove-rule"))),
     }
 }
 
-const KURULTAI: Message = say!("on the day of this election the Kurultai is elected, and no Majilis");
-const MAJILIS: Message = say!("on the day of this election the Majilis is elected, and no Kurultai");
+const KURULTAI: Message = msg!("kurultai-not-majilis");
+const MAJILIS: Message = msg!("majilis-not-kurultai");
 
 /// The lists of a chamber that is not elected on that day.
 fn other_chamber(file: &ElectionFile, format: &ContestFormat, elected: Message, kind: &str) -> Error {
-    file.complain(format.kind.span(), elected).help(say!("set `kind = \"{kind}\"`, or correct the date"))
+    file.complain(format.kind.span(), elected).help(msg!("hint-set-kind", kind))
 }
 
 /// How many votes a voter has: several only where the rule is written out, for no law known here gives more than one.
 fn votes_each(file: &ElectionFile, format: &ContestFormat, kind: &ContestKind) -> Result<u64, Error> {
     let Some(votes) = &format.votes_each else { return Ok(1) };
     match (votes.get_ref(), kind) {
-        (0, _) => Err(file.complain(votes.span(), say!("a voter has at least one vote"))),
+        (0, _) => Err(file.complain(votes.span(), msg!("votes-each-zero"))),
         (1, _) => Ok(1),
         (_, ContestKind::Custom(rule)) if !matches!(rule, CustomRule::Question { .. }) => Ok(*votes.get_ref()),
-        _ => Err(file
-            .complain(votes.span(), say!("in this kind of contest a voter has one vote"))
-            .help(say!("remove `votes_each`, or set `kind = \"custom\"` with a rule of its own"))),
+        _ => Err(file.complain(votes.span(), msg!("votes-each-fixed")).help(msg!("hint-remove-votes-each"))),
     }
 }
 
@@ -220,11 +208,9 @@ fn announced_regions(file: &ElectionFile, format: &ContestFormat) -> Result<Opti
     let Some(announced) = &format.announced_regions else { return Ok(None) };
     let AnnouncedRegionsFormat { with_majority, of, source } = announced.get_ref();
     if with_majority.get_ref() > of {
-        return Err(
-            file.complain(with_majority.span(), say!("of {of} {of|region|regions} not so many can have a majority"))
-        );
+        return Err(file.complain(with_majority.span(), msg!("announced-regions-too-many", of)));
     }
-    let source = file.statement(&say!("source"), source)?;
+    let source = file.statement(&msg!("noun-source"), source)?;
     Ok(Some(AnnouncedRegions { with_majority: *with_majority.get_ref(), of: *of, source }))
 }
 
@@ -234,18 +220,16 @@ fn where_from(file: &ElectionFile, format: &ContestFormat) -> Result<Constituenc
     let of_nation =
         matches!(format.kind.get_ref(), Kind::President | Kind::MajilisList | Kind::KurultaiList | Kind::Referendum);
     match (listed, as_found) {
-        (Some(span), None) | (None, Some(span)) if of_nation => {
-            Err(file.complain(span, say!("this kind of contest is held in the nation as one constituency")))
-        }
-        (Some(_), Some(span)) => {
-            Err(file.complain(span, say!("constituencies are either listed or as found in the files, not both")))
-        }
+        (Some(span), None) | (None, Some(span)) if of_nation => Err(file.complain(span, msg!("kind-is-nationwide"))),
+        (Some(_), Some(span)) => Err(file.complain(span, msg!("constituencies-listed-and-found"))),
         (Some(_), None) => Ok(Constituencies::Listed),
         (None, Some(_)) => Ok(Constituencies::AsFound),
-        (None, None) if of_nation || matches!(format.kind.get_ref(), Kind::Custom | Kind::Akim) => Ok(Constituencies::Nation),
-        (None, None) => Err(file
-            .complain(format.kind.span(), say!("this kind of contest is held in constituencies, and none is listed"))
-            .help(say!("if all stations are of one constituency, write `constituency = [{ id = \"1\" }]` here; else `constituencies = \"as-found\"`, or a table `[[contest.constituency]]` for each"))),
+        (None, None) if of_nation || matches!(format.kind.get_ref(), Kind::Custom | Kind::Akim) => {
+            Ok(Constituencies::Nation)
+        }
+        (None, None) => {
+            Err(file.complain(format.kind.span(), msg!("constituencies-missing")).help(msg!("hint-add-constituencies")))
+        }
     }
 }
 
@@ -258,8 +242,7 @@ fn nation(file: &ElectionFile, format: &ContestFormat, options: Vec<BallotOption
 }
 
 fn no_options(file: &ElectionFile, format: &ContestFormat) -> Error {
-    file.complain(format.id.span(), say!("the contest has no candidate or list on its ballot paper"))
-        .help(say!("add tables `[[contest.option]]` in the order of the ballot paper"))
+    file.complain(format.id.span(), msg!("contest-has-no-options")).help(msg!("hint-add-options"))
 }
 
 fn read_constituencies(
@@ -273,12 +256,12 @@ fn read_constituencies(
     for format in &contest.constituency {
         let read = read_constituency(file, format, kind, shared, (election, parties))?;
         if !ids.insert(read.id.clone()) {
-            return Err(file.complain(format.id.span(), say!("the constituency `{}` is listed twice", read.id)));
+            return Err(file.complain(format.id.span(), msg!("constituency-listed-twice", constituency = read.id)));
         }
         if read.options.is_empty() && contest.options.is_none() {
             return Err(file
-                .complain(format.id.span(), say!("nothing is on the ballot paper of the constituency `{}`", read.id))
-                .help(say!("add `[[contest.constituency.option]]` to it, or `[[contest.option]]` to the contest")));
+                .complain(format.id.span(), msg!("constituency-has-no-options", constituency = read.id))
+                .help(msg!("hint-add-constituency-options")));
         }
         constituencies.push(read);
     }
@@ -305,7 +288,7 @@ fn read_region(file: &ElectionFile, region: &Spanned<String>, election: &Electio
     let id = file.id(region)?;
     if !election.region.is_empty() && election.region.iter().all(|known| known.id.get_ref() != region.get_ref()) {
         let known: Vec<Id> = election.region.iter().map(|known| file.id(&known.id)).collect::<Result<_, _>>()?;
-        return Err(file.unknown(&say!("region"), region, &known));
+        return Err(file.unknown(&msg!("noun-region"), region, &known));
     }
     Ok(id)
 }
@@ -320,12 +303,12 @@ fn read_options(
     for format in formats {
         let id = file.id(&format.id)?;
         if !ids.insert(id.clone()) {
-            return Err(file.complain(format.id.span(), say!("the option `{id}` is on the ballot paper twice")));
+            return Err(file.complain(format.id.span(), msg!("option-listed-twice", id)));
         }
         if Account::from_name(id.as_str()).is_some() {
             return Err(file
-                .complain(format.id.span(), say!("`{id}` is the name of a line of the protocol"))
-                .help(say!("give the option another identifier")));
+                .complain(format.id.span(), msg!("option-id-reserved", id))
+                .help(msg!("hint-rename-option")));
         }
         check_option(file, format, kind, &options)?;
         let name = file.name_or(format.name.as_ref(), &id)?;
@@ -348,18 +331,18 @@ fn check_option(
     let answer = matches!(format.role, Role::Yes | Role::No);
     if is_question(kind) != answer {
         return if answer {
-            complain(say!("the option `{id}` is an answer, and the contest asks no question"))
+            complain(msg!("answer-without-question", id))
         } else {
-            complain(say!("the option `{id}` of a question needs the role `yes` or `no`"))
+            complain(msg!("answer-role-missing", id))
         };
     }
     if !matches!(format.role, Role::Contender | Role::Withdrawn | Role::WriteIn)
         && before.iter().any(|other| other.role == format.role)
     {
-        return complain(say!("the option `{id}` has the same role as another one on the ballot paper"));
+        return complain(msg!("option-role-duplicate", id));
     }
     if format.registered == Some(0) {
-        return complain(say!("the places of registration are counted from 1; `{id}` has 0"));
+        return complain(msg!("registration-zero", id));
     }
     Ok(())
 }
@@ -372,12 +355,9 @@ fn check_roles(
 ) -> Result<(), Error> {
     let Some(last) = formats.last() else { return Ok(()) };
     let wanted: &[(&[Role], Message)] = if is_question(kind) {
-        &[
-            (&[Role::Yes], say!("the question has no option with the role `yes`")),
-            (&[Role::No], say!("the question has no option with the role `no`")),
-        ]
+        &[(&[Role::Yes], msg!("yes-option-missing")), (&[Role::No], msg!("no-option-missing"))]
     } else {
-        &[(&[Role::Contender, Role::WriteIn], say!("nobody on the ballot paper can be elected"))]
+        &[(&[Role::Contender, Role::WriteIn], msg!("nobody-electable"))]
     };
     match wanted.iter().find(|(roles, _)| options.iter().all(|option| !roles.contains(&option.role))) {
         Some((_, message)) => Err(file.complain(last.id.span(), message.clone())),
@@ -397,23 +377,22 @@ fn read_round(file: &ElectionFile, format: &ContestFormat) -> Result<Round, Erro
             follows: file.id(follows)?,
             dropped_out: format.dropped_out.iter().map(|out| read_dropped_out(file, out)).collect::<Result<_, _>>()?,
         }),
-        (1, Some(follows)) => Err(file
-            .complain(follows.span(), say!("only a second round follows another contest"))
-            .help(say!("set `round = 2`"))),
+        (1, Some(follows)) => {
+            Err(file.complain(follows.span(), msg!("follows-needs-second-round")).help(msg!("hint-set-round")))
+        }
         (2, None) => match format.dropped_out.first() {
             Some(first) => Err(needs_first_round(file, first.option.span())),
             None => Ok(Round::Second { follows: file.id(&format.id)?, dropped_out: Vec::new() }),
         },
         _ => {
             let span = format.round.as_ref().map_or_else(|| format.id.span(), Spanned::span);
-            Err(file.complain(span, say!("a round is 1 or 2")))
+            Err(file.complain(span, msg!("round-out-of-range")))
         }
     }
 }
 
 fn needs_first_round(file: &ElectionFile, span: std::ops::Range<usize>) -> Error {
-    file.complain(span, say!("without its first round, a second round is held on the day of the election, between the two on its ballot paper"))
-        .help(say!("remove this line, or add `follows = \"…\"` with the identifier of the first round"))
+    file.complain(span, msg!("lone-second-round")).help(msg!("hint-add-follows"))
 }
 
 /// The day of a second round.
@@ -423,11 +402,11 @@ fn second_day(file: &ElectionFile, format: &ContestFormat, election: &ElectionFo
         return Err(needs_first_round(file, written.span()));
     }
     if format.follows.is_none() {
-        return Err(file.complain(written.span(), say!("only a second round has a day of its own")));
+        return Err(file.complain(written.span(), msg!("date-needs-second-round")));
     }
     let (first, second) = (file.date(&election.date)?, file.date(written)?);
     if second < first {
-        return Err(file.complain(written.span(), say!("the second round cannot be held before the first, {first}")));
+        return Err(file.complain(written.span(), msg!("second-round-too-early", first)));
     }
     Ok(Some(second))
 }
@@ -440,14 +419,14 @@ pub(super) fn read_dropped_out(file: &ElectionFile, format: &DroppedOutFormat) -
 fn check_round(file: &ElectionFile, format: &ContestFormat, contests: &[Contest]) -> Result<(), Error> {
     let Some(follows) = &format.follows else { return Ok(()) };
     let Some(first) = contests.iter().find(|contest| contest.id.as_str() == follows.get_ref()) else {
-        return Err(file.unknown(&say!("contest"), follows, contests.iter().map(|contest| &contest.id)));
+        return Err(file.unknown(&msg!("noun-contest"), follows, contests.iter().map(|contest| &contest.id)));
     };
     let same_kind = contests
         .iter()
         .find(|contest| contest.id.as_str() == format.id.get_ref())
         .is_some_and(|second| std::mem::discriminant(&second.kind) == std::mem::discriminant(&first.kind));
     if first.round != Round::First || !same_kind {
-        return Err(file.complain(follows.span(), say!("`{}` is not a first round of this kind", first.id)));
+        return Err(file.complain(follows.span(), msg!("not-first-round", contest = first.id)));
     }
     for out in &format.dropped_out {
         let Some(constituency) = first.constituencies.iter().find(|one| one.id.as_str() == out.constituency.get_ref())
@@ -456,11 +435,11 @@ fn check_round(file: &ElectionFile, format: &ContestFormat, contests: &[Contest]
                 continue;
             }
             let known = first.constituencies.iter().map(|constituency| &constituency.id);
-            return Err(file.unknown(&say!("constituency"), &out.constituency, known));
+            return Err(file.unknown(&msg!("noun-constituency"), &out.constituency, known));
         };
         if constituency.options.iter().all(|option| option.id.as_str() != out.option.get_ref()) {
             return Err(file.unknown(
-                &say!("option"),
+                &msg!("noun-option"),
                 &out.option,
                 constituency.options.iter().map(|option| &option.id),
             ));

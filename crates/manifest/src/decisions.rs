@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::election::{Contest, Election, Round};
 use saylau_tally::finding::Acceptance;
 use saylau_tally::outcome::{DecisionKind, QuestionKind, RecordedDecision};
@@ -32,7 +32,7 @@ pub(super) fn decisions(
                 && among(other) == among(&decision)
         });
         if twice {
-            return Err(file.complain(format.question.span(), say!("another decision answers this question already")));
+            return Err(file.complain(format.question.span(), msg!("decision-duplicate")));
         }
         decisions.push(decision);
     }
@@ -49,32 +49,27 @@ fn read(
     let (contest, settings) = (&election.contests[position], &contests[position]);
     let question = *format.question.get_ref();
     if question == QuestionKind::MissingFigure {
-        return Err(file.complain(format.question.span(), say!("no decision can stand for a missing figure")));
+        return Err(file.complain(format.question.span(), msg!("decision-for-missing-figure")));
     }
     if question == QuestionKind::Reading && format.by == DecisionKind::Lot {
         return Err(file
-            .complain(format.question.span(), say!("what the law says cannot be drawn by lot"))
-            .help(say!("record the ruling of a commission or a court, with `by = \"ruling\"`")));
+            .complain(format.question.span(), msg!("lot-for-legal-question"))
+            .help(msg!("hint-record-ruling")));
     }
     let constituency = constituency(file, format, contest, settings)?;
     let among = names(file, &format.among)?;
     let chosen = names(file, &format.chosen)?;
     if among.is_empty() || chosen.is_empty() {
-        return Err(
-            file.complain(format.question.span(), say!("a decision names those it is about and those it chose"))
-        );
+        return Err(file.complain(format.question.span(), msg!("decision-incomplete")));
     }
     if let Some(stranger) = format.chosen.iter().find(|one| among.iter().all(|id| id.as_str() != one.get_ref())) {
-        return Err(file.complain(
-            stranger.span(),
-            say!("the decision chose `{}`, who is not among those it is about", stranger.get_ref()),
-        ));
+        return Err(file.complain(stranger.span(), msg!("decision-chose-outsider", name = stranger.get_ref())));
     }
     // Who the files name is not known yet. A decision that answers no question is refused when they are counted.
     if question != QuestionKind::Reading && !settings.options_as_found {
         let options = options_in_question(election, contests, contest, &constituency);
         if let Some(stranger) = format.among.iter().find(|one| options.iter().all(|id| id.as_str() != one.get_ref())) {
-            return Err(file.unknown(&say!("option"), stranger, options));
+            return Err(file.unknown(&msg!("noun-option"), stranger, options));
         }
     }
     Ok(RecordedDecision {
@@ -84,7 +79,7 @@ fn read(
         among,
         chosen,
         by: format.by,
-        author: format.author.as_ref().map(|author| file.statement(&say!("author"), author)).transpose()?,
+        author: format.author.as_ref().map(|author| file.statement(&msg!("noun-author"), author)).transpose()?,
         date: format.date.as_ref().map(|date| file.date(date)).transpose()?,
     })
 }
@@ -118,17 +113,16 @@ fn constituency(
 ) -> Result<Id, Error> {
     match (&format.constituency, settings.constituencies) {
         (None, Constituencies::Nation) => Ok(Id::nation()),
-        (None, _) => {
-            Err(file
-                .complain(format.contest.span(), say!("the decision does not say which constituency it was given for")))
-        }
+        (None, _) => Err(file.complain(format.contest.span(), msg!("decision-constituency-missing"))),
         (Some(name), Constituencies::AsFound) => file.id(name),
         (Some(name), _) => contest
             .constituencies
             .iter()
             .find(|constituency| constituency.id.as_str() == name.get_ref())
             .map(|constituency| constituency.id.clone())
-            .ok_or_else(|| file.unknown(&say!("constituency"), name, contest.constituencies.iter().map(|one| &one.id))),
+            .ok_or_else(|| {
+                file.unknown(&msg!("noun-constituency"), name, contest.constituencies.iter().map(|one| &one.id))
+            }),
     }
 }
 
@@ -137,7 +131,7 @@ fn names(file: &ElectionFile, names: &[Spanned<String>]) -> Result<Vec<Id>, Erro
     for name in names {
         let id = file.id(name)?;
         if ids.contains(&id) {
-            return Err(file.complain(name.span(), say!("`{id}` is named twice")));
+            return Err(file.complain(name.span(), msg!("named-twice", id)));
         }
         ids.push(id);
     }
@@ -160,14 +154,14 @@ pub(super) fn acceptances(
             code: format.code.get_ref().clone(),
             contest,
             station: format.station.as_ref().map(|station| file.id(station)).transpose()?,
-            author: format.author.as_ref().map(|author| file.statement(&say!("author"), author)).transpose()?,
+            author: format.author.as_ref().map(|author| file.statement(&msg!("noun-author"), author)).transpose()?,
             date: format.date.as_ref().map(|date| file.date(date)).transpose()?,
-            reason: file.statement(&say!("reason"), &format.reason)?,
+            reason: file.statement(&msg!("noun-reason"), &format.reason)?,
         };
         let about = |one: &Acceptance| (one.code.clone(), one.contest.clone(), one.station.clone());
         if acceptances.iter().any(|(_, other)| about(other) == about(&acceptance)) {
-            let message = say!("`{}` is accepted here for the second time", acceptance.code);
-            return Err(file.complain(format.code.span(), message).help(say!("keep one of the two acceptances")));
+            let message = msg!("accepted-twice", code = acceptance.code);
+            return Err(file.complain(format.code.span(), message).help(msg!("hint-keep-one-acceptance")));
         }
         acceptances.push((format.code.span(), acceptance));
     }

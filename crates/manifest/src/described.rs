@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::column_name::{ColumnName, FileCell};
 use saylau_sources::error::Error;
 use saylau_sources::opening::Encoding;
@@ -173,7 +173,7 @@ impl<'de> Deserialize<'de> for Lines {
             type Value = Lines;
 
             fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
-                f.write_str(&say!("lines, such as 3, \"3-5\" or \"7-\"").sealed())
+                f.write_str(&msg!("expected-line-range").encode())
             }
 
             fn visit_i64<E: serde::de::Error>(self, line: i64) -> Result<Lines, E> {
@@ -185,7 +185,7 @@ impl<'de> Deserialize<'de> for Lines {
                 let last = if last.is_empty() { Ok(u64::MAX) } else { last.parse() };
                 match (first.parse(), last) {
                     (Ok(first), Ok(last)) if first <= last => Ok(Lines { first, last }),
-                    _ => Err(E::custom(say!("lines are written as 3, \"3-5\" or \"7-\"").sealed())),
+                    _ => Err(E::custom(msg!("invalid-line-range").encode())),
                 }
             }
         }
@@ -273,33 +273,22 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
     let columns_at = format.columns.span();
     let columns = format.columns.into_inner();
     let Some(files) = format.files else {
-        return Err(file
-            .complain(span, say!("the source does not say which files it is about"))
-            .help(say!("add `files = \"results.csv\"`, relative to the folder")));
+        return Err(file.complain(span, msg!("source-files-missing")).help(msg!("hint-add-files")));
     };
     let contest = reading.contest_named(span, format.contest.as_ref(), columns.contest.as_ref())?;
     let leaves_out_others = reading.leaves_out(format.other_contests.as_ref(), &contest)?;
     reading.check_constituency(columns_at.clone(), columns.constituency.as_ref(), &contest)?;
     match (&columns.choice, &columns.votes) {
         (Some(choice), None) => {
-            return Err(file
-                .complain(
-                    choice.0[0].span(),
-                    say!("`choice` names a choice in each row, and nothing says how many votes it has"),
-                )
-                .help(say!("add `votes` to `[source.columns]`")));
+            return Err(file.complain(choice.0[0].span(), msg!("choice-without-votes")).help(msg!("hint-add-votes")));
         }
         (None, Some(votes)) => {
-            return Err(file
-                .complain(votes.0[0].span(), say!("`votes` are those of a choice in each row, and nothing names it"))
-                .help(say!(
-                    "add `choice` to `[source.columns]`, or name the columns of the choices in `[source.figures]`"
-                )));
+            return Err(file.complain(votes.0[0].span(), msg!("votes-without-choice")).help(msg!("hint-add-choice")));
         }
         (None, None) if format.figures.is_empty() => {
             return Err(file
-                .complain(columns_at, say!("the source does not say where its figures stand"))
-                .help(say!("add `choice` and `votes` to `[source.columns]`, or a table `[source.figures]`")));
+                .complain(columns_at, msg!("source-figures-missing"))
+                .help(msg!("hint-add-choice-and-votes")));
         }
         _ => {}
     }

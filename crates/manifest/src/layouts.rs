@@ -114,7 +114,7 @@ pub(crate) mod protocols;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
 use saylau_sources::nearest::nearest;
@@ -237,10 +237,8 @@ fn contest_of(
     match (layout, columns) {
         (Name::Cvr | Name::Form, None) => Ok(ContestOf::File),
         (Name::Cvr | Name::Form, Some(columns)) => {
-            let error = reading
-                .file
-                .complain(columns.0[0].span(), say!("`{key}` has no meaning in this layout", key = "contest"));
-            Err(error.help(say!("all contests of the file are read; say in `[source.contests]` which is which: \"name in the file\" = \"contest\"")))
+            let error = reading.file.complain(columns.0[0].span(), msg!("key-unused-in-layout", key = "contest"));
+            Err(error.help(msg!("hint-source-contests")))
         }
         _ => reading.contest_named(span, contest, columns),
     }
@@ -250,19 +248,19 @@ fn check_station((reading, columns): Within, kind: Kind, is_named: bool) -> Resu
     if is_named || (kind == Kind::Ballots && reading.register.is_none()) {
         return Ok(());
     }
-    Err(reading.file.complain(columns, say!("the source does not say which column names the station")))
+    Err(reading.file.complain(columns, msg!("source-station-missing")))
 }
 
 /// The complaint that `[source.columns]` lacks a key.
 fn lacks((reading, columns): Within, key: &str) -> Error {
-    reading.file.complain(columns, say!("this layout needs the column `{key}`"))
+    reading.file.complain(columns, msg!("layout-column-missing", key))
 }
 
 /// The error for a layout that sources of this kind do not have.
 pub(crate) fn of_other_kind(file: &ElectionFile, kind: Kind, layout: Range<usize>) -> Error {
     let layouts = match kind {
-        Kind::Protocols => say!("`wide`, `columns` or `long`"),
-        Kind::Ballots => say!("`choice`, `marks`, `form` or `cvr`"),
+        Kind::Protocols => msg!("protocol-layouts"),
+        Kind::Ballots => msg!("ballot-layouts"),
     };
-    file.complain(layout, say!("the layout of this kind of source is {layouts}"))
+    file.complain(layout, msg!("layout-of-other-kind", layouts))
 }

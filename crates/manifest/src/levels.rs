@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_tally::text::Id;
 use serde::{Deserialize, Serialize};
@@ -53,7 +53,7 @@ pub(super) fn commissions(file: &ElectionFile, format: &ElectionFormat) -> Resul
     for written in &format.lower_commission {
         let one = written.get_ref();
         if all.iter().any(|other| other.part == one.part) {
-            return Err(file.complain(written.span(), say!("the part `{}` is listed twice", one.part)));
+            return Err(file.complain(written.span(), msg!("part-listed-twice", part = one.part)));
         }
         let keys = one.keys.iter().map(|key| without_comment(key));
         all.push(LowerCommission { keys: keys.collect(), ..one.clone() });
@@ -66,8 +66,8 @@ pub(super) fn parts(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<
     for BelowFormat { result, commission, revision, contests, names } in &format.below {
         match commission {
             None if format.lower_commission.is_empty() => {
-                let error = file.complain(result.span(), say!("nothing says who has to sign this result"));
-                return Err(error.help(say!("add `commission` with its digest, or a table `[[lower_commission]]`")));
+                let error = file.complain(result.span(), msg!("part-signers-missing"));
+                return Err(error.help(msg!("hint-add-part-commission")));
             }
             None => all.push(PartSettings {
                 result: result.clone(),
@@ -77,7 +77,7 @@ pub(super) fn parts(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<
             }),
             Some(_) if contests.is_empty() && names.is_empty() => {}
             Some(digest) => {
-                let why = say!("`contests` and `names` need a table `[[lower_commission]]` instead of this digest");
+                let why = msg!("mapping-needs-lower-commission");
                 return Err(file.complain(digest.span(), why));
             }
         }

@@ -40,7 +40,6 @@ mod revision;
 mod row_rules;
 mod rule;
 mod sources;
-mod texts;
 pub mod threshold;
 mod unstated;
 mod values;
@@ -51,7 +50,7 @@ use std::ops::Range;
 use std::sync::OnceLock;
 
 use jiff::civil::Date;
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::commission::Commission;
 use saylau_tally::election::{BallotOption, Election, Region};
 use saylau_tally::finding::{Acceptance, Place};
@@ -309,10 +308,11 @@ impl ElectionFile {
         let min_ballots = secrecy.and_then(|secrecy| secrecy.min_ballots.clone());
         let together = secrecy.map_or(Ok(Vec::new()), |secrecy| self.together(&secrecy.together))?;
         let replaces =
-            format.replaces.as_ref().map(|digest| self.digest(digest, &say!("a record.json"))).transpose()?;
+            format.replaces.as_ref().map(|digest| self.digest(digest, &msg!("noun-record-json"))).transpose()?;
         let below = format.below.into_iter().filter_map(|BelowFormat { result, commission, .. }| {
             Some(
-                self.digest(&commission?, &say!("a commission")).map(|commission| BelowSettings { result, commission }),
+                self.digest(&commission?, &msg!("noun-commission"))
+                    .map(|commission| BelowSettings { result, commission }),
             )
         });
         Ok(Settings {
@@ -342,9 +342,8 @@ impl ElectionFile {
         if digest.len() == 64 && digest.bytes().all(|digit| digit.is_ascii_hexdigit()) {
             return Ok(digest);
         }
-        let help =
-            say!("write the 64 digits that `saylau verify` shows, of a result or with --commission of its definition");
-        Err(self.complain(written.span(), say!("this is no SHA-256 digest of {of}")).help(help))
+        let help = msg!("hint-digest-format");
+        Err(self.complain(written.span(), msg!("invalid-digest", of)).help(help))
     }
 
     /// Lists of stations. They need not be there: some protocols may still be on their way.
@@ -354,13 +353,12 @@ impl ElectionFile {
         for list in lists {
             let complain = |message: Message| self.complain(list.span(), message);
             if list.get_ref().len() < 2 {
-                return Err(complain(say!("a row of several stations needs at least two"))
-                    .help(say!("list all stations of the row")));
+                return Err(complain(msg!("merged-row-too-short")).help(msg!("hint-list-merged-stations")));
             }
             let mut ids = Vec::new();
             for station in list.get_ref() {
                 if !seen.insert(station.as_str()) {
-                    return Err(complain(say!("the station `{station}` stands twice")).help(say!("join the two lists")));
+                    return Err(complain(msg!("merged-station-twice", station)).help(msg!("hint-join-lists")));
                 }
                 ids.push(Id::new(station.as_str()).map_err(|error| complain(error.to_message()))?);
             }
@@ -373,11 +371,11 @@ impl ElectionFile {
         let text = id.get_ref().as_str();
         // Cells of files are compared with identifiers as they stand, so two that look the same must be the same.
         let unseen = |c: char| !c.is_control() && (is_control(c) || is_invisible(c));
-        self.refuse_characters(id.span(), &say!("an identifier"), text, unseen)?;
+        self.refuse_characters(id.span(), &msg!("noun-identifier"), text, unseen)?;
         let read = Id::new(text).map_err(|error| self.complain(id.span(), error.to_message()))?;
         if text.trim() != text {
-            let message = say!("the identifier `{text}` begins or ends with white space");
-            return Err(self.complain(id.span(), message).help(say!("remove the white space")));
+            let message = msg!("identifier-whitespace", text);
+            return Err(self.complain(id.span(), message).help(msg!("hint-remove-whitespace")));
         }
         Ok(read)
     }
@@ -392,11 +390,8 @@ impl ElectionFile {
     ) -> Result<(), Error> {
         match text.chars().find(|c| refused(*c)) {
             Some(culprit) => {
-                let message = say!(
-                    "{what} cannot hold the character U+{}, which cannot be seen",
-                    format_args!("{:04X}", u32::from(culprit))
-                );
-                Err(self.complain(span, message).help(say!("write the text again without it")))
+                let message = msg!("invisible-character", what, code = format_args!("{:04X}", u32::from(culprit)));
+                Err(self.complain(span, message).help(msg!("hint-retype-text")))
             }
             None => Ok(()),
         }
@@ -406,7 +401,7 @@ impl ElectionFile {
     fn name(&self, name: &Spanned<values::Name>) -> Result<Text, Error> {
         let text = &name.get_ref().0;
         for one in [&text.kk, &text.ru, &text.en].into_iter().flatten() {
-            self.refuse_characters(name.span(), &say!("a name"), one, is_control)?;
+            self.refuse_characters(name.span(), &msg!("noun-name"), one, is_control)?;
         }
         Ok(text.clone())
     }
@@ -416,11 +411,11 @@ impl ElectionFile {
         let text = &statement.get_ref().0;
         for one in [&text.kk, &text.ru, &text.en].into_iter().flatten() {
             if !one.chars().any(char::is_alphanumeric) {
-                let message = say!("`{}` is no {what}", one.trim());
-                return Err(self.complain(statement.span(), message).help(say!("write out the {what}")));
+                let message = msg!("placeholder-text", value = one.trim(), what);
+                return Err(self.complain(statement.span(), message).help(msg!("hint-replace-placeholder", what)));
             }
             let refused = |c: char| is_control(c) && !matches!(c, '\n' | '\r' | '\t');
-            self.refuse_characters(statement.span(), &say!("a text"), one, refused)?;
+            self.refuse_characters(statement.span(), &msg!("noun-text"), one, refused)?;
         }
         Ok(text.clone())
     }
@@ -430,16 +425,15 @@ impl ElectionFile {
     }
 
     fn date(&self, date: &Spanned<Datetime>) -> Result<Date, Error> {
-        let wrong =
-            |message: Message| self.complain(date.span(), message).help(say!("write a day, such as 2004-09-19"));
+        let wrong = |message: Message| self.complain(date.span(), message).help(msg!("hint-write-date"));
         let written = date.get_ref();
         match (written.date, written.time, written.offset) {
             (Some(day), None, None) => {
-                let part = |part: u8| i8::try_from(part).map_err(|_| wrong(say!("there is no such day")));
-                let year = i16::try_from(day.year).map_err(|_| wrong(say!("there is no such day")))?;
-                Date::new(year, part(day.month)?, part(day.day)?).map_err(|_| wrong(say!("there is no such day")))
+                let part = |part: u8| i8::try_from(part).map_err(|_| wrong(msg!("no-such-date")));
+                let year = i16::try_from(day.year).map_err(|_| wrong(msg!("no-such-date")))?;
+                Date::new(year, part(day.month)?, part(day.day)?).map_err(|_| wrong(msg!("no-such-date")))
             }
-            _ => Err(wrong(say!("a day is enough here, without a time"))),
+            _ => Err(wrong(msg!("time-not-allowed"))),
         }
     }
 
@@ -448,7 +442,7 @@ impl ElectionFile {
         for region in &format.region {
             let id = self.id(&region.id)?;
             if regions.iter().any(|other| other.id == id) {
-                return Err(self.complain(region.id.span(), say!("the region `{id}` is listed twice")));
+                return Err(self.complain(region.id.span(), msg!("region-listed-twice", id)));
             }
             regions.push(Region { name: self.name_or(region.name.as_ref(), &id)?, id });
         }
@@ -461,26 +455,21 @@ impl ElectionFile {
         let Some(stated) = format.stations.as_ref().or(of_regions.first().copied()) else { return Ok(None) };
         let complain = |message: Message, help: Message| Err(self.complain(stated.span(), message).help(help));
         if format.register.is_some() {
-            return complain(say!("the register says how many stations there are"), say!("remove `stations`"));
+            return complain(msg!("stations-set-by-register"), msg!("hint-remove-stations"));
         }
         if of_regions.is_empty() {
             return Ok(Some(*stated.get_ref()));
         }
         if of_regions.len() < format.region.len() {
-            let message = say!(
-                "{} of {} regions {0|says how many stations it has|say how many stations they have}",
-                of_regions.len(),
-                format.region.len()
-            );
-            return complain(message, say!("say it of every region, or of all together before the first region"));
+            let message = msg!("region-stations-partial", count = of_regions.len(), regions = format.region.len());
+            return complain(message, msg!("hint-region-stations"));
         }
         let sum = of_regions.iter().try_fold(0_u64, |sum, stations| sum.checked_add(*stations.get_ref()));
         match (sum, &format.stations) {
-            (None, _) => complain(say!("the stations of the regions have no sum"), say!("correct the numbers")),
-            (Some(sum), Some(stated)) if sum != *stated.get_ref() => complain(
-                say!("the regions have {sum} {sum|station|stations} together, not {}", stated.get_ref()),
-                say!("correct the number that is wrong"),
-            ),
+            (None, _) => complain(msg!("region-stations-overflow"), msg!("hint-correct-numbers")),
+            (Some(sum), Some(stated)) if sum != *stated.get_ref() => {
+                complain(msg!("region-stations-mismatch", sum, stated = stated.get_ref()), msg!("hint-correct-number"))
+            }
             (Some(sum), _) => Ok(Some(sum)),
         }
     }
@@ -491,12 +480,12 @@ impl ElectionFile {
         match stations {
             Some(stations) if *reported.get_ref() <= stations => Ok(Some(*reported.get_ref())),
             Some(stations) => {
-                let message = say!("{} {0|station|stations} cannot have reported of {stations}", reported.get_ref());
-                Err(self.complain(reported.span(), message).help(say!("correct the numbers")))
+                let message = msg!("reported-exceeds-stations", reported = reported.get_ref(), stations);
+                Err(self.complain(reported.span(), message).help(msg!("hint-correct-numbers")))
             }
-            None => Err(self
-                .complain(reported.span(), say!("`reported` needs `stations`"))
-                .help(say!("say how many stations there are: stations = 12"))),
+            None => {
+                Err(self.complain(reported.span(), msg!("reported-needs-stations")).help(msg!("hint-add-stations")))
+            }
         }
     }
 
@@ -506,18 +495,16 @@ impl ElectionFile {
         let mut known: Vec<&str> = known.into_iter().map(Id::as_str).collect();
         let mut seen = BTreeSet::new();
         known.retain(|name| seen.insert(*name));
-        let error = self.complain(name.span(), say!("there is no {what} `{}`", name.get_ref()));
+        let error = self.complain(name.span(), msg!("item-not-found", what, name = name.get_ref()));
         let meant = did_you_mean(name.get_ref(), known.iter().copied());
-        if known.is_empty() { error } else { error.help(say!("{meant}there are: {}", known.join(", "))) }
+        if known.is_empty() { error } else { error.help(msg!("hint-known-values", meant, names = known.join(", "))) }
     }
 
     /// The position of the contest with this name.
     fn contest(&self, name: &Spanned<String>, election: &Election) -> Result<usize, Error> {
-        election
-            .contests
-            .iter()
-            .position(|contest| contest.id.as_str() == name.get_ref())
-            .ok_or_else(|| self.unknown(&say!("contest"), name, election.contests.iter().map(|contest| &contest.id)))
+        election.contests.iter().position(|contest| contest.id.as_str() == name.get_ref()).ok_or_else(|| {
+            self.unknown(&msg!("noun-contest"), name, election.contests.iter().map(|contest| &contest.id))
+        })
     }
 }
 

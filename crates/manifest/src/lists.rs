@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_tally::law::deputies::PartyList;
 use saylau_tally::text::is_control;
@@ -17,11 +17,11 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<S
         let PartyList { contest, constituency, option, names, chosen } = written.get_ref();
         let is_unfit = |name: &String| name.trim().is_empty() || name.contains(';') || name.contains(is_control);
         let why = if !seen.insert((contest, constituency, option)) {
-            say!("the list `{option}` is given twice")
+            msg!("list-given-twice", option)
         } else if names.is_empty() || names.iter().any(is_unfit) {
-            say!("each candidate needs a name, on one line and without a semicolon")
+            msg!("candidate-name-invalid")
         } else if chosen.iter().any(|position| !(1..=names.len()).contains(position)) {
-            say!("`chosen` takes positions from 1 to {}", names.len())
+            msg!("chosen-out-of-range", last = names.len())
         } else {
             continue;
         };

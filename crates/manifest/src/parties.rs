@@ -1,6 +1,6 @@
 //! The parties of `election.toml`: what ties a list to the candidates of the same party in other contests.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_tally::election::Party;
 use saylau_tally::text::Id;
@@ -14,11 +14,11 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<P
     for party in &format.party {
         let id = file.id(&party.id)?;
         if parties.iter().any(|other| other.id == id) {
-            return Err(file.complain(party.id.span(), say!("the party `{id}` is listed twice")));
+            return Err(file.complain(party.id.span(), msg!("party-listed-twice", id)));
         }
         if let Some(color) = party.color.as_ref().filter(|color| !is_color(color.get_ref())) {
-            let error = file.complain(color.span(), say!("a colour is `#` and six hexadecimal digits"));
-            return Err(error.help(say!("write it as in `#0d2f6e`")));
+            let error = file.complain(color.span(), msg!("invalid-colour"));
+            return Err(error.help(msg!("hint-colour-format")));
         }
         let color = party.color.as_ref().map(|color| color.get_ref().to_ascii_lowercase());
         parties.push(Party { name: file.name_or(party.name.as_ref(), &id)?, id, color });
@@ -43,8 +43,8 @@ pub(super) fn of_option(
     };
     let party = file.id(named)?;
     if parties.iter().all(|known| known.id != party) {
-        let error = file.unknown(&say!("party"), named, parties.iter().map(|party| &party.id));
-        return Err(if parties.is_empty() { error.help(say!("add a table `[[party]]`")) } else { error });
+        let error = file.unknown(&msg!("noun-party"), named, parties.iter().map(|party| &party.id));
+        return Err(if parties.is_empty() { error.help(msg!("hint-add-party")) } else { error });
     }
     Ok(Some(party))
 }

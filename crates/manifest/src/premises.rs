@@ -1,7 +1,7 @@
 //! What a result rests on besides its files: how the files came to be read, the control
 //! figures, the lower commissions and the party lists.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::law::Edition;
@@ -116,7 +116,7 @@ pub(super) fn apply_law(file: &ElectionFile, format: &LawFormat, election: &mut 
     let edition = |name: &Spanned<String>| {
         Edition::named(name.get_ref()).ok_or_else(|| {
             let known = Edition::all().iter().map(Edition::name).collect::<Vec<_>>().join(", ");
-            file.complain(name.span(), say!("there is no such edition of the law")).help(say!("write one of: {known}"))
+            file.complain(name.span(), msg!("no-such-edition")).help(msg!("hint-expected-one-of", known))
         })
     };
     election.edition = format.edition.as_ref().map(edition).transpose()?.map(|edition| edition.name().to_owned());
@@ -131,7 +131,7 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
     let control = |written: &Spanned<ControlFigures>| {
         let figures = written.get_ref();
         if figures.ballots.or(figures.invalid).or(figures.stations).is_none() {
-            return Err(file.complain(written.span(), say!("this table needs `ballots`, `invalid` or `stations`")));
+            return Err(file.complain(written.span(), msg!("expect-table-empty")));
         }
         let contests = figures.contest.0.iter().map(|name| file.contest(name, election)).collect::<Result<_, _>>()?;
         Ok(ControlFigures { contests, ..figures.clone() })

@@ -1,6 +1,6 @@
 //! What cannot stand beside a rule that counts ranked ballots in rounds.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_tally::election::{Contest, Role};
 use toml::Spanned;
@@ -25,22 +25,16 @@ pub(super) fn check(
         ("follows", format.follows.as_ref().map(Spanned::span)),
     ];
     if let Some((key, span)) = keys.into_iter().find_map(|(key, span)| Some((key, span?))) {
-        return Err(file
-            .complain(span, say!("`{key}` has no meaning where ranked ballots are counted in rounds"))
-            .help(say!("remove it, or name another rule")));
+        return Err(file.complain(span, msg!("key-unused-in-ranked", key)).help(msg!("hint-remove-or-change-rule")));
     }
     let parts =
         election.part.as_ref().map(Spanned::span).or_else(|| election.below.first().map(|below| below.result.span()));
     if let Some(span) = parts {
-        return Err(file
-            .complain(span, say!("a ranked count needs all ballots at once, and cannot be added up from parts"))
-            .help(say!("name the files of all ballots in one election.toml, without `part` and `[[below]]`")));
+        return Err(file.complain(span, msg!("ranked-from-parts")).help(msg!("hint-ranked-single-manifest")));
     }
     let mut options = format.constituency.iter().flat_map(|constituency| &constituency.option).chain(&format.option);
     match options.find(|option| option.role == Role::AgainstAll) {
-        Some(option) => Err(file
-            .complain(option.id.span(), say!("a ranked count has no rule for votes against all"))
-            .help(say!("remove its `role`: the option is then counted like a candidate, and can win"))),
+        Some(option) => Err(file.complain(option.id.span(), msg!("ranked-against-all")).help(msg!("hint-remove-role"))),
         None => Ok(()),
     }
 }

@@ -3,7 +3,7 @@
 //! A stored election keeps its revisions, so that its results verify by the rules that made them. A change that could
 //! alter a stored result needs a new flag here and a higher `LATEST`. No flag is set in revision 1.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use toml::Spanned;
 
@@ -133,6 +133,6 @@ pub(crate) fn read(file: &ElectionFile, stated: Option<&Spanned<u64>>, latest: u
     match stated {
         None => Ok(1),
         Some(revision) if (1..=latest).contains(revision.get_ref()) => Ok(*revision.get_ref()),
-        Some(revision) => Err(file.complain(revision.span(), say!("this release knows the revisions 1 to {latest}"))),
+        Some(revision) => Err(file.complain(revision.span(), msg!("revision-unsupported", latest))),
     }
 }

@@ -1,6 +1,6 @@
 //! Which rows of a file are passed over, and how its numbers are written.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_sources::row_rules::{Cells, Fits, Numbers, RowRules, SkipRule};
 use toml::Spanned;
@@ -36,7 +36,7 @@ pub(super) fn numbers(file: &ElectionFile, format: Option<&Spanned<NumbersFormat
         share: format.get_ref().share,
     };
     if numbers.thousands.is_some() && numbers.thousands == numbers.decimal {
-        return Err(file.complain(format.span(), say!("the same sign cannot separate both thousands and decimals")));
+        return Err(file.complain(format.span(), msg!("same-separator")));
     }
     Ok(numbers)
 }
@@ -49,7 +49,7 @@ fn one_of(file: &ElectionFile, mark: Option<&Spanned<String>>, allowed: &[char])
         (Some(letter), None) if allowed.contains(&letter) => Ok(Some(letter)),
         _ => {
             let listed = allowed.iter().map(|letter| format!("\"{letter}\"")).collect::<Vec<_>>().join(", ");
-            Err(file.complain(mark.span(), say!("the mark is one of {listed}")))
+            Err(file.complain(mark.span(), msg!("invalid-number-mark", listed)))
         }
     }
 }
@@ -66,16 +66,12 @@ fn skip_rule(file: &ElectionFile, rule: Spanned<SkipFormat>) -> Result<SkipRule,
         (None, Some(starts), None) => Fits::StartsWith(texts(starts).collect()),
         (None, None, Some(true)) => Fits::Empty,
         _ => {
-            return Err(file
-                .complain(span, say!("each rule needs exactly one of `equals`, `starts_with` and `empty = true`"))
-                .help(say!("write several rules for several ways to tell such rows")));
+            return Err(file.complain(span, msg!("skip-rule-invalid")).help(msg!("hint-several-skip-rules")));
         }
     };
     if matches!(&fits, Fits::Equals(texts) | Fits::EqualsInOneLine(texts) | Fits::StartsWith(texts) if texts.iter().any(String::is_empty))
     {
-        return Err(file
-            .complain(span, say!("an empty text would skip every row"))
-            .help(say!("use `empty = true` for an empty cell")));
+        return Err(file.complain(span, msg!("skip-text-empty")).help(msg!("hint-use-empty")));
     }
     Ok(SkipRule { column, fits })
 }

@@ -1,6 +1,6 @@
 //! A rule written out in `[contest.rule]`: each rule has its own keys, and a key of another rule is a mistake.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::rules::ranked::{Reading, StvMethod, Ties};
 use saylau_tally::rules::{CustomRule, Method};
 use toml::Spanned;
@@ -20,21 +20,21 @@ pub(super) fn read(
     let name = *rule.rule.get_ref();
     refuse_strange_keys(file, rule, name)?;
     let missing = |key: &str| {
-        let error = file.complain(rule.rule.span(), say!("this rule needs `{key}`"));
-        error.help(say!("write a line that begins with {key} ="))
+        let error = file.complain(rule.rule.span(), msg!("rule-key-missing", key));
+        error.help(msg!("hint-add-key-line", key))
     };
     let bar = rule.bar.as_ref().map(|bar| crate::threshold::read(file, bar)).transpose()?;
     let base = rule.base.as_ref().map(|base| *base.get_ref());
     let seats = match &rule.seats {
         Some(seats) if *seats.get_ref() == 0 => {
-            return Err(file.complain(seats.span(), say!("there must be a seat to fill")));
+            return Err(file.complain(seats.span(), msg!("seats-zero")));
         }
         Some(seats) => Some(*seats.get_ref()),
         None => None,
     };
     let method = || rule.method.as_ref().ok_or_else(|| missing("method"));
     let other_method = |method: &Spanned<MethodName>, known: &str| {
-        file.complain(method.span(), say!("this method belongs to another rule")).help(say!("write one of: {known}"))
+        file.complain(method.span(), msg!("method-of-other-rule")).help(msg!("hint-expected-one-of", known))
     };
     let usual = Reading::default();
     let reading = Reading {
@@ -113,7 +113,7 @@ fn refuse_strange_keys(file: &ElectionFile, rule: &RuleFormat, name: Rule) -> Re
     ];
     for (key, span, rules) in keys {
         if let Some(span) = span.filter(|_| !rules.contains(&name)) {
-            return Err(file.complain(span, say!("`{key}` has no meaning in this rule")));
+            return Err(file.complain(span, msg!("key-unused-in-rule", key)));
         }
     }
     Ok(())

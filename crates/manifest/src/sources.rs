@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::count::Account;
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::text::Id;
@@ -239,9 +239,7 @@ fn read_register(
         for contest in each.keys() {
             let position = file.contest(contest, election)?;
             if contests[position].constituencies == Constituencies::Nation {
-                return Err(
-                    file.complain(contest.span(), say!("this contest is held in the nation as one constituency"))
-                );
+                return Err(file.complain(contest.span(), msg!("contest-is-nationwide")));
             }
         }
     }
@@ -294,15 +292,12 @@ impl Reading<'_> {
         columns: Option<&OneOrMany<ColumnName>>,
     ) -> Result<ContestOf, Error> {
         match (contest, columns) {
-            (Some(_), Some(columns)) => Err(self
-                .file
-                .complain(columns.0[0].span(), say!("the contest is either named or taken from a column, not both"))),
+            (Some(_), Some(columns)) => Err(self.file.complain(columns.0[0].span(), msg!("contest-named-and-column"))),
             (Some(name), None) => Ok(ContestOf::Source(self.file.contest(name, self.election)?)),
             (None, Some(columns)) => Ok(ContestOf::Columns(columns.0.clone())),
-            (None, None) => Err(self
-                .file
-                .complain(span, say!("the source does not say which contest its rows belong to"))
-                .help(say!("add `contest = \"…\"`, or `contest` to `[source.columns]`"))),
+            (None, None) => {
+                Err(self.file.complain(span, msg!("source-contest-missing")).help(msg!("hint-source-contest")))
+            }
         }
     }
 
@@ -313,9 +308,9 @@ impl Reading<'_> {
         contest: &ContestOf,
     ) -> Result<bool, Error> {
         match others {
-            Some(others) if !matches!(contest, ContestOf::Columns(_)) => Err(self
-                .file
-                .complain(others.span(), say!("`other_contests` has a meaning where a column names the contest"))),
+            Some(others) if !matches!(contest, ContestOf::Columns(_)) => {
+                Err(self.file.complain(others.span(), msg!("other-contests-needs-column")))
+            }
             others => Ok(others.is_some()),
         }
     }
@@ -339,12 +334,12 @@ impl Reading<'_> {
         let nation = self.contests[position].constituencies == Constituencies::Nation;
         match constituency {
             Some(column) if nation => {
-                Err(self.file.complain(column.span(), say!("the contest `{id}` has no constituencies")))
+                Err(self.file.complain(column.span(), msg!("contest-without-constituencies", id)))
             }
             None if !nation && !registered && !only_one => Err(self
                 .file
-                .complain(columns_at, say!("nothing says the constituencies of the stations in `{id}`"))
-                .help(say!("add `constituency` to `[source.columns]` or to `[register.columns]`"))),
+                .complain(columns_at, msg!("station-constituencies-missing", id))
+                .help(msg!("hint-constituency-column"))),
             _ => Ok(()),
         }
     }
@@ -373,7 +368,7 @@ impl Reading<'_> {
     ) -> Result<Option<ColumnOfOption>, Error> {
         let Some(options) = written else { return Ok(None) };
         match options.keys().find(|option| !self.has_option(contest, option.get_ref())) {
-            Some(option) => Err(self.file.unknown(&say!("option"), option, self.known_options(contest))),
+            Some(option) => Err(self.file.unknown(&msg!("noun-option"), option, self.known_options(contest))),
             None => Ok(Some(options)),
         }
     }
@@ -393,13 +388,13 @@ impl Reading<'_> {
         for (spelling, meaning) in written {
             let account = accounts && Account::from_name(meaning.get_ref()).is_some();
             if !account && !as_found && !is_known(meaning.get_ref()) {
-                let what = if accounts { say!("option or account") } else { say!("option") };
+                let what = if accounts { msg!("noun-option-or-account") } else { msg!("noun-option") };
                 return Err(self.file.unknown(&what, meaning, self.known_options(contest)));
             }
             // Among the contests of an export, a spelling in one may be an option of another.
             let is_one = !matches!(contest, ContestOf::File) || self.contests.len() == 1;
             if is_one && is_known(spelling.get_ref()) && spelling.get_ref() != meaning.get_ref() {
-                let message = say!("`{}` is itself the identifier of another option", spelling.get_ref());
+                let message = msg!("alias-is-identifier", spelling = spelling.get_ref());
                 return Err(self.file.complain(spelling.span(), message));
             }
             choices.insert(spelling.get_ref().clone(), meaning.get_ref().clone());
@@ -441,11 +436,8 @@ fn refuse_unknown_options(
         if let Some(source) = others.into_iter().next() {
             let id = &election.contests[at].id;
             return Err(file
-                .complain(
-                    source.columns_at.clone(),
-                    say!("the options of `{id}` are as found, and this layout needs them listed"),
-                )
-                .help(say!("list them as `[[contest.option]]`, or describe the file without a `layout`")));
+                .complain(source.columns_at.clone(), msg!("layout-needs-options", id))
+                .help(msg!("hint-list-options")));
         }
     }
     Ok(())
@@ -465,8 +457,8 @@ fn refuse_two_counts(file: &ElectionFile, sources: &[SourceSettings], election: 
         if other.is_some() {
             let id = &election.contests[contest].id;
             return Err(file
-                .complain(source.columns_at.clone(), say!("`{id}` would be counted from protocols and from ballots"))
-                .help(say!("set `use = \"check\"` in one of the sources")));
+                .complain(source.columns_at.clone(), msg!("source-counted-twice", id))
+                .help(msg!("hint-use-check")));
         }
     }
     Ok(())

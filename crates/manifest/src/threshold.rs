@@ -1,7 +1,7 @@
 //! Thresholds as `election.toml` and the command line write them.
 
 use rust_decimal::Decimal;
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_sources::error::Error;
 use saylau_sources::values::percentage;
 use saylau_tally::share::{Ratio, RatioError, Threshold};
@@ -12,7 +12,7 @@ use crate::format::BarFormat;
 use crate::values::unspanned;
 
 /// How to write a share.
-pub const HELP: Message = say!("write per cent as \"7\" or \"7.5\", or a fraction as \"2/3\"");
+pub const HELP: Message = msg!("hint-share-format");
 
 /// Parses the value of an option, such as `7,5`, `5%`, `>1/2` or `>=2/3`.
 ///
@@ -45,9 +45,7 @@ fn parse_share(text: &str) -> Result<Ratio, Message> {
     let ratio = if text.contains('/') {
         text.parse()
     } else {
-        Ratio::from_percent(
-            percentage(text).or_else(|| text.parse().ok()).ok_or_else(|| say!("`{text}` is not a share"))?,
-        )
+        Ratio::from_percent(percentage(text).or_else(|| text.parse().ok()).ok_or_else(|| msg!("invalid-share", text))?)
     };
     let at_most_whole =
         |ratio: Ratio| (ratio.numerator() <= ratio.denominator()).ok_or(RatioError::MoreThanWhole).map(|()| ratio);
@@ -60,7 +58,7 @@ pub(crate) fn read(file: &ElectionFile, format: &Spanned<BarFormat>) -> Result<T
     match format.get_ref() {
         BarFormat { more_than: Some(text), not_less_than: None } => share(text).map(Threshold::MoreThan),
         BarFormat { more_than: None, not_less_than: Some(text) } => share(text).map(Threshold::NotLessThan),
-        _ => Err(file.complain(format.span(), say!("a threshold (`bar`) is either `more_than` or `not_less_than`"))),
+        _ => Err(file.complain(format.span(), msg!("invalid-threshold"))),
     }
 }
 

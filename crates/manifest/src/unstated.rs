@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_tally::election::DroppedOut;
 use saylau_tally::text::Id;
@@ -34,14 +34,12 @@ pub(super) fn read(file: &ElectionFile, contest: &ContestFormat, has_quorum: boo
         let Some(written) = &constituency.present else { continue };
         let present = *written.get_ref();
         if *contest.kind.get_ref() != Kind::Senate {
-            return Err(file
-                .complain(written.span(), say!("only the Senate is elected at a sitting of electors"))
-                .help(say!("remove `present`, or set `kind = \"senate\"`")));
+            return Err(file.complain(written.span(), msg!("present-senate-only")).help(msg!("hint-remove-present")));
         }
         if let Some(entitled) = constituency.entitled.filter(|entitled| *entitled < present) {
             return Err(file
-                .complain(written.span(), say!("{present} {present|elector is|electors are} present, but there {entitled|is|are} only {entitled}"))
-                .help(say!("correct the number that is wrong")));
+                .complain(written.span(), msg!("present-exceeds-electors", present, entitled))
+                .help(msg!("hint-correct-number")));
         }
         unstated.present.push((file.id(&constituency.id)?, present, written.span()));
     }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::marker::PhantomData;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::text::Text;
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{Error as _, MapAccess, SeqAccess, Visitor};
@@ -50,14 +50,12 @@ impl<'de> Deserialize<'de> for Name {
             type Value = Name;
 
             fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
-                f.write_str(
-                    &say!("a text, or a table of texts such as { kk = \"…\", ru = \"…\", en = \"…\" }").sealed(),
-                )
+                f.write_str(&msg!("expected-localized-text").encode())
             }
 
             fn visit_str<E: serde::de::Error>(self, text: &str) -> Result<Name, E> {
                 if text.trim().is_empty() {
-                    Err(E::custom(say!("a name cannot be empty").sealed()))
+                    Err(E::custom(msg!("name-empty").encode()))
                 } else {
                     Ok(Name(Text::same(text)))
                 }
@@ -67,9 +65,7 @@ impl<'de> Deserialize<'de> for Name {
                 let text = Text::deserialize(MapAccessDeserializer::new(map))?;
                 let blank = |name: &Option<String>| name.as_ref().is_some_and(|name| name.trim().is_empty());
                 if text.is_empty() || blank(&text.kk) || blank(&text.ru) || blank(&text.en) {
-                    return Err(A::Error::custom(
-                        say!("a name needs at least one language, and no empty text").sealed(),
-                    ));
+                    return Err(A::Error::custom(msg!("name-translation-empty").encode()));
                 }
                 Ok(Name(text))
             }
@@ -109,9 +105,7 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for OneOrMany<T> {
         let span = value.span();
         match value.into_inner() {
             OneOrManyInside::One(one) => Ok(Self(vec![Spanned::new(span, one)])),
-            OneOrManyInside::Many(many) if many.is_empty() => {
-                Err(D::Error::custom(say!("the list cannot be empty").sealed()))
-            }
+            OneOrManyInside::Many(many) if many.is_empty() => Err(D::Error::custom(msg!("list-empty").encode())),
             OneOrManyInside::Many(many) => Ok(Self(many)),
         }
     }
@@ -129,7 +123,7 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for OneOrManyInside<T> {
             type Value = OneOrManyInside<T>;
 
             fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
-                f.write_str(&say!("one value, or a list of them").sealed())
+                f.write_str(&msg!("expected-value-or-list").encode())
             }
 
             fn visit_str<E: serde::de::Error>(self, text: &str) -> Result<Self::Value, E> {
@@ -189,7 +183,7 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for ForContestsInside<T> {
             type Value = ForContestsInside<T>;
 
             fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
-                f.write_str(&say!("one value, or a table of contests and values").sealed())
+                f.write_str(&msg!("expected-value-or-table").encode())
             }
 
             fn visit_str<E: serde::de::Error>(self, text: &str) -> Result<Self::Value, E> {

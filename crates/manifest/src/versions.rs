@@ -1,7 +1,7 @@
 //! `[source.versions]`: which of several protocols of one station is counted.
 
 use jiff::civil::DateTime;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use toml::Spanned;
 
 use super::ElectionFile;
@@ -121,26 +121,23 @@ pub(super) fn read(file: &ElectionFile, format: Spanned<VersionsFormat>) -> Resu
         (LATEST, _) => Choose::Latest,
         (value, VersionOrder::Listed(_)) => {
             let version = order.version(value).ok_or_else(|| {
-                file.complain(format.choose.span(), say!("`{value}` is none of the listed versions"))
-                    .help(say!("write `latest`, or one of the values of `order`"))
+                file.complain(format.choose.span(), msg!("version-not-listed", value)).help(msg!("hint-choose-version"))
             })?;
             Choose::Only(version.rank)
         }
         (value, _) => {
-            let message = say!("of versions that are numbers or dates only the latest can be chosen, not `{value}`");
-            return Err(file.complain(format.choose.span(), message).help(say!("write `choose = \"latest\"`")));
+            let message = msg!("only-latest-version", value);
+            return Err(file.complain(format.choose.span(), message).help(msg!("hint-choose-latest")));
         }
     };
     let of = match (format.column, format.value) {
         (Some(column), None) => VersionOf::Column(column),
         (None, Some(value)) => {
-            let unknown = || file.complain(value.span(), say!("`{}` is no version of this order", value.get_ref()));
+            let unknown = || file.complain(value.span(), msg!("version-invalid", value = value.get_ref()));
             VersionOf::Source(order.version(value.get_ref()).ok_or_else(unknown)?)
         }
         _ => {
-            return Err(file
-                .complain(span, say!("the version is either in a column or the same for the whole source"))
-                .help(say!("write either `column = \"…\"` or `value = \"…\"`")));
+            return Err(file.complain(span, msg!("version-column-or-value")).help(msg!("hint-version-column")));
         }
     };
     Ok(VersionSettings { of, order, choose })
@@ -151,16 +148,15 @@ fn listed(file: &ElectionFile, values: &[Spanned<String>]) -> Result<Vec<String>
     for value in values {
         let text = value.get_ref();
         if listed.contains(text) || text == LATEST || text.is_empty() {
-            return Err(file.complain(value.span(), say!("`{text}` cannot stand here, or stands here twice"))
-                .help(say!("list the versions as they stand in the column, the earliest first; or write `order = \"number\"` or `\"date\"`")));
+            return Err(file
+                .complain(value.span(), msg!("version-order-invalid", text))
+                .help(msg!("hint-version-order")));
         }
         listed.push(text.clone());
     }
     if listed.len() < 2 {
         let span = values.first().map_or(0..0, Spanned::span);
-        return Err(file
-            .complain(span, say!("one version has no order"))
-            .help(say!("list the versions, the earliest first; or write `order = \"number\"` or `\"date\"`")));
+        return Err(file.complain(span, msg!("version-order-missing")).help(msg!("hint-list-versions")));
     }
     Ok(listed)
 }
@@ -174,11 +170,8 @@ pub(super) fn refuse_two_orders(file: &ElectionFile, sources: &[SourceSettings])
         let differs = |other: &VersionSettings| (&other.order, &other.choose) != (&versions.order, &versions.choose);
         if other.filter_map(|other| other.versions.as_ref()).any(differs) {
             return Err(file
-                .complain(
-                    source.columns_at.clone(),
-                    say!("another source of this contest has versions of another order"),
-                )
-                .help(say!("give all sources of a contest the same `order` and `choose`")));
+                .complain(source.columns_at.clone(), msg!("version-orders-differ"))
+                .help(msg!("hint-same-order")));
         }
     }
     Ok(())

@@ -10,25 +10,33 @@ use std::sync::LazyLock;
 
 use jiff::ToSpan;
 use jiff::civil::{Date, Weekday};
-use saylau_i18n::message::ToMessage;
+use saylau_i18n::message::{Message, ToMessage, msg};
 use serde::Deserialize;
 
 /// Why working days could not be counted.
-#[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.to_message())]
 #[non_exhaustive]
 pub enum HolidaysError {
     /// The holidays of the year are not in the data and were not given.
-    #[error("the public holidays of {year} are not known; give the days off and the working days of that year")]
     UnknownYear {
         /// The year.
         year: i16,
     },
     /// The list of holidays in the program itself cannot be read.
-    #[error("the list of public holidays is damaged: {reason}")]
     Data {
         /// What is wrong with it.
         reason: String,
     },
+}
+
+impl ToMessage for HolidaysError {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::UnknownYear { year } => msg!("holidays-unknown", year),
+            Self::Data { reason } => msg!("holidays-damaged", reason),
+        }
+    }
 }
 
 /// The public holidays: those of the program's own data, with corrections for single days.

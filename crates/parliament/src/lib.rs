@@ -44,5 +44,4 @@ mod named;
 pub mod procedures;
 pub mod succession;
 pub mod term;
-mod texts;
 pub mod votes;

@@ -45,7 +45,7 @@ macro_rules! named {
             }
         }
 
-        saylau_i18n::said_as_written!($Enum);
+        saylau_i18n::untranslated!($Enum);
     };
 }
 

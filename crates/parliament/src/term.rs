@@ -9,7 +9,7 @@ use std::str::FromStr;
 
 use jiff::ToSpan;
 use jiff::civil::{Date, DateTime};
-use saylau_i18n::message::ToMessage;
+use saylau_i18n::message::{Message, ToMessage, msg};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// A day, and the hour where it is known.
@@ -24,9 +24,15 @@ pub struct When {
 }
 
 /// A text that is neither a date nor a date with an hour.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
-#[error("expected a date such as `2005-03-01`, or a date and hour such as `2005-03-01T10:00`")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.to_message())]
 pub struct WhenError;
+
+impl ToMessage for WhenError {
+    fn to_message(&self) -> Message {
+        msg!("expected-date-or-time")
+    }
+}
 
 impl When {
     /// Whether this is certainly before `other`. On one day, that takes two hours to compare.

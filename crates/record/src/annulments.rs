@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::annulment::{AnnulledStation, Annulment, Area};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, Election};
@@ -54,7 +54,7 @@ pub fn check(record: &Record, counts: &[ContestCount]) -> Option<Difference> {
     let (index, contest, station) = contests
         .filter(|(_, (contest, _))| !contest.annulments.is_empty())
         .find_map(|(index, (contest, count))| Some((index, contest, misplaced_station(record, contest, count)?)))?;
-    let expected = say!("no votes of an annulled station in `{}`, other than those of its repeat voting", contest.id);
+    let expected = msg!("expected-no-annulled-votes", contest = contest.id);
     Some(difference("record.json", format!("election.contests[{index}].annulments"), expected, station.as_str()))
 }
 

@@ -3,7 +3,7 @@
 //! A lower-level result is not trusted until it has been checked against the higher level's own data (the commission,
 //! its keys and the election) and against the digests that the members signed.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
@@ -76,7 +76,7 @@ impl Below {
             Unread::Form(error) => differs(
                 Code::BelowAltered,
                 path,
-                &difference("record.json", "", say!("a record of a result"), error.to_string()),
+                &difference("record.json", "", msg!("expected-result-record"), error.to_string()),
             ),
         })
     }

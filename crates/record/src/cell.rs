@@ -7,7 +7,7 @@
 use std::borrow::Cow;
 
 use csv::{ReaderBuilder, Terminator, WriterBuilder};
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 
 use crate::difference::{Difference, difference};
 
@@ -25,7 +25,7 @@ pub fn undo(cell: &str) -> &str {
 ///
 /// A canonical file has the given header, escaped cells, quotes only where necessary and no blank lines.
 pub fn misfit(file: &str, header: &[&str], bytes: &[u8]) -> Option<Difference> {
-    let unreadable = |error: csv::Error| Some(difference(file, "", say!("valid CSV"), error.to_string()));
+    let unreadable = |error: csv::Error| Some(difference(file, "", msg!("expected-valid-csv"), error.to_string()));
     let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(Vec::new());
     if let Err(error) = writer.write_record(header) {
         return unreadable(error);

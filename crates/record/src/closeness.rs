@@ -1,6 +1,6 @@
 //! Derives winning margins, and what is already certain in an incomplete count, from a record's sums.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_tally::law::{Certainty, Closeness, Edition, certainty, closeness};
 
 use crate::difference::{Difference, difference};
@@ -37,7 +37,7 @@ fn first_mismatch<T: PartialEq + serde::Serialize>(expected: &[T], found: &[T]) 
         items
             .get(index)
             .and_then(|item| serde_json::to_string(item).ok().map(Message::same))
-            .unwrap_or_else(|| say!("nothing"))
+            .unwrap_or_else(|| msg!("noun-nothing"))
     };
     (describe(expected), describe(found))
 }

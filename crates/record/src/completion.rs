@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 
 use jiff::civil::{Date, date};
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::election::{Constituency, Contest, ContestKind, Election};
 use saylau_tally::law::{Citation, ContestResult};
 use saylau_tally::outcome::{Determination, Outcome};
@@ -41,10 +41,10 @@ impl Completed {
         let record: Record = reading::read(bytes).map_err(|unread| unread.to_message())?;
         let (title, date) = (record.election.title.clone(), record.election.date);
         if record.provisional {
-            return Err(say!("that result is provisional; name the final one"));
+            return Err(msg!("completes-provisional"));
         }
         if date >= election.date {
-            return Err(say!("that election was held on {}, which is not before this one", date));
+            return Err(msg!("completes-not-earlier", date));
         }
         for contest in election.contests.iter().filter(|contest| contest.first_round().is_none()) {
             contest
@@ -99,8 +99,11 @@ impl Record {
     /// Returns an error if this result has no such seat or several, or if the seat is not open. In a `by_election`, it
     /// may be filled.
     pub fn seat_for(&self, contest: &Contest, paper: &Constituency, by_election: bool) -> Result<&Id, Message> {
-        let place =
-            if paper.id == Id::nation() { say!("this office") } else { say!("constituency “{}”", paper.id) };
+        let place = if paper.id == Id::nation() {
+            msg!("noun-this-office")
+        } else {
+            msg!("noun-named-constituency", constituency = paper.id)
+        };
         let is_same_office = |other: &&Contest| {
             other.first_round().is_none()
                 && discriminant(&other.kind) == discriminant(&contest.kind)
@@ -119,19 +122,13 @@ impl Record {
             seats.retain(|(_, outcome)| leaves_open(outcome));
         }
         match seats[..] {
-            [] => Err(say!("that result has no seat of this kind for {place}")),
+            [] => Err(msg!("completes-no-such-seat", place)),
             [(id, outcome)] if leaves_open(outcome) => Ok(id),
             [(id, Outcome::Elected { .. })] if by_election => Ok(id),
-            [(_, Outcome::Elected { .. })] => {
-                Err(say!("that result fills the seat for {place}; if it has become vacant since, add --by-election"))
-            }
-            [(_, Outcome::Runoff { .. })] => {
-                Err(say!("that result calls a runoff for {place}; add it to that election with --second-round"))
-            }
-            [_] => Err(say!("that result leaves no seat open for {place}")),
-            _ => Err(say!(
-                "that result has several seats for {place}; name the contest as it does, in a column `contest`"
-            )),
+            [(_, Outcome::Elected { .. })] => Err(msg!("completes-seat-filled", place)),
+            [(_, Outcome::Runoff { .. })] => Err(msg!("completes-runoff-due", place)),
+            [_] => Err(msg!("completes-no-open-seat", place)),
+            _ => Err(msg!("completes-seat-ambiguous", place)),
         }
     }
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::correction::{Corrected, Correction, WithheldCorrection};
 use saylau_tally::count::{ContestCount, ContestSums, StationCount};
 use saylau_tally::election::Election;
@@ -133,19 +133,16 @@ pub fn check(record: &Record, counts: &[ContestCount]) -> Option<Difference> {
         record.secrecy.merged.iter().map(|row| (&row.contest, &row.constituency, &row.row)).collect();
     let is_unknown = |entry: &&WithheldCorrection| !rows.contains(&(&entry.contest, &entry.constituency, &entry.row));
     if let Some(unknown) = stored.withheld.iter().find(is_unknown) {
-        return Some(difference("record.json", "corrections.withheld", say!("a merged row"), unknown.row.as_str()));
+        return Some(difference("record.json", "corrections.withheld", msg!("noun-merged-row"), unknown.row.as_str()));
     }
     let edition = record.edition.law();
     let recomputed = Corrections::by(&corrections, &record.election, &record.sums, &record.decisions, edition);
     match recomputed.map(|recomputed| Corrections { withheld: stored.withheld.clone(), ..recomputed }) {
         Ok(recomputed) if recomputed == *stored => None,
         Ok(recomputed) => json_difference("corrections", &recomputed, stored),
-        Err(error) => Some(difference(
-            "record.json",
-            "corrections",
-            say!("corrections consistent with the figures"),
-            error.to_string(),
-        )),
+        Err(error) => {
+            Some(difference("record.json", "corrections", msg!("expected-consistent-corrections"), error.to_string()))
+        }
     }
 }
 
@@ -164,7 +161,7 @@ fn check_chain(corrections: &[Correction], election: &Election, counts: &[Contes
         let previous_line = index.checked_sub(1).map(|before| corrections[before].line);
         if previous_line.is_some_and(|before| before >= entry.line) {
             let at = format!("corrections.made[{index}].correction.line");
-            return Some(difference("record.json", &at, say!("increasing line numbers"), entry.line.to_string()));
+            return Some(difference("record.json", &at, msg!("expected-increasing-lines"), entry.line.to_string()));
         }
     }
     latest.into_iter().find_map(|((contest, constituency, station, _), (index, new))| {
@@ -176,11 +173,11 @@ fn check_chain(corrections: &[Correction], election: &Election, counts: &[Contes
             // A small station may be part of a merged row, which has only the combined figures.
             let merged = rows().any(|row| row.station.as_str().split('+').any(|part| part == station.as_str()));
             let found = station.as_str();
-            let stations = say!("a station in results.csv");
+            let stations = msg!("expected-known-station");
             return (!merged).then(|| difference("record.json", at("station"), stations, found));
         };
         if row.region != correction.region {
-            let region = |region: &Option<Id>| region.as_ref().map_or_else(|| say!("none"), Id::to_message);
+            let region = |region: &Option<Id>| region.as_ref().map_or_else(|| msg!("found-none"), Id::to_message);
             return Some(difference("record.json", at("region"), region(&row.region), region(&correction.region)));
         }
         let current = current_value(row, correction, election);
@@ -201,5 +198,5 @@ fn current_value(row: &StationCount, correction: &Correction, election: &Electio
 }
 
 fn describe_figure(figure: Option<u64>) -> Message {
-    figure.map_or_else(|| say!("not reported"), |figure| figure.to_message())
+    figure.map_or_else(|| msg!("noun-not-reported"), |figure| figure.to_message())
 }

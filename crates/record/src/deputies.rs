@@ -1,6 +1,6 @@
 //! The deputies elected from party lists.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::law::deputies::ListDeputies;
 use saylau_tally::text::Id;
 
@@ -26,5 +26,5 @@ pub(crate) fn validate(record: &Record) -> Option<Difference> {
         found.is_some_and(|found| found == due || (record.program != PROGRAM && found.named.is_empty()))
     };
     (expected.len() != record.deputies.len() || !expected.iter().all(is_recorded))
-        .then(|| difference("record.json", "deputies", say!("the names that follow from the lists"), say!("others")))
+        .then(|| difference("record.json", "deputies", msg!("expected-list-names"), msg!("found-other-signers")))
 }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::text::{Language, visible};
 use serde_json::Value;
 
@@ -22,7 +22,7 @@ pub struct Difference {
 
 impl ToMessage for Difference {
     fn to_message(&self) -> Message {
-        say!("{}: expected {}, found {}", self.place(), self.expected, self.found)
+        msg!("expected-found", place = self.place(), expected = self.expected, found = self.found)
     }
 }
 
@@ -35,7 +35,11 @@ impl fmt::Display for Difference {
 impl Difference {
     /// Returns the file name, followed by the location if there is one.
     pub fn place(&self) -> Message {
-        if self.at.to_string().is_empty() { Message::same(&self.file) } else { say!("{}, {}", self.file, self.at) }
+        if self.at.to_string().is_empty() {
+            Message::same(&self.file)
+        } else {
+            msg!("joined-by-comma", first = self.file, second = self.at)
+        }
     }
 
     /// Returns the first line at which two texts differ, or `None` if they are equal.
@@ -48,10 +52,10 @@ impl Difference {
         loop {
             let pair = (lines.0.next(), lines.1.next());
             if pair.0 != pair.1 || pair.0.is_none() {
-                let describe_line = |line: Option<&[u8]>| line.map_or_else(|| say!("nothing"), excerpt);
+                let describe_line = |line: Option<&[u8]>| line.map_or_else(|| msg!("noun-nothing"), excerpt);
                 return Some(Self {
                     file: file.to_owned(),
-                    at: say!("line {number}"),
+                    at: msg!("noun-line", number),
                     expected: describe_line(pair.0),
                     found: describe_line(pair.1),
                 });
@@ -89,7 +93,7 @@ fn diff_optional(expected: Option<&Value>, found: Option<&Value>, at: String) ->
 }
 
 fn describe_value(value: Option<&Value>) -> Message {
-    value.map_or_else(|| say!("nothing"), |value| excerpt(value.to_string().as_bytes()))
+    value.map_or_else(|| msg!("noun-nothing"), |value| excerpt(value.to_string().as_bytes()))
 }
 
 /// Strips the line terminator and truncates the line for display.

@@ -4,14 +4,14 @@ use std::io;
 use std::path::PathBuf;
 
 use crate::release::PROGRAM;
-use saylau_i18n::message::{Message, ToMessage};
+use saylau_i18n::message::{Message, ToMessage, msg};
 
 /// An error that occurred while reading or writing a result.
-#[derive(Debug, ToMessage, thiserror::Error)]
+#[derive(Debug, thiserror::Error)]
+#[error("{}", self.to_message())]
 #[non_exhaustive]
 pub enum Error {
     /// A file or folder could not be read.
-    #[error("cannot read {}: {source}; check the path and its permissions", path.display())]
     Read {
         /// The file or folder.
         path: PathBuf,
@@ -19,7 +19,6 @@ pub enum Error {
         source: io::Error,
     },
     /// A file could not be parsed as a record.
-    #[error("{} is not a result ({}); run `saylau verify` for details", path.display(), format_args!("{source}"))]
     NotARecord {
         /// The file.
         path: PathBuf,
@@ -27,7 +26,6 @@ pub enum Error {
         source: serde_json::Error,
     },
     /// A file was written by a newer release and cannot be fully read or verified.
-    #[error("{} was written by {program}, and this is {PROGRAM}; use the later version", path.display())]
     Later {
         /// The file.
         path: PathBuf,
@@ -35,7 +33,6 @@ pub enum Error {
         program: String,
     },
     /// A file or folder could not be written.
-    #[error("cannot write {}: {source}; check the disk and the folder's permissions", path.display())]
     Write {
         /// The file or folder.
         path: PathBuf,
@@ -43,19 +40,16 @@ pub enum Error {
         source: io::Error,
     },
     /// Another process changed the output folder between the check and the write.
-    #[error("another run wrote {} at the same time: nothing was written; try again, or choose another folder", path.display())]
     Overtaken {
         /// The result folder.
         path: PathBuf,
     },
     /// The output path has no final name component, for example `.`.
-    #[error("{} is not a valid name for a new folder: nothing was written; go to the parent folder and give the name, as in `--out result`", path.display())]
     NoName {
         /// The path as given.
         path: PathBuf,
     },
     /// The output path is occupied by something other than a result.
-    #[error("{} is not an earlier {name} ({reason}): nothing was written; choose another folder or move this one", path.display())]
     NotAResult {
         /// The folder that was to be replaced.
         path: PathBuf,
@@ -65,7 +59,6 @@ pub enum Error {
         reason: Message,
     },
     /// The output path is occupied by another election or vote.
-    #[error("{} belongs to another election or vote (`{name}`, {date}): nothing was written; choose another folder with --out, or move this one", path.display())]
     Occupied {
         /// The folder that was to be replaced.
         path: PathBuf,
@@ -75,7 +68,6 @@ pub enum Error {
         date: String,
     },
     /// A signed result would have been replaced.
-    #[error("{} is a signed result: nothing was written; name another folder with --out. A runoff or --corrections needs nothing more; if you changed the files, write `replaces = \"{sha256}\"` at the top of election.toml", path.display())]
     Signed {
         /// The folder that was to be replaced.
         path: PathBuf,
@@ -83,7 +75,6 @@ pub enum Error {
         sha256: String,
     },
     /// A result cannot be signed.
-    #[error("{} cannot be signed: {reason}; nothing was written", path.display())]
     NotToSign {
         /// The result folder.
         path: PathBuf,
@@ -91,7 +82,6 @@ pub enum Error {
         reason: Message,
     },
     /// A private key cannot be used.
-    #[error("cannot sign with {}: {reason}; nothing was written", path.display())]
     PrivateKey {
         /// The key file.
         path: PathBuf,
@@ -99,7 +89,6 @@ pub enum Error {
         reason: Message,
     },
     /// A signature was rejected.
-    #[error("the signature {} does not count: {reason}; nothing was written", path.display())]
     Signature {
         /// The signature file.
         path: PathBuf,
@@ -107,7 +96,6 @@ pub enum Error {
         reason: Message,
     },
     /// A file is not a valid dissenting opinion on the result.
-    #[error("cannot accept {} as an opinion: {reason}; nothing was written", path.display())]
     Opinion {
         /// The file.
         path: PathBuf,
@@ -115,7 +103,6 @@ pub enum Error {
         reason: Message,
     },
     /// A file in a result is malformed or inconsistent.
-    #[error("{} is damaged: {reason}; run `saylau verify` for details", path.display())]
     Damaged {
         /// The file.
         path: PathBuf,
@@ -123,7 +110,6 @@ pub enum Error {
         reason: String,
     },
     /// Two results of different elections cannot be compared.
-    #[error("these are results of different elections, {first} and {second}; nothing was compared")]
     OtherElection {
         /// The first election.
         first: String,
@@ -131,7 +117,6 @@ pub enum Error {
         second: String,
     },
     /// A number exceeds 2^53 - 1, the limit up to which every JSON parser represents integers exactly.
-    #[error("{at} is {number}, but the largest number allowed in a result is 9007199254740991; check the protocols")]
     NumberTooLarge {
         /// A description of the figure, or its path in the record, such as
         /// `election.contests[0].constituencies[0].seats`.
@@ -140,13 +125,11 @@ pub enum Error {
         number: Message,
     },
     /// A sum of votes overflowed 64 bits.
-    #[error("the votes of contest `{contest}` add up to more than 18446744073709551615; check its protocols")]
     Overflow {
         /// The contest.
         contest: String,
     },
     /// A count names a contest or constituency that the election does not have, or has the wrong number of options.
-    #[error("the count of contest `{contest}`, constituency `{constituency}`, does not match the election")]
     DoesNotFit {
         /// The contest.
         contest: String,
@@ -154,13 +137,11 @@ pub enum Error {
         constituency: String,
     },
     /// The station, region or constituency to prove is not in the result.
-    #[error("the result has no row for {wanted}; see `results.csv` for the names")]
     NothingToProve {
         /// A description of the query.
         wanted: String,
     },
     /// The query for a proof is ambiguous.
-    #[error("{wanted} has several matches: {list}; select one with --contest and --constituency")]
     SeveralToProve {
         /// A description of the query.
         wanted: String,
@@ -168,7 +149,6 @@ pub enum Error {
         list: String,
     },
     /// A result cannot be exported.
-    #[error("cannot export {}: {reason}; nothing was written", path.display())]
     NotToExport {
         /// The result folder.
         path: PathBuf,
@@ -176,7 +156,6 @@ pub enum Error {
         reason: Message,
     },
     /// A result cannot be audited.
-    #[error("cannot audit {}: {reason}", path.display())]
     NotToAudit {
         /// The result folder or the audit folder.
         path: PathBuf,
@@ -184,7 +163,6 @@ pub enum Error {
         reason: Message,
     },
     /// A result cannot be printed for signing.
-    #[error("{} cannot be printed: {reason}; nothing was written", path.display())]
     NotToPrint {
         /// The result folder.
         path: PathBuf,
@@ -192,9 +170,6 @@ pub enum Error {
         reason: Message,
     },
     /// The font for printed documents has no glyph for a character.
-    #[error(
-        "cannot create {file}: the font has no glyph for `{letter}` (U+{}) in `{text}`; replace that character in election.toml and certify again", format_args!("{:04X}", u32::from(*letter))
-    )]
     NoGlyph {
         /// The document.
         file: &'static str,
@@ -204,13 +179,52 @@ pub enum Error {
         text: String,
     },
     /// A document could not be generated.
-    #[error("cannot create {file}: {reason}")]
     Document {
         /// The document.
         file: &'static str,
         /// The reason.
         reason: String,
     },
+}
+
+impl ToMessage for Error {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::Read { path, source } => msg!("cannot-read-result", path = path.display(), source),
+            Self::NotARecord { path, source } => {
+                msg!("path-not-result", path = path.display(), error = format_args!("{source}"))
+            }
+            Self::Later { path, program } => {
+                msg!("written-by-newer-version", path = path.display(), program, current = PROGRAM)
+            }
+            Self::Write { path, source } => msg!("cannot-write-result", path = path.display(), source),
+            Self::Overtaken { path } => msg!("concurrent-write", path = path.display()),
+            Self::NoName { path } => msg!("invalid-result-folder", path = path.display()),
+            Self::NotAResult { path, name, reason } => {
+                msg!("folder-not-replaceable", path = path.display(), name, reason)
+            }
+            Self::Occupied { path, name, date } => msg!("folder-of-other-election", path = path.display(), name, date),
+            Self::Signed { path, sha256 } => msg!("result-is-signed", path = path.display(), sha256),
+            Self::NotToSign { path, reason } => msg!("cannot-sign-result", path = path.display(), reason),
+            Self::PrivateKey { path, reason } => msg!("cannot-sign-with-key", path = path.display(), reason),
+            Self::Signature { path, reason } => msg!("signature-rejected", path = path.display(), reason),
+            Self::Opinion { path, reason } => msg!("opinion-rejected", path = path.display(), reason),
+            Self::Damaged { path, reason } => msg!("result-damaged", path = path.display(), reason),
+            Self::OtherElection { first, second } => msg!("different-elections", first, second),
+            Self::NumberTooLarge { at, number } => msg!("number-too-large", at, number),
+            Self::Overflow { contest } => msg!("contest-votes-overflow", contest),
+            Self::DoesNotFit { contest, constituency } => msg!("count-mismatch", contest, constituency),
+            Self::NothingToProve { wanted } => msg!("result-row-not-found", wanted),
+            Self::SeveralToProve { wanted, list } => msg!("result-row-ambiguous", wanted, list),
+            Self::NotToExport { path, reason } => msg!("cannot-export", path = path.display(), reason),
+            Self::NotToAudit { path, reason } => msg!("cannot-audit", path = path.display(), reason),
+            Self::NotToPrint { path, reason } => msg!("cannot-print", path = path.display(), reason),
+            Self::NoGlyph { file, letter, text } => {
+                msg!("glyph-missing", file, letter, code = format_args!("{:04X}", u32::from(*letter)), text)
+            }
+            Self::Document { file, reason } => msg!("cannot-create-document", file, reason),
+        }
+    }
 }
 
 impl Error {

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use serde::Serialize;
 use serde_json::Value;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_tally::election::Election;
 use saylau_tally::finding::{ReadAs, Source};
 use saylau_tally::secrecy::HIGHEST_BOUND;
@@ -39,8 +39,7 @@ pub fn program(name: &str) -> Option<Difference> {
     let is_number = |part: &str| !part.is_empty() && part.bytes().all(|digit| digit.is_ascii_digit());
     let version = name.strip_prefix("saylau ").map(|version| version.split('.').map(is_number).collect::<Vec<_>>());
     let is_valid = version == Some(vec![true; 3]);
-    (!is_valid)
-        .then(|| difference("record.json", "program", say!("saylau and its version, such as saylau 0.1.0"), name))
+    (!is_valid).then(|| difference("record.json", "program", msg!("expected-program-version"), name))
 }
 
 /// Rejects control characters. Free text, such as the reason for an acceptance, may contain line breaks and tabs.
@@ -60,7 +59,7 @@ fn validate_text(record: &Record) -> Option<Difference> {
     Some(difference("record.json", "", NO_CONTROL_CHARACTERS, invalid))
 }
 
-const NO_CONTROL_CHARACTERS: Message = say!("texts without control characters");
+const NO_CONTROL_CHARACTERS: Message = msg!("expected-printable-text");
 
 /// Returns a difference for the first string in `value` that contains a control character. `member` is the path of
 /// `value` in the record.
@@ -100,10 +99,10 @@ fn validate_digests(record: &Record) -> Option<Difference> {
     let previous = record.previous.iter().map(|previous| ("previous.sha256", &previous.sha256));
     let roots = record.roots.iter().map(|root| ("roots", &root.sha256));
     if let Some((at, digest)) = replaces.chain(previous).chain(roots).find(|(_, digest)| !is_digest(digest)) {
-        return Some(difference("record.json", at, say!("a SHA-256 digest"), digest));
+        return Some(difference("record.json", at, msg!("expected-digest"), digest));
     }
     if record.sources.iter().any(|source| source.path.is_empty()) {
-        return Some(difference("record.json", "sources", say!("files with names"), say!("one without")));
+        return Some(difference("record.json", "sources", msg!("expected-named-files"), msg!("found-unnamed-file")));
     }
     let is_described = |read_as: &ReadAs| {
         let texts = [&read_as.container, &read_as.part, &read_as.encoding];
@@ -113,8 +112,8 @@ fn validate_digests(record: &Record) -> Option<Difference> {
         return Some(difference(
             "record.json",
             "sources",
-            say!("how a file was read, or nothing about it"),
-            say!("an empty text"),
+            msg!("expected-reading-description"),
+            msg!("found-empty-text"),
         ));
     }
     let mut containers = record.sources.iter().filter_map(|source| source.read_as.as_ref()?.container.as_ref());
@@ -128,20 +127,25 @@ fn validate_digests(record: &Record) -> Option<Difference> {
         (is_secret && withheld) || (may_have_digest && is_digest(&source.sha256))
     };
     let (index, source) = record.sources.iter().enumerate().find(|(_, source)| !is_valid(source))?;
-    let expected = if is_secret { say!("nothing, because it would reveal votes") } else { say!("a SHA-256 digest") };
+    let expected = if is_secret { msg!("expected-secret") } else { msg!("expected-digest") };
     Some(difference("record.json", format!("sources[{index}].sha256"), expected, &source.sha256))
 }
 
 fn validate_min_ballots(record: &Record) -> Option<Difference> {
     let (contests, bounds) = (record.election.contests.len(), record.secrecy.min_ballots.len());
     if bounds != contests {
-        let expected = say!("{contests}, one for each contest");
+        let expected = msg!("expected-one-per-contest", contests);
         return Some(difference("record.json", "secrecy.min_ballots", expected, bounds.to_string()));
     }
     // The first release had no upper limit.
     let too_high =
         record.secrecy.min_ballots.iter().find(|bound| **bound > HIGHEST_BOUND && record.program == PROGRAM)?;
-    Some(difference("record.json", "secrecy.min_ballots", say!("at most {HIGHEST_BOUND}"), too_high.to_string()))
+    Some(difference(
+        "record.json",
+        "secrecy.min_ballots",
+        msg!("expected-bound", highest_bound = HIGHEST_BOUND),
+        too_high.to_string(),
+    ))
 }
 
 /// Rejects duplicate identifiers among regions, contests, a contest's constituencies or a ballot paper's options.
@@ -163,14 +167,15 @@ fn validate_unique_ids(record: &Record) -> Option<Difference> {
             constituencies()
                 .find_map(|constituency| first_duplicate(constituency.options.iter().map(|option| &option.id)))
         })?;
-    Some(difference("record.json", "election", say!("identifiers that stand once"), duplicate.as_str()))
+    Some(difference("record.json", "election", msg!("expected-unique-ids"), duplicate.as_str()))
 }
 
 /// Checks that the sums, results and roots have one entry per contest, and the determinations one per constituency, in
 /// order.
 fn validate_contest_order(record: &Record) -> Option<Difference> {
     let contests = &record.election.contests;
-    let mismatch = |at: &str| Some(difference("record.json", at, say!("one for each, in their order"), say!("others")));
+    let mismatch =
+        |at: &str| Some(difference("record.json", at, msg!("expected-one-each"), msg!("found-other-signers")));
     let ids = || contests.iter().map(|contest| &contest.id);
     if !ids().eq(record.sums.iter().map(|sums| &sums.contest)) {
         return mismatch("sums");
@@ -195,28 +200,28 @@ fn validate_sums(record: &Record) -> Option<Difference> {
             Some(difference("record.json", format!("sums[{index}], {id}"), expected, found))
         };
         let Some(contest) = record.election.contest(&sums.contest) else {
-            return mismatch(&sums.contest, say!("a contest of the election"), say!("another"));
+            return mismatch(&sums.contest, msg!("expected-known-contest"), msg!("found-another"));
         };
         let parts = sums.regions.iter().flat_map(|(id, regions)| regions.values().map(move |count| (id, count)));
         for (id, count) in sums.constituencies.iter().chain(parts) {
             let Some(constituency) = contest.constituency(id) else {
-                return mismatch(id, say!("a constituency of the contest"), say!("another"));
+                return mismatch(id, msg!("expected-known-constituency"), msg!("found-another"));
             };
             if constituency.options.len() != count.votes.len() {
                 let (expected, found) = (constituency.options.len(), count.votes.len());
-                return mismatch(id, say!("votes of {expected} {expected|option|options}"), say!("of {found}"));
+                return mismatch(id, msg!("expected-option-count", expected), msg!("found-option-count", found));
             }
         }
         let is_ranked = |id: &Id| contest.ranked_reading().is_some() && sums.constituencies.contains_key(id);
         if let Some(id) = sums.paths.keys().find(|id| !is_ranked(id)) {
-            return mismatch(id, say!("paths of a ranked count that has a sum"), say!("of another"));
+            return mismatch(id, msg!("expected-ranked-paths"), msg!("found-other-regions"));
         }
         let mut regions = sums.regions.values().flat_map(|regions| regions.keys());
         if let Some(id) = regions.find(|id| !record.election.regions.iter().any(|region| region.id == **id)) {
-            return mismatch(id, say!("a region of the election"), say!("another"));
+            return mismatch(id, msg!("expected-known-region"), msg!("found-another"));
         }
         if let Some((id, _)) = sums.regions.iter().find(|(id, _)| !sums.constituencies.contains_key(*id)) {
-            return mismatch(id, say!("regions of a constituency that has a sum"), say!("of another"));
+            return mismatch(id, msg!("expected-counted-regions"), msg!("found-other-regions"));
         }
     }
     None

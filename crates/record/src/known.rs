@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use crate::public_key::{KeyError, PublicKey};
 use jiff::civil::Date;
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::commission::{Announced, Commission};
 use saylau_tally::election::Election;
 use saylau_tally::text::{is_control, visible};
@@ -60,9 +60,9 @@ impl Known {
     /// another election.
     pub fn backing(&self, signatures: &Signatures, election: &Election) -> Result<Backing, Difference> {
         let mismatch =
-            |found: Message| difference("record.json", "commission", say!("the commission that you named"), found);
+            |found: Message| difference("record.json", "commission", msg!("expected-given-commission"), found);
         match (self, &signatures.commission) {
-            (_, None) => Err(mismatch(say!("nothing"))),
+            (_, None) => Err(mismatch(msg!("noun-nothing"))),
             (Self::Signers(allowed), Some(recorded)) => {
                 if let Some(difference) = allowed.difference(recorded) {
                     return Err(difference);
@@ -87,7 +87,7 @@ impl Known {
             (Self::Digest(known), Some(recorded)) => match commission_sha256(recorded) {
                 Ok(found) if found == *known => Ok(Backing::new(recorded, signatures.signed().len())),
                 Ok(found) => Err(difference("record.json", "commission, SHA-256", known, found)),
-                Err(_) => Err(mismatch(say!("one without a digest"))),
+                Err(_) => Err(mismatch(msg!("found-no-digest"))),
             },
         }
     }
@@ -127,23 +127,20 @@ impl AllowedSigners {
             if line.is_empty() || line.starts_with('#') {
                 continue;
             }
-            let with_line = |reason: Message| say!("line {}: {reason}", index + 1);
+            let with_line = |reason: Message| msg!("line-prefix", line = index + 1, reason);
             let Some(signer) = parse_signer(line).map_err(with_line)? else { continue };
             let same = signers.iter().find(|other| other.key.is_of_the_same_holder(&signer.key));
             if let Some(other) = same.filter(|other| other.owner != signer.owner) {
-                return Err(with_line(say!(
-                    "this is also the key of `{}`; each member signs with a key of their own",
-                    other.owner
-                )));
+                return Err(with_line(msg!("key-shared", owner = other.owner)));
             }
             signers.push(signer);
         }
         let owners = count_owners(signers.iter());
         if owners == 0 {
-            return Err(say!("none of its keys can sign a result"));
+            return Err(msg!("no-signing-keys"));
         }
         if owners > members {
-            return Err(say!("it has keys for {owners} members, but the commission has only {members}"));
+            return Err(msg!("more-keys-than-members", owners, members));
         }
         Ok(Self { signers, members })
     }
@@ -162,12 +159,17 @@ impl AllowedSigners {
             let signer = self.signers.iter().find(|signer| Some(&signer.key) == key.as_ref());
             if !signer.is_some_and(|signer| owners.insert(&signer.owner)) {
                 let at = format!("commission.members[{index}].key");
-                let expected = say!("a key of the commission that you named");
+                let expected = msg!("expected-commission-key");
                 return Some(difference("record.json", at, expected, fingerprint_of(member).unwrap_or_default()));
             }
         }
         let absent = self.signers.iter().find(|signer| !owners.contains(&signer.owner))?;
-        Some(difference("record.json", "commission.members", say!("the key of `{}`", absent.owner), say!("nothing")))
+        Some(difference(
+            "record.json",
+            "commission.members",
+            msg!("noun-member-key", owner = absent.owner),
+            msg!("noun-nothing"),
+        ))
     }
 
     /// Counts the members who signed with a key that was valid throughout `day`. A member with several keys counts
@@ -196,7 +198,7 @@ fn parse_signer(line: &str) -> Result<Option<Signer>, Message> {
     let (owner, rest) = split_first_word(line);
     let owner = owner.trim_matches('"').to_owned();
     if owner.contains(is_control) {
-        return Err(say!("the name contains a control character"));
+        return Err(msg!("signer-name-invalid"));
     }
     let is_type = |text: &str| ["ssh-", "ecdsa-", "sk-"].iter().any(|kind| text.starts_with(kind));
     let (options, key) = if is_type(rest) { ("", rest) } else { split_first_word(rest) };
@@ -220,7 +222,7 @@ fn parse_signer(line: &str) -> Result<Option<Signer>, Message> {
             }
             "valid-after" => valid.0 = parse_timestamp(value)?,
             "valid-before" => valid.1 = parse_timestamp(value)?,
-            other => return Err(say!("the option `{}` is not supported", visible(other))),
+            other => return Err(msg!("signer-option-unsupported", option = visible(other))),
         }
     }
     Ok(can_sign.then_some(Signer { owner, key, valid }))
@@ -250,7 +252,7 @@ fn parse_timestamp(text: &str) -> Result<String, Message> {
     if [8, 12, 14].contains(&digits.len()) && digits.bytes().all(|digit| digit.is_ascii_digit()) {
         return Ok(format!("{digits:0<14}"));
     }
-    Err(say!("`{}` is not a timestamp such as 20230319", visible(text)))
+    Err(msg!("invalid-timestamp", value = visible(text)))
 }
 
 /// Splits off the first word, ignoring whitespace inside quotes.

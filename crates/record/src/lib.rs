@@ -65,7 +65,6 @@ pub mod signers;
 pub mod sshsig;
 pub mod staging;
 pub mod state;
-mod texts;
 pub mod tree;
 mod windows;
 pub mod write;

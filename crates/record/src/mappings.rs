@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_i18n::message::{ToMessage, say};
+use saylau_i18n::message::{ToMessage, msg};
 use saylau_tally::mapping::{Column, Mapping};
 use saylau_tally::text::Id;
 
@@ -22,8 +22,8 @@ pub(crate) fn misfit(record: &Record) -> Option<Difference> {
             return Some(mapping_difference(
                 index,
                 "",
-                say!("a mapping that stands once"),
-                say!("that of mappings[{first}] again"),
+                msg!("expected-unique-mapping"),
+                msg!("found-duplicate-mapping", first),
             ));
         }
         let options = options.entry(&mapping.contest).or_insert_with(|| option_ids(record, mapping.contest.as_ref()));
@@ -45,7 +45,7 @@ fn validate_numbering(record: &Record) -> Option<Difference> {
         for number in &source.mappings {
             if *number > next || !seen.insert(number) {
                 let at = format!("sources[{index}].mappings");
-                let expected = say!("numbers up to {next}, each once");
+                let expected = msg!("expected-mapping-numbers", next);
                 return Some(difference("record.json", &at, expected, number.to_string()));
             }
             next = next.max(number + 1);
@@ -53,7 +53,7 @@ fn validate_numbering(record: &Record) -> Option<Difference> {
     }
     let total = u64::try_from(record.mappings.len()).unwrap_or(u64::MAX);
     (next != total)
-        .then(|| difference("record.json", "mappings", say!("{next}, as many as the sources name"), total.to_string()))
+        .then(|| difference("record.json", "mappings", msg!("expected-mapping-count", next), total.to_string()))
 }
 
 /// Returns the options of one contest or of all, or `None` if some ballot papers are unknown.
@@ -73,11 +73,11 @@ fn validate_ids(
 ) -> Option<Difference> {
     let named = mapping.contest.iter().chain(mapping.contests.values()).chain(mapping.constituencies.keys());
     if let Some(unknown) = named.into_iter().find(|id| record.election.contest(id).is_none()) {
-        return Some(mapping_difference(index, "", say!("a contest of the election"), unknown.as_str()));
+        return Some(mapping_difference(index, "", msg!("expected-known-contest"), unknown.as_str()));
     }
     let options = options?;
     let unknown = mapping.options.keys().find(|id| !options.contains(id))?;
-    Some(mapping_difference(index, ".options", say!("options on a ballot paper"), unknown.as_str()))
+    Some(mapping_difference(index, ".options", msg!("expected-ballot-options"), unknown.as_str()))
 }
 
 /// Checks that each column refers either to a table column or to a part of the file path, but not both, and that no
@@ -86,15 +86,10 @@ fn validate_columns(index: usize, mapping: &Mapping) -> Option<Difference> {
     let condition_columns = mapping.only.iter().map(|condition| &condition.column);
     let lists = mapping.columns.values().chain(mapping.accounts.values());
     if lists.clone().any(Vec::is_empty) || mapping.only.iter().any(|condition| condition.values.is_empty()) {
-        return Some(mapping_difference(index, "", say!("lists of at least one element"), say!("an empty one")));
+        return Some(mapping_difference(index, "", msg!("expected-nonempty-lists"), msg!("found-empty-list")));
     }
     if mapping.choices.values().any(String::is_empty) {
-        return Some(mapping_difference(
-            index,
-            ".choices",
-            say!("the option or account that a text was read as"),
-            say!("nothing"),
-        ));
+        return Some(mapping_difference(index, ".choices", msg!("expected-alias-target"), msg!("noun-nothing")));
     }
     let single_columns = mapping.options.values().chain(mapping.constituencies.values());
     let malformed = |column: &&Column| {
@@ -110,12 +105,7 @@ fn validate_columns(index: usize, mapping: &Mapping) -> Option<Difference> {
             || !is_valid_part
     };
     let column = lists.flatten().chain(single_columns).chain(condition_columns).find(malformed)?;
-    Some(mapping_difference(
-        index,
-        "",
-        say!("columns with a position, a header or a part of the path"),
-        format!("{column:?}"),
-    ))
+    Some(mapping_difference(index, "", msg!("expected-column-reference"), format!("{column:?}")))
 }
 
 /// Checks that no column is mapped to two options, or to an option and an account.
@@ -128,7 +118,7 @@ fn validate_distinct_columns(index: usize, mapping: &Mapping) -> Option<Differen
     Some(mapping_difference(
         index,
         &format!(".options.{option}"),
-        say!("a column of its own"),
-        say!("column {position} again"),
+        msg!("expected-distinct-column"),
+        msg!("found-duplicate-column", position),
     ))
 }

@@ -8,7 +8,7 @@ use std::io::ErrorKind;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 
 /// Signs `message` with the key file `key`.
 ///
@@ -16,7 +16,7 @@ use saylau_i18n::message::{Message, say};
 ///
 /// Returns an error if `ssh-keygen` is not installed or fails, or if a temporary file cannot be written or read.
 pub fn sign(key: &Path, namespace: &str, message: &[u8]) -> Result<Vec<u8>, Message> {
-    let failed = |error| say!("cannot run `ssh-keygen`: {error}");
+    let failed = |error| msg!("cannot-run-ssh-keygen", error);
     // Pass the message in a file, because standard input may be needed for the passphrase.
     let folder = tempfile::tempdir().map_err(failed)?;
     let file = folder.path().join("message");
@@ -25,12 +25,8 @@ pub fn sign(key: &Path, namespace: &str, message: &[u8]) -> Result<Vec<u8>, Mess
     command.args(["-q", "-Y", "sign", "-n", namespace, "-f"]).args([key, &file]).stdout(Stdio::null());
     match command.status() {
         Ok(status) if status.success() => fs::read(file.with_extension("sig")).map_err(failed),
-        Ok(_) => Err(say!(
-            "`ssh-keygen` failed to sign; check the passphrase, or that the key is in the agent or on the token"
-        )),
-        Err(error) if error.kind() == ErrorKind::NotFound => Err(say!(
-            "this key requires `ssh-keygen`; install OpenSSH, or sign on another computer and pass the signature file with --add"
-        )),
+        Ok(_) => Err(msg!("ssh-keygen-failed")),
+        Err(error) if error.kind() == ErrorKind::NotFound => Err(msg!("ssh-keygen-required")),
         Err(error) => Err(failed(error)),
     }
 }

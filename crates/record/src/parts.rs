@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::correction::WithheldCorrection;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::finding::{Finding, Severity};
@@ -69,7 +69,7 @@ pub fn publish(parts: &Parts, merged: &[MergedRow]) -> Parts {
 /// Checks that the rows of the summary table add up to the record's sums.
 pub(crate) fn validate(record: &Record) -> Option<Difference> {
     (rows_match_totals(record) != Some(true))
-        .then(|| difference("record.json", "parts.figures", say!("rows that add up to the totals"), say!("others")))
+        .then(|| difference("record.json", "parts.figures", msg!("expected-rows-add-up"), msg!("found-other-signers")))
 }
 
 fn rows_match_totals(record: &Record) -> Option<bool> {

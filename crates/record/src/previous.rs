@@ -3,7 +3,7 @@
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::election::{BallotOption, Contest, Election, Round};
 use saylau_tally::outcome::{Determination, ListSeats, Outcome};
 use saylau_tally::text::{Id, Text};
@@ -60,11 +60,11 @@ impl Previous {
     pub fn of(bytes: &[u8], election: &Election) -> Result<Self, Message> {
         let record: Record = reading::read(bytes).map_err(|unread| unread.to_message())?;
         if record.election.date >= election.date {
-            return Err(say!("that election was held on {}, which is not before this one", record.election.date));
+            return Err(msg!("completes-not-earlier", date = record.election.date));
         }
         let contests: Vec<_> = election.contests.iter().filter_map(|contest| match_contest(contest, &record)).collect();
         if contests.is_empty() {
-            return Err(say!("none of the current candidates or parties stood for the same office in that election"));
+            return Err(msg!("no-common-candidates"));
         }
         let (title, date) = (record.election.title.clone(), record.election.date);
         Ok(Self { title, date, sha256: digest::sha256(bytes), contests })

@@ -7,7 +7,7 @@ use ssh_key::encoding::{Decode, Decoder};
 use ssh_key::public::KeyData;
 
 use crate::base64;
-use saylau_i18n::message::ToMessage;
+use saylau_i18n::message::{Message, ToMessage, msg};
 
 /// The elliptic curve of a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,17 +37,25 @@ pub struct PublicKey {
 }
 
 /// An error from parsing a public key.
-#[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.to_message())]
 pub enum KeyError {
     /// The key is malformed.
-    #[error("not an OpenSSH public key")]
     Form,
     /// The key type is not supported.
-    #[error("keys of type `{0}` cannot sign: use Ed25519 or ECDSA on P-256")]
     Type(String),
     /// Anyone can forge signatures for the key.
-    #[error("this key is weak: anyone can forge its signatures")]
     Weak,
+}
+
+impl ToMessage for KeyError {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::Form => msg!("not-public-key"),
+            Self::Type(kind) => msg!("key-type-unsupported", kind),
+            Self::Weak => msg!("weak-key"),
+        }
+    }
 }
 
 /// The field modulus of Ed25519, 2^255 - 19, in little-endian order.

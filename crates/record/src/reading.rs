@@ -7,7 +7,7 @@
 use crate::release::{PROGRAM, is_later};
 use std::path::PathBuf;
 
-use saylau_i18n::message::ToMessage;
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::election::Election;
 use serde::de::{DeserializeOwned, Error as _};
 use serde::{Deserialize, Deserializer, Serialize};
@@ -46,17 +46,25 @@ pub trait Stored: Serialize + DeserializeOwned {
 }
 
 /// The reason why a record could not be read.
-#[derive(Debug, ToMessage, thiserror::Error)]
+#[derive(Debug, thiserror::Error)]
+#[error("{}", self.to_message())]
 pub enum Unread {
     /// The file could not be deserialised.
-    #[error("this is not a result ({})", format_args!("{_0}"))]
     Form(serde_json::Error),
     /// The record is internally inconsistent.
-    #[error("the result contradicts itself: {0}")]
     Misfit(Difference),
     /// The file is from a newer release. Contains the program version or the unknown format identifier.
-    #[error("it was written by {0}, and this is {PROGRAM}; use the later version")]
     Later(String),
+}
+
+impl ToMessage for Unread {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::Form(error) => msg!("not-a-result", error = format_args!("{error}")),
+            Self::Misfit(reason) => msg!("result-inconsistent", reason),
+            Self::Later(program) => msg!("record-too-new", program, current = PROGRAM),
+        }
+    }
 }
 
 impl Unread {

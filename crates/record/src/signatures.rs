@@ -9,7 +9,7 @@ use std::io::Read as _;
 use std::path::Path;
 
 use crate::public_key::{KeyError, PublicKey};
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_tally::commission::{Commission, Member};
 use saylau_tally::text::Id;
 use saylau_tally::text::is_of_file_manager;
@@ -152,35 +152,29 @@ impl Wrong {
     /// Returns the expected and actual descriptions of the file `name`.
     pub fn in_words(&self, name: &str) -> (Message, Message) {
         let of = match FileKind::from_name(name) {
-            FileKind::Opinion | FileKind::OpinionSignature(_) => say!("this opinion"),
-            FileKind::RecordSignature | FileKind::Unknown => say!("this record"),
+            FileKind::Opinion | FileKind::OpinionSignature(_) => msg!("noun-this-opinion"),
+            FileKind::RecordSignature | FileKind::Unknown => msg!("noun-this-record"),
         };
         let (expected, found) = match self {
-            Self::Flawed(Flaw::Form(found)) => (say!("a signature of {of}"), found.clone()),
+            Self::Flawed(Flaw::Form(found)) => (msg!("expected-signature-of", of), found.clone()),
             Self::Flawed(Flaw::Key(KeyError::Type(key))) => {
-                (say!("a signature of {of} by Ed25519 or ECDSA on P-256"), say!("one by a key of the type {key}"))
+                (msg!("expected-signature-algorithm", of), msg!("found-key-type", key))
             }
-            Self::Flawed(Flaw::Key(key)) => {
-                (say!("a signature of {of}"), say!("one by something else than a key ({key})"))
-            }
+            Self::Flawed(Flaw::Key(key)) => (msg!("expected-signature-of", of), msg!("found-non-key", key)),
             Self::Flawed(Flaw::Namespace(namespace)) => {
                 let wanted = if matches!(FileKind::from_name(name), FileKind::Opinion | FileKind::OpinionSignature(_)) {
                     sshsig::DISSENT
                 } else {
                     sshsig::RECORD
                 };
-                (say!("a signature in the namespace {wanted}"), say!("one in the namespace {namespace}"))
+                (msg!("expected-namespace", wanted), msg!("found-namespace", namespace))
             }
-            Self::Flawed(Flaw::Other) => {
-                (say!("a signature of {of}"), say!("a signature of something else, or an altered one"))
-            }
-            Self::Allowed => (say!("the signers of the record"), say!("others")),
-            Self::Alone(missing) => (say!("{missing} beside it"), say!("nothing")),
-            Self::NoText => (say!("an opinion as text in UTF-8"), say!("bytes that are no text")),
-            Self::OtherRecord => {
-                (say!("an opinion that names this record by its SHA-256 digest"), say!("an opinion that does not"))
-            }
-            Self::Strange => (say!("nothing"), say!("something that is no signature")),
+            Self::Flawed(Flaw::Other) => (msg!("expected-signature-of", of), msg!("found-wrong-signature")),
+            Self::Allowed => (msg!("expected-record-signers"), msg!("found-other-signers")),
+            Self::Alone(missing) => (msg!("expected-companion-file", missing), msg!("noun-nothing")),
+            Self::NoText => (msg!("expected-utf8-opinion"), msg!("found-binary-data")),
+            Self::OtherRecord => (msg!("expected-opinion-digest"), msg!("found-opinion-without-digest")),
+            Self::Strange => (msg!("noun-nothing"), msg!("found-non-signature")),
         };
         (expected, found)
     }

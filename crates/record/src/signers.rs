@@ -2,7 +2,7 @@
 
 use crate::base64;
 use crate::public_key::{Curve, KeyError, PublicKey};
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::commission::{Commission, Member};
 use saylau_tally::text::{Text, is_control};
 use sha2::{Digest, Sha256};
@@ -85,37 +85,37 @@ pub fn misfit(commission: &Commission) -> Option<Difference> {
         text.is_empty() || texts.into_iter().flatten().any(|text| text.contains(is_control))
     };
     if names.into_iter().any(is_invalid) {
-        return invalid("name", say!("names without control characters"), say!("none, or another"));
+        return invalid("name", msg!("expected-printable-names"), msg!("found-none-or-other"));
     }
     let mut keys: Vec<PublicKey> = Vec::new();
     for (index, member) in commission.members.iter().enumerate() {
         let (id, earlier) = (member.id.as_str(), &commission.members[..index]);
         let at = |field: &str| format!("members[{index}].{field}");
         if !Member::is_fit(id) {
-            return invalid(&at("id"), say!("the identifier of a member"), id.to_message());
+            return invalid(&at("id"), msg!("expected-member-id"), id.to_message());
         }
         if earlier.iter().any(|other| other.id == member.id) {
-            return invalid(&at("id"), say!("members with identifiers of their own"), id.to_message());
+            return invalid(&at("id"), msg!("expected-unique-members"), id.to_message());
         }
         let Some(line) = &member.key else { continue };
         match PublicKey::read(line) {
             Ok(key) if key.line() != *line => {
-                return invalid(&at("key"), say!("a public key of OpenSSH without a comment"), line.to_message());
+                return invalid(&at("key"), msg!("expected-bare-key"), line.to_message());
             }
             Ok(key) if keys.iter().any(|other| other.is_of_the_same_holder(&key)) => {
-                return invalid(&at("key"), say!("members with keys of their own"), line.to_message());
+                return invalid(&at("key"), msg!("expected-unique-keys"), line.to_message());
             }
             Ok(key) => keys.push(key),
             Err(KeyError::Weak) => {
-                return invalid(&at("key"), say!("a key that not everybody can sign with"), line.to_message());
+                return invalid(&at("key"), msg!("expected-strong-key"), line.to_message());
             }
-            Err(_) => return invalid(&at("key"), say!("a public key of OpenSSH that can sign"), line.to_message()),
+            Err(_) => return invalid(&at("key"), msg!("expected-signing-key"), line.to_message()),
         }
     }
     let all = u64::try_from(commission.members.len()).unwrap_or(u64::MAX);
     let majority = Commission::majority(all);
     if !(majority..=all).contains(&commission.must_sign) {
-        let expected = say!("a majority of all members, from {majority} to {all}");
+        let expected = msg!("expected-majority", majority, all);
         return invalid("must_sign", expected, commission.must_sign.to_message());
     }
     None

@@ -2,7 +2,7 @@
 
 use crate::base64;
 use crate::public_key::{Curve, KeyError, PublicKey};
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use ssh_key::encoding::{Decode, Decoder, Encode};
 use ssh_key::{HashAlg, LineEnding, Mpint, SshSig};
 
@@ -102,21 +102,21 @@ fn armor(signature: &SshSig) -> Option<Vec<u8>> {
 
 /// Decodes the armor. Unlike the PEM parser of `ssh-key`, this ignores whitespace, because email may rewrap lines.
 fn dearmor(file: &[u8]) -> Result<Vec<u8>, Flaw> {
-    let text = std::str::from_utf8(file).map_err(|_| Flaw::Form(say!("bytes that are no text")))?;
-    let body = text.strip_prefix(BEGIN).ok_or(Flaw::Form(say!("a text that does not begin as a signature")))?;
-    let (body, rest) = body.split_once(END).ok_or(Flaw::Form(say!("a signature without its last line")))?;
+    let text = std::str::from_utf8(file).map_err(|_| Flaw::Form(msg!("found-binary-data")))?;
+    let body = text.strip_prefix(BEGIN).ok_or(Flaw::Form(msg!("found-no-signature-header")))?;
+    let (body, rest) = body.split_once(END).ok_or(Flaw::Form(msg!("found-truncated-signature")))?;
     if !rest.trim_ascii().is_empty() {
-        return Err(Flaw::Form(say!("a signature with something after it")));
+        return Err(Flaw::Form(msg!("found-trailing-data")));
     }
     base64::decode(&body.split_ascii_whitespace().collect::<String>()).ok_or_else(malformed)
 }
 
 fn malformed() -> Flaw {
-    Flaw::Form(say!("a signature that is damaged"))
+    Flaw::Form(msg!("found-damaged-signature"))
 }
 
 fn unsupported_version() -> Flaw {
-    Flaw::Form(say!("a signature of another version"))
+    Flaw::Form(msg!("found-signature-version"))
 }
 
 #[cfg(test)]

@@ -9,7 +9,7 @@ use std::sync::LazyLock;
 
 use base16ct::lower::encode_string as hexadecimal;
 use rayon::prelude::*;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
@@ -440,8 +440,8 @@ impl<'a> ContestTree<'a> {
                 Error::DoesNotFit { contest: self.contest.id.to_string(), constituency: String::new() }
             }
             SumError::TooLarge => Error::NumberTooLarge {
-                at: say!("a sum of contest `{}`", self.contest.id),
-                number: say!("more than {MAX_SAFE_INTEGER}"),
+                at: msg!("noun-contest-sum", contest = self.contest.id),
+                number: msg!("found-unsafe-integer", max_safe_integer = MAX_SAFE_INTEGER),
             },
         }
     }

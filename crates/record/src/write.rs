@@ -15,7 +15,7 @@ use crate::release::is_later;
 use crate::result_file::result_file;
 use crate::staging::{Staging, failed, hold, overtaken, parent, put, sync_folder, write_file};
 use crate::{digest, signatures};
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 
 /// A summary of a written result.
 #[derive(Clone, Debug)]
@@ -167,7 +167,7 @@ fn is_replaceable(out: &Path, form: &Form) -> Result<bool, Error> {
     match fs::symlink_metadata(out) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(false),
         Err(source) => return Err(Error::Read { path: out.to_owned(), source }),
-        Ok(metadata) if !metadata.is_dir() => return reject(say!("it is not a folder")),
+        Ok(metadata) if !metadata.is_dir() => return reject(msg!("reason-not-folder")),
         Ok(_) => {}
     }
     let mut empty = true;
@@ -183,15 +183,15 @@ fn is_replaceable(out: &Path, form: &Form) -> Result<bool, Error> {
             return Err(Error::Signed { path: out.to_owned(), sha256 });
         }
         if name.to_str().and_then(|name| form.file(name)).is_none() {
-            return reject(say!("it contains `{}`", name.to_string_lossy()));
+            return reject(msg!("reason-extra-file", name = name.to_string_lossy()));
         }
     }
     match result_file(&out.join(form.key_file)) {
         Ok(bytes) if has_format(&bytes, form) => Ok(true),
-        Ok(_) => reject(say!("its {} was written by another program or has a different format", form.key_file)),
+        Ok(_) => reject(msg!("reason-foreign-format", file = form.key_file)),
         Err(Error::Read { source, .. }) if source.kind() == io::ErrorKind::NotFound && empty => Ok(true),
         Err(Error::Read { source, .. }) if source.kind() == io::ErrorKind::NotFound => {
-            reject(say!("it has no {}", form.key_file))
+            reject(msg!("reason-file-missing", file = form.key_file))
         }
         Err(error) => Err(error),
     }

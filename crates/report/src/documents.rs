@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock};
 use std::path::Path;
 
 use base16ct::lower::encode_string as hexadecimal;
-use saylau_i18n::message::{ToMessage, say};
+use saylau_i18n::message::{ToMessage, msg};
 use saylau_tally::annulment::AnnulledStation;
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::Contest;
@@ -33,7 +33,7 @@ use saylau_record::{annulments, digest, overwrite, parts, rejected_csv, replaced
 
 /// The folder layout of an election result.
 pub(crate) static ELECTION: Form = Form {
-    name: say!("result"),
+    name: msg!("noun-result"),
     key_file: "record.json",
     format: FORMAT,
     files: &[
@@ -396,10 +396,11 @@ fn sum_counts(certification: &Certification, counts: &[Cow<ContestCount>]) -> Re
 fn validate_sums(contest: &Contest, sums: &ContestSums) -> Result<(), Error> {
     for (id, sum) in &sums.constituencies {
         let options = contest.constituency(id).map_or(&[][..], |constituency| &constituency.options);
-        let votes = options.iter().zip(&sum.votes).map(|(option, votes)| (say!("votes for `{}`", option.id), *votes));
-        let accounts = sum.accounts.iter().map(|(account, figure)| (say!("`{}`", account.name()), figure.sum));
+        let votes =
+            options.iter().zip(&sum.votes).map(|(option, votes)| (msg!("noun-votes-for", option = option.id), *votes));
+        let accounts = sum.accounts.iter().map(|(account, figure)| (msg!("code", text = account.name()), figure.sum));
         if let Some((figure, number)) = votes.chain(accounts).find(|(_, number)| *number > MAX_SAFE_INTEGER) {
-            let at = say!("the sum of {figure} in contest `{}`, constituency `{id}`,", contest.id);
+            let at = msg!("noun-figure-sum", figure, contest = contest.id, id);
             return Err(Error::NumberTooLarge { at, number: number.to_message() });
         }
     }

@@ -47,7 +47,6 @@ mod releases;
 mod shell;
 mod signing;
 mod terminal;
-mod texts;
 mod verify;
 mod verify_audit;
 mod verify_vote;

@@ -7,7 +7,7 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_record::audit::record::Audit;
 use saylau_record::public_key::{KeyError, PublicKey};
 use saylau_tally::commission::{Commission, Member};
@@ -86,7 +86,7 @@ impl ToSign {
             (&ELECTION, verify(out, None)?, None)
         };
         if let Some(failed) = first_failure(&verification, out) {
-            let reason = say!("it does not verify ({failed}); run `saylau verify` for details");
+            let reason = msg!("reason-not-verified", failed);
             return Err(Error::NotToSign { path: out.to_owned(), reason });
         }
         let path = out.join(form.key_file);
@@ -115,12 +115,10 @@ impl ToSign {
         record: Record,
         audit: Option<Box<Audit>>,
     ) -> Result<Self, Error> {
-        let commission = record.commission.clone().ok_or_else(|| Error::NotToSign {
-            path: out.to_owned(),
-            reason: say!(
-                "the result names no commission; certify the files again with --commission FILE, or add `[commission]` to election.toml"
-            ),
-        })?;
+        let commission = record
+            .commission
+            .clone()
+            .ok_or_else(|| Error::NotToSign { path: out.to_owned(), reason: msg!("result-without-commission") })?;
         Ok(Self { out: out.to_owned(), form, bytes, record, commission, audit })
     }
 
@@ -156,7 +154,7 @@ impl ToSign {
         if expected == found {
             return Ok(());
         }
-        let reason = say!("its {} has the SHA-256 checksum {found}, not the expected {expected}", self.file());
+        let reason = msg!("reason-checksum-differs", file = self.file(), found, expected);
         Err(Error::NotToSign { path: self.out.clone(), reason })
     }
 
@@ -197,18 +195,16 @@ impl ToSign {
     pub fn dissent(&self, opinion: &Path, with: SignWith) -> Result<Signed, Error> {
         let sha256 = self.sha256();
         let reject = |reason: Message| Error::Opinion { path: opinion.to_owned(), reason };
-        let bytes = read_file(opinion)?.ok_or_else(|| reject(say!("it is larger than 1 MiB")))?;
-        let mut text = String::from_utf8(bytes).map_err(|_| reject(say!("it is not valid UTF-8 text")))?;
+        let bytes = read_file(opinion)?.ok_or_else(|| reject(msg!("opinion-too-large")))?;
+        let mut text = String::from_utf8(bytes).map_err(|_| reject(msg!("opinion-not-utf8")))?;
         if text.trim().is_empty() {
-            return Err(reject(say!("it is empty")));
+            return Err(reject(msg!("opinion-empty")));
         }
         if !text.contains(&sha256) {
             match with {
                 SignWith::Key(_) => text = format!("{} SHA-256 {sha256}\n\n{text}", self.file()),
                 SignWith::File(_) => {
-                    let reason = say!(
-                        "it does not identify the result: add a line with the checksum {sha256} and sign it again"
-                    );
+                    let reason = msg!("opinion-digest-missing", sha256);
                     return Err(reject(reason));
                 }
             }
@@ -244,7 +240,7 @@ impl ToSign {
 
     fn sign_with_key(&self, path: &Path, namespace: &str, message: &[u8]) -> Result<Vec<u8>, Error> {
         let reject = |reason: Message| Error::PrivateKey { path: path.to_owned(), reason };
-        let damaged = || reject(say!("not an OpenSSH private key"));
+        let damaged = || reject(msg!("not-private-key"));
         let file = read_file(path)?.ok_or_else(damaged)?;
         let key = match PrivateKey::read(&file) {
             Ok(key) => key,
@@ -268,8 +264,8 @@ impl ToSign {
     fn non_member_message(&self, key: &PublicKey) -> Message {
         let with_keys = self.commission.members.iter().filter(|member| member.key.is_some());
         let members = with_keys.map(|member| member.id.as_str()).collect::<Vec<_>>().join(", ");
-        let members = if members.is_empty() { say!("nobody") } else { members.to_message() };
-        say!("its key {} does not belong to a commission member; members with keys: {members}", fingerprint(key))
+        let members = if members.is_empty() { msg!("noun-nobody") } else { members.to_message() };
+        msg!("key-not-of-member", fingerprint = fingerprint(key), members)
     }
 
     /// Stores `files` in the signatures folder and updates the signers on the report page.
@@ -417,13 +413,11 @@ pub(crate) fn signer_ids(signatures: &Signatures) -> Vec<Id> {
 fn explain_parent_error(out: &Path, error: Error) -> Error {
     let Error::Write { source, .. } = &error else { return error };
     let above = match source.kind() {
-        io::ErrorKind::PermissionDenied | io::ErrorKind::ReadOnlyFilesystem => say!("cannot be written to"),
-        io::ErrorKind::CrossesDevices => say!("is on another disk"),
+        io::ErrorKind::PermissionDenied | io::ErrorKind::ReadOnlyFilesystem => msg!("reason-not-writable"),
+        io::ErrorKind::CrossesDevices => msg!("reason-other-disk"),
         _ => return error,
     };
-    let reason = say!(
-        "signing writes to the result's parent folder, which {above} ({source}): sign a copy of the result elsewhere"
-    );
+    let reason = msg!("sign-parent-unusable", above, source);
     Error::NotToSign { path: out.to_owned(), reason }
 }
 
@@ -440,7 +434,7 @@ fn validate_existing_signatures(
     });
     let Some((name, wrong)) = wrong.next() else { return Ok(()) };
     let (expected, found) = wrong.in_words(name);
-    let reason = say!("{FOLDER}/{name}: expected {expected}, found {found}; remove the file first");
+    let reason = msg!("signature-file-invalid", folder = FOLDER, name, expected, found);
     Err(Error::NotToSign { path: out.to_owned(), reason })
 }
 
@@ -449,7 +443,7 @@ fn check_replaceable(folder: &Path, signatures: &Signatures, name: &str) -> Resu
     let existing = signatures.files.iter().find(|(file, _)| file == name);
     match existing {
         Some((_, Standing::Foreign(key) | Standing::ForeignDissent(key))) => {
-            let reason = say!("a file with this name is signed by {key}, which is not a member's key; rename the file");
+            let reason = msg!("signature-name-taken", key);
             Err(Error::Signature { path: folder.join(name), reason })
         }
         _ => Ok(()),
@@ -473,12 +467,12 @@ pub(crate) fn first_failure(verification: &Verification, out: &Path) -> Option<M
 fn flaw_message(flaw: &Flaw, namespace: &str, of: &Path) -> Message {
     let of = of.display();
     match flaw {
-        Flaw::Form(found) => say!("expected a signature, found {found}"),
+        Flaw::Form(found) => msg!("not-a-signature", found),
         Flaw::Key(error @ KeyError::Type(_)) => error.to_message(),
-        Flaw::Key(_) => say!("it was not made with a valid signing key"),
+        Flaw::Key(_) => msg!("signature-key-invalid"),
         Flaw::Namespace(other) => {
-            say!("it was made for the namespace `{other}`: sign again with `ssh-keygen -Y sign -n {namespace}`")
+            msg!("signature-wrong-namespace", other, namespace)
         }
-        Flaw::Other => say!("it is not a signature of {of}, or it was altered"),
+        Flaw::Other => msg!("signature-mismatch", of),
     }
 }

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_record::audit::record::{Audit, AuditRecord, Audited, COUNTS, FILE, FORMAT};
 use saylau_record::bundle::Form;
 use saylau_record::difference::{Difference, difference};
@@ -23,7 +23,7 @@ pub const SLIPS: &str = "slips.html";
 
 /// The folder layout of an audit.
 pub(crate) static AUDIT: Form = Form {
-    name: say!("audit"),
+    name: msg!("noun-audit"),
     key_file: FILE,
     format: FORMAT,
     files: &[FILE, COUNTS],
@@ -53,14 +53,14 @@ pub fn is_audit(out: &Path) -> bool {
 pub fn load_for_audit(result: &Path) -> Result<Audited, Error> {
     let reject = |reason: Message| Error::NotToAudit { path: result.to_owned(), reason };
     if is_vote(result) {
-        return Err(reject(say!("it is the result of a parliamentary vote; only election results can be audited")));
+        return Err(reject(msg!("vote-not-auditable")));
     }
     let stored: StoredResult<Record> = StoredResult::read(result, &ELECTION)?;
     if let Some(failed) = verify_stored(&stored, None)?.first_failure() {
         let failed = failed.difference.as_ref().map_or_default(Difference::to_string);
-        return Err(reject(say!("it does not verify ({failed}); run `saylau verify` for details")));
+        return Err(reject(msg!("reason-not-verified", failed)));
     }
-    let missing = || reject(say!("it is incomplete"));
+    let missing = || reject(msg!("reason-incomplete"));
     let (record, results) = stored.record().zip(stored.file("results.csv")).ok_or_else(missing)?;
     let counts = results_csv::read(results, record).map_err(|reason| reject(Message::same(reason)))?;
     let record_sha256 = digest::sha256(stored.file(ELECTION.key_file).unwrap_or_default());
@@ -82,7 +82,7 @@ pub fn verify_audit(out: &Path, result: Option<&Path>) -> Result<AuditVerificati
     let loaded = audited.as_ref().and_then(|audited| audited.as_ref().ok());
     let rebuilt = loaded.zip(stored.record()).map(|(audited, record)| {
         let recomputed = Audit::new(audited, &record.terms(), stored.file(COUNTS));
-        recomputed.map_err(|refusal| file_difference(COUNTS, say!("valid counts for this audit"), refusal.to_string()))
+        recomputed.map_err(|refusal| file_difference(COUNTS, msg!("expected-audit-counts"), refusal.to_string()))
     });
     let record = loaded.map(|audited| &audited.record);
     let signatures = stored.signatures(record.and_then(|record| record.commission.as_ref()));
@@ -120,7 +120,7 @@ fn check_audit(stored: &StoredResult<AuditRecord>, record: &AuditRecord, rebuilt
 /// Loads the result in a folder, or returns a difference if it is not the audited result or does not verify.
 fn load_audited(stored: &StoredResult<AuditRecord>, result: &Path) -> Result<Result<Audited, Difference>, Error> {
     let Some(record) = stored.record() else {
-        return Ok(Err(file_difference(FILE, say!("a record"), say!("nothing"))));
+        return Ok(Err(file_difference(FILE, msg!("expected-record"), msg!("noun-nothing"))));
     };
     let found = digest::sha256(&result_file(&result.join(ELECTION.key_file))?);
     if found != record.record_sha256 {
@@ -129,7 +129,7 @@ fn load_audited(stored: &StoredResult<AuditRecord>, result: &Path) -> Result<Res
     match load_for_audit(result) {
         Ok(audited) => Ok(Ok(audited)),
         Err(Error::NotToAudit { path, reason }) => {
-            Ok(Err(file_difference(&path.display().to_string(), say!("a result that verifies"), reason.to_string())))
+            Ok(Err(file_difference(&path.display().to_string(), msg!("expected-verified-result"), reason.to_string())))
         }
         Err(error) => Err(error),
     }
@@ -150,12 +150,10 @@ fn find_result(out: &Path, sha256: &str, named: Option<&Path>) -> Result<PathBuf
     let has_digest = |folder: &PathBuf| {
         result_file(&folder.join(ELECTION.key_file)).is_ok_and(|record| digest::sha256(&record) == sha256)
     };
-    siblings.into_iter().find(has_digest).ok_or_else(|| Error::NotToAudit {
-        path: out.to_owned(),
-        reason: say!(
-            "cannot find the audited result (record.json with the SHA-256 checksum {sha256}) next to the audit; move it there, or pass its folder to `saylau verify` with --inputs"
-        ),
-    })
+    siblings
+        .into_iter()
+        .find(has_digest)
+        .ok_or_else(|| Error::NotToAudit { path: out.to_owned(), reason: msg!("audited-result-missing", sha256) })
 }
 
 impl Verifiable for AuditRecord {

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_parliament::votes::chamber::{VoteOutcome, decide};
 use saylau_parliament::votes::motion::EDITION;
 use saylau_tally::finding::Severity;
@@ -116,13 +116,9 @@ fn check_digests(stored: &StoredResult<VoteRecord>, record: &VoteRecord) -> Chec
 }
 
 fn check_votes(bytes: Option<&[u8]>, record: &VoteRecord) -> Option<Difference> {
-    let Some(bytes) = bytes else { return Some(file_difference("votes.csv", say!("a file"), say!("nothing"))) };
+    let Some(bytes) = bytes else { return Some(file_difference("votes.csv", msg!("noun-file"), msg!("noun-nothing"))) };
     if record.digests.votes_csv.is_none() || is_secret(record.motion, &record.facts) {
-        return Some(file_difference(
-            "votes.csv",
-            say!("nothing, because this is not a roll-call vote"),
-            say!("a file"),
-        ));
+        return Some(file_difference("votes.csv", msg!("expected-no-roll-call"), msg!("noun-file")));
     }
     if let Some(difference) = cell::misfit("votes.csv", &votes_csv::HEADER, bytes) {
         return Some(difference);
@@ -130,7 +126,7 @@ fn check_votes(bytes: Option<&[u8]>, record: &VoteRecord) -> Option<Difference> 
     match votes_csv::counts(bytes, &record.counts) {
         Ok(counts) if counts == record.counts => None,
         Ok(counts) => json_difference("counts", &counts, &record.counts),
-        Err(reason) => Some(file_difference("votes.csv", say!("rows that match the bodies in record.json"), &reason)),
+        Err(reason) => Some(file_difference("votes.csv", msg!("expected-body-rows"), &reason)),
     }
 }
 
@@ -139,7 +135,7 @@ fn check_outcome(record: &VoteRecord) -> Option<Difference> {
     match decide(record.motion, record.date, &record.facts, &record.counts) {
         Ok(rebuilt) if rebuilt == record.decision => None,
         Ok(rebuilt) => json_difference("decision", &rebuilt, &record.decision),
-        Err(error) => Some(difference("record.json", "decision", error.to_string(), say!("an outcome"))),
+        Err(error) => Some(difference("record.json", "decision", error.to_string(), msg!("expected-outcome"))),
     }
 }
 
@@ -150,9 +146,9 @@ fn check_certified(record: &VoteRecord) -> Option<Difference> {
     }
     let (blocking, _) = record.findings.of_severity(Severity::Blocking);
     if blocking > 0 {
-        let found = say!("{blocking} blocking {blocking|error|errors}");
-        return Some(difference("record.json", "findings.counts", say!("0 in a certified result"), &found));
+        let found = msg!("blocking-error-count", blocking);
+        return Some(difference("record.json", "findings.counts", msg!("expected-no-errors"), &found));
     }
     let open = record.decision.outcome == VoteOutcome::Unresolved;
-    open.then(|| difference("record.json", "decision.outcome", say!("an outcome"), say!("an open question")))
+    open.then(|| difference("record.json", "decision.outcome", msg!("expected-outcome"), msg!("found-open-question")))
 }

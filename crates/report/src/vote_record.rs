@@ -6,7 +6,7 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_parliament::term::When;
 use saylau_parliament::votes::chamber::{Decision, VoteOutcome, decide};
 use saylau_parliament::votes::condition::Facts;
@@ -37,7 +37,7 @@ use saylau_record::write::Written;
 
 /// The folder layout of a vote's result.
 pub(crate) static VOTE: Form = Form {
-    name: say!("result"),
+    name: msg!("noun-result"),
     key_file: "record.json",
     format: "saylau-vote-record-1",
     files: &["findings.csv", "inputs.sha256", OUTPUTS, "record.json", "rejected.csv", "report.html", "verify.html"],

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::fmt;
 
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::mapping::Column;
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{MapAccess, Visitor};
@@ -84,21 +84,21 @@ impl FileCell {
             FilePart::Folder => folders.rsplit('/').next().unwrap_or_default(),
             FilePart::Sheet => match sheet.map(str::trim).filter(|sheet| !sheet.is_empty()) {
                 Some(sheet) => sheet,
-                None => return Err(say!("`{path}` is no workbook with several sheets")),
+                None => return Err(msg!("path-has-no-sheets", path)),
             },
         };
         if part.is_empty() {
-            return Err(say!("`{path}` lies in no folder of the election's"));
+            return Err(msg!("path-has-no-folder", path));
         }
         let Some(pattern) = &self.pattern else { return Ok(part.to_owned()) };
         let Some((before, after)) = pattern.split_once('*').filter(|(_, after)| !after.contains('*')) else {
-            return Err(say!("the pattern needs one `*`, in the place of the part that is meant"));
+            return Err(msg!("pattern-needs-wildcard"));
         };
         let meant = part.strip_prefix(before).and_then(|rest| rest.strip_suffix(after));
         meant
             .filter(|meant| !meant.is_empty())
             .map(str::to_owned)
-            .ok_or_else(|| say!("`{part}`, of `{path}`, is not written as `{pattern}`"))
+            .ok_or_else(|| msg!("path-pattern-mismatch", part, path, pattern))
     }
 }
 
@@ -111,9 +111,9 @@ fn without_endings(name: &str) -> &str {
 impl ToMessage for ColumnName {
     fn to_message(&self) -> Message {
         match self {
-            Self::Header(header) => say!("`{header}`"),
+            Self::Header(header) => msg!("code", text = header),
             Self::Position(position) => position.to_message(),
-            Self::File(_) => say!("of the file's name"),
+            Self::File(_) => msg!("of-file-name"),
         }
     }
 }
@@ -125,10 +125,7 @@ impl<'de> Deserialize<'de> for ColumnName {
             type Value = ColumnName;
 
             fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
-                f.write_str(
-                    &say!("a column: the text of its header, its position, 1 for the first, or { file = \"name\" }")
-                        .sealed(),
-                )
+                f.write_str(&msg!("expected-column").encode())
             }
 
             fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<ColumnName, A::Error> {
@@ -142,7 +139,7 @@ impl<'de> Deserialize<'de> for ColumnName {
             fn visit_i64<E: serde::de::Error>(self, position: i64) -> Result<ColumnName, E> {
                 match usize::try_from(position) {
                     Ok(position) if position > 0 => Ok(ColumnName::Position(position)),
-                    _ => Err(E::custom(say!("columns are counted from 1").sealed())),
+                    _ => Err(E::custom(msg!("column-zero").encode())),
                 }
             }
         }

@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use quick_xml::Reader;
 use quick_xml::escape::resolve_xml_entity;
 use quick_xml::events::Event;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 
 use crate::column_name;
 use crate::error::{Error, ErrorKind, Spot};
@@ -49,9 +49,9 @@ pub fn elements(bytes: &Bytes, each: &str) -> Result<Reshaped, Error> {
         };
         let event = xml.read_event_into(&mut buffer).map_err(|error| wrong(Message::same(error.to_string())))?;
         let depth = open.len();
-        let Some(last) = open.last_mut() else { return Err(wrong(say!("no element is open"))) };
+        let Some(last) = open.last_mut() else { return Err(wrong(msg!("xml-no-open-element"))) };
         match event {
-            Event::Start(_) if depth > DEEPEST => return Err(wrong(say!("elements are nested too deep"))),
+            Event::Start(_) if depth > DEEPEST => return Err(wrong(msg!("xml-too-deep"))),
             Event::Start(element) => {
                 last.has_elements = true;
                 let name = element.local_name().into_inner().to_owned();
@@ -67,7 +67,7 @@ pub fn elements(bytes: &Bytes, each: &str) -> Result<Reshaped, Error> {
                     continue;
                 }
                 let name = reference.xml10_content();
-                let unknown = || wrong(say!("the entity `&{name};` is not known"));
+                let unknown = || wrong(msg!("xml-unknown-entity", name));
                 last.text.push_str(resolve_xml_entity(&name).ok_or_else(unknown)?);
             }
             Event::End(_) => {
@@ -79,15 +79,15 @@ pub fn elements(bytes: &Bytes, each: &str) -> Result<Reshaped, Error> {
                     parent.take(closed, is_row, end);
                 }
             }
-            Event::Eof if depth > 1 => return Err(wrong(say!("the file ends before `{}` is closed", last.name))),
+            Event::Eof if depth > 1 => return Err(wrong(msg!("xml-element-unclosed", element = last.name))),
             Event::Eof => break,
             _ => {}
         }
     }
     let rows = open.pop().unwrap_or_default().rows;
     if rows.is_empty() {
-        return Err(Error::new(ErrorKind::Empty, bytes.path.as_str(), say!("the file has no element `{each}`"))
-            .help(say!("`each` names the element that is a row, behind the one it stands in: each = \"ReportingUnitVotes/Selection\"")));
+        return Err(Error::new(ErrorKind::Empty, bytes.path.as_str(), msg!("xml-element-not-found", each))
+            .help(msg!("hint-xml-each")));
     }
     table(bytes, &rows)
 }

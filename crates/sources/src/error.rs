@@ -7,7 +7,7 @@ use std::fmt;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::text::{Language, visible};
 
 use crate::excerpt;
@@ -203,14 +203,13 @@ impl Error {
 
     /// The program contradicts itself.
     pub fn internal(message: impl Into<String>) -> Self {
-        Self::new(ErrorKind::Internal, "", Message::same(message))
-            .help(say!("this is a mistake of the program: please report it with the files that led to it"))
+        Self::new(ErrorKind::Internal, "", Message::same(message)).help(msg!("hint-report-bug"))
     }
 
     /// A file that holds the same as another one, so that its votes would count twice.
     pub fn held_twice(file: impl Into<String>, other: &str) -> Self {
-        let message = say!("it holds the same as `{other}`, and its votes would count twice");
-        Self::new(ErrorKind::Setting, file, message).help(say!("leave one of the two out"))
+        let message = msg!("duplicate-file", other);
+        Self::new(ErrorKind::Setting, file, message).help(msg!("hint-omit-one"))
     }
 
     /// The same error, whose [`render`](Self::render) names the file with the election's folder, so that it can be opened.
@@ -234,7 +233,7 @@ impl Error {
     #[must_use]
     pub fn spot_in(mut self, file: &TomlText, span: Range<usize>) -> Self {
         if !self.0.file.is_empty() {
-            self.0.message = say!("`{}`: {}", self.0.file, self.0.message);
+            self.0.message = msg!("code-with-detail", text = self.0.file, detail = self.0.message);
         }
         file.name().clone_into(&mut self.0.file);
         self.spot(file.spot(span))
@@ -353,7 +352,7 @@ impl ToMessage for Error {
         if let Some(cell) = self.0.spot.as_ref().and_then(|spot| spot.cell.as_deref()) {
             place = format!("{place}{cell}: ");
         }
-        say!("{place}{}", self.0.message)
+        msg!("concatenated", first = place, second = self.0.message)
     }
 }
 

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use annotate_snippets::{AnnotationKind, Level, Renderer, Snippet};
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::text::Language;
 
@@ -33,7 +33,7 @@ pub fn render(
     colour: bool,
     language: Language,
 ) -> String {
-    let title = Level::ERROR.with_name(say!("error").get(language).to_owned()).primary_title(title);
+    let title = Level::ERROR.with_name(msg!("label-error").get(language).to_owned()).primary_title(title);
     let title = if code.is_empty() { title } else { title.id(code) };
     let mut group = annotate_snippets::Group::with_title(title);
     if let Some(excerpt) = excerpt {
@@ -43,7 +43,7 @@ pub fn render(
             group.element(Snippet::source(excerpt.text).line_start(excerpt.line).path(excerpt.file).annotation(mark));
     }
     if let Some(help) = help {
-        group = group.element(Level::HELP.with_name(say!("help").get(language).to_owned()).message(help));
+        group = group.element(Level::HELP.with_name(msg!("label-help").get(language).to_owned()).message(help));
     }
     let renderer = if colour { Renderer::styled() } else { Renderer::plain() };
     renderer.render(&[group])
@@ -62,9 +62,9 @@ pub fn render_finding(
     language: Language,
 ) -> String {
     let level = match finding.severity {
-        Severity::Blocking => Level::ERROR.with_name(say!("error").get(language).to_owned()),
-        Severity::Warning => Level::WARNING.with_name(say!("warning").get(language).to_owned()),
-        Severity::Note => Level::NOTE.with_name(say!("note").get(language).to_owned()),
+        Severity::Blocking => Level::ERROR.with_name(msg!("label-error").get(language).to_owned()),
+        Severity::Warning => Level::WARNING.with_name(msg!("label-warning").get(language).to_owned()),
+        Severity::Note => Level::NOTE.with_name(msg!("label-note").get(language).to_owned()),
     };
     let mut group = annotate_snippets::Group::with_title(level.primary_title(message).id(finding.code.as_str()));
     if let (Some(place), Some((from, row))) = (&finding.place, row) {
@@ -85,7 +85,7 @@ pub fn render_finding(
         group = group.element(Snippet::source(text).line_start(line).path(place.file.as_str()).annotation(mark));
     }
     if let Some(help) = help {
-        group = group.element(Level::HELP.with_name(say!("help").get(language).to_owned()).message(help));
+        group = group.element(Level::HELP.with_name(msg!("label-help").get(language).to_owned()).message(help));
     }
     let renderer = if colour { Renderer::styled() } else { Renderer::plain() };
     let text = renderer.render(&[group]);

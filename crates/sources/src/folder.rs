@@ -8,7 +8,7 @@ use std::io::{self, Read};
 use std::path::{Component, Path, PathBuf};
 
 use base16ct::lower::encode_string as hexadecimal;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::finding::ReadAs;
 use saylau_tally::text::is_of_file_manager;
 use sha2::{Digest, Sha256};
@@ -64,15 +64,15 @@ impl Folder {
     /// Opens the folder at `path`, on disk or in memory.
     pub fn at(path: &InputPath) -> Result<Self, Error> {
         let name = path.display().to_string();
-        let help = || say!("give the folder that holds `election.toml`; `saylau init FILES --out FOLDER` makes one");
+        let help = || msg!("hint-election-folder");
         let root = path.canonicalize().map_err(|error| match error.kind() {
             io::ErrorKind::NotFound => {
-                Error::new(ErrorKind::Missing, name.as_str(), say!("there is no such folder")).help(help())
+                Error::new(ErrorKind::Missing, name.as_str(), msg!("folder-not-found")).help(help())
             }
             _ => cannot_read(&name, &error),
         })?;
         if !root.is_dir() {
-            return Err(Error::new(ErrorKind::NotAFile, name, say!("this is not a folder")).help(help()));
+            return Err(Error::new(ErrorKind::NotAFile, name, msg!("not-a-folder")).help(help()));
         }
         Ok(Self { root, named: BTreeMap::new() })
     }
@@ -142,14 +142,13 @@ impl Folder {
             }
             let meant = did_you_mean(name, there.iter().map(String::as_str));
             let more = if there.len() > LISTED { ", …" } else { "" };
-            error.help(say!("{meant}the folder holds: {}{more}", there[..there.len().min(LISTED)].join(", ")))
+            error.help(msg!("hint-folder-contents", meant, files = there[..there.len().min(LISTED)].join(", "), more))
         })?;
         if !path.starts_with(&*self.root) {
-            return Err(Error::new(ErrorKind::Outside, name, say!("the link points outside the election's folder"))
-                .help(say!("put a copy of the file into the folder")));
+            return Err(Error::new(ErrorKind::Outside, name, msg!("link-outside-folder")).help(msg!("hint-copy-file")));
         }
         if !path.is_file() {
-            return Err(Error::new(ErrorKind::NotAFile, name, say!("this is not a file")));
+            return Err(Error::new(ErrorKind::NotAFile, name, msg!("not-a-file")));
         }
         Ok(path)
     }
@@ -190,11 +189,7 @@ impl Folder {
         let mut found = BTreeSet::new();
         self.walk("", &parts, pattern, &mut found)?;
         if found.is_empty() {
-            let what = if pattern.contains('*') {
-                say!("no file has such a name")
-            } else {
-                say!("there is no file in this folder")
-            };
+            let what = if pattern.contains('*') { msg!("no-file-matches") } else { msg!("no-files-in-folder") };
             return Err(Error::new(ErrorKind::Missing, pattern, what));
         }
         Ok(found.into_iter().collect())
@@ -234,12 +229,8 @@ impl Folder {
                 continue;
             }
             let Some(name) = name.to_str() else {
-                return Err(Error::new(
-                    ErrorKind::NotUtf8,
-                    joined(folder, &text),
-                    say!("the name of the file is not UTF-8 text"),
-                )
-                .help(say!("give the file another name")));
+                return Err(Error::new(ErrorKind::NotUtf8, joined(folder, &text), msg!("file-name-not-utf8"))
+                    .help(msg!("hint-rename-file")));
             };
             let path = joined(folder, name);
             if !deeper && kind == Entry::File {
@@ -311,8 +302,7 @@ pub(crate) fn stays_inside(name: &str) -> Result<(), Error> {
     if inside && !name.is_empty() {
         return Ok(());
     }
-    Err(Error::new(ErrorKind::Outside, name, say!("`{name}` is outside the election's folder"))
-        .help(say!("write paths within the folder, with `/` and without `..`")))
+    Err(Error::new(ErrorKind::Outside, name, msg!("path-outside-folder", name)).help(msg!("hint-relative-paths")))
 }
 
 fn normalised(name: &str) -> String {
@@ -335,11 +325,11 @@ pub(crate) fn matches(pattern: &str, name: &str) -> bool {
 /// Why a file could not be read, by what the operating system said.
 pub fn cannot_read(name: &str, error: &io::Error) -> Error {
     match error.kind() {
-        io::ErrorKind::NotFound => Error::new(ErrorKind::Missing, name, say!("there is no such file")),
+        io::ErrorKind::NotFound => Error::new(ErrorKind::Missing, name, msg!("file-not-found")),
         io::ErrorKind::IsADirectory | io::ErrorKind::NotADirectory => {
-            Error::new(ErrorKind::NotAFile, name, say!("this is not a file"))
+            Error::new(ErrorKind::NotAFile, name, msg!("not-a-file"))
         }
-        _ => Error::new(ErrorKind::Unreadable, name, say!("cannot be read: {error}")),
+        _ => Error::new(ErrorKind::Unreadable, name, msg!("file-unreadable", error)),
     }
 }
 

@@ -40,7 +40,6 @@ pub mod reshaped;
 pub mod row_rules;
 mod shared;
 pub mod sheet;
-mod texts;
 pub mod titles;
 mod toml_error;
 pub mod toml_text;

@@ -1,6 +1,6 @@
 //! The name a person most probably meant.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 
 /// The closest of `names` to `wanted`, where one is close enough to be meant; else the only one that holds it as a part.
 pub fn nearest<'a>(wanted: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
@@ -22,7 +22,7 @@ pub fn nearest<'a>(wanted: &str, names: impl IntoIterator<Item = &'a str>) -> Op
 
 /// The question whether the nearest name was meant, with a space behind it; nothing where none is near.
 pub fn did_you_mean<'a>(wanted: &str, names: impl IntoIterator<Item = &'a str>) -> Message {
-    nearest(wanted, names).map_or_default(|meant| say!("did you mean `{meant}`? "))
+    nearest(wanted, names).map_or_default(|meant| msg!("did-you-mean-prefix", meant))
 }
 
 /// A part of a name is meant where it is as long as this.

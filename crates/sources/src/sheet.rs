@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::finding::{Code, Place};
 use saylau_tally::mapping::Column;
 use saylau_tally::outcome::Value;
@@ -148,9 +148,9 @@ impl Malformed {
 impl ToMessage for Malformed {
     fn to_message(&self) -> Message {
         match self {
-            Self::QuoteUnclosed => say!("a quote is never closed"),
-            Self::Length { cells, expected } => say!("the row has {cells} {cells|cell|cells} instead of {expected}"),
-            Self::NotUtf8 => say!("the row is not UTF-8 text"),
+            Self::QuoteUnclosed => msg!("quote-unclosed"),
+            Self::Length { cells, expected } => msg!("row-cell-count", cells, expected),
+            Self::NotUtf8 => msg!("row-not-utf8"),
         }
     }
 }
@@ -266,7 +266,7 @@ impl<'a> Sheet<'a> {
         let path = bytes.path.as_str();
         let content = without_mark(bytes)?;
         if content.trim_ascii().is_empty() {
-            return Err(Error::new(ErrorKind::Empty, path, say!("the file is empty")));
+            return Err(Error::new(ErrorKind::Empty, path, msg!("file-empty")));
         }
         let mut sheet = Self {
             path,
@@ -345,7 +345,7 @@ impl<'a> Sheet<'a> {
         for _ in 0..self.shape.header_rows {
             let path = self.path;
             let Some(row) = self.next_row()? else {
-                return Err(Error::new(ErrorKind::Empty, path, say!("the file ends within its header")));
+                return Err(Error::new(ErrorKind::Empty, path, msg!("header-truncated")));
             };
             let (place, unclosed) = (row.place, row.malformed == Some(Malformed::QuoteUnclosed));
             let header = |text| one_line(text).into_owned();
@@ -364,11 +364,9 @@ impl<'a> Sheet<'a> {
     fn bad_header(&self, unclosed: bool) -> Error {
         let spot = self.header_row_spot();
         if unclosed {
-            return Error::new(ErrorKind::Syntax, self.path, say!("a quote in the header is not closed")).spot(spot);
+            return Error::new(ErrorKind::Syntax, self.path, msg!("header-quote-unclosed")).spot(spot);
         }
-        Error::new(ErrorKind::NotUtf8, self.path, say!("the header is not UTF-8 text"))
-            .spot(spot)
-            .help(say!("save the file with the encoding UTF-8"))
+        Error::new(ErrorKind::NotUtf8, self.path, msg!("header-not-utf8")).spot(spot).help(msg!("hint-save-utf8"))
     }
 
     /// Takes spaces around cells for a part of them from now on.
@@ -567,19 +565,19 @@ impl<'a> Sheet<'a> {
     pub fn column(&self, column: &Spanned<ColumnName>, file: &TomlText) -> Result<usize, Error> {
         match column.get_ref() {
             ColumnName::Header(_) if self.headers.is_empty() => Err(file
-                .complain(column.span(), say!("`{}` has no header, so its columns have no names", self.path))
-                .help(say!("give the position of the column, 1 for the first; or leave out `header_rows = 0`"))),
+                .complain(column.span(), msg!("file-has-no-header", file = self.path))
+                .help(msg!("hint-column-by-position"))),
             ColumnName::Header(header) => match self.named(header)? {
                 Some(position) => Ok(position),
                 None => Err(self
                     .no_column(header, file)
                     .spot(file.spot(column.span()))
-                    .label(say!("not in `{}`", self.path))),
+                    .label(msg!("not-in-file", file = self.path))),
             },
             ColumnName::File(cell) => self.of_the_name(cell, column.span(), file),
             ColumnName::Position(position) => match self.width {
                 Some(width) if *position > width => {
-                    let message = say!("`{}` has {width} {width|column|columns}", self.path);
+                    let message = msg!("file-column-count", file = self.path, width);
                     Err(Error::new(ErrorKind::ColumnMissing, file.name(), message).spot(file.spot(column.span())))
                 }
                 _ => Ok(position - 1),
@@ -595,8 +593,7 @@ impl<'a> Sheet<'a> {
                 return Ok(NAMED_CELL - at);
             }
         }
-        Err(file
-            .complain(span, say!("more than {} columns are taken from the name of the file", self.named_cells.len())))
+        Err(file.complain(span, msg!("too-many-path-columns", limit = self.named_cells.len())))
     }
 
     /// The position of the column with this header; an error where two have it.
@@ -607,20 +604,19 @@ impl<'a> Sheet<'a> {
         let Some(second) = second else { return Ok(first) };
         let positions: Vec<String> =
             first.into_iter().chain([second]).chain(found).map(|at| (at + 1).to_string()).collect();
-        Err(Error::new(ErrorKind::ColumnRepeated, self.path, say!("more than one column is named `{wanted}`"))
+        Err(Error::new(ErrorKind::ColumnRepeated, self.path, msg!("column-ambiguous", wanted))
             .spot(self.header_spot(second))
-            .help(say!("name the column by its position; the header stands at {}", positions.join(", "))))
+            .help(msg!("hint-column-positions", positions = positions.join(", "))))
     }
 
     fn no_column(&self, header: &str, file: &TomlText) -> Error {
-        let error = Error::new(ErrorKind::ColumnMissing, file.name(), say!("there is no column `{header}`"));
+        let error = Error::new(ErrorKind::ColumnMissing, file.name(), msg!("column-not-found", header));
         let names = || self.headers.iter().map(String::as_str).filter(|name| !name.is_empty());
         if let Some(settings) = header_elsewhere::settings(self.content, self.shape, header) {
-            return error
-                .help(say!("`{}` has it if you write {settings} where election.toml names this file", self.path));
+            return error.help(msg!("hint-header-settings", file = self.path, settings));
         }
         let meant = did_you_mean(header, names());
-        error.help(say!("{meant}the columns of `{}` are: {}", self.path, list(names())))
+        error.help(msg!("hint-known-columns", meant, file = self.path, columns = list(names())))
     }
 
     /// A column of the header row, for an error.
@@ -719,9 +715,9 @@ pub const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
 fn without_mark(bytes: &Bytes) -> Result<&[u8], Error> {
     let content = bytes.content.as_slice();
     if content.starts_with(b"\xff\xfe") || content.starts_with(b"\xfe\xff") {
-        return Err(Error::new(ErrorKind::NotUtf8, bytes.path.as_str(), say!("the file is UTF-16 text, not UTF-8"))
+        return Err(Error::new(ErrorKind::NotUtf8, bytes.path.as_str(), msg!("file-is-utf16"))
             .spot(Spot { line: 1, ..Spot::default() })
-            .help(say!("save the file as CSV with the encoding UTF-8")));
+            .help(msg!("hint-save-utf8-csv")));
     }
     Ok(content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(content))
 }

@@ -7,37 +7,37 @@ use std::ops::Range;
 
 use crate::error::{Error, ErrorKind, Spot};
 use crate::nearest::did_you_mean;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 
 /// How a key is written that a file cannot do without.
 fn example(key: &str) -> Option<Message> {
     Some(match key {
         // A real day, copied as it stands, would choose the law of that day.
         "date" => Message::same("date = YYYY-MM-DD"),
-        "id" => say!("id = \"majilis-2004\", any short text"),
+        "id" => msg!("example-id"),
         "title" => Message::same("title = \"Majilis 2004\""),
         "files" => Message::same("files = [\"protocols.csv\"]"),
         "kind" => {
-            say!("kind = \"protocols\" or \"ballots\" in a source, kind = \"majilis-list\" or another in a contest")
+            msg!("example-kind")
         }
         "seats" => Message::same("seats = 10"),
-        "rule" => say!("rule = \"plurality\", or party-list, majority, question"),
-        "bar" => say!("bar = { not_less_than = \"7\" }, in per cent"),
+        "rule" => msg!("example-rule"),
+        "bar" => msg!("example-threshold"),
         _ => return None,
     })
 }
 
 /// What the reader of TOML calls a value, what a person does, and how it is written.
 static EXPECTED: [(&str, Message, Message); 9] = [
-    ("a TOML datetime", say!("a day"), say!("write it without quotes as year-month-day, such as 2004-09-19")),
-    ("u64", say!("a whole number"), say!("write digits only, without quotes, such as 10")),
-    ("usize", say!("a whole number"), say!("write digits only, without quotes, such as 10")),
-    ("a string", say!("a text"), say!("put it in quotes, such as \"abc\"")),
-    ("a boolean", say!("true or false"), say!("write true or false, without quotes")),
-    ("a sequence", say!("a list"), say!("put it in brackets, such as [\"a\", \"b\"]")),
-    ("a map", say!("a table"), say!("write keys and values, such as { a = 1 }")),
-    ("struct BarFormat", say!("a bar"), say!("write { not_less_than = \"7\" } or { more_than = \"50\" }, in per cent")),
-    ("struct", say!("a table"), say!("write keys and values, such as { a = 1 }")),
+    ("a TOML datetime", msg!("noun-date"), msg!("hint-toml-date")),
+    ("u64", msg!("noun-whole-number"), msg!("hint-toml-integer")),
+    ("usize", msg!("noun-whole-number"), msg!("hint-toml-integer")),
+    ("a string", msg!("noun-text"), msg!("hint-toml-string")),
+    ("a boolean", msg!("noun-boolean"), msg!("hint-toml-boolean")),
+    ("a sequence", msg!("noun-list"), msg!("hint-toml-array")),
+    ("a map", msg!("noun-table"), msg!("hint-toml-table")),
+    ("struct BarFormat", msg!("noun-threshold"), msg!("hint-toml-threshold")),
+    ("struct", msg!("noun-table"), msg!("hint-toml-table")),
 ];
 
 /// The error of a TOML file as a person can use it.
@@ -50,7 +50,7 @@ pub(crate) fn explain(name: &str, text: &str, error: &toml::de::Error) -> Error 
         .or_else(|| other_type(&said))
         .or_else(|| unclosed(&said));
     let Explained { message, help, at } =
-        known.unwrap_or_else(|| Explained { message: Message::opened(&said), help: None, at: None });
+        known.unwrap_or_else(|| Explained { message: Message::decode(&said), help: None, at: None });
     let error = Error::new(ErrorKind::Syntax, name, message).spot(Spot::in_text(text, at.unwrap_or(span)));
     match help {
         Some(help) => error.help(help),
@@ -86,10 +86,10 @@ fn missing(text: &str, span: &Range<usize>, said: &str) -> Option<Explained> {
         let commented =
             line.trim_start().strip_prefix('#').map(str::trim_start).and_then(|line| line.strip_prefix(key));
         if commented.is_some_and(|rest| rest.trim_start().starts_with('=')) {
-            let help = example.map_or_default(|example| say!(": {example}"));
+            let help = example.map_or_default(|example| msg!("trailing-detail", detail = example));
             return Some(Explained {
-                message: say!("`{key}` is still open"),
-                help: Some(say!("remove the # and write the value{help}")),
+                message: msg!("key-not-filled-in", key),
+                help: Some(msg!("hint-uncomment", help)),
                 at: Some(at..at + line.trim_end().len()),
             });
         }
@@ -99,8 +99,8 @@ fn missing(text: &str, span: &Range<usize>, said: &str) -> Option<Explained> {
     let comments = table.split_inclusive('\n').take_while(|line| line.trim().is_empty() || line.starts_with('#'));
     let first = span.start + comments.map(str::len).sum::<usize>();
     let at = (span.start == 0 && first < text.len()).then_some(first..first);
-    let help = example.map_or_else(|| say!("write a line that begins with {key} ="), |example| say!("write {example}"));
-    Some(Explained { message: say!("`{key}` is missing"), help: Some(help), at })
+    let help = example.map_or_else(|| msg!("hint-add-key-line", key), |example| msg!("hint-write-example", example));
+    Some(Explained { message: msg!("key-missing", key), help: Some(help), at })
 }
 
 /// A day as it is written in Kazakhstan, with or without quotes.
@@ -116,8 +116,8 @@ fn day(text: &str, span: &Range<usize>) -> Option<Explained> {
     let is_day = digits(day, 2) && digits(month, 2) && digits(year, 4) && year.len() == 4 && parts.next().is_none();
     is_day.then(|| {
         explained(
-            say!("a day is written year-month-day, not {value}"),
-            say!("write {}, without quotes", format_args!("{year}-{month:0>2}-{day:0>2}")),
+            msg!("toml-date-invalid", value),
+            msg!("hint-without-quotes", date = format_args!("{year}-{month:0>2}-{day:0>2}")),
         )
     })
 }
@@ -132,9 +132,9 @@ fn unknown(text: &str, span: &Range<usize>, said: &str) -> Option<Explained> {
     let meant = did_you_mean(given, known.iter().copied());
     let known = known.join(", ");
     Some(if is_key {
-        explained(say!("there is no key `{given}` here"), say!("{meant}the keys are: {known}"))
+        explained(msg!("key-unknown", given), msg!("hint-known-keys", meant, known))
     } else {
-        explained(say!("`{given}` is not a known value"), say!("{meant}write one of: {known}"))
+        explained(msg!("value-unknown", given), msg!("hint-write-one-of", meant, known))
     })
 }
 
@@ -143,22 +143,22 @@ fn other_type(said: &str) -> Option<Explained> {
     let (found, expected) = said.strip_prefix("invalid type: ")?.rsplit_once(", expected ")?;
     let number = found.strip_prefix("integer ").or_else(|| found.strip_prefix("floating point "));
     let found = match (found, found.strip_prefix("string "), number) {
-        ("map", ..) => say!("a table"),
-        ("sequence", ..) => say!("a list"),
-        (_, Some(text), _) => say!("the text {text}"),
-        (_, _, Some(number)) => say!("the number {}", number.replace('`', "")),
+        ("map", ..) => msg!("noun-table"),
+        ("sequence", ..) => msg!("noun-list"),
+        (_, Some(text), _) => msg!("found-text", text),
+        (_, _, Some(number)) => msg!("found-number", number = number.replace('`', "")),
         _ => Message::same(found.replace('`', "")),
     };
     let known = EXPECTED.iter().find(|(name, _, _)| expected.starts_with(name));
     let (expected, help) =
-        known.map_or((Message::opened(expected), None), |(_, name, help)| (name.clone(), Some(help.clone())));
-    Some(Explained { message: say!("expected {expected}, not {found}"), help, at: None })
+        known.map_or((Message::decode(expected), None), |(_, name, help)| (name.clone(), Some(help.clone())));
+    Some(Explained { message: msg!("type-mismatch", expected, found), help, at: None })
 }
 
 /// A text whose quote is not closed.
 fn unclosed(said: &str) -> Option<Explained> {
     let quote = ["invalid basic string", "invalid literal string"].iter().any(|begin| said.starts_with(begin));
-    quote.then(|| explained(say!("this text has no closing quote"), say!("end the text with the quote it begins with")))
+    quote.then(|| explained(msg!("string-unclosed"), msg!("hint-close-string")))
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 
 use serde::de::{DeserializeOwned, IntoDeserializer};
 use toml::Spanned;
@@ -27,9 +27,9 @@ impl TomlText {
             }
             Err(error) => {
                 let valid = String::from_utf8_lossy(&content[..error.valid_up_to()]);
-                Err(Error::new(ErrorKind::NotUtf8, name, say!("the file is not UTF-8 text"))
+                Err(Error::new(ErrorKind::NotUtf8, name, msg!("file-not-utf8"))
                     .spot(Spot::in_text(&valid, valid.len()..valid.len()))
-                    .help(say!("save the file with the encoding UTF-8")))
+                    .help(msg!("hint-save-utf8")))
             }
         }
     }
@@ -81,9 +81,9 @@ impl TomlText {
         let found = known.iter().copied().find(|value| name_of(*value) == name.get_ref());
         found.ok_or_else(|| {
             let names: Vec<&str> = known.iter().map(|value| name_of(*value)).collect();
-            let error = self.complain(name.span(), say!("there is no {what} `{}`", name.get_ref()));
+            let error = self.complain(name.span(), msg!("item-not-found", what, name = name.get_ref()));
             let meant = did_you_mean(name.get_ref(), names.iter().copied());
-            error.help(say!("{meant}there are: {}", names.join(", ")))
+            error.help(msg!("hint-known-values", meant, names = names.join(", ")))
         })
     }
 }

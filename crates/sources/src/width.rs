@@ -1,7 +1,7 @@
 //! How wide a table may be whose columns nobody has named one by one. A wider one is refused before anything is made of them.
 
 use crate::error::{Error, ErrorKind};
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 
 /// The most columns, as many as a sheet of a workbook may have.
 pub const MOST_COLUMNS: usize = 1 << 14;
@@ -28,13 +28,13 @@ pub fn refuse_wide(name: &str, beginning: &[u8]) -> Result<(), Error> {
 /// Refuses so many columns, or such long headers.
 pub fn refuse_columns(name: &str, columns: usize, headers: usize) -> Result<(), Error> {
     let message = if columns > MOST_COLUMNS {
-        say!("the table has more than {MOST_COLUMNS} columns")
+        msg!("too-many-columns", most_columns = MOST_COLUMNS)
     } else if headers > LONGEST_HEADER {
-        say!("the header of the table has more than {LONGEST_HEADER} bytes")
+        msg!("header-too-long", longest_header = LONGEST_HEADER)
     } else {
         return Ok(());
     };
-    let help = say!("take out the columns that are not needed, or name those that are in an election.toml");
+    let help = msg!("hint-remove-columns");
     Err(Error::new(ErrorKind::TooLarge, name, message).help(help))
 }
 

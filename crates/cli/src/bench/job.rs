@@ -4,7 +4,7 @@
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_i18n::{Phrases, numbers};
 use saylau_ingest::Digests;
 use saylau_ingest::Loaded;
@@ -60,7 +60,7 @@ impl Job {
 
     pub(super) fn run(&mut self, record: bool) -> Result<(), Failure> {
         if self.files.iter().any(|path| path.as_os_str() == "-") {
-            return Err(say!("standard input can be read only once; save it to a file first").into());
+            return Err(msg!("stdin-read-twice").into());
         }
         let is_election = self.files.iter().any(|path| path.join("election.toml").exists());
         // The scratch folder holds the copies that are read below. It is created next to the input, on the disk that

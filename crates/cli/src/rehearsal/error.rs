@@ -3,22 +3,20 @@
 use std::io;
 use std::path::PathBuf;
 
-use saylau_i18n::message::ToMessage;
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::count::Overflow;
 use saylau_tally::text::{Id, IdError};
 
 /// Why a folder could not be generated. Nothing is left behind.
-#[derive(Debug, ToMessage, thiserror::Error)]
+#[derive(Debug, thiserror::Error)]
+#[error("{}", self.to_message())]
 #[non_exhaustive]
 pub(crate) enum GenerateError {
     /// The folder to write exists already.
-    #[error("{} exists already; generated files never replace others, so name a folder that does not exist", _0.display())]
     Exists(PathBuf),
     /// The name of the folder to write has no last part, such as `..`.
-    #[error("{} is not the name of a new folder", _0.display())]
     NoName(PathBuf),
     /// A file or folder could not be written.
-    #[error("{} cannot be written: {error}", path.display())]
     Write {
         /// The file or folder.
         path: PathBuf,
@@ -26,13 +24,11 @@ pub(crate) enum GenerateError {
         error: io::Error,
     },
     /// A contest has no figures to start from.
-    #[error("the contest `{contest}` has no result in the given folder, so there is nothing to make ballots of")]
     NoResult {
         /// The contest.
         contest: Id,
     },
     /// The result speaks of a constituency or region that the election does not have.
-    #[error("the result of the contest `{contest}` speaks of `{place}`, which the election does not have")]
     UnknownPlace {
         /// The contest.
         contest: Id,
@@ -40,7 +36,6 @@ pub(crate) enum GenerateError {
         place: Id,
     },
     /// A second round follows a contest that the election does not have.
-    #[error("the contest `{contest}` follows `{follows}`, which the election does not have")]
     UnknownFirstRound {
         /// The second round.
         contest: Id,
@@ -48,7 +43,6 @@ pub(crate) enum GenerateError {
         follows: Id,
     },
     /// There are fewer stations than constituencies.
-    #[error("{stations} stations are too few: every constituency needs one; take at least {least}")]
     TooFewStations {
         /// How many were asked for.
         stations: u64,
@@ -56,9 +50,6 @@ pub(crate) enum GenerateError {
         least: u64,
     },
     /// There are more stations than ballots.
-    #[error(
-        "the contest `{contest}` has {ballots} ballots in `{place}` for {stations} stations, and a station without ballots would be missing; take fewer stations"
-    )]
     TooManyStations {
         /// The contest.
         contest: Id,
@@ -70,9 +61,6 @@ pub(crate) enum GenerateError {
         stations: usize,
     },
     /// The contest has ballots that no ballot file can show.
-    #[error(
-        "the contest `{contest}` has {ballots} valid ballots that are not counted, which a file of ballots cannot show; generate protocols only"
-    )]
     NotCounted {
         /// The contest.
         contest: Id,
@@ -80,7 +68,6 @@ pub(crate) enum GenerateError {
         ballots: u64,
     },
     /// An option's identifier reads like an invalid ballot.
-    #[error("the option `{option}` of the contest `{contest}` cannot be told from the mark of an invalid ballot")]
     Ambiguous {
         /// The contest.
         contest: Id,
@@ -88,7 +75,6 @@ pub(crate) enum GenerateError {
         option: Id,
     },
     /// A setting that cannot be.
-    #[error("{0}")]
     Setting(String),
     /// The figures are larger than a 64-bit number.
     #[error(transparent)]
@@ -96,4 +82,26 @@ pub(crate) enum GenerateError {
     /// An identifier could not be made.
     #[error(transparent)]
     Id(#[from] IdError),
+}
+
+impl ToMessage for GenerateError {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::Exists(path) => msg!("generate-folder-exists", path = path.display()),
+            Self::NoName(path) => msg!("invalid-new-folder", path = path.display()),
+            Self::Write { path, error } => msg!("generate-write-failed", path = path.display(), error),
+            Self::NoResult { contest } => msg!("generate-no-result", contest),
+            Self::UnknownPlace { contest, place } => msg!("generate-unknown-place", contest, place),
+            Self::UnknownFirstRound { contest, follows } => msg!("generate-unknown-first-round", contest, follows),
+            Self::TooFewStations { stations, least } => msg!("too-few-stations", stations, least),
+            Self::TooManyStations { contest, place, ballots, stations } => {
+                msg!("too-many-stations", contest, ballots, place, stations)
+            }
+            Self::NotCounted { contest, ballots } => msg!("generate-uncounted-ballots", contest, ballots),
+            Self::Ambiguous { contest, option } => msg!("option-looks-invalid", option, contest),
+            Self::Setting(error) => error.to_message(),
+            Self::Overflow(error) => error.to_message(),
+            Self::Id(error) => error.to_message(),
+        }
+    }
 }

@@ -103,7 +103,7 @@ impl Fault {
     }
 }
 
-saylau_i18n::said_as_written!(Fault);
+saylau_i18n::untranslated!(Fault);
 
 impl fmt::Display for Fault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -1,15 +1,21 @@
 //! Codes on slips of paper, and cookies. The database has only their digests.
 
-use saylau_i18n::message::ToMessage;
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_record::digest::sha256;
 
 /// The letters of a code: without those that look like others.
 const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
 /// The machine gives no random numbers, and without them nobody can be let in.
-#[derive(Clone, Copy, Debug, ToMessage, thiserror::Error)]
-#[error("this machine gives no random numbers")]
+#[derive(Clone, Copy, Debug, thiserror::Error)]
+#[error("{}", self.to_message())]
 pub struct NoRandom;
+
+impl ToMessage for NoRandom {
+    fn to_message(&self) -> Message {
+        msg!("no-random-source")
+    }
+}
 
 fn random<const N: usize>() -> Result<[u8; N], NoRandom> {
     let mut bytes = [0; N];

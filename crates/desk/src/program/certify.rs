@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::load;
 use saylau_job::announced;
 use saylau_job::{Election, Error, Input};
@@ -115,7 +115,7 @@ impl Desk {
 
     /// The protocol of the last result, to be printed and signed.
     pub(super) fn protocol(&self, language: Language) -> Result<Vec<u8>, Failed> {
-        let cannot = |error: std::io::Error| Failed::Other(say!("cannot write the protocol: {error}"));
+        let cannot = |error: std::io::Error| Failed::Other(msg!("cannot-write-protocol", error));
         let folder = tempfile::tempdir().map_err(cannot)?;
         let (result, pdf) = (self.result(self.evening.records().len()), folder.path().join("protocol.pdf"));
         let output = saylau(&[
@@ -182,5 +182,5 @@ fn failed(error: &Error, language: Language) -> Vec<Stop> {
 fn saylau(arguments: &[&std::ffi::OsStr]) -> Result<Output, Failed> {
     let program = std::env::current_exe();
     let output = program.and_then(|program| Command::new(program).arg(AS_SAYLAU).args(arguments).output());
-    output.map_err(|error| Failed::Other(say!("cannot start `saylau`: {error}")))
+    output.map_err(|error| Failed::Other(msg!("cannot-start-saylau", error)))
 }

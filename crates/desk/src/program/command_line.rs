@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Parser;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 
 use super::{manual, open};
 use crate::words::Words;
@@ -65,10 +65,10 @@ pub fn run() -> ExitCode {
     match done {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            eprintln!("{}", say!("error: {}", error).get(words.language()));
+            eprintln!("{}", msg!("error-prefix", message = error).get(words.language()));
             if is_clicked {
                 // The window closes with the program, before anybody could read the error.
-                eprintln!("{}", say!("Press Enter to close this window.").get(words.language()));
+                eprintln!("{}", msg!("desk-press-enter").get(words.language()));
                 let _ = std::io::stdin().read_line(&mut String::new());
             }
             ExitCode::from(2)
@@ -79,17 +79,17 @@ pub fn run() -> ExitCode {
 /// Serves the evening of a folder until the program is ended.
 fn serve(folder: PathBuf, copy: Option<PathBuf>, port: u16, is_clicked: bool, words: &Words) -> Result<(), Message> {
     let place = folder.display().to_string();
-    std::fs::create_dir_all(&folder).map_err(|error| say!("cannot make {}: {error}", folder.display()))?;
+    std::fs::create_dir_all(&folder).map_err(|error| msg!("cannot-create-path", folder = folder.display(), error))?;
     let desk = open(folder, copy, port).map_err(|error| Message::same(format!("{place}: {}", error.said(words))))?;
     if desk.desk.copies_to_its_own_disk() {
         eprintln!("{}", words.say("copy-same-disk"));
     }
-    let code = say!("Code of the chair: {}", desk.code);
+    let code = msg!("desk-chair-code", code = desk.code);
     // Where nobody reads what is printed, nobody can come in; and whoever has a slip needs none of it.
     let _ = writeln!(std::io::stdout(), "{}\n{}", desk.address, code.get(words.language()));
     if is_clicked {
-        let folder = say!("The election is in the folder {place}");
-        let next = say!("Type the code in the browser. Keep this window open: closing it ends the desk.");
+        let folder = msg!("desk-election-folder", place);
+        let next = msg!("desk-type-code");
         let _ = writeln!(std::io::stdout(), "\n{}\n{}", folder.get(words.language()), next.get(words.language()));
         // Where no browser opens, the address is there to be typed.
         #[cfg(windows)]

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 use std::{fs, io};
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_record::put_files::put_files;
 use saylau_record::staging::parent;
 
@@ -30,12 +30,9 @@ impl Copy {
         if !to.is_dir() {
             // The election may be on a disk of its own, and `/media` is on that of the system all the same.
             if !is_elsewhere || (cfg!(unix) && !are_on_two_disks(there, Path::new("/"))) {
-                return Err(say!(
-                    "there is no stick at {}: put it in and start again, or make this folder yourself if the copy is to be on the disk of the election",
-                    to.display()
-                ));
+                return Err(msg!("backup-drive-missing", path = to.display()));
             }
-            fs::create_dir(&to).map_err(|error| say!("cannot make {}: {error}", to.display()))?;
+            fs::create_dir(&to).map_err(|error| msg!("cannot-create-path", folder = to.display(), error))?;
         }
         Ok(Self { to, is_elsewhere, done: BTreeMap::new() })
     }
@@ -43,7 +40,7 @@ impl Copy {
     /// An error where the stick is out, and its place is a folder of the laptop now.
     pub(super) fn is_there(&self, folder: &Path) -> Result<(), Message> {
         let is_gone = self.is_elsewhere && !are_on_two_disks(&self.to, folder);
-        if is_gone { Err(say!("there is no stick at {} any more", self.to.display())) } else { Ok(()) }
+        if is_gone { Err(msg!("backup-drive-removed", path = self.to.display())) } else { Ok(()) }
     }
 
     /// Copies what is new: the tables, the election's file, its history, and each result as it stands.

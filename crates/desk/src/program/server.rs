@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::Duration;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use tiny_http::{Header, Request, Response, Server};
 
 use super::access::{digest_of_code, new_code};
@@ -33,9 +33,7 @@ pub struct Opened {
 
 /// Opens the evening of a folder at a port, 0 for any that is free; `copy` gets all that is written too.
 pub fn open(folder: PathBuf, copy: Option<PathBuf>, port: u16) -> Result<Opened, Failed> {
-    let cannot = |error: String| {
-        Failed::Other(say!("cannot listen on port {port}: {error}; name another one with --port, or 0 for any"))
-    };
+    let cannot = |error: String| Failed::Other(msg!("cannot-listen-on-port", port, error));
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(|error| cannot(error.to_string()))?;
     let port = listener.local_addr().map_err(|error| cannot(error.to_string()))?.port();
     let code = new_code()?;

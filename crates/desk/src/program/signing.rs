@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_record::error::Error;
 use saylau_record::private_key::{PrivateKey, Unusable};
 use saylau_record::result_file::result_file;
@@ -30,7 +30,7 @@ impl Desk {
             Err(_) if file.starts_with(b"-----BEGIN SSH SIGNATURE-----") => file,
             Err(_) => return Err(Refusal::Key.into()),
         };
-        let cannot = |error: std::io::Error| Failed::Other(say!("cannot write the signature: {error}"));
+        let cannot = |error: std::io::Error| Failed::Other(msg!("cannot-write-signature", error));
         let folder = tempfile::tempdir().map_err(cannot)?;
         let path = folder.path().join("record.json.sig");
         fs::write(&path, signature).map_err(cannot)?;

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use jiff::civil::DateTime;
 use rusqlite::{Connection, OptionalExtension as _, params};
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_record::digest::sha256;
 use saylau_tally::text::Id;
 use serde::de::IgnoredAny;
@@ -39,35 +39,41 @@ CREATE TABLE IF NOT EXISTS session (cookie TEXT PRIMARY KEY, person TEXT NOT NUL
 ";
 
 /// Why the database cannot be used.
-#[derive(Debug, ToMessage, thiserror::Error)]
+#[derive(Debug, thiserror::Error)]
+#[error("{}", self.to_message())]
 #[non_exhaustive]
 pub enum StoreError {
     /// Another program has it open.
-    #[error("another desk has this folder open: use that one, or end it first")]
     Taken,
     /// A later release wrote what this one does not know.
-    #[error(
-        "{} used this folder, and this is saylau-desk {}: go on with the later program",
-        _0.as_ref().map_or_else(|| say!("a later saylau-desk"), |version| Message::same(format!("saylau-desk {version}"))),
-        env!("CARGO_PKG_VERSION")
-    )]
     Later(Option<String>),
     /// The log is not as it was written.
-    #[error(
-        "event {0} in evening.db is not as it was written: somebody changed the file. Put back the last copy of the folder, or certify the protocols in it with `saylau certify`"
-    )]
     Changed(u64),
     /// A log in a folder is not the beginning of this one.
-    #[error(
-        "{0} holds the log of another evening, or a later one of this: take it away, or begin with the folder that it lies in"
-    )]
     Other(String),
     /// A log that is text cannot be written.
-    #[error("cannot write {0}: {1}")]
     Unwritten(String, io::Error),
     /// SQLite cannot go on, because the disk is full, for example.
-    #[error("the log cannot be written or read, and nothing more is taken: {}", format_args!("{_0}"))]
     Broken(rusqlite::Error),
+}
+
+impl ToMessage for StoreError {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::Taken => msg!("desk-already-open"),
+            Self::Later(other) => msg!(
+                "desk-version-too-old",
+                other = other
+                    .as_ref()
+                    .map_or_else(|| msg!("noun-newer-desk"), |version| Message::same(format!("saylau-desk {version}"))),
+                version = env!("CARGO_PKG_VERSION")
+            ),
+            Self::Changed(event) => msg!("desk-log-altered", event),
+            Self::Other(path) => msg!("desk-foreign-log", path),
+            Self::Unwritten(path, error) => msg!("desk-cannot-write", path, error),
+            Self::Broken(error) => msg!("desk-log-failed", error = format_args!("{error}")),
+        }
+    }
 }
 
 impl From<rusqlite::Error> for StoreError {

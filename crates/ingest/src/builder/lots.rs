@@ -1,6 +1,6 @@
 //! Applies the lots of an [`Import`](super::Import) to the ties of its count.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_tally::law::{decide_election, open_questions};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::text::Id;
@@ -26,7 +26,7 @@ pub(super) fn to_toml(decided: &Decided, mut lots: &[String]) -> Result<String, 
                 date: None,
             })
         });
-        let unused = || say!("the lot “{name}” answers no tie");
+        let unused = || msg!("lot-matches-no-tie", name);
         let decision = decision.ok_or_else(unused)?;
         lots = &lots[decision.chosen.len()..];
         decisions.push(decision);

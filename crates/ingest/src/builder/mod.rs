@@ -9,7 +9,7 @@ mod settings;
 use std::collections::BTreeMap;
 
 use jiff::civil::Date;
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::input::InputPath;
 use saylau_tally::ListSettings;
@@ -173,7 +173,7 @@ impl Import {
     /// Applies this edition of the law, such as `1998`, instead of the one in force on the day of voting.
     pub fn law(self, edition: &str) -> Self {
         match Edition::named(edition) {
-            None => self.fail(say!("there is no such edition of the law: “{edition}”")),
+            None => self.fail(msg!("edition-not-found", edition)),
             edition => Self { edition, ..self },
         }
     }
@@ -212,9 +212,7 @@ impl Import {
     /// [options](Self::option) or correct the file instead.
     pub fn answer(self, answer: &Answer) -> Self {
         answer.arguments.iter().fold(self, |import, argument| match argument {
-            Argument { name, value, has_placeholder: true } => {
-                import.fail(say!("the answer --{name} {value} has a placeholder; set this option to an actual value"))
-            }
+            Argument { name, value, has_placeholder: true } => import.fail(msg!("answer-has-placeholder", name, value)),
             Argument { name, value, .. } => import.option(name, value),
         })
     }
@@ -249,7 +247,7 @@ impl Import {
     ///
     /// Returns an error under the same conditions as [`read`](Self::read).
     pub fn read_or_ask(&self) -> Result<Count, ImportError> {
-        if let Some(error) = self.error.clone().or_else(|| self.files.is_empty().then(|| say!("no file was given"))) {
+        if let Some(error) = self.error.clone().or_else(|| self.files.is_empty().then(|| msg!("no-file-given"))) {
             return Err(error.into());
         }
         let paths = |files: &[CsvFile]| files.iter().map(|file| file.0.clone()).collect::<Vec<InputPath>>();
@@ -270,11 +268,10 @@ impl Import {
         let loaded = imported.count.map_err(strip_location)?;
         check_voters(&loaded)?;
         if imported.lacks_second_date {
-            let answer = Answer::new([Argument::placeholder("second-date", "DAY")], say!("the day of the runoff"));
-            return Err(Question::new(Check::Rounds, "", say!("When was the runoff held?"), [answer]).into());
+            let answer = Answer::new([Argument::placeholder("second-date", "DAY")], msg!("noun-runoff-date"));
+            return Err(Question::new(Check::Rounds, "", msg!("ask-runoff-date"), [answer]).into());
         }
-        let edition =
-            loaded.edition().ok_or_else(|| say!("no edition of the law is known for {}; specify one", self.date))?;
+        let edition = loaded.edition().ok_or_else(|| msg!("no-edition-for-date", date = self.date))?;
         let decide = |loaded| Decided::new(loaded, edition).map_err(|error| Error::internal(error.to_string()));
         let (mut toml, mut decided) = (imported.toml, decide(loaded)?);
         if !self.lots.is_empty() {

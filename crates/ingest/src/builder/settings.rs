@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_manifest::manifest::{
     BarFormat, ContestFormat, ControlFigures, ElectionFormat, OneOrMany, RuleFormat, Spanned, unspanned,
 };
@@ -16,7 +16,7 @@ use crate::import::paper::key;
 use crate::import::{Candidate, DraftChoices};
 
 fn unsupported() -> Message {
-    say!("this kind of election needs an election.toml")
+    msg!("kind-needs-manifest")
 }
 
 fn bar(threshold: Threshold) -> Spanned<BarFormat> {
@@ -69,7 +69,7 @@ impl Import {
             settings.list_thresholds().map(|(list, threshold)| (list.to_owned(), bar(threshold))).collect();
         let ContestKind::Custom(rule) = &self.kind else {
             if settings.is_national() || !thresholds.is_empty() {
-                return Err(say!("the law sets the thresholds of this kind of election"));
+                return Err(msg!("threshold-set-by-law"));
             }
             return Ok(None);
         };
@@ -116,7 +116,7 @@ impl Import {
         let is_present = |name: &&String| contest.constituency.iter().any(|one| key(one.id.get_ref()) == key(name));
         let mut named = self.local_voters.keys().chain(self.seats.keys());
         if let Some(name) = named.find(|name| !is_runoff && !is_present(name)) {
-            return Err(say!("the files have no constituency “{name}”"));
+            return Err(msg!("constituency-not-in-files", name));
         }
         for constituency in &mut contest.constituency {
             let id = constituency.id.get_ref();
@@ -126,7 +126,7 @@ impl Import {
             constituency.entitled = find(&self.local_voters).or(constituency.entitled);
             constituency.seats = find(&self.seats).or(constituency.seats);
             if constituency.seats.is_none() && !self.seats.is_empty() {
-                return Err(say!("no seats are given for the constituency “{id}”"));
+                return Err(msg!("constituency-seats-missing", id));
             }
         }
         Ok(())

@@ -1,6 +1,6 @@
 //! Collects questions, except those that the user has answered.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 
 use super::Check;
 use crate::import::paper::key;
@@ -34,8 +34,8 @@ pub(crate) fn listed<'v>(values: impl IntoIterator<Item = &'v str>) -> Message {
     }
     let quote = |(index, value): (usize, &str)| match value.char_indices().nth(40) {
         _ if index == MAX_LISTED => Message::same("…"),
-        Some((end, _)) => say!("“{}”", format!("{}…", &value[..end])),
-        None => say!("“{}”", value),
+        Some((end, _)) => msg!("quoted", text = format!("{}…", &value[..end])),
+        None => msg!("quoted", text = value),
     };
     joined(distinct.into_iter().enumerate().map(quote), ", ")
 }

@@ -1,6 +1,6 @@
 //! Questions about the roles of columns.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_tally::count::Account;
 
 use super::{Asker, Check, column_subject, listed};
@@ -42,7 +42,7 @@ pub(crate) fn is_descriptive(table: &Table, column: usize) -> bool {
 }
 
 fn ignore(table: &Table, columns: &[usize]) -> Answer {
-    Answer::new([table.column_option(Role::None, columns)], say!("not needed for the count"))
+    Answer::new([table.column_option(Role::None, columns)], msg!("choice-not-needed"))
 }
 
 /// Shows the columns with samples, and proposes their roles.
@@ -78,20 +78,17 @@ pub(crate) fn ask_for_roles(table: &Table, asker: &mut Asker) {
         } else {
             vec![option(Role::Station, &[place]), option(Role::Option, votes)]
         };
-        answers.push(Answer::new(stated, say!("each row is a place, and these columns are the candidates")));
+        answers.push(Answer::new(stated, msg!("choice-rows-are-places")));
     }
     if let Some(names) = names {
         let votes: Vec<usize> = table.column(Role::Votes).map_or_else(|| figures.clone(), |column| vec![column]);
         for column in votes.iter().take(3) {
             let stated = names.clone().into_iter().chain([option(Role::Votes, &[*column])]);
-            answers.push(Answer::new(
-                stated,
-                say!("each row is a candidate, with the votes under {}", table.label(*column)),
-            ));
+            answers.push(Answer::new(stated, msg!("choice-rows-are-candidates", column = table.label(*column))));
         }
         if figures.len() > 1 {
             let stated = names.clone().into_iter().chain([option(Role::Station, &figures)]);
-            answers.push(Answer::new(stated, say!("each row is a candidate, and these columns are the places")));
+            answers.push(Answer::new(stated, msg!("choice-columns-are-places")));
         }
     }
     let repeated: Vec<usize> = text
@@ -102,45 +99,40 @@ pub(crate) fn ask_for_roles(table: &Table, asker: &mut Asker) {
     for column in repeated.iter().take(4) {
         answers.push(Answer::new(
             [option(Role::Choice, &[*column])],
-            say!("each row is a ballot, with the choice under {}", table.label(*column)),
+            msg!("choice-rows-are-ballots", column = table.label(*column)),
         ));
     }
-    answers.extend((repeated.len() > 1).then(|| {
-        Answer::new(
-            [option(Role::Choice, &repeated)],
-            say!("each row is a ballot, and each of these columns is a contest"),
-        )
-    }));
+    answers.extend(
+        (repeated.len() > 1)
+            .then(|| Answer::new([option(Role::Choice, &repeated)], msg!("choice-columns-are-contests"))),
+    );
     answers.extend((repeated.len() > 1 && repeated.len() == text.len() && figures.is_empty()).then(|| {
-        let meaning = say!("each row is a ballot, and these columns are its preferences in order");
+        let meaning = msg!("choice-preference-columns");
         Answer::new([option(Role::Preference, &repeated)], meaning)
     }));
-    answers.extend((has_choice && !figures.is_empty()).then(|| {
-        Answer::new([option(Role::None, &figures)], say!("each row is a ballot, and these figures are not needed"))
-    }));
+    answers.extend(
+        (has_choice && !figures.is_empty())
+            .then(|| Answer::new([option(Role::None, &figures)], msg!("choice-figures-not-needed"))),
+    );
     answers.extend(
         answers
             .is_empty()
-            .then(|| Answer::new([Argument::placeholder("column", "choice=N")], say!("column N has the choice"))),
+            .then(|| Answer::new([Argument::placeholder("column", "choice=N")], msg!("choice-choice-column"))),
     );
     answers.extend(
         (table.head.header.is_empty() || !table.head.titles.is_empty())
-            .then(|| Answer::new([Argument::placeholder("header", "N")], say!("the header is in line N"))),
+            .then(|| Answer::new([Argument::placeholder("header", "N")], msg!("choice-header-line"))),
     );
     answers.extend(
-        asker.has_several_tables.then(|| Answer::new([table.skip_table()], say!("it holds no votes; leave it out"))),
+        asker.has_several_tables.then(|| Answer::new([table.skip_table()], msg!("choice-table-without-votes"))),
     );
-    answers
-        .push(Answer::advice(say!("Or save it as one plain table, with a row for each ballot, place or candidate.")));
+    answers.push(Answer::advice(msg!("hint-save-plain-table")));
     let text = if table.head.header.is_empty() {
-        say!("The table has no header. How is it read?")
+        msg!("ask-headerless-layout")
     } else {
-        say!(
-            "Nothing shows where the votes are among {}. How is this table read?",
-            listed(table.headers[..table.width()].iter().map(String::as_str))
-        )
+        msg!("ask-table-layout", headers = listed(table.headers[..table.width()].iter().map(String::as_str)))
     };
-    let details = [say!("Its columns:")].into_iter().chain(TableReading::new(table).column_lines()).collect();
+    let details = [msg!("label-its-columns")].into_iter().chain(TableReading::new(table).column_lines()).collect();
     asker.push(Question { details, ..Question::new(Check::Reading, &table.head.name, text, answers) });
 }
 
@@ -150,14 +142,14 @@ pub(crate) fn ask_which(table: &Table, role: Role, rivals: &[usize], asker: &mut
         let others: Vec<usize> = rivals.iter().copied().filter(|other| other != column).collect();
         Answer::new(
             [table.column_option(role, &[*column]), table.column_option(Role::None, &others)],
-            say!("only {}", table.label(*column)),
+            msg!("choice-only", column = table.label(*column)),
         )
     };
-    let all = (role != Role::Weight).then(|| Answer::new([table.column_option(role, rivals)], say!("add them up")));
-    let text = say!(
-        "{} could each have the role {}. Which has it?",
-        listed(rivals.iter().map(|column| table.headers[*column].as_str())),
-        role.name()
+    let all = (role != Role::Weight).then(|| Answer::new([table.column_option(role, rivals)], msg!("choice-add-up")));
+    let text = msg!(
+        "ask-role-column",
+        columns = listed(rivals.iter().map(|column| table.headers[*column].as_str())),
+        role = role.name()
     );
     asker.ask(Check::Reading, table.header_place(), text, rivals.iter().take(4).map(only).chain(all));
 }
@@ -167,17 +159,17 @@ pub(crate) fn ask_about_total(table: &Table, column: usize, (votes, ballots): (&
     let totals = figures(table, column);
     let differs = |sums: &[u128]| (0..totals.len()).find(|row| sums[*row] != totals[*row]);
     let Some(row) = differs(votes).max(differs(ballots)) else { return };
-    let text = say!(
-        "{} has {}, and the candidates add up to {}. Which is right?",
-        table.label(column),
-        totals[row].to_string(),
-        votes[row].to_string()
+    let text = msg!(
+        "ask-total-mismatch",
+        column = table.label(column),
+        total = totals[row].to_string(),
+        votes = votes[row].to_string()
     );
     let answers = [
-        Answer::advice(say!("Correct the file.")),
+        Answer::advice(msg!("hint-correct-file")),
         Answer::new(
             [table.column_option(Role::Account(Account::InBoxes), &[column])],
-            say!("it counts all ballots, invalid ones too"),
+            msg!("choice-total-includes-invalid"),
         ),
         ignore(table, &[column]),
     ];
@@ -199,7 +191,7 @@ fn is_sum_of_first<'f>(total: &[u128], parts: impl IntoIterator<Item = &'f Vec<u
 /// Asks about columns that were taken for candidates only because nothing else explains their figures.
 pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
     let options = table.columns(Role::Option);
-    let as_candidates = Answer::new([table.column_option(Role::Option, &options)], say!("all are candidates"));
+    let as_candidates = Answer::new([table.column_option(Role::Option, &options)], msg!("choice-all-candidates"));
     let all = sums(table, &options);
     let columns: Vec<Vec<u128>> = options.iter().map(|column| figures(table, *column)).collect();
     for (index, &column) in options.iter().enumerate() {
@@ -211,33 +203,31 @@ pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
             && own.iter().any(|figure| figure % 10 != 0);
         let (text, role) = match words::match_header(header) {
             _ if !table.is_inferred[column] || asker.is_confirmed_name(header) => continue,
-            _ if is_sum => (
-                say!("{} is the sum of other candidates. Is it one of them?", table.label(column)),
-                Some(Role::Account(Account::Valid)),
-            ),
+            _ if is_sum => (msg!("ask-sum-column", column = table.label(column)), Some(Role::Account(Account::Valid))),
             Some((role @ Role::Account(_), _)) => {
-                (say!("Is {} a candidate, or a line of the protocol?", table.label(column)), Some(role))
+                (msg!("ask-candidate-or-account", column = table.label(column)), Some(role))
             }
             Some((role, how))
                 if how < Match::Part
                     || role.is_place()
                     || (role == Role::Votes && header.ends_with(char::is_numeric)) =>
             {
-                (say!("Is {} a candidate?", table.label(column)), None)
+                (msg!("ask-column-candidate", column = table.label(column)), None)
             }
             _ if !header.contains(char::is_alphanumeric)
                 || words::is(header, "way")
                 || words::has_any(header, &["part-of", "uncounted"]) =>
             {
-                (say!("Is {} a candidate?", table.label(column)), None)
+                (msg!("ask-column-candidate", column = table.label(column)), None)
             }
             _ if table.headers[..column].contains(header) => {
-                (say!("{} heads two columns. Which has the votes?", table.label(column)), None)
+                (msg!("ask-duplicate-header", column = table.label(column)), None)
             }
             _ => continue,
         };
-        let stated = role
-            .map(|role| Answer::new([table.column_option(role, &[column])], say!("it is the figure {}", role.name())));
+        let stated = role.map(|role| {
+            Answer::new([table.column_option(role, &[column])], msg!("choice-is-figure", likely = role.name()))
+        });
         asker.ask(
             Check::Reading,
             table.header_place(),
@@ -279,11 +269,10 @@ pub(crate) fn check_groups(table: &Table, is_proven: bool, asker: &mut Asker) {
     };
     if !grouped.is_empty() {
         let answers = [
-            Answer::new([table.column_option(Role::Option, &options)], say!("all are candidates")),
-            Answer::advice(say!("If not, save one contest and round, with one column for each candidate.")),
+            Answer::new([table.column_option(Role::Option, &options)], msg!("choice-all-candidates")),
+            Answer::advice(msg!("hint-save-one-contest")),
         ];
-        let text =
-            say!("The headers fall into groups, such as {}. Is each column a candidate of one vote?", listed(grouped));
+        let text = msg!("ask-grouped-headers", headers = listed(grouped));
         asker.ask(Check::Reading, table.header_place(), text, answers);
     }
 }
@@ -296,8 +285,8 @@ pub(crate) fn check_ballots(table: &Table, asker: &mut Asker) {
     if let Some(&column) =
         figures.first().filter(|_| !table.has(Role::Ballot) && options.is_empty() && are_rows_distinct(table))
     {
-        let text = say!("Each row has another choice. Are the figures under {} their votes?", table.label(column));
-        let answers = [answer(Role::Votes, &[column], say!("yes")), ignore(table, &[column])];
+        let text = msg!("ask-votes-column", column = table.label(column));
+        let answers = [answer(Role::Votes, &[column], msg!("choice-yes")), ignore(table, &[column])];
         asker.ask(Check::Reading, table.head.name.clone(), text, answers);
     }
     if !options.iter().any(|column| table.is_inferred[*column]) {
@@ -323,15 +312,20 @@ pub(crate) fn check_ballots(table: &Table, asker: &mut Asker) {
         let mut all = [&options[..], &[column]].concat();
         all.sort_unstable();
         all.dedup();
-        let answers = [answer(Role::Option, &all, say!("all are candidates")), ignore(table, &[column])];
-        asker.ask(Check::Reading, table.header_place(), say!("Is {} a candidate?", table.label(column)), answers);
+        let answers = [answer(Role::Option, &all, msg!("choice-all-candidates")), ignore(table, &[column])];
+        asker.ask(
+            Check::Reading,
+            table.header_place(),
+            msg!("ask-column-candidate", column = table.label(column)),
+            answers,
+        );
     } else if options.iter().any(|column| table.values(*column).iter().any(|value| is_answer(&value.text))) {
         let headers = listed(options.iter().map(|column| table.headers[*column].as_str()));
         let answers = [
-            answer(Role::Option, &options, say!("all are candidates")),
-            answer(Role::Choice, &options, say!("they are separate votes")),
+            answer(Role::Option, &options, msg!("choice-all-candidates")),
+            answer(Role::Choice, &options, msg!("choice-separate-votes")),
         ];
-        asker.ask(Check::Reading, table.header_place(), say!("{headers} have yes and no. What are they?"), answers);
+        asker.ask(Check::Reading, table.header_place(), msg!("ask-yes-no-columns", headers), answers);
     }
 }
 
@@ -343,8 +337,8 @@ pub(crate) fn check_strict(table: &Table, request: &Request, asker: &mut Asker) 
         .filter(|column| !table.headers[*column].is_empty() || !table.filled(*column).is_empty())
     {
         let likely = words::header_role(&table.headers[column])
-            .map(|role| Answer::new([table.column_option(role, &[column])], say!("it has this role")));
-        let text = say!("--strict needs a role for {}, which is no documented header.", table.label(column));
+            .map(|role| Answer::new([table.column_option(role, &[column])], msg!("choice-has-role")));
+        let text = msg!("strict-needs-role", column = table.label(column));
         asker.ask(
             Check::ColumnUnexplained,
             table.head.name.clone(),
@@ -353,8 +347,8 @@ pub(crate) fn check_strict(table: &Table, request: &Request, asker: &mut Asker) 
         );
     }
     if request.paper.is_empty() && !request.choices.is_question() {
-        let answer = Answer::new([Argument::placeholder("candidates", "FILE")], say!("the names, or a table of them"));
-        asker.ask(Check::ChoiceUnknown, table.head.name.clone(), say!("--strict needs the ballot paper."), [answer]);
+        let answer = Answer::new([Argument::placeholder("candidates", "FILE")], msg!("choice-names-or-table"));
+        asker.ask(Check::ChoiceUnknown, table.head.name.clone(), msg!("strict-needs-ballot-paper"), [answer]);
     }
 }
 
@@ -369,8 +363,7 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
         let values = table.values(column);
         let is_figure = table.has_numbers(column);
         if let Some(answer) = likely_votes(table, column) {
-            let text =
-                say!("{} has no role, and may hold votes: {}. Does it?", table.label(column), samples(table, column));
+            let text = msg!("ask-possible-votes", column = table.label(column), samples = samples(table, column));
             let (place, answers) =
                 (table.place_of(column, |cell| !cell.is_empty()), [answer, ignore(table, &[column])]);
             asker.ask_unless(column_subject(table, column), Check::ColumnUnexplained, place, text, answers);
@@ -426,10 +419,10 @@ fn likely_votes(table: &Table, column: usize) -> Option<Answer> {
     if table.shape == Some(Shape::Wide) && has_odd_figures(table, column) {
         let mut options = [table.columns(Role::Option), vec![column]].concat();
         options.sort_unstable();
-        return answer(Role::Option, &options, say!("further votes"));
+        return answer(Role::Option, &options, msg!("choice-further-votes"));
     } else if table.shape != Some(Shape::Ballots) {
         let has_years = words::is(header, "year") && table.filled(column).len() > 1;
-        return answer(Role::Contest, &[column], say!("they are separate votes")).filter(|_| has_years);
+        return answer(Role::Contest, &[column], msg!("choice-separate-votes")).filter(|_| has_years);
     }
     let continues = |choice: &usize| {
         let own = &table.headers[*choice];
@@ -444,11 +437,11 @@ fn likely_votes(table: &Table, column: usize) -> Option<Answer> {
             if found == Some((Role::Votes, Match::Documented))
                 || (words::has(header, "votes") && has_odd_figures(table, column)) =>
         {
-            Some(Answer::advice(say!("If so, write them as plain figures.")))
+            Some(Answer::advice(msg!("hint-plain-figures")))
         }
-        _ if words::is(header, "size") => answer(Role::Weight, &[column], say!("how many times each ballot counts")),
+        _ if words::is(header, "size") => answer(Role::Weight, &[column], msg!("choice-ballot-weights")),
         _ if !table.has_numbers(column) && (words::is(header, "office") || choices.iter().any(continues)) => {
-            answer(Role::Choice, &[choices, vec![column]].concat(), say!("it is another contest"))
+            answer(Role::Choice, &[choices, vec![column]].concat(), msg!("choice-another-contest"))
         }
         _ => None,
     }
@@ -475,15 +468,15 @@ fn samples(table: &Table, column: usize) -> Message {
 
 fn about_figures(table: &Table, column: usize) -> Option<(Message, Vec<Answer>)> {
     let answer = |role, columns: &[usize], meaning| Answer::new([table.column_option(role, columns)], meaning);
-    let text = say!("{} has figures, and no role. What are they?", table.label(column));
+    let text = msg!("ask-unassigned-figures", column = table.label(column));
     if table.shape == Some(Shape::Ballots) {
         // Different numbers that are far too large for weights identify their rows.
         let is_code =
             table.values(column).iter().all(|value| figure(&value.text).is_none_or(|figure| figure > 999_999_999));
         let answers = vec![
-            answer(Role::Weight, &[column], say!("how many times each ballot counts")),
-            answer(Role::Station, &[column], say!("the stations")),
-            answer(Role::Ballot, &[column], say!("the numbers of the ballots")),
+            answer(Role::Weight, &[column], msg!("choice-ballot-weights")),
+            answer(Role::Station, &[column], msg!("choice-stations")),
+            answer(Role::Ballot, &[column], msg!("choice-ballot-numbers")),
         ];
         return (!is_code).then_some((text, answers));
     }
@@ -505,9 +498,9 @@ fn about_figures(table: &Table, column: usize) -> Option<(Message, Vec<Answer>)>
     let replaced = (!others.is_empty()).then(|| table.column_option(Role::None, &others));
     let account = Answer::new(
         [table.column_option(likely, &[column])].into_iter().chain(replaced),
-        say!("it is the figure {}", likely.name()),
+        msg!("choice-is-figure", likely = likely.name()),
     );
-    Some((text, vec![answer(role, &further, say!("further votes")), account]))
+    Some((text, vec![answer(role, &further, msg!("choice-further-votes")), account]))
 }
 
 fn about_text(
@@ -536,19 +529,19 @@ fn about_text(
     });
     let (label, samples) = (table.label(column), samples(table, column));
     if (!is_flag || table.shape == Some(Shape::Long)) && divides {
-        let answers = [(Role::Contest, say!("they are separate votes")), (Role::Party, say!("they are parties"))];
+        let answers = [(Role::Contest, msg!("choice-separate-votes")), (Role::Party, msg!("choice-parties"))];
         let answers = answers.map(|(role, meaning)| Answer::new([table.column_option(role, &[column])], meaning));
-        return Some((say!("{label} divides the candidates into groups: {samples}. What are they?"), answers.into()));
+        return Some((msg!("ask-candidate-groups", label, samples), answers.into()));
     }
     let rarest = values.iter().min_by_key(|value| value.rows).filter(|_| is_flag && !has_status)?;
-    let mut answers = vec![Answer::new([table.skip_option(column, &rarest.text)], say!("leave these rows out"))];
+    let mut answers = vec![Answer::new([table.skip_option(column, &rarest.text)], msg!("choice-skip-rows"))];
     if table.shape == Some(Shape::Ballots) && !rarest.text.is_empty() {
         let spoilt = [Argument::new("invalid", &rarest.text), Argument::new("confirm", column_subject(table, column))];
-        answers.push(Answer::new(spoilt, say!("they are spoilt ballots")));
+        answers.push(Answer::new(spoilt, msg!("choice-are-spoilt")));
         answers.push(Answer::new(
             [table.column_option(Role::Choice, &[table.columns(Role::Choice), vec![column]].concat())],
-            say!("it is another contest"),
+            msg!("choice-another-contest"),
         ));
     }
-    Some((say!("{label} has no role, and may say which rows count: {samples}. Does it?"), answers))
+    Some((msg!("ask-filter-column", label, samples), answers))
 }

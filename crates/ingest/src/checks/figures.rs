@@ -1,6 +1,6 @@
 //! Checks the figures of a count against each other, and against the totals that the files state.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::finding::{Code, Finding, Severity};
 
@@ -23,38 +23,28 @@ pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
             && !loaded.acceptances.iter().any(|acceptance| acceptance.covers(finding))
         {
             let answers = [
-                ("first", say!("the first counts")),
-                ("last", say!("the last counts")),
-                ("every", say!("each counts")),
+                ("first", msg!("choice-keep-first")),
+                ("last", msg!("choice-keep-last")),
+                ("every", msg!("choice-keep-all")),
             ];
             let answers = answers.map(|(keep, meaning)| Answer::new([Argument::new("keep", keep)], meaning));
-            asker.ask(
-                Check::BallotRepeated,
-                place(finding, tables),
-                say!("A voter has several ballots. Which counts?"),
-                answers,
-            );
+            asker.ask(Check::BallotRepeated, place(finding, tables), msg!("ask-repeated-voter"), answers);
         } else if let Some(names) = finding.text("names").filter(|_| finding.code == Code::NamesAlike) {
-            let advice = Answer::advice(say!("If they are one, write it alike in all rows."));
+            let advice = Answer::advice(msg!("hint-spell-consistently"));
             let place = place_of_station(names.split(['“', '”']).nth(1).unwrap_or(names), tables);
             asker.doubt(
                 Check::NamesAlike,
                 place,
-                say!("These names look the same: {names}. Are they one?"),
+                msg!("ask-lookalike-names", names),
                 [advice],
                 "places",
-                say!("they are different"),
+                msg!("choice-different"),
             );
         } else if finding.code == Code::StationSumOfOthers
             && finding.severity != Severity::Blocking
             && (words::is(station, "country") || !is_round(loaded, finding))
         {
-            ask_about_station(
-                station,
-                say!("The figures of “{station}” are the sums of other stations. Is it one?"),
-                tables,
-                asker,
-            );
+            ask_about_station(station, msg!("ask-sum-station", station), tables, asker);
         }
     }
     if let [count] = &loaded.counts[..] {
@@ -110,14 +100,14 @@ fn place_of_station(station: &str, tables: &[Table]) -> String {
 fn ask_about_station(station: &str, text: saylau_i18n::message::Message, tables: &[Table], asker: &mut Asker) {
     let name = station.rsplit('/').next().unwrap_or(station);
     let skipped = find(station, tables)
-        .map(|(table, column, _)| Answer::new([table.skip_option(column, name)], say!("it is a sum; leave it out")));
+        .map(|(table, column, _)| Answer::new([table.skip_option(column, name)], msg!("choice-is-sum")));
     asker.doubt(
         Check::StationIsTotal,
         place_of_station(station, tables),
         text,
         skipped,
         station,
-        say!("it is a station"),
+        msg!("choice-is-station"),
     );
 }
 
@@ -143,9 +133,9 @@ fn check_unnumbered(count: &ContestCount, tables: &[Table], asker: &mut Asker) {
             .map(|other| votes(other))
             .collect();
         let text = if parts.len() > 1 && votes(station) == parts.iter().sum() {
-            say!("The figures of “{station}” are the sums of other stations. Is it one?", station = name)
+            msg!("ask-sum-station", station = name)
         } else if largest.is_some_and(|largest| 2 * votes(station) >= 3 * largest.max(1)) {
-            say!("“{name}” has no number, and far more votes than any station. Is it one?")
+            msg!("ask-oversized-station", name)
         } else {
             continue;
         };
@@ -162,16 +152,15 @@ fn check_unexplained(count: &ContestCount, tables: &[Table], asker: &mut Asker) 
         lacking().filter_map(|station| Some((u128::from(station.count.account(Account::InBoxes)?), votes(station))));
     let (ballots, votes) = sums.fold((0, 0), |(ballots, votes), own| (ballots + own.0, votes + own.1));
     if let Some(first) = lacking().next().filter(|_| 10 * votes < 9 * ballots) {
-        let text =
-            say!("Of {} ballots, only {} are votes. Are all others invalid?", ballots.to_string(), votes.to_string());
-        let advice = Answer::advice(say!("If a candidate is missing, add the votes to the file."));
+        let text = msg!("ask-mostly-invalid", ballots = ballots.to_string(), votes = votes.to_string());
+        let advice = Answer::advice(msg!("hint-add-candidate-votes"));
         asker.doubt(
             Check::TotalDiffers,
             place_of_station(first.station.as_str(), tables),
             text,
             [advice],
             "ballots",
-            say!("they are invalid"),
+            msg!("choice-are-invalid"),
         );
     }
 }
@@ -188,19 +177,15 @@ fn check_stated(table: &Table, count: &ContestCount, votes_each: u64, asker: &mu
         };
         let counted: Option<u128> = count.stations.iter().map(|station| figure(station).map(u128::from)).sum();
         if let Some(counted) = counted.filter(|counted| *counted != u128::from(stated)) {
-            let text = say!(
-                "This line gives {stated} for {}, and the table has {}. Which is right?",
-                account.name(),
-                counted.to_string()
-            );
-            let advice = Answer::advice(say!("If the line is right, put its figure into the table."));
+            let text = msg!("ask-stated-figure", stated, account = account.name(), counted = counted.to_string());
+            let advice = Answer::advice(msg!("hint-copy-figure"));
             asker.doubt(
                 Check::TotalDiffers,
                 table.head.at(row.line),
                 text,
                 [advice],
                 &file_name(&table.head.path),
-                say!("the table is right"),
+                msg!("choice-table-right"),
             );
         }
     }
@@ -228,18 +213,15 @@ pub fn check_voters(loaded: &Loaded) -> Result<(), ImportError> {
                     .findings
                     .iter()
                     .find(|finding| finding.station.as_ref() == Some(&station.station) && finding.place.is_some());
-                let text = say!(
-                    "The station “{name}” has {} votes and only {voters} voters. Is that right?",
-                    cast.to_string()
-                );
-                let advice = Answer::advice(say!("If not, correct the figure."));
+                let text = msg!("ask-votes-exceed-voters", name, cast = cast.to_string(), voters);
+                let advice = Answer::advice(msg!("hint-correct-figure"));
                 asker.doubt(
                     Check::VotersDiffer,
                     finding.map_or_default(|finding| place(finding, &[])),
                     text,
                     [advice],
                     name,
-                    say!("it is right"),
+                    msg!("choice-is-right"),
                 );
             }
         }

@@ -2,7 +2,7 @@
 
 use std::io::{Read, Seek, SeekFrom};
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::coded::CodedRows;
 use saylau_sources::opening::{Encoding, is_workbook};
 
@@ -17,29 +17,29 @@ use crate::import::{Answer, Argument, ImportError, Question, Request, Role, Shap
 const TAIL_BYTES: usize = 64 << 10;
 
 fn correct_it() -> Answer {
-    Answer::advice(say!("Correct the file."))
+    Answer::advice(msg!("hint-correct-file"))
 }
 
 fn skip(table: &Table, asker: &Asker) -> Option<Answer> {
-    asker.has_several_tables.then(|| Answer::new([table.skip_table()], say!("it holds no votes; leave it out")))
+    asker.has_several_tables.then(|| Answer::new([table.skip_table()], msg!("choice-table-without-votes")))
 }
 
 pub(crate) fn row_length(place: String, cells: usize, expected: usize) -> Question {
-    let text = say!("The row has {cells} {cells|cell|cells}, and the header has {expected}.");
+    let text = msg!("row-length-mismatch", cells, expected);
     Question::new(Check::RowLength, place, text, [correct_it()])
 }
 
 pub(crate) fn no_rows(table: &Table) -> Question {
-    Question::new(Check::Unreadable, &table.head.name, say!("The file has no rows."), [])
+    Question::new(Check::Unreadable, &table.head.name, msg!("file-has-no-rows"), [])
 }
 
 fn unclosed_quote(head: &Head, rows: &CodedRows) -> Option<Question> {
-    let text = say!("A quotation mark is opened here and never closed in this row.");
+    let text = msg!("row-quote-unclosed");
     Some(Question::new(
         Check::Unreadable,
         head.at(rows.swallowing_line()?),
         text,
-        [Answer::advice(say!("Close it, or remove it."))],
+        [Answer::advice(msg!("hint-close-or-remove"))],
     ))
 }
 
@@ -65,32 +65,25 @@ fn reads_differently(cell: &str) -> bool {
 fn which_encoding(place: String, cell: &str) -> Question {
     let answer =
         |(name, reading): (&str, String)| Answer::new([Argument::new("encoding", name)], listed([reading.as_str()]));
-    let text = say!("{} may have Kazakh letters that are misread. How does it read?", listed([cell]));
+    let text = msg!("ask-kazakh-encoding", cell = listed([cell]));
     Question::new(Check::OddName, place, text, readings(cell).map(answer))
 }
 
 /// Fails unless `text`, which starts with `head`, is a table.
 pub(crate) fn check_text(head: &Head, text: &[u8]) -> Result<(), ImportError> {
     if head.is_markup() {
-        let advice =
-            Answer::advice(say!("Save the figures as CSV or as a workbook, or describe the file in election.toml."));
-        return Err(Question::new(
-            Check::Unreadable,
-            &head.name,
-            say!("The file is XML, HTML or JSON, and no table."),
-            [advice],
-        )
-        .into());
+        let advice = Answer::advice(msg!("hint-save-or-describe"));
+        return Err(Question::new(Check::Unreadable, &head.name, msg!("file-is-markup"), [advice]).into());
     }
     let ask = |text, answer| Err(Question::new(Check::Unreadable, head.at(1), text, [answer]).into());
     if let [b's', b'e', b'p', b'=', stated, b'\r' | b'\n', ..] = head.text[..]
         && stated != head.opening.delimiter
     {
-        let advice = Answer::advice(say!("Save the file with commas, semicolons or tabs."));
-        return ask(say!("The separator “{}” is not supported.", char::from(stated).to_string()), advice);
+        let advice = Answer::advice(msg!("hint-supported-separators"));
+        return ask(msg!("separator-unsupported", separator = char::from(stated).to_string()), advice);
     } else if head.text.iter().take(4).any(|byte| *byte == 0) {
-        let answer = Answer::new([Argument::new("encoding", "utf-16")], say!("the file has another encoding"));
-        return ask(say!("The text has zero bytes. Is it UTF-16 without a byte order mark?"), answer);
+        let answer = Answer::new([Argument::new("encoding", "utf-16")], msg!("choice-other-encoding"));
+        return ask(msg!("ask-utf16"), answer);
     }
     let cells = || {
         parse_rows(&head.text, head.opening.delimiter)
@@ -113,18 +106,15 @@ pub(crate) fn check_head(table: &Table, request: &Request, asker: &mut Asker) ->
         Ok(()) => {
             let sheets = table.head.unseen.hidden_sheets();
             if !sheets.is_empty() && request.reading.sheet.is_none() {
-                let text = say!(
-                    "The workbook has hidden sheets: {}. Do they count?",
-                    listed(sheets.iter().map(String::as_str))
-                );
-                let advice = Answer::advice(say!("To count a sheet, unhide it."));
+                let text = msg!("ask-hidden-sheets", sheets = listed(sheets.iter().map(String::as_str)));
+                let advice = Answer::advice(msg!("hint-unhide-sheet"));
                 asker.doubt(
                     Check::Hidden,
                     table.head.path.display().to_string(),
                     text,
                     [advice],
                     "sheets",
-                    say!("they do not count"),
+                    msg!("choice-do-not-count"),
                 );
             }
             return true;
@@ -133,7 +123,7 @@ pub(crate) fn check_head(table: &Table, request: &Request, asker: &mut Asker) ->
     question.answers.extend(skip(table, asker));
     // Each file gets its own answer.
     question.text = if asker.has_several_tables {
-        say!("{} ({})", question.text, file_name(&table.head.path))
+        msg!("with-parentheses", text = question.text, detail = file_name(&table.head.path))
     } else {
         question.text
     };
@@ -151,8 +141,8 @@ pub(crate) fn check_second_table(table: &Table, asker: &mut Asker) {
             && cells(row + 1).eq(header.cells.iter().map(String::as_str))
     };
     if let Some(row) = (0..table.kinds.len()).filter(|row| table.kinds[*row] != RowKind::LeftOut).find(is_title) {
-        let text = say!("A second table begins here, with a title of its own.");
-        let advice = Answer::advice(say!("Save each table as a file or sheet of its own."));
+        let text = msg!("second-table-found");
+        let advice = Answer::advice(msg!("hint-split-tables"));
         asker.ask(Check::Unreadable, table.place(row), text, [advice]);
     }
 }
@@ -172,8 +162,7 @@ pub(crate) fn check(table: &Table, asker: &mut Asker) {
 /// Returns the question about the first cell that `matters` and has something struck out.
 pub(crate) fn struck(head: &Head, matters: impl Fn(u32, u32) -> bool) -> Option<Question> {
     let (row, cell) = head.unseen.struck(matters)?;
-    let (text, advice) =
-        (say!("Something is struck out in {cell}. Does it count?"), Answer::advice(say!("If not, delete it.")));
+    let (text, advice) = (msg!("ask-struck-cell", cell), Answer::advice(msg!("hint-delete-it")));
     Some(Question::new(Check::NotANumber, head.at(u64::from(row) + 1), text, [advice]))
 }
 
@@ -189,24 +178,17 @@ fn check_unseen(table: &Table, asker: &mut Asker) {
         table.is_turned
             || (line >= head.data.0 && table.rows.at_line(line).is_none_or(|row| table.kinds[row] == RowKind::Counted))
     };
-    let advice = || [Answer::advice(say!("Unhide it if it counts, and delete it if not."))];
+    let advice = || [Answer::advice(msg!("hint-unhide-or-delete"))];
     if let Some(row) = head.unseen.hidden_rows().iter().find(|row| is_counted(**row)) {
-        let text = say!("Row {} is hidden. Does it count?", row + 1);
-        asker.doubt(
-            Check::Hidden,
-            head.at(u64::from(*row) + 1),
-            text,
-            advice(),
-            &subject,
-            say!("count what is hidden"),
-        );
+        let text = msg!("ask-hidden-row", row = row + 1);
+        asker.doubt(Check::Hidden, head.at(u64::from(*row) + 1), text, advice(), &subject, msg!("choice-count-hidden"));
     }
     if let Some(column) = head.unseen.hidden_columns().iter().find(|column| {
         is_read(**column)
             && (table.is_turned || table.has_numbers(**column as usize) || table.shape == Some(Shape::Ballots))
     }) {
-        let text = say!("Column {} is hidden. Does it count?", column + 1);
-        asker.doubt(Check::Hidden, head.name.clone(), text, advice(), &subject, say!("count what is hidden"));
+        let text = msg!("ask-hidden-column", column = column + 1);
+        asker.doubt(Check::Hidden, head.name.clone(), text, advice(), &subject, msg!("choice-count-hidden"));
     }
     let matters = |row, column| is_counted(row) && is_read(column);
     if let Some(question) = struck(head, matters) {
@@ -216,24 +198,24 @@ fn check_unseen(table: &Table, asker: &mut Asker) {
             question.text,
             question.answers,
             &format!("{subject}/struck"),
-            say!("count what is struck out too"),
+            msg!("choice-count-struck"),
         );
     }
     if let Some((row, cell)) = head.unseen.counted(matters) {
-        let text = say!("{cell} has a text box, or lies under merged cells. Does its content count?");
-        let advice = Answer::advice(say!("If not, delete it, or set revision = 3 in election.toml."));
-        asker.doubt(Check::Hidden, head.at(u64::from(row) + 1), text, [advice], &subject, say!("count what is hidden"));
+        let text = msg!("ask-covered-cell", cell);
+        let advice = Answer::advice(msg!("hint-delete-or-revision"));
+        asker.doubt(Check::Hidden, head.at(u64::from(row) + 1), text, [advice], &subject, msg!("choice-count-hidden"));
     }
     let uncalculated = head.unseen.saved_as_zero(matters).or_else(|| head.unseen.without_values());
     if let Some(why) = uncalculated {
-        let advice = Answer::advice(say!("Open the workbook in a spreadsheet program, recalculate it and save it."));
+        let advice = Answer::advice(msg!("hint-recalculate-workbook"));
         asker.doubt(
             Check::NotANumber,
             head.name.clone(),
-            say!("The sheet is incomplete: {why}."),
+            msg!("sheet-incomplete", why),
             [advice],
             &subject,
-            say!("these cells do not matter"),
+            msg!("choice-ignore-cells"),
         );
     }
 }
@@ -251,25 +233,22 @@ fn check_notes(table: &Table, asker: &mut Asker) {
                 && table.columns_where(|role| matches!(role, Role::Votes | Role::Option)).iter().all(is_figure)
         };
         if words::has_any(&line, &["withdrawn", "correction"]) {
-            let advice = Answer::advice(say!(
-                "If it does, correct the figures, or mark the withdrawal in the table of --candidates."
-            ));
+            let advice = Answer::advice(msg!("hint-apply-note"));
             asker.doubt(
                 Check::Note,
                 place,
-                say!("A note says {}. Does it change the count?", listed([line.as_str()])),
+                msg!("ask-note", note = listed([line.as_str()])),
                 [advice],
                 &subject,
-                say!("it does not"),
+                msg!("choice-does-not"),
             );
         } else if table.shape != Some(Shape::Ballots) && has_figures(row) && !words::says_total(&line) {
-            let text: Message =
-                say!("Figures stand outside the table: {}. Is there a second table?", listed([line.as_str()]));
+            let text: Message = msg!("ask-second-table", figures = listed([line.as_str()]));
             let answers = [
-                Answer::new([Argument::placeholder("header", "N")], say!("the header is in line N")),
-                Answer::advice(say!("Save each table as a file or sheet of its own.")),
+                Answer::new([Argument::placeholder("header", "N")], msg!("choice-header-line")),
+                Answer::advice(msg!("hint-split-tables")),
             ];
-            asker.doubt(Check::Unreadable, place, text, answers, &subject, say!("they are no votes"));
+            asker.doubt(Check::Unreadable, place, text, answers, &subject, msg!("choice-not-votes"));
         }
     }
 }
@@ -330,10 +309,8 @@ fn check_last_line(table: &Table, asker: &mut Asker) {
     let is_figure = table.shape != Some(Shape::Ballots) && table.roles[column].is_some_and(Role::is_figure);
     if !is_total && (begins_another || (is_figure && is_short())) {
         let place = table.rows.lines.iter().next_back().map_or_else(|| head.name.clone(), |line| head.at(line));
-        let text = say!(
-            "The last line has no end, and “{cell}” may be only the beginning of its last cell. Is the file complete?"
-        );
-        let advice = Answer::advice(say!("If it is cut short, get it again."));
-        asker.doubt(Check::CutShort, place, text, [advice], &file_name(&head.path), say!("it is complete"));
+        let text = msg!("ask-truncated-file", cell);
+        let advice = Answer::advice(msg!("hint-get-complete-file"));
+        asker.doubt(Check::CutShort, place, text, [advice], &file_name(&head.path), msg!("choice-complete"));
     }
 }

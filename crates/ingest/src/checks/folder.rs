@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_manifest::manifest::ElectionFormat;
 use saylau_manifest::{ElectionFile, Layout, Purpose, SourceSettings};
 use saylau_sources::column_name::ColumnName;
@@ -87,16 +87,11 @@ pub fn check_folder(
     let mut questions = asker.into_questions();
     for question in &mut questions {
         question.answers.retain(|answer| answer.arguments.iter().all(|argument| argument.name == "confirm"));
-        question.answers.insert(
-            0,
-            Answer::advice(say!("If the files are not to be counted as they are, change them or election.toml.")),
-        );
+        question.answers.insert(0, Answer::advice(msg!("hint-change-files")));
         if let Some(entry) =
             question.confirmation.as_ref().filter(|_| question.answers.iter().all(|answer| answer.arguments.is_empty()))
         {
-            question
-                .answers
-                .push(Answer::new([Argument::new("confirm", entry)], say!("count them as election.toml says")));
+            question.answers.push(Answer::new([Argument::new("confirm", entry)], msg!("choice-follow-manifest")));
         }
     }
     // What no entry of `confirmed` can dismiss is a finding of the engine too.
@@ -113,14 +108,14 @@ fn check_empty_cells(loaded: &Loaded, sources: &[&SourceSettings], asker: &mut A
                 && source.files.iter().any(|pattern| is_meant(pattern.get_ref(), &place.file))
         };
         if sources.iter().any(is_undeclared) {
-            let text = say!("The votes of “{name}” are empty here. Does that mean none?", name = name.as_str());
+            let text = msg!("ask-empty-votes", name = name.as_str());
             asker.doubt(
                 Check::FigureMissing,
                 format!("{}:{}", place.file, place.line),
                 text,
                 [],
                 "",
-                say!("a missing figure is 0"),
+                msg!("choice-missing-is-zero"),
             );
         }
     }

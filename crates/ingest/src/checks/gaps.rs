@@ -1,7 +1,7 @@
 //! Finds the figures that a table of totals lacks, and the percentages that show it.
 
 use rustc_hash::FxHashMap;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::natural::natural;
 use saylau_tally::count::Account;
 
@@ -112,10 +112,10 @@ pub(crate) fn check(contest: &Contest, part: &Part, request: &Request, asker: &m
     let nameless = part.labels.iter().find(|(label, (_, votes))| part.name(**label) == Some("") && *votes > 0);
     if let Some((label, _)) = nameless {
         let answers = [
-            Answer::new([Argument::new("invalid", "")], say!("spoilt ballots")),
-            Answer::new([table.skip_option(part.vote.column_of(*label), "")], say!("no votes; leave it out")),
+            Answer::new([Argument::new("invalid", "")], msg!("choice-spoilt-ballots")),
+            Answer::new([table.skip_option(part.vote.column_of(*label), "")], msg!("choice-skip-value")),
         ];
-        asker.ask(Check::OddName, part.place_of(*label), say!("These votes have no name. What are they?"), answers);
+        asker.ask(Check::OddName, part.place_of(*label), msg!("ask-unnamed-votes"), answers);
     }
     if request.reading.is_missing_zero || !exist(contest, part) {
         return;
@@ -139,14 +139,11 @@ pub(crate) fn check(contest: &Contest, part: &Part, request: &Request, asker: &m
         let has_column = part.labels.keys().any(|label| part.name(*label) == Some(name));
         let (row, text) = match station.empty.filter(|(_, label)| part.name(*label) == Some(name)) {
             _ if has_total || station.stated == Some(station.votes) || withdrawn.contains(&name) => return true,
-            Some((row, _)) => (row, say!("The votes of “{name}” are empty here. Does that mean none?")),
+            Some((row, _)) => (row, msg!("ask-empty-votes", name)),
             None if table.shape == Some(Shape::Wide) && has_column => {
-                (station.first_row, say!("The votes of “{name}” are empty here. Does that mean none?"))
+                (station.first_row, msg!("ask-empty-votes", name))
             }
-            None if table.shape == Some(Shape::Wide) => (
-                station.first_row,
-                say!("“{name}” is on the ballot paper, and has no column. Does that mean no votes?"),
-            ),
+            None if table.shape == Some(Shape::Wide) => (station.first_row, msg!("ask-missing-column", name)),
             None if is_expected
                 || (!has_column
                     && contest.is_paper_given
@@ -154,13 +151,13 @@ pub(crate) fn check(contest: &Contest, part: &Part, request: &Request, asker: &m
                     && contest.follows.is_none()
                     && !request.choices.is_question()) =>
             {
-                (station.first_row, say!("This station has no row for “{name}”. Does that mean no votes?"))
+                (station.first_row, msg!("ask-missing-row", name))
             }
             None => return true,
         };
         let answers = [
-            Answer::advice(say!("If a figure is missing, add it to the file.")),
-            Answer::new([Argument::new("missing", "zero")], say!("a missing figure is 0")),
+            Answer::advice(msg!("hint-add-figure")),
+            Answer::new([Argument::new("missing", "zero")], msg!("choice-missing-is-zero")),
         ];
         asker.ask(Check::FigureMissing, table.place(row), text, answers);
         false
@@ -211,21 +208,15 @@ fn check_percentages(part: &Part, asker: &mut Asker) {
         let is_fraction = || table.filled(share).iter().all(|value| value.text.starts_with('0') || value.text == "1");
         let is_option = part.vote.entries(row).any(|(label, _)| part.name(label).is_some());
         if is_option && figure * scale > most * all && (!is_fraction() || figure * scale > 100 * most * all) {
-            let text = say!(
-                "{} votes are {cell} here, so there are more than the {} in the table. Are votes missing?",
-                figure.to_string(),
-                all.to_string()
-            );
-            let advice = Answer::advice(say!(
-                "If they are, add them to the file, as invalid ballots or under a name for --others."
-            ));
+            let text = msg!("ask-percentage-mismatch", figure = figure.to_string(), cell, all = all.to_string());
+            let advice = Answer::advice(msg!("hint-add-missing-votes"));
             return asker.doubt(
                 Check::TotalDiffers,
                 table.place(row),
                 text,
                 [advice],
                 &file_name(&table.head.path),
-                say!("the percentages are of something else"),
+                msg!("choice-other-percentages"),
             );
         }
     }

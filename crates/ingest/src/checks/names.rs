@@ -1,6 +1,6 @@
 //! Checks the names that were taken from the files, because no ballot paper was given.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_manifest::manifest::{Assumption, ElectionFormat};
 use saylau_tally::count::{Account, StationCount};
 use saylau_tally::election::{Constituency, Role as OptionRole};
@@ -65,9 +65,9 @@ fn oddity(name: &str, is_large: bool, are_others_words: bool, is_on_ballots: boo
         || (is_on_ballots && name.contains(": "))
         || (!has_letters && (are_others_words || !name.contains(char::is_numeric)));
     Some(match () {
-        () if name.contains(['?', '\u{fffd}']) => say!("It has lost letters"),
-        () if words::has(name, "withdrawn") => say!("It is marked as withdrawn"),
-        () if words::is(name, "others") => return is_large.then(|| say!("It may stand for several")),
+        () if name.contains(['?', '\u{fffd}']) => msg!("name-garbled"),
+        () if words::has(name, "withdrawn") => msg!("name-marked-withdrawn"),
+        () if words::is(name, "others") => return is_large.then(|| msg!("name-may-be-several")),
         () if has_letters
             && is_short
             && (is_term
@@ -78,9 +78,9 @@ fn oddity(name: &str, is_large: bool, are_others_words: bool, is_on_ballots: boo
             || words::option_role(name) == OptionRole::No
             || words::has(name, "protocol") =>
         {
-            say!("It is a word of protocols")
+            msg!("name-is-protocol-term")
         }
-        () if has_signs => say!("It is not written like a name"),
+        () if has_signs => msg!("name-looks-unusual"),
         () => return None,
     })
 }
@@ -114,7 +114,7 @@ impl Names<'_> {
     /// Asks whether a name is a candidate's, after these `answers`.
     fn ask(&self, option: usize, check: Check, text: Message, mut answers: Vec<Answer>, asker: &mut Asker) {
         let (name, (found, place)) = (self.name(option), self.find(option));
-        answers.push(Answer::new([Argument::same(name, name)], say!("a candidate or list of its own")));
+        answers.push(Answer::new([Argument::same(name, name)], msg!("choice-separate-candidate")));
         answers.extend(found.filter(|(table, _)| check != Check::NamesAlike && !table.is_turned).map(
             |(table, column)| {
                 let ignored = if table.roles[column] == Some(Role::Option) {
@@ -122,7 +122,7 @@ impl Names<'_> {
                 } else {
                     table.skip_option(column, name)
                 };
-                Answer::new([ignored], say!("no votes; leave it out"))
+                Answer::new([ignored], msg!("choice-skip-value"))
             },
         ));
         asker.ask_unless(format!("name={name}"), check, place, text, answers);
@@ -151,30 +151,27 @@ impl Names<'_> {
 
     fn ask_about_odd(&self, option: usize, why: &Message, asker: &mut Asker) {
         let name = self.name(option);
-        let mut answers = vec![Answer::new([Argument::new("invalid", name)], say!("spoilt ballots"))];
+        let mut answers = vec![Answer::new([Argument::new("invalid", name)], msg!("choice-spoilt-ballots"))];
         match words::header_role(name) {
             _ if name.contains(['?', '\u{fffd}']) => {
-                answers = vec![Answer::new(
-                    [Argument::placeholder("encoding", "NAME")],
-                    say!("the file has another encoding"),
-                )];
+                answers = vec![Answer::new([Argument::placeholder("encoding", "NAME")], msg!("choice-other-encoding"))];
             }
             _ if words::has(name, "withdrawn") => {
-                answers = vec![Answer::new([Argument::new("others", name)], say!("valid votes that elect nobody"))];
+                answers = vec![Answer::new([Argument::new("others", name)], msg!("choice-other-valid-votes"))];
             }
             _ if words::has_any(name, &["others", "write-in"]) => {
-                answers.insert(0, Answer::new([Argument::new("others", name)], say!("valid votes that elect nobody")));
+                answers.insert(0, Answer::new([Argument::new("others", name)], msg!("choice-other-valid-votes")));
             }
             Some(Role::Account(account)) if self.are_totals && account != Account::Invalid => answers.insert(
                 0,
-                Answer::new([Argument::same(name, account.name())], say!("it is the figure {}", account.name())),
+                Answer::new([Argument::same(name, account.name())], msg!("choice-is-figure", likely = account.name())),
             ),
             _ if words::is(name, "doubtful") && name.contains(' ') => {
-                answers.push(Answer::new([Argument::same(name, "Against all")], say!("votes against all")));
+                answers.push(Answer::new([Argument::same(name, "Against all")], msg!("choice-against-all")));
             }
             _ => {}
         }
-        self.ask(option, Check::OddName, say!("Is “{name}” a candidate? {why}."), answers, asker);
+        self.ask(option, Check::OddName, msg!("ask-name-candidate", name, why), answers, asker);
     }
 
     fn check_alike(&self, open: &[usize], asker: &mut Asker) {
@@ -195,11 +192,13 @@ impl Names<'_> {
                 && !asker.is_confirmed_name(self.name(usual))
             {
                 let (one, other) = (self.name(rare), self.name(usual));
-                let answers = vec![Answer::new([Argument::same(one, other)], say!("another spelling of this name"))];
-                let text = say!(
-                    "“{one}” ({}) is much like “{other}” ({}). Are they one name?",
-                    self.votes[rare].to_string(),
-                    self.votes[usual].to_string()
+                let answers = vec![Answer::new([Argument::same(one, other)], msg!("choice-same-name"))];
+                let text = msg!(
+                    "ask-similar-names",
+                    one,
+                    rare_votes = self.votes[rare].to_string(),
+                    other,
+                    usual_votes = self.votes[usual].to_string()
                 );
                 self.ask(rare, Check::NamesAlike, text, answers, asker);
             }
@@ -239,7 +238,7 @@ impl Names<'_> {
                 && !are_round
                 && (is_sum_of_rest(false) || is_sum_of_rest(true) || pairs.any(is_sum_of_pair))
             {
-                say!("The votes of “{name}” are the sum of others in every place. Is it a candidate?")
+                msg!("ask-sum-candidate", name)
             } else if self.is_written_apart(option, open)
                 && with_rest().all(|(station, rest)| {
                     [Account::OnList, Account::InBoxes]
@@ -249,9 +248,7 @@ impl Names<'_> {
                         && own(station) <= 4 * rest
                 })
             {
-                say!(
-                    "“{name}” is written unlike the others, and has over half of the figures in every place. Is it a candidate?"
-                )
+                msg!("ask-dominant-name", name)
             } else {
                 continue;
             };
@@ -262,7 +259,7 @@ impl Names<'_> {
                     |(table, column)| table.column_option(Role::Account(account), &[column]),
                 )
             };
-            let answers = [(Account::InBoxes, say!("the ballots cast")), (Account::OnList, say!("the voters"))]
+            let answers = [(Account::InBoxes, msg!("choice-ballots-cast")), (Account::OnList, msg!("choice-voters"))]
                 .map(|(account, meaning)| Answer::new([state(account)], meaning));
             self.ask(option, Check::NameIsTotal, text, answers.into(), asker);
         }

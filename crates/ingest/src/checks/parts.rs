@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::hash::{BuildHasher, Hash, Hasher};
 
 use rustc_hash::{FxBuildHasher, FxHashMap};
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::ballots::groups::pattern;
 use saylau_sources::form::{Holds, Keep};
 use saylau_tally::count::Account;
@@ -48,18 +48,10 @@ fn check_one_region(part: &Part, asker: &mut Asker) {
     let regions = distinct(part, &part.table.rows.columns[column]);
     if let Some((_, row)) = regions.get(1) {
         let only = |(region, _): &(&str, usize)| {
-            Answer::new([RowFilter::only(&part.table.reference(column), region).option()], say!("count only this one"))
+            Answer::new([RowFilter::only(&part.table.reference(column), region).option()], msg!("choice-only-this"))
         };
-        let (text, answers) =
-            (say!("The rows are of several regions. Do they elect one maslikhat?"), regions.iter().take(5).map(only));
-        asker.doubt(
-            Check::SeveralVotes,
-            part.table.place(*row),
-            text,
-            answers,
-            "regions",
-            say!("it is one vote; add them up"),
-        );
+        let (text, answers) = (msg!("ask-one-maslikhat"), regions.iter().take(5).map(only));
+        asker.doubt(Check::SeveralVotes, part.table.place(*row), text, answers, "regions", msg!("choice-one-vote"));
     }
 }
 
@@ -77,9 +69,9 @@ fn check_namesakes(part: &Part, asker: &mut Asker) {
             && part.contenders().any(|other| other == name)
             && *parties.entry(names.code(row)).or_insert(own.clone()) != own
         {
-            let advice = Answer::advice(say!("If not, write their names differently."));
-            let text = say!("“{name}” stands for two parties. Is it one candidate?");
-            asker.doubt(Check::NamesAlike, table.place(row), text, [advice], name, say!("yes"));
+            let advice = Answer::advice(msg!("hint-distinguish-names"));
+            let text = msg!("ask-two-parties", name);
+            asker.doubt(Check::NamesAlike, table.place(row), text, [advice], name, msg!("choice-yes"));
         }
     }
 }
@@ -102,15 +94,10 @@ fn check_rejected(part: &Part, request: &Request, asker: &mut Asker) {
     {
         let written = &part.vote.labels[label];
         let answers = [
-            Answer::new([Argument::same(written, "No")], say!("votes against")),
-            Answer::new([Argument::new("invalid", written)], say!("spoilt ballots")),
+            Answer::new([Argument::same(written, "No")], msg!("choice-votes-against")),
+            Answer::new([Argument::new("invalid", written)], msg!("choice-spoilt-ballots")),
         ];
-        asker.ask(
-            Check::ChoiceUnknown,
-            part.place_of(label),
-            say!("Is “{written}” an answer, or a spoilt ballot?"),
-            answers,
-        );
+        asker.ask(Check::ChoiceUnknown, part.place_of(label), msg!("ask-answer-or-spoilt", written), answers);
     }
 }
 
@@ -118,9 +105,9 @@ fn check_rejected(part: &Part, request: &Request, asker: &mut Asker) {
 fn check_order(table: &Table, request: &Request, asker: &mut Asker) {
     let goes_by_time = matches!(request.reading.keep, Some(Keep::First | Keep::Last));
     if goes_by_time && table.has(Role::Voter) && sources::is_oldest_first(table).is_none() {
-        let text = say!("The rows are not in the order of their times. Does --keep go by the order of the rows?");
-        let advice = Answer::advice(say!("If not, sort the file by time."));
-        asker.doubt(Check::BallotRepeated, table.head.name.clone(), text, [advice], "order", say!("yes"));
+        let text = msg!("ask-row-order");
+        let advice = Answer::advice(msg!("hint-sort-by-time"));
+        asker.doubt(Check::BallotRepeated, table.head.name.clone(), text, [advice], "order", msg!("choice-yes"));
     }
 }
 
@@ -140,16 +127,11 @@ fn check_one_choice(part: &Part, request: &Request, asker: &mut Asker) {
     if most > 1 && part.vote.question.holds != Holds::Scores {
         let allowed = request.choices.seats.filter(|seats| *seats > 1).unwrap_or(most as u64);
         let answers = [
-            Answer::new([Argument::new("votes-each", 1)], say!("one; a ballot with more is spoilt")),
-            Answer::new([Argument::new("votes-each", allowed)], say!("up to {allowed}")),
-            Answer::new([Argument::new("votes-each", "any")], say!("any number")),
+            Answer::new([Argument::new("votes-each", 1)], msg!("choice-one-mark")),
+            Answer::new([Argument::new("votes-each", allowed)], msg!("choice-up-to", allowed)),
+            Answer::new([Argument::new("votes-each", "any")], msg!("choice-any-number")),
         ];
-        asker.ask(
-            Check::VotesEach,
-            part.table.place(row),
-            say!("This ballot has {most} choices. How many may a voter mark?"),
-            answers,
-        );
+        asker.ask(Check::VotesEach, part.table.place(row), msg!("ask-marks-allowed", most), answers);
     }
 }
 
@@ -179,7 +161,7 @@ fn runoff_answer(contest: &Contest, request: &Request) -> Option<Answer> {
         || request.choices.rule == Some(Rule::Majority);
     let options = [Argument::placeholder("second-round", "FILE"), Argument::placeholder("second-date", "DAY")];
     (has_runoffs && !contest.is_runoff && request.second_round.is_empty())
-        .then(|| Answer::new(options, say!("one of them is the runoff")))
+        .then(|| Answer::new(options, msg!("choice-one-is-runoff")))
 }
 
 /// Asks about tables that may hold the same votes again, or other votes.
@@ -192,11 +174,11 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
     let has_places = |part: &Part| part.station.iter().any(|column| *column < part.table.width());
     let mut ask = |earlier: &Part, later: &Part, text: Message, meaning: Message| {
         let skipped = [later, earlier]
-            .map(|part| Answer::new([part.table.skip_table()], say!("leave out {}", part.table.head.name)));
+            .map(|part| Answer::new([part.table.skip_table()], msg!("choice-leave-out", file = part.table.head.name)));
         let name = later.table.head.opening.sheet.clone().unwrap_or_else(|| file_name(&later.table.head.path));
         let apart = (contest.kind == Kind::Custom || contest.kind == Kind::Referendum)
-            .then(|| Answer::new([Argument::new("column", "contest=file")], say!("each is a vote of its own")));
-        let added = Answer::new([Argument::new("column", "station=file")], say!("each is a station; add them up"));
+            .then(|| Answer::new([Argument::new("column", "contest=file")], msg!("choice-each-separate-vote")));
+        let added = Answer::new([Argument::new("column", "station=file")], msg!("choice-each-station"));
         let runoff = runoff_answer(contest, request).filter(|_| later.table.head.path != earlier.table.head.path);
         let answers = skipped.into_iter().chain(apart).chain(runoff);
         if meaning == Message::default() {
@@ -239,23 +221,13 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
             ask(
                 other,
                 part,
-                say!("It has the same rows as {}. Are they the same votes?", name(other)),
-                if is_copy { Message::default() } else { say!("they are other votes; add them up") },
+                msg!("ask-duplicate-file", file = name(other)),
+                if is_copy { Message::default() } else { msg!("choice-different-votes") },
             );
         } else if part.is_of_ballots() != first.is_of_ballots() {
-            ask(
-                first,
-                part,
-                say!("One of this file and {} has ballots, and the other totals. Which counts?", name(first)),
-                say!("count the ballots, and compare the totals with them"),
-            );
+            ask(first, part, msg!("ask-ballots-or-totals", file = name(first)), msg!("choice-count-ballots"));
         } else if layout(table) != layout(first.table) && !is_stated(table) {
-            ask(
-                first,
-                part,
-                say!("It has another layout than {}. Does it hold other votes of the same election?", name(first)),
-                say!("they are other votes; add them up"),
-            );
+            ask(first, part, msg!("ask-different-layout", file = name(first)), msg!("choice-different-votes"));
         } else if has_places && !table.has(Role::Ballot) && !table.has(Role::Voter) {
             let stations =
                 table.joined(&if contest.versions.is_some() { part.protocol() } else { part.station.clone() });
@@ -268,19 +240,19 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
                 ask(
                     other,
                     part,
-                    say!("It has the station “{station}”, and so has {}. Are they the same votes?", name(other)),
-                    say!("they are other votes of this station"),
+                    msg!("ask-shared-station", station, file = name(other)),
+                    msg!("choice-more-station-votes"),
                 );
             }
         } else if !has_places && !is_stated(table) && part.constituency.is_none() {
             let other = if std::ptr::eq(part, first) { parts[1] } else { first };
             let own = &table.rows.columns[table.width()].values[1];
             let text = if words::has(own, "recount") {
-                say!("Its name suggests another count of the votes in {}. Is it one?", name(other))
+                msg!("ask-recount-file", file = name(other))
             } else if words::is(own, "office") {
-                say!("It is named after an office. Is it the same vote as {}?", name(other))
+                msg!("ask-office-file", file = name(other))
             } else if request.choices.is_question() && !std::ptr::eq(part, first) {
-                say!("This file and {} have only yes and no. Are they votes on one question?", name(other))
+                msg!("ask-same-question", file = name(other))
             } else {
                 continue;
             };

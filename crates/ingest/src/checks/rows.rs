@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::ballots::groups::{MAX_PATTERNS, pattern};
 use saylau_sources::form;
 
@@ -122,11 +122,10 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
             RowFilter::only(&table.reference(column), &every.join(",")).option()
         };
         let spoilt = (table.shape == Some(Shape::Ballots) && !is_label && !cell.is_empty())
-            .then(|| Answer::new([Argument::new("invalid", cell)], say!("they are spoilt ballots")));
-        let skipped = Answer::new([table.skip_option(column, cell)], say!("leave these rows out"));
-        let answers = [skipped].into_iter().chain(spoilt).chain([Answer::new([counted], say!("count them"))]);
-        let text =
-            say!("Under {}, {rows} of {all} rows {rows|has|have} “{cell}”. Do such rows count?", table.label(column));
+            .then(|| Answer::new([Argument::new("invalid", cell)], msg!("choice-are-spoilt")));
+        let skipped = Answer::new([table.skip_option(column, cell)], msg!("choice-skip-rows"));
+        let answers = [skipped].into_iter().chain(spoilt).chain([Answer::new([counted], msg!("choice-count-them"))]);
+        let text = msg!("ask-flagged-rows", column = table.label(column), rows, all, cell);
         asker.ask_unless(
             format!("value={cell}"),
             Check::RowStatus,
@@ -150,11 +149,11 @@ fn check_stations(table: &Table, column: usize, asker: &mut Asker) {
         table.column_option(Role::Station, &table.columns(Role::Option)),
     ];
     let answers = [
-        Answer::new(turned, say!("each row is a candidate, and these columns are the places")),
-        Answer::new([table.skip_option(column, line)], say!("leave these rows out")),
+        Answer::new(turned, msg!("choice-columns-are-places")),
+        Answer::new([table.skip_option(column, line)], msg!("choice-skip-rows")),
     ];
     let place = table.place_of(column, |cell| cell == line);
-    asker.doubt(Check::Reading, place, say!("Is “{line}” a station?"), answers, line, say!("yes"));
+    asker.doubt(Check::Reading, place, msg!("ask-line-station", line), answers, line, msg!("choice-yes"));
 }
 
 /// Asks about weights such as `1.200` among whole numbers, where the point may separate thousands.
@@ -167,9 +166,16 @@ fn check_weights(table: &Table, column: usize, asker: &mut Asker) {
     };
     if let Some(value) = pointed.first().filter(|_| !whole.is_empty() && pointed.iter().all(may_be_thousands)) {
         let cell = value.text.as_ref();
-        let advice = [Answer::advice(say!("If it separates thousands, remove it from the weights."))];
-        let text = say!("Is the point in the weight “{cell}” a decimal point?");
-        asker.doubt(Check::NotANumber, table.place_of(column, |own| own == cell), text, advice, "weight", say!("yes"));
+        let advice = [Answer::advice(msg!("hint-remove-separator"))];
+        let text = msg!("ask-decimal-point", cell);
+        asker.doubt(
+            Check::NotANumber,
+            table.place_of(column, |own| own == cell),
+            text,
+            advice,
+            "weight",
+            msg!("choice-yes"),
+        );
     }
 }
 
@@ -180,9 +186,9 @@ fn check_empty_lines(table: &Table, asker: &mut Asker) {
     }
     let lines = table.scan(|lines: &mut Vec<u64>, _, line| lines.push(line)).unwrap_or_default().concat();
     if let Some(pair) = lines.windows(2).find(|pair| pair[1] > pair[0] + 1) {
-        let advice = Answer::advice(say!("If so, write “blank” in each."));
-        let text = say!("There are empty lines between the ballots. Are they blank ballots?");
-        asker.doubt(Check::RowStatus, table.head.at(pair[0] + 1), text, [advice], "empty", say!("they do not count"));
+        let advice = Answer::advice(msg!("hint-write-blank"));
+        let text = msg!("ask-empty-lines");
+        asker.doubt(Check::RowStatus, table.head.at(pair[0] + 1), text, [advice], "empty", msg!("choice-do-not-count"));
     }
 }
 
@@ -204,20 +210,16 @@ fn check_days(table: &Table, column: usize, context: &Context, asker: &mut Asker
     }
     let Some(example) = others.keys().next() else { return };
     let (rows, days) = (others.values().sum::<u64>(), others.keys().map(String::as_str));
-    let text = say!(
-        "{rows} {rows|row is|rows are} dated {}, and the vote was on {}. Do they count?",
-        listed(days.clone()),
-        first.to_string()
-    );
+    let text = msg!("ask-rows-other-date", rows, days = listed(days.clone()), voting_day = first.to_string());
     let skipped =
-        Answer::new([table.skip_option(column, &days.collect::<Vec<_>>().join(","))], say!("leave these rows out"));
+        Answer::new([table.skip_option(column, &days.collect::<Vec<_>>().join(","))], msg!("choice-skip-rows"));
     asker.doubt(
         Check::OtherDay,
         table.place_of(column, |cell| day_part(cell) == example),
         text,
         [skipped],
         "",
-        say!("count them"),
+        msg!("choice-count-them"),
     );
 }
 
@@ -251,12 +253,10 @@ fn check_numbers(table: &Table, column: usize, asker: &mut Asker) {
     let cells: Vec<String> = found.unwrap_or_default().concat();
     let example = values.iter().find(|value| shape(&value.text) == *usual).map_or("", |value| &value.text);
     let (rows, text) = (patterns[&own], odd.text.as_ref());
-    let question = say!(
-        "{rows} ballot {rows|number is|numbers are} written like “{text}”, and the others like “{example}”. Do they count?"
-    );
+    let question = msg!("ask-odd-ballot-numbers", rows, text, example);
     let skipped = match cells.len() {
-        ..=20 => Answer::new([table.skip_option(column, &cells.join(","))], say!("leave these rows out")),
-        _ => Answer::advice(say!("If not, remove them from the file.")),
+        ..=20 => Answer::new([table.skip_option(column, &cells.join(","))], msg!("choice-skip-rows")),
+        _ => Answer::advice(msg!("hint-remove-from-file")),
     };
     asker.doubt(
         Check::BallotOdd,
@@ -264,7 +264,7 @@ fn check_numbers(table: &Table, column: usize, asker: &mut Asker) {
         question,
         [skipped],
         text,
-        say!("count them"),
+        msg!("choice-count-them"),
     );
 }
 
@@ -286,8 +286,8 @@ fn check_roll(table: &Table, roll: &BTreeSet<String>, asker: &mut Asker) {
     let strangers = strangers.unwrap_or_default().concat();
     let Some((line, _)) = strangers.first() else { return };
     let (rows, names) = (strangers.len(), strangers.iter().map(|(_, name)| name.as_str()));
-    let text = say!("{rows} {rows|ballot is|ballots are} of voters who are not on the roll. Do they count?");
+    let text = msg!("ask-voters-off-roll", rows);
     let skipped = (rows <= 20)
-        .then(|| Answer::new(names.map(|name| table.skip_option(columns[0], name)), say!("leave these rows out")));
-    asker.doubt(Check::VotersDiffer, table.head.at(*line), text, skipped, "roll", say!("count them"));
+        .then(|| Answer::new(names.map(|name| table.skip_option(columns[0], name)), msg!("choice-skip-rows")));
+    asker.doubt(Check::VotersDiffer, table.head.at(*line), text, skipped, "roll", msg!("choice-count-them"));
 }

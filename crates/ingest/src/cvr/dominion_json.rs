@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::finding::Code;
 use serde::Deserialize;
 
@@ -315,13 +315,9 @@ fn read_manifest(parts: &mut Parts, manifest: &str, needed: bool) -> Result<Vec<
     };
     let Some(part) = (0..parts.len()).find(|&part| named(parts.name(part))) else {
         let first = parts.name(0).to_owned();
-        let message = say!("`{manifest}` is missing beside the ballots, which says what their numbers mean");
+        let message = msg!("cvr-manifest-missing", manifest);
         let error = Error::new(ErrorKind::Missing, first, message);
-        return if needed {
-            Err(error.help(say!("name the whole folder that was exported, or its archive")))
-        } else {
-            Ok(Vec::new())
-        };
+        return if needed { Err(error.help(msg!("hint-whole-export"))) } else { Ok(Vec::new()) };
     };
     let mut entries = Vec::new();
     json::for_each_element(parts, part, "List", &mut |entry, _| {

@@ -5,7 +5,7 @@
 
 use std::io::BufRead;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use serde::de::DeserializeOwned;
 
 use super::export::Failure;
@@ -59,7 +59,7 @@ pub(crate) fn for_each_element<T: DeserializeOwned>(
 }
 
 fn syntax_error() -> Failure {
-    Failure::Malformed(say!("this is no list of cast vote records"))
+    Failure::Malformed(msg!("not-cvr-list"))
 }
 
 /// Consumes and returns the next non-whitespace byte.

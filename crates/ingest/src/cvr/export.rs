@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::io::{self, Read};
 use std::path::Path;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::{self, Members, Opened, Wanted};
@@ -186,12 +186,8 @@ impl<'a> Parts<'a> {
         let digest = opened.stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?;
         let read = ReadFile { sha256: digest.sha256, length: digest.length, read_as: opened.read_as, bytes: None };
         if self.read[part].as_ref().is_some_and(|before| before.sha256 != read.sha256) {
-            return Err(Error::new(
-                ErrorKind::Unreadable,
-                file.name.as_str(),
-                say!("the file changed while it was read"),
-            )
-            .help(say!("read it again when nobody writes to it")));
+            return Err(Error::new(ErrorKind::Unreadable, file.name.as_str(), msg!("file-changed-during-read"))
+                .help(msg!("hint-read-again")));
         }
         self.read[part] = Some(read);
         Ok(value)
@@ -230,9 +226,9 @@ fn parse_to_end<T>(
     let (mut reader, watch) = TrackingReader::new(text).map_err(unreadable)?;
     let value = parse(&mut reader, &watch).map_err(|failure| match failure {
         Failure::Unreadable(error) => unreadable(error),
-        Failure::Malformed(message) => Error::new(ErrorKind::Syntax, name, message)
-            .spot(watch.spot())
-            .help(say!("cast vote records as the voting system exports them are wanted here")),
+        Failure::Malformed(message) => {
+            Error::new(ErrorKind::Syntax, name, message).spot(watch.spot()).help(msg!("cvr-expected"))
+        }
         Failure::Stopped(error) => error,
     })?;
     io::copy(&mut reader, &mut io::sink()).map_err(unreadable)?;

@@ -1,7 +1,7 @@
 //! Reads the responses to an online form as ballots, following a [`Form`] description.
 
 use rustc_hash::FxHashMap;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::ballots::groups::{Group, Grouping};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::{Bytes, ReadFile};
@@ -182,8 +182,7 @@ impl<'f> FormReader<'f> {
         }
         let sheet = table::open(bytes, form.delimiter, above)?.with_min_cells(form.min_cells).with_headers(&names, 1);
         if last >= names.len() {
-            let message =
-                say!("the form is read from column {}, and the file has {} {1|column|columns}", last + 1, names.len());
+            let message = msg!("cvr-too-few-columns", column = last + 1, columns = names.len());
             return Err(Error::new(ErrorKind::ColumnMissing, bytes.path.as_str(), message));
         }
         let meanings = |question: &'f Question| {

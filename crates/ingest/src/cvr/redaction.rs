@@ -1,6 +1,6 @@
 //! Detects redacted cells, whose votes are unknown. Counties redact ballots of rare styles to keep votes secret.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::sheet::{Row, text};
 
 use super::ballot::Take;
@@ -58,9 +58,7 @@ impl RedactedBallots {
     pub(crate) fn warn(self, take: &mut dyn Take) {
         let Self { ballots, example } = self;
         if ballots > 0 {
-            take.doubt(say!(
-                "{ballots} {ballots|ballot has|ballots have} cells that are blacked out (“{example}”); they count as blank, and the votes in them could change the outcome"
-            ));
+            take.doubt(msg!("cvr-redacted-cells", ballots, example));
         }
     }
 }

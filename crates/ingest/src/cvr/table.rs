@@ -13,7 +13,7 @@ use super::rows::{AnswerCache, Rows};
 use super::words::{is_marked, is_total, merged_ballot_count};
 use super::{SAMPLE_BYTES, System, clear_ballot, ess, lists, mark_rows, ranks};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::Bytes;
 use saylau_sources::opening::{MOST_TEXT, Wanted, read_whole};
@@ -174,9 +174,8 @@ fn check_header_width(path: &str, rows: &[Vec<String>]) -> Result<(), Error> {
     if named <= most || (lacks_remarks && !ballots.iter().any(|row| header.starts_with(row))) {
         return Ok(());
     }
-    let message = say!("the header has {named} {named|cell|cells}, and no row has more than {most}");
-    Err(Error::new(ErrorKind::Setting, path, message)
-        .help(say!("a title with a comma in it belongs in quotes: \"Levy, 2 mills\"")))
+    let message = msg!("cvr-header-too-wide", named, most);
+    Err(Error::new(ErrorKind::Setting, path, message).help(msg!("hint-quote-title")))
 }
 
 /// Appends an empty cell to `header` if every row ends with a trailing delimiter that the header lacks.

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use quick_xml::Reader;
 use quick_xml::escape::resolve_xml_entity;
 use quick_xml::events::{BytesStart, Event};
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use serde::Deserialize;
 use serde_json::map::Entry;
 use serde_json::{Map, Value};
@@ -82,7 +82,7 @@ pub(crate) fn for_each_child(
             Event::Start(start) if !inside => {
                 let name = local_name(&start);
                 if name != root {
-                    return Err(Failure::Malformed(say!("the root element is `{name}`, not `{root}`")));
+                    return Err(Failure::Malformed(msg!("xml-wrong-root", name, root)));
                 }
                 inside = true;
             }
@@ -99,8 +99,8 @@ pub(crate) fn for_each_child(
                 }
             }
             Event::End(_) => return expect_end(&mut xml),
-            Event::Eof => return Err(Failure::Malformed(say!("the file ends before `{root}` is closed"))),
-            Event::DocType(_) => return Err(Failure::Malformed(say!("a document type is not allowed here"))),
+            Event::Eof => return Err(Failure::Malformed(msg!("xml-root-unclosed", root))),
+            Event::DocType(_) => return Err(Failure::Malformed(msg!("xml-doctype-forbidden"))),
             _ => {}
         }
     }
@@ -114,7 +114,7 @@ fn expect_end(xml: &mut Reader<impl BufRead>) -> Result<(), Failure> {
         match xml.read_event_into(&mut buffer).map_err(failure)? {
             Event::Eof => return Ok(()),
             Event::Start(start) => {
-                return Err(Failure::Malformed(say!("`{}` stands behind the root element", local_name(&start))));
+                return Err(Failure::Malformed(msg!("xml-after-root", element = local_name(&start))));
             }
             _ => {}
         }
@@ -155,7 +155,7 @@ impl Element {
             buffer.clear();
             let event = xml.read_event_into(&mut buffer).map_err(failure)?;
             let depth = open.len();
-            let Some(last) = open.last_mut() else { return Err(Failure::Malformed(say!("no element is open"))) };
+            let Some(last) = open.last_mut() else { return Err(Failure::Malformed(msg!("xml-no-open-element"))) };
             match event {
                 Event::Start(start) if SKIPPED.contains(&local_name(&start).as_str()) => {
                     let end = start.to_end().into_owned();
@@ -163,7 +163,7 @@ impl Element {
                     xml.read_to_end_into(end.name(), &mut passed).map_err(failure)?;
                 }
                 Event::Start(_) if depth == DEEPEST => {
-                    return Err(Failure::Malformed(say!("elements are nested more than {DEEPEST} deep")));
+                    return Err(Failure::Malformed(msg!("xml-depth-limit", deepest = DEEPEST)));
                 }
                 Event::Start(start) => open.push(Self::new(&start)?),
                 Event::Text(text) => last.text.push_str(&text.xml10_content()),
@@ -174,16 +174,16 @@ impl Element {
                         continue;
                     }
                     let name = reference.xml10_content();
-                    let unknown = || Failure::Malformed(say!("the entity `&{name};` is not known"));
+                    let unknown = || Failure::Malformed(msg!("xml-unknown-entity", name));
                     last.text.push_str(resolve_xml_entity(&name).ok_or_else(unknown)?);
                 }
                 Event::End(_) => {
-                    let Some(closed) = open.pop() else { return Err(Failure::Malformed(say!("no element is open"))) };
+                    let Some(closed) = open.pop() else { return Err(Failure::Malformed(msg!("xml-no-open-element"))) };
                     let Some(parent) = open.last_mut() else { return Ok(closed.into_value()) };
                     parent.add_child(closed);
                 }
                 Event::Eof => {
-                    return Err(Failure::Malformed(say!("the file ends before `{root}` is closed", root = last.name)));
+                    return Err(Failure::Malformed(msg!("xml-root-unclosed", root = last.name)));
                 }
                 _ => {}
             }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_manifest::{ContestOf, ElectionFile, Purpose, Rule, VersionOf};
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
@@ -185,13 +185,15 @@ fn resolve_groups(given: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, 
     let columns_for = |columns: &[Vec<MatchedColumn>], star: &str, names: &[Spanned<ColumnName>]| {
         let column = |(columns, name): (&Vec<MatchedColumn>, &Spanned<ColumnName>)| {
             match columns.as_slice() {
-            // A column named without `*` is shared by all choices.
-            [(_, only)] if captures.len() == 1 || !name.get_ref().is_pattern(sheet.headers()) => Ok(*only),
-            matches => matches.iter().find(|(other, _)| other == star).map(|(_, column)| *column).ok_or_else(|| {
-                file.complain(name.span(), say!("no column matches {} with `{star}` in place of `*`", name.get_ref()))
-                    .help(say!("a choice's columns are matched by the text in place of `*`, which must be the same in all of them"))
-            }),
-        }
+                // A column named without `*` is shared by all choices.
+                [(_, only)] if captures.len() == 1 || !name.get_ref().is_pattern(sheet.headers()) => Ok(*only),
+                matches => {
+                    matches.iter().find(|(other, _)| other == star).map(|(_, column)| *column).ok_or_else(|| {
+                        file.complain(name.span(), msg!("no-column-matches", name = name.get_ref(), star))
+                            .help(msg!("hint-column-wildcard"))
+                    })
+                }
+            }
         };
         columns.iter().zip(names).map(column).collect::<Result<Vec<_>, Error>>()
     };

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashSet};
 
 use rustc_hash::FxHashMap;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_manifest::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Settings};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::nearest::did_you_mean;
@@ -58,9 +58,9 @@ pub(crate) fn fill_in_options(
         let mut papers = collect_options(settings, inputs, described, contest, &choices);
         // If rows were rejected, their findings already explain why no options were found.
         if papers.values().all(Vec::is_empty) && described.extracts.iter().all(|extract| extract.rejected.is_empty()) {
-            return Err(Error::new(ErrorKind::Setting, FILE, say!("no file contains a candidate or list for `{id}`")).help(say!(
-                "check `contest`, `keep` and `choice` in its sources, or list the candidates as `[[contest.option]]`"
-            )));
+            return Err(
+                Error::new(ErrorKind::Setting, FILE, msg!("no-options-in-files", id)).help(msg!("hint-check-sources"))
+            );
         }
         let contest_settings = &mut settings.contests[contest];
         for listed in std::mem::take(&mut contest_settings.shared) {
@@ -70,8 +70,8 @@ pub(crate) fn fill_in_options(
                 let meant =
                     did_you_mean(listed.id.as_str(), papers.values().flatten().map(|option| option.id.as_str()));
                 let span = contest_settings.options_at.get(listed.id.as_str()).cloned().unwrap_or_default();
-                let error = file.complain(span, say!("no file contains the option `{}`", listed.id));
-                return Err(error.help(say!("{meant}spell it as the files do, or remove it")));
+                let error = file.complain(span, msg!("option-not-in-files", option = listed.id));
+                return Err(error.help(msg!("hint-spell-as-files", meant)));
             }
             found.for_each(|option| option.clone_from(&listed));
         }

@@ -1,6 +1,6 @@
 //! Converts transposed tables, XML and tables with multi-row headers into plain tables.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_manifest::{Description, ElectionFile, SourceSettings};
 use saylau_sources::column_name::numbered;
 use saylau_sources::elements::elements;
@@ -70,9 +70,8 @@ fn build_headers(mut sheet: Sheet, description: &Description) -> Result<Vec<Stri
         }
     }
     let Some((last, above)) = rows.split_last_mut() else {
-        let message = say!("the file has no header on line {}", lines.first);
-        return Err(Error::new(ErrorKind::Empty, path, message)
-            .help(say!("specify the header's lines, for example: header = 3")));
+        let message = msg!("header-line-missing", line = lines.first);
+        return Err(Error::new(ErrorKind::Empty, path, message).help(msg!("hint-header-lines")));
     };
     for row in &mut *above {
         row.resize(last.len(), String::new());

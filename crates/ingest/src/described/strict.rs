@@ -4,7 +4,7 @@
 //! Names are matched exactly, and a row is located before its figures are read. A row that names no choice is a whole
 //! protocol, with the columns of its own ballot paper.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_manifest::{Description, SourceSettings, VersionOf};
 use saylau_sources::error::Error;
 use saylau_sources::reason::Reason;
@@ -73,8 +73,7 @@ impl<'a> StrictRules<'a> {
         }
         let mut votes = options.iter().flatten().flatten().flat_map(|paper| &paper.on_paper);
         if let Some(&column) = votes.find(|column| accounts.iter().any(|(_, columns)| columns.contains(column))) {
-            let message =
-                say!("the column `{}` is assigned to both an option and an account", sheet.column_name(column));
+            let message = msg!("column-option-and-account", column = sheet.column_name(column));
             return Err(scope.file.complain(source.columns_at.clone(), message));
         }
         for names in [&description.choice, &description.votes, &description.parts, &source.not_votes] {

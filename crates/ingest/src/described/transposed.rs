@@ -2,7 +2,7 @@
 //!
 //! The whole table is held in memory, because no station is complete before the last line.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_manifest::StationColumns;
 use saylau_sources::cells::{quote, quote_if_needed};
 use saylau_sources::error::{Error, ErrorKind};
@@ -74,9 +74,7 @@ fn load_lines(sheet: &mut Sheet) -> Result<Vec<Line>, Error> {
         let (place, malformed) = (row.place, row.malformed);
         lines.push((place, row.cells.clone()));
         if let Some(malformed) = malformed {
-            return Err(sheet
-                .bad_row(place, malformed)
-                .help(say!("every row contains figures for all stations, so an invalid row cannot be set aside")));
+            return Err(sheet.bad_row(place, malformed).help(msg!("cannot-set-row-aside")));
         }
     }
     Ok(lines)
@@ -89,8 +87,8 @@ fn column_cells(lines: &[Line], column: usize) -> Record {
 /// Builds a CSV header from the `names` in column `line`, so that lines can be looked up like columns.
 fn synthesise_header(names: &Record, line: usize, path: &str) -> Result<Bytes, Error> {
     if names.iter().all(|name| name.trim_ascii().is_empty()) {
-        return Err(Error::new(ErrorKind::ColumnMissing, path, say!("column {} contains no row names", line + 1))
-            .help(say!("set `line` in `[source.columns]` to the position of the column with the row names")));
+        return Err(Error::new(ErrorKind::ColumnMissing, path, msg!("no-row-names", column = line + 1))
+            .help(msg!("hint-set-line-column")));
     }
     let quoted: Vec<String> = names.iter().map(|name| quote(text(name))).collect();
     Ok(Bytes { path: path.to_owned(), content: (quoted.join(",") + "\n").into_bytes(), ..Bytes::default() })
@@ -103,9 +101,9 @@ fn relocate_duplicate_error(error: Error, lines: &[Line], line: usize, sheet: &S
     let rows: Vec<usize> = (0..lines.len()).filter(named).collect();
     let (ErrorKind::ColumnRepeated, Some(&second)) = (error.kind(), rows.get(1)) else { return error };
     let positions: Vec<String> = rows.iter().map(|at| (at + 1).to_string()).collect();
-    Error::new(ErrorKind::ColumnRepeated, sheet.path(), say!("more than one row is named `{}`", name(second)))
+    Error::new(ErrorKind::ColumnRepeated, sheet.path(), msg!("row-name-ambiguous", name = name(second)))
         .spot(sheet.spot(lines[second].0, Some(line)))
-        .help(say!("refer to the row by its position; the name appears at positions {}", positions.join(", ")))
+        .help(msg!("hint-row-position", positions = positions.join(", ")))
 }
 
 /// Fills each empty cell in columns `first..=last` from its left neighbour.

@@ -1,6 +1,6 @@
 //! Checks the day of voting against the dates in the table `calendar` of `election.toml`.
 
-use saylau_i18n::message::{ToMessage, say};
+use saylau_i18n::message::{ToMessage, msg};
 use saylau_manifest::{ElectionFile, Settings};
 use saylau_parliament::calendar::{Fact, Facts, Given, election_day};
 use saylau_sources::error::Error;
@@ -22,9 +22,9 @@ pub(crate) fn check(file: &ElectionFile, settings: &Settings) -> Result<Vec<Find
 }
 
 fn unknown(file: &ElectionFile, name: &Spanned<String>) -> Error {
-    let error = file.complain(name.span(), say!("there is no date `{}`", name.get_ref()));
+    let error = file.complain(name.span(), msg!("calendar-date-unknown", name = name.get_ref()));
     let meant = did_you_mean(name.get_ref(), Fact::ALL.map(Fact::name));
-    error.help(say!("{meant}`saylau calendar --list` names the dates"))
+    error.help(msg!("hint-calendar-list", meant))
 }
 
 fn given(file: &ElectionFile, value: &Spanned<toml::Value>) -> Result<Given, Error> {
@@ -33,8 +33,6 @@ fn given(file: &ElectionFile, value: &Spanned<toml::Value>) -> Result<Given, Err
         toml::Value::String(text) => text.clone(),
         other => other.to_string(),
     };
-    text.parse().map_err(|_| {
-        file.complain(value.span(), say!("`{text}` is no date"))
-            .help(say!("write a day such as 2004-09-19, a day with a time such as 2004-09-19T20:00:00, or \"never\""))
-    })
+    text.parse()
+        .map_err(|_| file.complain(value.span(), msg!("calendar-date-invalid", text)).help(msg!("hint-calendar-date")))
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use jiff::ToSpan;
 use jiff::civil::Date;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_manifest::Settings;
 use saylau_parliament::calendar::{Fact, Facts, Matter, answer};
 use saylau_tally::correction::Correction;
@@ -54,11 +54,11 @@ fn check_runoff_deadline(runoff: &Contest, first: Date, day: Date) -> Option<Fin
         ContestKind::Akim => (first.checked_add(1.month()).ok()?, "113-9".to_owned()),
         _ => return None,
     };
-    let warning = say!("The runoff is dated {day}, and its term ended on {last} (Law on Elections, Art. {article}).");
+    let warning = msg!("runoff-late", day, last, article);
     (day > last).then(|| notice(&warning).about(&runoff.id))
 }
 
 fn check_not_before_vote(day: Date, voting: Date) -> Option<Finding> {
-    let warning = say!("A decision or correction is dated {day}, before the vote of {voting}.");
+    let warning = msg!("decision-before-vote", day, voting);
     (day < voting).then(|| notice(&warning))
 }

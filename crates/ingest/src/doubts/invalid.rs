@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_manifest::ControlFigures;
 use saylau_tally::count::{Account, ContestCount, ContestSums, Count, StationCount};
 use saylau_tally::election::{Constituency, Contest, ContestKind, Election, Role, Round};
@@ -56,13 +56,13 @@ pub(crate) fn check(
 
 fn note(stations: &[&StationCount], all: usize) -> Message {
     let has_some = stations.iter().any(|station| station.count.account(Account::Invalid) != Some(0));
-    let beyond = if has_some { say!(" but the blank and overvoted ones") } else { Message::default() };
+    let beyond = if has_some { msg!("except-blank-and-overvoted") } else { Message::default() };
     match stations.len() {
         some if some == all => {
-            say!("The tables state no invalid ballots, so none are counted{beyond}.")
+            msg!("no-invalid-ballots-stated", beyond)
         }
         some => {
-            say!("{some} of {all} stations {some|states|state} no invalid ballots, so none are counted there{beyond}.")
+            msg!("some-invalid-ballots-unstated", some, all, beyond)
         }
     }
 }
@@ -162,11 +162,11 @@ fn warning(election: &Election, contest: &Contest, constituency: Option<&Constit
         .map(|constituency| in_each_language(&constituency.name));
     let place = match (election.contests.len() > 1, name) {
         (false, None) => Message::default(),
-        (false, Some(name)) => say!(" in constituency {name}"),
-        (true, None) => say!(" in “{title}”"),
-        (true, Some(name)) => say!(" in constituency {name} of “{title}”"),
+        (false, Some(name)) => msg!("in-constituency", name),
+        (true, None) => msg!("in-contest", title),
+        (true, Some(name)) => msg!("in-contest-constituency", name, title),
     };
-    say!("This outcome holds if no invalid ballots were left out{place}; {fewest} would change it.")
+    msg!("outcome-assumes-no-invalid", place, fewest)
 }
 
 /// A what-if analysis that decides one constituency again with extra invalid ballots at some stations.

@@ -1,7 +1,7 @@
 //! What is elected, when, and by which rule.
 
 use jiff::civil::Date;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_manifest::manifest::{MethodName, RuleFormat, unspanned};
 use saylau_tally::law::Edition;
 use saylau_tally::rules::ranked::{SkippedRanks, Slip, Ties};
@@ -103,7 +103,8 @@ impl DraftChoices {
 
     /// Returns the default title of the election.
     pub fn default_title(&self) -> Message {
-        title_of(self.kind).unwrap_or_else(|| if self.is_question() { say!("Vote") } else { say!("Election") })
+        title_of(self.kind)
+            .unwrap_or_else(|| if self.is_question() { msg!("title-vote") } else { msg!("title-election") })
     }
 
     /// Returns `true` if a kind or a rule was given, so that the count decides an outcome.
@@ -139,17 +140,17 @@ impl DraftChoices {
 /// Returns the default title of an election of this kind; `None` for a custom one.
 pub fn title_of(kind: Kind) -> Option<Message> {
     Some(match kind {
-        Kind::President => say!("Election of the President"),
-        Kind::Majilis => say!("Election of the Majilis"),
-        Kind::MajilisList => say!("Election of the Majilis by party lists"),
-        Kind::MajilisConstituency => say!("Election of the Majilis in constituencies"),
-        Kind::KurultaiList => say!("Election of the Kurultai"),
-        Kind::Senate => say!("Election of the Senate"),
-        Kind::Akim => say!("Election of the akim"),
+        Kind::President => msg!("title-president"),
+        Kind::Majilis => msg!("title-majilis"),
+        Kind::MajilisList => msg!("title-majilis-list"),
+        Kind::MajilisConstituency => msg!("title-majilis-constituency"),
+        Kind::KurultaiList => msg!("title-kurultai"),
+        Kind::Senate => msg!("title-senate"),
+        Kind::Akim => msg!("title-akim"),
         Kind::Maslikhat | Kind::MaslikhatList | Kind::MaslikhatConstituency | Kind::MaslikhatByElection => {
-            say!("Election of the maslikhat")
+            msg!("title-maslikhat")
         }
-        Kind::Referendum => say!("Referendum"),
+        Kind::Referendum => msg!("title-referendum"),
         Kind::Custom => return None,
     })
 }

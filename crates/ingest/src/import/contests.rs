@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 use rustc_hash::FxHashMap;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_manifest::VersionOrder;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
@@ -152,7 +152,7 @@ pub(crate) fn find<'t>(
     };
     for contest in &mut contests {
         contest.is_runoff = is_lone_runoff;
-        contest.title = if is_lone_runoff { Some(say!("Second round")) } else { contest.title.take() };
+        contest.title = if is_lone_runoff { Some(msg!("title-second-round")) } else { contest.title.take() };
     }
     add_runoffs(&mut contests, runoffs, request, asker);
     asker.finish()?;
@@ -197,10 +197,10 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
                 named.map_or(Some(false), |cell| is_runoff(paper.renamed(cell).unwrap_or(cell))).unwrap_or_else(|| {
                     let cell = named.unwrap_or_default();
                     let answers = [
-                        Answer::new([Argument::same(cell, "1")], say!("the first round")),
-                        Answer::new([Argument::same(cell, "2")], say!("the runoff")),
+                        Answer::new([Argument::same(cell, "1")], msg!("choice-first-round")),
+                        Answer::new([Argument::same(cell, "2")], msg!("choice-runoff")),
                     ];
-                    asker.ask(Check::Rounds, table.place(row), say!("Which round is “{cell}”?"), answers);
+                    asker.ask(Check::Rounds, table.place(row), msg!("ask-which-round", cell), answers);
                     false
                 });
             for column in &contest {
@@ -293,10 +293,10 @@ fn check_title(table: &Table, row: usize, column: usize, asker: &mut Asker) {
     let cell = table.rows.cell(row, column);
     if !is_title(cell) && table.values(column).iter().any(|value| is_title(&value.text)) {
         let answers = [
-            Answer::advice(say!("Write the contest in every row.")),
-            Answer::new([table.skip_option(column, cell)], say!("leave these rows out")),
+            Answer::advice(msg!("hint-fill-in-contest")),
+            Answer::new([table.skip_option(column, cell)], msg!("choice-skip-rows")),
         ];
-        let text = say!("This row names no contest under {}. Where do its votes belong?", table.label(column));
+        let text = msg!("ask-row-without-contest", column = table.label(column));
         asker.ask(Check::Reading, table.place(row), text, answers);
     }
 }
@@ -304,17 +304,11 @@ fn check_title(table: &Table, row: usize, column: usize, asker: &mut Asker) {
 /// Keeps the parts of the contest that `--contest` names.
 fn select(parts: &mut Vec<Part>, wanted: &str) -> Result<(), Message> {
     if parts.iter().all(|part| part.title.is_empty()) {
-        return Err(say!(
-            "`--contest {wanted}`: the files hold only one vote, and it has no name; leave out --contest"
-        ));
+        return Err(msg!("contest-option-unneeded", wanted));
     }
     let contests = listed(parts.iter().map(|part| part.title.as_str()));
     parts.retain(|part| key(&part.title) == key(wanted));
-    if parts.is_empty() {
-        Err(say!("`--contest {wanted}`: the files have no such contest; they have {contests}"))
-    } else {
-        Ok(())
-    }
+    if parts.is_empty() { Err(msg!("contest-option-unknown", wanted, contests)) } else { Ok(()) }
 }
 
 /// Gives all spellings of a name, or of an answer, the one that has the most votes.
@@ -361,7 +355,7 @@ fn by_title<'t>(parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) -> V
         let (id, title) = match years {
             Some((_, years)) => (
                 format!("term-{years}"),
-                Some(if years == 6 { say!("Six-year term") } else { say!("Three-year term") }),
+                Some(if years == 6 { msg!("title-six-year-term") } else { msg!("title-three-year-term") }),
             ),
             None if part.title.is_empty() => ("contest".to_owned(), None),
             None => (super::manifest::id(&part.title), None),
@@ -379,18 +373,17 @@ fn by_title<'t>(parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) -> V
         let named = contests.iter().map(|contest| &contest.parts[0].title).filter(|title| !title.is_empty());
         let mut answers: Vec<Answer> = named
             .take(5)
-            .map(|title| Answer::new([Argument::new("contest", title)], say!("count only this one")))
+            .map(|title| Answer::new([Argument::new("contest", title)], msg!("choice-only-this")))
             .collect();
         let columns = part.table.columns(Role::Contest);
         if !columns.is_empty() {
             let role = if kind.in_constituencies() { Role::Constituency } else { Role::Place };
-            answers
-                .push(Answer::new([part.table.column_option(role, &columns)], say!("they are places of one election")));
+            answers.push(Answer::new([part.table.column_option(role, &columns)], msg!("choice-places-of-election")));
         }
-        let text = say!(
-            "The files hold several votes, {}, and --kind {} decides one. Which counts?",
-            listed(contests.iter().map(|contest| contest.id.as_str())),
-            kind.name()
+        let text = msg!(
+            "ask-which-contest",
+            contests = listed(contests.iter().map(|contest| contest.id.as_str())),
+            kind = kind.name()
         );
         asker.ask(Check::SeveralVotes, part.table.place(part.rows.nth(0)), text, answers);
     }
@@ -423,16 +416,17 @@ fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &m
     };
     let (lists, people) = (names(true), names(false));
     let is_local = request.choices.kind == Kind::Maslikhat;
-    let mut contests = [("constituencies", say!("Constituencies"), false), ("lists", say!("Party lists"), true)].map(
-        |(id, title, is_for_lists)| {
-            let kind = match (is_local, is_for_lists) {
-                (true, _) => Kind::Maslikhat,
-                (false, true) => Kind::MajilisList,
-                (false, false) => Kind::MajilisConstituency,
-            };
-            Contest { id: id.to_owned(), title: Some(title), kind, is_for_lists, ..Contest::default() }
-        },
-    );
+    let mut contests =
+        [("constituencies", msg!("title-constituencies"), false), ("lists", msg!("title-party-lists"), true)].map(
+            |(id, title, is_for_lists)| {
+                let kind = match (is_local, is_for_lists) {
+                    (true, _) => Kind::Maslikhat,
+                    (false, true) => Kind::MajilisList,
+                    (false, false) => Kind::MajilisConstituency,
+                };
+                Contest { id: id.to_owned(), title: Some(title), kind, is_for_lists, ..Contest::default() }
+            },
+        );
     for (part, shown) in parts.into_iter().zip(shown) {
         let has_column = part.table.has(Role::Constituency);
         check_lists_as_place(&part, asker);
@@ -463,14 +457,14 @@ fn check_lists_as_place(part: &Part, asker: &mut Asker) {
     let Some(column) = part.table.column(Role::Constituency) else { return };
     let cells = places::distinct(part, &part.table.rows.columns[column]);
     if let Some((cell, row)) = cells.iter().find(|(cell, _)| cells.len() > 1 && words::has(cell, "lists")) {
-        let advice = Answer::advice(say!("If these are the votes for party lists, save them as a file of their own."));
-        let text = say!("Is “{cell}” a constituency?", cell = *cell);
-        asker.doubt(Check::ListsOrPeople, part.table.place(*row), text, [advice], cell, say!("yes"));
+        let advice = Answer::advice(msg!("hint-separate-list-votes"));
+        let text = msg!("ask-cell-constituency", cell = *cell);
+        asker.doubt(Check::ListsOrPeople, part.table.place(*row), text, [advice], cell, msg!("choice-yes"));
     }
 }
 
 fn ask_which_vote(part: &Part, is_local: bool, asker: &mut Asker) {
-    let text = say!("Are {} party lists, or the candidates of a constituency?", listed(part.contenders()));
+    let text = msg!("ask-lists-or-candidates", names = listed(part.contenders()));
     let place = part.table.head.name.clone();
     let as_lists = match part.table.shape {
         _ if is_local => Argument::placeholder("seats", "N"),
@@ -479,8 +473,8 @@ fn ask_which_vote(part: &Part, is_local: bool, asker: &mut Asker) {
         }
         _ => Argument::new("confirm", ARE_LISTS),
     };
-    let answers = [Answer::new([as_lists], say!("they are party lists"))];
-    asker.doubt(Check::ListsOrPeople, place, text, answers, "", say!("they are candidates"));
+    let answers = [Answer::new([as_lists], msg!("choice-party-lists"))];
+    asker.doubt(Check::ListsOrPeople, place, text, answers, "", msg!("choice-candidates"));
 }
 
 /// Adds a contest for the runoff of each contest that has one.
@@ -504,18 +498,10 @@ fn add_runoffs<'t>(contests: &mut Vec<Contest<'t>>, parts: Vec<Part<'t>>, reques
         let only = firsts.first().filter(|_| firsts.len() == 1);
         let Some(&first) = only.or_else(|| firsts.iter().find(has_title)).or_else(|| firsts.iter().find(has_names))
         else {
-            let text = if firsts.is_empty() {
-                say!(
-                    "This is a second round, but only one seat that takes a majority has one: a President, a constituency, the Senate or --rule majority."
-                )
-            } else {
-                say!("These candidates stood together nowhere in the first round.")
-            };
+            let text =
+                if firsts.is_empty() { msg!("second-round-unsupported") } else { msg!("runoff-candidates-unmatched") };
             let answer = part.table.column(Role::Round).map(|column| {
-                Answer::new(
-                    [part.table.column_option(Role::Contest, &[column])],
-                    say!("each round is a vote of its own"),
-                )
+                Answer::new([part.table.column_option(Role::Contest, &[column])], msg!("choice-separate-rounds"))
             });
             asker.ask(Check::Rounds, part.table.place(part.rows.nth(0)), text, answer);
             continue;
@@ -523,8 +509,9 @@ fn add_runoffs<'t>(contests: &mut Vec<Contest<'t>>, parts: Vec<Part<'t>>, reques
         if contests.iter().all(|contest| contest.follows != Some(first)) {
             let Contest { id, title, kind, .. } = &contests[first];
             let name = title.clone().unwrap_or_else(|| Message::same(id));
-            let [one, two] = [say!("First round"), say!("Second round")]
-                .map(|round| Some(if count == 1 { round } else { say!("{name}. {round}") }));
+            let [one, two] = [msg!("title-first-round"), msg!("title-second-round")].map(|round| {
+                Some(if count == 1 { round } else { msg!("joined-by-stop", first = name, second = round) })
+            });
             let runoff = Contest {
                 id: format!("{id}-2"),
                 title: two,

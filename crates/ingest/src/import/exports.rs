@@ -7,7 +7,7 @@ use crate::cvr::describe::{FileContest, Survey, WRITE_IN, survey};
 use crate::cvr::sums::Place;
 use crate::cvr::{ExportInput, System, is_export, sets_of};
 use rayon::prelude::*;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_manifest::manifest::{Assumption, ColumnName, Cvr, SourceFormat, WarningFormat, WithoutContest, unspanned};
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::{Members, Wanted};
@@ -99,9 +99,9 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     select(&mut found, &stated, request, &mut notes)?;
     let place = exports[0].files[0].0.display().to_string();
     if found.len() > 1 && !matches!(request.choices.kind, Kind::Custom | Kind::Referendum) {
-        let only = |own: &FileContest| Answer::new([Argument::new("contest", &own.name)], say!("count only this one"));
+        let only = |own: &FileContest| Answer::new([Argument::new("contest", &own.name)], msg!("choice-only-this"));
         let (names, kind) = (listed(found.iter().map(|own| own.name.as_str())), request.choices.kind.name());
-        let text = say!("The files hold several votes, {}, and --kind {} decides one. Which counts?", names, kind);
+        let text = msg!("ask-which-contest", contests = names, kind);
         asker.ask(Check::SeveralVotes, place.clone(), text, found.iter().take(5).map(only));
     }
     for export in &exports {
@@ -123,7 +123,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
         format.assumed.extend(lacks_numbers.then_some(Assumption::NoRepeats));
         if own.votes_found && own.votes_each > 1 && !own.ranked && request.choices.votes_each.is_none() {
             let (title, votes) = (&own.name, own.votes_each);
-            notes.push(say!("In “{title}”, a ballot has up to {votes} votes; --votes-each sets another limit."));
+            notes.push(msg!("assumed-votes-each", title, votes));
         }
     }
     let doubts = exports.iter().flat_map(|export| &export.surveys).flat_map(|survey| &survey.doubts);
@@ -135,7 +135,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     let mut reading = Reading::new(&[], &[], request);
     reading.assumptions.iter().chain(&notes).for_each(|note| draft.assume(note));
     let (system, names) = (exports[0].system().name(), listed(found.iter().map(|own| own.name.as_str())));
-    reading.notes.push(say!("Read as ballots in the format of {system}, with the votes {names}."));
+    reading.notes.push(msg!("read-as-export", system, names));
     reading.tables = exports.iter().map(|export| export.reading(request)).collect();
     let sources = exports.iter().map(|export| export.source(&found, &contests, request, &paper));
     draft.format.source = sources.collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect();
@@ -167,23 +167,18 @@ fn open(request: &Request, asker: &mut Asker) -> Result<Vec<Export>, ImportError
         let (first, inputs) = (input(&set[0]), set.iter().map(input).collect());
         let sheets = first.path.sheet_names(&wanted);
         if sheets.len() > 1 && wanted.sheet.is_none() {
-            let only = |sheet: &String| Answer::new([Argument::new("sheet", sheet)], say!("count only this one"));
-            asker.ask(
-                Check::Reading,
-                first.name.clone(),
-                say!("Which sheet has the ballots?"),
-                sheets.iter().map(only),
-            );
+            let only = |sheet: &String| Answer::new([Argument::new("sheet", sheet)], msg!("choice-only-this"));
+            asker.ask(Check::Reading, first.name.clone(), msg!("ask-which-sheet"), sheets.iter().map(only));
         }
         let is_of_vendor = |survey: &Survey| !matches!(survey.described.system, System::List | System::Qualtrics);
         let Some(survey) = survey(None, inputs, &wanted, SAMPLE_BYTES, &grouped)?.filter(is_of_vendor) else {
             let skipped = RowFilter::skip("file", &files::file_name(&first.path)).option();
-            let text = say!("{} is no export of a voting system, as the other files are.", first.name.as_str());
+            let text = msg!("mixed-export-files", file = first.name.as_str());
             asker.ask(
                 Check::PartsOverlap,
                 first.name,
                 text,
-                [Answer::new([skipped], say!("it holds no votes; leave it out"))],
+                [Answer::new([skipped], msg!("choice-table-without-votes"))],
             );
             continue;
         };
@@ -205,7 +200,7 @@ fn open(request: &Request, asker: &mut Asker) -> Result<Vec<Export>, ImportError
         exports[index].surveys.push(survey);
     }
     if !exports.is_empty() && !request.second_round.is_empty() {
-        return Err(say!("count each round of a voting system's export by itself").into());
+        return Err(msg!("export-rounds-separately").into());
     }
     exports.iter_mut().for_each(Export::assign_roles);
     Ok(exports)
@@ -233,7 +228,7 @@ fn apply_options(
         for export in &mut *exports {
             let sums = &export.surveys[0].sums;
             let columns = resolve_in(&sums.headers, sums.headers.len(), names)
-                .map_err(|why| say!("`--column {option}`: {why}"))?;
+                .map_err(|why| msg!("column-option-error", option, why))?;
             export.roles.iter_mut().filter(|own| **own == Some(role) && role != Role::None).for_each(|own| *own = None);
             for column in columns {
                 let header = sums.headers.get(column).map_or("", String::as_str);
@@ -243,9 +238,7 @@ fn apply_options(
                     Some(member) if is_beside => export.roles[member] = Some(role),
                     None if is_contest(header) => stated.push((role, header.to_owned())),
                     _ => {
-                        return Err(say!(
-                            "`--column {option}`: an export names its contests and choices itself; a column beside them can be a station, a region, a constituency, the ballot number or none"
-                        ));
+                        return Err(msg!("export-column-role", option));
                     }
                 }
             }
@@ -268,7 +261,7 @@ fn select(
         let contests = listed(found.iter().map(|own| own.name.as_str()));
         found.retain(|own| key(&own.name) == key(wanted));
         if found.is_empty() {
-            return Err(say!("`--contest {wanted}`: the files have no such contest; they have {contests}"));
+            return Err(msg!("contest-option-unknown", wanted, contests));
         }
     }
     let fits = |own: &FileContest| {
@@ -277,10 +270,9 @@ fn select(
     };
     if found.iter().any(fits) {
         let others = found.extract_if(.., |own| !fits(own));
-        notes
-            .extend(others.map(|own| say!("“{}” is left out, because this rule cannot decide it.", own.name.as_str())));
+        notes.extend(others.map(|own| msg!("contest-skipped-by-rule", contest = own.name.as_str())));
     }
-    if found.is_empty() { Err(say!("the files hold no votes to count")) } else { Ok(()) }
+    if found.is_empty() { Err(msg!("no-votes-in-files")) } else { Ok(()) }
 }
 
 /// Makes the ballot papers of a contest, and asks about names that the user's paper lacks.
@@ -325,11 +317,11 @@ fn contest(
             if is_listed && paper.line(&name).is_none() && written != WRITE_IN && !paper.is_others(&name) {
                 let renamed = Argument { has_placeholder: true, ..Argument::same(written, "NAME") };
                 let answers = [
-                    Answer::new([renamed], say!("another spelling of NAME")),
-                    Answer::new([Argument::new("invalid", written)], say!("spoilt ballots")),
+                    Answer::new([renamed], msg!("choice-spelling-of")),
+                    Answer::new([Argument::new("invalid", written)], msg!("choice-spoilt-ballots")),
                 ];
                 let paper = listed(request.paper.iter().map(|line| line.name.as_str()));
-                let text = say!("What is “{written}”? It is not on the ballot paper, which has {paper}.");
+                let text = msg!("ask-not-on-ballot", written, paper);
                 asker.ask(Check::ChoiceUnknown, exports[0].files[0].0.display().to_string(), text, answers);
             }
             names.extend((!names.contains(&name)).then_some(name));
@@ -471,10 +463,10 @@ impl Export {
             {
                 let entry = format!("value={cell}");
                 let answers = [
-                    Answer::new([RowFilter::skip(header, cell).option()], say!("leave these rows out")),
-                    Answer::new([Argument::new("confirm", &entry)], say!("count them")),
+                    Answer::new([RowFilter::skip(header, cell).option()], msg!("choice-skip-rows")),
+                    Answer::new([Argument::new("confirm", &entry)], msg!("choice-count-them")),
                 ];
-                let text = say!("Under “{header}”, some ballots have “{cell}”. Do they count?");
+                let text = msg!("ask-flagged-ballots", header, cell);
                 asker.ask_unless(entry, Check::RowStatus, self.files[0].0.display().to_string(), text, answers);
             }
         }
@@ -515,15 +507,15 @@ impl Export {
         let (mut headers, mut skipped, mut selected) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
         for filter in request.reading.filters.iter().filter(|filter| filter.column != "file") {
             let all = &survey.sums.headers;
-            let columns =
-                resolve_in(all, all.len(), &filter.column).map_err(|why| say!("`{}`: {why}", filter.option()))?;
+            let columns = resolve_in(all, all.len(), &filter.column)
+                .map_err(|why| msg!("code-with-detail", text = filter.option(), detail = why))?;
             for header in columns.into_iter().filter_map(|column| all.get(column)) {
                 let places =
                     self.surveys.iter().flat_map(|survey| survey.sums.places.iter().map(move |place| (survey, place)));
                 let values: BTreeSet<&str> = places.filter_map(|(survey, place)| cell(survey, place, header)).collect();
                 if !values.iter().any(|cell| filter.matches(cell)) {
                     let values = listed(values);
-                    return Err(say!("`{}`: no row has this value; the column has {values}", filter.option()).into());
+                    return Err(msg!("filter-value-not-found", option = filter.option(), values).into());
                 }
                 let own = values.into_iter().filter(|cell| leaves_out(survey, header, cell, request) != filter.is_only);
                 if filter.is_only { &mut selected } else { &mut skipped }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::io;
 use std::path::Path;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::cannot_read;
 use saylau_sources::input::{Entry, InputPath};
@@ -30,20 +30,16 @@ pub fn expand(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
             let before = found.len();
             collect_files(path, &mut found, MAX_DEPTH)?;
             if found.len() == before {
-                return Err(Error::new(
-                    ErrorKind::Missing,
-                    path.display().to_string(),
-                    say!("the folder holds no file"),
-                ));
+                return Err(Error::new(ErrorKind::Missing, path.display().to_string(), msg!("folder-empty")));
             }
         } else {
             if path.as_os_str() != "-" {
                 path.metadata().map_err(|error| unreadable(path, &error))?;
             }
             if let Some(workbook) = locked_workbook(&file_name(path)) {
-                let message = say!("a spreadsheet program left this file while it has the workbook open");
+                let message = msg!("workbook-lock-file");
                 let error = Error::new(ErrorKind::Setting, path.display().to_string(), message);
-                return Err(error.help(say!("name the workbook: {workbook}")));
+                return Err(error.help(msg!("hint-specify-workbook", workbook)));
             }
             found.push(path.clone());
         }
@@ -51,7 +47,7 @@ pub fn expand(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
     let mut seen = BTreeSet::new();
     found.retain(|path| seen.insert(path.clone()));
     if found.is_empty() {
-        return Err(Error::new(ErrorKind::Missing, "", say!("there is no file to look at")));
+        return Err(Error::new(ErrorKind::Missing, "", msg!("nothing-to-inspect")));
     }
     Ok(found)
 }
@@ -74,7 +70,7 @@ fn unreadable(path: &InputPath, error: &io::Error) -> Error {
     let beside: Vec<String> = beside.into_iter().filter_map(|(name, _)| name.into_string().ok()).collect();
     let name = file_name(path);
     match nearest(&name, beside.iter().map(String::as_str)).filter(|_| error.kind() == io::ErrorKind::NotFound) {
-        Some(meant) => unreadable.help(say!("did you mean `{meant}`?")),
+        Some(meant) => unreadable.help(msg!("hint-did-you-mean", meant)),
         None => unreadable,
     }
 }
@@ -92,8 +88,8 @@ fn collect_files(folder: &InputPath, found: &mut Vec<InputPath>, deeper: usize) 
             found.push(folder.join(&entry));
         }
         if found.len() > MOST {
-            return Err(Error::new(ErrorKind::Setting, name, say!("the folder holds more than {MOST} files"))
-                .help(say!("name a part of them")));
+            return Err(Error::new(ErrorKind::Setting, name, msg!("too-many-files", most = MOST))
+                .help(msg!("hint-fewer-files")));
         }
     }
     Ok(())

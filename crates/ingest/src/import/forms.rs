@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::cvr::describe::WRITE_IN;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_sources::form::{Marker, Position, Question};
 
@@ -202,8 +202,8 @@ fn is_about_voter(table: &Table, column: usize) -> bool {
 /// Takes the columns of a form that have no role yet for its questions.
 pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
     for column in table.columns_where(Role::is_place).into_iter().filter(|column| table.mostly(*column, is_address)) {
-        let answer = Answer::new([table.column_option(Role::Voter, &[column])], say!("it names the voter"));
-        let text = say!("{} names voters, and a result would publish them as places.", table.label(column));
+        let answer = Answer::new([table.column_option(Role::Voter, &[column])], msg!("choice-names-voter"));
+        let text = msg!("place-column-names-voters", column = table.label(column));
         asker.ask(Check::Reading, table.head.name.clone(), text, [answer]);
     }
     let Some(form) = table.form.as_ref().filter(|_| !request.reading.is_strict) else { return };
@@ -248,12 +248,11 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
             && table.counted.len() > 1
         {
             let answers = [
-                Answer::new([table.column_option(Role::Choice, &plain)], say!("it is a vote")),
-                Answer::new([table.column_option(Role::Voter, &[column])], say!("it names the voter")),
-                Answer::new([table.column_option(Role::None, &[column])], say!("not needed for the count")),
+                Answer::new([table.column_option(Role::Choice, &plain)], msg!("choice-is-vote")),
+                Answer::new([table.column_option(Role::Voter, &[column])], msg!("choice-names-voter")),
+                Answer::new([table.column_option(Role::None, &[column])], msg!("choice-not-needed")),
             ];
-            let text =
-                say!("Is {} a question of the vote? Its answers are all alike, or all different.", table.label(column));
+            let text = msg!("ask-form-question", column = table.label(column));
             asker.ask(Check::Reading, table.head.name.clone(), text, answers);
         }
     }
@@ -317,10 +316,9 @@ pub(crate) fn check(table: &Table, request: &Request, asker: &mut Asker) {
                 && with_either.into_iter().all(|names| names.windows(2).any(|own| own == *pair))
         };
         if let Some([left, right]) = cells.iter().flat_map(|names| names.windows(2)).find(is_joined) {
-            let answer =
-                Answer::new([Argument::placeholder("candidates", "FILE")], say!("the names, or a table of them"));
-            let text = say!("“{left}” and “{right}” are always chosen together. Are they one name?");
-            asker.doubt(Check::Reading, table.head.name.clone(), text, [answer], "commas", say!("they are different"));
+            let answer = Answer::new([Argument::placeholder("candidates", "FILE")], msg!("choice-names-or-table"));
+            let text = msg!("ask-split-name", left, right);
+            asker.doubt(Check::Reading, table.head.name.clone(), text, [answer], "commas", msg!("choice-different"));
         }
     }
 }

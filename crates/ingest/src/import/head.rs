@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::io::Read;
 use std::ops::RangeInclusive;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::{Encoding, Opened, Unseen, Wanted, explain, is_workbook};
@@ -85,8 +85,7 @@ pub(crate) struct Head {
 /// Parses the name of an encoding.
 pub(crate) fn encoding(name: &str) -> Result<Encoding, Error> {
     toml::Value::from(name).try_into::<Encoding>().map_err(|error| {
-        Error::new(ErrorKind::Setting, "", say!("the encoding `{name}` is not known"))
-            .help(Message::opened(error.message()))
+        Error::new(ErrorKind::Setting, "", msg!("unknown-encoding", name)).help(Message::decode(error.message()))
     })
 }
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_manifest::manifest::{
     Assumption, AssumptionFormat, BallotPaper, Columns, ConstituencyFormat, ContestFormat, ElectionFormat, Name,
     OptionFormat, PartyFormat, ReadingFormat, RuleFormat, Spanned, Zero, date, unspanned,
@@ -88,12 +88,8 @@ impl Draft {
             .first()
             .filter(|_| votes.len() == 1 && choices.kind == Kind::Majilis && choices.has_both_votes(request.law()))
         {
-            Some(true) => draft.assume(&say!(
-                "only the vote for the party lists is given; the seats of the constituencies are not in this result"
-            )),
-            Some(false) => draft.assume(&say!(
-                "only the vote in constituencies is given; the seats of the party lists are not in this result"
-            )),
+            Some(true) => draft.assume(&msg!("only-list-vote")),
+            Some(false) => draft.assume(&msg!("only-constituency-vote")),
             None => {}
         }
         Ok(draft)
@@ -141,15 +137,13 @@ impl Draft {
         let kind = contest.kind.of_contest(is_local_list);
         match choices.seats {
             Some(seats) if contest.papers.iter().any(|paper| paper.seats.is_some()) => {
-                return Err(say!("`--seats {seats}`: a column states the seats; run this without --seats"));
+                return Err(msg!("seats-option-redundant", seats));
             }
             None if is_local_list => {
-                return Err(say!("say how many seats of the maslikhat the lists share, such as --seats 15"));
+                return Err(msg!("maslikhat-seats-missing"));
             }
             Some(seats @ 2..) if kind == Kind::Maslikhat && !all.iter().any(|other| other.is_for_lists) => {
-                return Err(say!(
-                    "`--seats {seats}`: these are the votes of candidates, and only lists share seats; remove this option"
-                ));
+                return Err(msg!("seats-option-for-lists", seats));
             }
             _ => {}
         }
@@ -189,9 +183,7 @@ impl Draft {
             choices.votes_each.map(|each| if each == DraftChoices::ANY_NUMBER { most_options } else { each });
         format.votes_each = votes_each.or(contest.votes_each).map(unspanned);
         if contest.is_ranked && !choices.is_ranked() {
-            self.assume(&say!(
-                "only first preferences are counted; --rule instant-runoff or stv counts the later ones"
-            ));
+            self.assume(&msg!("assumed-first-preferences"));
         }
         if contest.kind == Kind::Custom {
             format.rule = Some(unspanned(request.rule.clone().unwrap_or_else(|| self.rule(contest, all, choices))));
@@ -227,7 +219,7 @@ impl Draft {
             let in_title =
                 saylau_sources::titles::seats_in(&contest.id).filter(|_| is_one_of_several || choices.seats.is_none());
             if let Some(title) = in_title.filter(|seats| Some(*seats) != choices.seats).map(|_| &contest.id) {
-                self.assume(&say!("the number of seats comes from the title “{title}”"));
+                self.assume(&msg!("assumed-seats-from-title", title));
             }
             let seats =
                 in_title.or(choices.seats).or(contest.seats).or(contest.papers.first().and_then(|paper| paper.seats));
@@ -240,21 +232,21 @@ impl Draft {
         match choices.threshold {
             Some(Threshold::NotLessThan(share)) if rule == Rule::Majority => {
                 let bar = format_share(share);
-                self.assume(&say!("exactly {bar} is enough; if more is needed, say --threshold \">{bar}\""));
+                self.assume(&msg!("assumed-inclusive-threshold", bar));
             }
             None if rule != Rule::PartyList => {
-                self.assume(&say!("it takes more than half of the votes; --threshold sets another share"));
+                self.assume(&msg!("assumed-majority"));
             }
             _ => {}
         }
         if choices.base.is_none() {
-            self.assume(&say!("percentages are of the valid ballots; with --base ballots, of all ballots"));
+            self.assume(&msg!("assumed-valid-base"));
         }
         if rule == Rule::PartyList && choices.method.is_none() {
-            self.assume(&say!("seats go by largest remainders; --method also knows d-hondt and sainte-lague"));
+            self.assume(&msg!("assumed-largest-remainder"));
         }
         if rule == Rule::Majority {
-            self.assume(&say!("if nobody has enough votes, the top two go to a runoff"));
+            self.assume(&msg!("assumed-runoff"));
         }
         format
     }

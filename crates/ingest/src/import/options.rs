@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::form::Keep;
 
 use super::{Argument, ReadOptions, RowFilter};
@@ -10,7 +10,7 @@ use crate::checks::Check;
 
 /// Returns the error for a value that an option does not take.
 pub fn invalid_value(option: &str, text: &str) -> Message {
-    say!("--{option} does not accept “{text}”; see `saylau certify --help` for the valid values")
+    msg!("invalid-option-value", option, text)
 }
 
 /// Parses the value of a flag: `yes`, `true`, `no` or `false`.
@@ -42,9 +42,7 @@ impl ReadOptions {
             "missing" => return Err(invalid()),
             "confirm" => self.confirmed.push(parse_confirmation(text)?),
             "reading" => {
-                return Err(say!(
-                    "--reading was removed; state the columns instead, as in --column station=1 --column option=2-5"
-                ));
+                return Err(msg!("reading-option-removed"));
             }
             "only" => self.filters.push(pair().map(|(column, value)| RowFilter::only(column, value))?),
             "skip" => self.filters.push(pair().map(|(column, value)| RowFilter::skip(column, value))?),
@@ -55,7 +53,7 @@ impl ReadOptions {
                 let keep = [Keep::First, Keep::Last, Keep::Every].into_iter().find(|keep| keep.name() == text);
                 self.keep = Some(keep.ok_or_else(invalid)?);
             }
-            _ => return Err(say!("unknown option “{option}”; see `saylau certify --help` for the list of options")),
+            _ => return Err(msg!("unknown-option", option)),
         }
         Ok(())
     }
@@ -66,7 +64,7 @@ fn parse_lines(text: &str) -> Result<RangeInclusive<u64>, Message> {
     let (first, last) = text.split_once('-').unwrap_or((text, text));
     match (first.trim().parse(), last.trim().parse()) {
         (Ok(first), Ok(last)) if first <= last && (first > 0 || last == 0) => Ok(first..=last),
-        _ => Err(say!("--header takes a line such as 3, lines such as 3-4, or 0 for none, not “{}”", text)),
+        _ => Err(msg!("invalid-header-option", value = text)),
     }
 }
 
@@ -75,12 +73,7 @@ fn parse_confirmation(text: &str) -> Result<String, Message> {
     let key = key.unwrap_or(text);
     let is_known = Check::ALL.iter().any(|check| check.code() == key)
         || (subject.is_some() && ["name", "column", "value"].contains(&key));
-    is_known.then(|| text.to_owned()).ok_or_else(|| {
-        say!(
-            "--confirm takes the code of a question, CODE=SUBJECT, name=NAME, column=HEADER or value=VALUE, not “{}”",
-            text
-        )
-    })
+    is_known.then(|| text.to_owned()).ok_or_else(|| msg!("invalid-confirm-option", value = text))
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::natural::natural;
 use saylau_sources::nearest::nearest;
 use saylau_tally::count::Account;
@@ -64,8 +64,7 @@ pub(crate) fn fill(
                 listed(lines.iter().map(|(place, _)| place.as_str())),
                 names.first().map_or(&contest.parts[0], |found| found.part),
             );
-            let text =
-                say!("“{constituency}” is none of the constituencies, which are {known}. Name them alike everywhere.");
+            let text = msg!("constituency-name-unknown", constituency, known);
             asker.ask(
                 if is_runoff { Check::Rounds } else { Check::ChoiceUnknown },
                 part.table.head.name.clone(),
@@ -100,12 +99,11 @@ pub(crate) fn fill(
         if request.choices.is_question() {
             add_missing_answer(&mut options);
         } else if names.is_empty() && options.is_empty() {
-            let answer =
-                Answer::new([Argument::placeholder("candidates", "FILE")], say!("the names, or a table of them"));
+            let answer = Answer::new([Argument::placeholder("candidates", "FILE")], msg!("choice-names-or-table"));
             asker.ask(
                 Check::ChoiceUnknown,
                 contest.parts[0].table.head.name.clone(),
-                say!("No row names a candidate. Who stands?"),
+                msg!("ask-candidates-missing"),
                 [answer],
             );
         }
@@ -136,13 +134,8 @@ pub(crate) fn fill(
 fn check_unplaced(contest: &Contest, found: &[(String, Vec<Found>)], asker: &mut Asker) {
     if found.len() > 1 && found.iter().any(|(place, _)| place.is_empty()) {
         let part = contest.parts.iter().find(|part| part.constituency.is_none()).unwrap_or(&contest.parts[0]);
-        let answer = Answer::new([Argument::placeholder("column", "constituency=N")], say!("column N names it"));
-        asker.ask(
-            Check::Reading,
-            part.table.head.name.clone(),
-            say!("Which constituency do these votes belong to?"),
-            [answer],
-        );
+        let answer = Answer::new([Argument::placeholder("column", "constituency=N")], msg!("choice-named-in-column"));
+        asker.ask(Check::Reading, part.table.head.name.clone(), msg!("ask-which-constituency"), [answer]);
     }
 }
 
@@ -229,13 +222,13 @@ fn ask_about_name(found: &Found, paper: &[&str], is_runoff: bool, asker: &mut As
         .or_else(|| nearest(written, paper.iter().copied()));
     let mut answers = vec![
         match meant {
-            Some(meant) => Answer::new([Argument::same(written, meant)], say!("another spelling of this name")),
+            Some(meant) => Answer::new([Argument::same(written, meant)], msg!("choice-same-name")),
             None => Answer::new(
                 [Argument { has_placeholder: true, ..Argument::same(written, "NAME") }],
-                say!("another spelling of NAME"),
+                msg!("choice-spelling-of"),
             ),
         },
-        Answer::new([Argument::new("invalid", written)], say!("spoilt ballots")),
+        Answer::new([Argument::new("invalid", written)], msg!("choice-spoilt-ballots")),
     ];
     let column = found.part.vote.column_of(found.label);
     let ignored = if found.label < found.part.vote.question.candidates.len() {
@@ -243,12 +236,12 @@ fn ask_about_name(found: &Found, paper: &[&str], is_runoff: bool, asker: &mut As
     } else {
         table.skip_option(column, written)
     };
-    answers.extend((!table.is_turned).then(|| Answer::new([ignored], say!("no votes; leave it out"))));
+    answers.extend((!table.is_turned).then(|| Answer::new([ignored], msg!("choice-skip-value"))));
     let paper = listed(paper.iter().copied());
     let text: Message = if is_runoff {
-        say!("What is “{written}”? It did not stand in the first round, which has {paper}.")
+        msg!("ask-not-in-first-round", written, paper)
     } else {
-        say!("What is “{written}”? It is not on the ballot paper, which has {paper}.")
+        msg!("ask-not-on-ballot", written, paper)
     };
     asker.ask(Check::ChoiceUnknown, found.part.place_of(found.label), text, answers);
 }
@@ -288,20 +281,18 @@ fn add_figures(contest: &mut Contest, asker: &mut Asker) {
                         ));
                     }
                     _ => {
-                        let text = say!(
-                            "{} must be one whole number in all rows of a place, and is “{}” here.",
-                            table.label(column),
-                            table.rows.cell(row, column)
+                        let text = msg!(
+                            "place-figure-inconsistent",
+                            column = table.label(column),
+                            cell = table.rows.cell(row, column)
                         );
-                        let ignored = Answer::new(
-                            [table.column_option(Role::None, &[column])],
-                            say!("this column is not needed"),
-                        );
+                        let ignored =
+                            Answer::new([table.column_option(Role::None, &[column])], msg!("choice-column-not-needed"));
                         asker.ask(
                             Check::Reading,
                             table.place(row),
                             text,
-                            [Answer::advice(say!("Correct the file.")), ignored],
+                            [Answer::advice(msg!("hint-correct-file")), ignored],
                         );
                     }
                 }
@@ -324,8 +315,8 @@ fn add_figures(contest: &mut Contest, asker: &mut Asker) {
     }
     let has_seats = contest.papers.iter().any(|paper| paper.seats.is_some());
     if let Some(paper) = contest.papers.iter().find(|paper| has_seats && paper.seats.is_none()) {
-        let text = say!("No row states the seats of “{}”.", paper.constituency);
+        let text = msg!("seats-row-missing", constituency = paper.constituency);
         let place = contest.parts[0].table.head.name.clone();
-        asker.ask(Check::FigureMissing, place, text, [Answer::advice(say!("Correct the file."))]);
+        asker.ask(Check::FigureMissing, place, text, [Answer::advice(msg!("hint-correct-file"))]);
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 
 use super::contests::{Contest, Part};
 use super::paper::{Paper, is_mixed_case, key};
@@ -203,22 +203,22 @@ pub(crate) fn find_constituencies(
         let role = if may_split { Role::Constituency } else { Role::Contest };
         let apart = column
             .filter(|_| may_split || is_custom)
-            .map(|column| Answer::new([table.column_option(role, &[column])], say!("each has its own result")));
+            .map(|column| Answer::new([table.column_option(role, &[column])], msg!("choice-separate-results")));
         let other = contest.parts.iter().find(|part| {
             !std::ptr::eq(part.table, table)
                 && part.contenders().all(|name| contest.parts[0].contenders().all(|own| own != name))
         });
-        let skip = other.map(|part| Answer::new([part.table.skip_table()], say!("leave this file out")));
+        let skip = other.map(|part| Answer::new([part.table.skip_table()], msg!("choice-skip-file")));
         let examples: Vec<&BTreeSet<&str>> = if is_split { groups.iter().collect() } else { places.values().collect() };
         let [one, another] = [examples[0], examples[examples.len() - 1]].map(|names| listed(names.iter().copied()));
-        let text = say!("Some places have votes for {one}, and others for {another}. Are these different votes?");
+        let text = msg!("ask-disjoint-candidates", one, another);
         asker.doubt(
             Check::SeveralVotes,
             table.head.name.clone(),
             text,
             apart.into_iter().chain(skip),
             "",
-            say!("it is one vote; add them up"),
+            msg!("choice-one-vote"),
         );
     }
 }
@@ -226,13 +226,10 @@ pub(crate) fn find_constituencies(
 /// Asks whether constituencies that all have the same names are separate.
 fn ask_about_same_names(part: &Part, named: Finder, places: &BTreeMap<String, BTreeSet<&str>>, asker: &mut Asker) {
     let column = named(part.table).unwrap_or(0);
-    let text = say!(
-        "All constituencies have the same names: {}. Does each elect its own?",
-        listed(places.values().flatten().copied())
-    );
+    let text = msg!("ask-identical-constituencies", names = listed(places.values().flatten().copied()));
     let answers = [
-        Answer::new([part.table.column_option(Role::Constituency, &[column])], say!("yes")),
-        Answer::new([part.table.column_option(Role::Place, &[column])], say!("no, add them up")),
+        Answer::new([part.table.column_option(Role::Constituency, &[column])], msg!("choice-yes")),
+        Answer::new([part.table.column_option(Role::Place, &[column])], msg!("choice-no-add-up")),
     ];
     asker.ask(Check::SeveralVotes, part.table.head.name.clone(), text, answers);
 }
@@ -349,19 +346,14 @@ fn ask_about_empty(part: &Part, asker: &mut Asker) {
     };
     for &column in part.station.iter().rev().chain(&part.constituency).filter(|column| table.has_empty(**column)) {
         let Some(row) = part.rows.iter().find(|row| lacks(*row, column) && !is_uneven(*row)) else { continue };
-        let counted = (part.is_of_ballots() && Some(column) != part.constituency).then(|| {
-            Answer::new([table.column_option(Role::None, &[column])], say!("count all ballots, without this column"))
-        });
+        let counted = (part.is_of_ballots() && Some(column) != part.constituency)
+            .then(|| Answer::new([table.column_option(Role::None, &[column])], msg!("choice-ignore-column")));
         let skipped = Answer::new(
             [table.skip_option(column, "")],
-            if table.shape == Some(Shape::Ballots) {
-                say!("leave these rows out")
-            } else {
-                say!("they are sums; leave these rows out")
-            },
+            if table.shape == Some(Shape::Ballots) { msg!("choice-skip-rows") } else { msg!("choice-sum-rows") },
         );
-        let advice = Answer::advice(say!("Or fill in the place in every row."));
-        let text = say!("This row has votes, and nothing under {}. Where do they belong?", table.label(column));
+        let advice = Answer::advice(msg!("hint-fill-in-place"));
+        let text = msg!("ask-row-without-place", column = table.label(column));
         return asker.ask(Check::Reading, table.place(row), text, counted.into_iter().chain([skipped, advice]));
     }
 }
@@ -371,12 +363,12 @@ fn ask_about_renamed(part: &Part, paper: &Paper, asker: &mut Asker) {
     let Some(column) = part.constituency.filter(|_| !part.is_of_ballots()) else { return };
     for (cell, row) in distinct(part, &part.table.rows.columns[column]) {
         if let Some(name) = paper.renamed(cell).filter(|name| *name != cell && cell.parse::<u64>().is_err()) {
-            let text = say!("--same does not rename a constituency in a table of totals.");
+            let text = msg!("same-cannot-rename");
             asker.ask(
                 Check::Reading,
                 part.table.place(row),
                 text,
-                [Answer::advice(say!("Write “{name}” for “{cell}” in the file."))],
+                [Answer::advice(msg!("hint-rename-in-file", name, cell))],
             );
         }
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_manifest::ElectionFile;
 use saylau_manifest::manifest::{AsFound, SourceFormat, unspanned};
 use saylau_sources::error::Error;
@@ -74,7 +74,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     let chosen = match &request.reading.profile {
         ByProfile::Named(profile) if says_enough => Some(profile),
         ByProfile::Named(_) => {
-            return Err(say!("a profile describes no question, runoff or pair of votes; leave out --profile").into());
+            return Err(msg!("profile-not-applicable").into());
         }
         ByProfile::Recognised if says_enough && !request.reading.is_strict && request.paper.is_empty() => None,
         _ => return Ok(None),
@@ -102,10 +102,8 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
         ["column", "name"].map(str::to_owned).into_iter().chain(request.reading.confirmed.iter().cloned()).collect();
     let name = profile.name();
     let note = match chosen {
-        Some(_) => say!("Read by the profile {name}."),
-        None => say!(
-            "Read by the profile {name}, which has the same columns. To read the file without it, add --profile none."
-        ),
+        Some(_) => msg!("profile-used", name),
+        None => msg!("profile-detected", name),
     };
     let reading = Reading { notes: vec![note], ..Reading::default() };
     let count = (!choices.decides() && choices.votes_each.is_none() && request.paper.is_empty()).then_some(loaded);
@@ -137,7 +135,7 @@ fn recognise(files: &[(InputPath, String)], request: &Request) -> Result<Option<
     }
     let answer =
         |(profile, _): &(Profile, Loaded)| Answer::new([Argument::new("profile", profile.name())], Message::default());
-    let text = say!("It has the columns of several profiles. Which one describes it?");
+    let text = msg!("ask-which-profile");
     Err(Question::new(Check::Reading, files[0].0.display().to_string(), text, fitting.iter().map(answer)))
 }
 

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use saylau_i18n::message::{Message, ToMessage, say};
-use saylau_i18n::said_as_written;
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_i18n::shell::shell_word;
+use saylau_i18n::untranslated;
 use saylau_sources::error::Error;
 use saylau_tally::text::visible;
 
@@ -58,7 +58,7 @@ impl fmt::Display for Argument {
     }
 }
 
-said_as_written!(Argument);
+untranslated!(Argument);
 
 /// One way to settle a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -118,16 +118,21 @@ impl Question {
     /// Returns the place and the text, with control characters from the files made visible.
     pub fn headline(&self) -> Message {
         let gap = if self.place.is_empty() { "" } else { ": " };
-        printable(&say!("{}{gap}{}", self.place, self.text))
+        printable(&msg!("with-gap", first = self.place, gap, second = self.text))
     }
 
     /// Returns the question as a terminal shows it.
     pub fn lines(&self) -> Vec<Message> {
         let answer = |answer: &Answer| {
             let gap = if answer.arguments.is_empty() { "" } else { "    " };
-            printable(&say!("  {}{gap}{}", Argument::typed(&answer.arguments), answer.meaning))
+            printable(&msg!(
+                "answer-line",
+                arguments = Argument::typed(&answer.arguments),
+                gap,
+                meaning = answer.meaning
+            ))
         };
-        let headline = say!("{} [{}]", self.headline(), self.check.code());
+        let headline = msg!("with-brackets", text = self.headline(), detail = self.check.code());
         let details = self.details.iter().map(printable);
         [headline].into_iter().chain(self.answers.iter().map(answer)).chain(details).collect()
     }
@@ -146,17 +151,25 @@ pub fn joined(parts: impl IntoIterator<Item = Message>, separator: &str) -> Mess
 }
 
 /// The reason that files are not counted.
-#[derive(Debug, ToMessage, thiserror::Error)]
+#[derive(Debug, thiserror::Error)]
+#[error("{}", self.to_message())]
 pub enum ImportError {
     /// A file cannot be read.
-    #[error("{0}")]
     File(Box<Error>),
     /// An option is invalid, or does not fit the files.
-    #[error("{0}")]
     Usage(Message),
     /// The files leave these questions open.
-    #[error("{}", joined(_0.iter().flat_map(Question::lines), "\n"))]
     Questions(Vec<Question>),
+}
+
+impl ToMessage for ImportError {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::File(error) => error.to_message(),
+            Self::Usage(error) => error.to_message(),
+            Self::Questions(error) => joined(error.iter().flat_map(Question::lines), "\n").to_message(),
+        }
+    }
 }
 
 impl ImportError {

@@ -1,6 +1,6 @@
 //! Finds the columns of ranked ballots, and asks where numbers may be ranks or points.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::form::{Holds, Question};
 use saylau_tally::count::Account;
 
@@ -74,19 +74,13 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
             () if table.has_numbers(series[0]) && (has_choice || !is_ranked) => continue,
             () if table.has_numbers(series[0]) && !says_rank => {
                 let answers = [
-                    Answer::new(
-                        [table.column_option(Role::Preference, &series)],
-                        say!("the numbers of the candidates, in order of preference"),
-                    ),
-                    Answer::new(
-                        [table.column_option(Role::Rank, &series)],
-                        say!("the rank of each candidate, with 1 for the first"),
-                    ),
+                    Answer::new([table.column_option(Role::Preference, &series)], msg!("choice-candidate-numbers")),
+                    Answer::new([table.column_option(Role::Rank, &series)], msg!("choice-ranks")),
                 ];
                 asker.ask(
                     Check::Reading,
                     table.head.name.clone(),
-                    say!("What are the numbers under {}?", headers(table, &series)),
+                    msg!("ask-number-meaning", headers = headers(table, &series)),
                     answers,
                 );
                 return;
@@ -172,8 +166,8 @@ pub(crate) fn complete(table: &mut Table, request: &Request, asker: &mut Asker) 
         && columns(table).is_empty()
         && !names_ballots
     {
-        let text = say!("The table seems to have a column for each voter, and such ranks cannot be counted.");
-        let advice = say!("Save it with a row for each ballot, and a column for each rank or candidate.");
+        let text = msg!("ranks-transposed");
+        let advice = msg!("hint-transpose-ranks");
         return asker.ask(Check::Reading, table.head.name.clone(), text, [Answer::advice(advice)]);
     }
     for (title, group) in grids::by_title(table, &figures) {
@@ -187,19 +181,14 @@ pub(crate) fn complete(table: &mut Table, request: &Request, asker: &mut Asker) 
             || (!has_votes && (names_ballots || look_ranked()));
         if group.len() > 1 && is_of_ballots && !group.iter().all(|column| has_marks(table, *column)) {
             let answer = |role, meaning| Answer::new([table.column_option(role, &group)], meaning);
-            let answers = [
-                answer(Role::Rank, say!("the rank of each candidate, with 1 for the first")),
-                answer(Role::Score, say!("the points of each candidate")),
-            ];
+            let answers = [answer(Role::Rank, msg!("choice-ranks")), answer(Role::Score, msg!("choice-points"))];
             let unweighted = || [table.column_option(Role::Score, &group), table.column_option(Role::None, &weights)];
-            let weighted = (!weights.is_empty())
-                .then(|| Answer::new(unweighted(), say!("the points of each candidate, weighted already")));
-            let answers =
-                answers.into_iter().chain(weighted).chain([answer(Role::None, say!("not needed for the count"))]);
+            let weighted = (!weights.is_empty()).then(|| Answer::new(unweighted(), msg!("choice-weighted-points")));
+            let answers = answers.into_iter().chain(weighted).chain([answer(Role::None, msg!("choice-not-needed"))]);
             asker.ask(
                 Check::Reading,
                 table.head.name.clone(),
-                say!("What are the numbers under {}?", headers(table, &group)),
+                msg!("ask-number-meaning", headers = headers(table, &group)),
                 answers,
             );
         }
@@ -251,9 +240,9 @@ pub(crate) fn check(table: &Table, asker: &mut Asker) {
         let count = |test: &dyn Fn(&[u64]) -> bool| share(table, &columns, question, test);
         if question.rank.is_some() && !table.has(Role::Ballot) && !table.has(Role::Voter) {
             let answer = |column: usize| {
-                Answer::new([table.column_option(Role::Ballot, &[column])], say!("it identifies the ballot"))
+                Answer::new([table.column_option(Role::Ballot, &[column])], msg!("choice-identifies-ballot"))
             };
-            let text = say!("Each row has one rank. Which column says whose ballot it is?");
+            let text = msg!("ask-ballot-id-column");
             asker.ask(Check::Reading, place(), text, table.open_columns().into_iter().take(4).map(answer));
         } else if question.holds == Holds::Ranks || question.rank.is_some() {
             let (with_zero, all) = count(&|numbers| has_once(numbers, 0));
@@ -262,23 +251,16 @@ pub(crate) fn check(table: &Table, asker: &mut Asker) {
             });
             if !question.from_zero && with_zero > 0 && (question.rank.is_some() || 2 * with_zero > all) {
                 let answers = [
-                    Answer::new([Argument::new("confirm", FROM_ZERO)], say!("0 is the first rank")),
-                    Answer::new([Argument::same("0", "-")], say!("0 is no rank")),
+                    Answer::new([Argument::new("confirm", FROM_ZERO)], msg!("choice-zero-first")),
+                    Answer::new([Argument::same("0", "-")], msg!("choice-zero-unranked")),
                 ];
-                asker.ask(Check::Reading, place(), say!("Some ranks are 0. What does that mean?"), answers);
+                asker.ask(Check::Reading, place(), msg!("ask-zero-rank"), answers);
             } else if question.rank.is_none() && 4 * odd > all {
                 let last = columns.len();
                 let reversed = (1..=last).map(|rank| Argument::same(&(last + 1 - rank).to_string(), &rank.to_string()));
-                let answers = [Answer::new(reversed, say!("the highest number is the first preference"))];
-                let text = say!("{odd} of {all} ballots have no first preference, or several. Are the numbers ranks?");
-                asker.doubt(
-                    Check::Reading,
-                    place(),
-                    text,
-                    answers,
-                    "ranks",
-                    say!("they are ranks, with 1 for the first"),
-                );
+                let answers = [Answer::new(reversed, msg!("choice-highest-first"))];
+                let text = msg!("ask-irregular-ranks", odd, all);
+                asker.doubt(Check::Reading, place(), text, answers, "ranks", msg!("choice-are-ranks"));
             }
         } else if let (Holds::Scores, Some(weight)) = (question.holds, table.column(Role::Weight)) {
             let is_spread = |row: usize| {
@@ -287,13 +269,10 @@ pub(crate) fn check(table: &Table, asker: &mut Asker) {
                 figure(table.rows.cell(row, weight)) == Some(points)
             };
             if table.counted.iter().any(is_spread) {
-                let answers = [Answer::new(
-                    [table.column_option(Role::None, &[weight])],
-                    say!("they are; count them as they stand"),
-                )];
-                let text =
-                    say!("The points of a ballot add up to its {}. Are they weighted already?", table.label(weight));
-                asker.doubt(Check::Reading, place(), text, answers, "weight", say!("multiply them by the weight"));
+                let answers =
+                    [Answer::new([table.column_option(Role::None, &[weight])], msg!("choice-already-weighted"))];
+                let text = msg!("ask-points-weighted", column = table.label(weight));
+                asker.doubt(Check::Reading, place(), text, answers, "weight", msg!("choice-apply-weight"));
             }
         }
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::opening::Wanted;
 
 use super::contests::Contest;
@@ -117,7 +117,7 @@ impl Reading {
             }
         }
         for filter in &request.reading.filters {
-            reading.assumptions.push(say!("Rows are left out as was asked: {}.", filter.option()));
+            reading.assumptions.push(msg!("rows-skipped", option = filter.option()));
         }
         reading.assumptions.extend(describe_weights(tables));
         reading.notes.clone_from(&reading.assumptions);
@@ -132,7 +132,7 @@ impl Reading {
             blank.map(|(label, _)| part.vote.labels[*label].as_str())
         });
         let blank: Vec<&str> = blank.collect();
-        reading.notes.extend((!blank.is_empty()).then(|| say!("Counted as blank ballots: {}.", listed(blank))));
+        reading.notes.extend((!blank.is_empty()).then(|| msg!("counted-as-blank", values = listed(blank))));
         reading
     }
 
@@ -144,14 +144,14 @@ impl Reading {
                 files => files.join(", "),
             };
             let heading = match table.shape {
-                _ if table.is_turned => say!("{file}: each column is a place. Its rows:"),
-                Some(Shape::Ballots) => say!("{file}: each row is a ballot. Its columns:"),
-                Some(Shape::Long) => say!("{file}: each row has the votes of one choice. Its columns:"),
-                Some(Shape::Wide) => say!("{file}: each row is a place. Its columns:"),
-                None => say!("{file} has these columns:"),
+                _ if table.is_turned => msg!("inspect-place-columns", file),
+                Some(Shape::Ballots) => msg!("inspect-ballot-rows", file),
+                Some(Shape::Long) => msg!("inspect-choice-rows", file),
+                Some(Shape::Wide) => msg!("inspect-place-rows", file),
+                None => msg!("inspect-columns", file),
             };
             let options = (table.shape.is_some() && !table.is_turned)
-                .then(|| say!("As options: {}", Argument::typed(&table.options())));
+                .then(|| msg!("inspect-as-options", options = Argument::typed(&table.options())));
             [heading].into_iter().chain(table.column_lines()).chain(options).collect::<Vec<_>>()
         };
         self.tables.iter().flat_map(table).chain(self.notes.iter().cloned()).map(|line| printable(&line)).collect()
@@ -167,7 +167,11 @@ impl Reading {
                     if column.header.is_empty() { column.position.to_string() } else { column.header.clone() }
                 };
                 let names: Vec<String> = columns.iter().map(name).collect();
-                say!("{} ({})", listed(names.iter().map(String::as_str)), columns[0].role.map_or("", Role::name))
+                msg!(
+                    "with-parentheses",
+                    text = listed(names.iter().map(String::as_str)),
+                    detail = columns[0].role.map_or("", Role::name)
+                )
             };
             let inferred = inferred.chunk_by(|left, right| left.role == right.role).map(role).collect::<Vec<_>>();
             let unused: Vec<&str> = table
@@ -177,8 +181,8 @@ impl Reading {
                 .map(|column| column.header.as_str())
                 .collect();
             let own = [
-                (!inferred.is_empty()).then(|| say!("Read by header or contents: {}.", joined(inferred, "; "))),
-                (!unused.is_empty()).then(|| say!("Not used: {}.", listed(unused))),
+                (!inferred.is_empty()).then(|| msg!("inspect-detected-columns", columns = joined(inferred, "; "))),
+                (!unused.is_empty()).then(|| msg!("inspect-unused-columns", columns = listed(unused))),
             ];
             lines.extend(own.into_iter().flatten().filter(|line| seen.insert(line.to_string())));
         }
@@ -193,7 +197,7 @@ fn describe_weights(tables: &[Table]) -> Option<Message> {
     let (name, values) = (table.headers[weight.column.0].as_str(), table.filled(weight.column.0));
     let example = values.iter().map(|value| value.text.as_ref()).max_by_key(|cell| cell.len())?;
     let units = weight.of(example)?.to_string();
-    Some(say!("Each ballot counts as many times as its weight under “{name}” says: {example} counts as {units}."))
+    Some(msg!("weights-applied", name, example, units))
 }
 
 impl TableReading {

@@ -1,6 +1,6 @@
 //! The roles that a column can have, and the `--column` option that states them.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::nearest::did_you_mean;
 use saylau_tally::count::Account;
 
@@ -120,7 +120,7 @@ impl Role {
         name.and_then(|name| Self::from_name(name.trim())).zip(columns).ok_or_else(|| {
             let meant = did_you_mean(name.unwrap_or(value).trim(), Self::names());
             let roles = Self::names().collect::<Vec<_>>().join(", ");
-            say!("`--column {value}`: expected ROLE=COLUMNS, such as station=1 or option=5-9; {meant}the roles are {roles}")
+            msg!("invalid-column-option", value, meant, roles)
         })
     }
 }

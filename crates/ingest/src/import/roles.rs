@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::nearest::did_you_mean;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
@@ -44,18 +44,14 @@ pub(super) fn resolve_in(headers: &[String], width: usize, columns: &str) -> Res
         match (by_header(name), range.filter(|(first, last)| 1 <= *first && first <= last && *last <= width)) {
             (Some(column), Some((position, _))) if column + 1 != position && !name.contains('-') => {
                 let headed = column + 1;
-                return Err(say!(
-                    "column {position} may be meant, or column {headed}, which is headed so; write {position}-{position} or {headed}-{headed}"
-                ));
+                return Err(msg!("column-position-ambiguous", position, headed));
             }
             (Some(column), _) => found.push(column),
             (None, Some((first, last))) => found.extend(first - 1..last),
             (None, None) => {
                 let meant =
                     did_you_mean(name, headers[..width].iter().map(String::as_str).filter(|name| !name.is_empty()));
-                return Err(say!(
-                    "there is no column `{name}`; {meant}`saylau inspect` lists them with their positions"
-                ));
+                return Err(msg!("column-name-unknown", name, meant));
             }
         }
     }
@@ -67,7 +63,7 @@ pub(crate) fn apply_options(tables: &mut [Table], request: &Request) -> Result<(
     for option in &request.reading.columns {
         let (role, names) = Role::parse_option(option)?;
         for_each_with(tables, names, |table, columns| state(table, role, columns))
-            .map_err(|why| say!("`--column {option}`: {why}"))?;
+            .map_err(|why| msg!("column-option-error", option, why))?;
     }
     for filter in &request.reading.filters {
         let add = |table: &mut Table, columns: Vec<usize>| {
@@ -75,7 +71,8 @@ pub(crate) fn apply_options(tables: &mut [Table], request: &Request) -> Result<(
                 columns.into_iter().filter(|column| *column < table.width()).map(|column| (column, filter.clone()));
             table.filters.extend(own.collect::<Vec<_>>());
         };
-        for_each_with(tables, &filter.column, add).map_err(|why| say!("`{}`: {why}", filter.option()))?;
+        for_each_with(tables, &filter.column, add)
+            .map_err(|why| msg!("code-with-detail", text = filter.option(), detail = why))?;
     }
     tables.iter_mut().for_each(Table::apply_filters);
     Ok(())

@@ -1,7 +1,7 @@
 //! Decides what a row of a table holds, and completes the roles that follow from it.
 
 use rustc_hash::FxHashSet;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 
 use super::cells::figure;
 use super::roles::has_marks;
@@ -229,10 +229,10 @@ fn check_first_row(table: &Table, asker: &mut Asker) {
     if let Some(first) = table.values(0).first().filter(|first| first.rows == 1) {
         let line = table.head.data.0;
         let answers = [
-            Answer::new([Argument::new("header", 0)], say!("a ballot")),
-            Answer::new([Argument::new("header", line)], say!("the header")),
+            Answer::new([Argument::new("header", 0)], msg!("choice-ballot")),
+            Answer::new([Argument::new("header", line)], msg!("choice-header")),
         ];
-        let text = say!("Is “{}” a ballot, or the header?", first.text.as_ref());
+        let text = msg!("ask-ballot-or-header", row = first.text.as_ref());
         asker.ask(Check::Reading, table.head.at(line), text, answers);
     }
 }
@@ -272,17 +272,12 @@ fn infer_identity(table: &mut Table) {
 /// Takes from the columns of a table of totals the roles that only ballots have.
 fn release_ballot_roles(table: &mut Table, asker: &mut Asker) {
     for column in table.columns_where(|role| matches!(role, Role::Voter | Role::Weight)) {
-        let mut answers = vec![Answer::new(
-            [table.column_option(Role::None, &[column])],
-            say!("they are totals, and this column is not needed"),
-        )];
+        let mut answers = vec![Answer::new([table.column_option(Role::None, &[column])], msg!("choice-totals"))];
         if let (Some(votes), false) = (table.column(Role::Votes), table.has(Role::Weight)) {
-            answers.insert(
-                0,
-                Answer::new([table.column_option(Role::Weight, &[votes])], say!("they are ballots with this weight")),
-            );
+            answers
+                .insert(0, Answer::new([table.column_option(Role::Weight, &[votes])], msg!("choice-weighted-ballots")));
         }
-        let text = say!("The rows look like totals, but {} belongs to ballots. What are they?", table.label(column));
+        let text = msg!("ask-totals-or-ballots", column = table.label(column));
         asker.ask(Check::Reading, table.head.name.clone(), text, answers);
     }
     for column in table.columns_where(|role| matches!(role, Role::Ballot | Role::Rank)) {

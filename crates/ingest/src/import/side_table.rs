@@ -1,6 +1,6 @@
 //! Reads a small table beside the votes, such as a list of candidates or voters.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::{Wanted, read_whole};
 use saylau_sources::records::mend_line_ends;
@@ -48,8 +48,8 @@ pub fn side_table(path: &InputPath, encoding: Option<&str>) -> Result<SideTable,
         }
     }
     if rows.is_empty() {
-        let advice = Answer::advice(say!("Correct the file."));
-        return Err(Question::new(Check::Unreadable, &head.name, say!("The file has no rows."), [advice]).into());
+        let advice = Answer::advice(msg!("hint-correct-file"));
+        return Err(Question::new(Check::Unreadable, &head.name, msg!("file-has-no-rows"), [advice]).into());
     }
     Ok(SideTable {
         rows,

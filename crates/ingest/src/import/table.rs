@@ -6,7 +6,7 @@ use std::io::Read;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use rayon::prelude::*;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::blocks::Blocks;
 use saylau_sources::coded::{BLOCK_BYTES, CodedFile, CodedRows};
 use saylau_sources::column_name::FileCell;
@@ -347,8 +347,8 @@ impl Table {
     /// Returns a column as a message names it.
     pub(crate) fn label(&self, column: usize) -> Message {
         match &self.headers[column] {
-            header if header.is_empty() => say!("column {}", column + 1),
-            header => say!("“{header}”"),
+            header if header.is_empty() => msg!("noun-numbered-column", column = column + 1),
+            header => msg!("quoted", text = header),
         }
     }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use rayon::prelude::*;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::Wanted;
@@ -153,7 +153,7 @@ pub(crate) fn open(request: &Request) -> Result<Vec<Table>, ImportError> {
     let tables: Vec<Result<Vec<Table>, Error>> =
         paths(request)?.par_iter().map(|(path, is_runoff)| open_file((path, *is_runoff))).collect();
     let tables: Vec<Table> = tables.into_iter().collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect();
-    if tables.is_empty() { Err(say!("--only and --skip leave no row to count").into()) } else { Ok(tables) }
+    if tables.is_empty() { Err(msg!("filters-leave-nothing").into()) } else { Ok(tables) }
 }
 
 /// Gives each file its name in the election folder. It keeps its own folder if a column is taken from that, or if
@@ -207,11 +207,11 @@ fn check_filters(tables: &[Table], request: &Request) -> Result<(), ImportError>
         let values = || columns().flat_map(|column| column.values.iter()).map(String::as_str);
         if columns().next().is_some() && !values().any(|cell| filter.matches(cell)) {
             let values = checks::listed(values().filter(|cell| !cell.is_empty()));
-            return Err(say!("`{}`: no row has this value; the column has {values}", filter.option()).into());
+            return Err(msg!("filter-value-not-found", option = filter.option(), values).into());
         }
     }
     match tables.iter().all(|table| table.counted.is_empty()) {
-        true if !request.reading.filters.is_empty() => Err(say!("--only and --skip leave no row to count").into()),
+        true if !request.reading.filters.is_empty() => Err(msg!("filters-leave-nothing").into()),
         true => Err(checks::files::no_rows(&tables[0]).into()),
         false => Ok(()),
     }
@@ -223,7 +223,7 @@ fn check_names(tables: &[Table], request: &Request) -> Result<(), Message> {
     if tables.iter().any(|table| table.shape == Some(Shape::Ballots)) {
         return Ok(());
     } else if reading.keep.is_some() {
-        return Err(say!("--keep needs a column that names the voter."));
+        return Err(msg!("keep-needs-voter-column"));
     }
     let invalid = reading.invalid.iter().map(|name| (name, Argument::new("invalid", name)));
     for (name, option) in
@@ -239,10 +239,7 @@ fn check_names(tables: &[Table], request: &Request) -> Result<(), Message> {
             table.headers.iter().chain(choices.values.iter()).chain(cells).any(|text| key(text) == wanted)
         };
         if !name.is_empty() && name.parse::<usize>().is_err() && !tables.iter().any(has) {
-            return Err(say!(
-                "`{option}`: no row and no column of these tables has this name",
-                option = option.to_string()
-            ));
+            return Err(msg!("row-or-column-unknown", option = option.to_string()));
         }
     }
     Ok(())

@@ -1,6 +1,6 @@
 //! Reads a table of totals: which rows are totals and notes, and which columns are the candidates.
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_sources::folder::Bytes;
 use saylau_sources::opening::read_whole;
@@ -150,9 +150,16 @@ fn mark_numbering(table: &mut Table, asker: &mut Asker) {
         table.head.data.0 = table.rows.lines.at(1);
         table.update_counted();
     } else {
-        let answers = [Answer::new([table.skip_option(0, "1")], say!("it numbers the columns"))];
-        let text = say!("This row is 1, 2, 3… Does it number the columns, or hold votes?");
-        asker.doubt(Check::Reading, table.place(0), text, answers, &table.head.name.clone(), say!("it holds votes"));
+        let answers = [Answer::new([table.skip_option(0, "1")], msg!("choice-column-numbers"))];
+        let text = msg!("ask-numbering-row");
+        asker.doubt(
+            Check::Reading,
+            table.place(0),
+            text,
+            answers,
+            &table.head.name.clone(),
+            msg!("choice-holds-votes"),
+        );
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_manifest::VersionOrder;
 
 use super::contests::{Contest, Part};
@@ -28,7 +28,7 @@ pub(crate) fn find_order(contest: &Contest, request: &Request, asker: &mut Asker
     let (table, values) = (first.table, listed(cells.iter().copied()));
     let text = match order {
         _ if contest.parts.iter().any(Part::is_of_ballots) => {
-            say!("{} has the versions {values}, but only totals have versions. Which rows count?", table.label(column))
+            msg!("ask-ballot-versions", column = table.label(column), values)
         }
         Some(order) => {
             if !request.reading.is_missing_zero {
@@ -36,15 +36,15 @@ pub(crate) fn find_order(contest: &Contest, request: &Request, asker: &mut Asker
             }
             return Some(order);
         }
-        None => say!("{} has the versions {values}. Which is the latest?", table.label(column)),
+        None => msg!("ask-latest-version", column = table.label(column), values),
     };
     let answers = [
         Answer::new(
             [Argument::placeholder("only", format_args!("{}=VALUE", table.reference(column)))],
-            say!("count only this one"),
+            msg!("choice-only-this"),
         ),
-        Answer::new([table.column_option(Role::None, &[column])], say!("this column is not needed")),
-        Answer::advice(say!("Or write versions of totals as numbers, as days, or as “provisional” and “final”.")),
+        Answer::new([table.column_option(Role::None, &[column])], msg!("choice-column-not-needed")),
+        Answer::advice(msg!("hint-version-formats")),
     ];
     asker.ask(Check::Reading, table.head.name.clone(), text, answers);
     None
@@ -70,11 +70,10 @@ fn check_complete(contest: &Contest, order: &VersionOrder, asker: &mut Asker) {
         if let Some(((name, _), (table, row))) = versions.values().flatten().find(|(key, _)| !latest.contains_key(key))
         {
             let answers = [
-                Answer::advice(say!("If a figure is missing, add it to the file.")),
-                Answer::new([Argument::new("missing", "zero")], say!("a missing figure is 0")),
+                Answer::advice(msg!("hint-add-figure")),
+                Answer::new([Argument::new("missing", "zero")], msg!("choice-missing-is-zero")),
             ];
-            let text =
-                say!("The latest version of this station has no such row for “{name}”. Does that mean no votes?");
+            let text = msg!("ask-version-row-missing", name);
             return asker.ask(Check::FigureMissing, table.place(*row), text, answers);
         }
     }

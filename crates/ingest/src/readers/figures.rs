@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
 use saylau_sources::reason::Reason;
@@ -32,7 +32,7 @@ pub(crate) fn resolve_columns(
     for name in names {
         let position = sheet.column(name, scope.file)?;
         if positions.contains(&position) {
-            return Err(scope.file.complain(name.span(), say!("the column {} is listed twice", name.get_ref())));
+            return Err(scope.file.complain(name.span(), msg!("column-listed-twice", name = name.get_ref())));
         }
         positions.push(position);
     }

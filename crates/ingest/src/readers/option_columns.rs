@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::text::Id;
@@ -74,7 +74,7 @@ pub(crate) fn option_columns(
     for (option, name) in options.into_iter().flatten() {
         let column = sheet.column(name, scope.file)?;
         if let Some(other) = used.insert(column, option.get_ref()) {
-            let message = say!("the column {} is already assigned to `{other}`", name.get_ref());
+            let message = msg!("column-already-assigned", name = name.get_ref(), other);
             return Err(scope.file.complain(name.span(), message));
         }
         named.insert(option.get_ref().as_str(), column);
@@ -107,7 +107,7 @@ pub(crate) fn option_columns(
     match missing {
         Some((contest, option)) if contests.iter().all(Option::is_none) => {
             let message =
-                say!("`{}` has no column for the option `{option}` of `{}`", sheet.path(), scope.contest_id(contest));
+                msg!("option-column-missing", file = sheet.path(), option, contest = scope.contest_id(contest));
             let error = Error::new(ErrorKind::ColumnMissing, FILE, message);
             let matches_by_header = options.is_none() && sheet.has_header();
             let span = match scope.settings.contests[contest].options_at.get(option.as_str()) {
@@ -115,9 +115,13 @@ pub(crate) fn option_columns(
                 _ => source.columns_at.clone(),
             };
             let error = error.spot(scope.file.spot(span));
-            let way_out = say!("list the columns in `[source.options]`, or use the options' identifiers as headers");
+            let way_out = msg!("hint-list-option-columns");
             Err(if matches_by_header {
-                error.help(say!("{}; {way_out}", header_suggestion(scope, contest, option, sheet)))
+                error.help(msg!(
+                    "joined-by-semicolon",
+                    first = header_suggestion(scope, contest, option, sheet),
+                    second = way_out
+                ))
             } else {
                 error.help(way_out)
             })
@@ -136,9 +140,9 @@ fn header_suggestion(scope: &Scope, contest: usize, option: &Id, sheet: &Sheet) 
     let named = || sheet.headers().iter().map(String::as_str).filter(|header| !header.is_empty());
     let is_used = |header: &str| scope.option(contest, header).is_some() || Account::from_name(header).is_some();
     let all = named().map(|header| format!("`{header}`")).collect::<Vec<_>>().join(", ");
-    let all = say!("the columns of `{}` are: {all}", sheet.path());
+    let all = msg!("hint-file-columns", file = sheet.path(), all);
     let meant = did_you_mean(option.as_str(), named().filter(|header| !is_used(header)));
-    say!("{meant}{all}")
+    msg!("concatenated", first = meant, second = all)
 }
 
 fn columns_per_paper(scope: &Scope, contest: usize, columns: &BTreeMap<&Id, usize>) -> Vec<OptionColumns> {

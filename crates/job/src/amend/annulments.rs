@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_i18n::shell::shell_word;
 use saylau_ingest::Loaded;
 use saylau_ingest::checks::Check;
@@ -82,10 +82,7 @@ impl Editor<'_> {
         {
             return Ok(true);
         }
-        let why = say!(
-            "this vote was annulled on {}; to change that decision, edit its `[[annulment]]` in election.toml",
-            known.date
-        );
+        let why = msg!("already-annulled", date = known.date);
         Err(refused(option, why))
     }
 
@@ -95,14 +92,14 @@ impl Editor<'_> {
         let is_repeated = (!decisions.repeat_voting.is_empty()).then_some(true);
         let Some(votes_again) = decisions.votes_again.or(is_repeated).or(rule.and_then(RepeatVoting::implied)) else {
             let otherwise = match target.area {
-                Area::Constituency => say!("the seat stays open until a repeat election"),
-                Area::Station | Area::Region => say!("the contest is decided without it"),
+                Area::Constituency => msg!("choice-seat-stays-open"),
+                Area::Station | Area::Region => msg!("choice-decide-without"),
             };
             let answers = [
-                Answer::new([Argument::new("votes-again", "yes")], say!("the result is provisional until then")),
+                Answer::new([Argument::new("votes-again", "yes")], msg!("choice-provisional-until-repeat")),
                 Answer::new([Argument::new("votes-again", "no")], otherwise),
             ];
-            let question = say!("Does this place vote again? The law leaves that to the decision.");
+            let question = msg!("ask-votes-again");
             return Err(ask(Check::Annulment, format!("`{option}`"), question, answers));
         };
         let mut table =
@@ -129,7 +126,7 @@ fn select<'l>(
     let all = &loaded.election.contests;
     if let Some(unknown) = contests.iter().find(|name| !all.iter().any(|contest| is_named(contest, name))) {
         let known = all.iter().map(|contest| contest.id.as_str()).collect::<Vec<_>>().join(", ");
-        return Err(refused(&format!("--annul-in {}", shell_word(unknown)), say!("the contests are {known}")));
+        return Err(refused(&format!("--annul-in {}", shell_word(unknown)), msg!("hint-known-contests", known)));
     }
     let is_selected = |contest: &&Contest| contests.is_empty() || contests.iter().any(|name| is_named(contest, name));
     let places: Vec<Target> =
@@ -141,12 +138,12 @@ fn select<'l>(
     let Some(first) = targets.first() else {
         let names: Vec<String> = places.iter().map(Target::name).collect();
         let meant = did_you_mean(name, names.iter().map(String::as_str));
-        return Err(refused(option, say!("{meant}the election has no such place; spell it as in results.csv")));
+        return Err(refused(option, msg!("place-not-found", meant)));
     };
     if targets.windows(2).any(|pair| pair[0].contest.id == pair[1].contest.id) {
         let names: BTreeSet<String> = targets.iter().map(Target::name).collect();
         let names = Vec::from_iter(names).join(", ");
-        return Err(refused(option, say!("several places have this name; write one of: {names}")));
+        return Err(refused(option, msg!("place-ambiguous", names)));
     }
     // The law's contests of one day share their stations, and a constituency is annulled with all its rounds.
     let is_one_vote = |target: &Target| {
@@ -162,8 +159,8 @@ fn select<'l>(
             let title = Message::in_each_language(|language| contest.title.get(language).to_owned());
             Answer::new([Argument::new("annul-in", &contest.id)], title)
         };
-        let everywhere = Answer::new([Argument::new("annul-in", ALL)], say!("all of them"));
-        let text = say!("This place voted in several contests or rounds. Which vote is annulled?");
+        let everywhere = Answer::new([Argument::new("annul-in", ALL)], msg!("choice-all"));
+        let text = msg!("ask-annulled-contest");
         return Err(ask(Check::Annulment, format!("`{option}`"), text, targets.iter().map(answer).chain([everywhere])));
     }
     Ok(targets)

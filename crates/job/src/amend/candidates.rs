@@ -10,7 +10,7 @@ use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, ImportError, Question};
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::alike::fold;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role};
 use saylau_tally::rules::CustomRule;
@@ -71,8 +71,8 @@ impl Editor<'_> {
         if !self.plan.are_ballots() || !is_whole || found.is_empty() || missing.is_empty() {
             return Ok(());
         }
-        let text = say!("there are candidates and no ballots for {}", quoted_names(missing));
-        let advice = Answer::advice(say!("If they voted, add their ballots."));
+        let text = msg!("candidates-without-ballots", names = quoted_names(missing));
+        let advice = Answer::advice(msg!("hint-add-ballots"));
         self.request.doubt(Check::FigureMissing.code(), Question::new(Check::FigureMissing, file, text, [advice]))
     }
 
@@ -125,14 +125,8 @@ fn ensure_lists(contest: &Contest, listed: &[Candidate], file: &str) -> Result<(
     if homes.len() < 2 {
         return Ok(());
     }
-    let question = say!(
-        "This ballot paper has candidates in constituencies ({}), and the seats would go to party lists. Which is meant?",
-        quoted_names(homes)
-    );
-    let answers = [
-        say!("For constituencies, use --kind majilis-constituency under a law that has them, such as --law 1998."),
-        say!("For party lists, take the constituencies out of the ballot paper."),
-    ];
+    let question = msg!("ask-constituencies-or-lists", constituencies = quoted_names(homes));
+    let answers = [msg!("hint-use-constituency-kind"), msg!("hint-remove-constituencies")];
     Err(ask(Check::ListsOrPeople, file.to_owned(), question, answers.map(Answer::advice)))
 }
 

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use jiff::ToSpan;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError, Question};
 use saylau_record::completion::Completed;
@@ -73,8 +73,8 @@ impl Editor<'_> {
             return Ok(());
         }
         let file = self.plan.files.first().map_or_default(|(path, _)| path.display().to_string());
-        let answer = Answer::new([Argument::placeholder("column", "constituency=N")], say!("column N names it"));
-        Err(ask(Check::Reading, file, say!("Which constituency do these votes belong to?"), [answer]))
+        let answer = Answer::new([Argument::placeholder("column", "constituency=N")], msg!("choice-named-in-column"));
+        Err(ask(Check::Reading, file, msg!("ask-which-constituency"), [answer]))
     }
 
     /// Asks about a repeat election after its term, which only a decision of the commission can have set.
@@ -86,12 +86,12 @@ impl Editor<'_> {
             Some(_) => 2,
         };
         let Some(last) = first.checked_add(months.months()).ok().filter(|last| day > *last) else { return Ok(()) };
-        let text = say!("The term for a repeat election ended on {last}. Did a decision of the commission set {day}?");
-        let advice = Answer::advice(say!("If not, correct --date."));
+        let text = msg!("ask-late-repeat-election", last, day);
+        let advice = Answer::advice(msg!("hint-correct-date-option"));
         self.request.doubt(
             "other-day=repeat-election",
             Question::new(Check::OtherDay, format!("`{option}`"), text, [advice]),
         )?;
-        self.assume(&say!("a decision of the commission set the repeat election for a day after {last}"))
+        self.assume(&msg!("repeat-election-postponed", last))
     }
 }

@@ -8,7 +8,7 @@ use crate::side_tables::SideTable;
 use saylau_ingest::import::{ImportError, Role};
 use std::collections::BTreeMap;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::text::{Id, Language};
@@ -100,10 +100,8 @@ impl Editor<'_> {
             return Err(refused(
                 "--expect",
                 match row.contest.as_ref().filter(|name| !names_contest(name)) {
-                    Some(name) => say!("the election has no contest “{name}”; it has {known}"),
-                    None => say!(
-                        "a control figure is for a round that the files do not have; add its files, or take the figure out"
-                    ),
+                    Some(name) => msg!("election-contest-unknown", name, known),
+                    None => msg!("control-round-missing"),
                 },
             ));
         }

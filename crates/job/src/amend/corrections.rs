@@ -5,7 +5,7 @@ use std::path::Path;
 use crate::history::in_memory_file;
 use crate::names::{match_key, quoted_names};
 use crate::side_tables::SideTable;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::import::{ImportError, Role, words};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::count::Account;
@@ -184,19 +184,17 @@ fn is_constituency(contest: &Contest, cell: &str) -> bool {
 
 /// Where the table has each of [`HEADERS`].
 fn columns(list: &SideTable) -> Result<[Option<usize>; 9], Error> {
-    let help = say!(
-        "the columns are date, author, reason, station, figure, old and new, and if need be contest and constituency"
-    );
+    let help = msg!("hint-correction-columns");
     let wrong = |kind, why| list.at_row(0, kind, why).help(help.clone());
     let is_one_of =
         |at: usize, names: &[&str]| names.iter().any(|name| match_key(name) == match_key(&list.rows[0][at]));
     let columns = HEADERS.map(|names| list.columns().find(|at| is_one_of(*at, names)));
     let is_filled = |at: &usize| list.rows.iter().any(|row| !row[*at].is_empty());
     if let Some(at) = list.columns().filter(is_filled).find(|at| !columns.contains(&Some(*at))) {
-        return Err(wrong(ErrorKind::Setting, say!("“{}” is no column of a table of corrections", list.rows[0][at])));
+        return Err(wrong(ErrorKind::Setting, msg!("correction-column-unknown", header = list.rows[0][at])));
     }
     match (0..HEADERS.len()).find(|at| columns[*at].is_none() && ![CONTEST, STATION, CONSTITUENCY].contains(at)) {
-        Some(at) => Err(wrong(ErrorKind::ColumnMissing, say!("the corrections lack the column “{}”", HEADERS[at][0]))),
+        Some(at) => Err(wrong(ErrorKind::ColumnMissing, msg!("correction-column-missing", header = HEADERS[at][0]))),
         None => Ok(columns),
     }
 }
@@ -226,8 +224,8 @@ fn contest<'e>(cells: &[String; 9], election: &'e Model, is_option: bool, are_ro
 fn ensure_contests(list: &SideTable, rows: &[Row], election: &Model) -> Result<(), Error> {
     let ids = || election.contests.iter().map(|contest| contest.id.as_str());
     let Some(row) = rows.iter().find(|row| ids().all(|id| id != row.cells[CONTEST])) else { return Ok(()) };
-    let error = list.at_row(row.at, ErrorKind::Setting, say!("it is not clear which contest this line corrects"));
-    Err(error.help(say!("write one of these in the column “contest”: {}", quoted_names(ids()))))
+    let error = list.at_row(row.at, ErrorKind::Setting, msg!("correction-contest-ambiguous"));
+    Err(error.help(msg!("hint-contest-column", contests = quoted_names(ids()))))
 }
 
 /// The text of the election's own table.

@@ -2,7 +2,7 @@
 
 use crate::names::{match_key, quoted_names, visible};
 use crate::request::{Decisions, Purpose, refused};
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_i18n::shell::shell_word;
 use saylau_ingest::import::ImportError;
 use saylau_tally::election::Election as Model;
@@ -86,7 +86,7 @@ impl Editor<'_> {
             });
             if (chosen.len() as u64) < question.choose {
                 let tied = quoted_names(question.among.iter().map(|id| option_name(id, election)));
-                let why = say!("{} of {tied} {0|is|are} to be chosen; name each of them", question.choose);
+                let why = msg!("lot-count-mismatch", count = question.choose, tied);
                 return Err(answer.refused(why));
             }
             let (contest, constituency, among) = (contest.clone(), constituency.clone(), question.among.clone());
@@ -126,7 +126,7 @@ impl Editor<'_> {
                 continue;
             }
             if loaded.findings.iter().all(|finding| finding.code != *code) {
-                let why = say!("nothing of this kind was found in this election; remove this setting");
+                let why = msg!("accept-matches-nothing");
                 return Err(refused(&format!("--accept {}", shell_word(code)), why));
             }
             let mut table = Table::from_iter([("code", value(code))]);
@@ -149,8 +149,8 @@ fn unmatched_answer(answer: Answer, results: &[ContestResult], election: &Model)
     answer.refused(match open_questions(results).next() {
         Some((.., question)) => {
             let tied: Vec<String> = question.among.iter().map(|id| visible(option_name(id, election))).collect();
-            say!("it names none of the tied: {}", tied.join("; "))
+            msg!("lot-names-nobody", names = tied.join("; "))
         }
-        None => say!("it answers no tie and no open question; leave it out"),
+        None => msg!("decision-unused"),
     })
 }

@@ -2,7 +2,7 @@
 
 use crate::plan::Plan;
 use crate::request::Request;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::ImportError;
 use saylau_sources::error::Error;
@@ -30,22 +30,18 @@ pub fn lapse_warning(decision: &RecordedDecision, election: &Model) -> String {
     let (among, chosen) = (names(&decision.among), names(&decision.chosen));
     let ended = match (decision.by, decision.date) {
         (DecisionKind::Lot, None) => {
-            say!(
-                "The lot ({among}), which fell to {chosen}, no longer holds: the corrected figures do not have that tie."
-            )
+            msg!("lot-obsolete", among, chosen)
         }
         (DecisionKind::Ruling, None) => {
-            say!("The ruling for {chosen} no longer holds: the corrected figures do not raise its question.")
+            msg!("ruling-obsolete", chosen)
         }
-        (DecisionKind::Lot, Some(day)) => say!(
-            "The lot of {day} ({among}), which fell to {chosen}, no longer holds: the corrected figures do not have that tie."
-        ),
+        (DecisionKind::Lot, Some(day)) => msg!("dated-lot-obsolete", day, among, chosen),
         (DecisionKind::Ruling, Some(day)) => {
-            say!("The ruling of {day} for {chosen} no longer holds: the corrected figures do not raise its question.")
+            msg!("dated-ruling-obsolete", day, chosen)
         }
     };
     let text = match paper.filter(|paper| paper.id != Id::nation()) {
-        Some(paper) => say!("Constituency {}. {ended}", paper.id),
+        Some(paper) => msg!("constituency-prefix", constituency = paper.id, ended),
         None => ended,
     };
     notice(&text)
@@ -109,8 +105,7 @@ impl Plan {
             } else {
                 let about = ["code", "station"].into_iter().filter_map(|key| text_of(&acceptance, key));
                 let about = about.collect::<Vec<_>>().join(", ");
-                let warning =
-                    say!("The corrected figures no longer have a fault that the commission had accepted ({about}).");
+                let warning = msg!("acceptance-obsolete", about);
                 notices += &notice(&warning);
             }
         }

@@ -2,7 +2,7 @@
 
 use crate::names::match_key;
 use crate::request::{law_format, refused};
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{Argument, ImportError, words};
 use saylau_manifest::manifest::BarFormat;
@@ -49,7 +49,7 @@ impl Editor<'_> {
         contests.retain(|contest| matches!(contest.kind, ContestKind::Custom(CustomRule::PartyList { .. })));
         if contests.is_empty() {
             let option = if hints.threshold_in.is_some() { "--threshold-in" } else { "--list-threshold" };
-            return Err(refused(option, say!("it needs --rule party-list")));
+            return Err(refused(option, msg!("requires-party-list-rule")));
         }
         for (contest, threshold_in) in contests.iter().filter_map(|contest| Some(contest).zip(hints.threshold_in)) {
             set_threshold_in(self.text_mut()?.contest(&contest.id), threshold_in);
@@ -95,7 +95,7 @@ fn write_ins<'c>(contest: &'c Contest, given: &str) -> Option<&'c BallotOption> 
 fn unknown(argument: &Argument, given: &str, contests: &[Contest]) -> ImportError {
     let options = contests.iter().flat_map(|contest| &contest.constituencies).flat_map(|paper| &paper.options);
     let meant: Message = did_you_mean(given, options.filter(|option| option.role == Role::Contender).map(name));
-    refused(&argument.to_string(), say!("no candidate or list has this name; {meant}write it as the files do"))
+    refused(&argument.to_string(), msg!("name-matches-no-option", meant))
 }
 
 fn set_threshold_in(contest: &mut Table, threshold_in: ThresholdIn) {

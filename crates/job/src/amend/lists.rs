@@ -6,7 +6,7 @@ use crate::side_tables::{SideTable, is_marked};
 use saylau_ingest::import::{ImportError, words};
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::election::{BallotOption, Constituency, Contest, Role};
 use saylau_tally::law::deputies::Seating;
@@ -44,7 +44,7 @@ impl Editor<'_> {
             }
         }
         if known.is_empty() || self.loaded.election.part.is_some() {
-            return Err(refused("--lists", say!("this result gives no seats to party lists; remove this setting")));
+            return Err(refused("--lists", msg!("no-list-seats")));
         }
         let table = Lists::new(SideTable::read(path, self.request)?)?;
         let used = [Some(table.party), Some(table.position), Some(table.name), table.chosen, table.constituency];
@@ -78,14 +78,13 @@ impl Lists {
         let (Some(party), Some(position), Some(name), 2..) =
             (column("list-party-header"), position, column("list-name-header"), list.rows.len())
         else {
-            let help = say!("write a row for each candidate under the headers party, position and name");
-            return Err(list.at_row(0, ErrorKind::ColumnMissing, say!("this is no table of party lists")).help(help));
+            let help = msg!("hint-list-columns");
+            return Err(list.at_row(0, ErrorKind::ColumnMissing, msg!("not-party-list-table")).help(help));
         };
         let (chosen, constituency) = (column("list-chosen-header"), column("list-place-header"));
         let is_of_name = |at: &usize| *at != name && words::has(&header[*at], "name-part-header");
         if let Some(at) = list.columns().find(is_of_name) {
-            let why =
-                say!("“{}” and “{}” both hold names; put the whole name into one column", header[at], header[name]);
+            let why = msg!("two-name-columns", first = header[at], second = header[name]);
             return Err(list.at_row(0, ErrorKind::Setting, why));
         }
         Ok(Self { list, party, position, name, chosen, constituency })
@@ -106,8 +105,8 @@ impl Lists {
             rows.sort_by_key(position);
             // A gap may be a lost row, which would seat the next candidate.
             if let Some((row, due)) = rows.iter().zip(1_u64..).find(|(row, due)| position(row) != Some(*due)) {
-                let error = self.wrong(*row, say!("position {due} of this list is expected here"));
-                return Err(error.help(say!("number each list from 1, without gaps or repeats")));
+                let error = self.wrong(*row, msg!("list-position-expected", due));
+                return Err(error.help(msg!("hint-number-lists")));
             }
         }
         Ok(lists)
@@ -123,12 +122,10 @@ impl Lists {
         });
         match (meant.next(), meant.next()) {
             (Some((at, _)), None) => Ok(at),
-            (Some(_), Some(_)) => {
-                Err(self.wrong(row, say!("“{party}” is on several ballot papers; add the column “constituency”")))
-            }
+            (Some(_), Some(_)) => Err(self.wrong(row, msg!("party-ambiguous", party))),
             (None, _) => {
                 let names = quoted_names(known.iter().map(|(.., list)| name(list)).collect::<BTreeSet<_>>());
-                Err(self.wrong(row, say!("“{party}” is not on the ballot paper; write one of these: {names}")))
+                Err(self.wrong(row, msg!("party-not-on-ballot", party, names)))
             }
         }
     }
@@ -137,11 +134,9 @@ impl Lists {
         let mut seen = BTreeSet::new();
         let name = |row: &usize| match self.list.rows[*row][self.name].as_str() {
             name if name.is_empty() || name.contains(';') || name.contains(is_control) => {
-                Err(self.wrong(*row, say!("each candidate needs a name, on one line and without a semicolon")))
+                Err(self.wrong(*row, msg!("candidate-name-invalid")))
             }
-            name if !seen.insert(match_key(name)) => {
-                Err(self.wrong(*row, say!("“{name}” is on this list twice; for namesakes, add the year of birth")))
-            }
+            name if !seen.insert(match_key(name)) => Err(self.wrong(*row, msg!("candidate-listed-twice", name))),
             name => Ok(name),
         };
         rows.iter().map(name).collect()
@@ -152,14 +147,10 @@ impl Lists {
         for (row, position) in rows.iter().zip(1_i64..) {
             match self.chosen.map_or(Some(false), |at| is_marked(&self.list.rows[*row][at])) {
                 None => {
-                    return Err(
-                        self.wrong(*row, say!("write yes for whom the party chose, and nothing for the others"))
-                    );
+                    return Err(self.wrong(*row, msg!("hint-mark-chosen")));
                 }
                 Some(true) if seating == Some(Seating::ListOrder) => {
-                    return Err(
-                        self.wrong(*row, say!("under this law the order of the list decides; mark nobody as chosen"))
-                    );
+                    return Err(self.wrong(*row, msg!("list-order-decides")));
                 }
                 Some(true) => chosen.push(position),
                 Some(false) => {}

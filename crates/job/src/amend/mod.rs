@@ -25,7 +25,7 @@ mod withdrawals;
 
 use std::path::Path;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{ImportError, Open, files};
 use saylau_manifest::manifest::unspanned;
@@ -213,14 +213,14 @@ impl<'r> Editor<'r> {
     fn enter_amendment(&mut self) -> Result<(), ImportError> {
         let Some(amends) = self.request.hints.amends_constitution else {
             if self.loaded.findings.iter().any(|finding| finding.code == Code::RegionsNotListed) {
-                self.plan.note(say!("If the question does not amend the Constitution, the regions do not matter: add --amends-constitution no."));
+                self.plan.note(msg!("hint-not-amending"));
             }
             return Ok(());
         };
         let mut questions = self.contests()?;
         questions.retain(|contest| matches!(contest.kind, ContestKind::Referendum { .. }));
         if questions.is_empty() {
-            return Err(refused("--amends-constitution", say!("only a referendum can amend the Constitution")));
+            return Err(refused("--amends-constitution", msg!("amendment-needs-referendum")));
         }
         for question in questions {
             self.text_mut()?.contest(&question.id).insert("amends_constitution", value(amends));

@@ -1,7 +1,7 @@
 //! Applies `--part`: the result has the figures of some stations, and elects nobody.
 
 use crate::request::refused;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::import::ImportError;
 use saylau_tally::text::{Language, is_control};
 use toml_edit::{Item, value};
@@ -17,13 +17,12 @@ impl Editor<'_> {
         }
         let contests = self.contests()?;
         let why = if part.contains(is_control) {
-            Some(say!("write the name on one line"))
+            Some(msg!("part-name-multiline"))
         } else if contests.iter().any(|contest| contest.ranked || contest.ranked_reading().is_some()) {
-            Some(say!("a ranked count needs all ballots at once; certify them together, without this setting"))
+            Some(msg!("ranked-part-option"))
         } else {
             // Each part would scale its weights by its own number of decimals.
-            (self.plan.weight_decimals > Some(0))
-                .then(|| say!("parts need whole weights; multiply those of all parts alike"))
+            (self.plan.weight_decimals > Some(0)).then(|| msg!("parts-need-whole-weights"))
         };
         if let Some(why) = why {
             return Err(refused("--part", why));

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use jiff::civil::Date;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::import::{ImportError, files};
 use saylau_tally::annulment::Annulment;
 use saylau_tally::count::StationCount;
@@ -38,18 +38,12 @@ impl Editor<'_> {
         }
         contests.retain(|contest| contest.awaited_stations().next().is_some());
         if contests.is_empty() {
-            return Err(refused(
-                OPTION,
-                say!("no station awaits repeat voting; record its annulment first, with --annul and --votes-again yes"),
-            ));
+            return Err(refused(OPTION, msg!("no-repeat-voting-due")));
         }
         let mut addition = self.import_addition(&paths, &contests, date)?;
         let pairs = self.match_contests(&mut addition, &contests)?;
         if pairs.len() < addition.loaded.counts.len() {
-            return Err(refused(
-                OPTION,
-                say!("the files also have a contest in which no station awaits repeat voting"),
-            ));
+            return Err(refused(OPTION, msg!("repeat-extra-contest")));
         }
         self.name_stations_alike(&mut addition, &pairs)?;
         for (own, target) in &pairs {
@@ -63,7 +57,7 @@ impl Editor<'_> {
         for source in tables(addition.text.root(), "source").iter_mut() {
             // A file that only confirms the others would be compared with the first vote.
             if text_of(source, "use") == Some("check") {
-                return Err(refused(OPTION, say!("pass either the ballots or the totals, not both")));
+                return Err(refused(OPTION, msg!("ballots-and-totals")));
             }
             source.insert("use", value("repeat"));
         }
@@ -83,7 +77,7 @@ impl Editor<'_> {
         if !arrived.is_subset(&awaited) {
             let others = quoted_names(arrived.difference(&awaited).map(|id| id.as_str()));
             let awaited = quoted_names(awaited.iter().map(|id| id.as_str()));
-            let why = say!("the files have votes of {others}, but only these stations await repeat voting: {awaited}");
+            let why = msg!("repeat-extra-stations", others, awaited);
             return Err(refused(OPTION, why));
         }
         let has_arrived =
@@ -93,10 +87,7 @@ impl Editor<'_> {
         let written = written.filter(|table| text_of(table, "contest") == Some(contest.id.as_str()));
         for (annulment, table) in own.zip(written).filter(|(annulment, _)| has_arrived(annulment)) {
             if let Some(earlier) = annulment.repeat_date.filter(|earlier| *earlier != date) {
-                return Err(refused(
-                    "--repeat-date",
-                    say!("the repeat voting in `{}` was held on {earlier}", annulment.place),
-                ));
+                return Err(refused("--repeat-date", msg!("repeat-date-differs", place = annulment.place, earlier)));
             }
             table.insert("repeat_date", day(date));
         }

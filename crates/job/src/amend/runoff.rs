@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use jiff::civil::Date;
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_sources::nearest::nearest;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
 use saylau_tally::outcome::Outcome;
@@ -68,7 +68,7 @@ impl Editor<'_> {
             }
             let table = self.text_mut()?.contest(&contest.id);
             table.insert("round", number(2));
-            table.insert("title", text::name(|language| say!("Second round").get(language).to_owned()));
+            table.insert("title", text::name(|language| msg!("title-second-round").get(language).to_owned()));
             if let Some(assumed) = table.get_mut("assumed").and_then(Item::as_array_mut) {
                 assumed.retain(|one| one.as_str() != Some("constituencies"));
             }
@@ -132,9 +132,7 @@ impl Editor<'_> {
         let mut begun = Vec::new();
         for contest in &loaded.election.contests {
             let first = first_round_of(contest, &firsts, loaded.election.contests.len()).ok_or_else(|| {
-                let why = say!(
-                    "these candidates stood together nowhere in the first round; name what is elected as its files do"
-                );
+                let why = msg!("runoff-contest-unmatched");
                 ask(Check::Rounds, file.clone(), why, [])
             })?;
             let id = numbered(&format!("{}-2", first.id), |id| contests.iter().all(|other| other.id.as_str() != id));
@@ -184,7 +182,7 @@ impl Editor<'_> {
     fn continue_runoffs(&mut self, addition: Addition, pairs: &[(Id, Id)]) -> Result<(), ImportError> {
         let mut days = pairs.iter().filter_map(|(_, runoff)| self.day_of(runoff).zip(self.request.hints.second_date));
         if let Some((held, _)) = days.find(|(held, given)| held != given) {
-            return Err(refused("--second-date", say!("this runoff was held on {held}; leave the option out")));
+            return Err(refused("--second-date", msg!("runoff-date-differs", held)));
         }
         self.add_votes(addition, pairs, FOLDER)
     }
@@ -248,8 +246,10 @@ impl Editor<'_> {
         if let Some(earlier) = contests.iter().find(|other| other.first_round() == Some(&first.id)) {
             return Ok(text::name(|language| earlier.title.get(language).to_owned()));
         }
-        self.text_mut()?.contest(&first.id).insert("title", round_title(first, &say!("First round"), contests.len()));
-        Ok(round_title(first, &say!("Second round"), contests.len()))
+        self.text_mut()?
+            .contest(&first.id)
+            .insert("title", round_title(first, &msg!("title-first-round"), contests.len()));
+        Ok(round_title(first, &msg!("title-second-round"), contests.len()))
     }
 
     /// Chooses a subfolder named after `folder` for added files: a new one, or one with the copies that an interrupted
@@ -301,10 +301,7 @@ impl Editor<'_> {
             .iter()
             .find(|one| has_dropped_out(&contests, (first, place), &one.id) && self.has_votes(contest, place, &one.id))
         {
-            let why = say!(
-                "{} withdrew before the runoff, and its files have votes for them; check the files, or take the withdrawal back: it is under `dropped_out` in election.toml, or in your settings",
-                names(&[gone])
-            );
+            let why = msg!("withdrawn-has-runoff-votes", name = names(&[gone]));
             return Err(refused("--second-round", why));
         }
         let withdrawn: Vec<Argument> =
@@ -314,14 +311,13 @@ impl Editor<'_> {
             && lacking.is_empty() != strangers.is_empty();
         let second = contests.iter().find(|second| second.id == *contest).filter(|_| fits);
         let Some(mut second) = second.cloned() else {
-            let question = say!(
-                "The first round sends {} to the runoff, and its files have {}. Who withdrew?",
-                names(&only_in(expected, &[])),
-                names(&only_in(found, &[]))
+            let question = msg!(
+                "ask-who-withdrew",
+                expected = names(&only_in(expected, &[])),
+                found = names(&only_in(found, &[]))
             );
-            let way = (!lacking.is_empty()).then(|| Answer::new(withdrawn, say!("the next by votes took the place")));
-            let ways =
-                way.into_iter().chain([Answer::advice(say!("If nobody did, these are not the files of this runoff."))]);
+            let way = (!lacking.is_empty()).then(|| Answer::new(withdrawn, msg!("choice-next-candidate")));
+            let ways = way.into_iter().chain([Answer::advice(msg!("hint-wrong-runoff-files"))]);
             return Err(ask(Check::Rounds, "`--second-round`".to_owned(), question, ways));
         };
         for paper in second.constituencies.iter_mut().filter(|paper| paper.id == *place) {
@@ -332,11 +328,7 @@ impl Editor<'_> {
         if lacking.is_empty() {
             return Ok(());
         }
-        self.assume(&say!(
-            "{} stood in the runoff and got no vote; otherwise say {}",
-            names(&lacking),
-            Argument::typed(&withdrawn)
-        ))?;
+        self.assume(&msg!("assumed-no-runoff-votes", names = names(&lacking), options = Argument::typed(&withdrawn)))?;
         Ok(())
     }
 }
@@ -362,16 +354,11 @@ pub(super) fn numbered(name: &str, is_free: impl Fn(&str) -> bool) -> String {
 }
 
 fn mixed_runoffs() -> ImportError {
-    refused(
-        "--second-round",
-        say!("these files belong to runoffs that were added separately; add them one runoff at a time"),
-    )
+    refused("--second-round", msg!("runoffs-added-separately"))
 }
 
 fn no_runoff() -> Message {
-    say!(
-        "only one seat that takes a majority has a second round: a President, a constituency, the Senate or --rule majority"
-    )
+    msg!("second-round-needs-majority")
 }
 
 /// The title of a round: the name of the `round`, prefixed by the contest's title if there are several `contests`.
@@ -428,11 +415,12 @@ impl ElectionText {
     ) -> Result<Vec<Id>, ImportError> {
         let (mut renamed, mut ids, mut places) = (second.clone(), BTreeMap::new(), Vec::new());
         for paper in &mut renamed.constituencies {
-            let earlier = first_round_constituency(paper, first, second.constituencies.len() == 1).ok_or_else(|| {
-                let known = quoted_names(first.constituencies.iter().map(|one| one.id.as_str()));
-                let why = say!("“{}” is no constituency of the first round, which has {known}; give the file a column that names them so", paper.id.as_str());
-                ask(Check::Rounds, file.to_owned(), why, [])
-            })?;
+            let earlier =
+                first_round_constituency(paper, first, second.constituencies.len() == 1).ok_or_else(|| {
+                    let known = quoted_names(first.constituencies.iter().map(|one| one.id.as_str()));
+                    let why = msg!("runoff-constituency-unknown", constituency = paper.id.as_str(), known);
+                    ask(Check::Rounds, file.to_owned(), why, [])
+                })?;
             for option in &mut paper.options {
                 let is_it = |other: &&BallotOption| {
                     match_key(name(other)) == match_key(name(option))
@@ -523,20 +511,20 @@ pub(super) fn name_answers(written: &str, paper: &Constituency) -> [Answer; 2] {
     let meant = names().find(|other| words::are_alike(written, other)).or_else(|| nearest(written, names()));
     [
         match meant {
-            Some(meant) => Answer::new([Argument::same(written, meant)], say!("another spelling of this name")),
+            Some(meant) => Answer::new([Argument::same(written, meant)], msg!("choice-same-name")),
             None => Answer::new(
                 [Argument { has_placeholder: true, ..Argument::same(written, "NAME") }],
-                say!("another spelling of NAME"),
+                msg!("choice-spelling-of"),
             ),
         },
-        Answer::new([Argument::new("invalid", written)], say!("a spoilt ballot")),
+        Answer::new([Argument::new("invalid", written)], msg!("choice-spoilt-ballot")),
     ]
 }
 
 /// The question about a name in the runoff that did not stand in the first round.
 fn unknown_candidate(written: &str, earlier: &Constituency, file: &str) -> ImportError {
     let names = quoted_names(earlier.options.iter().map(name));
-    let question = say!("What is “{written}”? It did not stand in the first round, which has {}.", names);
+    let question = msg!("ask-unknown-runoff-name", written, names);
     ask(Check::ChoiceUnknown, file.to_owned(), question, name_answers(written, earlier))
 }
 

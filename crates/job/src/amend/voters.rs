@@ -10,7 +10,7 @@ use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, ImportError, Question, Role, joined};
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::ballots_cast;
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::{Contest, ContestKind};
@@ -49,7 +49,7 @@ impl Editor<'_> {
         if let Some(present) = hints.present {
             let option = format!("--present {present}");
             if self.contests()?.iter().any(|contest| contest.kind != ContestKind::Senate) {
-                return Err(refused(&option, say!("only the Senate is elected at a sitting; remove this setting")));
+                return Err(refused(&option, msg!("present-option-senate-only")));
             }
             let entitled = self.entitled_from_number(&option, VoterCounts { voters: None, present: Some(present) })?;
             self.enter_entitled(&option, entitled)?;
@@ -60,12 +60,7 @@ impl Editor<'_> {
     fn entitled_from_number(&mut self, option: &str, row: VoterCounts) -> Result<Entitled, ImportError> {
         let of = |contest: &Contest| match &contest.constituencies[..] {
             [only] => Ok(BTreeMap::from([(only.id.clone(), row)])),
-            _ => Err(refused(
-                option,
-                say!(
-                    "each constituency has its own voters; give a table with a row for each, and its number of voters"
-                ),
-            )),
+            _ => Err(refused(option, msg!("voters-need-table"))),
         };
         self.contests()?.iter().map(of).collect::<Result<_, _>>()
     }
@@ -123,9 +118,8 @@ impl Editor<'_> {
                     BTreeMap::from([(contest.constituencies[0].id.clone(), table.sum())])
                 }
                 _ => {
-                    let why =
-                        say!("no column of this table has the stations, constituencies or regions of the ballots");
-                    let help = say!("spell them as the ballots do, or give one number with --voters");
+                    let why = msg!("voters-places-unmatched");
+                    let help = msg!("hint-spell-places");
                     return Err(table.list.wrong(why, help).into());
                 }
             });
@@ -146,8 +140,8 @@ impl Editor<'_> {
         if invalid == 0 || stations.any(|station| station.count.account(Account::Invalid) > Some(0)) {
             return Ok(());
         }
-        let text = say!("the table has {invalid} invalid {invalid|ballot|ballots}, and the files of votes have none");
-        let advice = Answer::advice(say!("If they were cast, add them to the files of votes."));
+        let text = msg!("invalid-ballots-missing", invalid);
+        let advice = Answer::advice(msg!("hint-add-invalid-ballots"));
         self.request.doubt("total-differs=invalid", Question::new(Check::TotalDiffers, file, text, [advice]))
     }
 
@@ -165,13 +159,9 @@ impl Editor<'_> {
                 if let Some(voters) = voters.filter(|voters| cast > *voters) {
                     let (place, ballots) = (visible(id.as_str()), cast);
                     let why = if contest.constituencies.len() > 1 {
-                        say!(
-                            "“{place}” has {ballots} {ballots|ballot|ballots} but only {voters} {voters|voter|voters}; correct the number that is wrong"
-                        )
+                        msg!("place-ballots-exceed-voters", place, ballots, voters)
                     } else {
-                        say!(
-                            "there {ballots|is|are} {ballots} {ballots|ballot|ballots} but only {voters} {voters|voter|voters}; correct the number that is wrong"
-                        )
+                        msg!("ballots-exceed-voters", ballots, voters)
                     };
                     return Err(refused(option, why));
                 }
@@ -183,9 +173,7 @@ impl Editor<'_> {
                     .zip(listed)
                     .filter(|(voters, listed)| ![0, u128::from(*voters), u128::from(cast)].contains(listed))
                 {
-                    let text = say!(
-                        "--voters gives {voters}, and the voters in the files add up to {listed}; check that no station is missing"
-                    );
+                    let text = msg!("voters-sum-differs", voters, listed);
                     let question = Question::new(Check::VotersDiffer, format!("`{option}`"), text, []);
                     self.request.doubt("voters-differ=total", question)?;
                 }
@@ -197,7 +185,7 @@ impl Editor<'_> {
             table.extend(keys.into_iter().filter_map(|(key, figure)| Some((key, number(figure?)))));
         }
         if self.plan.weight_decimals.is_some() {
-            self.assume(&say!("the number of voters is the sum of the weights of all who may vote"))?;
+            self.assume(&msg!("assumed-weighted-voters"))?;
         }
         Ok(())
     }
@@ -211,7 +199,7 @@ impl Editor<'_> {
     ) -> Result<(), ImportError> {
         let option = format!("--voters {}", table.list.path.display());
         if self.plan.weight_decimals.is_some_and(|decimals| decimals > 0) {
-            let why = say!("weights have decimals, so give --voters the sum of all weights as one number");
+            let why = msg!("decimal-weights-need-total");
             return Err(refused(&option, why));
         }
         let (file, contests) = (self.add_file(&table.list.path), self.contests()?);
@@ -236,7 +224,7 @@ impl ElectionText {
         if let Some(other) =
             self.root().get("register").and_then(file).filter(|other| Some(other) != file(&register).as_ref())
         {
-            return Err(refused(option, say!("{other} lists the stations already; give only one of the two")));
+            return Err(refused(option, msg!("register-given-twice", other)));
         }
         self.root().insert("register", register);
         Ok(())
@@ -262,14 +250,11 @@ fn voters_by_constituency<'c>(
     }
     let (mut entitled, mut above) = (BTreeMap::<Id, VoterCounts>::new(), Vec::new());
     for (key, (name, constituencies, cast)) in &places {
-        let lacks = || {
-            table.list.wrong(say!("the table has no voters for {}", quoted_names([*name])), say!("add a row for it"))
-        };
+        let lacks =
+            || table.list.wrong(msg!("voters-row-missing", names = quoted_names([*name])), msg!("hint-add-row"));
         let (_, row) = voters.remove(key).ok_or_else(lacks)?;
         let [constituency] = Vec::from_iter(constituencies)[..] else {
-            let why = say!(
-                "each constituency has its own voters; give a table with a row for each, and its number of voters"
-            );
+            let why = msg!("voters-need-table");
             return Err(refused(&format!("--voters {}", table.list.path.display()), why));
         };
         above.extend(
@@ -282,14 +267,11 @@ fn voters_by_constituency<'c>(
     // A runoff may be held in only some of the constituencies.
     let may_lack = is_second(contest) && contest.constituencies.iter().all(|one| one.id != Id::nation());
     if !voters.is_empty() && !may_lack {
-        let why = say!(
-            "there are voters and no ballots for {}",
-            quoted_names(voters.values().map(|(name, _)| name.as_str()))
-        );
-        return Err(table.list.wrong(why, say!("give the ballots of every place that is in the table")).into());
+        let why = msg!("voters-without-ballots", names = quoted_names(voters.values().map(|(name, _)| name.as_str())));
+        return Err(table.list.wrong(why, msg!("hint-all-places")).into());
     }
     if !above.is_empty() {
-        return Err(table.list.wrong(excess_ballots_question(&above), say!("Correct the file.")).into());
+        return Err(table.list.wrong(excess_ballots_question(&above), msg!("hint-correct-file")).into());
     }
     Ok(entitled)
 }
@@ -297,11 +279,8 @@ fn voters_by_constituency<'c>(
 /// The question about places with more ballots than voters. Each entry is (name, ballots, voters).
 fn excess_ballots_question(places: &[(&str, u64, u64)]) -> Message {
     let named = places.iter().take(MAX_NAMED).map(|(place, ballots, voters)| {
-        say!("{} has {} {1|ballot|ballots} and {} {2|voter|voters}", format!("“{}”", visible(place)), *ballots, *voters)
+        msg!("place-ballots-and-voters", place = format!("“{}”", visible(place)), ballots = *ballots, voters = *voters)
     });
     let rest = (places.len() > MAX_NAMED).then(|| Message::same(format!("… ({})", places.len())));
-    say!(
-        "More people have voted than may vote. Which figure is wrong? {places}",
-        places = joined(named.chain(rest), "; ")
-    )
+    msg!("ask-turnout-too-high", places = joined(named.chain(rest), "; "))
 }

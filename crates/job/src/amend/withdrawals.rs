@@ -3,7 +3,7 @@
 use crate::names::{match_key, quoted_names};
 use crate::request::{ask, refused};
 use crate::side_tables::candidates::Candidate;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_i18n::shell::shell_word;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError};
@@ -95,11 +95,9 @@ impl Editor<'_> {
             Some(runner) if self.may_have_runoff(runner)? => return Ok(runner),
             None if runners(contests).next().is_some() => {
                 let candidates = quoted_names(runners(contests).map(|one| name(one.option)));
-                say!("the name has to be that of one candidate of the first round: {}", candidates)
+                msg!("withdrawn-name-unknown", candidates)
             }
-            _ => say!(
-                "this setting is for who left between the rounds, and needs both; who left before the vote is marked in the table of --candidates"
-            ),
+            _ => msg!("withdrawn-needs-both-rounds"),
         };
         Err(refused(&option, why))
     }
@@ -122,13 +120,10 @@ impl Editor<'_> {
                 let way = |one: &Runner| {
                     Answer::new(
                         [withdrawn_option(contests, (&one.first.id, &one.paper.id), name(one.option))],
-                        say!("this one withdrew"),
+                        msg!("choice-this-withdrew"),
                     )
                 };
-                let question = say!(
-                    "Several candidates are called “{}”. In which constituency did one withdraw?",
-                    name(first.option)
-                );
+                let question = msg!("ask-withdrawn-constituency", name = name(first.option));
                 Err(ask(Check::NamesAlike, format!("`{option}`"), question, named.iter().map(way)))
             }
         }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_manifest::{PartSettings, Settings};
 use saylau_record::option_columns::OptionColumns;
 use saylau_tally::count::Account;
@@ -79,7 +79,7 @@ pub(super) fn match_papers(
 }
 
 pub(super) fn unknown_value(received: &Received, field: &str, found: &str) -> Box<Finding> {
-    received.mismatch(Code::BelowOtherElection, field, say!("one of this election"), found)
+    received.mismatch(Code::BelowOtherElection, field, msg!("expected-same-election"), found)
 }
 
 fn match_contest(
@@ -104,12 +104,7 @@ fn match_contest(
             is_same_vote(&election.contests[*index], part_contest) && is_same_round(&election.contests[*index])
         })
         .ok_or_else(|| {
-            received.mismatch(
-                Code::BelowOtherElection,
-                "contests",
-                say!("the same kind, rule and round"),
-                say!("another"),
-            )
+            received.mismatch(Code::BelowOtherElection, "contests", msg!("expected-same-kind"), msg!("found-another"))
         })
 }
 

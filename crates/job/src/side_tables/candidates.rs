@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::import::{self, ImportError, Role, words};
 use saylau_sources::error::Error;
 
@@ -78,8 +78,8 @@ impl SideTable {
         let is_error = |cell: &&String| cell.starts_with('#') && (cell.ends_with(['!', '?']) || *cell == "#N/A");
         for (row, line) in self.rows.iter().zip(&self.lines) {
             if let Some(cell) = used.iter().map(|at| &row[*at]).find(is_error) {
-                let why = say!("line {line} has “{cell}”, a spreadsheet's error");
-                return Err(self.wrong(why, say!("Correct the file.")).into());
+                let why = msg!("spreadsheet-error-cell", line, cell);
+                return Err(self.wrong(why, msg!("hint-correct-file")).into());
             }
         }
         let cell = |row: &[String], at: Option<usize>| at.map(|at| visible(&row[at])).filter(|cell| !cell.is_empty());
@@ -96,7 +96,7 @@ impl SideTable {
         let rows = &self.rows[usize::from(has_header)..];
         let mut all: Vec<Candidate> = rows.iter().zip(facts.read(self, rows)?).filter_map(candidate).collect();
         if all.is_empty() {
-            return Err(self.wrong(say!("the table has no candidates"), say!("write a row for each candidate")).into());
+            return Err(self.wrong(msg!("candidate-table-empty"), msg!("hint-candidate-rows")).into());
         }
         let (mut names, mut codes) = (BTreeMap::<_, BTreeSet<_>>::new(), BTreeMap::<_, BTreeSet<_>>::new());
         for one in &all {
@@ -105,8 +105,8 @@ impl SideTable {
         }
         let is_ambiguous = |one: &Candidate| names[&(&one.constituency, &one.code)].len() > 1;
         if let Some(code) = all.iter().find_map(|one| one.code.as_ref().filter(|_| is_ambiguous(one))) {
-            let help = say!("give each candidate a code of their own, here and in the files");
-            return Err(self.wrong(say!("the code “{}” stands for two names", code), help).into());
+            let help = msg!("hint-unique-codes");
+            return Err(self.wrong(msg!("code-ambiguous", code), help).into());
         }
         let namesakes: Vec<bool> = all.iter().map(|one| codes[&(&one.constituency, &one.name)].len() > 1).collect();
         // Namesakes with different codes are different people.
@@ -132,8 +132,8 @@ impl Columns {
         let has_codes = |at: &usize| table.rows[1..].iter().all(|row| row[*at].contains(|c: char| c.is_ascii_digit()));
         let numbered = chosen.filter(|at| labelled.is_some_and(|labelled| labelled != *at) && has_codes(at));
         let Some(name) = chosen.filter(|_| numbered.is_none()).or(labelled).or(party) else {
-            let help = say!("head the column of names `name`, and any others `code`, `constituency` or `party`");
-            let unclear = || table.wrong(say!("no column has the names of the candidates"), help);
+            let help = msg!("hint-candidate-columns");
+            let unclear = || table.wrong(msg!("candidate-column-missing"), help);
             return (header.len() == 1).then(Self::default).ok_or_else(unclear);
         };
         let code = others().find(|at| is_code(at) && !table.is_row_number(*at)).or(numbered);

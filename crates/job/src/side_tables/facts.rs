@@ -1,7 +1,7 @@
 //! Optional columns in a table of candidates: withdrawal, order of registration and length of a party list.
 
 use jiff::civil::Date;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::import::Role;
 use saylau_ingest::import::words::{self, days, figure, has};
 use saylau_sources::error::Error;
@@ -81,8 +81,8 @@ impl FactColumns {
                     || words::is(cell, "candidate-stands")
             };
             if let Some((row, line)) = list.rows.iter().zip(&list.lines).skip(1).find(|(row, _)| !is_known(&row[at])) {
-                let why = say!("“{}” does not say whether a candidate withdrew", visible(&row[at]));
-                return Err(list.wrong(why, say!("write yes, no or a day such as 2005-11-10 in line {}", *line)));
+                let why = msg!("withdrawn-cell-invalid", cell = visible(&row[at]));
+                return Err(list.wrong(why, msg!("hint-withdrawn-values", line = *line)));
             }
         }
         let places = self.registered.map(|at| registration_order(list, rows, at)).transpose()?.unwrap_or_default();
@@ -122,9 +122,8 @@ fn registration_order(list: &SideTable, rows: &[Vec<String>], at: usize) -> Resu
         let days = days(cell);
         // Only dates with slashes may have the month first.
         if cell.contains('/') && days.first() != days.last() {
-            let why = say!("the day “{}” can be read in two ways", visible(cell));
-            return Err(list
-                .wrong(why, say!("write days as 2004-09-19, or number the lists in the order of their registration")));
+            let why = msg!("date-ambiguous", cell = visible(cell));
+            return Err(list.wrong(why, msg!("hint-registration-format")));
         }
         Ok(days.first().copied())
     };

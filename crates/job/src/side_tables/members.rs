@@ -7,7 +7,7 @@ use saylau_manifest::manifest::{CommissionFormat, MemberFormat, Name, unspanned}
 use saylau_tally::text::{Language, Text};
 use std::collections::BTreeSet;
 
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_record::public_key::PublicKey;
 use saylau_record::signers::read_usable;
 use saylau_sources::error::{Error, Spot};
@@ -62,15 +62,15 @@ impl Members {
         let (members, keys) = (all.len() as u64, all.iter().filter(|member| !member.key.is_empty()).count() as u64);
         let must_sign = Commission::majority(members);
         if (1..must_sign).contains(&keys) {
-            let why = say!("{must_sign} members must sign, and only {keys} of {members} {keys|has|have} a key");
-            return Err(list.wrong(why, say!("add the keys of other members, or leave all keys out and sign on paper")));
+            let why = msg!("too-few-member-keys", must_sign, keys, members);
+            return Err(list.wrong(why, msg!("hint-keys-or-paper")));
         }
         Ok(Self { title: list.title, all })
     }
 
     /// Returns the table `[commission]` of `election.toml`. `name` defaults to the title of the table.
     pub(crate) fn commission(&self, name: Option<&str>) -> CommissionFormat {
-        let name = name.or(self.title.as_deref()).map_or_else(|| say!("Election commission"), Message::same);
+        let name = name.or(self.title.as_deref()).map_or_else(|| msg!("title-commission"), Message::same);
         let [kk, ru, en] =
             [Language::Kazakh, Language::Russian, Language::English].map(|language| Some(visible(name.get(language))));
         let member = |(member, number): (&Member, u64)| MemberFormat {
@@ -96,14 +96,10 @@ impl MemberColumns {
         let first = &list.rows[0];
         let with = |at: usize, is: fn(&str) -> bool| list.rows.iter().filter(|row| is(&row[at])).count();
         let roles = |at: &usize| with(*at, |cell| role(cell).is_some() && !is_key(cell));
-        let help = || {
-            say!(
-                "write a row for each member: the name, the role (chairperson, deputy, secretary or member), and the key if any"
-            )
-        };
+        let help = || msg!("hint-member-rows");
         let merit = |at: &usize| (words::has(&first[*at], "member-role-header"), roles(at));
         let role_at = list.columns().filter(|at| roles(at) > 0).max_by_key(merit);
-        let role_at = role_at.ok_or_else(|| list.wrong(say!("no column has the roles of the members"), help()))?;
+        let role_at = role_at.ok_or_else(|| list.wrong(msg!("role-column-missing"), help()))?;
         let has_header = role(&first[role_at]).is_none()
             && first.iter().any(|cell| {
                 ["name-header", "name-part-header", "member-role-header"]
@@ -122,7 +118,7 @@ impl MemberColumns {
             names.extend(others().find(|at| headed(at, "name-part-header")).or_else(|| others().find(has_words)));
         }
         if names.is_empty() {
-            return Err(list.wrong(say!("no column has the names of the members"), help()));
+            return Err(list.wrong(msg!("member-column-missing"), help()));
         }
         Ok(Self { names, role: role_at, key, has_header })
     }
@@ -136,27 +132,23 @@ impl MemberColumns {
     fn member(&self, row: &[String], table: &InputPath, before: &[Member]) -> Result<Member, (Message, Message)> {
         let name = self.name(row);
         if name.is_empty() {
-            return Err((say!("this member has no name"), say!("write the name, or take the row out")));
+            return Err((msg!("member-name-missing"), msg!("hint-member-name")));
         }
         let written = visible(&row[self.role]);
-        let help = say!("write chairperson, deputy, secretary or member");
-        let role = role(&written).ok_or_else(|| (say!("“{written}” is not a role in a commission"), help.clone()))?;
+        let help = msg!("hint-member-roles");
+        let role = role(&written).ok_or_else(|| (msg!("member-role-unknown", written), help.clone()))?;
         if role == Role::Chairperson && before.iter().any(|other| other.role == role) {
-            return Err((say!("a commission has one chairperson, and this is the second"), help));
+            return Err((msg!("second-chairperson"), help));
         }
         let Some(cell) = self.key.map(|at| &row[at]).filter(|cell| cell.contains(char::is_alphanumeric)) else {
             return Ok(Member { name, role, key: String::new() });
         };
-        let help = say!(
-            "write the line of the member's file `….pub`, or the name of that file; `ssh-keygen -t ed25519` makes one"
-        );
+        let help = msg!("hint-key-cell");
         let key = public_key(cell, table).map_err(|why| (why, help))?;
         let holds_it =
             |other: &&Member| PublicKey::read(&other.key).is_ok_and(|other| other.is_of_the_same_holder(&key));
         match before.iter().find(holds_it) {
-            Some(other) => {
-                Err((say!("this is also the key of {}", other.name), say!("each member signs with a key of their own")))
-            }
+            Some(other) => Err((msg!("key-shared-with", member = other.name), msg!("hint-own-key"))),
             None => Ok(Member { name, role, key: key.line() }),
         }
     }
@@ -198,11 +190,11 @@ fn public_key(cell: &str, table: &InputPath) -> Result<PublicKey, Message> {
     let read = || {
         file.read()
             .map(|bytes| String::from_utf8_lossy(&bytes).into_owned())
-            .map_err(|error| say!("cannot read the key {}: {error}", file.display()))
+            .map_err(|error| msg!("cannot-read-key", file = file.display(), error))
     };
     let line = if is_line { cell.to_owned() } else { read()? };
     if line.contains("PRIVATE KEY") {
-        return Err(say!("this is a private key, which belongs to its owner alone"));
+        return Err(msg!("private-key-given"));
     }
     read_usable(line.trim_start_matches('\u{feff}')).map_err(|error| error.to_message())
 }

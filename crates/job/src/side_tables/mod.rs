@@ -7,7 +7,7 @@ pub(crate) mod roll;
 
 use std::ops::Range;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, ImportError, Question, Role, files, side_table, words};
 use saylau_sources::error::{Error, ErrorKind, Spot};
@@ -56,7 +56,7 @@ impl SideTable {
         let is_detected =
             encoding.is_none() && table.opening.encoding.is_some_and(|found| !found.name().starts_with("utf"));
         if is_detected && request.reading.is_strict {
-            return Err(say!("--strict guesses no encoding; save {} as UTF-8", path.display()).into());
+            return Err(msg!("strict-needs-utf8", path = path.display()).into());
         }
         Ok(table)
     }
@@ -124,8 +124,8 @@ impl SideTable {
             };
             if let Some((row, line)) = self.rows.iter().zip(&self.lines).skip(1).find(is_void) {
                 let (name, cell) = (visible(&row[used[0]]), visible(&row[at]));
-                let text = say!("“{}” has “{}” under “{header}”. Does this row count?", name, cell);
-                let advice = Answer::advice(say!("If not, take the row out of the table."));
+                let text = msg!("ask-flagged-member", name, cell, header);
+                let advice = Answer::advice(msg!("hint-remove-row"));
                 let question =
                     Question::new(Check::RowStatus, format!("{}:{line}", self.path.display()), text, [advice]);
                 request.doubt(&format!("column={header}"), question)?;

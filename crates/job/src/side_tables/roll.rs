@@ -1,7 +1,7 @@
 //! Recognises a voter roll: a table with one row per voter instead of numbers of voters per place.
 
 use crate::names::visible;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::import::words::{self, has};
 use saylau_sources::error::Error;
 use saylau_sources::form;
@@ -55,8 +55,8 @@ pub(crate) fn with_voter_counts(mut list: SideTable, presence: Option<usize>) ->
     if let Some(at) = presence {
         for row in 1..list.rows.len() {
             let Some(is_present) = is_present(&list.rows[row][at]) else {
-                let why = say!("“{}” does not say whether an elector was present", visible(&list.rows[row][at]));
-                return Err(list.wrong(why, say!("write yes or no in line {}", list.lines[row])));
+                let why = msg!("present-cell-invalid", cell = visible(&list.rows[row][at]));
+                return Err(list.wrong(why, msg!("hint-yes-or-no", line = list.lines[row])));
             };
             list.rows[row][at] = u8::from(is_present).to_string();
         }

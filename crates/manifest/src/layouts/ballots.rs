@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
 use saylau_sources::row_rules::RowRules;
@@ -122,7 +122,7 @@ pub(super) fn marks((reading, span): Within, mut format: Marked) -> Result<Sourc
 fn refuse_two_meanings((reading, marks): Within, lists: &[&Vec<String>]) -> Result<(), Error> {
     let mut seen = BTreeSet::new();
     match lists.iter().copied().flatten().find(|text| !seen.insert(text.as_str())) {
-        Some(text) => Err(reading.file.complain(marks, say!("`{text}` would have two meanings"))),
+        Some(text) => Err(reading.file.complain(marks, msg!("alias-ambiguous", text))),
         None => Ok(()),
     }
 }
@@ -178,7 +178,7 @@ pub(super) fn cvr((reading, span): Within, mut format: Cvr) -> Result<SourceSett
         })
     })?;
     if !has_plain_cells(&source) || format.header_rows.is_some() {
-        let message = say!("`header_rows`, `skip_rows`, `numbers` and `cells` have no meaning in this layout");
+        let message = msg!("table-keys-unused");
         return Err(reading.file.complain(format.layout.span(), message));
     }
 
@@ -201,8 +201,8 @@ impl Cvr {
 
     fn contests_in_file(&self, reading: &Reading) -> Result<ContestsInFile, Error> {
         if let (Some(name), None) = (&self.contest_in_file, &self.contest) {
-            let message = say!("`contest_in_file` names a contest of the file, and `contest` does not say which it is");
-            let help = say!("write it as a line of `[source.contests]`: \"name in the file\" = \"contest\"");
+            let message = msg!("contest-in-file-unmapped");
+            let help = msg!("hint-contest-mapping");
             return Err(reading.file.complain(name.span(), message).help(help));
         }
         let named = self.contests.iter().chain(self.contest_in_file.as_ref().zip(self.contest.as_ref()));

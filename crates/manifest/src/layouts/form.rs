@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
 use saylau_sources::form::{Form, Keep, Marker, Position, Question, Weight};
@@ -58,25 +58,23 @@ pub(super) fn form((reading, span): Within, mut format: Answers) -> Result<Sourc
         })
     })?;
     if !has_plain_cells(&source) {
-        let message = say!("`numbers` and `cells` have no meaning in this layout");
+        let message = msg!("number-keys-unused");
         return Err(reading.file.complain(format.layout.span(), message));
     }
     if let Some(keep) = format.keep.as_ref().filter(|_| format.voter.is_empty()) {
-        return Err(reading.file.complain(keep.span(), say!("`keep` needs the columns of the `voter`")));
+        return Err(reading.file.complain(keep.span(), msg!("keep-needs-voter")));
     }
     let mut titles = BTreeSet::new();
     for question in &format.question {
         let Question { title, columns, holds, candidates, separator, order, .. } = question.get_ref();
         let wrong = if columns.is_empty() {
-            say!("the question has no `columns`")
+            msg!("question-columns-missing")
         } else if candidates.len() != if holds.is_by_candidate() { columns.len() } else { 0 } {
-            say!(
-                "marks, ranks and scores need one of the `candidates` for each column; names and preferences need none"
-            )
+            msg!("question-candidates-mismatch")
         } else if [separator, order].into_iter().flatten().any(String::is_empty) {
-            say!("`separator` and `order` cannot be empty")
+            msg!("separator-empty")
         } else if !titles.insert(title.to_lowercase()) {
-            say!("another question has this `title`")
+            msg!("question-title-duplicate")
         } else {
             continue;
         };

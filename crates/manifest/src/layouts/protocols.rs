@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::mem::take;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
 use saylau_tally::count::Account;
@@ -62,25 +62,25 @@ layout! {
 pub(super) fn turned((reading, span): Within, mut format: Turned) -> Result<SourceSettings, Error> {
     let file = reading.file;
     if format.header_rows.replace(0).is_some() {
-        let message = say!("`header_rows` has no meaning in this layout: each row is a line or is not used");
+        let message = msg!("header-rows-unused");
         return Err(file.complain(format.layout.span(), message));
     }
     let position = |written: &Spanned<usize>| {
-        let wrong = || file.complain(written.span(), say!("columns are counted from 1"));
+        let wrong = || file.complain(written.span(), msg!("column-zero"));
         written.get_ref().checked_sub(1).ok_or_else(wrong)
     };
     let source = format.settings((reading, span), |format, contest| {
         let (columns_at, columns) = (format.columns.span(), format.columns.get_mut());
-        let missing = || file.complain(columns_at, say!("this layout needs `line`, the column that names the lines"));
+        let missing = || file.complain(columns_at, msg!("line-column-missing"));
         let written = columns.line.as_ref().ok_or_else(missing)?;
         let line = position(written)?;
         let first = columns.first_station.as_ref().map(position).transpose()?.unwrap_or(line + 1);
         let last = columns.last_station.as_ref().map(position).transpose()?;
         if let Some(written) = columns.last_station.as_ref().filter(|_| last < Some(first)) {
-            return Err(file.complain(written.span(), say!("the last station stands before the first one")));
+            return Err(file.complain(written.span(), msg!("station-range-reversed")));
         }
         if (first..=last.unwrap_or(usize::MAX)).contains(&line) {
-            return Err(file.complain(written.span(), say!("the column that names the lines is among the stations")));
+            return Err(file.complain(written.span(), msg!("line-column-among-stations")));
         }
         let options = reading.options(format.options.take(), contest)?;
         Ok(Layout::Described(Box::new(Description {

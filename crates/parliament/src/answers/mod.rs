@@ -2,13 +2,13 @@
 
 mod absences;
 mod calendar;
+#[cfg(test)]
+mod catalogue_tests;
 pub mod chambers;
 mod composition;
 mod ics;
 mod law;
 mod succession;
-#[cfg(test)]
-mod words_of_the_law;
 
 pub use self::absences::render_absences;
 pub use self::calendar::render_calendar;

@@ -17,18 +17,25 @@
 
 use jiff::ToSpan;
 use jiff::civil::{Date, DateTime, Weekday};
-use saylau_i18n::message::ToMessage;
+use saylau_i18n::message::{Message, ToMessage, msg};
 
 use crate::holidays::{Holidays, HolidaysError};
 use crate::term::{Pause, beyond_recess};
 
 /// A date beyond the years the calendar reckons with (1 to 9999).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
-#[error("the term ends outside the years 1 to 9999")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.to_message())]
 pub struct OutOfRange;
 
+impl ToMessage for OutOfRange {
+    fn to_message(&self) -> Message {
+        msg!("term-out-of-range")
+    }
+}
+
 /// Why the end of a term could not be counted.
-#[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.to_message())]
 #[non_exhaustive]
 pub enum CountError {
     /// The date is outside the years the calendar reckons with.
@@ -37,6 +44,15 @@ pub enum CountError {
     /// The working days of those years are not known.
     #[error(transparent)]
     Holidays(#[from] HolidaysError),
+}
+
+impl ToMessage for CountError {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::OutOfRange(error) => error.to_message(),
+            Self::Holidays(error) => error.to_message(),
+        }
+    }
 }
 
 /// The length of a term.

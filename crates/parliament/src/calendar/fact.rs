@@ -5,7 +5,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use jiff::civil::{Date, DateTime};
-use saylau_i18n::message::ToMessage;
+use saylau_i18n::message::{Message, ToMessage, msg};
 use serde::{Deserialize, Serialize};
 
 use crate::calendar::arithmetic::start_of_day;
@@ -198,7 +198,7 @@ impl Fact {
     }
 }
 
-saylau_i18n::said_as_written!(Fact);
+saylau_i18n::untranslated!(Fact);
 
 impl fmt::Display for Fact {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -219,11 +219,18 @@ pub enum Given {
 }
 
 /// The text is neither a date, nor a date with a time, nor `never`.
-#[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
-#[error("`{text}` is not a date; write it like 2004-09-19, with a time like 2004-09-19T20:00, or `never`")]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.to_message())]
 pub struct GivenError {
     /// The text.
     pub text: String,
+}
+
+impl ToMessage for GivenError {
+    fn to_message(&self) -> Message {
+        let Self { text } = self;
+        msg!("invalid-date-or-never", text)
+    }
 }
 
 impl FromStr for Given {

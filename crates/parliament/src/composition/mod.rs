@@ -20,7 +20,7 @@ pub use senate::{Region, Renewal, first_convocation, halves_apart, renewals, sen
 pub use vacancy::{Succession, next_on_list};
 
 use crate::named::named;
-use saylau_i18n::message::ToMessage;
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Determination, Outcome, Step, Value};
 use saylau_tally::text::Id;
@@ -74,17 +74,16 @@ pub struct Composition {
 }
 
 /// Why a Chamber could not be put together.
-#[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.to_message())]
 #[non_exhaustive]
 pub enum CompositionError {
     /// The edition has no such Chamber.
-    #[error("edition {edition} has no Senate")]
     NoSenate {
         /// The edition.
         edition: String,
     },
     /// More seats are filled than the law gives.
-    #[error("{kind}: {given} seats are given, and the law has {seats}")]
     TooMany {
         /// The part.
         kind: PartKind,
@@ -94,7 +93,6 @@ pub enum CompositionError {
         seats: u64,
     },
     /// A region has more senators than the law gives it.
-    #[error("region {region}: {given} senators are given, and the law has {seats}")]
     TooManyInRegion {
         /// The region.
         region: Id,
@@ -104,7 +102,6 @@ pub enum CompositionError {
         seats: u64,
     },
     /// A constituency elects more than one deputy.
-    #[error("constituency {constituency} elects {elected}, and has one seat")]
     SeveralElected {
         /// The constituency.
         constituency: Id,
@@ -112,20 +109,31 @@ pub enum CompositionError {
         elected: usize,
     },
     /// A result is for a region that is not among those given.
-    #[error("there is a result for {region}, which is no region of the election")]
     UnknownRegion {
         /// The region.
         region: Id,
     },
     /// A result is not one of an election of deputies.
-    #[error("the result of {constituency} is not one of an election of deputies")]
     NotAnElection {
         /// The constituency.
         constituency: Id,
     },
     /// A sum is too large.
-    #[error("the sum of the seats is too large")]
     Overflow,
+}
+
+impl ToMessage for CompositionError {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::NoSenate { edition } => msg!("edition-without-senate", edition),
+            Self::TooMany { kind, given, seats } => msg!("seat-count-mismatch", kind, given, seats),
+            Self::TooManyInRegion { region, given, seats } => msg!("senator-count-mismatch", region, given, seats),
+            Self::SeveralElected { constituency, elected } => msg!("constituency-overfilled", constituency, elected),
+            Self::UnknownRegion { region } => msg!("result-region-unknown", region),
+            Self::NotAnElection { constituency } => msg!("not-deputy-election", constituency),
+            Self::Overflow => msg!("seat-sum-overflow"),
+        }
+    }
 }
 
 impl Composition {

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use crate::composition::Affiliations;
-use saylau_i18n::message::{ToMessage, say};
+use saylau_i18n::message::{ToMessage, msg};
 use saylau_tally::text::Id;
 
 use crate::files::candidates::one_file;
@@ -24,9 +24,9 @@ pub fn read_affiliations(path: &Path) -> Result<Affiliations, Error> {
     let mut columns = [0; 3];
     for (column, header) in columns.iter_mut().zip(["constituency", "option", "party"]) {
         *column = sheet.named(header)?.ok_or_else(|| {
-            Error::new(ErrorKind::ColumnMissing, sheet.path(), say!("there is no column `{header}`"))
+            Error::new(ErrorKind::ColumnMissing, sheet.path(), msg!("column-not-found", header))
                 .spot(sheet.header_row_spot())
-                .help(say!("the columns are constituency, option and party"))
+                .help(msg!("hint-party-columns"))
         })?;
     }
     let mut affiliations = BTreeMap::new();
@@ -43,12 +43,8 @@ pub fn read_affiliations(path: &Path) -> Result<Affiliations, Error> {
         };
         let [constituency, option, party] = columns;
         if affiliations.insert((id(constituency)?, id(option)?), id(party)?).is_some() {
-            return Err(Error::new(
-                ErrorKind::Setting,
-                sheet.path(),
-                say!("the option stands twice in the constituency"),
-            )
-            .spot(sheet.spot(place, Some(option))));
+            return Err(Error::new(ErrorKind::Setting, sheet.path(), msg!("option-twice-in-constituency"))
+                .spot(sheet.spot(place, Some(option))));
         }
     }
     Ok(affiliations)

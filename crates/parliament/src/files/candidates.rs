@@ -8,7 +8,7 @@ use std::path::Path;
 
 use crate::eligibility::{Field, Held, Person, Service};
 use jiff::civil::Date;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::values;
 use saylau_tally::text::Id;
 
@@ -72,8 +72,7 @@ pub fn read_candidates(path: &Path, columns: &CandidateColumns) -> Result<Vec<Ca
 /// A file that a person names, wherever it lies.
 pub(crate) fn one_file(path: &Path) -> Result<Bytes, Error> {
     let name = path.file_name().and_then(|name| name.to_str());
-    let name =
-        name.ok_or_else(|| Error::new(ErrorKind::NotAFile, path.display().to_string(), say!("this is not a file")))?;
+    let name = name.ok_or_else(|| Error::new(ErrorKind::NotAFile, path.display().to_string(), msg!("not-a-file")))?;
     let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
     Folder::open(parent)?.read_text(name, &Wanted::default())
 }
@@ -103,9 +102,9 @@ impl Layout {
         }
         if fields.is_empty() {
             let known = Field::ALL.map(Field::name).join(", ");
-            return Err(Error::new(ErrorKind::ColumnMissing, sheet.path(), say!("no column of the file is known"))
+            return Err(Error::new(ErrorKind::ColumnMissing, sheet.path(), msg!("no-known-columns"))
                 .spot(sheet.header_row_spot())
-                .help(say!("name columns {known}, or say which column holds a field")));
+                .help(msg!("hint-known-fields", known)));
         }
         misspelt(sheet, name, &fields)?;
         Ok(Self { name, fields })
@@ -121,11 +120,11 @@ impl Layout {
                 continue;
             }
             if let Err(expected) = set(&mut person, *field, &text) {
-                let message = say!("`{text}` is no value of `{}`", sheet.column_name(*column));
+                let message = msg!("field-value-invalid", text, column = sheet.column_name(*column));
                 return Err(Error::new(ErrorKind::Syntax, sheet.path(), message)
                     .spot(sheet.spot(place, Some(*column)))
-                    .label(say!("{expected} is expected here"))
-                    .help(say!("leave the cell empty where this is not known")));
+                    .label(msg!("hint-expected-here", expected))
+                    .help(msg!("hint-leave-empty")));
             }
         }
         Ok(Candidate { name: name.unwrap_or_else(|| number.to_string()), person })
@@ -140,19 +139,19 @@ fn misspelt(sheet: &Sheet, name: Option<usize>, fields: &[(Field, usize)]) -> Re
             continue;
         }
         if let Some(meant) = nearest(header, missing().map(Field::name)) {
-            return Err(Error::new(ErrorKind::ColumnMissing, sheet.path(), say!("there is no field `{header}`"))
+            return Err(Error::new(ErrorKind::ColumnMissing, sheet.path(), msg!("field-unknown", header))
                 .spot(sheet.header_spot(column))
-                .label(say!("did you mean `{meant}`?"))
-                .help(say!("a column that means something else needs a name that is not so close to a field's")));
+                .label(msg!("hint-did-you-mean", meant))
+                .help(msg!("hint-rename-column")));
         }
     }
     Ok(())
 }
 
 fn no_column(sheet: &Sheet, header: &str) -> Error {
-    Error::new(ErrorKind::ColumnMissing, sheet.path(), say!("there is no column `{header}`"))
+    Error::new(ErrorKind::ColumnMissing, sheet.path(), msg!("column-not-found", header))
         .spot(sheet.header_row_spot())
-        .help(say!("name a column as the header of the file has it"))
+        .help(msg!("hint-use-header"))
 }
 
 /// Enters a cell; the error says what was expected.
@@ -185,7 +184,7 @@ fn set(person: &mut Person, field: Field, text: &str) -> Result<(), Message> {
 
 /// A date as `1979-09-20` or `20.09.1979`.
 fn day(text: &str) -> Result<Date, Message> {
-    values::day(text).ok_or(say!("a date such as 1979-09-20 or 20.09.1979"))
+    values::day(text).ok_or(msg!("expected-birth-date"))
 }
 
 /// Yes or no, in the three languages or as a digit.
@@ -193,21 +192,21 @@ fn yes_or_no(text: &str) -> Result<bool, Message> {
     match text.to_lowercase().as_str() {
         "yes" | "true" | "1" | "да" | "иә" => Ok(true),
         "no" | "false" | "0" | "нет" | "жоқ" => Ok(false),
-        _ => Err(say!("yes or no")),
+        _ => Err(msg!("expected-yes-or-no")),
     }
 }
 
 fn number(text: &str) -> Result<u64, Message> {
-    values::figure(text).ok_or(say!("a whole number"))
+    values::figure(text).ok_or(msg!("noun-whole-number"))
 }
 
 fn identifier(text: &str) -> Result<Id, Message> {
-    Id::new(text).map_err(|_| say!("the identifier of a region"))
+    Id::new(text).map_err(|_| msg!("expected-region-id"))
 }
 
 /// A length of service: whole years, with the months after a `+`, such as `4+11`.
 fn service(text: &str) -> Result<Service, Message> {
-    const EXPECTED: Message = say!("whole years, such as 5, or years and months, such as 4+11");
+    const EXPECTED: Message = msg!("expected-years");
     let (years, months) = text.split_once('+').unwrap_or((text, "0"));
     let number = |part: &str| whole_number(part.trim().as_bytes()).ok_or(EXPECTED);
     let service = Service { years: number(years)?, months: number(months)? };
@@ -216,8 +215,7 @@ fn service(text: &str) -> Result<Service, Message> {
 
 /// Offices and activities separated by `;`, or `none`.
 fn offices(text: &str) -> Result<Vec<Held>, Message> {
-    const EXPECTED: Message =
-        say!("`none`, or names such as `judge; party-member`; `saylau eligibility --help` lists them");
+    const EXPECTED: Message = msg!("expected-office-names");
     if text == "none" {
         return Ok(Vec::new());
     }

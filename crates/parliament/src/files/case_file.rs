@@ -7,7 +7,7 @@ use crate::holidays::Holidays;
 use crate::procedures::procedure::Evidence;
 use crate::procedures::{Case, Occurrence, PROCEDURES, Table};
 use crate::term::When;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::finding::Source;
 use saylau_tally::text::Text;
 use serde::Deserialize;
@@ -71,29 +71,29 @@ struct EventFormat {
 pub fn load_case(path: &Path) -> Result<LoadedCase, Error> {
     let shown = path.display().to_string();
     let name = path.file_name().and_then(|name| name.to_str());
-    let name = name.ok_or_else(|| Error::new(ErrorKind::NotAFile, shown.as_str(), say!("this is not a file")))?;
+    let name = name.ok_or_else(|| Error::new(ErrorKind::NotAFile, shown.as_str(), msg!("not-a-file")))?;
     let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let bytes = Folder::open(parent)?.read(name)?;
     let toml = TomlText::new(&bytes.path, &bytes.content)?;
     let format: CaseFormat = toml.parse()?;
-    let procedure = toml.named(&say!("procedure"), &format.procedure, &tables(), |table: &Table| table.name)?;
+    let procedure = toml.named(&msg!("noun-procedure"), &format.procedure, &tables(), |table: &Table| table.name)?;
     let standing = match (&format.state, &format.since) {
         (Some(state), Some(since)) => {
             check_edition(&toml, format.edition.as_ref(), since)?;
-            let state = toml.named(&say!("state"), state, &(procedure.states)(), |name| name)?;
+            let state = toml.named(&msg!("noun-state"), state, &(procedure.states)(), |name| name)?;
             Some((state.to_owned(), since.get_ref().0))
         }
         (None, None) => None,
         (Some(given), None) => {
-            return Err(toml.complain(given.span(), say!("a case that starts in a later state needs `since`")));
+            return Err(toml.complain(given.span(), msg!("state-needs-since")));
         }
-        (None, Some(given)) => return Err(toml.complain(given.span(), say!("`since` has no meaning without `state`"))),
+        (None, Some(given)) => return Err(toml.complain(given.span(), msg!("since-needs-state"))),
     };
     let before = before(&toml, procedure, &format, standing.as_ref())?;
     let mut events = Vec::new();
     for event in format.event {
         check_edition(&toml, format.edition.as_ref(), &event.date)?;
-        let name = toml.named(&say!("event"), &event.event, &(procedure.events)(), |name| name)?;
+        let name = toml.named(&msg!("noun-event"), &event.event, &(procedure.events)(), |name| name)?;
         let evidence =
             Evidence { counts: counts(&toml, &event.votes, event.date.get_ref().0.date)?, facts: event.facts.into() };
         events.push(Occurrence { event: name.to_owned(), at: event.date.get_ref().0, evidence });
@@ -102,7 +102,7 @@ pub fn load_case(path: &Path) -> Result<LoadedCase, Error> {
     if let (Some(written), Some(last)) = (&format.until, events.iter().map(|event| event.at.date).max())
         && written.get_ref().0.date < last
     {
-        return Err(toml.complain(written.span(), say!("the case goes on after this day, until {last}")));
+        return Err(toml.complain(written.span(), msg!("events-after-date", last)));
     }
     Ok(LoadedCase {
         title: format.title.map(|title| title.0),
@@ -122,13 +122,11 @@ fn before(
 ) -> Result<Vec<(String, When)>, Error> {
     let mut before = Vec::new();
     for (state, since) in &format.before {
-        let name = toml.named(&say!("state"), state, &(procedure.states)(), |name| name)?;
+        let name = toml.named(&msg!("noun-state"), state, &(procedure.states)(), |name| name)?;
         let at = since.get_ref().0;
         if standing.is_none_or(|(_, begun)| begun.is_before(at)) {
-            let message = say!("`{name}` is not before the state in which the case begins");
-            return Err(toml
-                .complain(since.span(), message)
-                .help(say!("write `state` and `since` for where the case stands, and here what was before")));
+            let message = msg!("state-not-earlier", name);
+            return Err(toml.complain(since.span(), message).help(msg!("hint-state-and-since")));
         }
         before.push((name.to_owned(), at));
     }
@@ -136,10 +134,8 @@ fn before(
     match (procedure.counted_from)(name).into_iter().find(|needed| !before.iter().any(|(known, _)| known == needed)) {
         None => Ok(before),
         Some(needed) => {
-            let message = say!("a term counts from the day on which the case came to `{needed}`, and nobody states it");
-            Err(toml
-                .complain(state.span(), message)
-                .help(say!("write `before = { {needed} = 2005-12-31 }` with the right day")))
+            let message = msg!("state-date-missing", needed);
+            Err(toml.complain(state.span(), message).help(msg!("hint-add-before", needed)))
         }
     }
 }
@@ -158,7 +154,7 @@ fn holidays(
     let days = |moments: &[Moment]| moments.iter().map(|moment| moment.0.date).collect::<BTreeSet<_>>();
     let (off, working) = (days(off), days(working));
     if let Some(both) = off.intersection(&working).next() {
-        return Err(toml.complain(at.span(), say!("{both} cannot be both a day off and a working day")));
+        return Err(toml.complain(at.span(), msg!("day-off-conflict", both)));
     }
     let corrections =
         off.into_iter().map(|day| (day, false)).chain(working.into_iter().map(|day| (day, true))).collect();

@@ -7,7 +7,7 @@ use crate::votes::condition::{Commission, Expert, Facts, LastDissolution, Never,
 use crate::votes::motion::{EDITION, IN_FORCE_FROM, IN_FORCE_UNTIL};
 use crate::votes::roll::{Body, BodyCount, Choice, TotalNumber, seats_laid_down};
 use jiff::civil::{Date, Time};
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::Error;
 use saylau_sources::toml_text::TomlText;
 use serde::de::Error as _;
@@ -24,7 +24,7 @@ pub(crate) struct Moment(pub When);
 
 impl<'de> Deserialize<'de> for Moment {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Self::of(Datetime::deserialize(deserializer)?).map_err(|message| D::Error::custom(message.sealed()))
+        Self::of(Datetime::deserialize(deserializer)?).map_err(|message| D::Error::custom(message.encode()))
     }
 }
 
@@ -37,9 +37,9 @@ impl<'de> Deserialize<'de> for MomentOrNever {
         match toml::Value::deserialize(deserializer)? {
             toml::Value::Datetime(written) => Moment::of(written)
                 .map(|moment| Self(Some(moment)))
-                .map_err(|message| D::Error::custom(message.sealed())),
+                .map_err(|message| D::Error::custom(message.encode())),
             toml::Value::String(word) if word == "never" => Ok(Self(None)),
-            _ => Err(D::Error::custom(say!("expected a day such as 2005-03-01, or \"never\"").sealed())),
+            _ => Err(D::Error::custom(msg!("expected-day-or-never").encode())),
         }
     }
 }
@@ -52,14 +52,14 @@ impl From<MomentOrNever> for LastDissolution {
 
 impl Moment {
     fn of(written: Datetime) -> Result<Self, Message> {
-        let wrong = || say!("expected a day such as 2005-03-01, or a day and hour such as 2005-03-01T10:00:00");
+        let wrong = || msg!("expected-day-or-time");
         let (Some(day), None) = (written.date, written.offset) else { return Err(wrong()) };
         let part = |part: u8| i8::try_from(part).map_err(|_| wrong());
         let date = Date::new(i16::try_from(day.year).map_err(|_| wrong())?, part(day.month)?, part(day.day)?)
-            .map_err(|_| say!("there is no such day"))?;
+            .map_err(|_| msg!("no-such-date"))?;
         let Some(time) = written.time else { return Ok(Self(When::from(date))) };
         let time = Time::new(part(time.hour)?, part(time.minute)?, part(time.second.unwrap_or(0))?, 0)
-            .map_err(|_| say!("there is no such hour"))?;
+            .map_err(|_| msg!("no-such-time"))?;
         Ok(Self(When::from(date.to_datetime(time))))
     }
 
@@ -188,18 +188,14 @@ pub(super) fn check_edition(
         if edition.get_ref() == EDITION {
             return Ok(());
         }
-        let message = say!("the votes of the Chambers are known in the wording of {EDITION} only");
-        return Err(toml.complain(edition.span(), message).help(say!("write edition = \"{EDITION}\"")));
+        let message = msg!("vote-edition-unsupported", edition = EDITION);
+        return Err(toml.complain(edition.span(), message).help(msg!("hint-set-edition", edition = EDITION)));
     }
     if (IN_FORCE_FROM..=IN_FORCE_UNTIL).contains(&at.get_ref().0.date) {
         return Ok(());
     }
-    let message = say!(
-        "on this day the Constitution was not in its wording of 1998, in force from {IN_FORCE_FROM} to {IN_FORCE_UNTIL}"
-    );
-    Err(toml.complain(at.span(), message).help(say!(
-        "the majorities of other wordings are not held here; to apply this one all the same, write edition = \"{EDITION}\", or --edition {EDITION}"
-    )))
+    let message = msg!("vote-outside-edition", in_force_from = IN_FORCE_FROM, in_force_until = IN_FORCE_UNTIL);
+    Err(toml.complain(at.span(), message).help(msg!("hint-force-edition", edition = EDITION)))
 }
 
 /// The counts of a table of totals, for a vote on this day.
@@ -210,8 +206,8 @@ pub(super) fn counts(
 ) -> Result<Vec<BodyCount>, Error> {
     let mut counts = Vec::new();
     for (name, totals) in totals {
-        let body = toml.named(&say!("body"), name, BODIES, Body::name)?;
-        let choice = |name: &Spanned<String>| toml.named(&say!("vote"), name, Choice::ALL, Choice::name);
+        let body = toml.named(&msg!("noun-body"), name, BODIES, Body::name)?;
+        let choice = |name: &Spanned<String>| toml.named(&msg!("noun-vote-column"), name, Choice::ALL, Choice::name);
         counts.push(BodyCount {
             seats: totals.seats.or_else(|| seats_laid_down(body, on, totals.total)),
             present: totals.present,

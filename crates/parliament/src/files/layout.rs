@@ -1,7 +1,7 @@
 //! How a list of persons is laid out: the row that heads it, and which column holds what.
 
 use crate::votes::roll::Choice;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_manifest::DelimiterFormat;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::Bytes;
@@ -139,7 +139,7 @@ fn column(toml: &TomlText, sheet: &Sheet, written: Option<&Spanned<String>>, nam
         return Ok(column);
     }
     let header = names.first().copied().unwrap_or_default();
-    let message = say!("there is no column `{header}`");
+    let message = msg!("column-not-found", header);
     Err(Error::new(ErrorKind::ColumnMissing, sheet.path(), message).help(columns_of(sheet, header)))
 }
 
@@ -156,7 +156,7 @@ pub(crate) fn optional_column(
     };
     let found = sheet.named(written.get_ref())?;
     if found.is_none() {
-        let message = say!("`{}` has no column `{}`", sheet.path(), written.get_ref());
+        let message = msg!("file-column-missing", file = sheet.path(), column = written.get_ref());
         return Err(toml.complain(written.span(), message).help(columns_of(sheet, written.get_ref())));
     }
     Ok(found)
@@ -165,5 +165,5 @@ pub(crate) fn optional_column(
 fn columns_of(sheet: &Sheet, wanted: &str) -> Message {
     let names: Vec<&str> = sheet.headers().iter().map(String::as_str).collect();
     let meant = did_you_mean(wanted, names.iter().copied());
-    say!("{meant}the columns are: {}; name the right one in `columns`", names.join(", "))
+    msg!("hint-set-columns", meant, columns = names.join(", "))
 }

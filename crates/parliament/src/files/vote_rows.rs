@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::votes::roll::{Body, Choice, MemberVote, NOT_ON_ROLL, Roll, Stray, WITHOUT_VOTE};
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_tally::finding::{Code, Finding, SetAside, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, visible};
@@ -151,13 +151,12 @@ pub(crate) fn read_roll(
     let mut sheet = open(bytes, format.delimiter, &[(format.columns.deputy.as_ref(), DEPUTY)])?;
     let deputy = Name::of(toml, &sheet, format.columns.deputy.as_ref())?;
     let chamber = optional_column(toml, &sheet, format.columns.chamber.as_ref(), CHAMBER)?;
-    let named = format.body.as_ref().map(|name| toml.named(&say!("body"), name, BODIES, Body::name)).transpose()?;
-    let spellings = spellings(toml, &say!("body"), &format.chambers, BODIES, Body::name)?;
+    let named =
+        format.body.as_ref().map(|name| toml.named(&msg!("noun-body"), name, BODIES, Body::name)).transpose()?;
+    let spellings = spellings(toml, &msg!("noun-body"), &format.chambers, BODIES, Body::name)?;
     if chamber.is_none() && named.or(only).is_none() {
-        let message = say!("the roll has no column `chamber`, and more than one body could be meant");
-        return Err(toml
-            .complain(format.file.span(), message)
-            .help(say!("write `body = \"senate\"` in [roll], or --body senate")));
+        let message = msg!("roll-body-ambiguous");
+        return Err(toml.complain(format.file.span(), message).help(msg!("hint-set-body")));
     }
     let (mut people, mut everybody): (BTreeMap<Body, People>, _) = (BTreeMap::new(), People::default());
     let mut rolls: BTreeMap<Body, Vec<Id>> = BTreeMap::new();
@@ -174,9 +173,9 @@ pub(crate) fn read_roll(
         let body = spelt.as_deref().map_or(named.or(only), |spelt| meaning(&spellings, vocabulary::BODIES, spelt));
         let (Some(member), Some(body)) = (&member, body) else {
             let (column, message) = match (broken, &member, spelt) {
-                (true, ..) => (0, say!("this row of the roll cannot be read")),
-                (_, Some(_), Some(spelt)) => (chamber.unwrap_or(deputy.column()), say!("there is no body `{spelt}`")),
-                _ => (deputy.column(), say!("this row of the roll has no deputy")),
+                (true, ..) => (0, msg!("roll-row-unreadable")),
+                (_, Some(_), Some(spelt)) => (chamber.unwrap_or(deputy.column()), msg!("body-unknown", spelt)),
+                _ => (deputy.column(), msg!("roll-deputy-missing")),
             };
             return Err(roll_error(&sheet, bytes, place, column, message));
         };
@@ -186,7 +185,7 @@ pub(crate) fn read_roll(
         rolls.entry(body).or_default().push(member);
     }
     let chairperson = format.chairperson.as_ref().map(|name| {
-        let not_there = || toml.complain(name.span(), say!("`{}` is not on the roll", name.get_ref()));
+        let not_there = || toml.complain(name.span(), msg!("not-on-roll", name = name.get_ref()));
         everybody.find(name.get_ref()).cloned().ok_or_else(not_there)
     });
     let chairperson = chairperson.transpose()?;
@@ -205,9 +204,7 @@ fn roll_error(sheet: &Sheet, bytes: &Bytes, row: RowPlace, column: usize, messag
     let start = raw.char_indices().nth(before).map_or(0, |(byte, _)| byte);
     let line = usize::try_from(at.line).unwrap_or(usize::MAX);
     let spot = Spot { line, ..Spot::in_text(&raw, start..raw.len()) };
-    Error::new(ErrorKind::Setting, sheet.path(), message)
-        .spot(spot)
-        .help(say!("the roll is the base of every majority, so each of its rows must name a deputy and a known body"))
+    Error::new(ErrorKind::Setting, sheet.path(), message).spot(spot).help(msg!("hint-roll-rows"))
 }
 
 /// Reads the votes.
@@ -223,19 +220,14 @@ pub(crate) fn read_votes(
     let vote = Vote::of(toml, &sheet, columns.vote.as_ref())?;
     let chamber = optional_column(toml, &sheet, columns.chamber.as_ref(), CHAMBER)?;
     let cast_by = optional_column(toml, &sheet, columns.cast_by.as_ref(), CAST_BY)?;
-    let bodies = spellings(toml, &say!("body"), &format.chambers, BODIES, Body::name)?;
-    let choices = spellings(toml, &say!("vote"), &format.choices, Choice::ALL, Choice::name)?;
+    let bodies = spellings(toml, &msg!("noun-body"), &format.chambers, BODIES, Body::name)?;
+    let choices = spellings(toml, &msg!("noun-vote-column"), &format.choices, Choice::ALL, Choice::name)?;
     let only = match rolls.bodies.as_slice() {
         [roll] => Some(roll.body),
         _ => None,
     };
     if chamber.is_none() && only.is_none() {
-        return Err(toml
-            .complain(
-                format.file.span(),
-                say!("the votes have no column `chamber`, and the roll has more than one body"),
-            )
-            .help(say!("name the column in [votes.columns]")));
+        return Err(toml.complain(format.file.span(), msg!("votes-chamber-missing")).help(msg!("hint-votes-columns")));
     }
     let mut rows = VoteRows::default();
     let mut fitted = BTreeMap::new();

@@ -8,7 +8,7 @@ use crate::votes::chamber::check_bodies;
 use crate::votes::condition::Facts;
 use crate::votes::motion::{Motion, Voters};
 use crate::votes::roll::{self, Body, BodyCount, CountedMember, seats_laid_down};
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::finding::{Finding, SetAside, Source};
 use saylau_tally::text::{Id, Text};
 use serde::Deserialize;
@@ -66,8 +66,7 @@ struct VoteFormat {
 /// Reads the folder of a vote.
 pub fn load_vote(dir: &Path) -> Result<LoadedVote, Error> {
     let folder = Folder::open(dir)?;
-    let bytes =
-        folder.read(FILE).map_err(|error| error.help(say!("the folder of a vote holds a file of this name")))?;
+    let bytes = folder.read(FILE).map_err(|error| error.help(msg!("hint-vote-file")))?;
     let mut loaded = load(&folder, &TomlText::new(&bytes.path, &bytes.content)?)?;
     loaded.sources.push(source(&bytes, 0, 0));
     loaded.sources.sort();
@@ -77,7 +76,7 @@ pub fn load_vote(dir: &Path) -> Result<LoadedVote, Error> {
 /// Reads a vote by what `toml` says of it.
 pub(crate) fn load(folder: &Folder, toml: &TomlText) -> Result<LoadedVote, Error> {
     let format: VoteFormat = toml.parse()?;
-    let motion = toml.named(&say!("motion"), &format.motion, Motion::ALL, Motion::name)?;
+    let motion = toml.named(&msg!("noun-motion"), &format.motion, Motion::ALL, Motion::name)?;
     check_edition(toml, format.edition.as_ref(), &format.date)?;
     let mut loaded = LoadedVote {
         title: format.title.map(|title| title.0),
@@ -164,22 +163,17 @@ impl LoadedVote {
             return match self.counts.iter().find(|count| own && !whole(count)) {
                 None => Ok(()),
                 Some(BodyCount { total, .. }) => Err(toml
-                    .complain(
-                        roll.file.span(),
-                        say!("the list has {total} names, and nothing says how many members are in office"),
-                    )
-                    .help(say!(
-                        "write `total` in [roll], or --total; or name the file of the roll there, or by --roll"
-                    ))),
+                    .complain(roll.file.span(), msg!("roll-total-missing", total))
+                    .help(msg!("hint-roll-total"))),
             };
         };
         let [count] = self.counts.as_mut_slice() else {
             return Err(toml
-                .complain(total.span(), say!("one total cannot be that of two Chambers"))
-                .help(say!("list all members of both")));
+                .complain(total.span(), msg!("total-for-two-chambers"))
+                .help(msg!("hint-list-both-chambers")));
         };
         if *total.get_ref() < count.total {
-            let message = say!("the list has {} names, more than the total number", count.total);
+            let message = msg!("names-exceed-total", count = count.total);
             return Err(toml.complain(total.span(), message));
         }
         if *total.get_ref() > count.total {
@@ -194,20 +188,17 @@ impl LoadedVote {
 /// Art. 58(1): what is secret cannot be listed by name.
 fn check_not_secret(toml: &TomlText, motion: Motion, facts: &Facts, votes: &Spanned<VotesFormat>) -> Result<(), Error> {
     let message = if motion.is_secret() {
-        say!("votes on the motion `{motion}` are secret and have no names (Art. 58(1))")
+        msg!("motion-is-secret", motion)
     } else if facts.secret == Some(true) {
-        say!("[facts] says that the vote is secret, and secret votes have no names")
+        msg!("secret-vote-has-names")
     } else {
         return Ok(());
     };
-    Err(toml
-        .complain(votes.span(), message)
-        .help(say!("give the figures of the protocol in [totals.senate] or [totals.majilis]")))
+    Err(toml.complain(votes.span(), message).help(msg!("hint-give-totals")))
 }
 
 fn either(toml: &TomlText, span: std::ops::Range<usize>) -> Error {
-    toml.complain(span, say!("a vote is given either by totals or by name"))
-        .help(say!("write [totals.senate] and so on, or both [roll] and [votes]"))
+    toml.complain(span, msg!("totals-or-roll-call")).help(msg!("hint-totals-or-roll"))
 }
 
 /// The body that votes on the motion, where there is only one it can be.
@@ -222,11 +213,11 @@ fn who_votes(motion: Motion) -> Message {
     match motion.rule().voters {
         Voters::One(bodies) => {
             let names: Vec<&str> = bodies.iter().map(|body| body.name()).collect();
-            say!("this motion is voted on by: {}", names.join(", "))
+            msg!("motion-bodies", bodies = names.join(", "))
         }
-        Voters::EachChamber => say!("both senate and majilis vote on this motion, and each is counted by itself"),
-        Voters::AnyChambers => say!("senate, majilis or both vote on this motion"),
-        Voters::Together => say!("this motion is signed by deputies of both: give senate and majilis"),
+        Voters::EachChamber => msg!("motion-separate-chambers"),
+        Voters::AnyChambers => msg!("motion-either-chamber"),
+        Voters::Together => msg!("motion-signed-by-both"),
     }
 }
 

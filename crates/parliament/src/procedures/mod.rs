@@ -25,7 +25,7 @@ use crate::procedures::minister::MinisterDischarge;
 use crate::procedures::procedure::{Account, Course, Deadline, Edge, Evidence, Named, Procedure, Vote};
 use crate::procedures::urgency::Urgency;
 use crate::votes::motion::Voters;
-use saylau_i18n::message::ToMessage;
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::share::Threshold;
 
 /// Every procedure, in the order of the documentation.
@@ -81,21 +81,29 @@ pub struct Occurrence {
 }
 
 /// A name that no procedure, state or event has.
-#[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.to_message())]
 #[non_exhaustive]
 pub enum CaseError {
     /// The procedure has no event of this name.
-    #[error("no event `{name}` in this procedure")]
     UnknownEvent {
         /// The name.
         name: String,
     },
     /// The procedure has no state of this name.
-    #[error("no state `{name}` in this procedure")]
     UnknownState {
         /// The name.
         name: String,
     },
+}
+
+impl ToMessage for CaseError {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::UnknownEvent { name } => msg!("event-unknown", name),
+            Self::UnknownState { name } => msg!("state-unknown", name),
+        }
+    }
 }
 
 /// The procedure of this name.

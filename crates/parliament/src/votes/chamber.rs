@@ -15,7 +15,7 @@ use super::condition::{Answer, Condition, Fact, Facts};
 use super::motion::{Motion, MotionRule, QUORUM, Voters, quorum_at};
 use super::roll::{Body, BodyCount, Choice, DO_NOT_ADD_UP, TotalNumber, word};
 use crate::term::When;
-use saylau_i18n::message::ToMessage;
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Comparison, Step, Value};
@@ -114,11 +114,11 @@ impl Margin {
 }
 
 /// Counts that do not fit the motion: which bodies vote is fixed by the Constitution.
-#[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.to_message())]
 #[non_exhaustive]
 pub enum VoteError {
     /// A body that has to vote has no count.
-    #[error("the motion `{motion}` needs the vote of the body `{body}`")]
     MissingBody {
         /// The motion.
         motion: Motion,
@@ -126,7 +126,6 @@ pub enum VoteError {
         body: Body,
     },
     /// A count of a body that does not vote on the motion, or a second count of one that does.
-    #[error("the body `{body}` has no vote, or a second one, on the motion `{motion}`")]
     UnexpectedBody {
         /// The motion.
         motion: Motion,
@@ -134,8 +133,17 @@ pub enum VoteError {
         body: Body,
     },
     /// The totals of the bodies are larger than any number.
-    #[error("the totals are too large to be added")]
     Overflow,
+}
+
+impl ToMessage for VoteError {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::MissingBody { motion, body } => msg!("body-vote-missing", motion, body),
+            Self::UnexpectedBody { motion, body } => msg!("body-vote-unexpected", body, motion),
+            Self::Overflow => msg!("totals-overflow"),
+        }
+    }
 }
 
 /// Decides a vote: the quorum, the motion's preconditions, the bar.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::record::Record;
-use saylau_i18n::message::ToMessage;
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::count::{Account, ContestCount, Count, Overflow, StationCount};
 use saylau_tally::law::{Assertion, NoAssertions, assertions};
 use saylau_tally::text::Id;
@@ -75,33 +75,23 @@ pub struct Station {
 }
 
 /// Why a result cannot be audited by a sample, and what to do.
-#[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.to_message())]
 #[non_exhaustive]
 pub enum Refusal {
     /// The result may still change.
-    #[error(
-        "the result is provisional, and an audit needs figures that no longer change; certify it without --provisional first"
-    )]
     Provisional,
     /// Stations are missing.
-    #[error("stations are missing from contest `{0}`; an audit begins when the protocols of all of them are published")]
     Missing(Id),
     /// A constituency of several contests, and none of these was named.
-    #[error("the result has several contests; name the one of this constituency with --contest: {0}")]
     SeveralContests(String),
     /// No such contest, constituency, or station in it.
-    #[error("the result has no station of {0}; `results.csv` has the names of all of them")]
     Nothing(String),
     /// This program does not know the edition of the law that decided.
-    #[error(
-        "this version of the program does not know the edition `{0}` of the law; take the version that made the result"
-    )]
     Edition(String),
     /// The seats of each constituency depend on the votes in the others.
-    #[error("contest `{0}` has a national threshold, and a sample is not defined for it; count every station again")]
     NationalThreshold(Id),
     /// No comparison confirms the outcome.
-    #[error("contest `{contest}` cannot be confirmed by a sample: {reason}")]
     NoAssertions {
         /// The contest.
         contest: Id,
@@ -109,24 +99,35 @@ pub enum Refusal {
         reason: NoAssertions,
     },
     /// The rows of stations alone do not hold the outcome up.
-    #[error(
-        "the outcome of constituency `{0}` hangs on ballots that are stated in the boxes and accounted for nowhere; count every station of it again"
-    )]
     NoLead(Id),
     /// Nothing says how many ballots a station can hold.
-    #[error(
-        "nothing says how many ballots each station can hold: no line on_list, received, issued or in_boxes is reported by all stations; add one to the files and certify again"
-    )]
     NoBound,
     /// The line that was asked for is not reported by all stations.
-    #[error("not every station reports `{0}`; leave --bound out, or name a line that all of them report")]
     NotReported(&'static str),
     /// The sheet of counts is not one.
     #[error(transparent)]
     Sheet(#[from] SheetError),
     /// A number that 128 bits do not hold.
-    #[error("the figures are too large to be audited exactly; check the protocols")]
     TooLarge,
+}
+
+impl ToMessage for Refusal {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::Provisional => msg!("audit-result-provisional"),
+            Self::Missing(contest) => msg!("audit-stations-missing", contest),
+            Self::SeveralContests(contests) => msg!("audit-contest-ambiguous", contests),
+            Self::Nothing(place) => msg!("audit-no-stations", place),
+            Self::Edition(edition) => msg!("audit-edition-unknown", edition),
+            Self::NationalThreshold(contest) => msg!("audit-national-threshold", contest),
+            Self::NoAssertions { contest, reason } => msg!("audit-not-sampleable", contest, reason),
+            Self::NoLead(constituency) => msg!("audit-unaccounted-ballots", constituency),
+            Self::NoBound => msg!("audit-bound-missing"),
+            Self::NotReported(account) => msg!("audit-bound-incomplete", account),
+            Self::Sheet(error) => error.to_message(),
+            Self::TooLarge => msg!("audit-overflow"),
+        }
+    }
 }
 
 impl Refusal {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cell;
 use csv::{ReaderBuilder, Terminator, WriterBuilder};
-use saylau_i18n::message::ToMessage;
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::text::{Id, visible};
 
 use crate::audit::assess::Found;
@@ -20,18 +20,14 @@ const INVALID: &str = "invalid";
 const NO_LINE: &str = "x";
 
 /// What is wrong with a sheet of counts, and what to do.
-#[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.to_message())]
 pub enum SheetError {
     /// It is no table.
-    #[error("{0}")]
     Unreadable(String),
     /// A column is missing.
-    #[error("there is no column `{0}`; take the sheet that `saylau audit draw` wrote, and keep its first line")]
     NoColumn(String),
     /// A row is of no station of the audit.
-    #[error(
-        "line {line}: the result has no station `{station}` in constituency `{constituency}` of contest `{contest}`; copy all three from results.csv"
-    )]
     NoStation {
         /// The line.
         line: u64,
@@ -43,7 +39,6 @@ pub enum SheetError {
         station: String,
     },
     /// A station stands twice.
-    #[error("line {line}: station `{station}` stands twice; leave one of the two rows")]
     Twice {
         /// The line.
         line: u64,
@@ -51,7 +46,6 @@ pub enum SheetError {
         station: String,
     },
     /// A row does not name the options in the order of its ballot paper.
-    #[error("line {line}, column `{column}`: expected `{option}`; keep the options in the order of the ballot paper")]
     OtherOption {
         /// The line.
         line: u64,
@@ -61,9 +55,6 @@ pub enum SheetError {
         option: String,
     },
     /// A cell is no number.
-    #[error(
-        "line {line}, column `{column}`: `{found}` is no number of ballots; write digits alone, 0 for none, or leave the whole row empty"
-    )]
     NoNumber {
         /// The line.
         line: u64,
@@ -72,6 +63,21 @@ pub enum SheetError {
         /// What stands there.
         found: String,
     },
+}
+
+impl ToMessage for SheetError {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::Unreadable(error) => error.to_message(),
+            Self::NoColumn(column) => msg!("audit-column-missing", column),
+            Self::NoStation { line, contest, constituency, station } => {
+                msg!("audit-station-unknown", line, station, constituency, contest)
+            }
+            Self::Twice { line, station } => msg!("audit-station-twice", line, station),
+            Self::OtherOption { line, column, option } => msg!("audit-option-order", line, column, option),
+            Self::NoNumber { line, column, found } => msg!("audit-invalid-count", line, column, found),
+        }
+    }
 }
 
 /// Returns the option columns of the audited ballot papers, and the header of the sheet.

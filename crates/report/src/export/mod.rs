@@ -11,7 +11,7 @@ mod tables;
 use std::path::Path;
 
 use jiff::Timestamp;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_tally::count::ContestCount;
 use saylau_tally::text::{Id, Language};
 
@@ -34,7 +34,7 @@ const PACKAGE: &str = "datapackage.json";
 
 /// The folder layout of an export.
 static EXPORT: Form = Form {
-    name: say!("export"),
+    name: msg!("noun-export"),
     key_file: PACKAGE,
     format: "saylau-export-1",
     // Exports are never checked for completeness. `annulled.csv`, `deputies.csv` and `parts.csv` exist only if the
@@ -89,19 +89,19 @@ pub fn export(out: &Path, to: &Path) -> Result<Written, Error> {
 pub fn export_at(out: &Path, to: &Path, generated: Timestamp) -> Result<Written, Error> {
     let reject = |reason: Message| Error::NotToExport { path: out.to_owned(), reason };
     if is_vote(out) {
-        return Err(reject(say!("it is the result of a parliamentary vote; only election results can be exported")));
+        return Err(reject(msg!("vote-not-exportable")));
     }
     if is_inside(to, out) {
-        return Err(reject(say!("cannot export into a result's folder; choose another folder")));
+        return Err(reject(msg!("export-inside-result")));
     }
     let stored: StoredResult<Record> = StoredResult::read(out, &ELECTION)?;
     let verification = verify_stored(&stored, None)?;
     if let Some(failed) = verification.first_failure() {
         let failed = failed.difference.as_ref().map_or_default(ToString::to_string);
-        return Err(reject(say!("it does not verify ({failed}); run `saylau verify` for details")));
+        return Err(reject(msg!("reason-not-verified", failed)));
     }
     let (Some(record), Some(results)) = (stored.record(), stored.file("results.csv")) else {
-        return Err(reject(say!("it has no record.json")));
+        return Err(reject(msg!("reason-no-record")));
     };
     let source = Source {
         record,

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use askama::Template;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_tally::text::Language;
 
 use super::Protocol;
@@ -54,11 +54,11 @@ impl Protocol {
     pub(crate) fn from_folder(out: &Path, language: Language) -> Result<(Record, Self), Error> {
         let reject = |reason: Message| Error::NotToPrint { path: out.to_owned(), reason };
         if is_vote(out) {
-            return Err(reject(say!("it is the result of a parliamentary vote; only elections have a protocol")));
+            return Err(reject(msg!("vote-has-no-protocol")));
         }
         let verification = verify(out, None)?;
         if let Some(failed) = first_failure(&verification, out) {
-            return Err(reject(say!("it does not verify ({failed}); run `saylau verify` for details")));
+            return Err(reject(msg!("reason-not-verified", failed)));
         }
         let path = out.join("record.json");
         let bytes = result_file(&path)?;

@@ -5,7 +5,7 @@ use super::{CheckKind, CheckOutcome, StoredResult, Verifiable};
 use crate::documents::{BROWSER_VERIFIER, Documents};
 use crate::findings_csv::{self, StationFinding};
 use crate::releases::RELEASED_VERIFIERS;
-use saylau_i18n::message::{Message, ToMessage, say};
+use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_record::certification::{self, Certification};
 use saylau_record::difference::{Difference, difference, json_difference};
 use saylau_record::error::Error;
@@ -89,13 +89,13 @@ pub(super) fn check_sums(bytes: &[u8], counts: &[ContestCount], record: &Record)
 pub(super) fn check_row_order(count: &ContestCount) -> Option<Difference> {
     let key = |row: &StationCount| (row.constituency.clone(), row.station.clone());
     let pair = count.stations.windows(2).find(|pair| key(&pair[0]) >= key(&pair[1]))?;
-    let at = say!("contest `{}`, station `{}`", count.contest, pair[1].station);
-    let expected = say!("a row that sorts after station `{}`", pair[0].station);
+    let at = msg!("noun-contest-station", contest = count.contest, station = pair[1].station);
+    let expected = msg!("expected-sorted-row", station = pair[0].station);
     Some(difference(
         "results.csv",
         &at,
         expected,
-        if key(&pair[0]) == key(&pair[1]) { say!("a duplicate row") } else { say!("a row that sorts before it") },
+        if key(&pair[0]) == key(&pair[1]) { msg!("found-duplicate-row") } else { msg!("found-unsorted-row") },
     ))
 }
 
@@ -104,18 +104,13 @@ pub(super) fn check_roots(counts: &[ContestCount], record: &Record) -> Option<Di
     match tree::roots(&record.election, counts, &record.secrecy.merged) {
         Ok(rebuilt) if rebuilt == record.roots => None,
         Ok(rebuilt) => json_difference("roots", &rebuilt, &record.roots),
-        Err(error) => Some(file_difference("results.csv", say!("figures that can be added up"), error.to_string())),
+        Err(error) => Some(file_difference("results.csv", msg!("expected-summable-figures"), error.to_string())),
     }
 }
 
 pub(super) fn check_edition(recorded: &Edition) -> Option<Difference> {
     let Some(law) = recorded.law() else {
-        return Some(difference(
-            "record.json",
-            "edition.name",
-            say!("a version of the law that this program knows"),
-            &recorded.name,
-        ));
+        return Some(difference("record.json", "edition.name", msg!("expected-known-law"), &recorded.name));
     };
     let known = Edition::of(law).ok()?;
     (known != *recorded).then(|| json_difference("edition", &known, recorded)).flatten()
@@ -135,25 +130,20 @@ pub(crate) fn check_findings(
         .and_then(|counts| Ok((counts, findings_csv::extract_listed(bytes)?)))
     {
         Ok(read) => read,
-        Err(reason) => return Some(file_difference("findings.csv", say!("rows of remarks"), &reason)),
+        Err(reason) => return Some(file_difference("findings.csv", msg!("expected-remark-rows"), &reason)),
     };
     if counts != recorded.counts {
         return json_difference("findings.counts", &counts, &recorded.counts);
     }
     let (listed, due) = (recorded.listed.len(), csv::Reader::from_reader(&found[..]).records().count());
     if listed != due {
-        return Some(difference(
-            "record.json",
-            "findings.listed",
-            say!("{due} {due|remark|remarks}"),
-            listed.to_string(),
-        ));
+        return Some(difference("record.json", "findings.listed", msg!("remark-count", due), listed.to_string()));
     }
     match findings_csv::write(&recorded.listed, election) {
         // Another release may word the same findings differently.
         Ok(listed) if record.other_release().is_some() && findings_csv::eq_ignoring_messages(&found, &listed) => None,
         Ok(listed) => Difference::of_lines("findings.csv", &listed, &found),
-        Err(error) => Some(file_difference("findings.csv", say!("the remarks in record.json"), error.to_string())),
+        Err(error) => Some(file_difference("findings.csv", msg!("expected-record-remarks"), error.to_string())),
     }
 }
 
@@ -165,7 +155,7 @@ pub(crate) fn check_rejected(bytes: &[u8], rows_set_aside: u64, sources: &[Sourc
     let found = match rejected_csv::rows(bytes) {
         Ok(rows) => rows,
         Err(error) => {
-            return Some(file_difference("rejected.csv", say!("rows that were set aside"), error.to_string()));
+            return Some(file_difference("rejected.csv", msg!("expected-set-aside-rows"), error.to_string()));
         }
     };
     let rows = found.values().fold(0_u64, |all, rows| all.saturating_add(*rows));
@@ -177,7 +167,8 @@ pub(crate) fn check_rejected(bytes: &[u8], rows_set_aside: u64, sources: &[Sourc
     for (index, source) in sources.iter().enumerate() {
         if source.rows_counted.checked_add(source.rows_set_aside) != Some(source.rows_read) {
             let at = format!("sources[{index}].rows_read");
-            let expected = say!("{} counted + {} set aside", source.rows_counted, source.rows_set_aside);
+            let expected =
+                msg!("counted-and-set-aside", counted = source.rows_counted, set_aside = source.rows_set_aside);
             return Some(difference("record.json", &at, expected, source.rows_read.to_string()));
         }
         // Sheets of the same workbook are separate sources with the same path.
@@ -220,7 +211,7 @@ pub(super) fn check_relations(counts: &[ContestCount], findings: &[u8], record: 
     let codes: Vec<Code> = relations::CODES.into_iter().chain(saylau_tally::secrecy::CODES).collect();
     let mut found = match findings_csv::parse_station_findings(findings, &codes) {
         Ok(found) => found,
-        Err(reason) => return Some(file_difference("findings.csv", say!("rows that can be read"), &reason)),
+        Err(reason) => return Some(file_difference("findings.csv", msg!("expected-readable-rows"), &reason)),
     };
     let is_secrecy_code = |entry: &String| saylau_tally::secrecy::CODES.iter().any(|code| *entry == *code);
     found.retain(|entry| {
@@ -239,9 +230,9 @@ pub(super) fn check_relations(counts: &[ContestCount], findings: &[u8], record: 
         (&entry.contest, &entry.station, &entry.code) == (&unmatched.contest, &unmatched.station, &unmatched.code)
     };
     let describe = |entry: Option<&StationFinding>| {
-        entry.filter(same).map_or_else(|| say!("nothing"), |entry| Message::same(entry.to_string()))
+        entry.filter(same).map_or_else(|| msg!("noun-nothing"), |entry| Message::same(entry.to_string()))
     };
-    let at = say!("contest `{}`, station `{}`", unmatched.contest, unmatched.station);
+    let at = msg!("noun-contest-station", contest = unmatched.contest, station = unmatched.station);
     Some(difference("findings.csv", &at, describe(expected), describe(found)))
 }
 
@@ -257,15 +248,15 @@ pub(super) fn check_certified(record: &Record) -> Option<Difference> {
     }
     let (blocking, accepted) = record.findings.of_severity(Severity::Blocking);
     if accepted < blocking {
-        let found = say!("{open} unaccepted blocking {open|error|errors}", open = blocking - accepted);
-        return Some(difference("record.json", "findings.counts", say!("0 in a certified result"), &found));
+        let found = msg!("unaccepted-error-count", open = blocking - accepted);
+        return Some(difference("record.json", "findings.counts", msg!("expected-no-errors"), &found));
     }
     if let Some(contest) = record.election.contests.iter().find(|contest| record.missing(&contest.id).is_some()) {
-        let at = say!("expected, contest `{}`", contest.id);
-        return Some(difference("record.json", &at, say!("every station"), say!("missing stations")));
+        let at = msg!("noun-control-figures", contest = contest.id);
+        return Some(difference("record.json", &at, msg!("expected-every-station"), msg!("found-missing-stations")));
     }
     let open = record.results.iter().position(|result| !certification::is_resolved(result))?;
-    Some(difference("record.json", format!("results[{open}]"), say!("an outcome"), say!("an open question")))
+    Some(difference("record.json", format!("results[{open}]"), msg!("expected-outcome"), msg!("found-open-question")))
 }
 
 /// Decides the election again from the record's sums, using this program's own copy of the named edition.
@@ -319,11 +310,9 @@ pub(crate) fn check_page(bytes: &[u8], rebuilt: Result<Vec<u8>, Error>, other_re
     match rebuilt {
         Ok(expected) if other_release.is_some() && expected != bytes => CheckOutcome::NotChecked,
         Ok(expected) => Difference::of_lines("report.html", &expected, bytes).into(),
-        Err(error) => CheckOutcome::Failed(file_difference(
-            "report.html",
-            say!("the page rendered from record.json"),
-            error.to_string(),
-        )),
+        Err(error) => {
+            CheckOutcome::Failed(file_difference("report.html", msg!("expected-rendered-page"), error.to_string()))
+        }
     }
 }
 
@@ -341,8 +330,8 @@ pub(crate) fn check_browser_verifier(bytes: &[u8], other_release: Option<&str>) 
     }
     CheckOutcome::Failed(file_difference(
         "verify.html",
-        say!("the verification page of {program}"),
-        say!("a different file"),
+        msg!("expected-verification-page", program),
+        msg!("found-different-file"),
     ))
 }
 

@@ -2,7 +2,7 @@
 
 use super::{Check, CheckKind, Status, Verification, file_difference};
 use saylau_i18n::Words;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_record::bundle::{Bundle, Form, OUTPUTS, outputs};
 use saylau_record::difference::{Difference, difference};
 use saylau_record::error::Error;
@@ -113,7 +113,7 @@ impl StoredResult<Record> {
 
 /// Returns the difference to report if the rows of `results.csv` cannot be parsed or summed.
 pub(super) fn invalid_counts(reason: &str) -> Difference {
-    file_difference("results.csv", say!("rows that match the counts in record.json"), reason)
+    file_difference("results.csv", msg!("expected-matching-rows"), reason)
 }
 
 impl<R: Verifiable> StoredResult<R> {
@@ -167,11 +167,9 @@ impl<R: Verifiable> StoredResult<R> {
         let record = match files.get(form.key_file).map(|bytes| read_record(bytes)) {
             Some(Err(later @ Unread::Later(_))) => return Err(later.at(out.join(form.key_file))),
             Some(Err(Unread::Misfit(misfit))) => Some(Err(misfit)),
-            Some(Err(Unread::Form(error))) => Some(Err(file_difference(
-                form.key_file,
-                say!("a record (docs/development/record.md)"),
-                error.to_string(),
-            ))),
+            Some(Err(Unread::Form(error))) => {
+                Some(Err(file_difference(form.key_file, msg!("expected-record-format"), error.to_string())))
+            }
             Some(Ok(record)) => Some(Ok(record)),
             None => None,
         };
@@ -278,14 +276,10 @@ impl<R: Verifiable> StoredResult<R> {
 
     pub(super) fn check_file_names(&self) -> CheckOutcome {
         if let Some(missing) = self.form.files.iter().find(|name| !self.files.contains_key(*name)) {
-            return CheckOutcome::Failed(file_difference(missing, say!("a file"), say!("nothing")));
+            return CheckOutcome::Failed(file_difference(missing, msg!("noun-file"), msg!("noun-nothing")));
         }
         match self.unexpected.first() {
-            Some(stray) => CheckOutcome::Failed(file_difference(
-                stray,
-                say!("nothing"),
-                say!("a file that is not part of a result"),
-            )),
+            Some(stray) => CheckOutcome::Failed(file_difference(stray, msg!("noun-nothing"), msg!("found-extra-file"))),
             None => CheckOutcome::Passed,
         }
     }
@@ -317,8 +311,8 @@ impl<R: Verifiable> StoredResult<R> {
         let mut names = ["record.json"].into_iter().chain(others).chain([OUTPUTS]);
         names.find_map(|name| match (rebuilt.file(name), self.file(name)) {
             (None, None) => None,
-            (Some(_), None) => Some(file_difference(name, say!("a file"), say!("nothing"))),
-            (None, Some(_)) => Some(file_difference(name, say!("nothing"), say!("a file"))),
+            (Some(_), None) => Some(file_difference(name, msg!("noun-file"), msg!("noun-nothing"))),
+            (None, Some(_)) => Some(file_difference(name, msg!("noun-nothing"), msg!("noun-file"))),
             (Some(expected), Some(found)) => {
                 let difference = if name == "record.json" { record_difference(expected, found) } else { None };
                 difference.or_else(|| Difference::of_lines(name, expected, found))
@@ -344,14 +338,13 @@ pub(super) fn read_record<R: Verifiable>(bytes: &[u8]) -> Result<R, Unread> {
         Some(_) => canonical::to_bytes(&found, R::FILE),
         None => canonical::to_bytes(&record, R::FILE),
     };
-    let canonical = canonical.map_err(|error| {
-        Unread::Misfit(file_difference(R::FILE, say!("numbers that fit in a record"), error.to_string()))
-    })?;
+    let canonical = canonical
+        .map_err(|error| Unread::Misfit(file_difference(R::FILE, msg!("expected-safe-numbers"), error.to_string())))?;
     let difference = match serde_json::from_slice(&canonical) {
         Ok(expected) if expected != found => Difference::of_json(R::FILE, &expected, &found),
         // The values are equal, so only whitespace, order or duplicate keys can differ.
         _ => Difference::of_lines(R::FILE, &canonical, bytes)
-            .map(|difference| Difference { at: say!("canonical form (RFC 8785)"), ..difference }),
+            .map(|difference| Difference { at: msg!("expected-canonical-form"), ..difference }),
     };
     difference.map_or(Ok(record), |difference| Err(Unread::Misfit(difference)))
 }

@@ -2,7 +2,7 @@
 
 use super::{file_difference, verify};
 use crate::documents::find_disclosure;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_record::difference::{Difference, difference};
 use saylau_record::disclosure::Disclosed;
 use saylau_record::error::Error;
@@ -61,7 +61,9 @@ impl Verification {
         let backing = match &self.election {
             Some(election) => known.backing(self.signatures.as_ref().unwrap_or(&Signatures::default()), election),
             // A parliamentary vote has no commission.
-            None => Err(difference(self.record_file, "commission", say!("a signed election result"), say!("nothing"))),
+            None => {
+                Err(difference(self.record_file, "commission", msg!("expected-signed-result"), msg!("noun-nothing")))
+            }
         };
         match backing {
             Ok(backing) => {
@@ -83,7 +85,7 @@ impl Verification {
 
     /// Fails the verification because inputs were supplied but could not be counted.
     pub fn reject_inputs(&mut self) {
-        let (expected, found) = (say!("the files of this result"), say!("files that cannot be counted"));
+        let (expected, found) = (msg!("expected-result-inputs"), msg!("found-uncountable-files"));
         self.fail(CheckKind::Inputs, file_difference("--inputs", expected, found));
     }
 
@@ -92,15 +94,12 @@ impl Verification {
     pub fn require_signatures(&mut self) {
         let shortfall = match self.backing {
             Some(backing) if backing.suffices() => return,
-            Some(Backing { signed, must_sign, .. }) => difference(
-                signatures::FOLDER,
-                "",
-                say!("{must_sign} member {must_sign|signature|signatures}"),
-                signed.to_string(),
-            ),
+            Some(Backing { signed, must_sign, .. }) => {
+                difference(signatures::FOLDER, "", msg!("expected-signature-count", must_sign), signed.to_string())
+            }
             None => {
-                let expected = say!("the commission's keys from an independent source; pass them with --commission");
-                difference("record.json", "commission", expected, say!("only the keys in the result itself"))
+                let expected = msg!("expected-independent-keys");
+                difference("record.json", "commission", expected, msg!("found-own-keys"))
             }
         };
         self.fail(CheckKind::Signatures, shortfall);
@@ -112,18 +111,16 @@ impl Verification {
         self.require_signatures();
         let obstacle = match (&self.state, &self.other_edition) {
             (Some(State::Certified { .. }), _) => None,
-            (_, Some(edition)) => {
-                Some(("edition.name", say!("the law in force on the day of voting"), Message::same(edition)))
-            }
-            _ if self.provisional => Some(("provisional", say!("a certified result"), say!("a provisional one"))),
+            (_, Some(edition)) => Some(("edition.name", msg!("expected-law-in-force"), Message::same(edition))),
+            _ if self.provisional => Some(("provisional", msg!("expected-certified"), msg!("found-provisional"))),
             // Missing signatures and open questions have already failed their own checks.
-            _ => self.passed().then(|| ("", say!("a certified result"), say!("nothing"))),
+            _ => self.passed().then(|| ("", msg!("expected-certified"), msg!("noun-nothing"))),
         };
         if let Some((at, expected, found)) = obstacle {
             self.fail(CheckKind::Certified, difference("record.json", at, expected, found));
         }
         if !self.own_rules.is_empty() {
-            let (expected, found) = (say!("outcomes decided by the law"), say!("a custom rule"));
+            let (expected, found) = (msg!("expected-statutory-rule"), msg!("found-custom-rule"));
             self.fail(CheckKind::Edition, difference("record.json", "election.contests", expected, found));
         }
         // Only the release that rendered a page can compare it, and the page adds nothing to the record.
@@ -131,12 +128,12 @@ impl Verification {
         for check in &mut self.checks {
             if check.status == Status::NotChecked && !is_foreign_page(check.kind) {
                 let expected = if check.kind == CheckKind::Inputs {
-                    say!("the input folder, passed with --inputs")
+                    msg!("expected-input-folder")
                 } else {
-                    say!("a completed check")
+                    msg!("expected-completed-check")
                 };
                 check.status = Status::Failed;
-                check.difference = Some(file_difference(check.kind.name(), expected, say!("nothing")));
+                check.difference = Some(file_difference(check.kind.name(), expected, msg!("noun-nothing")));
             }
         }
     }
@@ -151,7 +148,7 @@ impl Verification {
         let mut expected_sha256 = self.follows.clone();
         for former in formers {
             let earlier = verify(former, None)?;
-            let (file, none) = (former.display().to_string(), || say!("nothing"));
+            let (file, none) = (former.display().to_string(), || msg!("noun-nothing"));
             if earlier.record_sha256 != expected_sha256 {
                 let found = earlier.record_sha256.map_or_else(none, Message::same);
                 self.fail(
@@ -162,15 +159,14 @@ impl Verification {
             }
             if let Some(failed) = earlier.first_failure() {
                 let found = failed.difference.as_ref().map_or_default(Difference::to_string);
-                self.fail(CheckKind::Former, difference(&file, "", say!("a result that verifies"), &found));
+                self.fail(CheckKind::Former, difference(&file, "", msg!("expected-verified-result"), &found));
                 return Ok(());
             }
             // Skip this if the result has already failed, since its rows may be unreadable.
             let disclosed = if self.passed() { find_disclosure(former, out)? } else { None };
             if let Some(Disclosed { stations, .. }) = disclosed {
                 let stations = stations.iter().map(Id::as_str).collect::<Vec<_>>().join("`, `");
-                let (expected, found) =
-                    (say!("no vote revealed by combining the two results"), say!("the votes of station `{stations}`"));
+                let (expected, found) = (msg!("expected-no-disclosure"), msg!("found-station-votes", stations));
                 self.fail(CheckKind::Former, difference(&file, "", expected, found));
                 return Ok(());
             }

@@ -2,14 +2,14 @@
 
 use std::io;
 
-use saylau_i18n::message::ToMessage;
+use saylau_i18n::message::{Message, ToMessage, msg};
 
 /// An error that aborts a count.
-#[derive(Debug, ToMessage, thiserror::Error)]
+#[derive(Debug, thiserror::Error)]
+#[error("{}", self.to_message())]
 #[non_exhaustive]
 pub enum Error {
     /// An input could not be opened or read.
-    #[error("cannot read `{input}`: {source}")]
     Read {
         /// The name of the input.
         input: String,
@@ -17,10 +17,8 @@ pub enum Error {
         source: io::Error,
     },
     /// A temporary file could not be created, written or read.
-    #[error("cannot use a temporary file: {0}")]
     Scratch(#[source] io::Error),
     /// A row exceeds the length limit, usually because of an unclosed quote.
-    #[error("`{input}` line {line}: a row is longer than {limit} bytes; check for an unclosed quote")]
     RowTooLong {
         /// The name of the input.
         input: String,
@@ -30,21 +28,31 @@ pub enum Error {
         limit: usize,
     },
     /// The inputs contain too many distinct rows to group.
-    #[error("there are more than {limit} distinct rows; one of the columns being read differs in nearly every row")]
     TooManyGroups {
         /// The maximum number of groups.
         limit: usize,
     },
     /// The rows that must be examined individually exceed the memory limit.
-    #[error("too many rows with duplicate numbers or errors to list them all; the first are in `{input}`")]
     TooManyPicked {
         /// The name of the first input that contains such a row.
         input: String,
     },
     /// An input changed while it was being read.
-    #[error("`{input}` changed while it was being counted; try again when it is no longer being written to")]
     Changed {
         /// The name of the input.
         input: String,
     },
+}
+
+impl ToMessage for Error {
+    fn to_message(&self) -> Message {
+        match self {
+            Self::Read { input, source } => msg!("input-read-failed", input, source),
+            Self::Scratch(error) => msg!("temporary-file-failed", error),
+            Self::RowTooLong { input, line, limit } => msg!("input-row-too-long", input, line, limit),
+            Self::TooManyGroups { limit } => msg!("too-many-distinct-rows", limit),
+            Self::TooManyPicked { input } => msg!("too-many-row-errors", input),
+            Self::Changed { input } => msg!("input-changed-during-count", input),
+        }
+    }
 }

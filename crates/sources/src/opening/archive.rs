@@ -10,7 +10,7 @@ use std::path::Path;
 use crate::input::InputPath;
 use flate2::Crc;
 use flate2::bufread::DeflateDecoder;
-use saylau_i18n::message::{ToMessage, say};
+use saylau_i18n::message::{ToMessage, msg};
 use saylau_tally::finding::ReadAs;
 use saylau_tally::text::is_of_file_manager;
 use zip::{CompressionMethod, ZipArchive};
@@ -57,7 +57,7 @@ pub(super) fn look(name: &str, raw: &mut Box<dyn Seekable>) -> Result<Archive, E
         }
         members.push(Member {
             name: member_name(file.name_raw()),
-            start: file.data_start().ok_or_else(|| broken(name, &say!("a member has no data")))?,
+            start: file.data_start().ok_or_else(|| broken(name, &msg!("zip-member-empty")))?,
             packed: file.compressed_size(),
             length: file.size(),
             crc: file.crc32(),
@@ -68,9 +68,8 @@ pub(super) fn look(name: &str, raw: &mut Box<dyn Seekable>) -> Result<Archive, E
     let directory = zip.central_directory_start();
     drop(zip);
     if let Some(twice) = named_twice(raw, directory).map_err(|error| explain(name, error))? {
-        let message =
-            say!("the archive has two files called `{twice}`, and programs differ in which of them they show");
-        return Err(Error::new(ErrorKind::Broken, name, message).help(say!("ask whoever packed the archive why")));
+        let message = msg!("zip-duplicate-member", twice);
+        return Err(Error::new(ErrorKind::Broken, name, message).help(msg!("hint-ask-sender")));
     }
     raw.rewind().map_err(|error| explain(name, error))?;
     let workbook = workbook_in(name, &members)?;
@@ -102,8 +101,7 @@ fn member_name(raw: &[u8]) -> String {
 }
 
 fn broken(name: &str, why: &dyn ToMessage) -> Error {
-    Error::new(ErrorKind::Broken, name, say!("the zip archive is broken: {why}"))
-        .help(say!("get the file again from its source"))
+    Error::new(ErrorKind::Broken, name, msg!("zip-damaged", why)).help(msg!("hint-get-file-again"))
 }
 
 /// What sort of workbook the members make, if they make one.
@@ -111,11 +109,7 @@ fn workbook_in(name: &str, members: &[Member]) -> Result<Option<Format>, Error> 
     let has = |wanted: &str| members.iter().any(|member| member.name == wanted);
     if has("[Content_Types].xml") {
         if members.iter().any(|member| member.name.starts_with("word/")) {
-            return Err(super::strange(
-                name,
-                &say!("a text document"),
-                say!("save the table in it as a workbook or as CSV"),
-            ));
+            return Err(super::strange(name, &msg!("noun-text-document"), msg!("hint-save-table")));
         }
         if members.iter().any(|member| member.name.starts_with("xl/")) {
             return Ok(Some(if has("xl/workbook.bin") { Format::Xlsb } else { Format::Xlsx }));
@@ -129,19 +123,17 @@ impl Archive {
     /// Opens the member that is meant.
     pub(super) fn open(self, name: &str, raw: Box<dyn Seekable>, most: u64, wanted: &Wanted) -> Result<Opened, Error> {
         if let Some(sheet) = &wanted.sheet {
-            let message = say!("there is no sheet `{sheet}`: the file is a zip archive, not a workbook");
-            return Err(
-                Error::new(ErrorKind::Setting, name, message).help(say!("unpack it, and name the workbook in it"))
-            );
+            let message = msg!("zip-has-no-sheets", sheet);
+            return Err(Error::new(ErrorKind::Setting, name, message).help(msg!("hint-unpack-workbook")));
         }
         let member = self.choose(name, wanted)?;
         if stays_inside(&member.name).is_err() {
-            let message = say!("the path of `{}` in the archive points outside of it", member.name);
-            return Err(Error::new(ErrorKind::Outside, name, message).help(say!("ask whoever packed the archive why")));
+            let message = msg!("zip-path-escapes", member = member.name);
+            return Err(Error::new(ErrorKind::Outside, name, message).help(msg!("hint-ask-sender")));
         }
         if member.encrypted {
-            return Err(Error::new(ErrorKind::Unreadable, name, say!("the member `{}` is encrypted", member.name))
-                .help(say!("unpack the archive with its password, and name the file in it")));
+            return Err(Error::new(ErrorKind::Unreadable, name, msg!("zip-member-encrypted", member = member.name))
+                .help(msg!("hint-unpack-encrypted")));
         }
         if member.length > most {
             return Err(too_large(name, most));
@@ -166,17 +158,15 @@ impl Archive {
             list.push_str(", …");
         }
         let message = match (asked, found.len()) {
-            (Some(asked), 0) => say!("no member of the archive is called `{asked}`"),
-            (None, 0) => say!("there is no file in the archive"),
-            (_, many) => say!("there are {many} files in the archive that may be meant"),
+            (Some(asked), 0) => msg!("zip-member-not-found", asked),
+            (None, 0) => msg!("zip-empty"),
+            (_, many) => msg!("zip-member-ambiguous", many),
         };
         let error = Error::new(ErrorKind::Setting, name, message);
         Err(if listed.is_empty() {
-            error.help(say!("get the file again from its source"))
+            error.help(msg!("hint-get-file-again"))
         } else {
-            error.help(say!(
-                "where they belong together, unpack the archive and name all of them; else name one by `--member` or `member = \"…\"`: {list}"
-            ))
+            error.help(msg!("hint-select-member", list))
         })
     }
 }
@@ -309,13 +299,8 @@ impl MemberReader {
                 Unpacker::Deflated(DeflateDecoder::new(BufReader::with_capacity(1 << 16, packed)))
             }
             method => {
-                let message = say!(
-                    "the member `{}` is packed in a way that is not read: {method}",
-                    member.name,
-                    method = method.to_string()
-                );
-                return Err(Error::new(ErrorKind::Unreadable, name, message)
-                    .help(say!("pack it with the usual method, deflate, or unpack it")));
+                let message = msg!("zip-method-unsupported", member = member.name, method = method.to_string());
+                return Err(Error::new(ErrorKind::Unreadable, name, message).help(msg!("hint-use-deflate")));
             }
         };
         Ok(Self { unpacker, crc: Crc::new(), length: 0, said: (member.crc, member.length), ended: false })
@@ -325,9 +310,8 @@ impl MemberReader {
     fn end(&mut self) -> io::Result<()> {
         self.ended = true;
         if (self.crc.sum(), self.length) != self.said {
-            let message =
-                say!("the zip data is broken: the member is not as long as the archive says, or its checksum differs");
-            let help = say!("get the file again from its source");
+            let message = msg!("zip-checksum-mismatch");
+            let help = msg!("hint-get-file-again");
             return Err(fail(Failure::new(ErrorKind::Broken, message).help(help)));
         }
         let packed = match &mut self.unpacker {

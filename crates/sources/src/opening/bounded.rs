@@ -4,10 +4,10 @@ use std::io::{self, Read};
 
 use super::failure::{Failure, fail};
 use crate::error::{Error, ErrorKind};
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 
 /// What to do about a file that gives more than it may.
-const HELP: Message = say!("if the file is what it should be, allow more with `--max-bytes`");
+const HELP: Message = msg!("hint-max-bytes");
 
 /// A stream that ends in an error once it has given more bytes than it may.
 pub(super) struct Bounded<R> {
@@ -44,12 +44,12 @@ pub(super) fn failure(most: u64) -> Failure {
 
 /// The failure of a stream with a row that does not end.
 pub(crate) fn outgrown() -> io::Error {
-    let message = say!("a row is longer than {} bytes", super::MOST_TEXT);
-    fail(Failure::new(ErrorKind::TooLarge, message).help(say!("close the quote that is open in this row")))
+    let message = msg!("row-too-long", limit = super::MOST_TEXT);
+    fail(Failure::new(ErrorKind::TooLarge, message).help(msg!("hint-close-quote")))
 }
 
 fn message(most: u64) -> Message {
-    say!("the file holds more than {most} bytes of text")
+    msg!("file-too-large", most)
 }
 
 /// The error about a file that gives more than it may.

@@ -5,7 +5,7 @@ use std::io::{self, BufRead, BufReader, Cursor, Read};
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1251};
 use encoding_rs_io::DecodeReaderBytesBuilder;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
@@ -85,8 +85,12 @@ impl Encoding {
             Some(shown) if self == Self::UTF_16 && is_wide(shown) => Ok(shown),
             Some(shown) if shown != self => {
                 let (shown, asked) = (shown.name(), self.name());
-                Err(Error::new(ErrorKind::NotUtf8, file, say!("the file is {} text, not {}", shown.as_str(), asked))
-                    .help(say!("correct the encoding that you named, or name none, and the file is read as {}", shown)))
+                Err(Error::new(
+                    ErrorKind::NotUtf8,
+                    file,
+                    msg!("encoding-mismatch", found = shown.as_str(), given = asked),
+                )
+                .help(msg!("hint-correct-encoding", encoding = shown)))
             }
             _ => Ok(self),
         }
@@ -148,9 +152,8 @@ impl<'de> Deserialize<'de> for Encoding {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let name = String::deserialize(deserializer)?;
         Self::from_name(&name).ok_or_else(|| {
-            let unknown =
-                say!("the encoding `{name}` is not known; write utf-8, windows-1251, kz-1048 or windows-1252");
-            D::Error::custom(unknown.sealed())
+            let unknown = msg!("encoding-unsupported", name);
+            D::Error::custom(unknown.encode())
         })
     }
 }

@@ -5,7 +5,7 @@ use std::io::{self, Read};
 
 use crate::error::{Error, ErrorKind};
 use crate::folder::cannot_read;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 
 /// Why a stream cannot go on.
 #[derive(Debug)]
@@ -87,8 +87,8 @@ impl<R: Read> Read for Unpacking<R> {
 /// The failure of unpacking something.
 pub(super) fn broken(what: &str, error: &io::Error) -> Failure {
     let message = match error.kind() {
-        io::ErrorKind::UnexpectedEof => say!("the {what} data ends in the middle"),
-        _ => say!("the {what} data is broken: {error}"),
+        io::ErrorKind::UnexpectedEof => msg!("data-truncated", what),
+        _ => msg!("data-damaged", what, error),
     };
-    Failure::new(ErrorKind::Broken, message).help(say!("get the file again from its source"))
+    Failure::new(ErrorKind::Broken, message).help(msg!("hint-get-file-again"))
 }

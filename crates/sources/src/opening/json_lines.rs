@@ -3,7 +3,7 @@
 use std::fmt;
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use serde::de::{Deserialize, Deserializer, MapAccess, Visitor};
 use serde_json::Value;
 use serde_json::value::RawValue;
@@ -69,8 +69,8 @@ pub(super) fn is_array(head: &[u8]) -> bool {
 pub(super) fn of_array(name: &str, array: &[u8]) -> Result<Vec<u8>, Error> {
     let elements: Vec<&RawValue> = serde_json::from_slice(array.strip_prefix(BYTE_ORDER_MARK).unwrap_or(array))
         .map_err(|error| {
-            Error::new(ErrorKind::Syntax, name, say!("the JSON is broken: {}", error.to_string()))
-                .help(say!("get the file again from its source"))
+            Error::new(ErrorKind::Syntax, name, msg!("invalid-json", error = error.to_string()))
+                .help(msg!("hint-get-file-again"))
         })?;
     Ok(elements.iter().map(|element| element.get().replace(['\r', '\n'], " ") + "\n").collect::<String>().into_bytes())
 }

@@ -1,6 +1,6 @@
 //! What a file is, by its first bytes.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 
 /// How many bytes tell what a file is.
 pub(super) const ENOUGH: usize = 512;
@@ -22,19 +22,19 @@ pub(super) enum Kind {
     Strange(Message, Message),
 }
 
-const UNPACK: Message = say!("unpack it, or pack it as `.zip`, `.gz` or `.zst`");
-const SAVE: Message = say!("ask for the figures as CSV or as a workbook, or save them as one");
+const UNPACK: Message = msg!("hint-repack");
+const SAVE: Message = msg!("hint-ask-for-table");
 
 /// The beginnings of files that are often taken for tables.
 static STRANGE: [(&[u8], Message, Message); 8] = [
-    (b"7z\xbc\xaf\x27\x1c", say!("a 7-Zip archive"), UNPACK),
-    (b"Rar!\x1a\x07", say!("a RAR archive"), UNPACK),
-    (b"BZh", say!("a file packed by bzip2"), UNPACK),
-    (b"\xfd7zXZ\0", say!("a file packed by xz"), UNPACK),
-    (b"%PDF-", say!("a PDF document"), SAVE),
-    (b"{\\rtf", say!("a document in RTF"), SAVE),
-    (b"PAR1", say!("a Parquet file"), SAVE),
-    (b"\x89PNG", say!("a picture"), SAVE),
+    (b"7z\xbc\xaf\x27\x1c", msg!("noun-7zip"), UNPACK),
+    (b"Rar!\x1a\x07", msg!("noun-rar"), UNPACK),
+    (b"BZh", msg!("noun-bzip2"), UNPACK),
+    (b"\xfd7zXZ\0", msg!("noun-xz"), UNPACK),
+    (b"%PDF-", msg!("noun-pdf"), SAVE),
+    (b"{\\rtf", msg!("noun-rtf"), SAVE),
+    (b"PAR1", msg!("noun-parquet"), SAVE),
+    (b"\x89PNG", msg!("noun-image"), SAVE),
 ];
 
 /// What a file that begins so is.
@@ -50,10 +50,7 @@ pub(super) fn of(head: &[u8]) -> Kind {
         return Kind::Strange(what.clone(), help.clone());
     }
     if is_page(head) {
-        return Kind::Strange(
-            say!("a web page"),
-            say!("open it in a spreadsheet program and save it as CSV or as a workbook"),
-        );
+        return Kind::Strange(msg!("noun-web-page"), msg!("hint-convert-to-table"));
     }
     Kind::Text
 }

@@ -24,7 +24,7 @@ use std::io::{self, Cursor, Read};
 use std::path::Path;
 use std::sync::Arc;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_tally::finding::ReadAs;
 
 pub use self::archive::Members;
@@ -234,7 +234,7 @@ impl InputPath {
             file = Box::new(Copying::new(file, copy));
         }
         match self.metadata().map_err(|error| explain(name, error))? {
-            (Entry::Folder, _) => Err(Error::new(ErrorKind::NotAFile, name, say!("this is not a file"))),
+            (Entry::Folder, _) => Err(Error::new(ErrorKind::NotAFile, name, msg!("not-a-file"))),
             (Entry::File, length) => of_seekable(name, file, length, wanted, self.workbooks()),
             _ => of_stream(name, file, wanted),
         }
@@ -340,8 +340,7 @@ fn decoded(
 ) -> Result<Opened, Error> {
     let mut head = read_head(name, &mut text, HEAD)?;
     if read_as.container.is_some() && kind::of(&head) != Kind::Text {
-        return Err(Error::new(ErrorKind::NotText, name, say!("what is packed in this file is no text"))
-            .help(say!("unpack the file, and name what is in it")));
+        return Err(Error::new(ErrorKind::NotText, name, msg!("compressed-not-text")).help(msg!("hint-unpack-file")));
     }
     let encoding = encoding_of(name, &head, wanted)?;
     if !encoding.is_utf8() {
@@ -397,15 +396,15 @@ fn most_of(length: u64, wanted: &Wanted) -> u64 {
 /// Refuses a member or sheet that is asked for where the file has no parts.
 fn refuse_part(name: &str, wanted: &Wanted) -> Result<(), Error> {
     let (message, help) = match (&wanted.member, &wanted.sheet) {
-        (Some(member), _) => (say!("there is no member `{member}`: the file is no archive"), say!("name no member")),
-        (_, Some(sheet)) => (say!("there is no sheet `{sheet}`: the file is no workbook"), say!("name no sheet")),
+        (Some(member), _) => (msg!("file-not-archive", member), msg!("hint-remove-member")),
+        (_, Some(sheet)) => (msg!("file-not-workbook", sheet), msg!("hint-remove-sheet")),
         _ => return Ok(()),
     };
     Err(Error::new(ErrorKind::Setting, name, message).help(help))
 }
 
 fn strange(name: &str, what: &Message, help: Message) -> Error {
-    Error::new(ErrorKind::NotText, name, say!("this is {what}, not a table")).help(help)
+    Error::new(ErrorKind::NotText, name, msg!("not-a-table", what)).help(help)
 }
 
 /// The first bytes of a stream, as many as there are up to a number.

@@ -4,7 +4,7 @@ use std::io::{self, Read};
 
 use ruzstd::decoding::errors::{FrameDecoderError, ReadFrameHeaderError};
 use ruzstd::decoding::{BlockDecodingStrategy, FrameDecoder};
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 
 use super::bounded::failure;
 use super::failure::fail;
@@ -69,7 +69,7 @@ impl<R: Read> Read for Frames<R> {
             // A frame may go without a checksum.
             let said = self.decoder.get_checksum_from_data();
             if said.is_some() && said != self.decoder.get_calculated_checksum() {
-                return Err(io::Error::new(io::ErrorKind::InvalidData, say!("the checksum of a frame differs")));
+                return Err(io::Error::new(io::ErrorKind::InvalidData, msg!("zstd-checksum-mismatch")));
             }
         }
         Ok(0)

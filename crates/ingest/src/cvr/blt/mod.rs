@@ -9,7 +9,7 @@ mod tokens;
 
 use std::collections::BTreeSet;
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::{Error, ErrorKind, Spot};
 use saylau_sources::records::Record;
 use saylau_sources::sheet::{RowPlace, Shape, Sheet};
@@ -95,8 +95,7 @@ pub(crate) fn is_blt(beginning: &str) -> bool {
 /// Parses a BLT file and passes its ballots to `take`. The names follow the ballots, but are resolved first.
 pub(crate) fn read(path: &str, bytes: &[u8], take: &mut dyn Take) -> Result<(), Error> {
     let text = std::str::from_utf8(bytes).map_err(|_| {
-        Error::new(ErrorKind::Syntax, path, say!("the names are not in UTF-8"))
-            .help(say!("name the encoding of the file, such as --encoding windows-1252"))
+        Error::new(ErrorKind::Syntax, path, msg!("blt-names-not-utf8")).help(msg!("hint-specify-encoding"))
     })?;
     let wrong = |(token, what, help): SyntaxError| {
         let spot = Spot::in_text(text, token.start..token.start + token.text.len());
@@ -156,11 +155,11 @@ impl<'a> Body<'a> {
         if let Some(first) =
             broken.first().filter(|_| 2 * broken.len() <= entries.len() || (end.is_none() && entries.len() == 1))
         {
-            let help = say!("write the ballots of one ranking in one line, as in `17 3 1 2 0`");
-            return Err((*first, say!("this line of ballots does not end with 0"), help));
+            let help = msg!("hint-blt-ballot-line");
+            return Err((*first, msg!("blt-line-unterminated"), help));
         }
-        let help = || say!("the file may be cut off: a line with 0 alone, and then the names, must follow the ballots");
-        let end = end.ok_or_else(|| (last, say!("the ballots have no end"), help()))?;
+        let help = || msg!("hint-blt-truncated");
+        let end = end.ok_or_else(|| (last, msg!("blt-end-missing"), help()))?;
         Ok(Self { candidates, seats, options, entries, end })
     }
 
@@ -173,29 +172,24 @@ impl<'a> Body<'a> {
             matches!(words[..], [first, .., "0"] if is_number(first) || first.starts_with('('))
         };
         if let Some(line) = lines.iter().find(is_ballot).filter(|_| take.flags().validates_blt) {
-            let help = say!(
-                "if two files were joined, name each by itself; else remove the 0 that ends the ballots too early"
-            );
-            return Err((*line, say!("these ballots stand behind the end of the ballots"), help));
+            let help = msg!("hint-blt-early-end");
+            return Err((*line, msg!("blt-ballots-after-end"), help));
         }
-        let help = || say!("after this line, write each name in a line of its own, in the order of their numbers");
+        let help = || msg!("hint-blt-names");
         let lines: Vec<&str> = lines.iter().map(|line| line.text).collect();
         let lines = names::in_single_quotes(&lines).filter(|_| take.flags().reads_single_quotes).unwrap_or(lines);
         let Some(names) = names::parse(&lines, candidates, take.flags().validates_blt) else {
-            return Err((self.end, say!("a second text in a line of names may be a candidate or a party"), help()));
+            return Err((self.end, msg!("blt-name-ambiguous"), help()));
         };
         let own: BTreeSet<&String> = names.iter().take(candidates).filter(|name| !name.is_empty()).collect();
         if own.len() < candidates || candidates == 0 {
-            let what =
-                say!("the file has {candidates} {candidates|candidate|candidates}, and not as many different names");
+            let what = msg!("blt-name-count", candidates);
             return Err((self.end, what, help()));
         }
         match &names[candidates - 1..] {
-            [last] => take.doubt(say!(
-                "there is no title; if “{last}” is the title and no candidate, a name is missing before it"
-            )),
+            [last] => take.doubt(msg!("blt-title-missing", last)),
             [_, title, next, ..] if !next.is_empty() => {
-                take.doubt(say!("“{title}” is taken for the title, and what follows it is not used: “{next}”"));
+                take.doubt(msg!("blt-trailing-text", title, next));
             }
             _ => {}
         }
@@ -232,11 +226,11 @@ impl<'a> Body<'a> {
                     }
                 }
                 "tie" | "droop" => {
-                    take.doubt(say!("`{}` is not used: rule and lots are those that you name", folded(option.text)));
+                    take.doubt(msg!("blt-option-ignored", option = folded(option.text)));
                 }
                 _ => {
-                    let help = say!("remove it; known are withdrawn, undeclared, nick, tie and droop");
-                    return Err((option, say!("this option of a BLT file is not known"), help));
+                    let help = msg!("hint-blt-options");
+                    return Err((option, msg!("blt-option-unknown"), help));
                 }
             }
         }
@@ -260,11 +254,9 @@ impl<'a> Body<'a> {
         }
         match first {
             Some(_) if 2 * no_rankings > all || (ones == all && no_rankings > 0) => Ok(true),
-            Some(first) if ones == all || no_rankings > 0 => Err((
-                first,
-                say!("the number behind an id may be that of the ballots, or the first preference"),
-                say!("remove the ids, and begin each line with the number of its ballots"),
-            )),
+            Some(first) if ones == all || no_rankings > 0 => {
+                Err((first, msg!("blt-id-ambiguous"), msg!("hint-blt-remove-ids")))
+            }
             _ => Ok(false),
         }
     }
@@ -290,8 +282,8 @@ impl CandidateLookup<'_> {
             let whole = word.text.split_once('.').filter(|(_, rest)| rest.bytes().all(|digit| digit == b'0'));
             let number = whole.map_or(word.text, |(whole, _)| whole).parse().ok().filter(|times| *times <= most);
             times = number.ok_or_else(|| {
-                let help = say!("begin the line with a whole number: fractions of ballots are not counted");
-                (word, say!("`{times}` is no number of ballots", times = word.text), help)
+                let help = msg!("hint-blt-whole-weight");
+                (word, msg!("blt-invalid-weight", times = word.text), help)
             })?;
         }
         let mut marks = Marks::default();
@@ -309,8 +301,8 @@ impl CandidateLookup<'_> {
         let place = self.nicknames.iter().position(|nickname| *nickname == number);
         let place = place.or_else(|| number.parse::<usize>().ok()?.checked_sub(1));
         place.filter(|place| *place < candidates).ok_or_else(|| {
-            let help = say!("by the first line, their numbers go from 1 to {candidates}");
-            (token, say!("there is no candidate `{number}`"), help)
+            let help = msg!("hint-blt-candidate-range", candidates);
+            (token, msg!("blt-candidate-unknown", number), help)
         })
     }
 }

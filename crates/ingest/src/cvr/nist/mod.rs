@@ -12,7 +12,7 @@ mod survey;
 use std::io::BufReader;
 use std::rc::Rc;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::finding::Code;
 
 use self::marks::{Rules, current_snapshot};
@@ -56,8 +56,8 @@ pub(super) fn read(parts: &mut Parts, blank_without: Option<bool>, take: &mut dy
         files.push(((part, notation), has_contests.then_some(file_index), (!alone).then_some(conventions)));
     }
     if files.is_empty() {
-        let error = Error::new(ErrorKind::Setting, name, say!("the file has no cast vote records"));
-        return Err(error.help(say!("they stand in `CVR`")));
+        let error = Error::new(ErrorKind::Setting, name, msg!("cvr-empty"));
+        return Err(error.help(msg!("hint-cvr-element")));
     }
     let mut contests = registry.contests;
     // Expose record fields as columns, so that lookups and error messages work as for tables.
@@ -205,7 +205,7 @@ fn detect_notation(reader: &mut Source) -> Result<Notation, Failure> {
 fn check_version(definitions: &Definitions, path: &str) -> Result<(), Error> {
     match &definitions.version {
         Some(version) if !version.starts_with("1.0") => {
-            let message = say!("version `{version}` of NIST SP 1500-103 is not known, only 1.0");
+            let message = msg!("cvr-version-unsupported", version);
             Err(Error::new(ErrorKind::Setting, path, message))
         }
         _ => Ok(()),

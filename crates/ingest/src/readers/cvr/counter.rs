@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::election::{BallotOption, Role};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::mapping::{Mapping, Meaning};
@@ -172,9 +172,9 @@ impl<'a> CvrCounter<'a> {
                 && self.contests.iter().flatten().any(|other| other.contest == position)
             {
                 let id = self.scope.contest_id(position);
-                let message = say!("a second contest in the file matches `{id}`: `{}`", contest.name);
+                let message = msg!("contest-match-ambiguous", id, name = contest.name);
                 return Err(Error::new(ErrorKind::Setting, self.files[0], message)
-                    .help(say!("map them in `[source.contests]` by a unique name, such as `{}`", contest.id)));
+                    .help(msg!("hint-map-contests", contest = contest.id)));
             }
             self.contests.push(matched.map(|position| self.matched_contest(position)));
         }
@@ -382,9 +382,9 @@ impl<'a> CvrCounter<'a> {
                 return Err(Error::new(
                     ErrorKind::Setting,
                     self.files[0],
-                    say!("this file marks `{}` as withdrawn", contender.id),
+                    msg!("file-marks-withdrawn", contender = contender.id),
                 )
-                .help(say!("write `role = \"withdrawn\"` in that option, or correct the file")));
+                .help(msg!("hint-set-withdrawn")));
             }
         }
         Ok(())
@@ -627,13 +627,13 @@ impl Take for CvrCounter<'_> {
             // For ranked contests, some files store the number of ranks in this field.
             let ranked = contest.ranked || self.readings[0].ranked.contains(&matched.contest);
             if let Some(votes) = contest.votes_each.filter(|votes| !ranked && *votes != election_contest.votes_each) {
-                let message = say!(
-                    "in the contest `{}` a voter has {votes} {votes|vote|votes}, not {}",
-                    contest.name,
-                    election_contest.votes_each
-                );
-                return Err(Error::new(ErrorKind::Setting, self.files[0], message)
-                    .help(say!("write `votes_each = {votes}` in the contest `{}`", election_contest.id)));
+                let message =
+                    msg!("votes-each-mismatch", contest = contest.name, votes, expected = election_contest.votes_each);
+                return Err(Error::new(ErrorKind::Setting, self.files[0], message).help(msg!(
+                    "hint-write-votes-each",
+                    votes,
+                    contest = election_contest.id
+                )));
             }
             if contest.ranked {
                 self.readings[0].ranked.insert(matched.contest);
@@ -688,8 +688,8 @@ pub(super) fn require_named_contests(scope: &Scope, source: &SourceSettings, fou
     };
     let listed: BTreeSet<&str> = found.iter().map(String::as_str).collect();
     let list = listed.iter().take(MAX_LISTED_CONTESTS).map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ");
-    let list = say!("the contests are: {list}{}", if listed.len() > MAX_LISTED_CONTESTS { ", …" } else { "" });
-    let error = scope.file.complain(missing.span(), say!("the ballots have no contest `{}`", missing.get_ref()));
+    let list = msg!("hint-file-contests", list, more = if listed.len() > MAX_LISTED_CONTESTS { ", …" } else { "" });
+    let error = scope.file.complain(missing.span(), msg!("contest-not-on-ballots", contest = missing.get_ref()));
     let meant = did_you_mean(missing.get_ref(), listed.iter().copied());
-    Err(error.help(say!("{meant}{list}")))
+    Err(error.help(msg!("concatenated", first = meant, second = list)))
 }

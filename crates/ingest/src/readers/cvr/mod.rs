@@ -10,7 +10,7 @@ mod ranking;
 mod skip;
 
 use rayon::prelude::*;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 
 use self::counter::CvrCounter;
 use self::numbers::{NumberFilter, NumberRetention};
@@ -106,8 +106,9 @@ fn count_source(
         )?;
         let wanted = &inputs.file(set_usages[0]).opening;
         let Some((system, read)) = read_by(form, files, wanted, missing_is_blank, &mut counter)? else {
-            return Err(Error::new(ErrorKind::Setting, first, say!("not an export of a supported voting system"))
-                .help(say!("the supported formats are Clear Ballot, Dominion, ES&S, Hart and NIST; for any other table of ballots, set `layout = \"choice\"` or `layout = \"marks\"`")));
+            return Err(
+                Error::new(ErrorKind::Setting, first, msg!("unsupported-export")).help(msg!("hint-supported-exports"))
+            );
         };
         if let Some(progress) = options.progress {
             progress(read.iter().map(|file| file.length).sum());

@@ -3,14 +3,13 @@
 use crate::names::visible;
 use crate::request::{FIGURES, Request};
 use crate::side_tables::{SideTable, is_second_round};
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::import::{ImportError, Role, words};
 use saylau_tally::count::Account;
 
 use super::Row;
 
-const HEADERS: Message =
-    say!("head its columns ballots, invalid or stations, and region, constituency, station, round or contest");
+const HEADERS: Message = msg!("hint-control-columns");
 
 /// What the column under a header holds.
 fn key(header: &str) -> Option<&'static str> {
@@ -36,12 +35,7 @@ pub(super) fn rows(list: &SideTable, request: &Request) -> Result<Vec<Row>, Impo
         let mut row = Row::default();
         for &(at, key) in columns.iter().filter(|(at, _)| !cells[*at].is_empty()) {
             let (cell, header) = (visible(&cells[at]), visible(&list.rows[0][at]));
-            let unclear = || {
-                list.wrong(
-                    say!("“{cell}” under “{header}” in line {line} is not understood"),
-                    say!("Correct the file."),
-                )
-            };
+            let unclear = || list.wrong(msg!("control-cell-invalid", cell, header, line), msg!("hint-correct-file"));
             match key {
                 _ if FIGURES.contains(&key) => _ = row.figures.insert(key, words::figure(&cell).ok_or_else(unclear)?),
                 _ if words::says_total(&cell) => {}
@@ -53,10 +47,10 @@ pub(super) fn rows(list: &SideTable, request: &Request) -> Result<Vec<Row>, Impo
         rows.push(row);
     }
     if rows.iter().all(|row| row.figures.is_empty()) {
-        return Err(list.wrong(say!("the table has no control figures"), HEADERS).into());
+        return Err(list.wrong(msg!("control-table-empty"), HEADERS).into());
     }
     if rows.len() > 1 && columns.iter().all(|(_, key)| FIGURES.contains(key)) {
-        return Err(list.wrong(say!("no column says what each row is for"), HEADERS).into());
+        return Err(list.wrong(msg!("control-key-missing"), HEADERS).into());
     }
     list.check_unused(&columns.iter().map(|(at, _)| *at).collect::<Vec<_>>(), request)?;
     Ok(rows)

@@ -1,7 +1,7 @@
 //! Finds the contests of an election that late files belong to.
 
 use jiff::civil::Date;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, Candidate, DraftChoices, ImportError};
 use saylau_manifest::manifest::{ElectionFormat, RuleFormat, unspanned};
@@ -50,7 +50,7 @@ impl Editor<'_> {
         date: Date,
     ) -> Result<(DraftChoices, Option<RuleFormat>), ImportError> {
         let Some(first) = contests.first() else {
-            return Err(say!("this election has only a second round; pass its files with --second-round").into());
+            return Err(msg!("only-second-round").into());
         };
         let has_senate = self.edition().is_some_and(saylau_tally::law::Edition::has_senate);
         let kind = match first.kind {
@@ -93,7 +93,7 @@ impl Editor<'_> {
         let mut pairs = Vec::new();
         for own in addition.loaded.election.contests.clone() {
             if is_second(&own) && !contests.iter().all(is_second) {
-                let text = say!("The files hold a second round. Pass them with --second-round.");
+                let text = msg!("files-have-second-round");
                 return Err(ask(Check::Rounds, addition.file.clone(), text, []));
             }
             let is_same_vote = |other: &&Contest| {
@@ -145,10 +145,11 @@ fn find_contest<'c>(own: &Contest, candidates: &[&'c Contest]) -> Option<&'c Id>
 
 fn unknown_contest(own: &Contest, candidates: &[&Contest], file: &str) -> ImportError {
     let known = quoted_names(candidates.iter().map(|contest| contest.title.get(Language::English)));
-    let text = say!("Which contest do these votes belong to? The election has {known}.");
-    let renamed = candidates.iter().take(5).filter(|_| own.id.as_str() != UNTITLED).map(|contest| {
-        Answer::new([Argument::same(own.id.as_str(), contest.id.as_str())], say!("another spelling of this name"))
-    });
-    let advice = Answer::advice(say!("Name the contest in a column `contest`, as the election does."));
+    let text = msg!("ask-target-contest", known);
+    let renamed =
+        candidates.iter().take(5).filter(|_| own.id.as_str() != UNTITLED).map(|contest| {
+            Answer::new([Argument::same(own.id.as_str(), contest.id.as_str())], msg!("choice-same-name"))
+        });
+    let advice = Answer::advice(msg!("hint-name-contest"));
     ask(Check::SeveralVotes, file.to_owned(), text, renamed.chain([advice]))
 }

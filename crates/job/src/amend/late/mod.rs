@@ -12,7 +12,7 @@ mod stations;
 use std::path::Path;
 
 use jiff::civil::Date;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{self, ImportError, files};
 use saylau_sources::input::InputPath;
@@ -59,7 +59,7 @@ impl Editor<'_> {
         if !self.plan.is_stored || paths.is_empty() || self.plan.has_lower_commissions() {
             let has_files = self.plan.is_stored && !request.hints.second_round.is_empty();
             if request.decisions.replace && (!has_files || self.plan.has_lower_commissions()) {
-                return Err(refused("--replace", say!("name an election folder and the files with the new protocols")));
+                return Err(refused("--replace", msg!("new-protocols-missing")));
             }
             return Ok(());
         }
@@ -68,7 +68,7 @@ impl Editor<'_> {
         // A repeated command, or a folder that has grown, names files that the election has already.
         paths.retain(|path| !self.counts_file(path));
         if paths.is_empty() {
-            self.plan.note(say!("The election already has these files."));
+            self.plan.note(msg!("files-already-added"));
             return Ok(());
         }
         let mut contests = self.contests()?;
@@ -136,7 +136,7 @@ impl Editor<'_> {
         if has_new_stations {
             self.attach_sources(addition, pairs, folder)?;
         } else if corrections.is_empty() {
-            self.plan.note(say!("The files change no figure."));
+            self.plan.note(msg!("files-change-nothing"));
         }
         let count_repeats =
             |loaded: &Loaded| loaded.findings.iter().filter(|finding| finding.code == Code::BallotRepeated).count();

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError, Question, words};
 use saylau_tally::election::{BallotOption, Constituency, Contest, Role};
@@ -107,16 +107,16 @@ impl Editor<'_> {
         let found = by_id.get(&area_key(paper.id.as_str())).copied();
         if !is_named || target.constituency(&Id::nation()).is_some() {
             let answers = [
-                Answer::new([Argument::placeholder("column", "constituency=N")], say!("column N names it")),
-                Answer::new([Argument::new("column", "constituency=file")], say!("the name of the file does")),
+                Answer::new([Argument::placeholder("column", "constituency=N")], msg!("choice-named-in-column")),
+                Answer::new([Argument::new("column", "constituency=file")], msg!("choice-named-by-file")),
             ];
-            let text = say!("Which constituency do these votes belong to?");
+            let text = msg!("ask-which-constituency");
             return Err(ask(Check::Reading, addition.file.clone(), text, answers));
         }
         match found.map(|index| &target.constituencies[index].id) {
             Some(known) if *known != paper.id => {
-                let text = say!("The election calls the constituency “{}” “{known}”.", paper.id);
-                Err(ask(Check::Reading, addition.file.clone(), text, [Answer::advice(say!("Correct the file."))]))
+                let text = msg!("constituency-renamed", constituency = paper.id, known);
+                Err(ask(Check::Reading, addition.file.clone(), text, [Answer::advice(msg!("hint-correct-file"))]))
             }
             _ => Ok(found),
         }
@@ -132,8 +132,8 @@ impl Editor<'_> {
         let (id, file) = (&paper.id, addition.file.clone());
         if !(is_second(target) || self.may_grow(&target.id)? || self.has_open_paper(&target.id)?) {
             let known = quoted_names(target.constituencies.iter().map(|paper| paper.id.as_str()));
-            let text = say!("“{id}” is none of the election's constituencies, which are {known}.");
-            let advice = Answer::advice(say!("Correct the file, or add the constituency to election.toml."));
+            let text = msg!("constituency-not-in-election", id, known);
+            let advice = Answer::advice(msg!("hint-add-constituency"));
             return Err(ask(Check::ChoiceUnknown, file, text, [advice]));
         }
         let table = self.text_mut()?.contest(&target.id);
@@ -144,8 +144,8 @@ impl Editor<'_> {
         if let Some(twin) = twin.filter(|twin| {
             self.loaded.election.contest(&target.id).is_some_and(|before| before.constituency(&twin.id).is_some())
         }) {
-            let text = say!("“{id}” has the candidates of “{}”. Is it another constituency?", twin.id);
-            let question = Question::new(Check::SeveralVotes, file, text, [Answer::advice(say!("Correct the file."))]);
+            let text = msg!("ask-new-constituency", id, other = twin.id);
+            let question = Question::new(Check::SeveralVotes, file, text, [Answer::advice(msg!("hint-correct-file"))]);
             self.request.doubt(&format!("several-votes={id}"), question)?;
         }
         let shared = target.constituencies.first().filter(|_| is_shared);
@@ -199,10 +199,10 @@ impl Editor<'_> {
             return Ok(ids);
         }
         let names = quoted_names(without_figures.into_iter().map(name));
-        let text = say!("Only some of the files have figures for {names}. Does that mean no votes in the others?");
+        let text = msg!("ask-partial-figures", names);
         let answers = [
-            Answer::new([Argument::new("missing", "zero")], say!("a missing figure is 0")),
-            Answer::advice(say!("Correct the file.")),
+            Answer::new([Argument::new("missing", "zero")], msg!("choice-missing-is-zero")),
+            Answer::advice(msg!("hint-correct-file")),
         ];
         Err(ask(Check::FigureMissing, addition.file.clone(), text, answers))
     }
@@ -237,7 +237,7 @@ impl Editor<'_> {
         if is_open && shares_names && !names().any(|other| words::are_alike(written, other)) {
             return Ok(());
         }
-        let text = say!("What is “{written}”? The election has {}.", quoted_names(names()));
+        let text = msg!("ask-unknown-name", written, names = quoted_names(names()));
         let question = Question::new(Check::ChoiceUnknown, addition.file.clone(), text, name_answers(written, known));
         if is_open { self.request.doubt(&format!("name={written}"), question) } else { Err(question.into()) }
     }

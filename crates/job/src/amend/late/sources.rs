@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, ImportError, Question};
 use saylau_tally::text::Id;
@@ -105,10 +105,7 @@ impl Editor<'_> {
                 (None, None) => {}
                 _ => {
                     let file = &addition.file;
-                    return Err(say!(
-                        "{file}: these ballots are not weighted like the election's; certify all files together"
-                    )
-                    .into());
+                    return Err(msg!("weights-differ", file).into());
                 }
             }
             let stations = items(column(source, "station"));
@@ -142,8 +139,8 @@ impl Editor<'_> {
 
     /// Asks about late ballots that have the numbers of others, although they are of other stations.
     pub(super) fn ask_about_ballot_numbers(&self) -> Result<(), ImportError> {
-        let text = say!("Some of the new ballots have the number of another. Does each station number its own?");
-        let advice = Answer::advice(say!("If they are the same ballots, take them out of the file."));
+        let text = msg!("ask-reused-numbers");
+        let advice = Answer::advice(msg!("hint-remove-same-ballots"));
         let place = self.plan.files.last().map_or_default(|(path, _)| path.display().to_string());
         self.request.doubt(NUMBERS_RESTART, Question::new(Check::BallotRepeated, place, text, [advice]))
     }

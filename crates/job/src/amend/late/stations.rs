@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError, Question, files};
 use saylau_sources::folder::is_meant;
@@ -167,8 +167,8 @@ impl Editor<'_> {
         }
         if !doubtful.is_empty() {
             let names = quoted_names(doubtful.iter().map(|station| station.as_str()));
-            let text = say!("The votes of {names} may be counted already, under another name. Are they new?");
-            let advice = Answer::advice(say!("If not, name the stations and regions as the election's files do."));
+            let text = msg!("ask-already-counted", names);
+            let advice = Answer::advice(msg!("hint-match-place-names"));
             self.request
                 .doubt(&confirmation, Question::new(Check::PartsOverlap, addition.file.clone(), text, [advice]))?;
         }
@@ -184,7 +184,7 @@ impl Editor<'_> {
         for source in counted(&mut addition.text, own).filter(|_| !has_nothing_new) {
             if !stations.is_empty() {
                 if !leave_out(source, &stations) {
-                    let why = say!("the files have both new and counted stations; pass the two in separate files");
+                    let why = msg!("new-and-counted-stations");
                     return Err(refused("--replace", why));
                 }
                 drop_totals(source);
@@ -225,7 +225,7 @@ impl Editor<'_> {
             return Ok(());
         }
         let names = quoted_names(annulled);
-        Err(say!("the vote at {names} is annulled; pass the figures of repeat voting with --repeat-voting").into())
+        Err(msg!("station-is-annulled", names).into())
     }
 
     /// Asks whether a stated number of voters includes the `new` stations, because a quorum may depend on it.
@@ -239,9 +239,8 @@ impl Editor<'_> {
         let counted: BTreeSet<&Id> = self.stations_of(&before.id).iter().map(|station| &station.constituency).collect();
         let stated = growing.intersection(&counted).find_map(|place| before.constituency(place)?.entitled);
         let Some(voters) = stated else { return Ok(()) };
-        let text = say!("The election states {voters} {voters|voter|voters}. Does that include the new stations?");
-        let answer =
-            Answer::new([Argument::placeholder("voters", "N")], say!("no; this is the whole number, or a table"));
+        let text = msg!("ask-voters-include-new", voters);
+        let answer = Answer::new([Argument::placeholder("voters", "N")], msg!("choice-new-voter-total"));
         self.request.doubt("voters-differ=late", Question::new(Check::VotersDiffer, file.to_owned(), text, [answer]))
     }
 }
@@ -254,25 +253,18 @@ fn ensure_all_read(addition: &Addition) -> Result<(), ImportError> {
         addition.loaded.findings.iter().filter(|one| one.severity == Severity::Blocking && !one.lacks_figures());
     let mut faults = faults.filter_map(|fault| Some((fault.place.as_ref()?, &fault.code)));
     match faults.find(|(place, _)| uncounted.contains(&(&place.file, place.line))) {
-        Some((place, code)) => {
-            Err(say!("{}:{}: this row cannot be counted ({code}); correct the file", place.file, place.line).into())
-        }
+        Some((place, code)) => Err(msg!("row-not-countable", file = place.file, line = place.line, code).into()),
         None => Ok(()),
     }
 }
 
 fn already_counted(replaced: &[Replaced], file: &str) -> ImportError {
     let (names, count) = (quoted_names(replaced.iter().map(|(old, _)| old.station.as_str())), replaced.len() as u64);
-    let text = say!("{count} {count|station is|stations are} already counted: {names}.");
+    let text = msg!("stations-already-counted", count, names);
     let answers = [
-        Answer::new(
-            [Argument::placeholder("column", "station=N,M")],
-            say!("they are other stations, which these columns name"),
-        ),
-        Answer::advice(say!(
-            "To record new protocols as corrections, add --replace --reason TEXT --decided-by NAME --decided-on DAY."
-        )),
-        Answer::advice(say!("If the votes were sent twice, leave them out.")),
+        Answer::new([Argument::placeholder("column", "station=N,M")], msg!("choice-other-stations")),
+        Answer::advice(msg!("hint-replace-protocols")),
+        Answer::advice(msg!("hint-omit-resent")),
     ];
     ask(Check::PartsOverlap, file.to_owned(), text, answers)
 }

@@ -11,7 +11,7 @@ use std::path::Path;
 
 use crate::below::{Received, ResultFiles};
 use rayon::prelude::*;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_manifest::LowerCommission;
 use saylau_sources::error::Error;
 use saylau_sources::folder::Folder;
@@ -41,10 +41,8 @@ pub(super) fn all<'c>(
         for path in paths {
             let results = results_in(path);
             if results.is_empty() {
-                let why = say!(
-                    "this is no result; name the folders that the lower commissions signed, each with its record.json and results.csv"
-                );
-                return Err(say!("{}: {why}", path.display()).into());
+                let why = msg!("not-lower-result");
+                return Err(msg!("with-detail", text = path.display(), detail = why).into());
             }
             found.extend(results.into_iter().map(|result| (result, is_runoff)));
         }
@@ -103,8 +101,8 @@ impl<'c> Arrived<'c> {
         let Some(received) = open(&path)? else { return Ok(Self { path, is_runoff, read: None, is_signed: false }) };
         let about = path.display().to_string();
         let Some(part) = received.part() else {
-            let why = say!("this is the result of a whole election; its commission has to certify it with --part NAME");
-            return Err(say!("{}: {why}", about).into());
+            let why = msg!("result-not-part");
+            return Err(msg!("with-detail", text = about, detail = why).into());
         };
         let name = respelt(part, same);
         let exact = commissions.iter().find(|one| one.part.as_str() == name);
@@ -115,16 +113,11 @@ impl<'c> Arrived<'c> {
             let answers = [
                 Answer::new(
                     [Argument { has_placeholder: true, ..Argument::same(part, "NAME") }],
-                    say!("another spelling of NAME"),
+                    msg!("choice-spelling-of"),
                 ),
-                Answer::advice(say!("If it is none of them, leave this result out.")),
+                Answer::advice(msg!("hint-omit-unknown-result")),
             ];
-            return Err(ask(
-                Check::ChoiceUnknown,
-                about,
-                say!("Which lower commission is “{part}”? There are {known}."),
-                answers,
-            ));
+            return Err(ask(Check::ChoiceUnknown, about, msg!("ask-lower-commission", part, known), answers));
         };
         Ok(Self { path, is_runoff, is_signed: received.check(commission).is_ok(), read: Some((received, commission)) })
     }
@@ -153,12 +146,8 @@ fn ensure_latest(all: &[Arrived]) -> Result<(), ImportError> {
                 read().find(|(_, (one, commission))| later.supersedes(one) && later.check(commission).is_ok());
             if let Some((earlier, (_, commission))) = replaced {
                 let later = earlier.with_file_name(path.file_name().unwrap_or_default());
-                let why = say!(
-                    "the commission of {} has replaced this result; name {} instead",
-                    commission.part,
-                    later.display()
-                );
-                return Err(say!("{}: {why}", earlier.display()).into());
+                let why = msg!("part-replaced", part = commission.part, path = later.display());
+                return Err(msg!("with-detail", text = earlier.display(), detail = why).into());
             }
         }
     }

@@ -7,7 +7,7 @@ use crate::side_tables::members::Members;
 use saylau_ingest::import::{ImportError, files, words};
 use std::collections::BTreeSet;
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_manifest::LowerCommission;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::text::Id;
@@ -24,17 +24,10 @@ pub(super) fn published(request: &Request) -> Result<Vec<LowerCommission>, Impor
             let members = Members::of(own)?.all;
             let keys: Vec<String> = members.iter().map(|one| one.key.clone()).filter(|key| !key.is_empty()).collect();
             if keys.is_empty() {
-                return Err(list
-                    .wrong(
-                        say!("the commission of {part} has no keys to check its signatures by"),
-                        say!("add the column “key”"),
-                    )
-                    .into());
+                return Err(list.wrong(msg!("part-has-no-keys", part), msg!("hint-add-key-column")).into());
             }
             if !seen.insert(match_key(part.as_str())) {
-                return Err(list
-                    .wrong(say!("the commission of {part} is given twice"), say!("keep one of them"))
-                    .into());
+                return Err(list.wrong(msg!("part-given-twice", part), msg!("hint-keep-one")).into());
             }
             all.push(LowerCommission { part, members: members.len(), keys, own_numbers: false });
         }
@@ -49,7 +42,7 @@ fn by_part(list: &SideTable) -> Result<Vec<(Id, SideTable)>, Error> {
     let mut parts: Vec<(Id, Vec<usize>)> = Vec::new();
     for row in usize::from(column.is_some())..list.rows.len() {
         let part = Id::new(column.map_or(&*stem, |at| &list.rows[row][at]))
-            .map_err(|_| list.at_row(row, ErrorKind::Setting, say!("write the name of the part in every row")))?;
+            .map_err(|_| list.at_row(row, ErrorKind::Setting, msg!("hint-fill-in-part")))?;
         match parts.iter_mut().find(|(other, _)| *other == part) {
             Some((_, rows)) => rows.push(row),
             None => parts.push((part, column.map(|_| 0).into_iter().chain([row]).collect())),

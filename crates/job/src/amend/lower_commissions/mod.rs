@@ -18,7 +18,7 @@ use saylau_manifest::manifest::{ElectionFormat, Name, unspanned};
 use std::collections::BTreeSet;
 
 use crate::below::Received;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_manifest::LowerCommission;
 use saylau_sources::input::InputPath;
 use saylau_tally::Threshold;
@@ -43,14 +43,9 @@ pub(crate) fn are_given(request: &Request) -> bool {
 pub(crate) fn plan(request: &Request) -> Result<Plan, ImportError> {
     let about = request.paths[0].display().to_string();
     if request.levels.lower_commissions.is_empty() {
-        let meaning = say!("the members as published before the vote: part, name, role and key");
+        let meaning = msg!("choice-published-members");
         let answer = Answer::new([Argument::placeholder("lower-commissions", "FILE")], meaning);
-        return Err(ask(
-            Check::Reading,
-            about,
-            say!("`saylau certify` adds up signed results. Who has to sign them?"),
-            [answer],
-        ));
+        return Err(ask(Check::Reading, about, msg!("ask-part-signers"), [answer]));
     }
     let commissions = commissions::published(request)?;
     let mut all = arrived::all(request.paths, request, &commissions)?;
@@ -67,12 +62,7 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, ImportError> {
         .filter(|one| one.is_signed && !one.is_runoff)
         .filter_map(|one| Some(&one.read.as_ref()?.0))
         .collect();
-    let nothing = || {
-        ImportError::Usage(say!(
-            "{about}: {}",
-            say!("no result is of this election; check --kind and --date, and the results with `saylau verify`")
-        ))
-    };
+    let nothing = || ImportError::Usage(msg!("with-detail", text = about, detail = msg!("no-matching-results")));
     let model = &typical(&signed, request).ok_or_else(nothing)?.record.election;
     let part = request.levels.part.as_ref();
     let empty = Model {
@@ -99,7 +89,7 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, ImportError> {
     let toml = text.to_string();
     let count = request.digests.load(&toml, &files, &request.options);
     let mut plan = Plan::new(toml, files, count);
-    plan.note(say!("Read {} {0|result|results} of {} lower {1|commission|commissions}.", given, commissions.len()));
+    plan.note(msg!("parts-read", results = given, commissions = commissions.len()));
     Editor::amend(plan, request)
 }
 
@@ -139,9 +129,7 @@ fn edition(signed: &[&Received], request: &Request) -> Result<Option<&'static Ed
     }
     let used: BTreeSet<&str> = signed.iter().map(|one| one.record.edition.name.as_str()).collect();
     if used.len() > 1 {
-        return Err(ImportError::Usage(say!(
-            "the parts were certified under different editions of the law; say which holds with --law"
-        )));
+        return Err(ImportError::Usage(msg!("parts-differ-law")));
     }
     Ok(used.first().and_then(|name| Edition::named(name)))
 }
@@ -151,9 +139,7 @@ fn quorum(signed: &[&Received], request: &Request) -> Result<Option<Threshold>, 
     let mut stated: Vec<Threshold> = signed.iter().filter_map(|one| one.record.election.quorum()).collect();
     stated.dedup();
     if stated.len() > 1 && request.quorum.is_none() {
-        return Err(ImportError::Usage(say!(
-            "the parts state different quorums; say which holds with --rule and --quorum"
-        )));
+        return Err(ImportError::Usage(msg!("parts-differ-quorum")));
     }
     Ok(request.quorum.or(stated.first().copied()))
 }
@@ -190,10 +176,10 @@ fn enter(
         tables(text.root(), "below").push(table);
     }
     if let Some((written, name)) = unused.first().filter(|_| !all.is_empty()) {
-        return Err(refused(&Argument::same(written, name).to_string(), say!("none of these results has that name")));
+        return Err(refused(&Argument::same(written, name).to_string(), msg!("part-name-unknown")));
     }
     if request.hints.second_date.is_some() && whole.days.is_empty() {
-        return Err(refused("--second-date", say!("none of these results is of a runoff; remove this setting")));
+        return Err(refused("--second-date", msg!("no-runoff-parts")));
     }
     for commission in tables(text.root(), "lower_commission").iter_mut().filter(|_| !request.reading.columns.is_empty())
     {
@@ -231,9 +217,7 @@ impl Editor<'_> {
             request.paths.iter().cloned().partition(|path| path.join("election.toml").exists());
         let commissions = commissions::stored(&self.plan.toml);
         let Some(folder) = folders.first().filter(|_| !commissions.is_empty()) else {
-            let why = say!(
-                "this election has no lower commissions; certify the results without its folder, with --lower-commissions FILE"
-            );
+            let why = msg!("no-lower-commissions");
             return if paths.iter().all(|path| results_in(path).is_empty()) {
                 Ok(())
             } else {

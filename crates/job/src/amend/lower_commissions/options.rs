@@ -3,7 +3,7 @@
 use crate::below::is_unnamed;
 use crate::request::{Request, ask, refused};
 use crate::side_tables::SideTable;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, ByProfile, ImportError};
 use saylau_sources::alike::fold;
@@ -40,9 +40,7 @@ pub(super) fn ensure_used(Request { choices, hints, reading, .. }: &Request) -> 
         ("--strict", reading.is_strict),
     ];
     match given.into_iter().find(|(_, is_given)| *is_given) {
-        Some((option, _)) => {
-            Err(refused(option, say!("signed results are counted as their commissions read them; remove this setting")))
-        }
+        Some((option, _)) => Err(refused(option, msg!("option-unused-for-parts"))),
         None => Ok(()),
     }
 }
@@ -78,9 +76,9 @@ pub(super) fn ensure_listed(contests: &[Contest], request: &Request) -> Result<(
         if let Some(name) = strange.first().filter(|_| !known.is_empty()).map(|one| name(one)) {
             let answer = Answer::new(
                 [Argument { has_placeholder: true, ..Argument::same(name, "NAME") }],
-                say!("another spelling of NAME"),
+                msg!("choice-spelling-of"),
             );
-            let question = say!("Who is “{name}”? A result has this name, and the table does not.");
+            let question = msg!("ask-name-not-listed", name);
             return Err(ask(Check::ChoiceUnknown, path.display().to_string(), question, [answer]));
         }
     }

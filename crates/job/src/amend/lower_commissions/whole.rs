@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::below::{Received, is_same_vote, is_unnamed};
 use jiff::civil::Date;
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Party, Region, Role, Round};
 use saylau_tally::finding::Code;
 use saylau_tally::text::{Id, Language, Text};
@@ -63,9 +63,7 @@ fn joined(known: ListSettings, part: &ListSettings, request: &Request) -> Result
         let list = respelt(list, &request.reading.same);
         let is_settled = request.hints.list_thresholds.iter().any(|(given, _)| is_alike(given, list));
         if !is_settled && all.list_thresholds().any(|(other, own)| other == list && own != threshold) {
-            return Err(ImportError::Usage(say!(
-                "the parts state different thresholds for “{list}”; say which holds with --list-threshold"
-            )));
+            return Err(ImportError::Usage(msg!("parts-differ-threshold", list)));
         }
         all = all.list_threshold(list, threshold);
     }
@@ -233,8 +231,8 @@ impl<'r> Whole<'r> {
     }
 
     fn ask_if_one_question(&self, received: &Received, one: &str, other: &str) -> Result<(), ImportError> {
-        let text = say!("“{}” and “{}” would be added up. Are they one question?", one, other);
-        let advice = Answer::advice(say!("If not, leave this result out."));
+        let text = msg!("ask-merge-questions", first = one, second = other);
+        let advice = Answer::advice(msg!("hint-omit-result"));
         let question = Question::new(Check::SeveralVotes, received.part().unwrap_or_default(), text, [advice]);
         self.request.doubt("several-votes=questions", question)
     }
@@ -299,8 +297,8 @@ impl<'r> Whole<'r> {
                     let question = Question::new(
                         Check::ChoiceUnknown,
                         received.part().unwrap_or_default(),
-                        say!("Who is “{}”? None of the earlier results has this name.", name(&new)),
-                        [Answer::new([same], say!("another spelling of NAME"))],
+                        msg!("ask-new-name", name = name(&new)),
+                        [Answer::new([same], msg!("choice-spelling-of"))],
                     );
                     self.request.doubt(&format!("name={}", name(&new)), question)?;
                 }
@@ -356,11 +354,8 @@ impl<'r> Whole<'r> {
         } else if self.request.hints.candidates.is_some() {
             (own.role, own.registered, own.candidates) = (Role::Contender, None, None);
         } else {
-            let question = say!(
-                "The parts disagree on the withdrawal, the registration or the list of “{}”. What holds?",
-                name(own)
-            );
-            let answer = Answer::new([Argument::placeholder("candidates", "FILE")], say!("what this table says"));
+            let question = msg!("ask-parts-disagree", name = name(own));
+            let answer = Answer::new([Argument::placeholder("candidates", "FILE")], msg!("choice-use-table"));
             return Err(ask(Check::PartsOverlap, received.part().unwrap_or_default().to_owned(), question, [answer]));
         }
         Ok(())
@@ -382,8 +377,8 @@ fn twin_question(known: &Constituency, new: &Constituency, of_part: &Contest, re
     let is_new = !of_part.is_of_lists() && of_part.constituency(&known.id).is_none();
     (is_new && new.options.iter().filter(is_known).count() > 1).then(|| {
         let same = Argument::same(new.id.as_str(), known.id.as_str());
-        let text = say!("The same names stand in “{}” and “{}”. Are they one constituency?", known.id, new.id);
-        let answer = Answer::new([same], say!("another spelling of this name"));
+        let text = msg!("ask-same-constituency", first = known.id, second = new.id);
+        let answer = Answer::new([same], msg!("choice-same-name"));
         Question::new(Check::SeveralVotes, received.part().unwrap_or_default(), text, [answer])
     })
 }

@@ -7,7 +7,7 @@ use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, ImportError, Question, Role, words};
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use saylau_sources::alike::fold;
 use saylau_sources::error::Error;
 use saylau_tally::count::{Account, ContestCount, StationCount};
@@ -72,10 +72,7 @@ impl VoterTable {
             (Some(_), _) => list.columns().end - 1,
             (None, [only]) => *only,
             _ => {
-                return Err(list.wrong(
-                    say!("it is not clear which column has the numbers of voters"),
-                    say!("head that column, and no other, `voters`"),
-                ));
+                return Err(list.wrong(msg!("voters-column-ambiguous"), msg!("hint-voters-header")));
             }
         };
         let (present, has_header) = (presence.filter(|_| is_sitting), words::figure(&list.rows[0][column]).is_none());
@@ -83,10 +80,9 @@ impl VoterTable {
         let lacks = |row: &&Vec<String>| present.iter().chain([&column]).any(|at| words::figure(&row[*at]).is_none());
         let odd = table.rows().find(lacks).cloned();
         match odd {
-            Some(row) => Err(table.list.wrong(
-                say!("this row has no whole number of voters: {}", quoted_names(&row)),
-                say!("write the number with digits alone"),
-            )),
+            Some(row) => {
+                Err(table.list.wrong(msg!("voters-cell-invalid", row = quoted_names(&row)), msg!("hint-digits-only")))
+            }
             None => table.check_totals().map(|()| table),
         }
     }
@@ -107,8 +103,8 @@ impl VoterTable {
             .iter()
             .find(|(total, above, _)| *total != all && bounds().all(|bound| bound.abs_diff(*above) != *total));
         wrong.filter(|_| subtotals != all).map_or(Ok(()), |(total, _, line)| {
-            let why = say!("the total in line {line} is {total}, and the voters of all rows add up to {all}");
-            Err(self.list.wrong(why, say!("Correct the file.")))
+            let why = msg!("voters-total-mismatch", line, total, all);
+            Err(self.list.wrong(why, msg!("hint-correct-file")))
         })
     }
 
@@ -224,8 +220,8 @@ impl VoterTable {
             !names.is_empty() && !seen.insert(names.iter().map(|at| area_key(&row[*at])).collect::<Vec<_>>())
         }) {
             Some(row) => Err(self.list.wrong(
-                say!("the table has two rows for {}", quoted_names(names.iter().map(|at| row[*at].as_str()))),
-                say!("take one of them out"),
+                msg!("voters-row-duplicate", names = quoted_names(names.iter().map(|at| row[*at].as_str()))),
+                msg!("hint-remove-one"),
             )),
             None => Ok(()),
         }
@@ -260,8 +256,8 @@ impl VoterTable {
         let used = [self.roll.as_slice(), places, &[self.column], self.present.as_slice()].concat();
         for (at, header) in self.list.rows[0].iter().enumerate().filter(|(at, _)| !used.contains(at)) {
             if words::has(header, "further-voters-header") && self.rows().any(|row| words::figure(&row[at]) > Some(0)) {
-                let text = say!("The column “{header}” is not used. Does it count further voters?");
-                let advice = Answer::advice(say!("If it does, add them to the column of voters and remove it."));
+                let text = msg!("ask-extra-voters-column", header);
+                let advice = Answer::advice(msg!("hint-merge-voters-column"));
                 let file = self.list.path.display().to_string();
                 request.doubt(
                     &format!("column={header}"),

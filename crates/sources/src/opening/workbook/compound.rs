@@ -24,10 +24,10 @@ pub(super) enum Refusal {
 }
 
 use Refusal::Broken;
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 
-pub(super) const CUT: Refusal = Broken(say!("it is cut off"));
-const CIRCLE: Refusal = Broken(say!("its sectors form a loop"));
+pub(super) const CUT: Refusal = Broken(msg!("xls-truncated"));
+const CIRCLE: Refusal = Broken(msg!("xls-sector-loop"));
 
 fn at<const N: usize>(bytes: &[u8], offset: usize) -> Result<[u8; N], Refusal> {
     bytes.get(offset..).and_then(|rest| rest.first_chunk::<N>()).copied().ok_or(CUT)
@@ -96,7 +96,7 @@ impl<'c> Sectors<'c> {
             bytes.extend_from_slice(self.get(next)?);
             sectors.push(size(next));
             if bytes.len() < most {
-                next = *table.get(size(next)).ok_or(Broken(say!("a sector is in no table")))?;
+                next = *table.get(size(next)).ok_or(Broken(msg!("xls-sector-unlisted")))?;
             }
         }
         bytes.truncate(most);
@@ -109,7 +109,7 @@ impl<'c> Compound<'c> {
         let length = match two(content, 30)? {
             9 => 512,
             12 => 4096,
-            _ => return Err(Broken(say!("its sectors have an impossible size"))),
+            _ => return Err(Broken(msg!("xls-sector-size"))),
         };
         let sectors = Sectors { bytes: content.get(length..).ok_or(CUT)?, length };
         let header = content.get(..512).ok_or(CUT)?;
@@ -126,7 +126,7 @@ impl<'c> Compound<'c> {
         }
         places.retain(|place| *place < NO_TABLE);
         if places.len() > most {
-            return Err(Broken(say!("it has more tables than sectors")));
+            return Err(Broken(msg!("xls-too-many-tables")));
         }
         let mut table = Vec::new();
         for place in places {
@@ -139,14 +139,14 @@ impl<'c> Compound<'c> {
     fn workbook(&self) -> Result<Stream, Refusal> {
         let (directory, _) = self.sectors.chain(four(self.header, 48)?, &self.table, usize::MAX)?;
         let (entries, _) = directory.as_chunks::<128>();
-        let root = entries.first().ok_or(Broken(say!("it has no directory")))?;
+        let root = entries.first().ok_or(Broken(msg!("xls-no-directory")))?;
         let length = |entry: &[u8; 128]| match self.sectors.length {
             // Only files with large sectors have streams beyond four gigabytes; in others the rest may be anything.
             4096 => at(entry, 120).map(|bytes| usize::try_from(u64::from_le_bytes(bytes)).unwrap_or(usize::MAX)),
             _ => four(entry, 120).map(size),
         };
         let named = |name: &str| entries.iter().find(|entry| is_named(entry, name));
-        let entry = named("Workbook").or_else(|| named("Book")).ok_or(Broken(say!("there is no workbook in it")))?;
+        let entry = named("Workbook").or_else(|| named("Book")).ok_or(Broken(msg!("xls-no-workbook")))?;
         let inner = match four(self.header, 64)? {
             0 => None,
             sectors => {

@@ -20,7 +20,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, PoisonError};
 
 use calamine::{Reader, Sheet, SheetType, SheetVisible, Xlsx, XlsxError};
-use saylau_i18n::message::{ToMessage, say};
+use saylau_i18n::message::{ToMessage, msg};
 use saylau_tally::finding::ReadAs;
 
 pub(crate) use self::last::Workbooks;
@@ -136,13 +136,13 @@ pub(super) fn open_again_at(name: &str, path: &InputPath, wanted: &Wanted) -> Op
 
 fn refuse_settings(name: &str, wanted: &Wanted) -> Result<(), Error> {
     if let Some(member) = &wanted.member {
-        let message = say!("there is no member `{member}`: the file is a workbook");
-        return Err(Error::new(ErrorKind::Setting, name, message)
-            .help(say!("name its sheet instead, with --sheet or `sheet = \"…\"`")));
+        let message = msg!("workbook-has-no-members", member);
+        return Err(Error::new(ErrorKind::Setting, name, message).help(msg!("hint-select-sheet")));
     }
     if wanted.encoding.is_some() && !wanted.guesses {
-        return Err(Error::new(ErrorKind::Setting, name, say!("a workbook says itself what encoding it has"))
-            .help(say!("name no encoding")));
+        return Err(
+            Error::new(ErrorKind::Setting, name, msg!("workbook-encoding-fixed")).help(msg!("hint-remove-encoding"))
+        );
     }
     Ok(())
 }
@@ -157,7 +157,7 @@ fn opened(name: &str, book: &Book, wanted: &Wanted) -> Result<Opened, Error> {
             names(name, &taken.sheets, wanted)?;
         }
         let chosen = catch_unwind(AssertUnwindSafe(|| take_apart(name, book, taken, wanted)));
-        chosen.map_err(|_| broken(name, book.format, &say!("it cannot be read")))??
+        chosen.map_err(|_| broken(name, book.format, &msg!("reason-unreadable")))??
     };
     if wanted.sheet.is_none() {
         taken.chosen = Some(sheet.clone());
@@ -219,8 +219,8 @@ fn take_apart(name: &str, book: &Book, taken: &mut Taken, wanted: &Wanted) -> Re
 
 /// The error about a workbook that cannot be read.
 pub(super) fn broken(name: &str, format: Format, why: &dyn ToMessage) -> Error {
-    Error::new(ErrorKind::Broken, name, say!("the {} workbook is broken: {why}", format.name()))
-        .help(say!("save it again in a spreadsheet program, or as CSV"))
+    Error::new(ErrorKind::Broken, name, msg!("workbook-damaged", format = format.name(), why))
+        .help(msg!("hint-save-again"))
 }
 
 fn of_xlsx<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> Result<Library<'l>, Error> {
@@ -265,8 +265,11 @@ pub(super) fn one_of(name: &str, asked: &str, all: &[&str]) -> Result<String, Er
     }
     let listed = all.iter().map(|sheet| format!("`{sheet}`")).collect::<Vec<_>>().join(", ");
     let meant = did_you_mean(asked, all.iter().copied());
-    Err(Error::new(ErrorKind::Setting, name, say!("there is no sheet `{asked}`"))
-        .help(say!("{meant}the sheets are: {listed}")))
+    Err(Error::new(ErrorKind::Setting, name, msg!("sheet-not-found", asked)).help(msg!(
+        "hint-known-sheets",
+        meant,
+        listed
+    )))
 }
 
 /// The sheet that is wanted, or the first with anything in it but notes.
@@ -291,11 +294,9 @@ fn choose(
         }
     }
     if let (Some((first, _)), false) = (&chosen, alike.is_empty()) {
-        let message = say!("the sheets `{first}` and `{}` begin with the same column", alike.join("`, `"));
+        let message = msg!("sheets-ambiguous", first, others = alike.join("`, `"));
         let sheets = std::iter::once(first).chain(&alike).cloned().collect();
-        return Err(Error::new(ErrorKind::Setting, name, message).sheets(sheets).help(
-            say!("to count them all, write a source for each, with `sheet = \"…\"`; to look at one of them, name it with --sheet"),
-        ));
+        return Err(Error::new(ErrorKind::Setting, name, message).sheets(sheets).help(msg!("hint-source-per-sheet")));
     }
-    chosen.ok_or_else(|| Error::new(ErrorKind::Empty, name, say!("there is nothing in the sheets of the workbook")))
+    chosen.ok_or_else(|| Error::new(ErrorKind::Empty, name, msg!("workbook-empty")))
 }

@@ -10,7 +10,7 @@ use std::ops::Range;
 use quick_xml::Reader;
 use quick_xml::escape::resolve_xml_entity;
 use quick_xml::events::{BytesRef, BytesStart, Event};
-use saylau_i18n::message::{ToMessage, say};
+use saylau_i18n::message::{ToMessage, msg};
 use zip::ZipArchive;
 
 use crate::error::{Error, ErrorKind};
@@ -24,7 +24,7 @@ use crate::opening::workbook::unseen::{Unseen, with_footnotes};
 pub(super) fn read(name: &str, content: &[u8], wanted: &Wanted) -> Result<(String, SheetText), Error> {
     let is_meant = |sheet: &str, is_hidden: bool| wanted.sheet.as_ref().map_or(!is_hidden, |asked| asked == sheet);
     let found = search(name, content, wanted, &is_meant)?;
-    let empty = || Error::new(ErrorKind::Empty, name, say!("there is nothing in the sheets of the workbook"));
+    let empty = || Error::new(ErrorKind::Empty, name, msg!("workbook-empty"));
     if let Some((sheet, mut text)) = found.chosen {
         text.unseen.sheets = found.hidden;
         return if text.is_empty() { Err(empty()) } else { Ok((sheet, text)) };
@@ -74,8 +74,7 @@ fn search(name: &str, content: &[u8], wanted: &Wanted, is_meant: &dyn Fn(&str, b
 }
 
 fn broken(name: &str, why: &dyn ToMessage) -> Error {
-    Error::new(ErrorKind::Broken, name, say!("the ods workbook is broken: {why}"))
-        .help(say!("save it again in a spreadsheet program, or as CSV"))
+    Error::new(ErrorKind::Broken, name, msg!("ods-damaged", why)).help(msg!("hint-save-again"))
 }
 
 /// A cell while it is read.
@@ -204,7 +203,7 @@ impl<R: BufRead> Sheets<'_, R> {
     fn repeated(&self, start: &BytesStart, key: &str) -> Result<u32, Error> {
         match self.attribute(start, key)? {
             None => Ok(1),
-            Some(number) => number.parse().map_err(|_| broken(self.name, &say!("`{number}` is no number of cells"))),
+            Some(number) => number.parse().map_err(|_| broken(self.name, &msg!("ods-invalid-repeat", number))),
         }
     }
 
@@ -246,7 +245,7 @@ impl<R: BufRead> Sheets<'_, R> {
                     row = row.saturating_add(repeated);
                 }
                 Event::End(end) if end.name().as_ref() == "table:table" => return Ok(text),
-                Event::Eof => return Err(broken(self.name, &say!("it ends in the middle of a sheet"))),
+                Event::Eof => return Err(broken(self.name, &msg!("ods-truncated-sheet"))),
                 _ => {}
             }
         }
@@ -291,7 +290,7 @@ impl<R: BufRead> Sheets<'_, R> {
                     column = column.saturating_add(repeated);
                 }
                 Event::End(end) if end.name().as_ref() == "table:table-row" => return Ok(cells),
-                Event::Eof => return Err(broken(self.name, &say!("it ends in the middle of a row"))),
+                Event::Eof => return Err(broken(self.name, &msg!("ods-truncated-row"))),
                 _ => {}
             }
         }
@@ -352,7 +351,7 @@ impl<R: BufRead> Sheets<'_, R> {
                 Event::GeneralRef(entity) if remark.is_none() && depth > 1 => {
                     cell.text.push_str(&self.entity(&entity)?);
                 }
-                Event::Eof => return Err(broken(self.name, &say!("it ends in the middle of a cell"))),
+                Event::Eof => return Err(broken(self.name, &msg!("ods-truncated-cell"))),
                 _ => {}
             }
         }
@@ -364,7 +363,7 @@ impl<R: BufRead> Sheets<'_, R> {
             return Ok(letter.to_string());
         }
         let name = entity.xml10_content();
-        resolve_xml_entity(&name).map(str::to_owned).ok_or_else(|| wrong(&say!("`&{name};` is not known")))
+        resolve_xml_entity(&name).map(str::to_owned).ok_or_else(|| wrong(&msg!("ods-unknown-entity", name)))
     }
 }
 

@@ -11,7 +11,7 @@ use crate::cells::quote_if_needed;
 use crate::error::{Error, ErrorKind};
 use crate::opening::bounded::too_large;
 use crate::opening::{MOST_TEXT, Wanted};
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 
 /// The most rows and columns of a sheet, as the formats have them.
 const MOST_ROWS: u32 = 1 << 20;
@@ -111,7 +111,7 @@ impl SheetText {
         }
         self.unseen.struck.extend(self.layout.struck.get(&(row, column)));
         if row >= MOST_ROWS || column >= MOST_COLUMNS {
-            let message = say!("a cell is beyond row {MOST_ROWS} or column {MOST_COLUMNS}, the last of a sheet");
+            let message = msg!("cell-out-of-range", most_rows = MOST_ROWS, most_columns = MOST_COLUMNS);
             return Err(Error::new(ErrorKind::Broken, name, message));
         }
         let cells = match self.open {
@@ -190,8 +190,8 @@ impl SheetText {
 }
 
 fn out_of_order(name: &str, row: u32, column: u32) -> Error {
-    let message = say!("the cell {} is out of order", reference(u64::from(row), u64::from(column)));
-    Error::new(ErrorKind::Broken, name, message).help(say!("save the workbook again in a spreadsheet program"))
+    let message = msg!("cell-out-of-order", cell = reference(u64::from(row), u64::from(column)));
+    Error::new(ErrorKind::Broken, name, message).help(msg!("hint-resave-workbook"))
 }
 
 /// What spreadsheet programs call a cell, `C17`; row and column are counted from 0.

@@ -1,6 +1,6 @@
 //! What the text of a sheet does not show: rows, columns and sheets that are hidden, and formulas that have no value.
 
-use saylau_i18n::message::{Message, say};
+use saylau_i18n::message::{Message, msg};
 use saylau_tally::text::visible;
 
 use super::text::reference;
@@ -65,7 +65,7 @@ impl Unseen {
     pub fn without_values(&self) -> Option<Message> {
         let (count, (row, column)) = self.formulas?;
         let cell = reference(row.into(), column.into());
-        Some(say!("formulas without a saved value are read as empty cells ({count}, the first in {cell})"))
+        Some(msg!("formulas-without-value", count, cell))
     }
 
     /// What is said of formulas that were never calculated and are saved as 0, in the rows and columns that `matter`.
@@ -73,7 +73,7 @@ impl Unseen {
         let mut cells = self.zeros.iter().filter(|(row, column)| matter(*row, *column));
         let (row, column) = cells.next()?;
         let (cell, count) = (reference((*row).into(), (*column).into()), 1 + cells.count());
-        Some(say!("formulas that were never calculated are saved as 0 ({count}, the first in {cell})"))
+        Some(msg!("formulas-not-calculated", count, cell))
     }
 
     /// All that a reader of the result has to know, a sentence each.
@@ -86,9 +86,9 @@ impl Unseen {
         let columns = some(&mut self.columns.iter().map(|column| letters(*column)));
         let sheets = some(&mut self.sheets.iter().map(|sheet| format!("“{}”", visible(sheet))));
         let all = [
-            rows.map(|rows| say!("hidden rows are read like all others: {rows}")),
-            columns.map(|columns| say!("hidden columns are read like all others: {columns}")),
-            sheets.map(|sheets| say!("hidden sheets are read only where they are named: {sheets}")),
+            rows.map(|rows| msg!("hidden-rows-read", rows)),
+            columns.map(|columns| msg!("hidden-columns-read", columns)),
+            sheets.map(|sheets| msg!("hidden-sheets-skipped", sheets)),
             self.without_values(),
         ];
         all.into_iter().flatten().collect()

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::io::Cursor;
 
 use calamine::{Reader, Xls, XlsOptions};
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 
 use super::cell::text_of_owned;
 use super::compound::Refusal::{self, Broken, TooLarge};
@@ -174,7 +174,7 @@ const FORMULA: u16 = 0x0006;
 /// Where a formula says how long it is.
 const FORMULA_LENGTH: usize = 20;
 
-const SHARED: Refusal = Broken(say!("two of its sheets overlap"));
+const SHARED: Refusal = Broken(msg!("xls-sheets-overlap"));
 
 /// Where the sheets begin.
 fn places(stream: &[u8]) -> Result<Vec<usize>, Refusal> {
@@ -233,7 +233,7 @@ fn sheet(stream: &[u8], place: usize, texts: &[u64]) -> Result<(u64, usize), Ref
         end = next;
         match sort {
             FORMULA if data.get(FORMULA_LENGTH..FORMULA_LENGTH + 2) != Some(&[0, 0][..]) => {
-                return Err(Broken(say!("two of its formulas overlap")));
+                return Err(Broken(msg!("xls-formulas-overlap")));
             }
             SHARED_LABEL => copied = copied.saturating_add(texts.get(size(four(data, 6)?)).copied().unwrap_or(0)),
             _ => {}

@@ -3,7 +3,7 @@
 use super::compound::Refusal::{self, Broken};
 use super::compound::{CUT, four, size, two};
 use super::xls::{FINISH, records};
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 
 const TEXTS: u16 = 0x00FC;
 const GOES_ON: u16 = 0x003C;
@@ -15,7 +15,7 @@ pub(super) fn shared_texts(stream: &[u8]) -> Result<Vec<(u64, Vec<u8>)>, Refusal
     for record in records(stream, 0) {
         let (sort, data, _) = record?;
         within = match sort {
-            TEXTS if !pieces.is_empty() => return Err(Broken(say!("it has two tables of texts"))),
+            TEXTS if !pieces.is_empty() => return Err(Broken(msg!("xls-two-string-tables"))),
             TEXTS => {
                 pieces.push(data.get(8..).ok_or(CUT)?);
                 true
@@ -31,7 +31,7 @@ pub(super) fn shared_texts(stream: &[u8]) -> Result<Vec<(u64, Vec<u8>)>, Refusal
     // The library moves all pieces that are left whenever it takes one.
     let length: usize = pieces.iter().map(|piece| piece.len()).sum();
     if pieces.len() > (length / 512 + 16).min(1 << 16) {
-        return Err(Broken(say!("its table of texts is in too many pieces")));
+        return Err(Broken(msg!("xls-string-table-fragmented")));
     }
     let mut texts = Texts { pieces: pieces.into_iter(), rest: &[] };
     let mut lengths = Vec::new();

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::io::{Cursor, Read};
 
 use calamine::{Reader, Xlsb, XlsbError};
-use saylau_i18n::message::say;
+use saylau_i18n::message::msg;
 use zip::ZipArchive;
 
 use super::compound::{four, size};
@@ -38,7 +38,7 @@ pub(super) fn refuse_busy(name: &str, content: &[u8]) -> Result<(), Error> {
         let mut records = Vec::new();
         file.read_to_end(&mut records).map_err(|error| failed(&error))?;
         if moved(&records) > MOST_MOVED {
-            return Err(broken(name, Format::Xlsb, &say!("the formulas of its names are too long")));
+            return Err(broken(name, Format::Xlsb, &msg!("xls-names-too-long")));
         }
     }
     Ok(())

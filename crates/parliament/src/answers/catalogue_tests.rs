@@ -1,47 +1,15 @@
-//! Holds the words of the calendar, eligibility, composition and succession to what the law can say.
-
-use std::collections::{BTreeMap, BTreeSet};
+//! Checks that the catalogue has a message for each step and term of the law.
 
 use crate::calendar::{Fact, Matter, Verdict};
 use crate::eligibility::{self, Held, Requirement};
+use crate::procedures::procedure;
+use crate::votes::{chamber, condition};
 use crate::{calendar, composition, succession};
-use saylau_tally::text::Language;
-
-use saylau_i18n::files;
-
-/// The messages of one language with the variables each speaks of.
-fn messages(language: Language) -> BTreeMap<String, BTreeSet<String>> {
-    let mut messages = BTreeMap::new();
-    for (name, text) in files(language) {
-        if !["calendar.ftl", "composition.ftl", "eligibility.ftl"].contains(name) {
-            continue;
-        }
-        let mut key = String::new();
-        for line in text.lines().filter(|line| !line.starts_with('#')) {
-            if let Some((name, _)) = line.split_once(" = ").filter(|_| !line.starts_with(' ')) {
-                name.clone_into(&mut key);
-                let before = messages.insert(key.clone(), BTreeSet::new());
-                assert!(before.is_none(), "{key} stands twice");
-            }
-            let names = line.split('$').skip(1).filter_map(|rest| rest.split([' ', '}']).next());
-            let names = names.map(|name| name.trim_end_matches("-plural").to_owned());
-            messages.entry(key.clone()).or_default().extend(names);
-        }
-    }
-    messages.remove("");
-    messages
-}
+use saylau_i18n::Key;
+use saylau_tally::law;
 
 #[test]
-fn the_three_languages_have_the_same_messages_with_the_same_variables() {
-    let english = messages(Language::English);
-    assert!(english.len() > 200);
-    assert_eq!(messages(Language::Kazakh), english);
-    assert_eq!(messages(Language::Russian), english);
-}
-
-#[test]
-fn every_step_and_flag_has_words_that_speak_of_its_values_and_of_no_other() {
+fn every_step_has_a_message_with_its_variables() {
     let lists = [
         calendar::messages::STEPS,
         calendar::messages::FLAGS,
@@ -52,21 +20,18 @@ fn every_step_and_flag_has_words_that_speak_of_its_values_and_of_no_other() {
         succession::STEPS,
         succession::FLAGS,
     ];
-    let english = messages(Language::English);
-    let mut steps = BTreeSet::new();
-    for (key, values) in lists.into_iter().flatten() {
-        let key = format!("step-{key}");
-        let named = values.iter().map(|value| (*value).to_owned()).collect();
-        assert_eq!(english.get(&key), Some(&named), "{key}");
-        steps.insert(key);
+    let steps: Vec<_> = lists.into_iter().chain([law::messages::STEPS, law::messages::FLAGS]).flatten().collect();
+    for (step, variables) in &steps {
+        assert!(Key::with_variables(&format!("step-{step}"), variables).is_some(), "step-{step}");
     }
-    let unused: Vec<_> = english.keys().filter(|key| key.starts_with("step-") && !steps.contains(*key)).collect();
+    let steps = [steps, [chamber::STEPS, condition::STEPS, procedure::STEPS].into_iter().flatten().collect()].concat();
+    let keys = Key::all().filter_map(|key| key.name().strip_prefix("step-"));
+    let unused: Vec<_> = keys.filter(|key| steps.iter().all(|(step, _)| step != key)).collect();
     assert!(unused.is_empty(), "{unused:?}");
 }
 
 #[test]
-fn every_name_that_the_law_can_say_has_a_word() {
-    let english = messages(Language::English);
+fn every_legal_term_has_a_message() {
     let verdicts =
         [Verdict::Lawful, Verdict::NotLawful, Verdict::CannotBeEstablished, Verdict::Disputed, Verdict::NotApplicable];
     let eligible = [
@@ -102,6 +67,6 @@ fn every_name_that_the_law_can_say_has_a_word() {
         .chain(composition::PartKind::ALL.iter().map(|part| format!("word-part-{part}")))
         .chain(succession::Successor::ALL.iter().map(|successor| format!("word-successor-{successor}")));
     for name in names {
-        assert!(english.contains_key(&name), "{name}");
+        assert!(Key::find(&name).is_some(), "{name}");
     }
 }

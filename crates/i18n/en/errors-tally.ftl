@@ -1,0 +1,13 @@
+sum-overflow = the sum is larger than { $limit }
+correction-mismatch = the correction on line { $line } does not match the figures
+identifier-empty = an identifier cannot be empty
+identifier-control-character = an identifier cannot contain a control character
+zero-denominator = a fraction needs a denominator other than zero
+negative-share = a share of votes cannot be negative
+expected-fraction = expected a fraction such as `2/3`
+too-many-digits = the number has too many digits
+share-exceeds-whole = a share cannot be more than the whole
+sample-multiple-marks = its ballots have several marks, and a sample is not defined for them; count every station again
+sample-undecided = constituency `{ $constituency }` is not decided; answer its open question in election.toml and certify it first
+sample-tied = the outcome of constituency `{ $constituency }` depends on a lot, a ruling or a tie, so a single ballot could change it; recount every station in the constituency
+sample-regions-missing = the question needs a majority in the regions, but the result does not have figures for every region; add the region of every station to the files and certify again
