@@ -1,7 +1,7 @@
-//! Names that a person can hardly tell apart.
+//! Normalises names that look alike.
 
-/// A name without what the eye passes over: case, quotes, spaces and hyphens, Latin letters for Cyrillic ones, `ё` for `е`, Kazakh
-/// letters typed on a Russian keyboard, and noughts before numbers. What stands between two numbers keeps them apart.
+/// Folds away differences that readers overlook: case, quotes, spaces, hyphens, Latin homoglyphs, `ё` for `е`, Kazakh
+/// letters typed on a Russian keyboard, and leading zeros. A separator between two numbers is kept.
 pub fn fold(name: &str) -> String {
     let mut folded = String::with_capacity(name.len());
     let mut gap = false;
@@ -22,7 +22,7 @@ pub fn fold(name: &str) -> String {
         gap = false;
         let leads = letter == '0' && starts_number && letters.peek().is_some_and(char::is_ascii_digit);
         if leads {
-            // The next digit starts the number then, as if the nought were not there.
+            // Drop a leading zero, so that the next digit starts the number.
             gap = behind_digit || folded.ends_with(' ');
             if folded.ends_with(' ') {
                 folded.pop();
@@ -34,10 +34,10 @@ pub fn fold(name: &str) -> String {
     folded
 }
 
-/// The Russian letter that a capital letter looks like or is often typed as.
+/// Returns the Russian letter that a capital letter resembles or is often typed as.
 fn cyrillic(letter: char) -> char {
     match letter {
-        // As wide as a Chinese sign, and otherwise the same.
+        // Full-width forms of ASCII characters.
         '！'..='～' => {
             let narrow = u8::try_from(u32::from(letter) - 0xFEE0).map_or(letter, char::from);
             if narrow.is_ascii_alphabetic() { cyrillic(narrow) } else { narrow }
@@ -47,7 +47,7 @@ fn cyrillic(letter: char) -> char {
         'C' => 'С',
         'E' | 'Ε' | 'Ё' | 'Ë' => 'Е',
         'H' | 'Η' | 'Ң' | 'Һ' => 'Н',
-        // A breve may be a sign of its own, and is passed over then.
+        // A combining breve is ignored, so `Й` must fold to `И` too.
         'I' | 'Ι' | 'І' | 'Й' => 'И',
         'K' | 'Κ' | 'Қ' => 'К',
         'M' | 'Μ' => 'М',
@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_that_look_alike_are_folded_into_one() {
+    fn similar_names_fold_together() {
         for (one, other) in [
             ("Отан", "«ОТАН»"),
             ("Отан", "Oтaн"),
@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_are_kept_apart() {
+    fn numbers_stay_separate() {
         for (one, other) in [
             ("1-11", "11-1"),
             ("1/1", "11"),

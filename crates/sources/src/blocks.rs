@@ -1,4 +1,4 @@
-//! A long text in blocks of whole rows, so that it need not be in memory all at once.
+//! Reads a long text in blocks of whole rows, to bound memory use.
 
 use std::io::{self, Read};
 
@@ -6,31 +6,31 @@ use crate::cells::row_endings;
 use crate::opening::{MOST_TEXT, outgrown};
 use crate::sheet::BYTE_ORDER_MARK;
 
-/// A text that is read block by block.
+/// A reader of blocks of whole rows.
 pub struct Blocks<R> {
     text: R,
     delimiter: u8,
-    /// The beginning of the next block.
+    /// The start of the next block.
     rest: Vec<u8>,
 }
 
 impl<R: Read> Blocks<R> {
-    /// The blocks of a text with this separator between its cells.
+    /// Creates a reader for text with this delimiter.
     pub fn new(text: R, delimiter: u8) -> Self {
         Self { text, delimiter, rest: Vec::new() }
     }
 
-    /// The text behind the last block.
+    /// Returns the buffered text after the last block.
     pub fn rest(self) -> impl Read {
         io::Cursor::new(self.rest).chain(self.text)
     }
 
-    /// Fills `block` with the next rows, about `bytes` of them and at least one. It is empty at the end of the text.
+    /// Fills `block` with about `bytes` of rows, and at least one row. `block` is empty at the end of the text.
     pub fn read(&mut self, block: &mut Vec<u8>, bytes: usize) -> io::Result<()> {
         block.clear();
         block.append(&mut self.rest);
         loop {
-            // Twice as much each time, for a row may never end.
+            // Double the read size each time, because a row may be arbitrarily long.
             let wanted = bytes.max(block.len());
             block.reserve(wanted);
             if (&mut self.text).take(wanted as u64).read_to_end(block)? < wanted {
@@ -47,7 +47,7 @@ impl<R: Read> Blocks<R> {
     }
 }
 
-/// The byte behind the last line end that stands in no quoted cell.
+/// Returns the offset after the last line ending that is outside quotes.
 fn end_of_rows(text: &[u8], delimiter: u8) -> Option<usize> {
     let first = if text.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK.len() } else { 0 };
     let last = match memchr::memchr(b'"', text) {

@@ -23,7 +23,7 @@ pub struct RowEnd {
     pub is_open: bool,
 }
 
-/// Puts a reader at the start of a row, where it does not strip a byte order mark.
+/// Positions a reader at the start of a row, so that it does not strip a byte order mark.
 fn restart(reader: &mut Reader) {
     reader.reset();
     reader.read_field(b"\n", &mut [0]);
@@ -149,7 +149,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_cell_is_found_behind_quotes_that_hold_separators_and_line_ends() {
+    fn finds_cell_after_quoted_separators_and_newlines() {
         let raw = "\"a,\"\"b\"\"\",\"жол\nекі\", x,4l2".as_bytes();
         assert_eq!(cell_span(raw, b',', 0), Some(0..9));
         assert_eq!(&raw[cell_span(raw, b',', 3).unwrap()], b"4l2");

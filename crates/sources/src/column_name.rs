@@ -1,4 +1,4 @@
-//! How a file names a column: by its header, its position, or not at all because the name of the file says it.
+//! References to columns: by header, by position, or as a value taken from the file name.
 
 use std::collections::HashMap;
 use std::fmt;
@@ -9,59 +9,59 @@ use serde::de::value::MapAccessDeserializer;
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 
-/// A column: its header, or its position, 1 for the first.
+/// A reference to a column.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
 pub enum ColumnName {
     /// The text of the header.
     Header(String),
-    /// The position, 1 for the first.
+    /// The 1-based position.
     Position(usize),
-    /// No column of the rows: what the name of the file says of all of them.
+    /// A virtual column whose value comes from the file name.
     File(FileCell),
 }
 
 impl ColumnName {
-    /// Whether it stands for every header that fits, `*` being any characters in it.
+    /// Returns whether this is a header pattern, in which `*` matches any characters.
     pub fn is_pattern(&self, headers: &[String]) -> bool {
         matches!(self, Self::Header(header) if header.contains('*') && !headers.contains(header))
     }
 }
 
-/// What the name of a file says.
+/// A value taken from a file name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FileCell {
-    /// Which part of the name.
+    /// The part of the name to use.
     file: FilePart,
-    /// How that part is written, `*` standing for what is meant; all of it is meant where absent.
+    /// A pattern in which `*` captures the value. If `None`, the whole part is the value.
     pattern: Option<String>,
 }
 
-/// A part of the name of a file.
+/// A part of a file's name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum FilePart {
-    /// The name without its endings.
+    /// The file name without extensions.
     Name,
-    /// The folder it lies in.
+    /// The name of the parent folder.
     Folder,
     /// The sheet that is read, if the file is a workbook.
     Sheet,
 }
 
-/// The endings that tell what a file is and not what it is about.
+/// Extensions that indicate the format and are not part of the name.
 const ENDINGS: [&str; 11] = [".csv", ".tsv", ".txt", ".gz", ".zst", ".zip", ".xlsx", ".xlsm", ".xlsb", ".xls", ".ods"];
 
 impl FileCell {
-    /// The whole name without its endings.
+    /// The file name without extensions.
     pub const NAME: Self = Self { file: FilePart::Name, pattern: None };
     /// The name of the folder that contains the file.
     pub const FOLDER: Self = Self { file: FilePart::Folder, pattern: None };
     /// The name of the sheet that is read.
     pub const SHEET: Self = Self { file: FilePart::Sheet, pattern: None };
 
-    /// The same as a result tells it.
+    /// Converts this to the form that is stored in a result.
     pub(crate) fn mapped(&self) -> Column {
         let file = match self.file {
             FilePart::Name => "name",
@@ -71,12 +71,12 @@ impl FileCell {
         Column { file: Some(file.to_owned()), pattern: self.pattern.clone(), ..Column::default() }
     }
 
-    /// What it is for a file, or why there is nothing.
+    /// Returns the value for a file, or the reason that there is none.
     pub fn of(&self, path: &str) -> Result<String, Message> {
         self.of_sheet(path, None)
     }
 
-    /// The same, where the file may be a workbook of which this `sheet` is read.
+    /// Returns the value for a file, where `sheet` is the sheet being read if it is a workbook.
     pub(crate) fn of_sheet(&self, path: &str, sheet: Option<&str>) -> Result<String, Message> {
         let (folders, name) = path.rsplit_once('/').unwrap_or(("", path));
         let part = match self.file {
@@ -147,7 +147,7 @@ impl<'de> Deserialize<'de> for ColumnName {
     }
 }
 
-/// Names of columns, where each that stands several times has a number behind it.
+/// Appends a number to each column name that occurs more than once.
 pub fn numbered(names: &[String]) -> Vec<String> {
     let mut times = HashMap::new();
     for name in names {

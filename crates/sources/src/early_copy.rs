@@ -1,7 +1,7 @@
-//! Copies of long inputs for the election's folder, written from the very blocks that are counted.
+//! Copies large inputs into the election folder from the same blocks that are being counted.
 //!
-//! A copy has no name until the folder is made, so the system takes it away however the run ends. Only Linux has such
-//! files. Whatever goes wrong here is no error: the file is then copied after the count, like a short one.
+//! A copy is an unnamed file until the folder is created, so the OS removes it however the run ends. Only Linux
+//! supports this. Failures are not errors: the file is then copied after the count, like a small one.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -12,11 +12,11 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use crate::input::Seekable;
 
-/// A shorter file is copied in no time.
+/// Smaller files are quick to copy afterwards.
 const SHORTEST: u64 = 2 << 20;
-/// Each copy keeps a file open, and a process may have only a few hundred.
+/// Each copy holds a file descriptor, and a process may be limited to a few hundred.
 const MOST_COPIES: usize = 64;
-/// The disk is set to work whenever so many more bytes are written.
+/// Writeback is started after this many new bytes.
 const WRITEBACK_BYTES: u64 = 8 << 20;
 
 /// The copies of one election, by the paths of their originals.
@@ -26,7 +26,7 @@ pub(crate) struct EarlyCopies {
 }
 
 impl EarlyCopies {
-    /// Copies on the disk of this folder.
+    /// Creates a set of copies on the file system of this folder.
     pub(crate) fn new(folder: PathBuf) -> Self {
         Self { folder, all: Mutex::default() }
     }
@@ -35,7 +35,7 @@ impl EarlyCopies {
         self.all.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Begins a copy, unless another reader has made one or is making it.
+    /// Starts a copy, unless another reader has already started one.
     pub(crate) fn begin(&self, original: &Path, length: u64) -> Option<Arc<EarlyCopy>> {
         let mut all = self.all();
         let is_made = all.get(original).is_some_and(|copy| Arc::strong_count(copy) > 1 || copy.is_whole());
@@ -48,7 +48,7 @@ impl EarlyCopies {
         Some(copy)
     }
 
-    /// Hands over the copies that are whole, and frees the room of the others.
+    /// Returns the complete copies and discards the others.
     pub(crate) fn take(&self) -> BTreeMap<PathBuf, Arc<EarlyCopy>> {
         let mut all = std::mem::take(&mut *self.all());
         all.retain(|_, copy| copy.is_whole());
@@ -56,7 +56,7 @@ impl EarlyCopies {
     }
 }
 
-/// A copy without a name.
+/// An unnamed copy of a file.
 pub struct EarlyCopy {
     file: File,
     length: u64,
@@ -64,7 +64,8 @@ pub struct EarlyCopy {
 }
 
 impl EarlyCopy {
-    /// Writes the bytes that were read at `offset`. Blocks may come in any order and from any thread, each of them once.
+    /// Writes the bytes that were read at `offset`. Blocks may arrive in any order and from any thread, but each only
+    /// once.
     pub fn write(&self, offset: u64, bytes: &[u8]) {
         if system::write(&self.file, offset, bytes).is_ok() {
             let length = bytes.len() as u64;
@@ -79,7 +80,8 @@ impl EarlyCopy {
             && self.file.metadata().is_ok_and(|own| own.len() == self.length)
     }
 
-    /// Gives the copy a name and flushes it to the disk. `false` if it cannot have that name, as on another disk.
+    /// Names the copy and flushes it to disk. Returns `false` if it cannot be linked there, for example on another file
+    /// system.
     pub fn keep_as(&self, path: &Path) -> io::Result<bool> {
         if system::link(&self.file, path).is_err() {
             return Ok(false);
@@ -88,7 +90,7 @@ impl EarlyCopy {
     }
 }
 
-/// A file whose bytes go into its copy when they are first read in their order.
+/// A reader that writes bytes to a copy the first time that they are read in sequence.
 pub(crate) struct Copying {
     source: Box<dyn Seekable>,
     copy: Arc<EarlyCopy>,
@@ -122,13 +124,14 @@ impl Seek for Copying {
     }
 }
 
-/// The permissions of a copy. Nobody can read it who cannot read the original, which may say who voted how, and its owner can always correct it.
+/// Returns the permissions for a copy. It is no more readable than the original, which may reveal votes, and is always
+/// writable by its owner.
 #[cfg(unix)]
 pub fn mode(original: &std::fs::Metadata) -> u32 {
     std::os::unix::fs::MetadataExt::mode(original) & 0o666 | 0o600
 }
 
-/// A new file takes the permissions of its folder.
+/// A new file inherits the permissions of its folder.
 #[cfg(not(unix))]
 pub fn mode(_: &std::fs::Metadata) -> u32 {
     0
@@ -147,7 +150,7 @@ mod system {
         let original = File::open(original)?;
         let mode = Mode::from_raw_mode(mode(&original.metadata()?));
         let file = open(folder, OFlags::TMPFILE | OFlags::WRONLY | OFlags::CLOEXEC, mode)?;
-        // A disk that clones files makes the ordinary copy without time or room.
+        // If the file system can clone files, an ordinary copy costs no time or space.
         if ioctl_ficlone(&file, &original).is_ok() { Err(io::ErrorKind::Unsupported.into()) } else { Ok(file.into()) }
     }
 
@@ -155,7 +158,8 @@ mod system {
         file.write_all_at(bytes, offset)
     }
 
-    /// This also frees the pages that are on the disk by now, so that the copy does not push its original out of memory.
+    /// Starts writeback, and evicts the pages already written so that the copy does not push the original out of the
+    /// cache.
     pub(super) fn start_writeback(file: &File) {
         let _ = fadvise(file, 0, None, Advice::DontNeed);
     }

@@ -1,5 +1,7 @@
-//! XML as a table: each element of one kind is a row. Its cells are the texts in it, named by the elements they stand in, then those that stand beside
-//! it and beside the elements around it. What stands several times is numbered.
+//! Converts XML to a table with one row per element of a given name.
+//!
+//! A row's cells are the texts inside the element, named after their elements, followed by the texts of its siblings
+//! and its ancestors' siblings. Repeated names are numbered.
 
 use std::collections::HashMap;
 
@@ -14,26 +16,27 @@ use crate::folder::Bytes;
 use crate::reshaped::Reshaped;
 use crate::sheet::{RowPlace, line_ends};
 
-/// No results are nested as deep as this.
+/// The maximum nesting depth.
 const DEEPEST: usize = 64;
 
-/// A cell with its name.
+/// A cell's name and text.
 type Cell = (String, String);
 
-/// An element that is not closed yet.
+/// An unclosed element.
 #[derive(Default)]
 struct Open {
     name: String,
     start: usize,
     text: String,
     has_elements: bool,
-    /// The texts in it; those of its own children, which stand beside its other children, come with `true`.
+    /// The texts inside the element. The flag is `true` for direct children, which sibling rows inherit.
     cells: Vec<(bool, Cell)>,
-    /// The rows in it.
+    /// The rows inside the element.
     rows: Vec<(usize, usize, Vec<Cell>)>,
 }
 
-/// The table of the elements named last in `each`, wherever they stand in those named before: `ReportingUnitVotes/Selection`.
+/// Builds a table from the elements at the path `each`, such as `ReportingUnitVotes/Selection`. Each name matches at
+/// any depth below the previous one.
 pub fn elements(bytes: &Bytes, each: &str) -> Result<Reshaped, Error> {
     let wanted: Vec<&str> = each.split('/').collect();
     let mut xml = Reader::from_reader(bytes.content.as_slice());
@@ -93,7 +96,7 @@ pub fn elements(bytes: &Bytes, each: &str) -> Result<Reshaped, Error> {
 }
 
 impl Open {
-    /// Takes in an element that is closed.
+    /// Adds a closed child element.
     fn take(&mut self, closed: Self, is_row: bool, end: usize) {
         let Open { name, start, text, has_elements, cells, rows } = closed;
         if is_row {
@@ -101,7 +104,7 @@ impl Open {
             self.rows.push((start, end, numbered(cells)));
             return;
         }
-        // What stands beside a row belongs to it, unless something nearer has the same name.
+        // A row inherits its siblings' texts, unless a nearer cell has the same name.
         let beside = numbered(cells.iter().filter(|(own, _)| *own).map(|(_, cell)| cell.clone()).collect());
         for (start, end, mut row) in rows {
             for cell in &beside {
@@ -119,13 +122,13 @@ impl Open {
     }
 }
 
-/// Gives names that stand several times a number each.
+/// Numbers the names that occur more than once.
 fn numbered(cells: Vec<Cell>) -> Vec<Cell> {
     let (names, texts): (Vec<String>, Vec<String>) = cells.into_iter().unzip();
     column_name::numbered(&names).into_iter().zip(texts).collect()
 }
 
-/// The header, which has every name in the order in which they came, and the rows.
+/// Builds the table. The header lists every name in order of first appearance.
 fn table(bytes: &Bytes, rows: &[(usize, usize, Vec<Cell>)]) -> Result<Reshaped, Error> {
     let (mut header, mut known) = (Vec::new(), HashMap::new());
     for (name, _) in rows.iter().flat_map(|(_, _, row)| row) {
@@ -142,7 +145,7 @@ fn table(bytes: &Bytes, rows: &[(usize, usize, Vec<Cell>)]) -> Result<Reshaped, 
             cells[known[name.as_str()]] = text.as_str();
         }
         lines.push(cells);
-        // Rows come in the order in which they end, and so they begin.
+        // Rows are ordered by their end, and therefore also by their start.
         counted = (*start, counted.1 + line_ends(&bytes.content[counted.0..*start]));
         places.push(RowPlace { line: counted.1, start: *start, end: *end });
     }
@@ -154,7 +157,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_element_is_a_row_with_what_stands_in_and_around_it() {
+    fn element_becomes_row_with_inner_and_sibling_texts() {
         let xml = "<Count>\n<Day>5</Day>\n<Unit><Name>A &amp; B</Name>\n<Row><P><N>x</N></P><V>3</V></Row>\n<Row><V>4</V></Row><R>1</R><R>2</R></Unit></Count>";
         let bytes = Bytes { path: "r.xml".to_owned(), content: xml.into(), ..Bytes::default() };
         let table = elements(&bytes, "Unit/Row").unwrap();

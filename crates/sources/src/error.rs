@@ -1,7 +1,7 @@
-//! Why a folder or a file could not be read at all, with the place and the way out.
+//! Errors that prevent a folder or file from being read.
 //!
-//! An error stops everything: the folder does not say what it must, or a file is not what the folder says it is. A doubt
-//! about one row is never an error; it is a [`saylau_tally::finding::Finding`] and the row is set aside.
+//! An error is fatal: the folder's definition is invalid, or a file does not match it. A problem with a single row is
+//! not an error but a [`saylau_tally::finding::Finding`], and the row is set aside.
 
 use std::fmt;
 use std::ops::Range;
@@ -13,15 +13,15 @@ use saylau_tally::text::{Language, visible};
 use crate::excerpt;
 use crate::toml_text::TomlText;
 
-/// Why a folder or a file could not be read.
+/// An error reading a folder or file.
 ///
-/// [`Display`](fmt::Display) gives one line; [`Error::render`] shows the line of the file with a mark under the culprit.
+/// [`Display`](fmt::Display) gives one line. [`Error::render`] also shows and marks the source line.
 pub struct Error(Box<Inner>);
 
 struct Inner {
     kind: ErrorKind,
     file: String,
-    /// Where the file lies, for people; empty where the program stands there.
+    /// The folder to display in front of the file. Empty for the working directory.
     folder: PathBuf,
     spot: Option<Spot>,
     message: Message,
@@ -30,46 +30,46 @@ struct Inner {
     sheets: Vec<String>,
 }
 
-/// What sort of mistake an [`Error`] is about, for programs.
+/// The category of an [`Error`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum ErrorKind {
     /// The file does not exist.
     Missing,
-    /// The name leads to something that is not a file, such as a directory.
+    /// The path is not a regular file.
     NotAFile,
-    /// The name leads out of the election's folder.
+    /// The path leads outside the election folder.
     Outside,
     /// The operating system refused to read the file.
     Unreadable,
-    /// The file is not text in the encoding it is taken for, which is UTF-8 where nothing else is said or found.
+    /// The file is invalid in its encoding, which is UTF-8 unless another is stated or detected.
     NotUtf8,
-    /// The file is known for something else than rows of text, such as a picture.
+    /// The file has a known non-tabular format, such as an image.
     NotText,
-    /// What the file is packed in, or the workbook it is, is broken.
+    /// The compressed data, archive or workbook is corrupt.
     Broken,
-    /// The file holds more than may be read of it.
+    /// The file exceeds a size limit.
     TooLarge,
-    /// The file holds nothing, or less than its header.
+    /// The file is empty or ends within its header.
     Empty,
-    /// `election.toml` is not valid TOML, or holds an unknown key, or a value of a wrong type.
+    /// `election.toml` is not valid TOML, or has an unknown key or a value of the wrong type.
     Syntax,
-    /// `election.toml` names something that does not exist, twice, or where it has no meaning.
+    /// `election.toml` has an undefined, duplicate or inapplicable setting.
     Setting,
     /// A column that `election.toml` names is not in the file.
     ColumnMissing,
-    /// A header that `election.toml` names stands in the file more than once.
+    /// A header that `election.toml` names occurs more than once in the file.
     ColumnRepeated,
-    /// The register of stations holds a row that cannot be right.
+    /// The register of stations has an invalid row.
     Register,
-    /// A sum of figures is larger than a 64-bit number.
+    /// A sum overflows 64 bits.
     Overflow,
-    /// The program contradicts itself; the input is not to blame.
+    /// An internal error, not caused by the input.
     Internal,
 }
 
 impl ErrorKind {
-    /// Every sort of mistake.
+    /// All kinds.
     pub const ALL: [Self; 16] = [
         Self::Missing,
         Self::NotAFile,
@@ -89,7 +89,7 @@ impl ErrorKind {
         Self::Internal,
     ];
 
-    /// What it means and what to do, in a sentence.
+    /// Returns a one-sentence explanation and remedy.
     pub fn meaning(self) -> &'static str {
         match self {
             Self::Missing => "The file does not exist: correct its name in `election.toml`, or put it into the folder.",
@@ -119,7 +119,7 @@ impl ErrorKind {
         }
     }
 
-    /// Its stable code, as programs and `docs/reference/findings.md` have it.
+    /// Returns the stable code, as listed in `docs/reference/findings.md`.
     pub fn code(self) -> &'static str {
         match self {
             Self::Missing => "missing",
@@ -142,21 +142,21 @@ impl ErrorKind {
     }
 }
 
-/// A place in a text file, and the line that stands there.
+/// A location in a text file, with its source line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Spot {
-    /// The line, 1 for the first.
+    /// The 1-based line number.
     pub line: usize,
-    /// The text of the line, without its end.
+    /// The text of the line, without its line ending.
     pub text: String,
-    /// The bytes of `text` that are meant.
+    /// The range of `text` to mark.
     pub span: Range<usize>,
-    /// The cell of a workbook as spreadsheets call it, with its sheet.
+    /// The sheet and cell reference, if the file is a workbook.
     pub cell: Option<String>,
 }
 
 impl Spot {
-    /// The spot of a range of bytes of a text; a range over several lines is cut at the end of its first line.
+    /// Locates a byte range in a text. A multi-line range is cut at the end of its first line.
     pub fn in_text(text: &str, span: Range<usize>) -> Self {
         let start = floor_boundary(text, span.start);
         let line_start = text[..start].rfind('\n').map_or(0, |at| at + 1);
@@ -172,7 +172,7 @@ impl Spot {
         }
     }
 
-    /// The column in characters, 1 for the first.
+    /// Returns the 1-based column in characters.
     pub fn column(&self) -> usize {
         1 + self.text[..self.span.start].chars().count()
     }
@@ -187,7 +187,7 @@ fn floor_boundary(text: &str, at: usize) -> usize {
 }
 
 impl Error {
-    /// An error about a file, without a place in it yet.
+    /// Creates an error about a file, without a location.
     pub fn new(kind: ErrorKind, file: impl Into<String>, message: Message) -> Self {
         Self(Box::new(Inner {
             kind,
@@ -201,35 +201,35 @@ impl Error {
         }))
     }
 
-    /// The program contradicts itself.
+    /// Creates an internal error.
     pub fn internal(message: impl Into<String>) -> Self {
         Self::new(ErrorKind::Internal, "", Message::same(message)).help(msg!("hint-report-bug"))
     }
 
-    /// A file that holds the same as another one, so that its votes would count twice.
+    /// Creates the error for a file that duplicates another, whose votes would be counted twice.
     pub fn held_twice(file: impl Into<String>, other: &str) -> Self {
         let message = msg!("duplicate-file", other);
         Self::new(ErrorKind::Setting, file, message).help(msg!("hint-omit-one"))
     }
 
-    /// The same error, whose [`render`](Self::render) names the file with the election's folder, so that it can be opened.
+    /// Makes [`render`](Self::render) prefix the file with the election folder, so that the path can be opened.
     #[must_use]
     pub fn in_folder(mut self, folder: &Path) -> Self {
-        // An error about the folder itself has its whole path already.
+        // An error about the folder itself already has the full path.
         if Path::new(&self.0.file) != folder {
             folder.clone_into(&mut self.0.folder);
         }
         self
     }
 
-    /// The same error, at a place.
+    /// Sets the location.
     #[must_use]
     pub fn spot(mut self, spot: Spot) -> Self {
         self.0.spot = Some(spot);
         self
     }
 
-    /// The same error, pointed at the place of the TOML file that named the file.
+    /// Sets the location to the place in the TOML file that names the file.
     #[must_use]
     pub fn spot_in(mut self, file: &TomlText, span: Range<usize>) -> Self {
         if !self.0.file.is_empty() {
@@ -239,83 +239,83 @@ impl Error {
         self.spot(file.spot(span))
     }
 
-    /// The same error, with what is written under the mark.
+    /// Sets the label of the marked span.
     #[must_use]
     pub fn label(mut self, label: Message) -> Self {
         self.0.label = label;
         self
     }
 
-    /// The same error, with what to do about it.
+    /// Sets the suggested remedy.
     #[must_use]
     pub fn help(mut self, help: Message) -> Self {
         self.0.help = Some(help);
         self
     }
 
-    /// Says which sheets of a workbook may all be meant.
+    /// Sets the candidate sheets of an ambiguous workbook.
     #[must_use]
     pub(crate) fn sheets(mut self, sheets: Vec<String>) -> Self {
         self.0.sheets = sheets;
         self
     }
 
-    /// The sheets of a workbook that may all be meant, where one has to be named.
+    /// Returns the candidate sheets, if the user must choose one.
     pub fn sheets_meant(&self) -> &[String] {
         &self.0.sheets
     }
 
-    /// What sort of mistake it is.
+    /// Returns the category of the error.
     pub fn kind(&self) -> ErrorKind {
         self.0.kind
     }
 
-    /// The file, relative to the election's folder; empty where the error is about none.
+    /// Returns the file relative to the election folder, or an empty string if there is none.
     pub fn file(&self) -> &str {
         &self.0.file
     }
 
-    /// The line, 1 for the first, where the error stands at one.
+    /// Returns the 1-based line number, if any.
     pub fn line(&self) -> Option<usize> {
         self.0.spot.as_ref().map(|spot| spot.line)
     }
 
-    /// The column in characters, 1 for the first, where the error stands at one.
+    /// Returns the 1-based column in characters, if any.
     pub fn column(&self) -> Option<usize> {
         self.0.spot.as_ref().map(Spot::column)
     }
 
-    /// The line it stands at, where it stands at one.
+    /// Returns the source line, if any.
     pub fn text(&self) -> Option<&str> {
         self.0.spot.as_ref().map(|spot| spot.text.as_str())
     }
 
-    /// What is wrong, in English and without the place.
+    /// Returns the message in English, without the location.
     pub fn message(&self) -> &str {
         self.message_in(Language::English)
     }
 
-    /// The same in a language.
+    /// Returns the message in `language`, without the location.
     pub fn message_in(&self, language: Language) -> &str {
         self.0.message.get(language)
     }
 
-    /// What to do about it in English, where there is something to say.
+    /// Returns the suggested remedy in English, if any.
     pub fn help_text(&self) -> Option<&str> {
         self.help_in(Language::English)
     }
 
-    /// The same in a language.
+    /// Returns the suggested remedy in `language`, if any.
     pub fn help_in(&self, language: Language) -> Option<&str> {
         self.0.help.as_ref().map(|help| help.get(language))
     }
 
-    /// The error as several lines, with the line of the file it is about; in colour for a terminal if asked.
+    /// Renders the error in English with its source line, optionally in colour.
     pub fn render(&self, colour: bool) -> String {
         self.render_in(colour, Language::English)
     }
 
-    /// The same in a language.
+    /// Renders the error in `language` with its source line, optionally in colour.
     pub fn render_in(&self, colour: bool, language: Language) -> String {
         let message = self.message_in(language);
         let file = self.0.folder.join(&self.0.file).display().to_string();
@@ -334,14 +334,14 @@ impl Error {
         } else {
             message.to_owned()
         };
-        // It may quote the file, whose words must not steer a terminal.
+        // The help may quote the file, so escape control characters.
         let shown = |help: &str| help.lines().map(|line| visible(line).into_owned()).collect::<Vec<_>>().join("\n");
         let help = self.help_in(language).map(shown);
         excerpt::render(self.0.kind.code(), &title, place.as_ref(), help.as_deref(), colour, language)
     }
 }
 
-/// What is wrong, behind the file and the place in it.
+/// Formats the file, the location and the message.
 impl ToMessage for Error {
     fn to_message(&self) -> Message {
         let mut place = match &self.0.spot {
@@ -375,14 +375,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_column_counts_characters_and_not_bytes() {
+    fn column_counts_characters() {
         let spot = Spot::in_text("бір\nекі,4l2\n", 14..17);
         assert_eq!((spot.line, spot.text.as_str(), spot.column()), (2, "екі,4l2", 5));
         assert_eq!(&spot.text[spot.span.clone()], "4l2");
     }
 
     #[test]
-    fn a_span_beyond_the_text_stays_inside_it() {
+    fn span_is_clamped_to_text() {
         let spot = Spot::in_text("a", 5..9);
         assert_eq!((spot.line, spot.span.clone(), spot.column()), (1, 1..1, 2));
     }

@@ -1,4 +1,4 @@
-//! The picture of a mistake: the message, the line of the file, and a mark under the culprit, as compilers draw it.
+//! Renders compiler-style diagnostics: a message, the source line and a marker.
 
 use std::ops::Range;
 
@@ -9,22 +9,22 @@ use saylau_tally::text::Language;
 
 use crate::cells::cell_span;
 
-/// One line of a file, and what in it is meant.
+/// A source line and the span to mark in it.
 #[derive(Clone, Debug)]
 pub struct Excerpt<'a> {
     /// The file.
     pub file: &'a str,
-    /// The number of the line, 1 for the first.
+    /// The 1-based line number.
     pub line: usize,
-    /// The line itself; only this line is looked at, however long the file is.
+    /// The text of the line. The rest of the file is never examined.
     pub text: &'a str,
-    /// The bytes of `text` to put the mark under.
+    /// The range of `text` to mark.
     pub span: Range<usize>,
-    /// What to write beside the mark; may be empty.
+    /// The label of the marker. May be empty.
     pub label: &'a str,
 }
 
-/// An error with its code, its excerpt and a hint, as several lines without a line end after the last.
+/// Renders an error with its code, excerpt and hint, without a trailing newline.
 pub fn render(
     code: &str,
     title: &str,
@@ -49,10 +49,10 @@ pub fn render(
     renderer.render(&[group])
 }
 
-/// A finding with its code, the line it is about, and what to do, as several lines without a line end after the last.
+/// Renders a finding with its code, source line and remedy, without a trailing newline.
 ///
-/// `row` is the line of the file at `place`, or the whole row whose first line stands at `from`; `expected` is written beside the
-/// mark, and may be empty.
+/// `row` is the line at `place`, or the whole row that starts at `from`. `expected` labels the marker, and may be
+/// empty.
 pub fn render_finding(
     finding: &Finding,
     message: &str,
@@ -68,19 +68,19 @@ pub fn render_finding(
     };
     let mut group = annotate_snippets::Group::with_title(level.primary_title(message).id(finding.code.as_str()));
     if let (Some(place), Some((from, row))) = (&finding.place, row) {
-        // A quoted cell may hold line ends, so the cell may stand on a later line than its row.
+        // A quoted cell may contain newlines, so a cell can be on a later line than the start of its row.
         let before = usize::try_from(place.line.saturating_sub(from)).unwrap_or(usize::MAX);
         let text = row.lines().nth(before).unwrap_or(row);
         let before = |column: u64| usize::try_from(column.saturating_sub(1)).unwrap_or(usize::MAX);
         let span = match place.column {
-            // Of a workbook the column is the position of the cell.
+            // In a workbook, the column is the position of the cell.
             Some(column) if finding.values.contains_key("sheet_cell") => cell_number(text, before(column)),
             Some(column) => cell_at(text, before(column)),
             None => 0..text.len(),
         };
         let line = usize::try_from(place.line).unwrap_or(usize::MAX);
         let mark = AnnotationKind::Primary.span(span);
-        // What is expected of a cell says nothing of a whole row.
+        // The expected value of a cell does not apply to a whole row.
         let mark = if expected.is_empty() || place.column.is_none() { mark } else { mark.label(expected) };
         group = group.element(Snippet::source(text).line_start(line).path(place.file.as_str()).annotation(mark));
     }
@@ -96,7 +96,7 @@ pub fn render_finding(
     }
 }
 
-/// The bytes of the cell that begins at a character, whichever separator the file uses.
+/// Returns the byte range of the cell that starts at a character, for any delimiter.
 fn cell_at(text: &str, characters: usize) -> Range<usize> {
     let start = text.char_indices().nth(characters).map_or(text.len(), |(at, _)| at);
     let cell = &text[start..];
@@ -107,7 +107,7 @@ fn cell_at(text: &str, characters: usize) -> Range<usize> {
     start..end.map_or(text.len(), |end| start + end)
 }
 
-/// The bytes of a cell by its position, 0 for the first. Text of a sheet has one of the separators between all cells.
+/// Returns the byte range of a cell by its 0-based position. The text of a sheet uses a single delimiter throughout.
 fn cell_number(text: &str, position: usize) -> Range<usize> {
     let separators = *b",;\t|";
     let count = |separator: &u8| text.bytes().filter(|byte| byte == separator).count();
@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn the_mark_stands_under_the_cell_whatever_script_comes_before_it() {
+    fn marker_aligns_after_any_script() {
         let lines = picture("00018,Жетісу облысы,Әміржан Қосанов,4l2", 3, Some(37));
         let expected = [
             "error[votes-not-a-number]: no number",
@@ -143,13 +143,13 @@ mod tests {
     }
 
     #[test]
-    fn a_cell_behind_a_line_end_is_shown_on_its_own_line() {
+    fn cell_after_newline_is_shown_on_its_line() {
         let lines = picture("1,\"a\nb\",4l2,7", 4, Some(4));
         assert_eq!(lines[3..], ["4 | b\",4l2,7", "  |    ^^^ expected digits"]);
     }
 
     #[test]
-    fn the_cell_of_a_workbook_is_marked_by_its_position_with_what_was_expected() {
+    fn workbook_cell_is_marked_by_position() {
         let place = Place { file: "p.xlsx".to_owned(), line: 3, column: Some(3) };
         let finding = Finding::new(Code::VotesNotANumber, Severity::Blocking)
             .at(place)
@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn the_line_is_cut_around_a_cell_far_to_the_right() {
+    fn long_line_is_trimmed_around_cell() {
         let lines = picture(&format!("{},4l2,7", "9".repeat(10_000)), 3, Some(10_002));
         assert_eq!(lines[1], " --> protocols.csv:3:10002");
         assert!(lines[3].len() < 200 && lines[3].contains("4l2"), "{}", lines[3]);

@@ -1,4 +1,4 @@
-//! Tells that an input is unchanged without reading it again.
+//! Detects whether an input has changed without reading it again.
 
 use std::fs::Metadata;
 use std::path::{Path, PathBuf};
@@ -65,7 +65,7 @@ mod tests {
     }
 
     #[test]
-    fn a_change_of_equal_length_gives_another_version() {
+    fn same_length_edit_changes_version() {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(&file, "1").unwrap();
         let before = settled(file.path());

@@ -1,7 +1,7 @@
-//! The files of an election's folder: which ones are meant, that they lie inside it, and their bytes.
+//! Finds and reads the files of an election folder.
 //!
-//! A folder may come from anybody, so a name in it can never lead out of it: not by `..`, not by an absolute name, and not by
-//! a symbolic link. A file is read once; the bytes that are parsed are the bytes that are digested.
+//! A folder is untrusted, so no name may lead outside it, whether by `..`, an absolute path or a symbolic link. Each
+//! file is read once, so the bytes that are parsed are the bytes that are hashed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Read};
@@ -18,45 +18,45 @@ use crate::input::{Entry, InputPath, Store};
 use crate::nearest::did_you_mean;
 use crate::opening::{self, MOST_TEXT, Opened, Wanted};
 
-/// The text of a file and what identifies the file.
+/// A file's text, path and digest.
 #[derive(Clone, Default)]
 pub struct Bytes {
-    /// The file, relative to the folder, with `/` between its parts.
+    /// The path relative to the folder, with `/` separators.
     pub path: String,
-    /// Its whole text; its bytes as they are where it was not opened as text.
+    /// The whole text, or the raw bytes if the file was not opened as text.
     pub content: Vec<u8>,
-    /// The SHA-256 digest of the file as it lies there, in lower-case hexadecimal digits.
+    /// The SHA-256 digest of the raw file, in lower-case hex.
     pub sha256: String,
     /// The length of the file in bytes.
     pub length: u64,
-    /// What the text had to be taken out of; absent for plain UTF-8 text.
+    /// How the text was extracted, or `None` for plain UTF-8.
     pub read_as: Option<ReadAs>,
 }
 
-/// A file as it was read.
+/// A file that has been read.
 pub struct ReadFile {
     /// The SHA-256 digest of its bytes.
     pub sha256: String,
     /// Its length in bytes.
     pub length: u64,
-    /// What the text had to be taken out of; absent for plain UTF-8 text.
+    /// How the text was extracted, or `None` for plain UTF-8.
     pub read_as: Option<ReadAs>,
-    /// Its text, where it is kept to show rows of it.
+    /// The text, if it is retained for showing rows.
     pub bytes: Option<Bytes>,
 }
 
-/// How many names of files an error lists.
+/// The maximum number of file names that an error lists.
 const LISTED: usize = 10;
 
-/// An election's folder, or files that stand for one.
+/// An election folder, real or virtual.
 pub struct Folder {
     root: InputPath,
-    /// Files that a person named, by their names here; they may lie anywhere.
+    /// Files given by the user, by their names in the folder. They may be anywhere.
     named: BTreeMap<String, InputPath>,
 }
 
 impl Folder {
-    /// The folder at `path`.
+    /// Opens the folder at `path`.
     pub fn open(path: &Path) -> Result<Self, Error> {
         Self::at(&InputPath::on_disk(path))
     }
@@ -77,7 +77,7 @@ impl Folder {
         Ok(Self { root, named: BTreeMap::new() })
     }
 
-    /// No folder, but files that a person named on the command line, each under the name it has here.
+    /// Creates a virtual folder from files given on the command line, each paired with its name in the folder.
     pub fn of_files(files: impl IntoIterator<Item = (String, PathBuf)>) -> Self {
         let store = Store::default();
         Self::of_inputs(&files.into_iter().map(|(name, path)| (store.at(path), name)).collect::<Vec<_>>())
@@ -89,12 +89,12 @@ impl Folder {
         Self { root, named: files.iter().map(|(path, name)| (name.clone(), path.clone())).collect() }
     }
 
-    /// Reads a file by its name relative to the folder, as it is.
+    /// Reads the raw bytes of a file, by its name relative to the folder.
     pub fn read(&self, name: &str) -> Result<Bytes, Error> {
         read_up_to(&self.input(name)?, name, MOST_TEXT)
     }
 
-    /// Reads a file of rows, whatever it is packed in and however its letters are written.
+    /// Reads a file as text, decompressing and decoding it as needed.
     pub fn read_text(&self, name: &str, wanted: &Wanted) -> Result<Bytes, Error> {
         let path = self.input(name)?;
         if let Some(Opened { text, read_as, stamp }) = path.reopen_workbook(name, wanted).transpose()?
@@ -108,8 +108,8 @@ impl Folder {
         Ok(Bytes { content: text.content, read_as: text.read_as, ..bytes })
     }
 
-    /// The same as a stream, where the file is longer than `long`. Nothing where it has to be seen as a whole: an archive, a workbook, or a text whose encoding
-    /// is yet to be found out.
+    /// Opens a file as a stream of text if it is longer than `long`. Returns `None` if it must be read whole: an
+    /// archive, a workbook, or a text of undetermined encoding.
     pub fn stream_text(&self, name: &str, wanted: &Wanted, long: u64) -> Option<Opened> {
         let (path, most) = (self.input(name).ok()?, wanted.max_bytes.unwrap_or(MOST_TEXT));
         let mut file = path.open().ok()?;
@@ -123,7 +123,7 @@ impl Folder {
         (is_utf8 || wanted.encoding.is_some()).then_some(opened)
     }
 
-    /// The place of a file, made sure to exist, to be a file and to lie inside the folder.
+    /// Resolves a name, and checks that it is an existing file inside the folder.
     pub fn locate(&self, name: &str) -> Result<PathBuf, Error> {
         self.input(name).map(|path| path.to_path_buf())
     }
@@ -153,7 +153,7 @@ impl Folder {
         Ok(path)
     }
 
-    /// The names beside a file that is not there, sorted; without settings such as `election.toml`, which hold no rows.
+    /// Returns the sorted names next to a missing file, excluding configuration such as `election.toml`.
     fn names_beside(&self, name: &str) -> Vec<String> {
         let folder = name.rsplit_once('/').map_or("", |(folder, _)| folder);
         let entries = self.root.join(folder).read_dir().unwrap_or_default();
@@ -166,8 +166,8 @@ impl Folder {
         names
     }
 
-    /// The files a name stands for, sorted: one; all below a folder; or those that match, `*` standing for any characters of a
-    /// name and `**` for any folders. Neither stands for names that begin with a dot.
+    /// Returns the sorted files that a name refers to: one file, all files under a folder, or the matches of a pattern.
+    /// `*` matches any characters in a name and `**` any folders. Neither matches names that start with a dot.
     pub fn matching(&self, pattern: &str) -> Result<Vec<String>, Error> {
         if self.named.contains_key(pattern) {
             return Ok(vec![pattern.to_owned()]);
@@ -195,12 +195,12 @@ impl Folder {
         Ok(found.into_iter().collect())
     }
 
-    /// Finds the files below a folder that the parts of a pattern stand for.
+    /// Collects the files under a folder that match the components of a pattern.
     fn walk(&self, folder: &str, parts: &[&str], pattern: &str, found: &mut BTreeSet<String>) -> Result<(), Error> {
         let Some((part, rest)) = parts.split_first() else { return Ok(()) };
         if !part.contains('*') {
             let path = joined(folder, part);
-            // A folder that is not there holds no file.
+            // A missing folder has no matches.
             return match rest {
                 [] if self.root.join(&path).is_file() => self.take(path, found),
                 [] => Ok(()),
@@ -223,7 +223,7 @@ impl Folder {
             if hidden || !(any_folders || matches(part, &text)) {
                 continue;
             }
-            // A link to a folder is not followed: it may lead back to where it lies.
+            // Do not follow links to folders, which could form a cycle.
             let deeper = any_folders || !rest.is_empty();
             if deeper != (kind == Entry::Folder) && (deeper || kind != Entry::Link) {
                 continue;
@@ -234,7 +234,7 @@ impl Folder {
             };
             let path = joined(folder, name);
             if !deeper && kind == Entry::File {
-                // No link was followed on the way here, so the file lies where it stands.
+                // No link was followed, so the file is inside the folder.
                 found.insert(path);
             } else if !deeper {
                 self.take(path, found)?;
@@ -256,7 +256,7 @@ impl Folder {
 
 fn read_up_to(path: &InputPath, name: &str, most: u64) -> Result<Bytes, Error> {
     let mut content = Vec::new();
-    // One byte more shows that there are more.
+    // Read one extra byte to detect whether there is more.
     let file = path.open().map_err(|error| cannot_read(name, &error))?;
     if path.length() > Some(most) {
         return Err(opening::too_large(name, most));
@@ -269,7 +269,7 @@ fn read_up_to(path: &InputPath, name: &str, most: u64) -> Result<Bytes, Error> {
     Ok(Bytes { path: name.to_owned(), sha256: digest(&content), content, length, read_as: None })
 }
 
-/// Whether a file is one of those that [`Folder::matching`] finds for a pattern.
+/// Returns whether [`Folder::matching`] would find a file for a pattern.
 pub fn is_meant(pattern: &str, file: &str) -> bool {
     fn fits(pattern: &[&str], file: &[&str]) -> bool {
         match (pattern, file) {
@@ -291,7 +291,7 @@ fn joined(folder: &str, name: &str) -> String {
     if folder.is_empty() { name.to_owned() } else { format!("{folder}/{name}") }
 }
 
-/// The SHA-256 digest in lower-case hexadecimal digits, as `sha256sum` prints it.
+/// Returns the SHA-256 digest in lower-case hex, like `sha256sum`.
 pub fn digest(content: &[u8]) -> String {
     hexadecimal(&Sha256::digest(content))
 }
@@ -309,12 +309,12 @@ fn normalised(name: &str) -> String {
     name.split('/').filter(|part| !part.is_empty() && *part != ".").collect::<Vec<_>>().join("/")
 }
 
-/// Whether a name fits a pattern in which `*` stands for any characters, or none.
+/// Returns whether a name matches a pattern in which `*` matches zero or more characters.
 pub(crate) fn matches(pattern: &str, name: &str) -> bool {
     let Some((head, rest)) = pattern.split_once('*') else { return pattern == name };
     let (middle, tail) = rest.rsplit_once('*').unwrap_or(("", rest));
     let Some(mut name) = name.strip_prefix(head).and_then(|name| name.strip_suffix(tail)) else { return false };
-    // Taking each part at its first place leaves the most for the next ones.
+    // Matching each part as early as possible leaves the most input for the rest.
     for part in middle.split('*') {
         let Some(at) = name.find(part) else { return false };
         name = &name[at + part.len()..];
@@ -322,7 +322,7 @@ pub(crate) fn matches(pattern: &str, name: &str) -> bool {
     true
 }
 
-/// Why a file could not be read, by what the operating system said.
+/// Converts an I/O error into an [`Error`] about a file.
 pub fn cannot_read(name: &str, error: &io::Error) -> Error {
     match error.kind() {
         io::ErrorKind::NotFound => Error::new(ErrorKind::Missing, name, msg!("file-not-found")),
@@ -340,13 +340,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_star_stands_for_any_characters_or_none() {
+    fn star_matches_any_characters() {
         assert!(matches("p-*.csv", "p-.csv") && matches("p-*.csv", "p-Ақмола.csv") && matches("*", "x"));
         assert!(matches("a*b*c", "abbc") && !matches("a*b*c", "acb") && !matches("*.csv", "a.csv.bak"));
     }
 
     #[test]
-    fn folders_and_their_files_are_found_whatever_their_depth() {
+    fn patterns_match_at_any_depth() {
         let dir = tempfile::tempdir().unwrap();
         for file in ["a.csv", "x/b.csv", "x/y/c.csv", "x/y/d.txt", "z/.hidden.csv", ".git/e.csv"] {
             let path = dir.path().join(file);
@@ -374,7 +374,7 @@ mod tests {
 
     #[cfg(unix)]
     #[test]
-    fn a_link_leads_neither_out_of_the_folder_nor_in_circles() {
+    fn links_cannot_escape_or_loop() {
         let dir = tempfile::tempdir().unwrap();
         let root = dir.path().join("election");
         fs::create_dir_all(root.join("x")).unwrap();
@@ -388,7 +388,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_cannot_lead_out_of_the_folder() {
+    fn name_cannot_escape_folder() {
         for name in ["../a.csv", "a/../../b.csv", "/etc/hostname", "..", "", "a\\b"] {
             assert_eq!(stays_inside(name).unwrap_err().kind(), ErrorKind::Outside, "{name}");
         }
@@ -396,7 +396,7 @@ mod tests {
     }
 
     #[test]
-    fn the_digest_is_the_one_of_sha256sum() {
+    fn digest_matches_sha256sum() {
         assert_eq!(digest(b""), "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
     }
 }

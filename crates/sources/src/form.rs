@@ -1,4 +1,4 @@
-//! Where the answers of a form stand in its table, and what their cells mean. All of it is written in `election.toml`, so nothing is guessed when it is counted.
+//! The layout of a table of form responses. `election.toml` states all of it, so counting infers nothing.
 
 use std::collections::BTreeMap;
 use std::num::NonZeroUsize;
@@ -7,30 +7,30 @@ use serde::{Deserialize, Serialize};
 
 use crate::sheet::{Row, text};
 
-/// A table with a row for each time that a form was filled in.
+/// A table with one row per form response.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Form {
-    /// The byte between cells.
+    /// The cell delimiter.
     pub delimiter: u8,
     /// The number of rows above the header.
     pub skip_rows: usize,
     /// The number of header rows.
     pub header_rows: usize,
-    /// With it, a row may have further empty cells. Without it too, a row may end early.
+    /// If set, a row may have extra empty cells. A row may end early in either case.
     pub min_cells: Option<usize>,
-    /// The columns that together tell one voter from another.
+    /// The columns that together identify a voter.
     pub voter: Vec<Position>,
-    /// What counts of a voter who stands in several rows; a question where absent.
+    /// Which rows of a repeated voter count. If `None`, a repeated voter raises a question.
     pub keep: Option<Keep>,
     /// The column of weights, if ballots are weighted.
     pub weight: Option<Weight>,
-    /// Rows with one of these cells are no ballots, such as a preview of the form.
+    /// Rows that match one of these markers, such as form previews, are not ballots.
     pub not_ballots: Vec<Marker>,
     /// The questions of the form.
     pub questions: Vec<Question>,
 }
 
-/// A column, 0 for the first. People count from 1.
+/// A 0-based column index. It is 1-based when serialised.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(from = "NonZeroUsize", into = "NonZeroUsize")]
 pub struct Position(pub usize);
@@ -59,14 +59,14 @@ pub enum Keep {
     First,
     /// The last row.
     Last,
-    /// Each is a ballot.
+    /// Every row is a separate ballot.
     Every,
-    /// They are one ballot, with a row for each choice.
+    /// The rows form one ballot, with one row per choice.
     Together,
 }
 
 impl Keep {
-    /// The name in `election.toml`.
+    /// Returns the name used in `election.toml`.
     pub fn name(self) -> &'static str {
         match self {
             Self::First => "first",
@@ -77,22 +77,22 @@ impl Keep {
     }
 }
 
-/// The column that says how much a ballot weighs.
+/// The column of ballot weights.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Weight {
     /// The column.
     pub column: Position,
-    /// Weights are counted in units of this decimal place, so that every sum is exact.
+    /// The number of decimal places. Weights are counted as integers in that unit, so sums are exact.
     #[serde(default, skip_serializing_if = "is_default")]
     pub decimals: u8,
-    /// Whether a comma stands before the decimals and a point between thousands, and not the other way round.
+    /// Whether the decimal separator is a comma and the thousands separator a point, rather than the reverse.
     #[serde(default, skip_serializing_if = "is_default")]
     pub decimal_comma: bool,
 }
 
 impl Weight {
-    /// The weight in a cell; nothing where it is no number, or has more decimals.
+    /// Parses a weight. Returns `None` if the cell is not a number or has too many decimals.
     pub fn of(self, cell: &str) -> Option<u64> {
         let number = crate::values::decimal(cell, self.decimal_comma)?.normalize();
         let scale = 10_u64.checked_pow(u32::from(self.decimals).checked_sub(number.scale())?)?;
@@ -100,10 +100,10 @@ impl Weight {
     }
 }
 
-/// Millions of such weights still add up within what any program holds exactly.
+/// The maximum weight, chosen so that sums of millions of weights stay exact.
 const HEAVIEST: u64 = 1 << 40;
 
-/// A cell by which a row is known.
+/// A cell value that identifies a row.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Marker {
@@ -113,25 +113,25 @@ pub struct Marker {
     pub equals: String,
 }
 
-/// What the columns of a question hold.
+/// The kind of values in a question's columns.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Holds {
-    /// The names of those who are chosen.
+    /// The names of the chosen candidates.
     #[default]
     Names,
     /// The name of the first preference, that of the second, and so on.
     Preferences,
-    /// Each is of a candidate, and holds 1 where that one is chosen.
+    /// One column per candidate, with 1 if that candidate is chosen.
     Marks,
-    /// Each is of a candidate, and holds the rank.
+    /// One column per candidate, with the rank.
     Ranks,
-    /// Each is of a candidate, and holds points.
+    /// One column per candidate, with a score.
     Scores,
 }
 
 impl Holds {
-    /// The name in `election.toml`.
+    /// Returns the name used in `election.toml`.
     pub fn name(self) -> &'static str {
         match self {
             Self::Names => "names",
@@ -142,74 +142,74 @@ impl Holds {
         }
     }
 
-    /// Whether each column is that of a candidate.
+    /// Returns whether there is one column per candidate.
     pub fn is_by_candidate(self) -> bool {
         matches!(self, Self::Marks | Self::Ranks | Self::Scores)
     }
 }
 
-/// One question of a form. Cells are compared without regard to case.
+/// A question of a form. Cells are compared case-insensitively.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Question {
-    /// What its contest is called.
+    /// The title of the contest.
     #[serde(skip_serializing_if = "is_default")]
     pub title: String,
-    /// The column that names the contest of each row, where rows are of several. The title then stands behind that name.
+    /// The column that names each row's contest, if the table has several. The title is then appended to that name.
     pub contest: Option<Position>,
     /// The columns of its answers.
     #[serde(skip_serializing_if = "is_default")]
     pub columns: Vec<Position>,
-    /// What their cells hold.
+    /// The kind of values in those columns.
     #[serde(skip_serializing_if = "is_default")]
     pub holds: Holds,
-    /// Whose each column is.
+    /// The candidate of each column.
     #[serde(skip_serializing_if = "is_default")]
     pub candidates: Vec<String>,
     /// The column with the rank of the name in its row.
     pub rank: Option<Position>,
-    /// Whether the first rank is 0, in that column or in those of the candidates.
+    /// Whether ranks start at 0, in the `rank` column or in the candidates' columns.
     #[serde(skip_serializing_if = "is_default")]
     pub from_zero: bool,
-    /// The choice, such as `Other`, that stands for the name in another column.
+    /// The choice, such as `Other`, that is replaced by the name in another column.
     pub written_in: Option<Marker>,
-    /// The text between names in one cell that are chosen alike.
+    /// The separator between unranked names in one cell.
     pub separator: Option<String>,
-    /// The text between names in one cell that follow each other in rank.
+    /// The separator between ranked names in one cell.
     pub order: Option<String>,
-    /// Names that hold one of these themselves.
+    /// Names that contain a separator and must not be split.
     #[serde(skip_serializing_if = "is_default")]
     pub whole: Vec<String>,
     /// Other spellings of names, marks and ranks.
     #[serde(skip_serializing_if = "is_default")]
     pub same: BTreeMap<String, String>,
-    /// Cells that choose nobody.
+    /// Values that mean a blank vote.
     #[serde(skip_serializing_if = "is_default")]
     pub blank: Vec<String>,
-    /// Cells that spoil the ballot.
+    /// Values that spoil the ballot.
     #[serde(skip_serializing_if = "is_default")]
     pub invalid: Vec<String>,
-    /// Cells that stand for too many marks.
+    /// Values that mean an overvote.
     #[serde(skip_serializing_if = "is_default")]
     pub overvoted: Vec<String>,
-    /// Cells that say that the voter took no part.
+    /// Values that mean that the voter did not take part.
     #[serde(skip_serializing_if = "is_default")]
     pub absent: Vec<String>,
 }
 
 impl Question {
-    /// Whether voters rank the choices.
+    /// Returns whether voters rank the choices.
     pub fn is_ranked(&self) -> bool {
         matches!(self.holds, Holds::Preferences | Holds::Ranks) || self.rank.is_some() || self.order.is_some()
     }
 
-    /// All columns that it is read from.
+    /// Returns all columns that the question uses.
     pub fn positions(&self) -> impl Iterator<Item = usize> {
         let written_in = self.written_in.iter().map(|other| &other.column);
         self.columns.iter().chain(&self.contest).chain(&self.rank).chain(written_in).map(|position| position.0)
     }
 
-    /// The names in a cell, each with the number of ranks that stand before it there.
+    /// Splits a cell into names, each with its 0-based rank within the cell.
     pub fn names<'c>(&self, cell: &'c str) -> Vec<(u64, &'c str)> {
         let signs = || {
             [(&self.separator, 0), (&self.order, 1)]
@@ -242,13 +242,13 @@ impl Question {
 }
 
 impl Form {
-    /// What tells the voter of a row from others; empty where nothing does.
+    /// Returns the key that identifies a row's voter. It is empty if the row has none.
     pub fn voter_of(&self, row: &Row) -> String {
         voter(self.voter.iter().map(|column| text(row.cell(column.0))))
     }
 }
 
-/// The cells that name a voter, as they are compared.
+/// Normalises the cells that identify a voter, for comparison.
 pub fn voter<'c>(cells: impl Iterator<Item = &'c str>) -> String {
     let words = cells.flat_map(str::split_whitespace).filter(|word| !word.eq_ignore_ascii_case("anonymous"));
     // A spreadsheet may write member 101 as `101.0`.
@@ -256,7 +256,7 @@ pub fn voter<'c>(cells: impl Iterator<Item = &'c str>) -> String {
     words.map(whole).collect::<Vec<_>>().join(" ").to_lowercase()
 }
 
-/// Whether [`voter`] changes nothing in a cell but the case of its letters, as in nearly every address and code.
+/// Returns whether [`voter`] would change only the case of a cell, as it does for nearly all addresses and codes.
 #[inline]
 pub fn is_one_word(cell: &str) -> bool {
     cell.bytes().fold(true, |all, byte| all & byte.is_ascii_graphic())
@@ -269,7 +269,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_weight_is_exact_or_none() {
+    fn weight_is_exact_or_rejected() {
         let of = |decimals, decimal_comma, cell| Weight { column: Position(0), decimals, decimal_comma }.of(cell);
         assert_eq!(
             [of(2, false, "3.5"), of(2, true, "1 200,25"), of(0, false, "1,200")],
@@ -282,7 +282,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_with_a_separator_in_it_stays_whole() {
+    fn name_containing_separator_is_not_split() {
         let whole = vec!["Hill, Ann".to_owned(), "Hill, Anna".to_owned()];
         let several = Question { separator: Some(",".to_owned()), whole, ..Question::default() };
         assert_eq!(

@@ -1,24 +1,24 @@
-//! A header that is not where it is looked for: the cells are separated otherwise, or it stands in another line.
+//! Searches for a missing header with other delimiters and on other lines.
 
 use crate::records::{Record, Records};
 use crate::sheet::Shape;
 
-/// The separators there are, and how `election.toml` writes them.
+/// The supported delimiters and their spelling in `election.toml`.
 const SEPARATORS: [(u8, &str); 4] = [(b',', ","), (b';', ";"), (b'\t', "tab"), (b'|', "|")];
 
-/// How much of a text is looked through.
+/// The number of bytes to search.
 const BYTES: usize = 1 << 18;
 
-/// How many rows may stand above a header.
+/// The maximum number of rows above a header.
 const ROWS: usize = 50;
 
-/// The settings with which this header would be found, where there are such.
+/// Returns the settings with which this header would be found, if any.
 pub(crate) fn settings(content: &[u8], shape: Shape, header: &str) -> Option<String> {
     let content = &content[..content.len().min(BYTES)];
-    // Parsing is slow, and most of the headers that profiles ask for are nowhere in the text.
+    // Parsing is slow, and most headers that profiles look for do not occur in the text.
     memchr::memmem::find(content, header.trim().split('"').next()?.as_bytes())?;
     let is_header = |cell: &[u8]| cell.trim_ascii().trim_ascii_end() == header.trim().as_bytes();
-    // The separator in use comes first: another one is the answer only where this one is not.
+    // Try the current delimiter first, and suggest another only if it fails.
     let separators = SEPARATORS.iter().filter(|(separator, _)| *separator == shape.delimiter);
     let separators = separators.chain(SEPARATORS.iter().filter(|(separator, _)| *separator != shape.delimiter));
     for (separator, name) in separators {
@@ -46,7 +46,7 @@ mod tests {
     }
 
     #[test]
-    fn a_header_is_found_behind_another_separator_and_below_notes() {
+    fn finds_header_with_other_delimiter_or_below_notes() {
         assert_eq!(found("Область;Участок\nA;1\n").as_deref(), Some("delimiter = \";\""));
         assert_eq!(found("Итоги\nОбласть,Участок\nA,1\n").as_deref(), Some("skip_rows = 1"));
         assert_eq!(found("sep=;\r\nОбласть;Участок\r\nA;1\r\n").as_deref(), Some("delimiter = \";\", skip_rows = 1"));
@@ -54,7 +54,7 @@ mod tests {
     }
 
     #[test]
-    fn a_header_that_is_nowhere_needs_no_setting() {
+    fn absent_header_suggests_nothing() {
         assert_eq!(found("Область,УИК\nA,1\n"), None);
         assert_eq!(found("Область,Участок\nA,1\n"), None);
     }

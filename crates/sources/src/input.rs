@@ -1,6 +1,7 @@
-//! The one way to the bytes of an input, whether it is a file on disk or was handed over by a program.
+//! Uniform access to inputs on disk and in memory.
 //!
-//! An [`InputPath`] is a path together with the [`Store`] in which it is looked up. Each election has a store of its own, so nothing is shared between two.
+//! An [`InputPath`] is a path and the [`Store`] that resolves it. Each election has its own store, so elections share
+//! no state.
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -19,12 +20,12 @@ use crate::file_version::FileVersion;
 use crate::opening::{Wanted, Workbooks};
 use crate::shared::{Shared, Sharing};
 
-/// Bytes that are read by ranges, by several threads at once, and that stay the same until the election is written.
+/// Bytes that several threads can read by range. They must not change until the election is written.
 pub trait ReadAt: Send + Sync {
-    /// How many bytes there are.
+    /// Returns the length in bytes.
     fn length(&self) -> u64;
 
-    /// Reads from `offset` on into `buffer`, and says how many bytes that were: 0 at the end only.
+    /// Reads from `offset` into `buffer`, and returns the number of bytes read. Returns 0 only at the end.
     fn read_at(&self, offset: u64, buffer: &mut [u8]) -> io::Result<usize>;
 }
 
@@ -38,7 +39,7 @@ impl ReadAt for Vec<u8> {
     }
 }
 
-/// Where the paths of one election are looked up: among the files that it holds, then on disk if it may use that.
+/// Resolves an election's paths: first among its in-memory files, then on disk if that is allowed.
 #[derive(Clone)]
 pub struct Store {
     held: Arc<BTreeMap<PathBuf, Arc<dyn ReadAt>>>,
@@ -49,26 +50,26 @@ pub struct Store {
 }
 
 impl Default for Store {
-    /// The disk alone.
+    /// Returns a store that uses only the disk.
     fn default() -> Self {
         Self::new([], true)
     }
 }
 
 impl Store {
-    /// A store that holds these files. A path that leads to some of them is a folder.
+    /// Creates a store with these in-memory files. A prefix of their paths is a folder.
     pub fn new(held: impl IntoIterator<Item = (PathBuf, Arc<dyn ReadAt>)>, has_disk: bool) -> Self {
         let held = held.into_iter().map(|(path, bytes)| (normalised(&path), bytes)).collect();
         Self { held: Arc::new(held), has_disk, workbooks: Arc::default(), shared: Arc::default(), copies: None }
     }
 
-    /// The same store, whose long files are copied to the disk of `folder` while they are counted.
+    /// Returns a store that copies large files to the file system of `folder` while they are counted.
     #[must_use]
     pub fn copying_to(self, folder: PathBuf) -> Self {
         Self { copies: Some(Arc::new(EarlyCopies::new(folder))), ..self }
     }
 
-    /// Hands over the whole copies, by the paths of their originals.
+    /// Returns the complete copies, by the paths of their originals.
     pub fn take_copies(&self) -> BTreeMap<PathBuf, Arc<EarlyCopy>> {
         self.copies.as_deref().map_or_default(EarlyCopies::take)
     }
@@ -78,31 +79,31 @@ impl Store {
         self.shared.begin()
     }
 
-    /// A path in this store.
+    /// Returns a path in this store.
     pub fn at(&self, path: impl Into<PathBuf>) -> InputPath {
         InputPath { path: path.into(), store: self.clone() }
     }
 
-    /// Several paths in this store.
+    /// Returns several paths in this store.
     pub fn all(&self, paths: &[PathBuf]) -> Vec<InputPath> {
         paths.iter().map(|path| self.at(path)).collect()
     }
 
-    /// The same for paths that each have a name in an election's folder.
+    /// Returns several paths in this store, each with its name in the election folder.
     pub fn named(&self, files: &[(PathBuf, String)]) -> Vec<(InputPath, String)> {
         files.iter().map(|(path, name)| (self.at(path), name.clone())).collect()
     }
 
-    /// This store with one more file.
+    /// Returns this store with one more file.
     #[must_use]
     pub fn with(&self, path: &Path, bytes: Vec<u8>) -> Self {
-        // The path may have had other bytes.
+        // The path may have had other content, so start with an empty cache.
         let mut store = Self { shared: Arc::default(), ..self.clone() };
         Arc::make_mut(&mut store.held).insert(normalised(path), Arc::new(bytes));
         store
     }
 
-    /// The held files at a path or below it.
+    /// Returns the in-memory files at or below a path.
     fn below<'s>(&'s self, path: &'s Path) -> impl Iterator<Item = (&'s PathBuf, &'s Arc<dyn ReadAt>)> {
         self.held.range(path.to_owned()..).take_while(move |(held, _)| held.starts_with(path))
     }
@@ -112,14 +113,14 @@ fn normalised(path: &Path) -> PathBuf {
     path.components().filter(|part| *part != Component::CurDir).collect()
 }
 
-/// A file or folder in a [`Store`]. Its methods stand in for those of a [`Path`] that would look at the disk.
+/// A file or folder in a [`Store`]. Its methods replace those of [`Path`] that access the disk.
 #[derive(Clone)]
 pub struct InputPath {
     path: PathBuf,
     store: Store,
 }
 
-/// What a path leads to.
+/// The type of a directory entry.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Entry {
     /// An ordinary file.
@@ -143,34 +144,34 @@ impl From<fs::FileType> for Entry {
     }
 }
 
-/// A source of bytes that can be gone back in.
+/// A readable and seekable source.
 pub trait Seekable: Read + Seek + Send {}
 impl<T: Read + Seek + Send> Seekable for T {}
 
 impl InputPath {
-    /// A path on disk, in a store of its own.
+    /// Creates a path on disk, in a new store.
     pub fn on_disk(path: &Path) -> Self {
         Store::default().at(path)
     }
 
-    /// The store that it is looked up in.
+    /// Returns the store that resolves this path.
     pub fn store(&self) -> &Store {
         &self.store
     }
 
-    /// A path below it.
+    /// Appends a component to the path.
     #[must_use]
     pub fn join(&self, name: impl AsRef<Path>) -> Self {
         self.store.at(self.path.join(name))
     }
 
-    /// Whether it is looked up on disk, so that its path means something to the operating system.
+    /// Returns whether this is a real path on disk.
     pub fn is_on_disk(&self) -> bool {
         let path = normalised(&self.path);
         self.store.has_disk && (path.as_os_str().is_empty() || self.store.below(&path).next().is_none())
     }
 
-    /// What it leads to, and the length of a file.
+    /// Returns the entry's type and, for a file, its length.
     pub fn metadata(&self) -> io::Result<(Entry, u64)> {
         if self.is_on_disk() {
             return self.path.metadata().map(|metadata| (metadata.file_type().into(), metadata.len()));
@@ -180,12 +181,12 @@ impl InputPath {
         Ok(if *first == path { (Entry::File, bytes.length()) } else { (Entry::Folder, 0) })
     }
 
-    /// The length of an ordinary file.
+    /// Returns the length of a regular file.
     pub fn length(&self) -> Option<u64> {
         self.metadata().ok().filter(|(entry, _)| *entry == Entry::File).map(|(_, length)| length)
     }
 
-    /// Returns what identifies the present contents of a file, if anything does.
+    /// Returns a token that identifies the file's current contents, if available.
     pub(crate) fn version(&self) -> Option<FileVersion> {
         if self.is_on_disk() {
             return FileVersion::on_disk(&self.path);
@@ -193,22 +194,22 @@ impl InputPath {
         self.store.held.get(&normalised(&self.path)).cloned().map(FileVersion::Held)
     }
 
-    /// Whether anything is there.
+    /// Returns whether the path exists.
     pub fn exists(&self) -> bool {
         self.metadata().is_ok()
     }
 
-    /// Whether it is an ordinary file.
+    /// Returns whether the path is a regular file.
     pub fn is_file(&self) -> bool {
         self.length().is_some()
     }
 
-    /// Whether it is a folder.
+    /// Returns whether the path is a folder.
     pub fn is_dir(&self) -> bool {
         self.metadata().is_ok_and(|(entry, _)| entry == Entry::Folder)
     }
 
-    /// The one path that all spellings of this one have.
+    /// Returns the canonical form of the path.
     pub fn canonicalize(&self) -> io::Result<Self> {
         if self.is_on_disk() {
             return self.path.canonicalize().map(|path| self.store.at(path));
@@ -216,7 +217,7 @@ impl InputPath {
         self.metadata().map(|_| self.store.at(normalised(&self.path)))
     }
 
-    /// What a folder holds, in the order of the names. Links are not followed.
+    /// Lists a folder's entries, sorted by name. Links are not followed.
     pub fn read_dir(&self) -> io::Result<Vec<(OsString, Entry)>> {
         let entries: BTreeMap<OsString, Entry> = if self.is_on_disk() {
             let entry = |entry: fs::DirEntry| Ok((entry.file_name(), entry.file_type()?.into()));
@@ -232,7 +233,7 @@ impl InputPath {
         Ok(entries.into_iter().collect())
     }
 
-    /// Opens a file at its beginning.
+    /// Opens a file for reading.
     pub fn open(&self) -> io::Result<Box<dyn Seekable>> {
         if self.is_on_disk() {
             return Ok(Box::new(File::open(&self.path)?));
@@ -242,18 +243,18 @@ impl InputPath {
         Ok(Box::new(Reader { bytes: Arc::clone(bytes), offset: 0 }))
     }
 
-    /// All bytes of a file.
+    /// Reads a whole file.
     pub fn read(&self) -> io::Result<Vec<u8>> {
         let mut bytes = Vec::new();
         self.open()?.read_to_end(&mut bytes).map(|_| bytes)
     }
 
-    /// The same as text.
+    /// Reads a whole file as UTF-8.
     pub fn read_to_string(&self) -> io::Result<String> {
         io::read_to_string(self.open()?)
     }
 
-    /// The SHA-256 digest of a file, which is not held in memory for it.
+    /// Computes a file's SHA-256 digest without loading it into memory.
     pub fn sha256(&self) -> io::Result<String> {
         let (mut file, mut hasher) = (BufReader::with_capacity(1 << 18, self.open()?), Sha256::default());
         while let bytes @ [_, ..] = file.fill_buf()? {
@@ -264,13 +265,13 @@ impl InputPath {
         Ok(hexadecimal(&hasher.finalize()))
     }
 
-    /// The copy that whoever counts this file is to fill, if one is wanted.
+    /// Starts a copy for the reader of this file to fill, if one is needed.
     pub fn begin_copy(&self) -> Option<Arc<EarlyCopy>> {
         self.store.copies.as_ref().filter(|_| self.is_on_disk())?.begin(&self.path, self.length()?)
     }
 
-    /// Returns what `read` makes of this input as it is `wanted`. While the store is shared, `read` runs once for each type
-    /// of value. It also returns the size of its value in bytes. Errors are not kept.
+    /// Returns the result of `read` for this input and `wanted`. While the store is shared, `read` runs once per value
+    /// type. `read` also returns its value's size in bytes. Errors are not cached.
     pub fn read_once<T: Clone + Send + Sync + 'static, E>(
         &self,
         wanted: &Wanted,
@@ -322,7 +323,7 @@ impl Ord for InputPath {
     }
 }
 
-/// A held file from some offset on.
+/// A reader over an in-memory file.
 struct Reader {
     bytes: Arc<dyn ReadAt>,
     offset: u64,
@@ -335,7 +336,7 @@ impl Read for Reader {
         if wanted == 0 {
             return Ok(0);
         }
-        // A file that ends early would be counted without its last ballots.
+        // An early end must be an error, or the last ballots would be lost.
         let read =
             Some(self.bytes.read_at(self.offset, &mut buffer[..wanted])?).filter(|read| (1..=wanted).contains(read));
         let read = read.ok_or(ErrorKind::UnexpectedEof)?;
@@ -365,7 +366,7 @@ mod tests {
     }
 
     #[test]
-    fn held_files_make_folders_and_the_disk_is_not_asked() {
+    fn memory_files_form_folders_without_disk_access() {
         let store = store(&["a/b.csv", "a/c/d.csv", "a.csv"]);
         let listed = store.at("./a/").read_dir().unwrap();
         assert!(listed == [("b.csv".into(), Entry::File), ("c".into(), Entry::Folder)]);
@@ -375,7 +376,7 @@ mod tests {
     }
 
     #[test]
-    fn a_source_that_ends_before_its_length_is_an_error() {
+    fn truncated_source_is_error() {
         struct Short;
         impl ReadAt for Short {
             fn length(&self) -> u64 {

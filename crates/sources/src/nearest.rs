@@ -1,8 +1,8 @@
-//! The name a person most probably meant.
+//! Spelling suggestions.
 
 use saylau_i18n::message::{Message, msg};
 
-/// The closest of `names` to `wanted`, where one is close enough to be meant; else the only one that holds it as a part.
+/// Returns the name closest to `wanted` if it is close enough, or else the only name that contains `wanted`.
 pub fn nearest<'a>(wanted: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let limit = 1 + wanted.chars().count() / 3;
     let wanted = wanted.to_lowercase();
@@ -20,15 +20,15 @@ pub fn nearest<'a>(wanted: &str, names: impl IntoIterator<Item = &'a str>) -> Op
     closest.map(|(_, name)| name).or_else(part)
 }
 
-/// The question whether the nearest name was meant, with a space behind it; nothing where none is near.
+/// Returns a "did you mean" suggestion with a trailing space, or an empty message if no name is close.
 pub fn did_you_mean<'a>(wanted: &str, names: impl IntoIterator<Item = &'a str>) -> Message {
     nearest(wanted, names).map_or_default(|meant| msg!("did-you-mean-prefix", meant))
 }
 
-/// A part of a name is meant where it is as long as this.
+/// The minimum length for a substring match.
 const PART: usize = 4;
 
-/// How many characters must be inserted, removed or replaced to make `b` of `a`.
+/// Returns the Levenshtein distance between `a` and `b`.
 pub fn distance(a: &str, b: &str) -> usize {
     strsim::osa_distance(a, b)
 }
@@ -38,7 +38,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_misspelt_name_finds_the_one_that_was_meant() {
+    fn suggests_misspelt_name() {
         assert_eq!(nearest("stations", ["region", "station"]), Some("station"));
         assert_eq!(nearest("Отан", ["ақ жол", "отан"]), Some("отан"));
         assert_eq!(nearest("votes", ["region", "station"]), None);

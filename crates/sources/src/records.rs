@@ -1,4 +1,4 @@
-//! Reads the rows of a text, each with its line and its bytes.
+//! Parses the rows of a text, tracking their lines and byte offsets.
 
 use crate::cells::parse_row;
 use crate::sheet::{BYTE_ORDER_MARK, RowPlace, line_ends};
@@ -7,9 +7,9 @@ use crate::sheet::{BYTE_ORDER_MARK, RowPlace, line_ends};
 #[derive(Clone, Debug, Default)]
 pub struct Record {
     text: Vec<u8>,
-    /// Where in the text each cell begins and ends.
+    /// The start and end of each cell in the text.
     cells: Vec<(usize, usize)>,
-    /// How many of the first cells are those of the row that stood here before.
+    /// The number of leading cells that equal those of the previous row.
     repeated: usize,
     /// Whether the next row may be compared with this one.
     is_comparable: bool,
@@ -17,30 +17,31 @@ pub struct Record {
 }
 
 impl Record {
-    /// A cell; nothing where the row is too short.
+    /// Returns a cell, or `None` if the row is too short.
     #[inline]
     pub fn get(&self, column: usize) -> Option<&[u8]> {
         self.cells.get(column).map(|(start, end)| &self.text[*start..*end])
     }
 
-    /// All cells.
+    /// Iterates over the cells.
     pub fn iter(&self) -> impl Iterator<Item = &[u8]> {
         self.cells.iter().map(|(start, end)| &self.text[*start..*end])
     }
 
-    /// Bytes that are the same in two rows of UTF-8 only if all cells from `first` to `last` are; nothing where the row is too short.
+    /// Returns bytes that are equal for two UTF-8 rows only if cells `first` to `last` are equal. Returns `None` if the
+    /// row is too short.
     #[inline]
     pub fn span(&self, first: usize, last: usize) -> Option<&[u8]> {
         self.text.get(self.cells.get(first)?.0..self.cells.get(last)?.1)
     }
 
-    /// How many cells there are.
+    /// Returns the number of cells.
     #[inline]
     pub fn len(&self) -> usize {
         self.cells.len()
     }
 
-    /// Whether there is none.
+    /// Returns `true` if there are no cells.
     pub fn is_empty(&self) -> bool {
         self.cells.is_empty()
     }
@@ -48,7 +49,7 @@ impl Record {
     /// Adds a cell.
     #[inline]
     pub fn push(&mut self, cell: &[u8]) {
-        // No text has this byte, so a span shows where its cells end.
+        // This byte never occurs in UTF-8, so it marks cell boundaries in a span.
         self.text.push(0xff);
         let start = self.text.len();
         self.text.extend_from_slice(cell);
@@ -56,19 +57,19 @@ impl Record {
         self.is_comparable = false;
     }
 
-    /// How many of the first cells are the same as in the row that was read before; there may be more.
+    /// Returns a lower bound on the number of leading cells that equal those of the previous row.
     #[inline]
     pub fn repeated(&self) -> usize {
         self.repeated
     }
 
-    /// Whether its last cell lacks the closing quote.
+    /// Returns whether the last cell lacks its closing quote.
     pub fn is_open(&self) -> bool {
         self.is_open
     }
 
-    /// Whether stray quotes have made one row of several: a quote stays open over the lines below, or the first two
-    /// lines of the row as it is `written` each have all its cells. In prose, a space follows a comma.
+    /// Returns whether stray quotes have merged several rows: a quote stays open across lines, or the first two lines
+    /// of `written` each have a full set of cells. A comma followed by a space is treated as prose.
     pub fn swallows_rows(&self, written: &[u8], delimiter: u8) -> bool {
         let cells =
             |line: &[u8]| 1 + memchr::memchr_iter(delimiter, line).filter(|at| line.get(at + 1) != Some(&b' ')).count();
@@ -79,7 +80,7 @@ impl Record {
             .is_some_and(|(first, second)| self.is_open || (cells(first) >= self.len() && cells(second) >= self.len()))
     }
 
-    /// Lets no cell of the next row count as one of this row.
+    /// Prevents the next row from being compared with this one.
     pub(crate) fn forget(&mut self) {
         self.is_comparable = false;
     }
@@ -90,7 +91,7 @@ impl Record {
         (self.repeated, self.is_comparable, self.is_open) = (0, false, false);
     }
 
-    /// Takes the row at the start of `text`, and returns its length and its number of line feeds.
+    /// Parses the row at the start of `text`, and returns its length and its number of line feeds.
     fn read(&mut self, text: &[u8], delimiter: u8) -> (usize, u64) {
         if !self.is_comparable {
             self.clear();
@@ -110,7 +111,7 @@ impl Record {
                 lost_quote = lost_quote.or(goes_on_after_quote(raw).then_some(range.start + end));
             }
         });
-        // Such a cell has lost its own closing quote, and would swallow the rows up to the next one.
+        // The cell lacks its closing quote, and would swallow the rows up to the next quote.
         if let Some(end) = lost_quote {
             self.clear();
             return self.read(&text[..end], delimiter);
@@ -142,19 +143,19 @@ impl<C: AsRef<[u8]>> FromIterator<C> for Record {
     }
 }
 
-/// The rows of a text, one after another; empty lines are none.
+/// A reader of rows. Empty lines are skipped.
 #[derive(Clone)]
 pub struct Records<'a> {
     content: &'a [u8],
     delimiter: u8,
-    /// The byte behind the last row.
+    /// The offset after the last row.
     at: usize,
-    /// The line it is in, 1 for the first.
+    /// The 1-based line at that offset.
     line: u64,
 }
 
 impl<'a> Records<'a> {
-    /// The rows of a text whose first line has this number.
+    /// Creates a reader for a text that starts at this line number.
     pub fn new(content: &'a [u8], delimiter: u8, line: u64) -> Self {
         Self { content, delimiter, at: 0, line }
     }
@@ -169,7 +170,7 @@ impl<'a> Records<'a> {
         self.at
     }
 
-    /// Puts the cells of the next row into `record`, without their quotes, and says where it stands; nothing at the end.
+    /// Reads the next row into `record`, unquoted, and returns its location. Returns `None` at the end.
     pub fn next(&mut self, record: &mut Record) -> Option<RowPlace> {
         let (start, line) = (self.skip_empty_lines(), self.line);
         if start == self.content.len() {
@@ -186,23 +187,23 @@ impl<'a> Records<'a> {
         Some(RowPlace { line, start, end })
     }
 
-    /// Goes on behind a row of one line that somebody else has read.
+    /// Skips a single-line row that the caller has parsed itself.
     pub(crate) fn skip_past(&mut self, row: RowPlace) {
         (self.at, self.line) = (row.end, row.line);
     }
 
-    /// How many bytes stand behind the last row.
+    /// Returns the number of bytes after the last row.
     pub(crate) fn unread(&self) -> usize {
         self.content.len() - self.at
     }
 
-    /// The line that reading has come to.
+    /// Returns the current line number.
     pub fn line(&self) -> u64 {
         self.line
     }
 }
 
-/// Gives a text the usual ends of lines if it has those of old Macs, so that its lines can be counted.
+/// Converts classic Mac line endings, so that lines can be counted.
 pub fn mend_line_ends(text: &mut [u8]) {
     if memchr::memchr(b'\n', text).is_none() {
         text.iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
@@ -215,7 +216,7 @@ mod tests {
 
     use super::*;
 
-    /// The rows as the `csv` crate reads them, with the lines they begin in.
+    /// Returns the rows according to the `csv` crate, with their starting lines.
     fn by_csv(text: &[u8]) -> Vec<(u64, Vec<Vec<u8>>)> {
         let mut reader = ReaderBuilder::new().has_headers(false).flexible(true).delimiter(b';').from_reader(text);
         let rows = reader.byte_records().map(Result::unwrap).map(|row| {
@@ -252,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn rows_are_those_of_the_csv_crate_whatever_stands_where() {
+    fn rows_match_csv_crate() {
         let mut seed = 7_u64;
         let mut below = |most: usize| {
             seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -263,7 +264,7 @@ mod tests {
             let letters: &[u8] = if round % 2 == 0 { b"ab;;\r\n\n \x80" } else { b"a;;\r\n\n\"\"\" " };
             let length = below(40);
             let text: Vec<u8> = (0..length).map(|_| letters[below(letters.len())]).collect();
-            // That crate lets a quote that is not closed swallow the rows up to the next one.
+            // The `csv` crate lets an unclosed quote swallow the rows up to the next quote.
             let (mut records, mut record) = (Records::new(&text, b';', 1), Record::default());
             if std::iter::from_fn(|| records.next(&mut record).map(|_| record.is_open() && records.unread() > 0))
                 .any(|is| is)
@@ -276,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn cells_are_known_to_come_again_where_rows_are_sorted() {
+    fn detects_repeated_cells_in_sorted_rows() {
         let text = b"north;17;a;5\nnorth;17;b;51\nnorth;18;b;51\n\"north\";18;b\nnorth;18;c";
         let (mut records, mut record) = (Records::new(text, b';', 1), Record::default());
         let repeated: Vec<usize> =
@@ -285,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn a_row_ends_before_its_line_does() {
+    fn row_excludes_line_ending() {
         let (mut records, mut record) = (Records::new(b"\n a;b\r\n\"x\ny\"\n\n", b';', 7), Record::default());
         assert_eq!(records.next(&mut record), Some(RowPlace { line: 8, start: 1, end: 5 }));
         assert_eq!(records.next(&mut record), Some(RowPlace { line: 9, start: 7, end: 12 }));
@@ -293,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn a_quote_that_is_not_closed_spoils_its_own_row_and_no_other() {
+    fn unclosed_quote_affects_only_its_row() {
         let rows = |text: &[u8]| {
             let (mut records, mut record) = (Records::new(text, b',', 1), Record::default());
             std::iter::from_fn(|| Some((records.next(&mut record)?.line, record.len(), record.is_open())))

@@ -1,4 +1,4 @@
-//! Tables made of what is none yet: one that lies on its side, and the elements of an XML file.
+//! Tables derived from other shapes: transposed or stacked tables, and XML elements.
 
 use std::collections::HashMap;
 
@@ -11,16 +11,16 @@ use crate::records::Record;
 use crate::sheet::{RowPlace, Shape, Sheet, one_line, text};
 use crate::titles::titled;
 
-/// A table with a row a line, and where each row comes from.
+/// A table with one row per line, and the source location of each row.
 pub struct Reshaped {
     /// The rows, with commas between their cells.
     pub bytes: Bytes,
-    /// For each line, where it stands in the file itself.
+    /// The location of each line in the original file.
     pub places: Vec<RowPlace>,
 }
 
 impl Reshaped {
-    /// A table of these rows; a line break in a cell becomes a space, so that each row is a line.
+    /// Builds a table from rows. Line breaks in cells become spaces, so that each row is one line.
     pub(crate) fn of<'c, R: IntoIterator<Item = &'c str>>(
         path: &str,
         rows: impl IntoIterator<Item = R>,
@@ -37,15 +37,17 @@ impl Reshaped {
     }
 }
 
-/// Tables that stand below each other as one, with the columns of all. Each has a header with this text in its first filled cell; its title, which the rows above
-/// the header with a single filled cell make, is the first column of its rows. A column without a name has its position for one.
+/// Merges vertically stacked tables into one with the union of their columns.
+///
+/// Each header is recognised by this text in its first non-empty cell. Single-cell rows above a header are the table's
+/// title, which becomes the first column. An unnamed column is named by its position.
 pub fn stacked(bytes: &Bytes, delimiter: u8, begins: &str) -> Result<Reshaped, Error> {
     let mut sheet = Sheet::open(bytes, Shape { delimiter, header_rows: 0 })?;
     let mut names = vec![String::from("title")];
     let mut numbers: HashMap<String, usize> = HashMap::new();
     let (mut title, mut columns): (String, Vec<Option<usize>>) = Default::default();
     let mut rows: Vec<(RowPlace, Vec<(usize, String)>)> = Vec::new();
-    // Rows with a single filled cell: a title where a header follows, else a row of data like any other.
+    // Single-cell rows are a title if a header follows, and data otherwise.
     let mut single = Vec::new();
     while let Some(row) = sheet.next_row()? {
         let cells: Vec<&str> = row.cells.iter().map(|cell| text(cell).trim()).collect();
@@ -94,7 +96,7 @@ pub fn stacked(bytes: &Bytes, delimiter: u8, begins: &str) -> Result<Reshaped, E
     Reshaped::of(&bytes.path, lines.iter().map(|cells| cells.iter().map(String::as_str)), places)
 }
 
-/// The same table with its rows for columns. Where a row comes from is the first filled cell of its column.
+/// Transposes a table. The location of a new row is the first non-empty cell of its column.
 pub fn turned(bytes: &Bytes, delimiter: u8) -> Result<Reshaped, Error> {
     let mut sheet = Sheet::open(bytes, Shape { delimiter, header_rows: 0 })?;
     let mut rows: Vec<(RowPlace, Record)> = Vec::new();

@@ -1,59 +1,58 @@
-//! What `election.toml` says about the rows of a file beyond their columns: notes to pass over, lines of totals, and how numbers
-//! are written.
+//! Row settings in `election.toml`: notes and totals to skip, and number formats.
 //!
-//! Nothing of it is ever guessed. A number that is written in another way is not a number, and the finding about it says which
-//! setting would make it one.
+//! None of this is inferred. A number in another format is rejected, and the finding suggests the setting that would
+//! accept it.
 
 use serde::{Deserialize, Serialize};
 use toml::Spanned;
 
 use crate::column_name::ColumnName;
 
-/// The rules of a file; the default knows no notes, no totals, and numbers of digits only.
+/// The row settings of a file. By default nothing is skipped, and numbers have only digits.
 #[derive(Clone, Debug, Default)]
 pub struct RowRules {
-    /// How many rows of notes stand above the header; empty lines are not rows.
+    /// The number of rows above the header, not counting empty lines.
     pub skip_rows: u64,
-    /// Rows to pass over among the data and below it.
+    /// Rules for rows to skip within and below the data.
     pub skip: Vec<SkipRule>,
-    /// How numbers are written.
+    /// The number format.
     pub numbers: Numbers,
-    /// What may stand around the text of a cell.
+    /// The wrapping around the text of cells.
     pub cells: Cells,
-    /// Columns in which an empty cell has the value of the one above it, as cells have that were merged over several rows.
+    /// Columns in which an empty cell inherits the value above it, as vertically merged cells do.
     pub merged: Vec<Spanned<ColumnName>>,
-    /// Whether the rows are those of protocols or of the register: then one without a filled cell is none, and a byte order mark
-    /// at the beginning of a row, which stays where files are put behind each other, belongs to no cell.
+    /// Whether the rows are protocols or register entries. If so, rows with only empty cells are skipped, and a byte
+    /// order mark at the start of a row (left by concatenating files) is ignored.
     pub of_stations: bool,
 }
 
 impl RowRules {
-    /// Whether nothing is said about the rows.
+    /// Returns whether all settings have their defaults.
     pub fn are_default(&self) -> bool {
         self.are_plain() && self.skip_rows == 0
     }
 
-    /// Whether the cells are read as they stand and none is passed over.
+    /// Returns whether cells are read verbatim and no row is skipped.
     pub fn are_plain(&self) -> bool {
         self.skip.is_empty() && self.numbers == Numbers::default() && self.cells == Cells::Plain
     }
 }
 
-/// What may stand around the text of a cell, so that a spreadsheet leaves it as it is.
+/// A wrapping that stops spreadsheets from reformatting a cell.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Cells {
-    /// Nothing.
+    /// No wrapping.
     #[default]
     Plain,
-    /// A formula that gives the text, `="017"`.
+    /// A string formula: `="017"`.
     FormulaText,
-    /// An apostrophe in front, `'017`.
+    /// A leading apostrophe: `'017`.
     Apostrophe,
 }
 
 impl Cells {
-    /// The text of a cell.
+    /// Unwraps a cell.
     #[inline]
     pub(crate) fn text(self, cell: &[u8]) -> &[u8] {
         let inner = match self {
@@ -65,30 +64,30 @@ impl Cells {
     }
 }
 
-/// Rows to pass over: those whose cell in a column fits.
+/// A rule that skips rows whose cell in a column matches.
 #[derive(Clone, Debug)]
 pub struct SkipRule {
-    /// The column that is looked at.
+    /// The column to test.
     pub column: Spanned<ColumnName>,
-    /// What its cell must be.
+    /// The condition on the cell.
     pub fits: Fits,
 }
 
-/// What the cell of a row to pass over is.
+/// A condition on a cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fits {
     /// One of these texts.
     Equals(Vec<String>),
-    /// One of these texts, if each line break is taken for a space.
+    /// One of these texts, treating line breaks as spaces.
     EqualsInOneLine(Vec<String>),
     /// A text that begins with one of these.
     StartsWith(Vec<String>),
-    /// Nothing, or not there.
+    /// An empty or missing cell.
     Empty,
 }
 
 impl Fits {
-    /// Whether a cell is such a one.
+    /// Returns whether a cell matches.
     pub fn fits(&self, cell: &[u8]) -> bool {
         match self {
             Self::Equals(texts) => texts.iter().any(|text| text.as_bytes() == cell),
@@ -103,22 +102,22 @@ impl Fits {
     }
 }
 
-/// How whole numbers are written.
+/// The format of integers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Numbers {
-    /// What stands between groups of three digits; a space stands for those that do not break too.
+    /// The thousands separator. A space also matches no-break spaces.
     pub thousands: Option<char>,
-    /// What stands before a fraction of nothing but zeros.
+    /// The decimal separator. Only zeros may follow it.
     pub decimal: Option<char>,
-    /// Whether a share in brackets may stand behind the number, `1,234 (56.7)`.
+    /// Whether a share in parentheses may follow the number, as in `1,234 (56.7)`.
     pub share: bool,
 }
 
-/// The spaces that stand between groups of digits: the usual one, and those that do not break.
+/// The spaces accepted as thousands separators: the ordinary one and the no-break ones.
 pub(crate) const SPACES: [char; 4] = [' ', '\u{a0}', '\u{202f}', '\u{2009}'];
 
 impl Numbers {
-    /// The whole number that a cell writes.
+    /// Parses a cell as an integer.
     #[inline]
     pub fn whole_number(self, cell: &[u8]) -> Option<u64> {
         if self == Self::default() { whole_number(cell) } else { self.with_marks(cell) }
@@ -141,7 +140,7 @@ impl Numbers {
         }
     }
 
-    /// The setting that would make a whole number of a cell, as `election.toml` writes it; nothing where none would.
+    /// Returns the `election.toml` setting under which a cell would parse as an integer, if any.
     pub fn setting_for(cell: &[u8]) -> Option<String> {
         if whole_number(cell).is_some() {
             return None;
@@ -160,7 +159,7 @@ impl Numbers {
     }
 }
 
-/// A whole number written with digits only; spaces around it have been taken off.
+/// Parses a trimmed cell that has only digits.
 #[inline]
 pub fn whole_number(cell: &[u8]) -> Option<u64> {
     if cell.is_empty() {
@@ -172,7 +171,7 @@ pub fn whole_number(cell: &[u8]) -> Option<u64> {
     })
 }
 
-/// A number in groups of three digits, the first of which may be shorter; one without groups is one too.
+/// Parses a number in groups of three digits, where the first may be shorter. An ungrouped number is accepted too.
 fn grouped(cell: &str, mark: char) -> Option<u64> {
     let is_mark = |letter: char| if mark == ' ' { SPACES.contains(&letter) } else { letter == mark };
     if !cell.contains(is_mark) {
@@ -189,7 +188,7 @@ fn grouped(cell: &str, mark: char) -> Option<u64> {
     whole_number(all.as_bytes())
 }
 
-/// The text before a share in brackets, `(56.7)`; all of it where there is none.
+/// Strips a trailing share in parentheses, such as `(56.7)`.
 fn without_share(cell: &str) -> &str {
     let share = cell.strip_suffix(')').and_then(|cell| cell.rsplit_once('('));
     let is_share = |inner: &str| {
@@ -199,7 +198,7 @@ fn without_share(cell: &str) -> &str {
     share.filter(|(_, inner)| is_share(inner)).map_or(cell, |(number, _)| number.trim_end())
 }
 
-/// The text of a cell that is written as a formula which gives it, `="017"`.
+/// Unwraps a string formula such as `="017"`.
 fn formula_text(cell: &[u8]) -> Option<&[u8]> {
     let inner = cell.strip_prefix(b"=\"")?.strip_suffix(b"\"")?;
     (!inner.contains(&b'"')).then(|| inner.trim_ascii())
@@ -210,7 +209,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_number_is_digits_and_nothing_else() {
+    fn default_accepts_only_digits() {
         assert_eq!(whole_number(b"007"), Some(7));
         assert_eq!(whole_number(b"18446744073709551615"), Some(u64::MAX));
         for wrong in ["", "-1", "+1", "1e9", "1.0", "1 000", "18446744073709551616", "4l2", "\u{661}", "1\0"] {
@@ -219,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn marks_between_groups_are_read_only_where_they_are_asked_for_and_stand_right() {
+    fn separators_must_be_enabled_and_well_placed() {
         let spaces = Numbers { thousands: Some(' '), ..Numbers::default() };
         for right in ["1 234", "1\u{a0}234", "12\u{202f}345\u{202f}678", "1234", "7"] {
             let expected = right.chars().filter(char::is_ascii_digit).collect::<String>().parse().ok();
@@ -242,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn a_share_in_brackets_behind_a_number_is_no_part_of_it() {
+    fn trailing_share_is_ignored() {
         let numbers = Numbers { thousands: Some(','), decimal: None, share: true };
         for right in ["1,234 (56.78)", "1,234(56,78 %)", "1,234 (5%)", "1,234"] {
             assert_eq!(numbers.whole_number(right.as_bytes()), Some(1234), "{right}");
@@ -254,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn the_setting_that_would_help_is_told() {
+    fn suggests_matching_setting() {
         let told = |cell: &str| Numbers::setting_for(cell.as_bytes());
         assert_eq!(told("1 234").as_deref(), Some("numbers = { thousands = \" \" }"));
         assert_eq!(told("1\u{a0}234,00").as_deref(), Some("numbers = { thousands = \" \", decimal = \",\" }"));
@@ -268,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn a_formula_that_gives_a_text_is_the_text() {
+    fn string_formula_is_unwrapped() {
         assert_eq!(formula_text(b"=\"017\""), Some(&b"017"[..]));
         for other in ["017", "=17", "=\"a\"&\"b\"", "=\"", "\"017\""] {
             assert_eq!(formula_text(other.as_bytes()), None, "{other}");

@@ -1,4 +1,4 @@
-//! Keeps what has been read from short inputs, so that each is opened once while several readings of it are tried.
+//! Caches small inputs, so that each is opened only once while several interpretations are tried.
 
 use std::any::{Any, TypeId};
 use std::collections::BTreeMap;
@@ -7,23 +7,23 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use crate::opening::Wanted;
 
-/// The most bytes of text that the kept values stand for.
+/// The maximum total size of the cached texts.
 const MAX_BYTES: usize = 8 << 20;
 
 type Key = (TypeId, PathBuf, Wanted);
 
-/// The values that are kept of the inputs of one store.
+/// The cache of one store.
 #[derive(Default)]
 pub(crate) struct Shared(Mutex<Values>);
 
 #[derive(Default)]
 struct Values {
     all: BTreeMap<Key, Arc<dyn Any + Send + Sync>>,
-    /// How many more bytes may be kept. It is 0 unless a [`Sharing`] exists.
+    /// The remaining capacity in bytes. It is 0 unless a [`Sharing`] exists.
     room: usize,
 }
 
-/// Lets the readers of a store share what they have read, until it is dropped.
+/// A guard that enables a store's cache until it is dropped.
 #[must_use]
 pub struct Sharing(Option<Arc<Shared>>);
 
@@ -40,7 +40,7 @@ impl Shared {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Begins to keep values, unless an outer guard does so already.
+    /// Enables the cache, unless an outer guard already has.
     pub(crate) fn begin(self: &Arc<Self>) -> Sharing {
         let mut values = self.values();
         let is_outermost = values.room == 0 && values.all.is_empty();
@@ -54,7 +54,7 @@ impl Shared {
         self.values().room > 0
     }
 
-    /// Returns the kept value, or else reads it. `read` also returns the size of its value in bytes.
+    /// Returns the cached value, or else reads it. `read` also returns the size of its value in bytes.
     pub(crate) fn get_or_read<T: Clone + Send + Sync + 'static, E>(
         &self,
         path: PathBuf,

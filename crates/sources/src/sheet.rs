@@ -1,7 +1,7 @@
-//! A CSV file as rows with their places.
+//! Reads a CSV file as rows with source locations.
 //!
-//! `records` takes the rows apart; here is what a finding needs besides: the row as it stands, and the column of a cell in characters. The places of
-//! cells are worked out only for rows that a finding is about.
+//! `records` parses the rows. This module adds what findings need: the raw row, and the character column of a cell.
+//! Cell locations are computed only for rows that have a finding.
 
 use std::borrow::Cow;
 use std::cell::OnceCell;
@@ -25,16 +25,16 @@ pub use crate::row_rules::whole_number;
 use crate::row_rules::{Cells, Fits, Numbers, RowRules};
 use crate::toml_text::TomlText;
 
-/// How the cells of a file are told apart.
+/// The delimiter and header size of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shape {
     /// The separator of the cells.
     pub delimiter: u8,
-    /// How many rows come before the data; empty lines are not rows.
+    /// The number of rows before the data, not counting empty lines.
     pub header_rows: u64,
 }
 
-/// An open CSV file: its header, and its rows one after another.
+/// An open CSV file: its header and a reader of its rows.
 #[allow(clippy::struct_excessive_bools, reason = "each says one thing about how rows are read")]
 #[derive(Clone)]
 pub struct Sheet<'a> {
@@ -43,88 +43,88 @@ pub struct Sheet<'a> {
     shape: Shape,
     records: Records<'a>,
     record: Record,
-    /// The last header row; empty where the file has none.
+    /// The last header row, or empty if there is none.
     headers: Vec<String>,
     header_at: RowPlace,
-    /// How many cells a row must have; unknown until the first row of a file without a header.
+    /// The required number of cells per row. Without a header, it is `None` until the first row.
     width: Option<usize>,
-    /// How many it has at least, where some of the last may be missing.
+    /// The minimum number of cells, if trailing cells may be missing.
     least: Option<usize>,
-    /// Whether a row may have further cells that are empty.
+    /// Whether a row may have extra empty cells.
     may_be_longer: bool,
-    /// Whether all bytes are UTF-8 text, so that no row needs a check of its own.
+    /// Whether the whole text is valid UTF-8, so that rows need not be checked.
     all_utf8: bool,
-    /// Whether the file goes on behind these bytes, so that a quote open at their end may be closed later.
+    /// Whether the file continues after these bytes, so that an open quote may still be closed.
     goes_on: bool,
-    /// Whether spaces around a cell belong to it.
+    /// Whether whitespace around cells is significant.
     exact: bool,
-    /// The sheet, where the rows are those of a workbook.
+    /// The sheet name, if the rows come from a workbook.
     part: Option<&'a str>,
-    /// How numbers are written, and whether cells may be formulas that give a text.
+    /// The number format, and the wrapping of cells.
     numbers: Numbers,
     form: Cells,
-    /// Rows to pass over: those whose cell in a column fits.
+    /// Rows are skipped if their cell in one of these columns matches.
     skip: Vec<(usize, Fits)>,
-    /// Whether the rows are those of stations; then one without a filled cell is none.
+    /// Whether the rows are stations, in which case rows with only empty cells are skipped.
     of_stations: bool,
-    /// Columns in which an empty cell has the value of the one above it, and that value.
+    /// Columns in which an empty cell inherits the value above it, with that value.
     merged: Vec<(usize, Vec<u8>)>,
-    /// How many were passed over, and the lines of the first of them.
+    /// The number of skipped rows, and the lines of the first few.
     skipped: Skipped,
-    /// The first of them.
+    /// The first few skipped rows.
     passed_over: Vec<(RowPlace, Record)>,
-    /// What the columns hold that are taken from the file's name, in the order they were asked for.
+    /// The values of the virtual columns, in the order in which they were requested.
     named_cells: NamedCells,
 }
 
-/// What columns hold that are taken from the name of the file: its rows do not say it.
+/// The values of virtual columns, which come from the file name rather than the rows.
 type NamedCells = [OnceCell<(FileCell, String)>; NAMED_CELLS];
 
-/// There are no more of these columns.
+/// The maximum number of virtual columns.
 const NAMED_CELLS: usize = 6;
 
-/// The column of the first such cell; those of the others are counted down from it.
+/// The index of the first virtual column. The others count down from it.
 const NAMED_CELL: usize = usize::MAX;
 
-/// Which of these cells a column stands for; none for a column of the rows.
+/// Returns the slot of a virtual column, or `None` for a real column.
 fn named_cell(column: usize) -> Option<usize> {
     let from_last = NAMED_CELL - column;
     (from_last < NAMED_CELLS).then_some(from_last)
 }
 
-/// The rows that were passed over.
+/// A summary of skipped rows.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Skipped {
-    /// How many they are.
+    /// The number of rows.
     pub rows: u64,
-    /// The lines of the first of them.
+    /// The lines of the first few.
     pub first: Vec<u64>,
 }
 
-/// How many lines of rows passed over are listed.
+/// The maximum number of skipped lines to list.
 const LISTED: usize = 10;
 
-/// Where a row stands in its file.
+/// The location of a row in its file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct RowPlace {
-    /// The line the row starts at, 1 for the first.
+    /// The 1-based line on which the row starts.
     pub line: u64,
-    /// The byte the row starts at.
+    /// The offset of the row's first byte.
     pub start: usize,
-    /// The byte after its last one; the line end does not belong to it.
+    /// The offset after the row's last byte, excluding the line ending.
     pub end: usize,
 }
 
-/// What is wrong with a row as such, before its meaning is looked at.
+/// A syntax error in a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Malformed {
     /// A quoted cell is not closed.
     QuoteUnclosed,
-    /// The row has not as many cells as the header.
+    /// The row has a different number of cells than the header.
     Length {
-        /// How many cells it has.
+        /// The actual number of cells.
         cells: usize,
-        /// How many it should have.
+        /// The expected number of cells.
         expected: usize,
     },
     /// The row is not UTF-8 text.
@@ -132,7 +132,7 @@ pub enum Malformed {
 }
 
 impl Malformed {
-    /// The code and the values of the finding by which such a row is set aside.
+    /// Returns the code and arguments of the finding that sets the row aside.
     pub fn finding(self) -> (Code, Vec<(&'static str, Value)>) {
         let number = |number: usize| Value::Number(u64::try_from(number).unwrap_or(u64::MAX));
         match self {
@@ -159,11 +159,11 @@ impl ToMessage for Malformed {
 pub struct Row<'r> {
     /// Its cells, without quotes.
     pub cells: &'r Record,
-    /// Where it stands.
+    /// Its location.
     pub place: RowPlace,
-    /// What is wrong with it as such.
+    /// Its syntax error, if any.
     pub malformed: Option<Malformed>,
-    /// Whether spaces around a cell belong to it.
+    /// Whether whitespace around cells is significant.
     exact: bool,
     numbers: Numbers,
     form: Cells,
@@ -172,7 +172,7 @@ pub struct Row<'r> {
 }
 
 impl Row<'_> {
-    /// A cell, without the spaces around it unless they belong to it; empty where the row is too short.
+    /// Returns a cell, trimmed unless whitespace is significant. It is empty if the row is too short.
     #[inline]
     pub fn cell(&self, column: usize) -> &[u8] {
         if let Some(named) = named_cell(column) {
@@ -190,13 +190,13 @@ impl Row<'_> {
         }
     }
 
-    /// Whether a cell is known to be the same as in the row that was given before.
+    /// Returns whether a cell is known to equal that of the previous row.
     #[inline]
     pub fn repeats(&self, column: usize) -> bool {
         column < self.cells.repeated()
     }
 
-    /// The whole number that a cell of this row writes, in the way the file writes numbers.
+    /// Parses a cell as an integer in the file's number format.
     #[inline]
     pub fn whole_number(&self, cell: &[u8]) -> Option<u64> {
         self.numbers.whole_number(cell)
@@ -209,13 +209,13 @@ impl<'a> Sheet<'a> {
         Self::open_part(bytes, shape, false)
     }
 
-    /// Opens a file whose rows have rules, and reads its header.
+    /// Opens a file with row rules and reads its header.
     pub fn open_by(bytes: &'a Bytes, shape: Shape, rules: &RowRules, file: &TomlText) -> Result<Self, Error> {
         let header_rows = rules.skip_rows.saturating_add(shape.header_rows);
         let mut sheet = Self::open_part(bytes, Shape { header_rows, ..shape }, false)?;
         sheet = sheet.with_cells(rules.cells);
         if shape.header_rows == 0 {
-            // Notes are no header.
+            // Rows of notes are not a header.
             sheet.headers.clear();
             sheet.width = None;
         }
@@ -229,7 +229,7 @@ impl<'a> Sheet<'a> {
         Ok(sheet)
     }
 
-    /// The same sheet, whose columns are named by another row than the last of its header, and whose rows may end behind `least` cells.
+    /// Overrides the column names, and allows rows to end after `least` cells.
     #[must_use]
     pub fn with_headers(mut self, headers: &[String], least: usize) -> Self {
         self.width = self.width.max(Some(headers.len()));
@@ -238,13 +238,13 @@ impl<'a> Sheet<'a> {
         self
     }
 
-    /// The same, in which a row may end after so many `cells`, or have further ones that are empty.
+    /// Allows rows to end after `cells` cells, or to have extra empty cells.
     #[must_use]
     pub fn with_min_cells(self, cells: Option<usize>) -> Self {
         Self { least: cells.or(self.least), may_be_longer: cells.is_some(), ..self }
     }
 
-    /// The same, in which cells are written in another form.
+    /// Sets the wrapping of cells.
     #[must_use]
     pub fn with_cells(mut self, form: Cells) -> Self {
         for header in &mut self.headers {
@@ -254,14 +254,14 @@ impl<'a> Sheet<'a> {
         self
     }
 
-    /// The same, in which empty cells of these columns have the value of the one above them.
+    /// Makes empty cells in these columns inherit the value above them.
     #[must_use]
     pub fn with_merged(mut self, columns: Vec<usize>) -> Self {
         self.merged = columns.into_iter().map(|column| (column, Vec::new())).collect();
         self
     }
 
-    /// Opens a file, or its beginning where it `goes_on`, and reads its header.
+    /// Opens a file, or only its start if `goes_on` is set, and reads its header.
     pub fn open_part(bytes: &'a Bytes, shape: Shape, goes_on: bool) -> Result<Self, Error> {
         let path = bytes.path.as_str();
         let content = without_mark(bytes)?;
@@ -296,7 +296,8 @@ impl<'a> Sheet<'a> {
         Ok(sheet)
     }
 
-    /// Lets `read` take the rows of the next [block](crate::blocks) of the file, once all before it are taken. Their bytes are counted from its beginning.
+    /// Passes the rows of the next [block](crate::blocks) to `read`, after all earlier rows have been consumed. Offsets
+    /// are relative to the block.
     pub fn go_on<T>(&mut self, content: &[u8], read: impl FnOnce(&mut Sheet) -> T) -> T {
         let records = Records::new(content, self.shape.delimiter, self.records.line());
         let mut next = Sheet { content, records, all_utf8: std::str::from_utf8(content).is_ok(), ..self.clone() };
@@ -307,36 +308,36 @@ impl<'a> Sheet<'a> {
         read
     }
 
-    /// A sheet with this header and these rules, whose rows are those of another text, from its line 1.
+    /// Returns a sheet with the same header and rules that reads another text, starting at line 1.
     pub fn with_rows<'r>(&'r self, content: &'r [u8]) -> Sheet<'r> {
         let (records, all_utf8) =
             (Records::new(content, self.shape.delimiter, 1), std::str::from_utf8(content).is_ok());
         Sheet { content, records, all_utf8, record: Record::default(), skipped: Skipped::default(), ..self.clone() }
     }
 
-    /// How many bytes stand behind the last row that was read.
+    /// Returns the number of bytes after the last row that was read.
     pub fn unread(&self) -> usize {
         self.records.unread()
     }
 
-    /// The text in which the rows have their places.
+    /// Returns the text that row offsets refer to.
     pub fn content(&self) -> &'a [u8] {
         self.content
     }
 
-    /// Goes on behind a row of one line that was read from that text.
+    /// Skips a single-line row that the caller has parsed itself.
     pub fn skip_past(&mut self, row: RowPlace) {
         self.records.skip_past(row);
     }
 
-    /// Goes on at a byte of that text, between two rows, up to which somebody else has read.
+    /// Skips to an offset between two rows, up to which the caller has parsed the text.
     pub fn skip_to(&mut self, at: usize) {
         let read = self.content.len() - self.unread();
         let line = self.records.line() + line_ends(&self.content[read..at]);
         self.records.skip_past(RowPlace { line, start: at, end: at });
     }
 
-    /// Whether all text so far is UTF-8.
+    /// Returns whether all text so far is valid UTF-8.
     pub fn is_utf8(&self) -> bool {
         self.all_utf8
     }
@@ -351,7 +352,7 @@ impl<'a> Sheet<'a> {
             let header = |text| one_line(text).into_owned();
             let headers = row.cells.iter().map(|cell| std::str::from_utf8(cell.trim_ascii()).map(header));
             let headers: Option<Vec<String>> = headers.collect::<Result<_, _>>().ok();
-            // Only the last header row tells how many cells a row has.
+            // Only the last header row determines the number of cells.
             self.width = None;
             self.header_at = place;
             let Some(headers) = headers.filter(|_| !unclosed) else { return Err(self.bad_header(unclosed)) };
@@ -369,12 +370,12 @@ impl<'a> Sheet<'a> {
         Error::new(ErrorKind::NotUtf8, self.path, msg!("header-not-utf8")).spot(spot).help(msg!("hint-save-utf8"))
     }
 
-    /// Takes spaces around cells for a part of them from now on.
+    /// Stops trimming whitespace around cells.
     pub fn keep_spaces(&mut self) {
         self.exact = true;
     }
 
-    /// The next row; empty lines are not rows, and those to be passed over are counted apart.
+    /// Reads the next row. Empty lines are ignored, and skipped rows are counted separately.
     #[inline]
     pub fn next_row(&mut self) -> Result<Option<Row<'_>>, Error> {
         loop {
@@ -389,7 +390,7 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    /// Takes `cells` of UTF-8 text for the next row; `None` if it is passed over.
+    /// Uses the UTF-8 `cells` as the next row. Returns `None` if the row is skipped.
     pub fn next_row_of<'c>(&mut self, cells: impl Iterator<Item = &'c [u8]>, place: RowPlace) -> Option<Row<'_>> {
         self.record.clear();
         cells.for_each(|cell| self.record.push(cell));
@@ -397,7 +398,7 @@ impl<'a> Sheet<'a> {
         self.admits(place, malformed).then(|| self.row(place, malformed))
     }
 
-    /// Whether the record that was just read is a row to give out.
+    /// Returns whether the record just read should be yielded.
     #[inline]
     fn admits(&mut self, place: RowPlace, malformed: Option<Malformed>) -> bool {
         if self.of_stations && !self.record.is_open() && self.record.iter().all(|cell| cell.trim_ascii().is_empty()) {
@@ -406,7 +407,7 @@ impl<'a> Sheet<'a> {
         }
         if !self.skip.is_empty() && malformed != Some(Malformed::QuoteUnclosed) {
             let row = self.row(place, malformed);
-            // A note below the data is often shorter than a row of them.
+            // A note below the data often has fewer cells than a data row.
             if self.skip.iter().any(|(column, fits)| fits.fits(row.cell(*column))) {
                 self.skipped.rows += 1;
                 if self.skipped.first.len() < LISTED {
@@ -446,22 +447,22 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    /// The rows that were passed over so far.
+    /// Returns a summary of the rows skipped so far.
     pub fn skipped(&self) -> Skipped {
         self.skipped.clone()
     }
 
-    /// The first of these rows.
+    /// Returns the first few skipped rows.
     pub fn passed_over(&self) -> impl Iterator<Item = Row<'_>> {
         self.passed_over.iter().map(|(place, cells)| self.row_of(cells, *place))
     }
 
-    /// How many lines there are, and so how many rows at most.
+    /// Returns the number of lines, which is an upper bound on the number of rows.
     pub fn lines(&self) -> usize {
         memchr::memchr_iter(b'\n', self.content).count() + 1
     }
 
-    /// Whether the first row shares its line with the second, as the header of JSON lines does.
+    /// Returns whether the first two rows share a line, as with the header of JSON Lines.
     pub fn shares_first_line(&self) -> bool {
         let end = memchr::memchr2(b'\r', b'\n', self.content).map(|at| &self.content[at..]);
         matches!(end, Some([b'\r', next, ..]) if *next != b'\n')
@@ -486,27 +487,27 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    /// The file, relative to the election's folder.
+    /// Returns the path relative to the election folder.
     pub fn path(&self) -> &'a str {
         self.path
     }
 
-    /// How many cells a row has; unknown before the first row of a file without a header.
+    /// Returns the number of cells per row. Without a header, it is `None` until the first row.
     pub fn width(&self) -> Option<usize> {
         self.width
     }
 
-    /// Whether the file has a header.
+    /// Returns whether the file has a header.
     pub fn has_header(&self) -> bool {
         !self.headers.is_empty()
     }
 
-    /// The headers, in the order of the columns; empty where the file has none.
+    /// Returns the headers in column order, or an empty list if there are none.
     pub fn headers(&self) -> &[String] {
         &self.headers
     }
 
-    /// A column's header, or its position where it has none.
+    /// Returns a column's header, or its position if it has none.
     pub fn column_name(&self, column: usize) -> String {
         if named_cell(column).is_some() {
             return "file".to_owned();
@@ -517,7 +518,7 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    /// A column as a result tells what was read from it.
+    /// Describes a column in the form that is stored in a result.
     pub fn mapped(&self, column: usize) -> Column {
         if let Some((cell, _)) = named_cell(column).and_then(|named| self.named_cells[named].get()) {
             return cell.mapped();
@@ -526,22 +527,22 @@ impl<'a> Sheet<'a> {
         Column { position: u64::try_from(column).ok().map(|column| column + 1), header, ..Column::default() }
     }
 
-    /// The text of a row; bytes that are not UTF-8 become replacement characters.
+    /// Returns the text of a row, replacing invalid UTF-8.
     pub fn text(&self, row: RowPlace) -> String {
         String::from_utf8_lossy(&self.content[row.start..row.end]).into_owned()
     }
 
-    /// The place of a cell, or of a whole row.
+    /// Returns the location of a cell, or of a whole row.
     pub fn place(&self, row: RowPlace, column: Option<usize>) -> Place {
         let (line, column) = self.line_and_column(row, column);
         Place { file: self.path.to_owned(), line, column }
     }
 
-    /// The line and column of a cell, or the line of a whole row.
+    /// Returns the line and column of a cell, or the line of a whole row.
     pub fn line_and_column(&self, row: RowPlace, column: Option<usize>) -> (u64, Option<u64>) {
         let column = column.filter(|column| named_cell(*column).is_none());
         if self.part.is_some() {
-            // Nobody sees the characters of a workbook, but everybody its columns.
+            // In a workbook, users see columns rather than character offsets.
             let column = column.map(|column| u64::try_from(column).unwrap_or(u64::MAX).saturating_add(1));
             return (row.line, column);
         }
@@ -552,7 +553,8 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    /// The rows that begin in these lines, up to the end of the file: enough to find a cell in them.
+    /// Returns the rows that start on these lines. Each extends to the end of the file, which suffices to locate a
+    /// cell.
     pub fn rows_at(&self, lines: &BTreeSet<u64>) -> BTreeMap<u64, RowPlace> {
         let ends = memchr::memchr_iter(b'\n', self.content).map(|at| at + 1);
         let starts = (1..).zip(std::iter::once(0).chain(ends));
@@ -561,7 +563,7 @@ impl<'a> Sheet<'a> {
         wanted.map(|(line, start)| (line, RowPlace { line, start, end: self.content.len() })).collect()
     }
 
-    /// The position of a column that `election.toml` names.
+    /// Resolves a column that `election.toml` names.
     pub fn column(&self, column: &Spanned<ColumnName>, file: &TomlText) -> Result<usize, Error> {
         match column.get_ref() {
             ColumnName::Header(_) if self.headers.is_empty() => Err(file
@@ -585,7 +587,7 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    /// The column of a cell that is the same in all rows and taken from the name of the file.
+    /// Returns the virtual column for a value taken from the file name.
     fn of_the_name(&self, cell: &FileCell, span: std::ops::Range<usize>, file: &TomlText) -> Result<usize, Error> {
         let text = cell.of_sheet(self.path, self.part).map_err(|message| file.complain(span.clone(), message))?;
         for (at, place) in self.named_cells.iter().enumerate() {
@@ -596,7 +598,7 @@ impl<'a> Sheet<'a> {
         Err(file.complain(span, msg!("too-many-path-columns", limit = self.named_cells.len())))
     }
 
-    /// The position of the column with this header; an error where two have it.
+    /// Returns the position of the column with this header. Fails if the header is duplicated.
     pub fn named(&self, header: &str) -> Result<Option<usize>, Error> {
         let wanted = header.trim();
         let mut found = self.headers.iter().enumerate().filter(|(_, name)| *name == wanted).map(|(at, _)| at);
@@ -619,12 +621,12 @@ impl<'a> Sheet<'a> {
         error.help(msg!("hint-known-columns", meant, file = self.path, columns = list(names())))
     }
 
-    /// A column of the header row, for an error.
+    /// Returns the location of a header cell, for an error.
     pub fn header_spot(&self, column: usize) -> Spot {
         self.spot(self.header_at, Some(column))
     }
 
-    /// A well-formed row of these cells, under this header.
+    /// Creates a well-formed row from these cells.
     pub fn row_of<'r>(&'r self, cells: &'r Record, place: RowPlace) -> Row<'r> {
         Row {
             cells,
@@ -638,29 +640,29 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    /// Reads cells as another sheet does.
+    /// Copies the cell settings of another sheet.
     pub fn read_like(&mut self, other: &Sheet) {
         self.numbers = other.numbers;
         self.form = other.form;
     }
 
-    /// The bytes of one cell of a row.
+    /// Returns the bytes of one cell of a row.
     pub fn cell_bytes(&self, row: RowPlace, column: usize) -> RowPlace {
         let span = cell_span(&self.content[row.start..row.end], self.shape.delimiter, column);
         span.map_or(row, |span| RowPlace { start: row.start + span.start, end: row.start + span.end, ..row })
     }
 
-    /// The whole header row, for an error about what is not in it.
+    /// Returns the location of the header row, for an error about a missing column.
     pub fn header_row_spot(&self) -> Spot {
         self.spot(self.header_at, None)
     }
 
-    /// The error where no row may be set aside, and one is malformed.
+    /// Returns the error for a malformed row in a file whose rows cannot be set aside.
     pub fn bad_row(&self, row: RowPlace, malformed: Malformed) -> Error {
         Error::new(ErrorKind::Syntax, self.path(), malformed.to_message()).spot(self.spot(row, None))
     }
 
-    /// A cell of a row, or the whole row, for an error.
+    /// Returns the location of a cell or row, for an error.
     pub fn spot(&self, row: RowPlace, column: Option<usize>) -> Spot {
         let raw = &self.content[row.start..row.end];
         let cell = column.and_then(|column| cell_span(raw, self.shape.delimiter, column));
@@ -674,7 +676,7 @@ impl<'a> Sheet<'a> {
         spot
     }
 
-    /// What a spreadsheet calls a cell, or a whole row, with its sheet; nothing where the rows are not those of a workbook.
+    /// Returns the sheet and reference of a cell or row, or `None` if the file is not a workbook.
     pub fn cell_name(&self, row: RowPlace, column: Option<usize>) -> Option<String> {
         let part = self.part?;
         Some(match column.filter(|column| named_cell(*column).is_none()) {
@@ -684,13 +686,13 @@ impl<'a> Sheet<'a> {
     }
 }
 
-/// A cell of a row that is known to be UTF-8 text.
+/// Converts a cell that is known to be UTF-8.
 pub fn text(cell: &[u8]) -> &str {
-    // Rows that are not UTF-8 are set aside before any of their cells is looked at.
+    // Rows with invalid UTF-8 are set aside before their cells are accessed.
     std::str::from_utf8(cell).unwrap_or_default()
 }
 
-/// A header in one line: a line break in it is a space, as it is in a workbook.
+/// Replaces line breaks in a header with spaces, as for workbooks.
 pub fn one_line(header: &str) -> Cow<'_, str> {
     if memchr::memchr2(b'\r', b'\n', header.as_bytes()).is_none() {
         return header.into();
@@ -702,16 +704,16 @@ fn part_of(bytes: &Bytes) -> &str {
     bytes.read_as.as_ref().and_then(|read_as| read_as.part.as_deref()).unwrap_or_default()
 }
 
-/// The text of a row for those who look at what was set aside; bytes that are not UTF-8 become replacement characters.
+/// Returns the text of a rejected row for display, replacing invalid UTF-8.
 pub fn row_text(bytes: &Bytes, row: RowPlace) -> String {
     let content = bytes.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&bytes.content);
     String::from_utf8_lossy(&content[row.start..row.end]).into_owned()
 }
 
-/// What some programs put before UTF-8 text. The bytes of rows are counted from behind it.
+/// The UTF-8 byte order mark. Row offsets are counted from after it.
 pub const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
 
-/// The content without the mark that some programs put before UTF-8 text.
+/// Strips a leading byte order mark.
 fn without_mark(bytes: &Bytes) -> Result<&[u8], Error> {
     let content = bytes.content.as_slice();
     if content.starts_with(b"\xff\xfe") || content.starts_with(b"\xfe\xff") {

@@ -1,7 +1,7 @@
-//! What is wrong in a TOML file, in the words of the person who writes one.
+//! Rewrites TOML errors for non-programmers.
 //!
-//! The reader of TOML says it in the words of programmers: `invalid type: string "10", expected u64`. Here it becomes what was
-//! expected, what stands there instead, and what to write.
+//! The parser reports errors such as `invalid type: string "10", expected u64`. This module states what was expected,
+//! what was found, and what to write instead.
 
 use std::ops::Range;
 
@@ -9,10 +9,10 @@ use crate::error::{Error, ErrorKind, Spot};
 use crate::nearest::did_you_mean;
 use saylau_i18n::message::{Message, msg};
 
-/// How a key is written that a file cannot do without.
+/// Returns an example of a required key.
 fn example(key: &str) -> Option<Message> {
     Some(match key {
-        // A real day, copied as it stands, would choose the law of that day.
+        // A real date could be copied unchanged, and would select the law of that date.
         "date" => Message::same("date = YYYY-MM-DD"),
         "id" => msg!("example-id"),
         "title" => Message::same("title = \"Majilis 2004\""),
@@ -27,7 +27,7 @@ fn example(key: &str) -> Option<Message> {
     })
 }
 
-/// What the reader of TOML calls a value, what a person does, and how it is written.
+/// For each type: the parser's name, a plain name, and how to write it.
 static EXPECTED: [(&str, Message, Message); 9] = [
     ("a TOML datetime", msg!("noun-date"), msg!("hint-toml-date")),
     ("u64", msg!("noun-whole-number"), msg!("hint-toml-integer")),
@@ -40,7 +40,7 @@ static EXPECTED: [(&str, Message, Message); 9] = [
     ("struct", msg!("noun-table"), msg!("hint-toml-table")),
 ];
 
-/// The error of a TOML file as a person can use it.
+/// Converts a TOML error into a user-facing one.
 pub(crate) fn explain(name: &str, text: &str, error: &toml::de::Error) -> Error {
     let span = error.span().unwrap_or(0..0);
     let said = error.message().replace('\n', "; ");
@@ -61,7 +61,7 @@ pub(crate) fn explain(name: &str, text: &str, error: &toml::de::Error) -> Error 
 struct Explained {
     message: Message,
     help: Option<Message>,
-    /// Where it stands, if not where the reader of TOML says.
+    /// The location, if it differs from the parser's.
     at: Option<Range<usize>>,
 }
 
@@ -69,17 +69,17 @@ fn explained(message: Message, help: Message) -> Explained {
     Explained { message, help: Some(help), at: None }
 }
 
-/// The names between backticks, in their order.
+/// Returns the names between backticks, in order.
 fn quoted(said: &str) -> Vec<&str> {
     said.split('`').skip(1).step_by(2).collect()
 }
 
-/// A key that is not there, or stands in a comment only, as `saylau init` leaves what it cannot know.
+/// Explains a key that is missing or commented out, as `saylau init` leaves keys that it cannot fill in.
 fn missing(text: &str, span: &Range<usize>, said: &str) -> Option<Explained> {
     let key = *quoted(said.strip_prefix("missing field")?).first()?;
     let example = example(key);
     let table = text.get(span.start..)?;
-    // The keys of a table end where the next table begins.
+    // A table's keys end at the next table header.
     let end = table.match_indices("\n[").map(|(at, _)| at).find(|at| *at > 0).unwrap_or(table.len());
     let mut at = span.start;
     for line in table[..end].split_inclusive('\n') {
@@ -95,7 +95,7 @@ fn missing(text: &str, span: &Range<usize>, said: &str) -> Option<Explained> {
         }
         at += line.len();
     }
-    // The comments above the first key say nothing of what is missing.
+    // Comments above the first key are unrelated to the missing key.
     let comments = table.split_inclusive('\n').take_while(|line| line.trim().is_empty() || line.starts_with('#'));
     let first = span.start + comments.map(str::len).sum::<usize>();
     let at = (span.start == 0 && first < text.len()).then_some(first..first);
@@ -103,7 +103,7 @@ fn missing(text: &str, span: &Range<usize>, said: &str) -> Option<Explained> {
     Some(Explained { message: msg!("key-missing", key), help: Some(help), at })
 }
 
-/// A day as it is written in Kazakhstan, with or without quotes.
+/// Explains a date in the format used in Kazakhstan, with or without quotes.
 fn day(text: &str, span: &Range<usize>) -> Option<Explained> {
     let at = span.start.min(text.len());
     let start = text.get(..at)?.rfind('\n').map_or(0, |at| at + 1);
@@ -122,7 +122,7 @@ fn day(text: &str, span: &Range<usize>) -> Option<Explained> {
     })
 }
 
-/// A key or a value that is none of those there are.
+/// Explains an unknown key or value.
 fn unknown(text: &str, span: &Range<usize>, said: &str) -> Option<Explained> {
     let rest = said.strip_prefix("unknown field").or_else(|| said.strip_prefix("unknown variant"))?;
     let names = quoted(rest);
@@ -138,7 +138,7 @@ fn unknown(text: &str, span: &Range<usize>, said: &str) -> Option<Explained> {
     })
 }
 
-/// A value of another type: a text where a number belongs.
+/// Explains a value of the wrong type, such as a string for a number.
 fn other_type(said: &str) -> Option<Explained> {
     let (found, expected) = said.strip_prefix("invalid type: ")?.rsplit_once(", expected ")?;
     let number = found.strip_prefix("integer ").or_else(|| found.strip_prefix("floating point "));
@@ -155,7 +155,7 @@ fn other_type(said: &str) -> Option<Explained> {
     Some(Explained { message: msg!("type-mismatch", expected, found), help, at: None })
 }
 
-/// A text whose quote is not closed.
+/// Explains an unclosed string.
 fn unclosed(said: &str) -> Option<Explained> {
     let quote = ["invalid basic string", "invalid literal string"].iter().any(|begin| said.starts_with(begin));
     quote.then(|| explained(msg!("string-unclosed"), msg!("hint-close-string")))
@@ -195,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn what_our_own_types_say_comes_through_the_reader_of_toml_in_each_language() {
+    fn custom_errors_are_translated() {
         #[derive(Debug, serde::Deserialize)]
         struct Columns {
             #[allow(dead_code, reason = "only whether it can be read matters")]
@@ -213,21 +213,21 @@ mod tests {
     }
 
     #[test]
-    fn a_key_that_is_left_open_is_told_where_it_stands() {
+    fn commented_out_key_is_located() {
         let help = "remove the # and write the value: date = YYYY-MM-DD";
         is("seats = 1\n# date = 2004-09-19  # OPEN\n", "`date` is still open", help, 2);
         is("seats = 1\n", "`date` is missing", "write date = YYYY-MM-DD", 1);
     }
 
     #[test]
-    fn a_day_written_as_people_write_it_is_told_as_the_file_has_it() {
+    fn local_date_format_suggests_iso_date() {
         let help = "write 2004-09-09, without quotes";
         is("date = \"9.09.2004\"\n", "a day is written year-month-day, not 9.09.2004", help, 1);
         is("date = 09.09.2004\n", "a day is written year-month-day, not 09.09.2004", help, 1);
     }
 
     #[test]
-    fn a_misspelt_key_or_value_finds_the_one_that_was_meant() {
+    fn misspelt_key_or_value_gets_suggestion() {
         let keys = "did you mean `seats`? the keys are: date, seats, files, kind";
         is("date = 2004-09-19\nseat = 1\n", "there is no key `seat` here", keys, 2);
         let values = "did you mean `majilis-list`? write one of: majilis-list, president";
@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_of_another_type_is_told_with_how_to_write_it() {
+    fn wrong_type_shows_expected_syntax() {
         let number = "write digits only, without quotes, such as 10";
         is("date = 2004-09-19\nseats = \"10\"\n", "expected a whole number, not the text \"10\"", number, 2);
         let list = "put it in brackets, such as [\"a\", \"b\"]";

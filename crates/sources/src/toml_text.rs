@@ -1,4 +1,4 @@
-//! The text of a TOML file, to point into.
+//! The source text of a TOML file, for locating errors.
 
 use std::ops::Range;
 
@@ -19,7 +19,7 @@ pub struct TomlText {
 }
 
 impl TomlText {
-    /// The file of this name and these bytes.
+    /// Creates a file from its name and bytes.
     pub fn new(name: &str, content: &[u8]) -> Result<Self, Error> {
         match std::str::from_utf8(content) {
             Ok(text) => {
@@ -34,17 +34,18 @@ impl TomlText {
         }
     }
 
-    /// The name of the file.
+    /// Returns the file name.
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// What the file says.
+    /// Deserialises the file.
     pub fn parse<T: DeserializeOwned>(&self) -> Result<T, Error> {
         toml::from_str(&self.text).map_err(|error| toml_error::explain(&self.name, &self.text, &error))
     }
 
-    /// What the file says without its list `key`, and what `each` makes of the tables in that: they may be of different kinds, each with its own keys.
+    /// Deserialises the file without the array `key`, and passes each table of that array to `each`. The tables may
+    /// have different types.
     pub fn parse_apart<T: DeserializeOwned, A>(
         &self,
         key: &str,
@@ -60,17 +61,17 @@ impl TomlText {
         Ok((T::deserialize(whole.into_deserializer()).map_err(explain)?, tables))
     }
 
-    /// A complaint about the value at `span`.
+    /// Returns an error about the value at `span`.
     pub fn complain(&self, span: Range<usize>, message: Message) -> Error {
         Error::new(ErrorKind::Setting, self.name.as_str(), message).spot(self.spot(span))
     }
 
-    /// The place of a span, for an error whose kind is known elsewhere.
+    /// Returns the location of a span, for an error that is built elsewhere.
     pub fn spot(&self, span: Range<usize>) -> Spot {
         Spot::in_text(&self.text, span)
     }
 
-    /// The value of this name among those that have one, or a complaint with the nearest.
+    /// Looks up a value by name, or returns an error that suggests the nearest name.
     pub fn named<T: Copy>(
         &self,
         what: &Message,

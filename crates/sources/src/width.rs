@@ -1,18 +1,18 @@
-//! How wide a table may be whose columns nobody has named one by one. A wider one is refused before anything is made of them.
+//! Limits on the width of undescribed tables, checked before any columns are processed.
 
 use crate::error::{Error, ErrorKind};
 use saylau_i18n::message::msg;
 
-/// The most columns, as many as a sheet of a workbook may have.
+/// The maximum number of columns, which equals that of a workbook sheet.
 pub const MOST_COLUMNS: usize = 1 << 14;
 
-/// The most bytes of a row of the header.
+/// The maximum size of a header row in bytes.
 pub const LONGEST_HEADER: usize = 4 << 20;
 
-/// What may separate the cells of a text.
+/// The possible delimiters.
 const SEPARATORS: [u8; 4] = *b",;\t|";
 
-/// Refuses a text whose beginning is wider, whatever separates its cells.
+/// Rejects a text whose first rows are too wide under any delimiter.
 pub fn refuse_wide(name: &str, beginning: &[u8]) -> Result<(), Error> {
     for line in beginning.split(|byte| matches!(byte, b'\n' | b'\r')).filter(|line| line.len() >= MOST_COLUMNS) {
         let mut met = [0_usize; 256];
@@ -25,7 +25,7 @@ pub fn refuse_wide(name: &str, beginning: &[u8]) -> Result<(), Error> {
     Ok(())
 }
 
-/// Refuses so many columns, or such long headers.
+/// Rejects too many columns or too long a header.
 pub fn refuse_columns(name: &str, columns: usize, headers: usize) -> Result<(), Error> {
     let message = if columns > MOST_COLUMNS {
         msg!("too-many-columns", most_columns = MOST_COLUMNS)
@@ -43,7 +43,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_table_may_have_as_many_columns_as_a_sheet_of_a_workbook() {
+    fn width_limit_equals_workbook_limit() {
         let refused = |text: &str| refuse_wide("wide.csv", text.as_bytes()).err().map(|error| error.to_string());
         let table = |columns: usize| format!("Results\nstation{}\n1\n", ";a".repeat(columns - 1));
         assert_eq!(refused(&table(16_384)), None);

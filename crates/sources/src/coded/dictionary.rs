@@ -1,4 +1,4 @@
-//! Gives each distinct cell of a column a code, in the order in which they first come.
+//! Assigns a code to each distinct cell of a column, in order of first appearance.
 
 use std::hash::BuildHasher;
 use std::ops::Range;
@@ -7,23 +7,23 @@ use foldhash::fast::FixedState;
 use hashbrown::HashTable;
 use rustc_hash::FxBuildHasher;
 
-/// Cells shorter than this many bytes, as most are, are their own key.
+/// Cells shorter than this are their own key. Most cells are.
 const PACKED_BYTES: usize = size_of::<u128>();
 
-/// The distinct cells of a column. The empty one has the code 0.
+/// The distinct cells of a column. The empty cell has code 0.
 ///
-/// They stand one behind another in one text, for a block of unsorted rows brings a new cell with nearly every row.
+/// The cells share one buffer, because in unsorted data nearly every row adds a new cell.
 #[derive(Clone, Default)]
 pub struct Dictionary {
     codes: HashTable<(Key, u32)>,
     /// The last short cell that was looked up, and its code.
     last: (Key, u32),
     text: Vec<u8>,
-    /// Where each cell but the empty one begins and ends.
+    /// The start and end of each non-empty cell.
     spans: Vec<(usize, usize)>,
 }
 
-/// The bytes of a short cell with its length, or the hash of a long one with a length that no short one has.
+/// A short cell's bytes and length, or a long cell's hash and a sentinel length.
 type Key = [u64; 2];
 
 impl Dictionary {
@@ -34,12 +34,12 @@ impl Dictionary {
         self.last = Default::default();
     }
 
-    /// How many codes there are.
+    /// Returns the number of codes.
     pub fn count(&self) -> usize {
         self.spans.len() + 1
     }
 
-    /// The cell with this code.
+    /// Returns the cell with this code.
     #[inline]
     pub fn cell(&self, code: usize) -> &[u8] {
         let (start, end) = code.checked_sub(1).map_or((0, 0), |at| self.spans[at]);
@@ -117,7 +117,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn short_and_long_cells_have_codes_of_their_own() {
+    fn short_and_long_cells_get_distinct_codes() {
         let cells = (0..PACKED_BYTES + 2)
             .flat_map(|length| (0..=length).map(move |one| (0..length).map(|at| u8::from(at == one) * 0xff).collect()));
         let (cells, mut dictionary): (Vec<Vec<u8>>, _) = (cells.collect(), Dictionary::default());

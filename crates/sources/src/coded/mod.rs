@@ -1,5 +1,5 @@
-//! A table parsed on all threads into a code for each cell. The cells stay exactly as they are written, so its reading
-//! can be found and its votes counted without a second pass over the file.
+//! Parses a table in parallel into a code for each cell. Cells are kept verbatim, so the layout can be inferred and the
+//! votes counted without a second pass over the file.
 
 mod block;
 mod dictionary;
@@ -34,21 +34,21 @@ pub struct CodedRows {
     /// The text of the first block.
     beginning: Vec<u8>,
     delimiter: u8,
-    /// The line ends and the bytes so far.
+    /// The number of lines and bytes read so far.
     end: RowPlace,
     swallowing: Option<u64>,
     is_damaged: bool,
 }
 
-/// The coded rows of a whole file, with the digest of the bytes that they were made from.
+/// The coded rows of a whole file, with the file's digest.
 pub struct CodedFile {
-    /// Where the file lies.
+    /// The path of the file.
     pub path: PathBuf,
-    /// What its text had to be taken out of.
+    /// How the text was extracted.
     pub read_as: Option<ReadAs>,
-    /// Its digest and length.
+    /// The digest and length of the file.
     pub digest: Digest,
-    /// Its rows.
+    /// The coded rows.
     pub rows: CodedRows,
 }
 
@@ -155,12 +155,13 @@ impl CodedRows {
         cells.chain(std::iter::repeat(&[][..])).take(self.widths().index_at(row))
     }
 
-    /// The first line in which a stray quote swallows the rows below.
+    /// Returns the first line on which a stray quote swallows the following rows.
     pub fn swallowing_line(&self) -> Option<u64> {
         self.swallowing
     }
 
-    /// Whether these rows can stand in for a text with this `beginning` and `delimiter`. A damaged one has to be seen.
+    /// Returns whether these rows can replace a text with this `beginning` and `delimiter`. A damaged text must be read
+    /// directly.
     pub fn stand_for(&self, beginning: &[u8], delimiter: u8) -> bool {
         let length = self.beginning.len().min(beginning.len());
         !self.is_damaged && self.delimiter == delimiter && self.beginning[..length] == beginning[..length]

@@ -1,7 +1,7 @@
-//! Zip archives: which member is meant, and its bytes.
+//! Selects and reads members of zip archives.
 //!
-//! A member is never written anywhere; its name is only looked at. The archive is read from its first byte to its last, so that
-//! what is unpacked is what is digested, and what the archive says of the member's length and checksum is held against it.
+//! Members are never extracted to disk. The archive is read from start to end, so the bytes that are decompressed are
+//! the bytes that are hashed. The member's declared length and checksum are verified.
 
 use std::collections::BTreeSet;
 use std::io::{self, BufReader, Cursor, Read, Seek, Take};
@@ -24,13 +24,13 @@ use super::{MOST_TEXT, Opened, Seekable, Wanted, decoded, explain, read_head, to
 use crate::error::{Error, ErrorKind};
 use crate::folder::{digest, matches, stays_inside};
 
-/// How many members an error lists.
+/// The maximum number of members that an error lists.
 const LISTED: usize = 10;
 
-/// What an archive holds.
+/// The directory of an archive.
 pub(super) struct Archive {
     members: Vec<Member>,
-    /// The format, where the archive is a workbook.
+    /// The format, if the archive is a workbook.
     pub workbook: Option<Format>,
 }
 
@@ -46,7 +46,7 @@ struct Member {
     encrypted: bool,
 }
 
-/// Looks into an archive and goes back to its start.
+/// Reads the directory of an archive and rewinds it.
 pub(super) fn look(name: &str, raw: &mut Box<dyn Seekable>) -> Result<Archive, Error> {
     let mut zip = ZipArchive::new(&mut *raw).map_err(|error| broken(name, &error.to_string()))?;
     let mut members = Vec::new();
@@ -76,7 +76,8 @@ pub(super) fn look(name: &str, raw: &mut Box<dyn Seekable>) -> Result<Archive, E
     Ok(Archive { members, workbook })
 }
 
-/// A name that stands twice in the directory of an archive, which begins at this byte. The library shows only one member of each name.
+/// Returns a duplicate name in the directory that starts at this offset. The `zip` crate exposes only one member per
+/// name.
 fn named_twice(raw: &mut Box<dyn Seekable>, directory: u64) -> io::Result<Option<String>> {
     raw.seek(io::SeekFrom::Start(directory))?;
     let (mut entries, mut entry, mut names) = (BufReader::new(raw), [0; 46], BTreeSet::new());
@@ -92,7 +93,7 @@ fn named_twice(raw: &mut Box<dyn Seekable>, directory: u64) -> io::Result<Option
     Ok(None)
 }
 
-/// The name of a member; programs for DOS and Windows wrote Russian ones in their own encoding.
+/// Decodes a member's name. DOS and Windows programs wrote Russian names in a legacy encoding.
 fn member_name(raw: &[u8]) -> String {
     match std::str::from_utf8(raw) {
         Ok(name) => name.to_owned(),
@@ -104,7 +105,7 @@ fn broken(name: &str, why: &dyn ToMessage) -> Error {
     Error::new(ErrorKind::Broken, name, msg!("zip-damaged", why)).help(msg!("hint-get-file-again"))
 }
 
-/// What sort of workbook the members make, if they make one.
+/// Returns the workbook format that the members indicate, if any.
 fn workbook_in(name: &str, members: &[Member]) -> Result<Option<Format>, Error> {
     let has = |wanted: &str| members.iter().any(|member| member.name == wanted);
     if has("[Content_Types].xml") {
@@ -115,12 +116,12 @@ fn workbook_in(name: &str, members: &[Member]) -> Result<Option<Format>, Error> 
             return Ok(Some(if has("xl/workbook.bin") { Format::Xlsb } else { Format::Xlsx }));
         }
     }
-    // What else is made like this, such as a text, is refused by its reader.
+    // Other OpenDocument types, such as text, are rejected by the reader.
     Ok((has("mimetype") && has("content.xml")).then_some(Format::Ods))
 }
 
 impl Archive {
-    /// Opens the member that is meant.
+    /// Opens the selected member.
     pub(super) fn open(self, name: &str, raw: Box<dyn Seekable>, most: u64, wanted: &Wanted) -> Result<Opened, Error> {
         if let Some(sheet) = &wanted.sheet {
             let message = msg!("zip-has-no-sheets", sheet);
@@ -145,7 +146,7 @@ impl Archive {
         decoded(name, text, read_as, stamp, wanted)
     }
 
-    /// The member that is asked for, or the only one.
+    /// Returns the requested member, or the only one.
     fn choose(&self, name: &str, wanted: &Wanted) -> Result<Member, Error> {
         let asked = wanted.member.as_deref();
         let found: Vec<&Member> = self.members.iter().filter(|member| is_meant(&member.name, wanted)).collect();
@@ -171,18 +172,19 @@ impl Archive {
     }
 }
 
-/// The files of an archive that holds several which belong together, such as a file for each ballot.
+/// An archive of related files, such as one file per ballot.
 pub struct Members {
     archive: String,
     zip: ZipArchive<Cursor<Vec<u8>>>,
-    /// Each by its place in the archive, with its name.
+    /// The index and name of each member.
     listed: Vec<(usize, String)>,
     most: u64,
     digest: Digest,
 }
 
 impl Members {
-    /// The names in the archive at a path that may be meant; nothing where it is none, is a workbook, or a single file may be.
+    /// Returns the names of the candidate members, or `None` if the file is not an archive, is a workbook, or has only
+    /// one candidate.
     pub fn names(name: &str, path: &Path, wanted: &Wanted) -> Result<Option<Vec<String>>, Error> {
         Self::names_in(name, &InputPath::on_disk(path), wanted)
     }
@@ -204,7 +206,7 @@ impl Members {
         Ok((workbook.is_none() && names.len() > 1).then_some(names))
     }
 
-    /// Takes an archive into memory, to read its files one after another.
+    /// Loads an archive into memory, to read its files in sequence.
     pub fn open(name: &str, path: &Path, wanted: &Wanted) -> Result<Self, Error> {
         Self::open_input(name, &InputPath::on_disk(path), wanted)
     }
@@ -232,46 +234,46 @@ impl Members {
         Ok(Self { archive: name.to_owned(), zip, listed: members, most: super::most_of(length, wanted), digest })
     }
 
-    /// How many files there are.
+    /// Returns the number of files.
     pub fn len(&self) -> usize {
         self.listed.len()
     }
 
-    /// Whether there is none.
+    /// Returns `true` if there are no files.
     pub fn is_empty(&self) -> bool {
         self.listed.is_empty()
     }
 
-    /// The name of a file in the archive.
+    /// Returns the name of a file in the archive.
     pub fn name(&self, member: usize) -> &str {
         &self.listed[member].1
     }
 
-    /// The bytes of a file.
+    /// Reads a file in the archive.
     pub fn read(&mut self, member: usize) -> Result<impl Read + '_, Error> {
         let (index, name) = &self.listed[member];
         let file = self.zip.by_index(*index).map_err(|error| broken(&self.archive, &format!("{name}: {error}")))?;
         Ok(Bounded::new(Unpacking::new(file, "zip"), self.most))
     }
 
-    /// What identifies the archive.
+    /// Returns the digest of the archive.
     pub fn digest(&self) -> &Digest {
         &self.digest
     }
 }
 
-/// Whether a member may be the one that is wanted.
+/// Returns whether a member matches the requested name.
 fn is_meant(member: &str, wanted: &Wanted) -> bool {
     wanted.member.as_ref().map_or_else(|| !beside(member), |pattern| matches(pattern, member))
 }
 
-/// Whether a member was put in by the program that packed the archive, beside what its user packed.
+/// Returns whether a member is metadata added by the archiver.
 fn beside(member: &str) -> bool {
     let file = member.rsplit('/').next().unwrap_or(member);
     member.starts_with("__MACOSX/") || is_of_file_manager(file)
 }
 
-/// The bytes of a member that are still packed.
+/// The compressed bytes of a member.
 type Packed = Take<Digested>;
 
 enum Unpacker {
@@ -306,7 +308,7 @@ impl MemberReader {
         Ok(Self { unpacker, crc: Crc::new(), length: 0, said: (member.crc, member.length), ended: false })
     }
 
-    /// Holds the member against what the archive says of it, and reads the archive to its end.
+    /// Checks the member's length and checksum, and reads the rest of the archive.
     fn end(&mut self) -> io::Result<()> {
         self.ended = true;
         if (self.crc.sum(), self.length) != self.said {
@@ -334,7 +336,7 @@ impl Read for MemberReader {
         };
         self.crc.update(&buffer[..read]);
         self.length += u64::try_from(read).unwrap_or(u64::MAX);
-        // Whoever says less than there is may have packed it to fill a disk.
+        // A member that exceeds its declared length may be a zip bomb.
         if read == 0 || self.length > self.said.1 {
             self.end()?;
         }
@@ -342,7 +344,7 @@ impl Read for MemberReader {
     }
 }
 
-/// Refuses an archive whose members are more than may be unpacked, whatever it says of their lengths.
+/// Rejects an archive whose members exceed the size limit, regardless of their declared lengths.
 pub(super) fn refuse_bomb(name: &str, content: &[u8], most: u64) -> Result<(), Error> {
     let mut zip = ZipArchive::new(Cursor::new(content)).map_err(|error| broken(name, &error.to_string()))?;
     let mut left = most;

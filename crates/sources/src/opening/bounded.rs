@@ -6,10 +6,10 @@ use super::failure::{Failure, fail};
 use crate::error::{Error, ErrorKind};
 use saylau_i18n::message::{Message, msg};
 
-/// What to do about a file that gives more than it may.
+/// The remedy for a file that exceeds the size limit.
 const HELP: Message = msg!("hint-max-bytes");
 
-/// A stream that ends in an error once it has given more bytes than it may.
+/// A reader that fails once it exceeds a size limit.
 pub(super) struct Bounded<R> {
     inner: R,
     most: u64,
@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_stream_may_give_as_much_as_its_bound_and_not_one_byte_more() {
+    fn limit_is_exact() {
         let read = |most| Bounded::new(&b"12345"[..], most).read_to_end(&mut Vec::new());
         assert_eq!(read(5).unwrap(), 5);
         assert!(read(4).unwrap_err().to_string().contains("more than 4 bytes"));

@@ -1,4 +1,4 @@
-//! Hashes a file on the way, below whatever unpacks it.
+//! Hashes a file's raw bytes while it is read.
 
 use std::io::{self, Read};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -7,31 +7,31 @@ use std::sync::{Arc, Mutex, PoisonError};
 use base16ct::lower::encode_string as hexadecimal;
 use sha2::{Digest as _, Sha256};
 
-/// What identifies a file.
+/// A file's digest and length.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Digest {
-    /// The SHA-256 digest of its bytes in lower-case hexadecimal digits.
+    /// The SHA-256 digest in lower-case hex.
     pub sha256: String,
     /// Its length in bytes.
     pub length: u64,
 }
 
-/// Where the digest of a file appears once all of it has been read.
+/// A handle that receives a file's digest once the file has been fully read.
 #[derive(Clone, Default)]
 pub struct Stamp(Arc<(Mutex<Option<Digest>>, AtomicBool)>);
 
 impl Stamp {
-    /// The digest of a file that has been read.
+    /// Creates a handle for a known digest.
     pub fn of(digest: Digest) -> Self {
         Self(Arc::new((Mutex::new(Some(digest)), AtomicBool::new(false))))
     }
 
-    /// The digest; nothing as long as the file has not been read to its end.
+    /// Returns the digest, or `None` if the file has not been fully read.
     pub fn take(&self) -> Option<Digest> {
         self.0.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    /// Says that nobody will see the digest. Unless the file has been read already, it is left empty and only the length is taken.
+    /// Skips hashing. Unless the file has already been read, the digest is left empty and only the length is recorded.
     pub fn forgo(&self) {
         self.0.1.store(true, Ordering::Relaxed);
     }
@@ -40,14 +40,14 @@ impl Stamp {
 /// A file that is hashed while it is read.
 pub(super) struct Digested {
     source: Box<dyn Read + Send>,
-    /// Absent once the end was reached.
+    /// `None` once the end has been reached.
     hasher: Option<Sha256>,
     length: u64,
     stamp: Stamp,
 }
 
 impl Digested {
-    /// Hashes `source`, and where its digest will appear.
+    /// Wraps `source`, and returns the handle that will receive its digest.
     pub(super) fn new(source: impl Read + Send + 'static) -> (Self, Stamp) {
         let stamp = Stamp::default();
         (Self { source: Box::new(source), hasher: Some(Sha256::default()), length: 0, stamp: stamp.clone() }, stamp)
@@ -79,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_digest_appears_at_the_end_and_is_the_one_of_sha256sum() {
+    fn digest_is_available_at_end_and_matches_sha256sum() {
         let (mut file, stamp) = Digested::new(&b"abc"[..]);
         assert_eq!(stamp.take(), None);
         file.read_to_end(&mut Vec::new()).unwrap();

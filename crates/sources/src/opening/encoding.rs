@@ -96,7 +96,7 @@ impl Encoding {
         }
     }
 
-    /// Returns `bytes` as UTF-8, with U+FFFD for any that stand for no character.
+    /// Decodes `bytes` to UTF-8, replacing invalid sequences with U+FFFD.
     pub fn decode<'r>(self, bytes: impl Read + Send + 'r) -> Box<dyn Read + Send + 'r> {
         if let Some((_, upper)) = CODE_PAGES.iter().find(|(names, _)| names[0] == self.0) {
             let all: Vec<u8> = (0..=u8::MAX).collect();

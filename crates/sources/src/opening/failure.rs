@@ -1,4 +1,4 @@
-//! An error that happens in the middle of a stream, carried through [`std::io::Error`] to where the file's name is known.
+//! Carries a stream error inside [`std::io::Error`] up to the code that knows the file name.
 
 use std::fmt;
 use std::io::{self, Read};
@@ -7,7 +7,7 @@ use crate::error::{Error, ErrorKind};
 use crate::folder::cannot_read;
 use saylau_i18n::message::{Message, msg};
 
-/// Why a stream cannot go on.
+/// An error in a stream.
 #[derive(Debug)]
 pub(super) struct Failure {
     kind: ErrorKind,
@@ -16,12 +16,12 @@ pub(super) struct Failure {
 }
 
 impl Failure {
-    /// A failure without a place.
+    /// Creates a failure without a location.
     pub(super) fn new(kind: ErrorKind, message: Message) -> Self {
         Self { kind, message, help: None }
     }
 
-    /// The same with what to do about it.
+    /// Sets the suggested remedy.
     pub(super) fn help(mut self, help: Message) -> Self {
         self.help = Some(help);
         self
@@ -36,12 +36,12 @@ impl fmt::Display for Failure {
 
 impl std::error::Error for Failure {}
 
-/// The failure as an error of a stream.
+/// Wraps the failure in an I/O error.
 pub(super) fn fail(failure: Failure) -> io::Error {
     io::Error::other(failure)
 }
 
-/// The error of a stream as one about the file of this name.
+/// Converts a stream's I/O error into an error about the named file.
 pub fn explain(name: &str, error: io::Error) -> Error {
     let error = match error.downcast::<Error>() {
         Ok(error) => return error,
@@ -58,14 +58,14 @@ pub fn explain(name: &str, error: io::Error) -> Error {
     }
 }
 
-/// A stream that is unpacked, whose errors say what they are errors of.
+/// A decompressor whose errors name the compression format.
 pub(super) struct Unpacking<R> {
     inner: R,
     what: &'static str,
 }
 
 impl<R> Unpacking<R> {
-    /// `inner` unpacks what is packed by `what`.
+    /// Wraps `inner`, which decompresses the format `what`.
     pub(super) fn new(inner: R, what: &'static str) -> Self {
         Self { inner, what }
     }
@@ -75,7 +75,7 @@ impl<R: Read> Read for Unpacking<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         self.inner.read(buffer).map_err(|error| {
             let is_ours = error.get_ref().is_some_and(<dyn std::error::Error + Send + Sync>::is::<Failure>);
-            // What the operating system says is about the file, not about what is packed in it.
+            // An OS error concerns the file, not the compressed data.
             if is_ours || error.raw_os_error().is_some() || error.kind() == io::ErrorKind::Interrupted {
                 return error;
             }
@@ -84,7 +84,7 @@ impl<R: Read> Read for Unpacking<R> {
     }
 }
 
-/// The failure of unpacking something.
+/// Returns the error for corrupt compressed data.
 pub(super) fn broken(what: &str, error: &io::Error) -> Failure {
     let message = match error.kind() {
         io::ErrorKind::UnexpectedEof => msg!("data-truncated", what),

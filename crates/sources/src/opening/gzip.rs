@@ -1,10 +1,11 @@
-//! Unpacks what `gzip` packed: its members one after another, and then perhaps zeros, with which tapes and some programs fill the last block.
+//! Decompresses multi-member `gzip` files. Trailing zeros, with which tapes and some programs pad the last block, are
+//! allowed.
 
 use std::io::{self, BufRead, BufReader, Read};
 
 use flate2::bufread::GzDecoder;
 
-/// The text of all members. Nothing is left once the file is read to its end.
+/// A reader over all members. It holds `None` after the end of the file.
 pub(super) struct Gzip<R>(Option<GzDecoder<BufReader<R>>>);
 
 impl<R: Read> Gzip<R> {
@@ -27,7 +28,8 @@ impl<R: Read> Read for Gzip<R> {
     }
 }
 
-/// Whether another member follows. Zeros are the end only where nothing follows them: else they may stand for a part that was lost.
+/// Returns whether another member follows. Zeros are accepted only at the end of the file, because elsewhere they may
+/// indicate lost data.
 fn has_more(rest: &mut impl BufRead) -> io::Result<bool> {
     if rest.fill_buf()?.first().is_some_and(|first| *first != 0) {
         return Ok(true);
@@ -58,7 +60,7 @@ mod tests {
     }
 
     #[test]
-    fn zeros_may_end_a_file_and_nothing_else_may() {
+    fn only_zeros_may_trail() {
         let (one, two) = (member("a,b\n"), member("1,2\n"));
         for zeros in [0, 1, 512, 200_000] {
             assert_eq!(unpack(&[&one, &two, &vec![0; zeros]]).as_deref(), Some("a,b\n1,2\n"));

@@ -1,4 +1,4 @@
-//! Flat JSON objects, one in each line or all in an array, are a table: the keys are its header, and each is a row.
+//! Converts flat JSON objects, one per line or all in an array, to a table with the keys as its header.
 
 use std::fmt;
 use std::io::{self, BufRead, BufReader, Cursor, Read};
@@ -13,10 +13,10 @@ use crate::error::{Error, ErrorKind};
 use crate::sheet::BYTE_ORDER_MARK;
 use crate::width::{LONGEST_HEADER, MOST_COLUMNS};
 
-/// So many lines show what a text is. One object alone is a document, such as the manifest of an export.
+/// The number of lines needed to detect JSON Lines. A single object is a document, such as an export's manifest.
 const TELLING: usize = 2;
 
-/// The members of an object in the order in which they are written.
+/// The members of an object, in source order.
 struct Object<'de>(Vec<(String, &'de RawValue)>);
 
 impl<'de> Deserialize<'de> for Object<'de> {
@@ -43,7 +43,7 @@ impl<'de> Visitor<'de> for Object<'de> {
 fn object(line: &[u8]) -> Option<Vec<(String, Value)>> {
     let Object(members) = serde_json::from_slice(line.strip_prefix(BYTE_ORDER_MARK).unwrap_or(line)).ok()?;
     let value = |written: &str| {
-        // As a number, one beyond 64 bits would be rounded, and the numbers of different ballots would become one.
+        // Parsing would round integers beyond 64 bits, and merge distinct ballot numbers.
         if written.bytes().all(|byte| byte.is_ascii_digit()) {
             Some(Value::from(written))
         } else {
@@ -65,7 +65,7 @@ pub(super) fn is_array(head: &[u8]) -> bool {
     first.is_some_and(|first| first.is_ok_and(|first| is_flat(first.get().as_bytes())))
 }
 
-/// Returns the elements of an array, one in each line.
+/// Returns the elements of an array, one per line.
 pub(super) fn of_array(name: &str, array: &[u8]) -> Result<Vec<u8>, Error> {
     let elements: Vec<&RawValue> = serde_json::from_slice(array.strip_prefix(BYTE_ORDER_MARK).unwrap_or(array))
         .map_err(|error| {
@@ -75,7 +75,7 @@ pub(super) fn of_array(name: &str, array: &[u8]) -> Result<Vec<u8>, Error> {
     Ok(elements.iter().map(|element| element.get().replace(['\r', '\n'], " ") + "\n").collect::<String>().into_bytes())
 }
 
-/// The keys in the beginning of a text, as they first come; nothing where it is no flat JSON lines.
+/// Returns the keys at the start of a text in order of appearance, or `None` if it is not flat JSON Lines.
 pub(super) fn keys(head: &[u8], is_array: bool) -> Option<Vec<String>> {
     let lines = || head.split(|byte| *byte == b'\n').filter(|line| !line.trim_ascii().is_empty());
     if !is_array && lines().take(TELLING).take_while(|line| is_flat(line)).count() < TELLING {
@@ -90,8 +90,8 @@ pub(super) fn keys(head: &[u8], is_array: bool) -> Option<Vec<String>> {
     Some(keys)
 }
 
-/// The text of the table: a line for each line of the file. Its header has no line in the file, so it ends with a carriage return, which ends
-/// a row and no line.
+/// A reader that yields one table line per input line. The header has no line in the input, so it ends with a carriage
+/// return, which ends a row but not a line.
 pub(super) struct Table<R> {
     lines: BufReader<R>,
     keys: Vec<String>,
@@ -106,7 +106,8 @@ impl<R: Read> Table<R> {
         Self { lines: BufReader::new(lines), keys, delimiter, line: Vec::new(), row }
     }
 
-    /// A line that is no object, or has a key that the header lacks, gets a cell too many: so it is reported, and never counted in part.
+    /// Returns the cells of a line. A line that is not an object or has an unknown key gets an extra cell, so that it
+    /// is reported rather than partly counted.
     fn cells(&self) -> Vec<String> {
         let mut cells = vec![String::new(); self.keys.len()];
         let Some(members) = object(&self.line) else {
@@ -135,7 +136,7 @@ impl<R: Read> Table<R> {
 fn row(cells: &[String], delimiter: u8, end: char) -> Cursor<Vec<u8>> {
     let written = |cell: &String| quote_if_needed(&cell.replace(['\r', '\n'], " "), delimiter).into_owned();
     let cells: Vec<String> = cells.iter().map(written).collect();
-    // The only cell of a row would be an empty line, which is no row.
+    // A row with one empty cell would be an empty line, which is skipped.
     let text = if cells == [""] { quote("") } else { cells.join(&char::from(delimiter).to_string()) };
     Cursor::new(format!("{text}{end}").into_bytes())
 }
@@ -162,14 +163,14 @@ mod tests {
     }
 
     #[test]
-    fn every_key_is_a_column_and_a_broken_line_fits_none() {
+    fn keys_become_columns_and_bad_line_is_malformed() {
         let text = "{\"n\":1,\"for\":\"Ash, A\"}\n{\"for\":null,\"n\":2,\"test\":true}\n\n{\"n\":3";
         let rows = "n,for,test\r1,\"Ash, A\",\n2,,true\n\n\"{\"\"n\"\":3\",,,\"{\"\"n\"\":3\"\n";
         assert_eq!(table(text).as_deref(), Some(rows));
     }
 
     #[test]
-    fn documents_stay_as_they_are() {
+    fn documents_are_not_converted() {
         for text in ["{\"a\":1}\n", "{\n\"a\":1\n}\n", "{\"a\":[1]}\n{\"a\":[2]}\n", "[1]\n[2]\n", "a,b\n1,2\n"] {
             assert_eq!(table(text), None, "{text}");
         }

@@ -1,31 +1,31 @@
-//! What a file is, by its first bytes.
+//! Detects a file's format from its first bytes.
 
 use saylau_i18n::message::{Message, msg};
 
-/// How many bytes tell what a file is.
+/// The number of bytes needed for detection.
 pub(super) const ENOUGH: usize = 512;
 
-/// What a file is.
+/// The format of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
-    /// Text, or what has to be taken for it.
+    /// Text, or an unrecognised format.
     Text,
-    /// Packed by `gzip`.
+    /// Compressed with `gzip`.
     Gzip,
-    /// Packed by `zstd`.
+    /// Compressed with `zstd`.
     Zstd,
-    /// A zip archive, which most workbooks are too.
+    /// A zip archive, including most workbooks.
     Zip,
-    /// The file of an older office program.
+    /// A compound file, as used by legacy office programs.
     CompoundFile,
-    /// Known, and no rows of text: what it is, and what to do about it.
+    /// A known non-tabular format, with its description and a remedy.
     Strange(Message, Message),
 }
 
 const UNPACK: Message = msg!("hint-repack");
 const SAVE: Message = msg!("hint-ask-for-table");
 
-/// The beginnings of files that are often taken for tables.
+/// The signatures of formats that are often mistaken for tables.
 static STRANGE: [(&[u8], Message, Message); 8] = [
     (b"7z\xbc\xaf\x27\x1c", msg!("noun-7zip"), UNPACK),
     (b"Rar!\x1a\x07", msg!("noun-rar"), UNPACK),
@@ -37,7 +37,7 @@ static STRANGE: [(&[u8], Message, Message); 8] = [
     (b"\x89PNG", msg!("noun-image"), SAVE),
 ];
 
-/// What a file that begins so is.
+/// Detects the format from a file's first bytes.
 pub(super) fn of(head: &[u8]) -> Kind {
     match head {
         [0x1f, 0x8b, 8, ..] => return Kind::Gzip,
@@ -55,7 +55,7 @@ pub(super) fn of(head: &[u8]) -> Kind {
     Kind::Text
 }
 
-/// Whether a text begins like a web page; some programs write one and call it a workbook.
+/// Returns whether a text starts like HTML, which some programs save with a workbook extension.
 fn is_page(head: &[u8]) -> bool {
     let text = head.strip_prefix(crate::sheet::BYTE_ORDER_MARK).unwrap_or(head).trim_ascii_start();
     let starts = |word: &[u8]| text.get(..word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word));
@@ -67,7 +67,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_first_bytes_tell_what_a_file_is() {
+    fn detects_format_by_signature() {
         assert_eq!(of(b"\x1f\x8b\x08\0"), Kind::Gzip);
         assert_eq!(of(b"PK\x05\x06"), Kind::Zip);
         assert_eq!(of(b"\x5e\x2a\x4d\x18"), Kind::Zstd);

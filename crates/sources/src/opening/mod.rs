@@ -1,12 +1,11 @@
-//! How the bytes of a file become the text of its rows: what they are packed in, and how their letters are written.
+//! Converts the bytes of a file to text by decompressing and decoding them.
 //!
-//! A file may be a bare text, a text packed by `gzip`, `zstd` or `zip`, or a workbook. What it is shows in its first bytes; its
-//! name says nothing that could be trusted. Bare and packed texts are given as a stream of UTF-8 bytes, in bounded memory; a
-//! sheet of a workbook is given as the same text a spreadsheet program would save it as, a line a row, so that everything
-//! behind this floor knows rows of text and nothing else. So are flat JSON records.
+//! A file may be plain text, text compressed with `gzip`, `zstd` or `zip`, or a workbook. The format is detected from
+//! the first bytes, because file names are unreliable. Plain and compressed texts are streamed as UTF-8 in bounded
+//! memory. A workbook's sheet is converted to the text that a spreadsheet program would export, with one line per row,
+//! and so are flat JSON records. Higher layers therefore see only rows of text.
 //!
-//! The digest is the one of the file as it lies there, taken from the very bytes that were unpacked, whatever is done to them
-//! afterwards: a reader hashes below, the decoders stand above.
+//! The digest is that of the raw file. It is computed below the decoders, from the same bytes that they consume.
 
 mod archive;
 mod bounded;
@@ -45,37 +44,37 @@ use crate::error::{Error, ErrorKind};
 use crate::input::{Entry, InputPath, Seekable};
 pub(crate) use crate::opening::workbook::text::reference;
 
-/// The most text one file may give, where it is held in memory as a whole and no other bound is asked for.
+/// The default limit on the text of a file that is held in memory.
 pub const MOST_TEXT: u64 = 512 << 20;
 
-/// How many times its own length a packed file may give in text, where it is read as a stream; but always [`MOST_TEXT`].
+/// The maximum compression ratio of a streamed file. [`MOST_TEXT`] bytes are always allowed.
 const MOST_TIMES: u64 = 250;
 
-/// How much of a text is looked at for its encoding.
+/// The number of bytes used to detect the encoding.
 const HEAD: usize = 1 << 20;
 
-/// A shared store holds the texts that are shorter than this.
+/// A shared store caches texts shorter than this.
 const MAX_SHARED_BYTES: u64 = 512 << 10;
 
 /// A whole text, how it was read, and the digest of its file.
 type ShortText = (Arc<[u8]>, Option<ReadAs>, Digest);
 
-/// What `election.toml` says about opening a file, and the bounds to keep to.
+/// Options for opening a file, from `election.toml`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Wanted {
-    /// The encoding of the text; detected where absent.
+    /// The encoding of the text. It is detected if `None`.
     pub encoding: Option<Encoding>,
     /// Whether an absent encoding is detected by `chardetng`, rather than by the rules for `election.toml`.
     pub guesses: bool,
     /// Whether text boxes and values under merged cells are cell content, as before revision 3 of `election.toml`.
     pub counts_unseen: bool,
-    /// Which member of an archive is meant, `*` standing for any characters; needed where it holds several files.
+    /// A pattern that selects the archive member, where `*` matches any characters. Required if there are several.
     pub member: Option<String>,
-    /// Which sheet of a workbook is meant; the first that is not empty where absent.
+    /// The workbook sheet to read. Defaults to the first non-empty one.
     pub sheet: Option<String>,
-    /// What stands between the cells in the text that a sheet is written as.
+    /// The delimiter used when a sheet is converted to text.
     pub delimiter: u8,
-    /// The most bytes of text a file may give; `MOST_TEXT` or a multiple of its length where absent.
+    /// The maximum size of the text. Defaults to `MOST_TEXT` or a multiple of the file's length.
     pub max_bytes: Option<u64>,
 }
 
@@ -95,29 +94,29 @@ impl Default for Wanted {
 
 /// A file's text in memory.
 pub(crate) struct Text {
-    /// UTF-8, perhaps with a byte order mark; rows that are not valid are for the reader of rows to find.
+    /// UTF-8, possibly with a byte order mark. Invalid rows are left for the row reader to detect.
     pub content: Vec<u8>,
-    /// How it was read; absent for a plain UTF-8 text.
+    /// How the text was extracted, or `None` for plain UTF-8.
     pub read_as: Option<ReadAs>,
 }
 
 /// A file's text as a stream.
 pub struct Opened {
-    /// UTF-8, perhaps with a byte order mark. Errors of it can be [`explain`]ed.
+    /// UTF-8, possibly with a byte order mark. Convert its errors with [`explain`].
     pub text: Box<dyn Read + Send>,
-    /// How it is read; absent for a plain UTF-8 text.
+    /// How the text is extracted, or `None` for plain UTF-8.
     pub read_as: Option<ReadAs>,
     /// The digest and length of the file, once all of the text has been read.
     pub stamp: Stamp,
 }
 
-/// Whether the rows were taken out of a workbook, so that a line is a row and a cell has a name.
+/// Returns whether the text came from a workbook, so that lines are rows and cells have references.
 pub fn is_workbook(read_as: Option<&ReadAs>) -> bool {
     let container = read_as.and_then(|read_as| read_as.container.as_deref());
     container.is_some_and(|container| matches!(container, "xlsx" | "xlsb" | "xls" | "ods"))
 }
 
-/// Whether a file that begins so is an archive or a workbook.
+/// Returns whether these first bytes indicate an archive or a workbook.
 pub(crate) fn has_parts(head: &[u8]) -> bool {
     matches!(kind::of(head), Kind::Zip | Kind::CompoundFile)
 }
@@ -155,7 +154,7 @@ fn read_all(
     Ok(Text { content, read_as: opened.read_as })
 }
 
-/// The whole text of a file that was opened, within the bound on what is held in memory.
+/// Reads the whole text of an opened file, up to the in-memory limit.
 pub fn read_whole(name: &str, text: impl Read, wanted: &Wanted) -> Result<Vec<u8>, Error> {
     let mut content = Vec::new();
     let mut text = Bounded::new(text, wanted.max_bytes.unwrap_or(MOST_TEXT));
@@ -168,18 +167,19 @@ pub fn stream(name: &str, path: &Path, wanted: &Wanted) -> Result<Opened, Error>
     InputPath::on_disk(path).stream(name, wanted)
 }
 
-/// Refuses a file with more text than may be held in memory, before anything is made of its rows. Whatever else is wrong is said by whoever reads it.
+/// Rejects a file whose text exceeds the in-memory limit, before its rows are parsed. Other errors are left to the
+/// reader.
 pub fn refuse_long(name: &str, path: &Path, wanted: &Wanted) -> Result<(), Error> {
     InputPath::on_disk(path).refuse_long(name, wanted)
 }
 
 impl InputPath {
-    /// Does what [`stream`] does.
+    /// See [`stream`].
     pub fn stream(&self, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
         self.stream_into(None, name, wanted)
     }
 
-    /// The same for a reader that goes to the end, so that the file can be copied on the way.
+    /// Like [`stream`], for a caller that reads to the end, so that the file can be copied at the same time.
     pub fn stream_to_count(&self, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
         self.stream_into(self.begin_copy(), name, wanted)
     }
@@ -195,7 +195,8 @@ impl InputPath {
         }
     }
 
-    /// The whole text, unless it is long or damaged. Its reader then meets the damage in its place.
+    /// Returns the whole text, unless it is long or damaged. A streaming reader then reports the damage at its
+    /// location.
     fn short_text(&self, name: &str, wanted: &Wanted) -> Result<Option<ShortText>, Error> {
         self.read_once(wanted, || {
             let (opened, mut text) = (self.open_stream(None, name, wanted)?, Vec::new());
@@ -209,7 +210,7 @@ impl InputPath {
         })
     }
 
-    /// The names of the visible sheets of a workbook. Empty for any other file, and if it cannot be read.
+    /// Returns the names of a workbook's visible sheets. The list is empty for other files and on errors.
     pub fn sheet_names(&self, wanted: &Wanted) -> Vec<String> {
         let names = || {
             let (length, mut raw) = (self.length()?, self.open().ok()?);
@@ -245,7 +246,7 @@ impl InputPath {
         workbook::open_again_at(name, self, wanted)
     }
 
-    /// Does what [`refuse_long`] does.
+    /// See [`refuse_long`].
     pub fn refuse_long(&self, name: &str, wanted: &Wanted) -> Result<(), Error> {
         let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
         let mut file = self.open().map_err(|error| explain(name, error))?;
@@ -254,7 +255,7 @@ impl InputPath {
             Kind::Text if self.length() > Some(most) => Err(too_large(name, most)),
             Kind::Gzip | Kind::Zstd | Kind::Zip => {
                 self.stream(name, &Wanted { max_bytes: Some(most), ..wanted.clone() }).and_then(|mut opened| {
-                    // An archive says how long its files are.
+                    // An archive declares the lengths of its members.
                     let text = if kind == Kind::Zip { Ok(0) } else { io::copy(&mut opened.text, &mut io::sink()) };
                     text.map(drop).map_err(|error| explain(name, error))
                 })
@@ -265,7 +266,7 @@ impl InputPath {
     }
 }
 
-/// Opens something that can be read once, such as standard input. An archive or a workbook is taken into memory.
+/// Opens a non-seekable source, such as standard input. Archives and workbooks are loaded into memory.
 pub fn of_stream(name: &str, mut raw: Box<dyn Read + Send>, wanted: &Wanted) -> Result<Opened, Error> {
     let head = read_head(name, &mut raw, kind::ENOUGH)?;
     match kind::of(&head) {
@@ -276,7 +277,7 @@ pub fn of_stream(name: &str, mut raw: Box<dyn Read + Send>, wanted: &Wanted) -> 
             let length = u64::try_from(content.len()).unwrap_or(u64::MAX);
             of_seekable(name, Box::new(Cursor::new(content)), length, wanted, &Workbooks::default())
         }
-        // How long it will be is not known, so only an absolute bound can be kept to.
+        // The length is unknown, so only the absolute limit applies.
         kind => packed(name, kind, Digested::new(Cursor::new(head).chain(raw)), u64::MAX / MOST_TIMES, wanted),
     }
 }
@@ -313,7 +314,7 @@ fn of_seekable(
     }
 }
 
-/// A bare text, or one packed as a whole.
+/// Opens a plain or compressed text.
 fn packed(name: &str, kind: Kind, raw: (Digested, Stamp), length: u64, wanted: &Wanted) -> Result<Opened, Error> {
     refuse_part(name, wanted)?;
     let (raw, stamp) = raw;
@@ -330,7 +331,7 @@ fn packed(name: &str, kind: Kind, raw: (Digested, Stamp), length: u64, wanted: &
     decoded(name, text, read_as, stamp, wanted)
 }
 
-/// The text of an unpacked stream, whatever its encoding.
+/// Decodes a decompressed stream to UTF-8.
 fn decoded(
     name: &str,
     mut text: Box<dyn Read + Send>,
@@ -363,10 +364,10 @@ fn decoded(
     Ok(Opened { text, read_as: (read_as != ReadAs::default()).then_some(read_as), stamp })
 }
 
-/// The encoding that was asked for, or the one the text shows.
+/// Returns the requested encoding, or else the detected one.
 fn encoding_of(name: &str, head: &[u8], wanted: &Wanted) -> Result<Encoding, Error> {
     match wanted.encoding {
-        // The option is for all files of a count, of which some may be in Unicode.
+        // The option applies to all files of a count, some of which may be Unicode.
         Some(asked) if wanted.guesses => Ok(asked.check(name, head).unwrap_or_else(|_| Encoding::detect(head))),
         Some(asked) => asked.check(name, head),
         None if wanted.guesses => Ok(Encoding::detect(head)),
@@ -374,26 +375,26 @@ fn encoding_of(name: &str, head: &[u8], wanted: &Wanted) -> Result<Encoding, Err
     }
 }
 
-/// Refuses what `gzip` packed where it is too long, before anything is made of its rows.
+/// Rejects a `gzip` file whose text is too long, before its rows are parsed.
 fn refuse_long_gzip(name: &str, mut raw: &mut dyn Seekable, most: u64) -> Result<(), Error> {
     let mut length = [0; 4];
     let read = raw.seek(io::SeekFrom::End(-4)).and_then(|_| raw.read_exact(&mut length));
     if read.is_err() || u64::from(u32::from_le_bytes(length)) <= most {
         return Ok(());
     }
-    // Where the file was cut off, its last bytes are no length.
+    // If the file is truncated, its last bytes are not a length.
     raw.rewind().map_err(|error| explain(name, error))?;
     let text = Gzip::new(&mut raw);
     let unpacked = io::copy(&mut text.take(most.saturating_add(1)), &mut io::sink());
     if unpacked.is_ok_and(|length| length > most) { Err(too_large(name, most)) } else { Ok(()) }
 }
 
-/// The bound on what a file of this length may give.
+/// Returns the limit on the text of a file of this length.
 fn most_of(length: u64, wanted: &Wanted) -> u64 {
     wanted.max_bytes.unwrap_or_else(|| length.saturating_mul(MOST_TIMES).max(MOST_TEXT))
 }
 
-/// Refuses a member or sheet that is asked for where the file has no parts.
+/// Fails if a member or sheet is requested from a file that has none.
 fn refuse_part(name: &str, wanted: &Wanted) -> Result<(), Error> {
     let (message, help) = match (&wanted.member, &wanted.sheet) {
         (Some(member), _) => (msg!("file-not-archive", member), msg!("hint-remove-member")),
@@ -407,7 +408,7 @@ fn strange(name: &str, what: &Message, help: Message) -> Error {
     Error::new(ErrorKind::NotText, name, msg!("not-a-table", what)).help(help)
 }
 
-/// The first bytes of a stream, as many as there are up to a number.
+/// Reads up to a given number of bytes from the start of a stream.
 fn read_head(name: &str, source: &mut dyn Read, most: usize) -> Result<Vec<u8>, Error> {
     let mut head = Vec::new();
     let most = u64::try_from(most).unwrap_or(u64::MAX);

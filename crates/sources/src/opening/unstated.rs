@@ -1,4 +1,5 @@
-//! The encoding of a file for which `election.toml` states none. Stored results depend on these rules, so they are frozen.
+//! Detects the encoding of a file if `election.toml` states none. Stored results depend on these rules, so they are
+//! frozen.
 
 use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1251};
 
@@ -11,11 +12,11 @@ pub(super) fn encoding(head: &[u8]) -> Encoding {
     Encoding::of(marked.or_else(|| utf16(head)).unwrap_or_else(|| if is_windows_1251() { WINDOWS_1251 } else { UTF_8 }))
 }
 
-/// Returns the byte order of UTF-16 if zeros stand between the letters.
+/// Detects UTF-16 and its byte order from the zero bytes between characters.
 fn utf16(head: &[u8]) -> Option<&'static encoding_rs::Encoding> {
     let head = &head[..head.len().min(4096) & !1];
     let (pairs, _) = head.as_chunks::<2>();
-    // Rows hold separators and line ends, and those have a zero; the others are mostly Cyrillic or punctuation.
+    // Delimiters and line endings have a zero high byte. Other characters are mostly Cyrillic or punctuation.
     let high = |byte: u8| matches!(byte, 0 | 4 | 0x20 | 0x21);
     let wide = |high_at: usize| {
         let zeros = pairs.iter().filter(|pair| pair[high_at] == 0 && pair[1 - high_at] != 0).count();
@@ -31,11 +32,11 @@ fn utf16(head: &[u8]) -> Option<&'static encoding_rs::Encoding> {
     }
 }
 
-/// Whether the bytes beyond ASCII are nearly all Cyrillic letters of windows-1251, and stand together as in words: a few bytes that
-/// are broken must not turn a text into another one.
+/// Returns whether nearly all non-ASCII bytes are windows-1251 letters that form words. A few corrupt bytes must not
+/// change the detected encoding.
 fn is_cyrillic(head: &[u8]) -> bool {
     let letter = |byte: u8| matches!(byte, 0xc0..=0xff | 0xa8 | 0xb8 | 0xb2 | 0xb3);
-    // Quotation marks, dashes, spaces that do not break, and the sign of a number stand between words.
+    // Quotation marks, dashes, no-break spaces and the numero sign occur between words.
     let sign = |byte: u8| matches!(byte, 0xab | 0xbb | 0xa0 | 0x96 | 0x97 | 0xb9 | 0x84 | 0x93 | 0x94 | 0x85);
     let (mut beyond, mut letters, mut together, mut longest, mut run) = (0_u64, 0_u64, 0_u64, 0_u64, 0_u64);
     for &byte in head.iter().filter(|byte| !sign(**byte)) {
@@ -48,8 +49,8 @@ fn is_cyrillic(head: &[u8]) -> bool {
     longest >= 3 && letters * 20 >= beyond * 19 && together * 2 >= letters && !is_hebrew(head)
 }
 
-/// Whether the letters beyond ASCII are Hebrew ones of windows-1255, which has them where the Cyrillic small ones from а to ъ are. No long Cyrillic text
-/// does without capitals and without я. Latin letters with accents are there too, but each stands among others without one.
+/// Returns whether the non-ASCII letters are windows-1255 Hebrew, which occupies the bytes of Cyrillic а to ъ. Any long
+/// Cyrillic text also has capitals and я. Accented Latin letters use the same bytes, but occur among unaccented ones.
 fn is_hebrew(head: &[u8]) -> bool {
     let letters = head.iter().filter(|byte| **byte >= 0xc0);
     let pairs = head.windows(2).filter(|pair| pair.iter().all(|byte| *byte >= 0xc0)).count();
@@ -61,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_plain_signs_leave_utf8() {
+    fn utf8_is_default_without_clear_evidence() {
         let russian = "участок;голоса\n17;412\n";
         let wide = |order: fn(u16) -> [u8; 2]| russian.encode_utf16().flat_map(order).collect::<Vec<u8>>();
         for (bytes, name) in [

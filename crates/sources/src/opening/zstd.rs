@@ -1,4 +1,4 @@
-//! Data packed by `zstd`: one frame behind another, with others between them that hold no data.
+//! Decompresses `zstd` data with multiple frames, including skippable ones.
 
 use std::io::{self, Read};
 
@@ -9,24 +9,24 @@ use saylau_i18n::message::msg;
 use super::bounded::failure;
 use super::failure::fail;
 
-/// What all the frames of a file hold.
+/// A reader over all frames of a file.
 pub(super) struct Frames<R> {
     source: R,
     decoder: FrameDecoder,
-    /// Whether a frame was begun and not read to its end.
+    /// Whether a frame is partly read.
     inside: bool,
     ended: bool,
-    /// The most bytes that a frame may say it holds.
+    /// The maximum declared size of a frame.
     most: u64,
 }
 
 impl<R: Read> Frames<R> {
-    /// The frames of `source`, none with more than `most` bytes.
+    /// Creates a reader that rejects frames of more than `most` bytes.
     pub(super) fn new(source: R, most: u64) -> Self {
         Self { source, decoder: FrameDecoder::new(), inside: false, ended: false, most }
     }
 
-    /// Begins the next frame that holds data, or finds the end.
+    /// Advances to the next data frame or to the end.
     fn begin(&mut self) -> io::Result<()> {
         let mut first = [0];
         if read_some(&mut self.source, &mut first)? == 0 {
@@ -66,7 +66,7 @@ impl<R: Read> Read for Frames<R> {
                 return Ok(read);
             }
             self.inside = false;
-            // A frame may go without a checksum.
+            // The checksum is optional.
             let said = self.decoder.get_checksum_from_data();
             if said.is_some() && said != self.decoder.get_calculated_checksum() {
                 return Err(io::Error::new(io::ErrorKind::InvalidData, msg!("zstd-checksum-mismatch")));
@@ -85,7 +85,7 @@ fn read_some(source: &mut impl Read, buffer: &mut [u8]) -> io::Result<usize> {
     }
 }
 
-/// The decoder's error, or the one of the file below it.
+/// Returns the underlying I/O error, or else the decoder's error.
 #[allow(clippy::needless_pass_by_value, reason = "it stands where a function of the error is asked for")]
 fn wrong(error: FrameDecoderError) -> io::Error {
     let mut cause: Option<&(dyn std::error::Error + 'static)> = Some(&error);
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn the_frames_of_a_file_follow_each_other() {
+    fn frames_are_concatenated() {
         let nothing = b"\x50\x2a\x4d\x18\x03\0\0\0xyz".to_vec();
         let long = "17,4\n".repeat(100_000);
         let all = [nothing.clone(), frame("a,b\n"), frame(""), nothing, frame(&long)].concat();
@@ -126,28 +126,28 @@ mod tests {
     }
 
     #[test]
-    fn a_frame_that_says_it_holds_too_much_is_not_unpacked() {
-        // Its descriptor says that there are eight bytes of length, here 2^40; the window is as long, and nothing follows.
+    fn oversized_frame_is_rejected() {
+        // The descriptor declares an eight-byte length, here 2^40. The window has the same size, and no data follows.
         let frame = [&b"\x28\xb5\x2f\xfd\xc0\x00"[..], &(1_u64 << 40).to_le_bytes()].concat();
         assert!(unpack(&frame).unwrap_err().to_string().contains("more than 1048576 bytes"));
     }
 
     #[test]
-    fn a_checksum_that_differs_is_an_error_and_a_missing_one_is_none() {
+    fn checksum_is_verified_if_present() {
         let whole = frame("a,b\n17,4\n");
         for at in whole.len() - 4..whole.len() {
             let mut broken = whole.clone();
             broken[at] ^= 1;
             assert!(unpack(&broken).unwrap_err().to_string().contains("checksum"), "{at}");
         }
-        // The third bit of the frame's descriptor says whether there is one.
+        // The third bit of the frame descriptor is the checksum flag.
         let mut without = whole[..whole.len() - 4].to_vec();
         without[4] &= !4;
         assert_eq!(unpack(&without).unwrap(), b"a,b\n17,4\n");
     }
 
     #[test]
-    fn a_file_that_ends_in_a_frame_is_an_error_wherever_it_ends() {
+    fn truncation_anywhere_is_error() {
         let whole = [frame("a,b\n17,4\n"), b"\x50\x2a\x4d\x18\x03\0\0\0xyz".to_vec()].concat();
         let first = frame("a,b\n17,4\n").len();
         for end in (1..whole.len()).filter(|end| *end != first) {

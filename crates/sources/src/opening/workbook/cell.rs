@@ -1,19 +1,19 @@
-//! What a cell of a workbook shows, as text.
+//! Formats workbook cells as text.
 
 use std::borrow::Cow;
 
 use calamine::{Data, DataRef, ExcelDateTime};
 
-/// From here on not every whole number has a place of its own in a workbook.
+/// 2^53, above which a float cannot represent every integer.
 const EXACT: f64 = 9_007_199_254_740_992.0;
 
-/// The text of a number: digits where it is whole. One too large to be exact is written as spreadsheets show it, so that
-/// nobody takes it for a count.
+/// Formats a number, as plain digits if it is an integer. One too large to be exact is formatted as spreadsheets show
+/// it, so that it is not mistaken for a count.
 pub(super) fn number(number: f64) -> String {
     if number.abs() < EXACT { number.to_string() } else { format!("{number:E}") }
 }
 
-/// The text of a day, a time or both.
+/// Formats a date, a time or both.
 fn moment(moment: ExcelDateTime) -> String {
     if moment.is_duration() {
         let seconds = format!("{:.0}", (moment.as_f64().abs() * 86_400.0).round());
@@ -29,7 +29,7 @@ fn moment(moment: ExcelDateTime) -> String {
     }
 }
 
-/// The text of a cell.
+/// Formats a cell.
 pub(super) fn text<'c>(cell: &'c DataRef) -> Cow<'c, str> {
     match cell {
         DataRef::Int(whole) => whole.to_string().into(),
@@ -43,12 +43,12 @@ pub(super) fn text<'c>(cell: &'c DataRef) -> Cow<'c, str> {
     }
 }
 
-/// What spreadsheets show for a truth value.
+/// Formats a boolean as spreadsheets do.
 pub(super) fn truth(value: bool) -> &'static str {
     if value { "TRUE" } else { "FALSE" }
 }
 
-/// The text of a cell of a format that is read as a whole.
+/// Formats a cell from a format that is loaded whole.
 pub(super) fn text_of_owned(cell: &Data) -> String {
     match cell {
         Data::Int(whole) => whole.to_string(),
@@ -68,7 +68,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn whole_numbers_are_digits_and_others_are_shown_as_they_are() {
+    fn formats_integers_and_fractions() {
         assert_eq!(number(412.0), "412");
         assert_eq!(number(-3.0), "-3");
         assert_eq!(number(0.5), "0.5");
@@ -79,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn days_and_times_are_written_from_the_year_down() {
+    fn formats_dates_year_first() {
         let moment = |value, kind| text(&DataRef::DateTime(ExcelDateTime::new(value, kind, false))).into_owned();
         assert_eq!(moment(40881.0, ExcelDateTimeType::DateTime), "2011-12-04");
         assert_eq!(moment(40881.75, ExcelDateTimeType::DateTime), "2011-12-04 18:00:00");

@@ -1,25 +1,25 @@
-//! The file system within an `.xls` workbook: sectors, and tables of which follows on which.
+//! Parses the compound file that contains an `.xls` workbook.
 //!
-//! The library believes what such a file says of itself. A chain of sectors that leads back into itself it follows until the memory is full,
-//! so it is followed here first.
+//! calamine trusts the file's allocation tables, and follows a cyclic sector chain until it runs out of memory. The
+//! chains are therefore validated here first.
 
 /// The end of a chain of sectors.
 const END: u32 = 0xFFFF_FFFE;
-/// From here on a number is no sector that holds a table of sectors.
+/// Numbers from here on do not refer to an allocation table sector.
 const NO_TABLE: u32 = 0xFFFF_FFFC;
-/// From here on a number is no sector at all.
+/// Numbers from here on do not refer to a sector.
 const NO_SECTOR: u32 = 0xFFFF_FFFA;
-/// How long a sector of the inner file of small streams is.
+/// The sector size of the mini stream.
 const SMALL: usize = 64;
-/// Shorter streams stand in the inner file.
+/// Streams shorter than this are stored in the mini stream.
 const SMALL_STREAM: usize = 4096;
 
-/// Why the library must not read a file.
+/// The reason that a file must not be passed to calamine.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Refusal {
-    /// It is not what such a file is.
+    /// The file is malformed.
     Broken(Message),
-    /// Its cells would take more memory than may be.
+    /// The cells would exceed the memory limit.
     TooLarge,
 }
 
@@ -45,12 +45,12 @@ fn numbers(bytes: &[u8]) -> impl Iterator<Item = u32> {
     bytes.as_chunks::<4>().0.iter().copied().map(u32::from_le_bytes)
 }
 
-/// A number of bytes or of sectors; one that does not fit is larger than any file.
+/// Converts a byte or sector count to `usize`, saturating on overflow.
 pub(super) fn size(number: u32) -> usize {
     usize::try_from(number).unwrap_or(usize::MAX)
 }
 
-/// The stream that holds the workbook, and where in the file each piece of it lies.
+/// The workbook stream, and the file offset of each of its pieces.
 pub(super) struct Stream {
     pub bytes: Vec<u8>,
     places: Vec<usize>,
@@ -58,20 +58,20 @@ pub(super) struct Stream {
 }
 
 impl Stream {
-    /// Where in the file a byte of the stream lies.
+    /// Maps a stream offset to a file offset.
     pub(super) fn place(&self, offset: usize) -> Option<usize> {
         self.places.get(offset / self.piece).map(|place| place + offset % self.piece)
     }
 }
 
-/// The file system within the file: sectors, and a table that says which one follows on which.
+/// A compound file: its sectors and their allocation table.
 struct Compound<'c> {
     sectors: Sectors<'c>,
     table: Vec<u32>,
     header: &'c [u8],
 }
 
-/// Bytes cut into pieces of one length.
+/// Bytes divided into sectors of equal size.
 #[derive(Clone, Copy)]
 struct Sectors<'c> {
     bytes: &'c [u8],
@@ -79,14 +79,14 @@ struct Sectors<'c> {
 }
 
 impl<'c> Sectors<'c> {
-    /// A sector; the last one may be shorter than the others.
+    /// Returns a sector. The last one may be short.
     fn get(self, number: u32) -> Result<&'c [u8], Refusal> {
         let start = size(number).checked_mul(self.length).ok_or(CUT)?;
         let rest = self.bytes.get(start..).ok_or(CUT)?;
         Ok(&rest[..rest.len().min(self.length)])
     }
 
-    /// The bytes of the sectors from `number` on to the end of their chain, or so many of them, and the sectors.
+    /// Follows the chain from sector `number` to its end or up to a given length. Returns its bytes and sectors.
     fn chain(self, number: u32, table: &[u32], most: usize) -> Result<(Vec<u8>, Vec<usize>), Refusal> {
         let (mut bytes, mut sectors, mut next) = (Vec::new(), Vec::new(), number);
         while next != END && bytes.len() < most {
@@ -135,13 +135,14 @@ impl<'c> Compound<'c> {
         Ok(Self { sectors, table, header })
     }
 
-    /// The stream that holds the workbook.
+    /// Returns the workbook stream.
     fn workbook(&self) -> Result<Stream, Refusal> {
         let (directory, _) = self.sectors.chain(four(self.header, 48)?, &self.table, usize::MAX)?;
         let (entries, _) = directory.as_chunks::<128>();
         let root = entries.first().ok_or(Broken(msg!("xls-no-directory")))?;
         let length = |entry: &[u8; 128]| match self.sectors.length {
-            // Only files with large sectors have streams beyond four gigabytes; in others the rest may be anything.
+            // Only files with large sectors can have streams over 4 GiB. In others, the upper half of the length may be
+            // garbage.
             4096 => at(entry, 120).map(|bytes| usize::try_from(u64::from_le_bytes(bytes)).unwrap_or(usize::MAX)),
             _ => four(entry, 120).map(size),
         };
@@ -173,18 +174,18 @@ impl<'c> Compound<'c> {
         Ok(Stream { bytes, places, piece: SMALL })
     }
 
-    /// Where in the file a sector lies: the header stands before the first, and is as long as one.
+    /// Returns the file offset of a sector. The header occupies one sector before the first.
     fn place(&self, sector: usize) -> usize {
         (sector + 1) * self.sectors.length
     }
 }
 
-/// The stream of the workbook in a file.
+/// Extracts the workbook stream from a file.
 pub(super) fn workbook(content: &[u8]) -> Result<Stream, Refusal> {
     Compound::new(content)?.workbook()
 }
 
-/// Whether the entry of a directory has this name, of letters of any size.
+/// Returns whether a directory entry has this name, ignoring case.
 fn is_named(entry: &[u8; 128], name: &str) -> bool {
     let (letters, _) = entry[..64].as_chunks::<2>();
     let letters = letters.iter().copied().map(u16::from_le_bytes).take_while(|letter| *letter != 0);
@@ -198,14 +199,14 @@ mod tests {
 
     const BOOK: &[u8] = include_bytes!("../../../../../fixtures/inputs/an-old-workbook/protocols.xls");
 
-    /// The place in the file of a table's entry for a sector.
+    /// Returns the file offset of a sector's entry in the allocation table.
     fn entry(sector: usize) -> usize {
         let table = u32::from_le_bytes(BOOK[76..80].try_into().unwrap());
         512 + usize::try_from(table).unwrap() * 512 + 4 * sector
     }
 
     #[test]
-    fn every_byte_of_the_workbook_is_found_in_the_file() {
+    fn stream_offsets_map_to_file_offsets() {
         let stream = workbook(BOOK).unwrap();
         assert!(stream.bytes.len() > 512);
         for (offset, byte) in stream.bytes.iter().enumerate() {
@@ -214,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn a_directory_whose_sectors_lead_in_a_circle_is_refused() {
+    fn cyclic_directory_chain_is_rejected() {
         let mut book = BOOK.to_vec();
         let directory = u32::from_le_bytes(book[48..52].try_into().unwrap());
         let at = entry(usize::try_from(directory).unwrap());

@@ -1,4 +1,5 @@
-//! The last workbook. A file that nobody described is opened several times, and then once for each sheet; taking it apart is most of the work.
+//! Caches the most recent workbook. An undescribed file is opened several times and again for each sheet, and parsing
+//! dominates the cost.
 
 use std::collections::BTreeMap;
 use std::io::Read;
@@ -14,17 +15,18 @@ use crate::file_version::FileVersion;
 use crate::input::InputPath;
 use crate::opening::{Digest, MOST_TEXT, Wanted};
 
-/// No longer file is kept, and no more of its text.
+/// The maximum size of a cached file, and of its cached text.
 const KEPT: usize = 64 << 20;
 
-/// What is known of the workbooks of one election.
+/// The workbook cache of one election.
 #[derive(Default)]
 pub(crate) struct Workbooks {
     last: Mutex<Option<Arc<Book>>>,
     unseen: Arc<UnseenSheets>,
 }
 
-/// What was found in each sheet that has been read, by the digest of its workbook and its name. Whoever reads a text gets nothing but the text.
+/// The hidden content of each sheet that has been read, by workbook digest and sheet name. It is stored here because
+/// readers receive only the text.
 type UnseenSheets = Mutex<BTreeMap<(String, String), Unseen>>;
 
 impl Workbooks {
@@ -34,28 +36,28 @@ impl Workbooks {
     }
 }
 
-/// A workbook, and what has been taken out of it.
+/// A workbook and its extracted sheets.
 pub(super) struct Book {
     pub content: Vec<u8>,
     pub digest: Digest,
     pub format: Format,
-    /// The delimiter of its texts, how long they may be, and whether they have what is not shown.
+    /// The options used for extraction: the delimiter, the size limit, and whether hidden content is included.
     how: (u8, u64, bool),
     pub taken: Mutex<Taken>,
     unseen: Arc<UnseenSheets>,
-    /// The input that was last found to have its bytes.
+    /// The version of the input that last matched these bytes.
     version: Mutex<Option<FileVersion>>,
 }
 
 #[derive(Default)]
 pub(super) struct Taken {
-    /// Whether the library may be trusted with it.
+    /// Whether the workbook has been validated for calamine.
     pub is_checked: bool,
-    /// Whether the sheets that nobody has asked for yet have been read.
+    /// Whether the unrequested sheets have been prefetched.
     pub is_read_ahead: bool,
-    /// None before the library has listed them.
+    /// Empty until calamine has listed the sheets.
     pub sheets: Vec<Sheet>,
-    /// The one that is meant where none is named.
+    /// The default sheet.
     pub chosen: Option<String>,
     pub texts: BTreeMap<String, Arc<[u8]>>,
     bytes: usize,
@@ -66,7 +68,7 @@ fn how(wanted: &Wanted) -> (u8, u64, bool) {
 }
 
 impl Book {
-    /// Another workbook, which is the last one from now on.
+    /// Creates a workbook and caches it as the most recent.
     pub(super) fn new(
         content: Vec<u8>,
         digest: Digest,
@@ -82,7 +84,7 @@ impl Book {
         book
     }
 
-    /// The last one, if a file of this length has its bytes.
+    /// Returns the cached workbook if a file of this length has the same bytes.
     pub(super) fn last(file: &mut dyn Read, length: u64, wanted: &Wanted, books: &Workbooks) -> Option<Arc<Self>> {
         Self::last_of_length(length, wanted, books).filter(|book| book.has_bytes_of(file))
     }
@@ -114,7 +116,7 @@ impl Book {
         })
     }
 
-    /// The text of a sheet. It is kept where there is room.
+    /// Returns the text of a sheet, and caches it if there is room.
     pub(super) fn finish(
         &self,
         taken: &mut Taken,
@@ -139,7 +141,7 @@ impl Book {
 }
 
 impl Taken {
-    /// Whether further sheets are worth reading before anybody asks for them.
+    /// Returns whether there is room to prefetch more sheets.
     pub(super) fn has_room(&self) -> bool {
         self.bytes < KEPT / 2
     }

@@ -1,7 +1,7 @@
-//! Workbooks: one sheet of them as text.
+//! Converts a workbook's sheet to text.
 //!
-//! Whoever wrote the file, the library that takes it apart must not be trusted with it alone: what its archive holds is
-//! unpacked once to see how much it is, and a panic in the library is an error of the file.
+//! Files are untrusted, and calamine is not robust against them. The archive is therefore decompressed once to check
+//! its size, and a panic in calamine is reported as an error in the file.
 
 mod cell;
 mod compound;
@@ -207,7 +207,8 @@ fn take_apart(name: &str, book: &Book, taken: &mut Taken, wanted: &Wanted) -> Re
     let (sheet, text) = choose(name, &taken.sheets, wanted, &mut read)?;
     let is_second = !taken.texts.is_empty() && !std::mem::replace(&mut taken.is_read_ahead, true);
     let text = book.finish(taken, name, &sheet, text)?;
-    // Whoever asks for a second sheet is going through all. What is wrong with another is said when it is asked for.
+    // A caller that asks for a second sheet probably reads them all. Errors in other sheets are reported when those are
+    // requested.
     for other in if is_second { names(name, &taken.sheets, &Wanted::default())? } else { Vec::new() } {
         if taken.has_room() && !taken.texts.contains_key(&other) {
             let Ok(Ok(text)) = catch_unwind(AssertUnwindSafe(|| read(&other))) else { break };

@@ -1,7 +1,7 @@
-//! OpenDocument workbooks, read as they come.
+//! A streaming reader for OpenDocument workbooks.
 //!
-//! The format lets a cell and a row say how often they are repeated, so a few bytes can stand for a sheet of any size. Rows go
-//! to the text one by one, which has its bound, and are never held all at once.
+//! Cells and rows have repeat counts, so a few bytes can describe an arbitrarily large sheet. Rows are written one at a
+//! time to a size-limited text.
 
 use std::collections::BTreeSet;
 use std::io::{BufRead, BufReader, Cursor};
@@ -20,7 +20,7 @@ use crate::opening::workbook::one_of;
 use crate::opening::workbook::text::{Layout, SheetText};
 use crate::opening::workbook::unseen::{Unseen, with_footnotes};
 
-/// Reads the sheet that is asked for, or the first that is not empty: its name and text.
+/// Reads the requested sheet, or the first non-empty one. Returns its name and text.
 pub(super) fn read(name: &str, content: &[u8], wanted: &Wanted) -> Result<(String, SheetText), Error> {
     let is_meant = |sheet: &str, is_hidden: bool| wanted.sheet.as_ref().map_or(!is_hidden, |asked| asked == sheet);
     let found = search(name, content, wanted, &is_meant)?;
@@ -36,12 +36,12 @@ pub(super) fn read(name: &str, content: &[u8], wanted: &Wanted) -> Result<(Strin
     Err(empty())
 }
 
-/// The names of the visible sheets.
+/// Returns the names of the visible sheets.
 pub(super) fn names(content: &[u8], wanted: &Wanted) -> Result<Vec<String>, Error> {
     Ok(search("", content, wanted, &|_, _| false)?.visible())
 }
 
-/// The sheet that was searched for, and the names of the others that were passed.
+/// The matching sheet, and the names of the sheets that were skipped.
 #[derive(Default)]
 struct Found {
     chosen: Option<(String, SheetText)>,
@@ -55,7 +55,7 @@ impl Found {
     }
 }
 
-/// Reads the first sheet that `is_meant` by its name and by whether it is hidden.
+/// Reads the first sheet that `is_meant` accepts, given its name and whether it is hidden.
 fn search(name: &str, content: &[u8], wanted: &Wanted, is_meant: &dyn Fn(&str, bool) -> bool) -> Result<Found, Error> {
     let mut zip = ZipArchive::new(Cursor::new(content)).map_err(|error| broken(name, &error.to_string()))?;
     let file = zip.by_name("content.xml").map_err(|error| broken(name, &error.to_string()))?;
@@ -77,7 +77,7 @@ fn broken(name: &str, why: &dyn ToMessage) -> Error {
     Error::new(ErrorKind::Broken, name, msg!("ods-damaged", why)).help(msg!("hint-save-again"))
 }
 
-/// A cell while it is read.
+/// A cell being parsed.
 #[derive(Default)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 struct Cell {
@@ -85,11 +85,11 @@ struct Cell {
     value: String,
     text: String,
     is_error: bool,
-    /// Whether it has a formula, and no value.
+    /// Whether the cell has a formula but no value.
     lacks_value: bool,
     has_drawing: bool,
     is_struck: bool,
-    /// Where the raised runs of its text begin and end.
+    /// The ranges of superscript text.
     raised: Vec<(usize, usize)>,
 }
 
@@ -108,7 +108,7 @@ impl Cell {
         Ok(Self { value: value(key)?, is_error, lacks_value, kind, ..Self::default() })
     }
 
-    /// What the cell shows.
+    /// Returns the displayed text of the cell.
     fn shown(self) -> String {
         match self.kind.as_str() {
             _ if self.is_error => self.text,
@@ -132,9 +132,9 @@ struct Sheets<'a, R> {
     xml: Reader<R>,
     buffer: Vec<u8>,
     wanted: &'a Wanted,
-    /// The styles of sheets that are not shown.
+    /// The styles of hidden sheets.
     hidden: BTreeSet<String>,
-    /// The styles of text that is raised.
+    /// The styles of superscript text.
     raised: BTreeSet<String>,
     /// The styles of cells and text that are struck out.
     struck: BTreeSet<String>,
@@ -199,7 +199,7 @@ impl<R: BufRead> Sheets<'_, R> {
         attribute(start, key).map_err(|error| broken(self.name, &error.to_string()))
     }
 
-    /// How often a cell or row stands there.
+    /// Returns the repeat count of a cell or row.
     fn repeated(&self, start: &BytesStart, key: &str) -> Result<u32, Error> {
         match self.attribute(start, key)? {
             None => Ok(1),
@@ -212,12 +212,12 @@ impl<R: BufRead> Sheets<'_, R> {
         Ok(self.attribute(start, key)?.map(|style| self.struck.contains(&style)))
     }
 
-    /// Whether a row or column is folded away, or hidden by a filter.
+    /// Returns whether a row or column is collapsed or filtered out.
     fn is_hidden(&self, start: &BytesStart) -> Result<bool, Error> {
         Ok(matches!(self.attribute(start, "table:visibility")?.as_deref(), Some("collapse" | "filter")))
     }
 
-    /// Reads a sheet to its end; its text only if it is meant.
+    /// Reads a sheet to its end, and collects its text only if it is selected.
     fn sheet(&mut self, meant: bool) -> Result<SheetText, Error> {
         let mut text = SheetText::new(self.wanted, Layout::default());
         // The columns whose cells are struck out, unless they have a style of their own.
@@ -260,7 +260,7 @@ impl<R: BufRead> Sheets<'_, R> {
         Ok(())
     }
 
-    /// The cells of a row that hold something: column, how often, and what they show.
+    /// Reads the non-empty cells of a row: their column, repeat count and text.
     fn row(&mut self, row: u32, struck: &[Range<u32>], unseen: &mut Unseen) -> Result<Vec<(u32, u32, String)>, Error> {
         let mut cells = Vec::new();
         let mut column = 0_u32;
@@ -296,7 +296,7 @@ impl<R: BufRead> Sheets<'_, R> {
         }
     }
 
-    /// Reads what stands in a cell to its end: its paragraphs, without comments and drawings.
+    /// Reads a cell's paragraphs, skipping comments and drawings.
     fn cell(&mut self, mut cell: Cell) -> Result<Cell, Error> {
         let (mut depth, mut remark, mut raised, mut paragraphs) = (1_u32, None, None, 0_u32);
         loop {
@@ -314,7 +314,7 @@ impl<R: BufRead> Sheets<'_, R> {
                                 cell.text.push('\n');
                             }
                             paragraphs += 1;
-                            // A formula may give an empty text, which is saved as an empty paragraph.
+                            // A formula's empty result is saved as an empty paragraph.
                             cell.lacks_value = false;
                         }
                         "text:span" => {
@@ -325,7 +325,8 @@ impl<R: BufRead> Sheets<'_, R> {
                             }
                         }
                         "text:s" => {
-                            // Spaces do not matter around a cell, and within it nobody means more than a line of them.
+                            // Cap the run of spaces: they are trimmed around a cell, and no real cell has more than a
+                            // line of them.
                             let spaces = self.repeated(&start, "text:c")?.min(80);
                             cell.text.extend((0..spaces).map(|_| ' '));
                         }
@@ -345,7 +346,7 @@ impl<R: BufRead> Sheets<'_, R> {
                         return Ok(cell);
                     }
                 }
-                // What stands between the paragraphs is the layout of the XML.
+                // Text between paragraphs is XML indentation.
                 Event::Text(text) if remark.is_none() && depth > 1 => cell.text.push_str(&text.xml10_content()),
                 Event::CData(text) if remark.is_none() && depth > 1 => cell.text.push_str(&text.xml10_content()),
                 Event::GeneralRef(entity) if remark.is_none() && depth > 1 => {

@@ -1,7 +1,7 @@
-//! A sheet of a workbook as the text a spreadsheet program would save it as: a line a row, whatever is in the cells.
+//! Converts a sheet to the text that a spreadsheet program would export, with exactly one line per row.
 //!
-//! Row 17 of the sheet is line 17 of the text and column C its third cell, so that a place in the one is a place in the other.
-//! Rows without anything are empty lines; all others have as many cells as the widest of them.
+//! Row 17 becomes line 17 and column C its third cell, so locations correspond. Empty rows become empty lines. All
+//! other rows are padded to the width of the widest.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -13,11 +13,11 @@ use crate::opening::bounded::too_large;
 use crate::opening::{MOST_TEXT, Wanted};
 use saylau_i18n::message::msg;
 
-/// The most rows and columns of a sheet, as the formats have them.
+/// The formats' limits on rows and columns.
 const MOST_ROWS: u32 = 1 << 20;
 const MOST_COLUMNS: u32 = 1 << 14;
 
-/// How a sheet is shown. Rows and columns are counted from 0.
+/// The presentation of a sheet. Rows and columns are 0-based.
 #[derive(Default)]
 pub(super) struct Layout {
     /// The hidden rows and columns.
@@ -31,20 +31,20 @@ pub(super) struct Layout {
 /// The first and last row, and the first and last column, of merged cells.
 pub(super) type Area = [u32; 4];
 
-/// Puts cells together, row after row.
+/// Builds the text of a sheet, row by row.
 pub(super) struct SheetText {
     delimiter: char,
     most: u64,
     text: String,
-    /// For each row the end of its text and how many cells it has.
+    /// The end offset and cell count of each row.
     rows: Vec<(usize, u32)>,
-    /// The row that is written and its cells so far; absent before the first.
+    /// The current row and its cell count, or `None` before the first row.
     open: Option<(u32, u32)>,
-    /// For each column whether it holds anything.
+    /// Whether each column has any content.
     filled: Vec<bool>,
     counts_unseen: bool,
     pub layout: Layout,
-    /// The merged cells that reach into the open row. Those of later rows are in the layout, the last first.
+    /// The merged areas that overlap the current row. Later ones are in the layout, in reverse order.
     merged: Vec<Area>,
     pub unseen: Unseen,
 }
@@ -67,7 +67,7 @@ impl SheetText {
         }
     }
 
-    /// Returns `true` if merged cells cover a cell that is not their first. Cells are asked for in order.
+    /// Returns `true` if a cell is in a merged area but is not its first cell. Cells must be queried in order.
     fn is_covered(&mut self, row: u32, column: u32) -> bool {
         self.merged.extend(std::iter::from_fn(|| self.layout.merged.pop_if(|[top, ..]| *top <= row)));
         self.merged.retain(|[_, bottom, ..]| *bottom >= row);
@@ -76,12 +76,13 @@ impl SheetText {
             .any(|&[top, _, left, right]| (left..=right).contains(&column) && (top, left) != (row, column))
     }
 
-    /// Whether there is no cell yet.
+    /// Returns `true` if there are no cells.
     pub(super) fn is_empty(&self) -> bool {
         self.open.is_none()
     }
 
-    /// Whether it may be the notes to another sheet: it is shorter than that one, and has a single column, which that one has not.
+    /// Returns whether this sheet may be notes to another: it is shorter and has a single column, while the other has
+    /// several.
     pub(super) fn are_notes_to(&self, other: &Self) -> bool {
         let is_column = |sheet: &Self| {
             let last = sheet.open.map(|(_, cells)| cells);
@@ -90,15 +91,15 @@ impl SheetText {
         self.rows.len() < other.rows.len() && is_column(self) && !is_column(other)
     }
 
-    /// The first cell of its first row with anything in it, and whether others stand beside it.
+    /// Returns the first non-empty cell, and whether its row has others.
     pub(super) fn begins_with(&self) -> (&str, bool) {
         let end = self.rows.iter().map(|(end, _)| *end).find(|end| *end > 0).unwrap_or(self.text.len());
         let row = &self.text[..end];
         row.split_once(',').map_or((row, false), |(first, _)| (first, true))
     }
 
-    /// Adds a cell that stands behind the one before: in a later row, or further to the right. Rows and columns are counted
-    /// from 0. A cell of nothing but white space is none.
+    /// Appends a cell, which must come after the previous one in row-major order. Indices are 0-based. A cell with only
+    /// whitespace is ignored.
     pub(super) fn put(&mut self, name: &str, row: u32, column: u32, cell: &str) -> Result<(), Error> {
         if cell.trim().is_empty() {
             return Ok(());
@@ -122,7 +123,7 @@ impl SheetText {
         if column < cells {
             return Err(out_of_order(name, row, column));
         }
-        // Between the cells, and before this one where others were left out.
+        // Write a separator before this cell, and one for each skipped cell.
         let separators = if cells == 0 { column } else { column - cells + 1 };
         self.text.extend((0..separators).map(|_| self.delimiter));
         self.cell(cell);
@@ -132,7 +133,7 @@ impl SheetText {
         self.check(name, self.text.len())
     }
 
-    /// Ends the row that is open, and begins another; how many cells it has.
+    /// Ends the current row and starts `row`. Returns its cell count, which is 0.
     fn begin(&mut self, row: u32) -> u32 {
         if let Some((_, cells)) = self.open {
             self.rows.push((self.text.len(), cells));
@@ -142,7 +143,7 @@ impl SheetText {
         0
     }
 
-    /// Writes a cell, in quotes where it needs them. A line end in it becomes a space, for a line is a row.
+    /// Writes a cell, quoted if necessary. Line breaks become spaces, so that each row is one line.
     fn cell(&mut self, cell: &str) {
         let has_line_end = memchr::memchr2(b'\r', b'\n', cell.as_bytes()).is_some();
         let in_one_line = has_line_end.then(|| cell.replace("\r\n", " ").replace(['\r', '\n'], " "));
@@ -155,7 +156,7 @@ impl SheetText {
         if length > self.most { Err(too_large(name, self.most)) } else { Ok(()) }
     }
 
-    /// What the text does not show. Hidden rows and columns matter only where they hold anything.
+    /// Returns what the text does not show. Hidden rows and columns are included only if they have content.
     pub(super) fn take_unseen(&mut self) -> Unseen {
         let last = self.open.map_or(0, |(row, _)| row + 1);
         let has_cells = |row: &u32| self.rows.get(*row as usize).is_none_or(|(_, cells)| *cells > 0);
@@ -168,7 +169,7 @@ impl SheetText {
         Unseen { rows: rows.into_iter().collect(), columns, ..std::mem::take(&mut self.unseen) }
     }
 
-    /// The text, each row filled up to as many cells as the widest has.
+    /// Returns the text, with each row padded to the width of the widest.
     pub(super) fn finish(mut self, name: &str) -> Result<String, Error> {
         if let Some((_, cells)) = self.open {
             self.rows.push((self.text.len(), cells));
@@ -194,7 +195,7 @@ fn out_of_order(name: &str, row: u32, column: u32) -> Error {
     Error::new(ErrorKind::Broken, name, message).help(msg!("hint-resave-workbook"))
 }
 
-/// What spreadsheet programs call a cell, `C17`; row and column are counted from 0.
+/// Returns a cell reference such as `C17` for a 0-based row and column.
 pub(crate) fn reference(row: u64, column: u64) -> String {
     let mut letters = Vec::new();
     let mut left = column;
@@ -217,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn a_row_of_the_sheet_is_a_line_of_the_text() {
+    fn sheet_row_becomes_text_line() {
         let mut sheet = empty(b';', 1000);
         let cells =
             [(1, 1, "Итого\nпо району"), (1, 2, "a;b"), (3, 0, "say \"x\""), (3, 4, "7"), (4, 0, "  "), (5, 0, "1")];
@@ -229,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn cells_come_in_order_and_within_the_sheet() {
+    fn cells_must_be_ordered_and_in_bounds() {
         let mut sheet = empty(b',', 1000);
         sheet.put("a.xlsx", 2, 2, "x").unwrap();
         for (row, column) in [(2, 2), (2, 0), (1, 7), (1 << 20, 0), (3, 1 << 14), (u32::MAX, u32::MAX)] {
@@ -244,14 +245,14 @@ mod tests {
     }
 
     #[test]
-    fn a_cell_is_called_as_in_a_spreadsheet() {
+    fn formats_cell_reference() {
         let names = [(16, 2), (0, 0), (0, 25), (0, 26), (8, 51), (1, 701), (0, 702), (0, 16383)];
         let names = names.map(|(row, column)| reference(row, column));
         assert_eq!(names, ["C17", "A1", "Z1", "AA1", "AZ9", "ZZ2", "AAA1", "XFD1"]);
     }
 
     #[test]
-    fn notes_are_a_column_that_is_shorter_than_the_table() {
+    fn short_single_column_is_notes() {
         let sheet = |rows: u32, columns: u32| {
             let mut text = empty(b',', 1000);
             for (row, column) in (0..rows).flat_map(|row| (0..columns).map(move |column| (row, column))) {

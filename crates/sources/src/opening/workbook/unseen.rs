@@ -1,4 +1,5 @@
-//! What the text of a sheet does not show: rows, columns and sheets that are hidden, and formulas that have no value.
+//! Sheet content that the extracted text does not reveal: hidden rows, columns and sheets, and formulas without a
+//! value.
 
 use saylau_i18n::message::{Message, msg};
 use saylau_tally::text::visible;
@@ -6,28 +7,28 @@ use saylau_tally::text::visible;
 use super::text::reference;
 use crate::input::InputPath;
 
-/// So many rows or columns are named.
+/// The maximum number of rows or columns to list.
 const NAMED: usize = 5;
 
-/// Where a sheet is otherwise than a person sees it. Rows and columns are counted from 0.
+/// The differences between a sheet's data and its appearance. Rows and columns are 0-based.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Unseen {
-    /// The hidden ones that hold anything.
+    /// The hidden rows that have content.
     pub(super) rows: Vec<u32>,
     pub(super) columns: Vec<u32>,
     pub(super) sheets: Vec<String>,
-    /// How many formulas have no value, and the row and column of the first.
+    /// The number of formulas without a value, and the position of the first.
     pub(super) formulas: Option<(u64, (u32, u32))>,
-    /// The row and column of each formula that was never calculated, and is saved as 0.
+    /// The positions of uncalculated formulas that are saved as 0.
     pub(super) zeros: Vec<(u32, u32)>,
-    /// Those of each cell in which something is struck out.
+    /// The positions of cells with struck-out text.
     pub(super) struck: Vec<(u32, u32)>,
-    /// Those of each cell that has the text of a drawing, or lies under merged cells, and was read all the same.
+    /// The positions of cells that were read although they have a drawing's text or are covered by merged cells.
     pub(super) counted: Vec<(u32, u32)>,
 }
 
 impl Unseen {
-    /// That of a sheet which has been read, in the workbook at a path that had this SHA-256 digest.
+    /// Looks up a sheet that has been read, in the workbook with this path and SHA-256 digest.
     pub fn of(path: &InputPath, sha256: &str, sheet: &str) -> Self {
         path.workbooks().unseen(sha256, sheet)
     }
@@ -36,12 +37,12 @@ impl Unseen {
         self.formulas.get_or_insert((0, (row, column))).0 += 1;
     }
 
-    /// Returns the hidden rows that hold anything.
+    /// Returns the hidden rows that have content.
     pub fn hidden_rows(&self) -> &[u32] {
         &self.rows
     }
 
-    /// Returns the hidden columns that hold anything.
+    /// Returns the hidden columns that have content.
     pub fn hidden_columns(&self) -> &[u32] {
         &self.columns
     }
@@ -56,19 +57,19 @@ impl Unseen {
         first(&self.struck, matters)
     }
 
-    /// Like [`struck`](Self::struck), for a cell that was read although a person does not see its content there.
+    /// Like [`struck`](Self::struck), for a cell that was read although its content is not displayed there.
     pub fn counted(&self, matters: impl Fn(u32, u32) -> bool) -> Option<(u32, String)> {
         first(&self.counted, matters)
     }
 
-    /// What is said of formulas without a value. A program that only writes workbooks calculates none.
+    /// Describes the formulas without a value. Programs that only write workbooks do not calculate them.
     pub fn without_values(&self) -> Option<Message> {
         let (count, (row, column)) = self.formulas?;
         let cell = reference(row.into(), column.into());
         Some(msg!("formulas-without-value", count, cell))
     }
 
-    /// What is said of formulas that were never calculated and are saved as 0, in the rows and columns that `matter`.
+    /// Describes the uncalculated formulas saved as 0, in the rows and columns that `matter`.
     pub fn saved_as_zero(&self, matter: impl Fn(u32, u32) -> bool) -> Option<Message> {
         let mut cells = self.zeros.iter().filter(|(row, column)| matter(*row, *column));
         let (row, column) = cells.next()?;
@@ -76,7 +77,7 @@ impl Unseen {
         Some(msg!("formulas-not-calculated", count, cell))
     }
 
-    /// All that a reader of the result has to know, a sentence each.
+    /// Returns one remark for each difference that the reader of a result should know about.
     pub fn remarks(&self) -> Vec<Message> {
         let some = |names: &mut dyn ExactSizeIterator<Item = String>| {
             let more = (names.len() > NAMED).then(|| format!("… ({})", names.len()));
@@ -100,14 +101,14 @@ fn first(cells: &[(u32, u32)], matters: impl Fn(u32, u32) -> bool) -> Option<(u3
     Some((row, reference(row.into(), column.into())))
 }
 
-/// A column as spreadsheets call it.
+/// Returns the letters of a column.
 fn letters(column: u32) -> String {
     let last = char::from(b'A' + u8::try_from(column % 26).unwrap_or(0));
     if column < 26 { last.into() } else { format!("{}{last}", letters(column / 26 - 1)) }
 }
 
-/// The text of a cell of which some runs are raised. A raised digit behind a figure marks a footnote, and stays raised so that nobody takes it for the
-/// last digit of the figure. Nothing where the cell would be no figure anyway.
+/// Returns a cell's text with its superscript digits preserved, so that a footnote mark is not mistaken for the last
+/// digit of a figure. Returns `None` if the cell is not a figure anyway.
 pub(super) fn with_footnotes(runs: &[(String, bool)]) -> Option<String> {
     let is_figure = runs
         .iter()
@@ -126,12 +127,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn columns_are_called_as_in_a_spreadsheet() {
+    fn formats_column_letters() {
         assert_eq!([0, 25, 26, 701, 702].map(letters), ["A", "Z", "AA", "ZZ", "AAA"]);
     }
 
     #[test]
-    fn only_a_figure_keeps_its_footnote_raised() {
+    fn only_figures_keep_superscript_footnotes() {
         let text = |figure: &str| with_footnotes(&[(figure.to_owned(), false), ("1".to_owned(), true)]);
         assert_eq!(text("95"), Some("95¹".to_owned()));
         assert_eq!(text("Hill"), None);

@@ -1,7 +1,8 @@
-//! An `.xls` workbook, looked through before the library reads it.
+//! Sanitises an `.xls` workbook before calamine reads it.
 //!
-//! The library copies a shared text for every cell that shows it, and it writes out formulas, of which a few bytes can keep it busy for hours. So a
-//! file of a few kilobytes could stop the program. Here it is refused first, and formulas are taken out: only what they gave is counted.
+//! calamine copies a shared string for every cell that uses it, and decodes formulas, where a few bytes can take hours.
+//! A file of a few kilobytes could therefore hang the program. Such files are rejected here, and formulas are removed
+//! so that only their cached results are read.
 
 use std::collections::BTreeSet;
 use std::io::Cursor;
@@ -19,14 +20,14 @@ use crate::error::Error;
 use crate::opening::bounded::too_large;
 use crate::opening::{MOST_TEXT, Wanted};
 
-/// The bytes that the library takes for a cell, whether or not anything is in it.
+/// The memory that calamine allocates per cell, even an empty one.
 const CELL: u64 = 32;
 
-/// Takes the formulas out of a workbook, and refuses one that would keep the library busy for ever, or whose texts would take more than
-/// `most` bytes.
+/// Removes the formulas from a workbook. Rejects one that would hang calamine, or whose strings would exceed `most`
+/// bytes.
 pub(super) fn sanitise(name: &str, content: &mut [u8], most: u64) -> Result<(), Error> {
     let sanitised = without_formulas(content).and_then(|()| {
-        // What was changed may lie in several places at once, so everything is looked at as it is now.
+        // Sectors can be shared, so a change may affect several places. Parse the modified bytes again.
         let stream = workbook(content)?;
         layable(&stream.bytes, most)
     });
@@ -36,7 +37,7 @@ pub(super) fn sanitise(name: &str, content: &mut [u8], most: u64) -> Result<(), 
     })
 }
 
-/// Reads a workbook that was sanitised. The library holds its sheets as a whole.
+/// Reads a sanitised workbook. calamine loads whole sheets into memory.
 pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> Result<Library<'l>, Error> {
     let failed = move |error: calamine::XlsError| broken(name, Format::Xls, &error.to_string());
     let mut options = XlsOptions::default();
@@ -58,7 +59,7 @@ pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> 
     Ok((all, Box::new(read)))
 }
 
-/// The numbers of the cell formats and of the shared texts that have a font which is struck out.
+/// The indices of the cell formats and shared strings with a strikethrough font.
 #[derive(Default)]
 struct Struck {
     formats: BTreeSet<u32>,
@@ -70,7 +71,7 @@ impl Struck {
         let all = |wanted| {
             cells(stream, 0).map_while(Result::ok).filter(move |(sort, ..)| *sort == wanted).map(|(_, data, _)| data)
         };
-        // No font has the number 4.
+        // The format skips font index 4.
         let fonts =
             (0..4).chain(5..=u16::MAX).zip(all(FONT)).filter(|(_, font)| two(font, 2).is_ok_and(|flags| flags & 8 > 0));
         let fonts: BTreeSet<u16> = fonts.map(|(number, _)| number).collect();
@@ -114,7 +115,7 @@ fn layout(stream: &[u8], number: usize, struck: &Struck) -> Option<Layout> {
     Some(layout)
 }
 
-/// Says of every formula that it is empty.
+/// Sets the length of every formula to zero.
 fn without_formulas(content: &mut [u8]) -> Result<(), Refusal> {
     let stream = workbook(content)?;
     let mut lengths = Vec::new();
@@ -140,7 +141,7 @@ fn without_formulas(content: &mut [u8]) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// The records of a stream: what sort each is, its bytes, and where the next one begins.
+/// Iterates over a stream's records, yielding the type, the data and the offset of the next record.
 pub(super) fn records(stream: &[u8], from: usize) -> impl Iterator<Item = Result<(u16, &[u8], usize), Refusal>> {
     let mut offset = from;
     std::iter::from_fn(move || {
@@ -171,12 +172,12 @@ const SHORT_NUMBER: u16 = 0x027E;
 const NUMBERS: u16 = 0x00BD;
 const SHARED_LABEL: u16 = 0x00FD;
 const FORMULA: u16 = 0x0006;
-/// Where a formula says how long it is.
+/// The offset of the length field in a formula record.
 const FORMULA_LENGTH: usize = 20;
 
 const SHARED: Refusal = Broken(msg!("xls-sheets-overlap"));
 
-/// Where the sheets begin.
+/// Returns the offsets of the sheets.
 fn places(stream: &[u8]) -> Result<Vec<usize>, Refusal> {
     let mut places = Vec::new();
     for record in records(stream, 0) {
@@ -189,14 +190,14 @@ fn places(stream: &[u8]) -> Result<Vec<usize>, Refusal> {
     if places.iter().any(|place| *place >= stream.len()) { Err(CUT) } else { Ok(places) }
 }
 
-/// The records of the sheet that begins at a place; those of charts within it are empty and of no sort.
+/// Iterates over the records of the sheet at an offset. Records of embedded charts are yielded as empty and untyped.
 fn cells(stream: &[u8], place: usize) -> impl Iterator<Item = Result<(u16, &[u8], usize), Refusal>> {
     let mut depth = 0_usize;
     records(stream, place).map_while(move |record| {
         let Ok((sort, _, next)) = record else { return Some(record) };
         match sort {
             BEGIN => depth += 1,
-            // The library takes the first end of a sheet that never began for its end too.
+            // calamine also stops at an end marker that has no matching start.
             FINISH if depth <= 1 => return None,
             FINISH => depth -= 1,
             _ if depth <= 1 => return Some(record),
@@ -206,13 +207,13 @@ fn cells(stream: &[u8], place: usize) -> impl Iterator<Item = Result<(u16, &[u8]
     })
 }
 
-/// Whether the sheets of a workbook stand apart, and the copies of their texts fit into so many bytes.
+/// Checks that the sheets do not overlap, and that the copies of their strings fit within a size limit.
 fn layable(stream: &[u8], most: u64) -> Result<(), Refusal> {
     let texts: Vec<u64> = shared_texts(stream)?.into_iter().map(|(length, _)| length).collect();
     let (mut read, mut taken) = (0, 0_u64);
     for place in places(stream)? {
         let (bytes, end) = sheet(stream, place, &texts)?;
-        // Sheets that share their records would be laid out once for each.
+        // Records shared by several sheets would be loaded once per sheet.
         read += end - place;
         if read > stream.len() {
             return Err(SHARED);
@@ -225,7 +226,7 @@ fn layable(stream: &[u8], most: u64) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// How many bytes the shared texts of the sheet that begins at a place take, and where it ends.
+/// Returns the total size of the shared strings used by the sheet at an offset, and the sheet's end.
 fn sheet(stream: &[u8], place: usize, texts: &[u64]) -> Result<(u64, usize), Refusal> {
     let (mut copied, mut end) = (0_u64, place);
     for record in cells(stream, place) {
@@ -256,12 +257,12 @@ mod tests {
     }
 
     #[test]
-    fn a_sound_workbook_may_be_read() {
+    fn valid_workbook_is_accepted() {
         assert_eq!(refused(BOOK, 1 << 20), None);
     }
 
     #[test]
-    fn letters_of_two_bytes_are_read_so_whatever_the_file_says_of_them() {
+    fn wide_characters_ignore_declared_code_page() {
         let text = |book: &[u8]| {
             crate::opening::whole("book.xls", book.to_vec(), &Wanted::default(), &crate::opening::Workbooks::default())
                 .unwrap()
@@ -274,7 +275,7 @@ mod tests {
         assert_eq!(String::from_utf8(text(&book)), String::from_utf8(text(BOOK)));
     }
 
-    /// A stream of one sheet with these records.
+    /// Builds a stream with one sheet of these records.
     fn stream(sheets: u8, records: &[(u16, &[u8])]) -> Vec<u8> {
         let mut stream = Vec::new();
         let mut put = |sort: u16, data: &[u8]| {
@@ -296,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn the_cells_that_the_library_lays_out_are_bounded() {
+    fn cell_count_is_limited() {
         let read = |most| {
             read("book.xls", BOOK, &Wanted { max_bytes: Some(most), ..Wanted::default() })
                 .map(drop)
@@ -306,7 +307,7 @@ mod tests {
     }
 
     #[test]
-    fn hidden_rows_and_columns_and_merged_cells_are_found() {
+    fn detects_hidden_and_merged_cells() {
         let row = |row: u8, flags: u8| [row, 0, 0, 0, 3, 0, 0xFF, 0, 0, 0, 0, 0, flags, 1, 0x0F, 0];
         let columns = [2, 0, 3, 0, 0, 9, 0x0F, 0, 1, 0, 0, 0];
         let stream = stream(
@@ -319,18 +320,18 @@ mod tests {
     }
 
     #[test]
-    fn many_sheets_in_one_place_are_refused() {
+    fn overlapping_sheets_are_rejected() {
         let cells = [(0x0203_u16, &[0_u8; 14][..]); 20];
         assert_eq!(layable(&stream(1, &cells), 100 * CELL), Ok(()));
         assert_eq!(layable(&stream(9, &cells), 100 * CELL), Err(SHARED));
     }
 
     #[test]
-    fn a_long_text_that_many_cells_show_is_counted_for_each() {
+    fn shared_string_counts_once_per_cell() {
         let rows = (0..50_u8).map(|row| [row, 0, 0, 0, 0, 0, 0, 0, 0, 0]).collect::<Vec<_>>();
         let labels: Vec<(u16, &[u8])> = rows.iter().map(|label| (SHARED_LABEL, &label[..])).collect();
         let mut stream = stream(1, &labels);
-        // A table with one text of a thousand letters, behind the first record, which says where the sheet begins.
+        // Insert a table with one 1,000-character string after the first record, which gives the sheet's offset.
         let table = [&[0xFC, 0, 0xF3, 3, 0, 0, 0, 0, 0, 0, 0, 0, 0xE8, 3, 0][..], &[b'x'; 1000]].concat();
         let place = u32::from_le_bytes(stream[4..8].try_into().unwrap()) + u32::try_from(table.len()).unwrap();
         stream[4..8].copy_from_slice(&place.to_le_bytes());
@@ -340,7 +341,7 @@ mod tests {
     }
 
     #[test]
-    fn formulas_are_emptied_and_what_they_gave_stays() {
+    fn formulas_are_removed_and_results_kept() {
         let mut formula = [0_u8; 40];
         formula[6..14].copy_from_slice(&7_f64.to_le_bytes());
         formula[FORMULA_LENGTH] = 18;
@@ -353,7 +354,7 @@ mod tests {
     }
 
     #[test]
-    fn no_broken_byte_makes_it_panic_or_go_on_for_ever() {
+    fn corrupt_bytes_never_panic_or_hang() {
         for at in 0..BOOK.len() {
             for byte in [0, 1, 0x7F, 0xFE, 0xFF] {
                 let mut book = BOOK.to_vec();

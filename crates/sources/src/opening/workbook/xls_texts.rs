@@ -1,4 +1,4 @@
-//! How long the texts are that the cells of an `.xls` workbook share.
+//! Measures the shared strings of an `.xls` workbook.
 
 use super::compound::Refusal::{self, Broken};
 use super::compound::{CUT, four, size, two};
@@ -8,7 +8,8 @@ use saylau_i18n::message::msg;
 const TEXTS: u16 = 0x00FC;
 const GOES_ON: u16 = 0x003C;
 
-/// For each shared text the most bytes that it takes as UTF-8, and its runs: four bytes each, of which two are the font.
+/// Returns each shared string's maximum UTF-8 length and its formatting runs. A run has four bytes, two of which are
+/// the font.
 pub(super) fn shared_texts(stream: &[u8]) -> Result<Vec<(u64, Vec<u8>)>, Refusal> {
     let mut pieces: Vec<&[u8]> = Vec::new();
     let mut within = false;
@@ -28,7 +29,7 @@ pub(super) fn shared_texts(stream: &[u8]) -> Result<Vec<(u64, Vec<u8>)>, Refusal
             _ => false,
         };
     }
-    // The library moves all pieces that are left whenever it takes one.
+    // calamine shifts all remaining fragments each time that it consumes one.
     let length: usize = pieces.iter().map(|piece| piece.len()).sum();
     if pieces.len() > (length / 512 + 16).min(1 << 16) {
         return Err(Broken(msg!("xls-string-table-fragmented")));
@@ -41,7 +42,7 @@ pub(super) fn shared_texts(stream: &[u8]) -> Result<Vec<(u64, Vec<u8>)>, Refusal
     Ok(lengths)
 }
 
-/// The table of texts, whose pieces are cut wherever one was full.
+/// The shared string table, which may be split into fragments at any point.
 struct Texts<'s> {
     pieces: std::vec::IntoIter<&'s [u8]>,
     rest: &'s [u8],
@@ -59,7 +60,7 @@ impl Texts<'_> {
         Ok(())
     }
 
-    /// Passes a text, and returns how long it may be and its runs.
+    /// Skips a string, and returns its maximum length and its runs.
     fn length_of_next(&mut self) -> Result<(u64, Vec<u8>), Refusal> {
         if self.rest.is_empty() {
             return Ok((0, Vec::new()));
@@ -83,7 +84,7 @@ impl Texts<'_> {
             self.take(here * width)?;
             left -= here;
             if left > 0 {
-                // Each piece of a text says anew how wide its letters are.
+                // Each fragment of a string declares its own character width.
                 if !self.next_piece() {
                     return Err(CUT);
                 }
@@ -108,7 +109,7 @@ impl Texts<'_> {
 mod tests {
     use super::*;
 
-    /// A stream with a table of texts in these pieces.
+    /// Builds a stream whose string table has these fragments.
     fn table(pieces: &[&[u8]]) -> Vec<u8> {
         let mut stream = Vec::new();
         for (number, piece) in pieces.iter().enumerate() {
@@ -121,8 +122,8 @@ mod tests {
     }
 
     #[test]
-    fn a_text_may_go_on_in_another_piece_and_with_other_letters() {
-        // Five letters, of which the last three stand in another piece as two bytes each; then one with a run of formats.
+    fn string_can_span_fragments_and_change_width() {
+        // Five characters, the last three in a second fragment at two bytes each; then a string with a formatting run.
         let pieces = [&[5, 0, 0, b'a', b'b'][..], &[1, b'c', 4, b'd', 4, b'e', 4, 1, 0, 8, 1, 0, b'f', 9, 9], &[9, 9]];
         assert_eq!(
             shared_texts(&table(&pieces)).map(|texts| texts.iter().map(|(length, _)| *length).collect()),
@@ -134,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn a_table_in_crumbs_and_a_second_table_are_refused() {
+    fn fragmented_or_duplicate_table_is_rejected() {
         let none: &[u8] = &[];
         assert!(matches!(shared_texts(&table(&[none; 100])), Err(Broken(_))));
         let text: &[u8] = &[1, 0, 0, b'a'];

@@ -1,7 +1,7 @@
-//! An `.xlsb` workbook, looked through before the library reads it.
+//! Validates an `.xlsb` workbook before calamine reads it.
 //!
-//! The library writes out the formula of every name that the workbook gives to cells, and for each of its signs moves all that stands
-//! behind it. Excel allows a formula 16 kilobytes; one of megabytes, which packs into a few kilobytes, would keep it busy for days.
+//! calamine decodes the formula of every defined name in quadratic time. Excel limits a formula to 16 KB, but one of
+//! several megabytes compresses to a few kilobytes and would take days.
 
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read};
@@ -17,7 +17,7 @@ use super::{Format, Library, broken, cell};
 use crate::error::Error;
 use crate::opening::Wanted;
 
-/// How many bytes may be moved for all formulas together: some seconds of work.
+/// The limit on the bytes moved while decoding all formulas, which is a few seconds of work.
 const MOST_MOVED: u64 = 1 << 36;
 
 const ROW: u16 = 0x0000;
@@ -26,7 +26,7 @@ const COLUMNS: u16 = 0x003C;
 const SHEET: u16 = 0x009C;
 const MERGED: u16 = 0x00B0;
 
-/// Refuses a workbook whose names would keep the library busy for long.
+/// Rejects a workbook whose defined names would take too long to decode.
 pub(super) fn refuse_busy(name: &str, content: &[u8]) -> Result<(), Error> {
     let failed = |why: &dyn std::fmt::Display| broken(name, Format::Xlsb, &why.to_string());
     let mut zip = ZipArchive::new(Cursor::new(content)).map_err(|error| failed(&error))?;
@@ -44,12 +44,12 @@ pub(super) fn refuse_busy(name: &str, content: &[u8]) -> Result<(), Error> {
     Ok(())
 }
 
-/// How many bytes the formulas of all names move.
+/// Returns the number of bytes that decoding all defined names would move.
 fn moved(member: &[u8]) -> u64 {
     records(member, NAME).map(|name| name.len() as u64).fold(0, |moved, length| moved.saturating_add(length * length))
 }
 
-/// Reads a workbook that was looked through.
+/// Reads a validated workbook.
 pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> Result<Library<'l>, Error> {
     let failed = move |error: XlsbError| broken(name, Format::Xlsb, &error.to_string());
     let (mut book, mut parts) = (Xlsb::new(Cursor::new(content)).map_err(failed)?, Parts::of_binary(content, sheets));
@@ -67,7 +67,7 @@ pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> 
     Ok((all, Box::new(read)))
 }
 
-/// The relationship of each sheet, by its name.
+/// Returns each sheet's relationship ID by name.
 fn sheets(workbook: &[u8]) -> BTreeMap<String, String> {
     let sheet = |record: &[u8]| {
         let (relationship, rest) = wide_text(record.get(8..)?)?;
@@ -76,7 +76,7 @@ fn sheets(workbook: &[u8]) -> BTreeMap<String, String> {
     records(workbook, SHEET).filter_map(sheet).collect()
 }
 
-/// The text that these bytes begin with, and the bytes after it.
+/// Parses a leading UTF-16 string, and returns it with the remaining bytes.
 fn wide_text(bytes: &[u8]) -> Option<(String, &[u8])> {
     let (text, rest) = bytes.get(4..)?.split_at_checked(size(four(bytes, 0).ok()?).checked_mul(2)?)?;
     Some((encoding_rs::UTF_16LE.decode_without_bom_handling(text).0.into_owned(), rest))
@@ -92,7 +92,7 @@ fn layout(cells: &[u8]) -> Layout {
     Layout { rows: all(ROW, (11, 0x10), 0), columns: all(COLUMNS, (16, 1), 4), merged, ..Layout::default() }
 }
 
-/// The records of one `sort` in a member of the archive.
+/// Returns the records of type `sort` in an archive member.
 fn records(mut member: &[u8], sort: u16) -> impl Iterator<Item = &[u8]> {
     let all = std::iter::from_fn(move || {
         let (sort, length) = head(&mut member)?;
@@ -103,7 +103,7 @@ fn records(mut member: &[u8], sort: u16) -> impl Iterator<Item = &[u8]> {
     all.filter_map(move |(own, record)| (own == sort).then_some(record))
 }
 
-/// What sort the next record is, and how long.
+/// Reads the type and length of the next record.
 fn head(records: &mut &[u8]) -> Option<(u16, u64)> {
     let mut next = || {
         let (first, rest) = records.split_first()?;
@@ -132,14 +132,14 @@ mod tests {
 
     use super::*;
 
-    /// A record that is shorter than 128 bytes.
+    /// Builds a record shorter than 128 bytes.
     fn record(sort: &[u8], fields: &[u32]) -> Vec<u8> {
         let bytes: Vec<u8> = fields.iter().flat_map(|field| field.to_le_bytes()).collect();
         [sort, &[u8::try_from(bytes.len()).unwrap()], &bytes].concat()
     }
 
     #[test]
-    fn hidden_rows_and_columns_and_merged_cells_are_found() {
+    fn detects_hidden_and_merged_cells() {
         let rows = [record(&[0], &[3, 0, 0x012C]), record(&[0], &[4, 0, 0x1000_012C])];
         let Layout { rows, columns, .. } = layout(&[record(&[0x3C], &[2, 3, 9, 0, 1]), rows.concat()].concat());
         assert_eq!([rows, columns].concat(), [4..5, 2..4]);
@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_with_an_endless_formula_is_refused_and_usual_ones_are_not() {
+    fn only_oversized_name_formula_is_rejected() {
         let book = |formula: usize| {
             let mut records = vec![0x83, 0x01, 0x00];
             records.push(0x27);

@@ -1,5 +1,5 @@
-//! What the library does not tell of an `.xlsx` sheet: what is hidden, merged, struck out or raised, and which formulas
-//! have no value.
+//! Reads what calamine does not expose about an `.xlsx` sheet: hidden, merged, struck-out and superscript content, and
+//! formulas without a value.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Read};
@@ -12,13 +12,13 @@ use zip::ZipArchive;
 use super::text::{Area, Layout};
 use super::unseen::with_footnotes;
 
-/// What stands in the XML of a sheet beside the values of its cells. Rows and columns are counted from 0.
+/// A sheet's metadata apart from cell values. Rows and columns are 0-based.
 #[derive(Default)]
 pub(super) struct Marks {
     pub layout: Layout,
     /// The cells with a formula and no value.
     pub formulas: Vec<(u32, u32)>,
-    /// Those with a formula and the value 0, where the workbook says that nothing is calculated yet.
+    /// The cells with a formula and the value 0, if the workbook is marked as uncalculated.
     pub zeros: Vec<(u32, u32)>,
     /// The text of each figure with a footnote.
     pub footnoted: BTreeMap<(u32, u32), String>,
@@ -26,16 +26,16 @@ pub(super) struct Marks {
 
 type Book<'c> = ZipArchive<Cursor<&'c [u8]>>;
 
-/// What is raised or struck out, by the numbers that cells refer to.
+/// Superscript and strikethrough styles, by the indices that cells use.
 #[derive(Default)]
 struct Styled {
-    /// The shared texts in which something is.
+    /// The shared strings that have such a style.
     texts: BTreeMap<usize, Rich>,
-    /// The formats of cells whose font is struck out.
+    /// The cell formats with a strikethrough font.
     formats: BTreeSet<usize>,
 }
 
-/// A text of several runs.
+/// A rich text.
 #[derive(Clone)]
 struct Rich {
     /// The text, if it is a figure with a footnote.
@@ -43,14 +43,14 @@ struct Rich {
     is_struck: bool,
 }
 
-/// Where the sheets of a workbook lie, and what they share. What is broken in it is told by the library.
+/// The locations of a workbook's sheets, and their shared data. Errors are left for calamine to report.
 pub(super) struct Parts<'c> {
     book: Book<'c>,
     /// The relationship of each sheet, and the member of each relationship.
     sheets: BTreeMap<String, String>,
     targets: BTreeMap<String, String>,
     styled: Styled,
-    /// Whether all formulas are to be calculated when it is opened: a script that writes a workbook saves 0 for each.
+    /// Whether the workbook requests recalculation on load. Scripts that write workbooks save 0 for every formula.
     is_uncalculated: bool,
 }
 
@@ -73,7 +73,8 @@ impl<'c> Parts<'c> {
         Some(Self { book, sheets, targets, styled, is_uncalculated })
     }
 
-    /// Those of an `.xlsb` workbook, which has the same members in bytes. `sheets` reads the relationship of each.
+    /// Reads the parts of an `.xlsb` workbook, which has binary equivalents of the same members. `sheets` parses the
+    /// sheets' relationships.
     pub(super) fn of_binary(content: &'c [u8], sheets: fn(&[u8]) -> BTreeMap<String, String>) -> Option<Self> {
         let mut book = ZipArchive::new(Cursor::new(content)).ok()?;
         let sheets = sheets(&member(&mut book, "xl/workbook.bin")?);
@@ -81,15 +82,15 @@ impl<'c> Parts<'c> {
         Some(Self { book, sheets, targets, styled: Styled::default(), is_uncalculated: false })
     }
 
-    /// The member with the cells of a sheet.
+    /// Returns the member with a sheet's cells.
     pub(super) fn cells(&mut self, sheet: &str) -> Option<Vec<u8>> {
         member(&mut self.book, &in_book(self.targets.get(self.sheets.get(sheet)?)?))
     }
 
-    /// Those of a sheet.
+    /// Returns a sheet's metadata.
     pub(super) fn marks(&mut self, sheet: &str) -> Option<Marks> {
         let xml = self.cells(sheet)?;
-        // Most sheets have none of all this, and are not taken apart twice.
+        // Most sheets have no such metadata, so avoid parsing them twice.
         let has_any =
             ["hidden=\"1", "hidden=\"t", "hidden='", "superscript", "strike", "f>"].iter().any(|word| has(&xml, word));
         let is_styled = !self.styled.texts.is_empty() || !self.styled.formats.is_empty();
@@ -104,7 +105,7 @@ impl<'c> Parts<'c> {
     }
 }
 
-/// The member that a relationship points to.
+/// Returns the member that a relationship points to.
 fn in_book(target: &str) -> String {
     target.strip_prefix('/').map_or_else(|| format!("xl/{target}"), str::to_owned)
 }
@@ -113,7 +114,7 @@ fn has(xml: &[u8], word: &str) -> bool {
     memmem::find(xml, word.as_bytes()).is_some()
 }
 
-/// The content of a part. The names of parts do not depend on case.
+/// Returns the content of a part. Part names are case-insensitive.
 fn member(book: &mut Book, name: &str) -> Option<Vec<u8>> {
     let in_any_case = || book.file_names().position(|own| own.is_ok_and(|own| own.eq_ignore_ascii_case(name)));
     let index = book.index_for_name(name).or_else(in_any_case)?;
@@ -122,7 +123,7 @@ fn member(book: &mut Book, name: &str) -> Option<Vec<u8>> {
     Some(xml)
 }
 
-/// All that happens in a piece of XML, as far as it is sound.
+/// Iterates over XML events up to the first error.
 fn events(xml: &[u8]) -> impl Iterator<Item = Event<'_>> {
     let mut reader = Reader::from_reader(xml);
     reader.config_mut().expand_empty_elements = true;
@@ -134,7 +135,7 @@ fn attribute(start: &BytesStart, key: &str) -> Option<String> {
     Some(found.normalized_value(quick_xml::XmlVersion::Implicit1_0).ok()?.into_owned())
 }
 
-/// Of each element of some name one attribute by another. The first of two with the same key counts.
+/// Maps one attribute to another for each element of a given name. The first of duplicate keys wins.
 fn pairs(xml: &[u8], element: &str, (key, value): (&str, &str)) -> BTreeMap<String, String> {
     let pair = |event| match event {
         Event::Start(start) if start.local_name().as_ref() == element => {
@@ -145,7 +146,7 @@ fn pairs(xml: &[u8], element: &str, (key, value): (&str, &str)) -> BTreeMap<Stri
     events(xml).filter_map(pair).collect::<Vec<_>>().into_iter().rev().collect()
 }
 
-/// The runs of a text while they come, each with whether it is raised.
+/// Collects the runs of a text, and whether each is superscript.
 #[derive(Default)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 struct Runs {
@@ -176,7 +177,7 @@ impl Runs {
         }
     }
 
-    /// Ends the text, and returns it if something in it is raised or struck out.
+    /// Ends the text, and returns it if it has superscript or struck-out runs.
     fn finish(&mut self) -> Option<Rich> {
         let Self { texts, has_struck, .. } = std::mem::take(self);
         let footnoted = with_footnotes(&texts);
@@ -211,7 +212,7 @@ fn area(cells: &str) -> Option<Area> {
     Some([row(first)?, row(last)?, column_of(first).checked_sub(1)?, column_of(last).checked_sub(1)?])
 }
 
-/// Returns the shared texts in which something is raised or struck out, by their numbers.
+/// Returns the shared strings with superscript or struck-out runs, by index.
 fn shared(xml: &[u8]) -> BTreeMap<usize, Rich> {
     let (mut runs, mut number, mut found) = (Runs::default(), 0, BTreeMap::new());
     for event in events(xml) {
@@ -224,12 +225,12 @@ fn shared(xml: &[u8]) -> BTreeMap<usize, Rich> {
     found
 }
 
-/// A cell while it is read.
+/// A cell being parsed.
 #[derive(Default)]
 struct Cell {
     kind: Option<String>,
     has_formula: bool,
-    /// Absent where none is saved.
+    /// The saved value, if any.
     value: Option<String>,
     in_value: bool,
     runs: Runs,
@@ -237,7 +238,7 @@ struct Cell {
 
 fn of_sheet(xml: &[u8], styled: &Styled) -> Marks {
     let (mut marks, mut cell) = (Marks::default(), Cell::default());
-    // Of the row and the cell that are read, 1 for the first.
+    // The 1-based position of the current cell.
     let (mut row, mut column) = (0_u32, 0_u32);
     let number = |start: &BytesStart, key: &str| attribute(start, key)?.parse::<u32>().ok();
     let is_hidden = |start: &BytesStart| matches!(attribute(start, "hidden").as_deref(), Some("1" | "true"));
@@ -260,7 +261,7 @@ fn of_sheet(xml: &[u8], styled: &Styled) -> Marks {
                     cell = Cell { kind: attribute(&start, "t"), ..Cell::default() };
                 }
                 "f" => cell.has_formula = true,
-                // A formula may give an empty text, and no empty number.
+                // A formula can yield an empty string, but not an empty number.
                 "v" => (cell.in_value, cell.value) = (true, (cell.kind.as_deref() == Some("str")).then(String::new)),
                 _ => {}
             },
@@ -286,7 +287,7 @@ fn of_sheet(xml: &[u8], styled: &Styled) -> Marks {
     marks
 }
 
-/// The column of a cell such as `C5`, 1 for the first.
+/// Returns the 1-based column of a reference such as `C5`.
 fn column_of(cell: &str) -> u32 {
     let letters = cell
         .bytes()
