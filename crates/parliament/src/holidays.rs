@@ -1,9 +1,8 @@
-//! Which days are working days in Kazakhstan.
+//! Working days in Kazakhstan.
 //!
-//! Two terms of the Constitution are counted in working days (Art. 44(2), 59(3)), and the Constitution does not say which days those are.
-//! The public holidays are therefore data, each with its years and source (`data/holidays.toml`). What no general rule tells, a day
-//! off shifted by a resolution of the Government or a feast that follows the moon, is added by whoever asks; outside the years of the
-//! data the answer is an error and not a guess.
+//! Two terms in the Constitution are counted in working days (Art. 44(2), 59(3)), which it does not define. Public
+//! holidays are therefore data, each with its years and source (`data/holidays.toml`). The caller adds what no general
+//! rule covers, such as a day off moved by the Government or a lunar feast. Years outside the data are an error.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -13,7 +12,7 @@ use jiff::civil::{Date, Weekday};
 use saylau_i18n::message::{Message, ToMessage, msg};
 use serde::Deserialize;
 
-/// Why working days could not be counted.
+/// An error counting working days.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.to_message())]
 #[non_exhaustive]
@@ -23,9 +22,9 @@ pub enum HolidaysError {
         /// The year.
         year: i16,
     },
-    /// The list of holidays in the program itself cannot be read.
+    /// The built-in list of holidays is invalid.
     Data {
-        /// What is wrong with it.
+        /// The parse error.
         reason: String,
     },
 }
@@ -39,18 +38,18 @@ impl ToMessage for HolidaysError {
     }
 }
 
-/// The public holidays: those of the program's own data, with corrections for single days.
+/// The built-in public holidays, with corrections for individual days.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Holidays {
-    /// Single days known better: `true` for a working day, `false` for a day off. They prevail over everything else.
+    /// Overrides for individual days: `true` for a working day, `false` for a day off.
     pub corrections: BTreeMap<Date, bool>,
     /// Years outside the data in which Saturdays, Sundays and the corrections are taken to be the only days off.
     pub complete_years: Vec<i16>,
 }
 
 impl Holidays {
-    /// Whether work is done on this day: not a Saturday, a Sunday, a public holiday, or the working day that a holiday on a
-    /// weekend makes free.
+    /// Returns whether a day is a working day: not a weekend, a public holiday, or a substitute for a holiday on a
+    /// weekend.
     pub fn is_working_day(&self, day: Date) -> Result<bool, HolidaysError> {
         if let Some(working) = self.corrections.get(&day) {
             return Ok(*working);
@@ -107,8 +106,8 @@ impl Data {
         self.on(day).next().is_some()
     }
 
-    /// Whether a day that is neither on a weekend nor a holiday is free because of a holiday on the weekend before it. Each such
-    /// holiday frees one working day, the next that no other has taken.
+    /// Returns whether a weekday is a substitute for a holiday on the preceding weekend. Each such holiday takes the
+    /// next working day that is not already taken.
     fn is_made_free(&self, day: Date) -> bool {
         let before: Vec<Date> = day.series(-1.day()).skip(1).take(LONGEST_BLOCK).collect();
         let mut owed = 0_u32;
@@ -124,7 +123,7 @@ impl Data {
     }
 }
 
-/// Longer than any run of weekends, holidays and days made free, so that nothing is owed where a block begins.
+/// Exceeds any run of weekends, holidays and substitute days, so that no substitute is pending at the start of a block.
 const LONGEST_BLOCK: usize = 21;
 
 fn is_weekend(day: Date) -> bool {
@@ -142,12 +141,12 @@ mod tests {
     }
 
     #[test]
-    fn the_data_parse() {
+    fn data_is_valid() {
         assert!(DATA.is_ok(), "{DATA:?}");
     }
 
     #[test]
-    fn weekends_and_public_holidays_are_days_off() {
+    fn weekends_and_holidays_are_days_off() {
         assert!(works(2004, 9, 17) && !works(2004, 9, 18) && !works(2004, 9, 19));
         assert!(!works(2004, 3, 8) && works(2004, 3, 9));
         assert!(!works(2005, 10, 25) && works(2010, 10, 25) && !works(2022, 10, 25));
@@ -155,30 +154,30 @@ mod tests {
     }
 
     #[test]
-    fn two_days_of_independence_on_friday_and_saturday_free_the_monday() {
+    fn saturday_holiday_moves_to_monday() {
         // 16 December 2011 was a Friday: 17 December, a Saturday, made Monday 19 December free, as was announced that year.
         assert!(!works(2011, 12, 16) && !works(2011, 12, 19) && works(2011, 12, 20));
     }
 
     #[test]
-    fn two_holidays_on_one_weekend_free_two_days() {
+    fn two_weekend_holidays_give_two_substitutes() {
         // 1 and 2 January 2011 were Saturday and Sunday.
         assert!(!works(2011, 1, 3) && !works(2011, 1, 4) && works(2011, 1, 5));
     }
 
     #[test]
-    fn christmas_on_a_weekend_frees_no_day() {
+    fn christmas_has_no_substitute() {
         assert!(works(2012, 1, 9), "7 January 2012 was a Saturday");
     }
 
     #[test]
-    fn before_2002_a_holiday_on_a_weekend_frees_no_day() {
+    fn no_substitutes_before_2002() {
         assert!(works(1999, 5, 10), "9 May 1999 was a Sunday");
         assert!(!works(2004, 5, 10), "9 May 2004 was a Sunday");
     }
 
     #[test]
-    fn a_given_day_prevails_over_the_data() {
+    fn correction_overrides_data() {
         let shifted = BTreeMap::from([(date(2022, 10, 22), true), (date(2022, 10, 24), false)]);
         let holidays = Holidays { corrections: shifted, complete_years: Vec::new() };
         assert_eq!(holidays.is_working_day(date(2022, 10, 22)), Ok(true));
@@ -186,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn a_year_outside_the_data_is_an_error() {
+    fn year_outside_data_is_error() {
         assert_eq!(
             Holidays::default().is_working_day(date(1995, 3, 1)),
             Err(HolidaysError::UnknownYear { year: 1995 })

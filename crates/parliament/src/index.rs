@@ -1,9 +1,8 @@
-//! From an article to its rule, its code and its tests.
+//! An index from each article to its rule, code and tests.
 //!
-//! Someone who reads a judgment asks for an article; someone who reads a result asks for the code behind it. The rows are data
-//! (`data/index/*.toml`), each rule in the three languages beside its provision and its code, so that a lawyer can correct a
-//! sentence where it stands. A test holds every row to the code: the provision is cited there, the item exists, and so does each
-//! test and fixture. `docs/reference/law.md` is [`to_markdown`]; for a terminal `saylau_report` renders the rows.
+//! The rows are data (`data/index/*.toml`). Each has the rule in three languages next to its provision and code, so
+//! that a lawyer can correct it in place. A test checks that the code cites the provision, and that the item, tests and
+//! fixtures exist. [`to_markdown`] generates `docs/reference/law.md`.
 
 use std::fmt::Write as _;
 use std::sync::LazyLock;
@@ -17,11 +16,11 @@ use saylau_tally::text::Language;
 /// A part of the law.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Part {
-    /// Who is elected, and how the elected bodies are made up.
+    /// Elections and the composition of elected bodies.
     Elections,
-    /// Who may vote, stand and sit.
+    /// Eligibility to vote, stand and hold office.
     Eligibility,
-    /// What is done in which time.
+    /// Dates and deadlines.
     Calendar,
     /// Votes of the Chambers and other bodies.
     Chambers,
@@ -46,7 +45,7 @@ impl Part {
     }
 }
 
-/// A sentence in all three languages; none may be missing.
+/// A sentence in all three languages.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Wording {
@@ -59,7 +58,7 @@ pub struct Wording {
 }
 
 impl Wording {
-    /// The sentence in `language`.
+    /// Returns the sentence in `language`.
     pub fn get(&self, language: Language) -> &str {
         match language {
             Language::Kazakh => &self.kk,
@@ -69,21 +68,21 @@ impl Wording {
     }
 }
 
-/// The tests and fixtures of a rule by what happens in them.
+/// The tests and fixtures of a rule, by scenario.
 ///
-/// Each is a test of this crate (`file::test`), a folder of `fixtures/` (`oddities/exactly-half`), or a row of a table there
+/// Each is a test (`file::test`), a folder in `fixtures/` (`oddities/exactly-half`), or a row of a table there
 /// (`law/votes.csv#resolution-exact`).
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub struct Cases {
     /// The rule is clearly met.
     pub met: Vec<String>,
-    /// Exactly at the bar, on the last day, at the very age; none where the rule has no bar.
+    /// Exactly at the threshold, last day or age. Empty if the rule has no threshold.
     #[serde(default)]
     pub exact: Vec<String>,
-    /// One vote, one day, one year beyond the bar; where there is none, the rule is not met.
+    /// One vote, day or year on the wrong side of the threshold. Without a threshold, the rule is not met.
     pub below: Vec<String>,
-    /// The rule does not apply: another day or body, a precondition or a quorum that fails.
+    /// The rule does not apply, because of the date, the body, a precondition or the quorum.
     pub not_applicable: Vec<String>,
 }
 
@@ -96,27 +95,27 @@ pub struct Row {
     /// Other articles of the act that the rule rests on.
     #[serde(default)]
     pub also: Vec<String>,
-    /// Everyday words by which it is looked for and which the rule does not use, in any language.
+    /// Additional search terms, in any language.
     #[serde(default)]
     called: Vec<String>,
-    /// The rule, in our own words.
+    /// A paraphrase of the rule.
     pub rule: Wording,
-    /// How sure the source of the rule itself is.
+    /// The reliability of the rule's source.
     #[serde(default = "text")]
     sure: Evidence,
     /// The parameters that differ by edition, as [`Edition::parameters`] names them.
     #[serde(default)]
     pub parameters: Vec<String>,
-    /// The file that holds the rule: its crate, and its path in there.
+    /// The crate and path of the file that implements the rule.
     pub file: String,
     /// The function or variant in it.
     pub item: String,
-    /// Whether the rule has a bar, a last day or an age, so that something can lie exactly on it.
+    /// Whether the rule has a threshold, last day or age that can be met exactly.
     #[serde(default = "yes")]
     pub bar: bool,
-    /// What it was tried on.
+    /// The tests and fixtures, by scenario.
     pub cases: Cases,
-    /// More tests of it, `file::test`.
+    /// Further tests, as `file::test`.
     #[serde(default)]
     pub tests: Vec<String>,
     /// The edge cases that have an outcome of their own.
@@ -133,29 +132,29 @@ fn text() -> Evidence {
 }
 
 impl Row {
-    /// The provision.
+    /// Returns the provision.
     pub fn citation(&self) -> Citation {
         Citation { act: self.act, article: self.article.clone().into() }
     }
 
-    /// The provision, and the others the rule rests on.
+    /// Returns the provision and the others that the rule depends on.
     pub fn citations(&self) -> Vec<Citation> {
         let article = |article: &String| Citation { act: self.act, article: article.clone().into() };
         std::iter::once(&self.article).chain(&self.also).map(article).collect()
     }
 
-    /// The motion that is voted on by this rule, where it is about one.
+    /// Returns the motion that this rule governs, if any.
     pub fn motion(&self) -> Option<Motion> {
         Motion::ALL.iter().copied().find(|motion| self.file == MOTIONS && format!("{motion:?}") == self.item)
     }
 
-    /// How sure the rule is: as sure as the least sure of its own source and the values it uses in any edition.
+    /// Returns the weakest evidence among the rule's source and its parameters in all editions.
     pub fn sure(&self) -> Evidence {
         let used = Edition::all().iter().flat_map(Edition::parameters).filter(|one| self.parameters.contains(&one.key));
         used.map(|parameter| parameter.sure).chain([self.sure]).max().unwrap_or(self.sure)
     }
 
-    /// The path of the code: `tally::law::president::decide_first_round`.
+    /// Returns the path of the code, such as `tally::law::president::decide_first_round`.
     pub fn path(&self) -> String {
         let module = self.file.trim_end_matches(".rs").trim_end_matches("/mod").replace('/', "::");
         format!("{module}::{}", self.item)
@@ -174,7 +173,7 @@ struct Index {
 /// A part with its rows.
 type PartRows = (Part, Vec<Row>);
 
-/// Read once. The files are part of the program, so an error in them is one of its own, and a test keeps it out.
+/// The parsed index. The files are built in, and a test ensures that they are valid.
 static PARTS: LazyLock<Result<Vec<PartRows>, String>> = LazyLock::new(|| {
     let read = |(part, text)| {
         let index: Index = toml::from_str(text).map_err(|error| format!("{part:?}: {error}"))?;
@@ -187,14 +186,13 @@ fn parts() -> &'static [PartRows] {
     PARTS.as_deref().unwrap_or_default()
 }
 
-/// Every rule, by part and article.
+/// Returns every rule, by part and article.
 pub fn rows() -> impl Iterator<Item = &'static Row> {
     parts().iter().flat_map(|(_, rows)| rows)
 }
 
-/// The rules of an article or of one of its paragraphs: `51(5)` or `51.5`, `51`, `97-1`, also with `Art.` before it; or those that speak of
-/// these everyday words, in any of the three languages. A whole article gives the rules of all its paragraphs, in every act that has
-/// such an article.
+/// Finds rules by article or paragraph (`51(5)`, `51.5`, `51` or `97-1`, optionally after `Art.`), or by search terms
+/// in any of the three languages. An article matches all its paragraphs in every act.
 pub fn find(asked: &str) -> Vec<&'static Row> {
     let article = asked.trim().trim_start_matches("Art.").trim_start_matches("ст.");
     if !article.trim_start().starts_with(|first: char| first.is_ascii_digit()) {
@@ -210,7 +208,7 @@ pub fn find(asked: &str) -> Vec<&'static Row> {
     rows().filter(rests_on).collect()
 }
 
-/// The rules that use each of these words, whatever its ending.
+/// Returns the rules that contain all of these words, ignoring inflection.
 fn speaking_of(text: &str) -> Vec<&'static Row> {
     let words = |text: &str| -> Vec<Vec<char>> {
         let lower = text.to_lowercase();
@@ -235,7 +233,7 @@ fn speaking_of(text: &str) -> Vec<&'static Row> {
     if asked.is_empty() { Vec::new() } else { rows().filter(speaks).collect() }
 }
 
-/// All rules and all dated parameters as the document `docs/reference/law.md`.
+/// Generates `docs/reference/law.md` from all rules and dated parameters.
 pub fn to_markdown() -> String {
     let mut text = String::from(INTRODUCTION);
     for (part, rows) in parts() {
@@ -272,7 +270,7 @@ the numbers in force; `--sources` adds the texts behind them, the code and the t
 - `recalled`: it was compared with no text. It decides nothing: what hangs on it is asked for, or is a finding.
 ";
 
-/// Every value of every parameter with its day and source, in the order of the data files.
+/// Writes every value of every parameter with its date and source, in the order of the data files.
 fn parameters(text: &mut String) {
     text.push_str("\n## Parameters by date\n\n| Parameter | From | Value | Provision | Sure | Source |\n|---|---|---|---|---|---|\n");
     let mut seen: Vec<_> = Edition::all().iter().flat_map(Edition::parameters).collect();

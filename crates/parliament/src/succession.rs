@@ -1,7 +1,7 @@
-//! Who takes over the powers of the President (Art. 48).
+//! Succession to the powers of the President (Art. 48).
 //!
-//! The Chairperson of the Senate, if unable the Chairperson of the Majilis, if unable the Prime Minister. Whether one is able is not
-//! for this program to say: it is an input, and where it is not given for the first who may be called, nobody is named.
+//! The order is the Chairperson of the Senate, the Chairperson of the Majilis, and the Prime Minister. Each one's
+//! ability to serve is an input. If it is unknown for the next in line, no successor is named.
 
 use jiff::civil::{Date, date};
 use serde::{Deserialize, Serialize};
@@ -13,16 +13,16 @@ use saylau_tally::outcome::{Step, Value};
 
 /// Art. 48(1): the order of succession, for the rest of the term.
 const ORDER: Citation = Citation::constitution("48(1)");
-/// Art. 42(3): with what the powers of the President end.
+/// Art. 42(3): the end of the President's powers.
 const END_OF_POWERS: Citation = Citation::constitution("42(3)");
-/// The days from which and before which the article is applied.
+/// The start and end of the period in which the article applies.
 const AMENDMENTS_1998: Date = date(1998, 10, 7);
 const NEW_CONSTITUTION: Date = date(2026, 7, 1);
 /// The day on which the Constitutional Council held that release covers a resignation.
 const RESIGNATION_COVERED: Date = date(2019, 2, 15);
 
 named! {
-    /// Why the President leaves before the end of the term.
+    /// The reason that the President leaves office early.
     pub enum Cause {
         /// Premature release for illness (Art. 47(1)).
         Release = "release",
@@ -36,7 +36,7 @@ named! {
 }
 
 named! {
-    /// Those called to succeed, in their order.
+    /// The officials in the line of succession, in order.
     pub enum Successor {
         /// The Chairperson of the Senate.
         SenateChair = "senate-chair",
@@ -47,7 +47,7 @@ named! {
     }
 }
 
-/// What is known of those called to succeed: able, unable (or no such person in office), or not known.
+/// Whether each official is able to serve, or `None` if unknown. A vacant office counts as unable.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Able {
     /// The Chairperson of the Senate.
@@ -58,18 +58,18 @@ pub struct Able {
     pub prime_minister: Option<bool>,
 }
 
-/// Who succeeds.
+/// The outcome of a succession.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum Outcome {
-    /// This one takes over the powers.
+    /// A successor takes over the powers.
     Successor {
-        /// Who.
+        /// The successor.
         successor: Successor,
     },
-    /// Whether this one is able is not known, so nobody can be named.
+    /// The ability of the next in line is unknown, so no successor can be named.
     CannotBeEstablished {
-        /// Of whom it is not known.
+        /// The official whose ability is unknown.
         missing: Successor,
     },
     /// All three are unable, or the cause is not one that the article names: the law is silent.
@@ -78,22 +78,22 @@ pub enum Outcome {
     NotApplicable,
 }
 
-/// A succession, with what follows for the successor.
+/// A succession and its consequences.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Succession {
-    /// Who succeeds.
+    /// The outcome.
     pub outcome: Outcome,
     /// The last day of the oath, which is taken within one month of taking the powers (Art. 42(2)).
     pub oath_by: Option<Date>,
-    /// The day until which the powers are held: the end of the predecessor's term, where given.
+    /// The end of the predecessor's term, until which the powers are held, if it was given.
     pub until: Option<Date>,
     /// The steps.
     pub steps: Vec<Step>,
-    /// What a reader must know.
+    /// Caveats for the reader.
     pub flags: Vec<Step>,
 }
 
-/// Who takes over the powers of a President who leaves office on `day`; `term_end` is the end of the term.
+/// Determines the successor of a President who leaves office on `day` and whose term ends on `term_end`.
 pub fn succession(cause: Cause, day: Date, term_end: Option<Date>, able: Able) -> Result<Succession, CountError> {
     let mut steps = Vec::new();
     let mut flags = Vec::new();

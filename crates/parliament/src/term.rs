@@ -1,8 +1,8 @@
-//! Moments and terms of the constitutional procedures: a day or an hour, and how long after it something may or must happen.
+//! Moments and terms in constitutional procedures.
 //!
-//! A term counted in days starts on the day after the one it is counted from; one in months ends on the day of the same number,
-//! or on the month's last day where there is none. A term that ends on a day off is not prolonged: the Constitution does not say
-//! so. The program knows no holidays here: which days are working days is an input.
+//! A term in days starts on the day after its event. A term in months ends on the same day of the month, or on the
+//! month's last day if there is none. A term that ends on a day off is not extended, because the Constitution does not
+//! provide for that. Working days are an input.
 
 use std::fmt;
 use std::str::FromStr;
@@ -12,18 +12,18 @@ use jiff::civil::{Date, DateTime};
 use saylau_i18n::message::{Message, ToMessage, msg};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// A day, and the hour where it is known.
+/// A date with an optional time.
 ///
-/// It is read from and written to text as `2005-03-01` or `2005-03-01T10:00:00`.
+/// It is serialised as `2005-03-01` or `2005-03-01T10:00:00`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct When {
     /// The day.
     pub date: Date,
-    /// The day and the hour, where the hour is known.
+    /// The date and time, if the time is known.
     pub hour: Option<DateTime>,
 }
 
-/// A text that is neither a date nor a date with an hour.
+/// An error parsing a [`When`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.to_message())]
 pub struct WhenError;
@@ -35,7 +35,7 @@ impl ToMessage for WhenError {
 }
 
 impl When {
-    /// Whether this is certainly before `other`. On one day, that takes two hours to compare.
+    /// Returns whether this is certainly before `other`. On the same day, both need a time.
     pub fn is_before(self, other: Self) -> bool {
         match (self.hour, other.hour) {
             (Some(ours), Some(theirs)) => ours < theirs,
@@ -89,15 +89,15 @@ impl<'de> Deserialize<'de> for When {
     }
 }
 
-/// How long after an event something may or must happen.
+/// The length of a deadline or waiting period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Term {
     /// Calendar days.
     Days(u16),
     /// Calendar months.
     Months(u16),
-    /// Calendar months that stand still between two regular sessions of the Parliament, in July and August. The laws say so of the
-    /// month for objections since 3 October 2013; it is read so for earlier days too.
+    /// Calendar months that are suspended between regular sessions, in July and August. The law has said so for the
+    /// month for objections since 3 October 2013, and the same reading is applied to earlier dates.
     SessionMonths(u16),
     /// Working days.
     WorkingDays(u16),
@@ -105,14 +105,14 @@ pub enum Term {
     Hours(u16),
 }
 
-/// Whether a day is a working day.
+/// A predicate for working days.
 pub type WorkingDay<'a> = &'a dyn Fn(Date) -> bool;
 
-/// A stretch of days, both included, on which a term stands still.
+/// An inclusive range of days on which a term is suspended.
 pub type Pause = (Date, Date);
 
 impl Term {
-    /// The last day of the term counted from `start`. Days of a pause, even those it covers in part, are not counted.
+    /// Returns the last day of the term from `start`. Days that a pause covers, even partly, are not counted.
     pub fn last_day(self, start: Date, pauses: &[Pause], working: WorkingDay) -> Date {
         let running = |day: Date| !pauses.iter().any(|(from, to)| (*from..=*to).contains(&day));
         match self {
@@ -124,7 +124,7 @@ impl Term {
         }
     }
 
-    /// The end of the term counted from `start`: the hour for one of hours from a known hour, else the last day.
+    /// Returns the end of the term from `start`: a time for a term in hours from a known time, or else the last day.
     pub fn end(self, start: When, working: WorkingDay) -> When {
         match (self, start.hour) {
             (Self::Hours(hours), Some(start)) => When::from(start.saturating_add(i64::from(hours).hours())),
@@ -132,9 +132,9 @@ impl Term {
         }
     }
 
-    /// Whether `now` is certainly after the whole term counted from `start`, or for hours, not before its end.
+    /// Returns whether `now` is certainly after the term from `start` or, for hours, not before its end.
     ///
-    /// Hours can be told only where both moments have one, or where the days alone suffice.
+    /// A term in hours needs both times, unless the dates alone suffice.
     pub fn has_passed(self, start: When, now: When, working: WorkingDay) -> bool {
         let end = self.end(start, working);
         match (end.hour, now.hour) {
@@ -156,7 +156,7 @@ impl fmt::Display for Term {
     }
 }
 
-/// The last day of a term from `start` that would end on `last`, later by as many days as July and August take of it.
+/// Extends a term from `start` to `last` by the days that fall in July and August.
 pub(crate) fn beyond_recess(start: Date, last: Date) -> Date {
     let (Ok(july), Ok(september)) = (Date::new(start.year(), 7, 1), Date::new(start.year(), 9, 1)) else { return last };
     if last < july || start >= september {
@@ -166,7 +166,8 @@ pub(crate) fn beyond_recess(start: Date, last: Date) -> Date {
     from.until(september).map_or(last, |recess| last.saturating_add(recess))
 }
 
-/// `last`, or where a term from `start` reaches beyond a session, which ends in June (Art. 59(3)), the first day of the next one.
+/// Returns `last`, or the first day of the next session if the term from `start` outlasts a session, which ends in June
+/// (Art. 59(3)).
 pub(crate) fn first_day_in_session(start: Date, last: Date, working: WorkingDay) -> Date {
     let (Ok(july), Ok(september)) = (Date::new(start.year(), 7, 1), Date::new(start.year(), 9, 1)) else { return last };
     if last < july || start >= september {
@@ -179,8 +180,8 @@ pub(crate) fn first_day_in_session(start: Date, last: Date, working: WorkingDay)
     first.max(last)
 }
 
-/// The day on which the last of so many counted days falls, the first being the day after `start`. Where the calendar
-/// itself ends, its last day.
+/// Returns the last of a number of counted days, starting on the day after `start`. Saturates at the end of the
+/// calendar.
 fn count_days(start: Date, days: u16, counts: &dyn Fn(Date) -> bool) -> Date {
     let mut day = start;
     let mut left = days;
@@ -202,14 +203,14 @@ mod tests {
     }
 
     #[test]
-    fn a_month_ends_on_the_day_of_the_same_number_or_the_last_there_is() {
+    fn month_ends_on_same_or_last_day() {
         assert_eq!(Term::Months(1).last_day(date(2005, 3, 10), &[], &weekdays), date(2005, 4, 10));
         assert_eq!(Term::Months(1).last_day(date(2005, 1, 31), &[], &weekdays), date(2005, 2, 28));
         assert_eq!(Term::Months(2).last_day(date(2003, 12, 31), &[], &weekdays), date(2004, 2, 29));
     }
 
     #[test]
-    fn a_month_of_the_session_stands_still_in_july_and_august() {
+    fn session_month_skips_july_and_august() {
         let last = |start| Term::SessionMonths(1).last_day(start, &[], &weekdays);
         assert_eq!(last(date(2005, 1, 31)), date(2005, 2, 28));
         assert_eq!(last(date(2005, 5, 31)), date(2005, 6, 30));
@@ -220,12 +221,12 @@ mod tests {
     }
 
     #[test]
-    fn fifteen_working_days_from_a_tuesday_are_three_weeks() {
+    fn fifteen_working_days_are_three_weeks() {
         assert_eq!(Term::WorkingDays(15).last_day(date(2005, 3, 1), &[], &weekdays), date(2005, 3, 22));
     }
 
     #[test]
-    fn a_term_stands_still_on_every_day_of_a_pause() {
+    fn pause_suspends_term() {
         let pause = [(date(2005, 3, 4), date(2005, 3, 10))];
         // 2 and 3 March count, then 11, 14 and 15 March.
         assert_eq!(Term::WorkingDays(5).last_day(date(2005, 3, 1), &pause, &weekdays), date(2005, 3, 15));
@@ -233,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn forty_eight_hours_are_counted_by_the_hour_or_by_three_days() {
+    fn forty_eight_hours_use_time_or_three_days() {
         let call: When = "2005-03-01T10:00".parse().unwrap();
         let passed = |now: &str| Term::Hours(48).has_passed(call, now.parse().unwrap(), &weekdays);
         assert!(passed("2005-03-03T10:00"));
@@ -243,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn a_text_that_is_no_moment_is_an_error() {
+    fn invalid_moment_is_error() {
         for text in ["2005-02-30", "01.03.2005", "2005-03-01T25:00", ""] {
             assert_eq!(text.parse::<When>(), Err(WhenError), "{text}");
         }

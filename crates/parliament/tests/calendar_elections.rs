@@ -1,4 +1,4 @@
-//! The days of elections, oaths, sessions, dissolutions and votes of confidence, held against real dates where there are any.
+//! Tests the dates of elections, oaths, sessions, dissolutions and confidence votes, using real dates where possible.
 
 use crate::checked_answers::ask;
 use jiff::civil::{Date, date};
@@ -9,7 +9,7 @@ fn next_day(day: Date) -> Date {
 }
 
 #[test]
-fn the_election_of_2005_is_on_the_first_sunday_of_december_before_the_term_ends() {
+fn election_of_2005_is_on_first_sunday_of_december() {
     // In office since 20 January 1999 for seven years; the election was held on 4 December 2005.
     let facts = Facts::of([(Fact::PresidentTookOffice, date(1999, 1, 20))]).never(Fact::ParliamentElection);
     let election = ask(Matter::PresidentElection, &facts);
@@ -20,7 +20,7 @@ fn the_election_of_2005_is_on_the_first_sunday_of_december_before_the_term_ends(
 }
 
 #[test]
-fn an_election_of_the_president_may_not_fall_on_the_day_of_a_parliament() {
+fn presidential_election_avoids_parliamentary_election_day() {
     let of = |parliament| {
         let known = [(Fact::PresidentTookOffice, date(1999, 1, 20)), (Fact::ParliamentElection, parliament)];
         ask(Matter::PresidentElection, &Facts::of(known)).check_day(date(2005, 12, 4))
@@ -31,7 +31,7 @@ fn an_election_of_the_president_may_not_fall_on_the_day_of_a_parliament() {
 }
 
 #[test]
-fn without_knowing_the_parliaments_election_the_presidents_cannot_be_called_lawful() {
+fn presidential_election_needs_parliamentary_date() {
     let election = ask(Matter::PresidentElection, &Facts::of([(Fact::PresidentTermEnd, date(2006, 1, 20))]));
     assert_eq!(election.missing, [Fact::ParliamentElection]);
     assert_eq!(election.check_day(date(2005, 12, 4)), Verdict::CannotBeEstablished);
@@ -39,7 +39,7 @@ fn without_knowing_the_parliaments_election_the_presidents_cannot_be_called_lawf
 }
 
 #[test]
-fn a_term_that_ends_before_the_first_sunday_of_december_is_followed_by_an_election_the_year_before() {
+fn term_ending_before_december_moves_election_to_previous_year() {
     let on = |end| {
         let facts = Facts::of([(Fact::PresidentTermEnd, end)]).never(Fact::ParliamentElection);
         ask(Matter::PresidentElection, &facts).allowed.unwrap().first_day()
@@ -49,7 +49,7 @@ fn a_term_that_ends_before_the_first_sunday_of_december_is_followed_by_an_electi
 }
 
 #[test]
-fn the_first_sunday_of_december_is_found_in_every_year() {
+fn first_sunday_of_december_in_every_year() {
     // The first Sunday lies among the first seven days, and 1 December 2002 was one.
     for year in 1999..2011 {
         let facts = Facts::of([(Fact::PresidentTermEnd, date(year + 1, 1, 20))]).never(Fact::ParliamentElection);
@@ -60,7 +60,7 @@ fn the_first_sunday_of_december_is_found_in_every_year() {
 }
 
 #[test]
-fn the_first_sunday_of_december_is_the_day_until_extraordinary_elections_came_into_the_law() {
+fn december_rule_applies_until_2011_amendment() {
     // From 3 February 2011 another article moves the election that follows an extraordinary one.
     let on = |end, day| {
         let facts = Facts::of([(Fact::PresidentTermEnd, end)]).never(Fact::ParliamentElection);
@@ -71,7 +71,7 @@ fn the_first_sunday_of_december_is_the_day_until_extraordinary_elections_came_in
 }
 
 #[test]
-fn the_oath_of_2006_is_on_the_second_wednesday_of_january() {
+fn oath_of_2006_is_on_second_wednesday_of_january() {
     // The oath was taken on 11 January 2006.
     let facts = Facts::of([(Fact::PresidentElected, date(2005, 12, 4))]).never(Fact::CouncilAppeal);
     let oath = ask(Matter::PresidentOath, &facts);
@@ -83,24 +83,24 @@ fn the_oath_of_2006_is_on_the_second_wednesday_of_january() {
 }
 
 #[test]
-fn the_oath_without_an_election_day_cannot_be_established() {
+fn oath_needs_election_date() {
     let oath = ask(Matter::PresidentOath, &Facts::default());
     assert_eq!(oath.missing, [Fact::PresidentElected]);
     assert_eq!(oath.check_day(date(2006, 1, 11)), Verdict::CannotBeEstablished);
 }
 
 #[test]
-fn the_day_of_the_oath_does_not_apply_to_a_president_elected_outside_the_regular_day() {
+fn oath_date_does_not_apply_after_irregular_election() {
     let oath = ask(Matter::PresidentOath, &Facts::of([(Fact::PresidentElected, date(1999, 1, 10))]));
     assert_eq!(oath.check_day(date(1999, 1, 13)), Verdict::NotApplicable);
 }
 
 #[test]
-fn an_appeal_to_the_council_suspends_the_oath_until_it_has_decided() {
+fn council_appeal_suspends_oath() {
     let elected = (Fact::PresidentElected, date(2005, 12, 4));
     let appeal = (Fact::CouncilAppeal, date(2005, 12, 15));
     let decided = |day| (Fact::CouncilDecided, day);
-    // The verdict on the day of the oath, and whether the text leaves open when it is taken instead.
+    // Returns the verdict on the oath's date, and whether the text leaves its new date open.
     let oath = |known: &[(Fact, Date)]| {
         let oath = ask(Matter::PresidentOath, &Facts::of(known.iter().copied()));
         let silent = oath.flags.iter().any(|flag| flag.key == "oath-after-suspension-silent");
@@ -115,14 +115,14 @@ fn an_appeal_to_the_council_suspends_the_oath_until_it_has_decided() {
 }
 
 #[test]
-fn the_successor_of_2019_took_the_oath_in_time() {
+fn successor_oath_of_2019_is_timely() {
     // The powers passed on 20 March 2019 and the oath was taken the same day.
     let oath = ask(Matter::SuccessorOath, &Facts::of([(Fact::PowersTaken, date(2019, 3, 20))]));
     assert_eq!(oath.check_day(date(2019, 3, 20)), Verdict::Lawful);
 }
 
 #[test]
-fn the_majilis_election_of_19_september_2004_is_lawful() {
+fn majilis_election_of_2004_is_lawful() {
     // The second convocation met on 1 December 1999; two months before 1 December 2004 is 1 October.
     let election = ask(Matter::MajilisElection, &Facts::of([(Fact::MajilisTermBegan, date(1999, 12, 1))]));
     assert_eq!(election.check_day(date(2004, 9, 19)), Verdict::Lawful);
@@ -134,7 +134,7 @@ fn the_majilis_election_of_19_september_2004_is_lawful() {
 }
 
 #[test]
-fn a_regular_election_long_before_the_term_ends_is_not_called_lawful() {
+fn very_early_regular_election_is_not_confirmed() {
     let facts = Facts::of([
         (Fact::MajilisTermBegan, date(1999, 12, 1)),
         (Fact::SenateTermEnd, date(2004, 12, 1)),
@@ -149,7 +149,7 @@ fn a_regular_election_long_before_the_term_ends_is_not_called_lawful() {
 }
 
 #[test]
-fn an_election_between_two_readings_of_two_months_is_disputed() {
+fn ambiguous_two_month_deadline_is_disputed() {
     let election = ask(Matter::MajilisElection, &Facts::of([(Fact::MajilisTermEnd, date(2005, 2, 28))]));
     assert_eq!(election.check_day(date(2004, 12, 28)), Verdict::Lawful);
     for day in 29..=31 {
@@ -159,7 +159,7 @@ fn an_election_between_two_readings_of_two_months_is_disputed() {
 }
 
 #[test]
-fn senators_are_elected_two_months_before_their_term_ends_and_not_with_the_majilis() {
+fn senate_election_precedes_term_end_and_avoids_majilis_day() {
     let of = |end, majilis| Facts::of([(Fact::SenateTermEnd, end), (Fact::ParliamentElection, majilis)]);
     let election = ask(Matter::SenateElection, &of(date(2004, 12, 1), date(2004, 9, 19)));
     assert_eq!(election.check_day(date(2004, 9, 18)), Verdict::Lawful);
@@ -176,21 +176,21 @@ fn senators_are_elected_two_months_before_their_term_ends_and_not_with_the_majil
 }
 
 #[test]
-fn before_the_law_of_2004_nothing_keeps_the_elections_of_the_chambers_apart() {
+fn chamber_elections_may_coincide_before_2004() {
     let facts = Facts::of([(Fact::SenateTermEnd, date(1999, 12, 10)), (Fact::ParliamentElection, date(1999, 10, 10))]);
     let election = ask(Matter::SenateElection, &facts);
     assert_eq!(election.check_day(date(1999, 10, 10)), Verdict::Lawful);
 }
 
 #[test]
-fn half_the_senate_sits_six_years() {
+fn senate_term_is_six_years() {
     let term = ask(Matter::SenateTerm, &Facts::of([(Fact::SenateTermBegan, date(1999, 12, 1))]));
     assert_eq!(term.allowed.unwrap().last_day(), Some(date(2005, 12, 1)));
     assert_eq!(ask(Matter::SenateTerm, &Facts::default()).missing, [Fact::SenateTermBegan]);
 }
 
 #[test]
-fn terms_of_office_end_on_the_same_day_of_their_last_year() {
+fn terms_end_on_anniversary() {
     let cases = [
         (Matter::PresidentTerm, Fact::PresidentTookOffice, date(1999, 1, 20), date(2006, 1, 20)),
         (Matter::PresidentTerm, Fact::PresidentTookOffice, date(2006, 1, 11), date(2013, 1, 11)),
@@ -211,7 +211,7 @@ fn terms_of_office_end_on_the_same_day_of_their_last_year() {
 }
 
 #[test]
-fn the_regular_session_runs_from_the_first_working_day_of_september_to_the_last_of_june() {
+fn regular_session_runs_september_to_june() {
     let session = |day| ask(Matter::RegularSession, &Facts::of([(Fact::SessionDay, day)]));
     // 1 September 2001 was a Saturday, 30 June 2002 a Sunday.
     let year = session(date(2002, 1, 15));
@@ -226,7 +226,8 @@ fn the_regular_session_runs_from_the_first_working_day_of_september_to_the_last_
     assert_eq!(ask(Matter::RegularSession, &Facts::default()).missing, [Fact::SessionDay]);
 }
 
-/// A parliament that may be dissolved: no emergency, no earlier dissolution, the President's term far from its end.
+/// Returns facts that allow a dissolution: no emergency, no earlier dissolution, and the President's term far from its
+/// end.
 fn quiet() -> Facts {
     Facts::of([(Fact::PresidentTermEnd, date(2006, 1, 11))])
         .never(Fact::PreviousDissolution)
@@ -240,7 +241,7 @@ fn with(mut facts: Facts, fact: Fact, day: Date) -> Facts {
 }
 
 #[test]
-fn parliament_is_not_dissolved_in_the_last_six_months_of_the_presidents_term() {
+fn no_dissolution_in_last_six_months_of_presidency() {
     let dissolution = ask(Matter::Dissolution, &quiet());
     assert_eq!(dissolution.check_day(date(2003, 3, 3)), Verdict::Lawful);
     assert_eq!(dissolution.check_day(date(2005, 7, 11)), Verdict::Lawful);
@@ -255,7 +256,7 @@ fn parliament_is_not_dissolved_in_the_last_six_months_of_the_presidents_term() {
 }
 
 #[test]
-fn parliament_is_not_dissolved_within_a_year_after_a_dissolution() {
+fn no_dissolution_within_year_of_previous() {
     let facts = with(quiet(), Fact::PreviousDissolution, date(2000, 2, 29));
     let dissolution = ask(Matter::Dissolution, &facts);
     assert_eq!(dissolution.check_day(date(2000, 3, 1)), Verdict::NotLawful);
@@ -264,7 +265,7 @@ fn parliament_is_not_dissolved_within_a_year_after_a_dissolution() {
 }
 
 #[test]
-fn parliament_is_not_dissolved_in_an_emergency() {
+fn no_dissolution_in_emergency() {
     let facts = with(with(quiet(), Fact::EmergencyBegan, date(2003, 5, 1)), Fact::EmergencyEnded, date(2003, 5, 31));
     let dissolution = ask(Matter::Dissolution, &facts);
     assert_eq!(dissolution.check_day(date(2003, 4, 30)), Verdict::Lawful);
@@ -276,7 +277,7 @@ fn parliament_is_not_dissolved_in_an_emergency() {
 }
 
 #[test]
-fn a_dissolution_cannot_be_called_lawful_while_a_date_is_missing() {
+fn dissolution_with_missing_date_is_not_confirmed() {
     for fact in [Fact::PresidentTermEnd, Fact::PreviousDissolution, Fact::EmergencyBegan, Fact::EmergencyEnded] {
         let began = with(quiet(), Fact::EmergencyBegan, date(2003, 5, 1));
         let mut facts = with(began, Fact::EmergencyEnded, date(2003, 5, 2));
@@ -289,19 +290,19 @@ fn a_dissolution_cannot_be_called_lawful_while_a_date_is_missing() {
 }
 
 #[test]
-fn a_dissolution_may_be_unlawful_while_a_date_is_missing() {
+fn dissolution_with_missing_date_can_be_unlawful() {
     let unknown = with(Facts::default(), Fact::PreviousDissolution, date(2003, 1, 1));
     assert_eq!(ask(Matter::Dissolution, &unknown).check_day(date(2003, 6, 1)), Verdict::NotLawful);
 }
 
 #[test]
-fn a_dissolution_before_1998_or_under_the_constitution_of_2026_is_not_judged() {
+fn dissolution_outside_wording_is_not_judged() {
     assert_eq!(ask(Matter::Dissolution, &quiet()).check_day(date(1997, 1, 1)), Verdict::NotApplicable);
     assert_eq!(ask(Matter::Dissolution, &quiet()).check_day(date(2026, 7, 1)), Verdict::NotApplicable);
 }
 
 #[test]
-fn a_vote_of_confidence_waits_48_hours_to_the_minute() {
+fn confidence_vote_waits_48_hours() {
     let called = date(2003, 5, 13).at(15, 30, 0, 0);
     let facts = Facts::default().at(Fact::ConfidenceCalled, called).never(Fact::ConfidenceLast);
     let vote = ask(Matter::ConfidenceVote, &facts);
@@ -313,7 +314,7 @@ fn a_vote_of_confidence_waits_48_hours_to_the_minute() {
 }
 
 #[test]
-fn a_vote_of_confidence_without_the_time_of_its_call_cannot_be_called_lawful() {
+fn confidence_vote_needs_time_of_call() {
     let facts = Facts::of([(Fact::ConfidenceCalled, date(2003, 5, 13))]).never(Fact::ConfidenceLast);
     let vote = ask(Matter::ConfidenceVote, &facts);
     assert_eq!(vote.missing, [Fact::ConfidenceCalled]);
@@ -324,7 +325,7 @@ fn a_vote_of_confidence_without_the_time_of_its_call_cannot_be_called_lawful() {
 }
 
 #[test]
-fn the_right_to_call_for_confidence_is_used_twice_a_year() {
+fn confidence_call_is_limited_to_twice_yearly() {
     let vote = |last, before| {
         let mut facts = Facts::default().at(Fact::ConfidenceCalled, date(2004, 3, 1).at(10, 0, 0, 0));
         facts.given.extend([(Fact::ConfidenceLast, last), (Fact::ConfidenceLastButOne, before)]);
@@ -340,7 +341,7 @@ fn the_right_to_call_for_confidence_is_used_twice_a_year() {
 }
 
 #[test]
-fn the_count_at_a_station_takes_twelve_hours_from_eight_in_the_evening() {
+fn station_count_has_twelve_hours_from_closing() {
     let count = ask(Matter::StationCount, &Facts::of([(Fact::VotingDay, date(2004, 9, 19))]));
     assert_eq!(count.check_moment(date(2004, 9, 19).at(20, 0, 0, 0)), Verdict::Lawful);
     assert_eq!(count.check_moment(date(2004, 9, 19).at(19, 59, 0, 0)), Verdict::NotLawful);
@@ -355,7 +356,7 @@ fn the_count_at_a_station_takes_twelve_hours_from_eight_in_the_evening() {
 }
 
 #[test]
-fn a_referendum_is_held_one_to_three_months_after_the_decision() {
+fn referendum_is_one_to_three_months_after_decision() {
     // The referendum of 5 June 2022 was decided on 5 May 2022, the shortest lawful time.
     let referendum = ask(Matter::Referendum, &Facts::of([(Fact::ReferendumDecided, date(2022, 5, 5))]));
     assert_eq!(referendum.check_day(date(2022, 6, 4)), Verdict::NotLawful);
@@ -368,7 +369,7 @@ fn a_referendum_is_held_one_to_three_months_after_the_decision() {
 }
 
 #[test]
-fn elections_are_called_months_before_the_term_ends() {
+fn elections_are_called_before_term_ends() {
     let facts = Facts::of([(Fact::MajilisTermEnd, date(2004, 12, 1)), (Fact::SenateTermEnd, date(2004, 12, 1))]);
     for (matter, last) in [(Matter::MajilisCall, date(2004, 7, 1)), (Matter::SenateCall, date(2004, 8, 1))] {
         let call = ask(matter, &facts);
@@ -379,7 +380,7 @@ fn elections_are_called_months_before_the_term_ends() {
 }
 
 #[test]
-fn nobody_is_elected_in_place_of_a_deputy_in_the_last_year_of_the_term() {
+fn no_by_election_in_last_year_of_term() {
     let by_election = ask(Matter::ByElection, &Facts::of([(Fact::MajilisTermEnd, date(2005, 12, 1))]));
     assert_eq!(by_election.check_day(date(2004, 5, 1)), Verdict::Lawful);
     assert_eq!(by_election.check_day(date(2004, 12, 1)), Verdict::Lawful);
@@ -391,7 +392,7 @@ fn nobody_is_elected_in_place_of_a_deputy_in_the_last_year_of_the_term() {
 }
 
 #[test]
-fn the_law_on_elections_of_2004_is_not_applied_to_other_years() {
+fn election_law_of_2004_is_limited_to_its_period() {
     let result = |day| ask(Matter::PresidentResult, &Facts::of([(Fact::VotingDay, day)])).check_day(day);
     assert_eq!(result(date(1999, 1, 10)), Verdict::NotApplicable);
     assert_eq!(result(date(2004, 4, 14)), Verdict::Lawful);
@@ -399,14 +400,14 @@ fn the_law_on_elections_of_2004_is_not_applied_to_other_years() {
 }
 
 #[test]
-fn the_table_of_known_dates_holds_what_follows_from_them_and_nothing_else() {
+fn table_has_only_derivable_matters() {
     let answers = table(&Facts::of([(Fact::MajilisTermBegan, date(2000, 1, 1))])).unwrap();
     let matters: Vec<Matter> = answers.iter().map(|answer| answer.matter).collect();
     assert_eq!(matters, [Matter::MajilisTerm, Matter::MajilisElection, Matter::MajilisCall, Matter::ByElection]);
 }
 
 #[test]
-fn a_new_president_ends_the_powers_of_the_akims_of_oblasts() {
+fn new_president_ends_powers_of_oblast_akims() {
     let oath = ask(Matter::PresidentOath, &Facts::of([(Fact::PresidentElected, date(2005, 12, 4))]));
     assert!(oath.flags.iter().any(|flag| flag.key == "akims-end" && flag.citation.article == "87(5)"));
 }

@@ -1,4 +1,4 @@
-//! The day of an election held against the dates around it, as findings.
+//! Tests the findings about an election's date.
 
 use jiff::civil::{Date, date};
 use saylau_parliament::calendar::{FINDINGS, Fact, Facts, election_day};
@@ -58,7 +58,7 @@ fn why(findings: &[Finding]) -> &Value {
 }
 
 #[test]
-fn a_regular_election_of_the_majilis_is_lawful_until_two_months_before_the_term_ends() {
+fn majilis_election_is_lawful_until_two_months_before_term_end() {
     let facts = Facts::of([(Fact::MajilisTermBegan, date(1999, 12, 1))]);
     let on = |day| code(ContestKind::MajilisList, day, Occasion::Regular, &facts);
     assert_eq!(on(date(2004, 9, 19)), ("date-lawful".to_owned(), Severity::Note));
@@ -67,7 +67,7 @@ fn a_regular_election_of_the_majilis_is_lawful_until_two_months_before_the_term_
 }
 
 #[test]
-fn each_chamber_and_the_president_have_their_own_day() {
+fn each_office_has_own_date_rule() {
     let president = Facts::of([(Fact::PresidentTookOffice, date(1999, 1, 20))]).never(Fact::ParliamentElection);
     let on = |day| code(ContestKind::President, day, Occasion::Regular, &president).0;
     assert_eq!(on(date(2005, 12, 4)), "date-lawful");
@@ -81,7 +81,7 @@ fn each_chamber_and_the_president_have_their_own_day() {
 }
 
 #[test]
-fn what_cannot_be_established_says_why_and_what_is_missing() {
+fn undetermined_finding_names_reason_and_missing_facts() {
     let word = |text: &str| Value::Word(text.to_owned());
     let of = |day, facts: &Facts| found(ContestKind::MajilisList, day, Occasion::Regular, facts);
     let missing = of(date(2004, 9, 19), &Facts::default());
@@ -97,7 +97,7 @@ fn what_cannot_be_established_says_why_and_what_is_missing() {
 }
 
 #[test]
-fn a_maslikhat_and_a_referendum_have_no_day_in_the_constitution() {
+fn maslikhat_and_referendum_have_no_constitutional_date() {
     for kind in [
         ContestKind::Maslikhat { level: None, by: None },
         ContestKind::Referendum { amends_constitution: None, announced_regions: None },

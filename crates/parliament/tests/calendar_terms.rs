@@ -1,4 +1,4 @@
-//! Terms that run from an event: every row at its limit, a day off it, without its date, and where it does not apply.
+//! Tests every term that runs from an event: at its limit, one day off, without its date, and where it does not apply.
 
 use crate::checked_answers::ask;
 use jiff::ToSpan;
@@ -60,7 +60,7 @@ const WITHIN: &[(Matter, Fact, Date, Date)] = &[
 ];
 
 #[test]
-fn a_term_includes_the_day_of_the_event_and_its_last_day_and_neither_the_day_before_nor_the_day_after() {
+fn term_bounds_are_inclusive() {
     for (matter, fact, event, last) in WITHIN {
         let answer = ask(*matter, &Facts::of([(*fact, *event)]).never(Fact::CommissionDeadline));
         let case = format!("{matter} from {event}");
@@ -101,7 +101,7 @@ fn late_repeat_election_depends_on_commission_deadline() {
 }
 
 #[test]
-fn a_term_is_said_in_the_unit_of_its_provision() {
+fn term_uses_unit_of_provision() {
     let said = [
         (Matter::TreasonDecision, Fact::Accusation, "within-months", 2),
         (Matter::FirstSession, Fact::ResultsPublished, "within-days", 30),
@@ -116,7 +116,7 @@ fn a_term_is_said_in_the_unit_of_its_provision() {
 }
 
 #[test]
-fn a_term_without_its_event_cannot_be_established_and_names_the_missing_date() {
+fn term_without_event_names_missing_date() {
     for (matter, fact, event, _) in WITHIN {
         let answer = ask(*matter, &Facts::default());
         assert_eq!(answer.missing, [*fact], "{matter}");
@@ -125,7 +125,7 @@ fn a_term_without_its_event_cannot_be_established_and_names_the_missing_date() {
 }
 
 #[test]
-fn a_term_whose_event_did_not_happen_does_not_apply() {
+fn term_does_not_apply_if_event_never_happened() {
     for (matter, fact, event, _) in WITHIN {
         let answer = ask(*matter, &Facts::default().never(*fact));
         assert_eq!(answer.check_day(*event), Verdict::NotApplicable, "{matter}");
@@ -134,7 +134,7 @@ fn a_term_whose_event_did_not_happen_does_not_apply() {
 }
 
 #[test]
-fn every_row_of_terms_is_tested() {
+fn every_term_is_tested() {
     let others = [
         Matter::PresidentTerm,
         Matter::PresidentElection,
@@ -163,7 +163,7 @@ fn every_row_of_terms_is_tested() {
 }
 
 #[test]
-fn extraordinary_elections_were_held_on_the_last_lawful_day_in_2016_and_2023() {
+fn extraordinary_elections_of_2016_and_2023_were_on_last_day() {
     for (ended, held) in [(date(2016, 1, 20), date(2016, 3, 20)), (date(2023, 1, 19), date(2023, 3, 19))] {
         let answer = ask(Matter::ExtraordinaryElection, &Facts::of([(Fact::PowersTerminated, ended)]));
         assert_eq!(answer.check_day(held), Verdict::Lawful);
@@ -172,7 +172,7 @@ fn extraordinary_elections_were_held_on_the_last_lawful_day_in_2016_and_2023() {
 }
 
 #[test]
-fn a_law_with_the_president_before_nauryz_is_signed_by_the_fifteenth_working_day() {
+fn signing_deadline_skips_nauryz() {
     // Monday 15 March 2004 is not counted. Working days: 16-19 March (4), 23-26 March (8; Monday 22 March is Nauryz),
     // 29 March-2 April (13), 5 and 6 April (15).
     let answer = ask(Matter::PresidentSigning, &Facts::of([(Fact::LawWithPresident, date(2004, 3, 15))]));
@@ -186,20 +186,20 @@ fn a_law_with_the_president_before_nauryz_is_signed_by_the_fifteenth_working_day
 }
 
 #[test]
-fn a_day_off_given_by_the_user_moves_the_fifteenth_working_day() {
+fn custom_day_off_moves_signing_deadline() {
     let mut facts = Facts::of([(Fact::LawWithPresident, date(2004, 3, 15))]);
     facts.holidays.corrections.insert(date(2004, 4, 5), false);
     assert_eq!(ask(Matter::PresidentSigning, &facts).allowed.unwrap().last_day(), Some(date(2004, 4, 7)));
 }
 
 #[test]
-fn working_days_in_a_year_whose_holidays_are_not_known_are_an_error() {
+fn unknown_holiday_year_is_error() {
     let error = end_of_term(date(1990, 3, 1).at(0, 0, 0, 0), Length::WorkingDays(15), &Holidays::default());
     assert_eq!(error, Err(HolidaysError::UnknownYear { year: 1990 }.into()));
 }
 
 #[test]
-fn a_second_appeal_to_discharge_a_minister_waits_six_months() {
+fn second_discharge_appeal_waits_six_months() {
     let answer = ask(Matter::SecondDismissalAppeal, &Facts::of([(Fact::DismissalAppealed, date(2003, 8, 31))]));
     // Six months from 31 August expire with 29 February.
     assert_eq!(answer.check_day(date(2004, 2, 29)), Verdict::NotLawful);
@@ -211,7 +211,7 @@ fn a_second_appeal_to_discharge_a_minister_waits_six_months() {
 }
 
 #[test]
-fn the_constitution_of_1998_says_nothing_before_itself_nor_under_the_constitution_of_2026() {
+fn wording_of_1998_is_limited_to_its_period() {
     for event in [date(1998, 10, 6), date(2026, 7, 1)] {
         let answer = ask(Matter::FirstSession, &Facts::of([(Fact::ResultsPublished, event)]));
         assert_eq!(answer.check_day(event), Verdict::NotApplicable, "{event}");
@@ -223,7 +223,7 @@ fn the_constitution_of_1998_says_nothing_before_itself_nor_under_the_constitutio
 }
 
 #[test]
-fn a_wording_that_is_not_held_gives_dates_and_a_flag_and_no_verdict() {
+fn unimplemented_wording_gives_dates_but_no_verdict() {
     let answer = ask(Matter::PresidentSigning, &Facts::of([(Fact::LawWithPresident, date(2007, 5, 21))]));
     assert!(answer.allowed.is_some());
     assert_eq!(answer.flags[0].key, "wording-not-held");
@@ -232,7 +232,7 @@ fn a_wording_that_is_not_held_gives_dates_and_a_flag_and_no_verdict() {
     assert_eq!(before.check_day(date(2007, 5, 22)), Verdict::Lawful);
 }
 
-/// Days in a month by the Gregorian rule, written out.
+/// Returns the days in a month, computed independently by the Gregorian rule.
 fn days_in(year: i16, month: i8) -> i8 {
     match month {
         2 if (year % 4 == 0 && year % 100 != 0) || year % 400 == 0 => 29,
@@ -243,7 +243,7 @@ fn days_in(year: i16, month: i8) -> i8 {
 }
 
 #[test]
-fn a_term_of_months_agrees_with_a_calendar_written_out() {
+fn month_terms_match_naive_calendar() {
     let (mut year, mut month, mut day) = (1999_i16, 1_i8, 1_i8);
     while year < 2029 {
         for months in [1_i8, 2, 3, 6, 12] {
@@ -265,7 +265,7 @@ fn a_term_of_months_agrees_with_a_calendar_written_out() {
 }
 
 #[test]
-fn counting_back_over_the_end_of_a_month_leaves_days_in_dispute() {
+fn counting_back_over_month_end_is_disputed() {
     assert_eq!(last_day_before(date(2005, 2, 28), 2), Ok((date(2004, 12, 28), date(2004, 12, 31))));
     assert_eq!(last_day_before(date(2004, 2, 29), 2), Ok((date(2003, 12, 29), date(2003, 12, 31))));
     assert_eq!(last_day_before(date(2004, 4, 30), 2), Ok((date(2004, 2, 29), date(2004, 2, 29))));
@@ -275,15 +275,15 @@ fn counting_back_over_the_end_of_a_month_leaves_days_in_dispute() {
 }
 
 #[test]
-fn a_term_beyond_the_year_9999_is_an_error() {
+fn term_beyond_year_9999_is_error() {
     let start = date(9999, 12, 31).at(0, 0, 0, 0);
     assert!(end_of_term(start, Length::Months(1), &Holidays::default()).is_err());
     assert!(answer(Matter::FirstSession, &Facts::of([(Fact::ResultsPublished, date(9999, 12, 31))])).is_err());
 }
 
-/// The same question asked of the calendar and of the vote has one answer, on every day around the limit.
+/// The calendar and the vote's conditions must agree on every day around the limit.
 #[test]
-fn the_calendar_and_the_conditions_of_a_vote_agree_on_every_day() {
+fn calendar_agrees_with_vote_conditions() {
     let days = |middle: Date| (-3..=3).map(move |number| middle.saturating_add(number.days()));
     for event in (0..800).map(|number| date(2003, 1, 1).saturating_add(number.days())) {
         let half_a_year = event.saturating_add(6.months());

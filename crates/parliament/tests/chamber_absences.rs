@@ -20,14 +20,14 @@ const FOR: Counted = Counted::Choice(Choice::For);
 /// Present, without a vote.
 const SILENT: Counted = Counted::Choice(Choice::DidNotVote);
 
-/// Whether each was absent more than three times, and how often.
+/// Returns whether each member was absent more than three times, and the number of absences.
 fn found(votes: &[(Date, Vec<CountedMember>)]) -> Vec<(String, usize, Option<bool>)> {
     let all = absences(votes.iter().map(|(on, members)| (*on, members.as_slice())));
     all.iter().map(|one| (one.member.to_string(), one.absent.len(), one.more_than_thrice())).collect()
 }
 
 #[test]
-fn a_deputy_is_counted_absent_once_a_sitting() {
+fn absence_counts_once_per_sitting() {
     // Five votes at four sittings: a is absent from all, b from three, c was there and did not vote.
     let days = [1, 1, 2, 3, 4].map(|day| date(2004, 3, day));
     let votes = days.map(|day| {
@@ -38,7 +38,7 @@ fn a_deputy_is_counted_absent_once_a_sitting() {
 }
 
 #[test]
-fn what_the_lists_leave_open_is_a_question_where_it_could_make_a_fourth_absence() {
+fn unclear_fourth_absence_is_undetermined() {
     let three = [1, 2, 3].map(|day| (date(2004, 3, day), vote(&[("a", ABSENT), ("b", FOR)])));
     let with = |more: &[&[(&str, Counted)]]| {
         let fourth = more.iter().map(|members| (date(2004, 3, 4), vote(members)));
@@ -48,7 +48,7 @@ fn what_the_lists_leave_open_is_a_question_where_it_could_make_a_fourth_absence(
     assert_eq!(with(&[&[("a", Counted::NoRow), ("b", FOR)]]), open);
     assert_eq!(with(&[&[("a", Counted::NotKnown), ("b", FOR)]]), open);
     assert_eq!(with(&[&[("b", FOR)]]), open, "another roll, or another spelling");
-    // The text does not say whether who left early was absent.
+    // The text does not say whether leaving early is an absence.
     assert_eq!(with(&[&[("a", FOR), ("b", FOR)], &[("a", ABSENT), ("b", FOR)]]), open);
     assert_eq!(with(&[&[("a", FOR), ("b", FOR)]]), ("a".to_owned(), 3, Some(false)));
 }

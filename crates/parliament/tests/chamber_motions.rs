@@ -1,7 +1,7 @@
-//! Every motion of the Constitution, at its bar, one below, without a quorum and without what it requires.
+//! Tests every motion at its threshold, one below it, without a quorum and without its preconditions.
 //!
-//! The numbers are those of 39 senators and 77 deputies of the Majilis: 26 and 52 for the quorum and two thirds, 20 and 39
-//! for a majority, 30 and 58 for three quarters, 32 and 62 for four fifths; 24 and 39 of 116 for a fifth and a third.
+//! With 39 senators and 77 Majilis deputies, the quorum and two thirds are 26 and 52, a majority is 20 and 39, three
+//! quarters are 30 and 58, and four fifths are 32 and 62. A fifth and a third of all 116 are 24 and 39.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,7 +19,7 @@ use saylau_tally::outcome::Value;
 const SENATORS: u64 = 39;
 const DEPUTIES: u64 = 77;
 
-/// Whose votes a motion needs, and how many of each.
+/// The bodies that vote on a motion, and the votes required in each.
 #[derive(Clone, Copy, Debug)]
 enum Needs {
     Senate(u64),
@@ -93,7 +93,7 @@ fn day_of_vote() -> When {
     When::from(date(2005, 3, 4))
 }
 
-/// Facts under which every motion may be put to the vote.
+/// Returns facts under which every motion is admissible.
 fn all_in_order() -> Facts {
     Facts {
         initiators: Some(30),
@@ -124,7 +124,7 @@ fn all_in_order() -> Facts {
     }
 }
 
-/// The facts for one motion: only who proposes differs.
+/// Returns the facts for one motion, which differ only in the proposer.
 fn facts_for(motion: Motion, body: Body) -> Facts {
     let proposed_by = match motion {
         Motion::ConfidenceOnDraft => Proposer::PrimeMinister,
@@ -145,7 +145,7 @@ fn count(body: Body, votes_for: u64) -> BodyCount {
     BodyCount::totals(body, total, total, votes_for, total - votes_for, 0)
 }
 
-/// The ways to give a motion `slack` votes less than it needs: all bodies at the bar, or one of them below it.
+/// Returns the ways to give a motion `slack` votes fewer than it needs: all bodies at the threshold, or one below it.
 fn votes(needs: Needs, short: u64) -> Vec<Vec<BodyCount>> {
     use Body::{ConstitutionalCouncil, Majilis, Maslikhat, Senate};
     match needs {
@@ -175,14 +175,14 @@ fn decide(motion: Motion, counts: &[BodyCount]) -> Decision {
 }
 
 #[test]
-fn every_motion_has_its_majority_in_the_table() {
+fn every_motion_has_expected_majority() {
     let tested: BTreeSet<Motion> = LAW.iter().map(|(motion, _)| *motion).collect();
     let missing: Vec<&Motion> = Motion::ALL.iter().filter(|motion| !tested.contains(motion)).collect();
     assert_eq!(missing, [&Motion::Sitting]);
 }
 
 #[test]
-fn a_motion_with_exactly_its_bar_is_adopted() {
+fn motion_at_threshold_is_adopted() {
     for (motion, needs) in LAW {
         for counts in votes(*needs, 0) {
             let decision = decide(*motion, &counts);
@@ -195,7 +195,7 @@ fn a_motion_with_exactly_its_bar_is_adopted() {
 }
 
 #[test]
-fn a_motion_one_vote_below_its_bar_is_not_adopted_and_says_so() {
+fn motion_below_threshold_is_rejected() {
     for (motion, needs) in LAW {
         for counts in votes(*needs, 1) {
             let decision = decide(*motion, &counts);
@@ -209,7 +209,7 @@ fn a_motion_one_vote_below_its_bar_is_not_adopted_and_says_so() {
 }
 
 #[test]
-fn a_motion_everybody_votes_for_is_adopted() {
+fn unanimous_motion_is_adopted() {
     for (motion, needs) in LAW {
         for mut counts in votes(*needs, 0) {
             for count in &mut counts {
@@ -221,7 +221,7 @@ fn a_motion_everybody_votes_for_is_adopted() {
 }
 
 #[test]
-fn without_a_quorum_nothing_is_decided_whatever_the_votes() {
+fn nothing_is_decided_without_quorum() {
     let absent = |body, total, present| BodyCount::totals(body, total, present, present, 0, 0);
     for (motion, needs) in LAW {
         let senate = absent(Body::Senate, SENATORS, 25);
@@ -251,7 +251,7 @@ fn without_a_quorum_nothing_is_decided_whatever_the_votes() {
 }
 
 #[test]
-fn a_motion_whose_preconditions_nobody_stated_asks_for_them_and_names_the_article() {
+fn missing_preconditions_are_requested_with_article() {
     let articles: BTreeMap<Motion, &[&str]> = [
         (Motion::MajilisSecondApproval, &["61(4)"][..]),
         (Motion::SenateApproval, &["61(4)"]),
@@ -300,7 +300,7 @@ fn a_motion_whose_preconditions_nobody_stated_asks_for_them_and_names_the_articl
     }
 }
 
-/// The outcome of a joint vote of everybody under facts changed from those in order, and the articles of its reasons.
+/// Returns the outcome of a unanimous joint vote with modified facts, and the articles of its reasons.
 fn under(motion: Motion, change: impl FnOnce(&mut Facts)) -> (VoteOutcome, Vec<String>) {
     let counts = match LAW.iter().find(|(known, _)| *known == motion).expect("a motion of the table").1 {
         Needs::Majilis(_) | Needs::Either(..) => vec![count(Body::Majilis, 77)],
@@ -321,7 +321,7 @@ fn adopted() -> (VoteOutcome, Vec<String>) {
 }
 
 #[test]
-fn an_initiative_needs_24_of_116_26_of_77_and_a_third_of_the_chamber() {
+fn initiative_thresholds() {
     assert_eq!(under(Motion::NoConfidence, |facts| facts.initiators = Some(24)), adopted());
     assert_eq!(under(Motion::NoConfidence, |facts| facts.initiators = Some(23)), refused("53(7)"));
     assert_eq!(under(Motion::TreasonAccusation, |facts| facts.initiators = Some(26)), adopted());
@@ -332,7 +332,7 @@ fn an_initiative_needs_24_of_116_26_of_77_and_a_third_of_the_chamber() {
 }
 
 #[test]
-fn an_approval_that_fails_the_second_time_approves_the_program_unless_two_thirds_are_against() {
+fn program_is_approved_unless_two_thirds_reject_again() {
     for (senators, deputies, approved) in [(20, 38, true), (13, 26, true), (13, 25, false)] {
         let counts = [count(Body::Senate, senators), count(Body::Majilis, deputies)];
         for again in [true, false] {
@@ -346,7 +346,7 @@ fn an_approval_that_fails_the_second_time_approves_the_program_unless_two_thirds
 }
 
 #[test]
-fn the_question_about_vacant_seats_names_the_numbers_that_differ() {
+fn vacancy_question_lists_differing_numbers() {
     // Of 116 seats 24 deputies may initiate, of the 114 in office 23 (Art. 53(7)).
     let counts =
         [count(Body::Senate, 30), BodyCount { seats: Some(77), ..BodyCount::totals(Body::Majilis, 75, 70, 60, 10, 0) }];
@@ -360,7 +360,7 @@ fn the_question_about_vacant_seats_names_the_numbers_that_differ() {
 }
 
 #[test]
-fn a_deputy_is_penalized_after_the_fourth_absence_or_for_letting_another_vote() {
+fn penalty_needs_fourth_absence_or_proxy_vote() {
     assert_eq!(under(Motion::DeputyPenalty, |facts| facts.absences = Some(3)), refused("52(2)"));
     assert_eq!(under(Motion::DeputyPenalty, |facts| facts.absences = Some(4)), adopted());
     let transferred = |facts: &mut Facts| (facts.absences, facts.vote_transferred) = (None, Some(true));
@@ -368,7 +368,7 @@ fn a_deputy_is_penalized_after_the_fourth_absence_or_for_letting_another_vote() 
 }
 
 #[test]
-fn a_vote_between_two_sessions_is_flagged() {
+fn vote_between_sessions_is_flagged() {
     for (day, flagged) in
         [(date(2005, 6, 30), false), (date(2005, 7, 1), true), (date(2005, 8, 31), true), (date(2005, 9, 1), false)]
     {
@@ -379,7 +379,7 @@ fn a_vote_between_two_sessions_is_flagged() {
 }
 
 #[test]
-fn an_extraordinary_session_decides_only_what_it_was_called_for() {
+fn extraordinary_session_is_limited_to_its_agenda() {
     let vote = |day: Date, beyond_the_call| {
         let facts = Facts { beyond_the_call, ..Facts::default() };
         let decision = chamber::decide(Motion::Resolution, day.into(), &facts, &[count(Body::Senate, 39)]).unwrap();
@@ -395,7 +395,7 @@ fn an_extraordinary_session_decides_only_what_it_was_called_for() {
 }
 
 #[test]
-fn objections_can_be_overruled_until_the_day_a_month_ends() {
+fn objections_can_be_overruled_within_month() {
     let presented = |day| move |facts: &mut Facts| facts.objections_presented = Some(day);
     assert_eq!(under(Motion::ObjectionsOverride, presented(date(2005, 2, 4))), adopted());
     assert_eq!(under(Motion::ObjectionsOverride, presented(date(2005, 2, 3))), refused("53(3)"));
@@ -403,7 +403,7 @@ fn objections_can_be_overruled_until_the_day_a_month_ends() {
 }
 
 #[test]
-fn a_president_is_discharged_within_two_months_and_on_favourable_conclusions_only() {
+fn discharge_needs_two_month_limit_and_conclusions() {
     assert_eq!(under(Motion::PresidentDischarge, |facts| facts.accused = Some(date(2005, 1, 4))), adopted());
     assert_eq!(under(Motion::PresidentDischarge, |facts| facts.accused = Some(date(2005, 1, 3))), refused("47(2)"));
     let denied = |facts: &mut Facts| {
@@ -413,13 +413,13 @@ fn a_president_is_discharged_within_two_months_and_on_favourable_conclusions_onl
 }
 
 #[test]
-fn an_accusation_may_not_be_brought_while_dissolution_is_considered() {
+fn no_accusation_while_dissolution_is_considered() {
     assert_eq!(under(Motion::TreasonAccusation, |facts| facts.dissolution_considered = Some(true)), refused("47(3)"));
     assert_eq!(under(Motion::TreasonAccusation, |facts| facts.dissolution_considered = Some(false)), adopted());
 }
 
 #[test]
-fn the_commission_on_illness_has_equal_numbers_of_each_chamber_and_physicians() {
+fn medical_commission_needs_equal_chambers_and_physicians() {
     let of = |senate, majilis, physicians| {
         move |facts: &mut Facts| facts.commission = Some(Commission { senate, majilis, physicians })
     };
@@ -429,7 +429,7 @@ fn the_commission_on_illness_has_equal_numbers_of_each_chamber_and_physicians() 
 }
 
 #[test]
-fn confidence_is_voted_on_48_hours_after_the_call_and_twice_a_year() {
+fn confidence_vote_needs_48_hours_and_yearly_limit() {
     let called = |text: &str| {
         let call = text.parse().unwrap();
         move |facts: &mut Facts| facts.called = Some(call)
@@ -440,14 +440,14 @@ fn confidence_is_voted_on_48_hours_after_the_call_and_twice_a_year() {
 }
 
 #[test]
-fn an_appeal_is_made_again_after_six_months_have_expired() {
+fn repeat_appeal_needs_six_months() {
     let first = |day| move |facts: &mut Facts| facts.first_appeal = Some(day);
     assert_eq!(under(Motion::MinisterDischargeAgain, first(date(2004, 9, 3))), adopted());
     assert_eq!(under(Motion::MinisterDischargeAgain, first(date(2004, 9, 4))), refused("57(6)"));
 }
 
 #[test]
-fn legislative_powers_are_delegated_for_one_year_at_most() {
+fn delegation_lasts_at_most_one_year() {
     let until = |day| move |facts: &mut Facts| facts.delegated_until = Some(day);
     assert_eq!(under(Motion::Delegation, until(date(2006, 4, 1))), adopted());
     assert_eq!(under(Motion::Delegation, until(date(2006, 4, 2))), refused("53(4)"));
@@ -455,7 +455,7 @@ fn legislative_powers_are_delegated_for_one_year_at_most() {
 }
 
 #[test]
-fn whoever_took_over_the_presidents_powers_initiates_no_amendment() {
+fn acting_president_cannot_initiate_amendment() {
     let (outcome, articles) =
         under(Motion::ConstitutionAmendment, |facts| facts.proposed_by = Some(Proposer::ActingPresident));
     assert_eq!((outcome, articles), (VoteOutcome::Inadmissible, vec!["48(1)".to_owned(), "53(1)".to_owned()]));
@@ -464,7 +464,7 @@ fn whoever_took_over_the_presidents_powers_initiates_no_amendment() {
 }
 
 #[test]
-fn a_draft_that_costs_the_state_needs_the_governments_resolution() {
+fn costly_draft_needs_government_resolution() {
     let denied = |facts: &mut Facts| (facts.costs_the_state, facts.government_agrees) = (Some(true), Some(false));
     assert_eq!(under(Motion::MajilisApproval, denied), refused("61(6)"));
     let (outcome, _) = under(Motion::MajilisApproval, |facts| facts.costs_the_state = Some(true));
@@ -478,7 +478,7 @@ fn a_draft_that_costs_the_state_needs_the_governments_resolution() {
 }
 
 #[test]
-fn persons_are_elected_at_the_proposal_of_the_president() {
+fn appointments_need_presidential_proposal() {
     for (motion, body, article) in [
         (Motion::SupremeCourtElection, Body::Senate, "55(1)"),
         (Motion::SenateConsent, Body::Senate, "55(2)"),
@@ -495,13 +495,13 @@ fn persons_are_elected_at_the_proposal_of_the_president() {
 }
 
 #[test]
-fn no_consent_is_needed_for_a_deputy_caught_at_the_scene() {
+fn no_consent_for_deputy_caught_in_act() {
     let caught = |facts: &mut Facts| facts.caught_at_the_scene = Some(true);
     assert_eq!(under(Motion::ImmunityConsent, caught), refused("52(4)"));
     assert_eq!(under(Motion::ImmunityConsent, |facts| facts.caught_at_the_scene = Some(false)), adopted());
 }
 
-/// A vote of each Chamber, of which so many seats are filled.
+/// Decides a joint vote with the given numbers of filled seats.
 fn with_vacant(motion: Motion, senate: (u64, u64), majilis: (u64, u64), facts: &Facts) -> Decision {
     let count = |body, seats, (total, votes_for): (u64, u64)| BodyCount {
         seats: Some(seats),
@@ -512,7 +512,7 @@ fn with_vacant(motion: Motion, senate: (u64, u64), majilis: (u64, u64), facts: &
 }
 
 #[test]
-fn vacant_seats_are_a_question_only_where_the_two_total_numbers_differ_in_outcome() {
+fn vacancies_matter_only_if_outcomes_differ() {
     // Of 39 seats 26 are two thirds, of 36 filled ones 24.
     let vote = |votes, facts: &Facts| with_vacant(Motion::ObjectionsOverride, (36, votes), (77, 77), facts);
     let facts = all_in_order();
@@ -537,7 +537,7 @@ fn vacant_seats_are_a_question_only_where_the_two_total_numbers_differ_in_outcom
 }
 
 #[test]
-fn an_initiative_is_a_share_of_the_same_total_number() {
+fn initiative_uses_same_total_number() {
     // A fifth of 116 seats is 24, of 113 deputies in office 23.
     let by = |initiators| {
         let facts = Facts { initiators: Some(initiators), ..Facts::default() };
@@ -547,7 +547,7 @@ fn an_initiative_is_a_share_of_the_same_total_number() {
 }
 
 #[test]
-fn a_failed_vote_says_what_follows_from_it_and_waits_for_what_nobody_stated() {
+fn failed_vote_reports_consequence_and_awaits_facts() {
     let no_confidence = |facts: &Facts| with_vacant(Motion::ConfidenceOnDraft, (39, 25), (77, 52), facts);
     let facts = facts_for(Motion::ConfidenceOnDraft, Body::Senate);
     let failed = no_confidence(&facts);
@@ -555,7 +555,7 @@ fn a_failed_vote_says_what_follows_from_it_and_waits_for_what_nobody_stated() {
         (failed.outcome, failed.consequence.unwrap().key.as_str()),
         (VoteOutcome::NotAdopted, "effect-draft-deemed-adopted")
     );
-    // Were the question not raised in time, no draft would be adopted by its failure.
+    // If the question was not raised in time, its failure would not adopt the draft.
     assert_eq!(no_confidence(&Facts { called: None, ..facts }).outcome, VoteOutcome::Unresolved);
     // Nothing follows from a constitutional law that fails, however many readings it had.
     let law = with_vacant(Motion::ConstitutionalLaw, (39, 25), (77, 52), &Facts::default());
@@ -563,7 +563,7 @@ fn a_failed_vote_says_what_follows_from_it_and_waits_for_what_nobody_stated() {
 }
 
 #[test]
-fn exactly_half_of_a_chamber_and_equal_votes_are_decided_by_its_chairperson() {
+fn chairperson_breaks_tie_in_chamber() {
     let vote = |votes_for, against, chairperson| {
         let count = BodyCount {
             chairperson,
@@ -578,7 +578,7 @@ fn exactly_half_of_a_chamber_and_equal_votes_are_decided_by_its_chairperson() {
 }
 
 #[test]
-fn the_council_needs_five_of_seven_present_and_four_for() {
+fn council_needs_five_present_and_four_for() {
     let vote = |present, votes_for, chairperson| {
         let count = BodyCount {
             chairperson,
@@ -594,7 +594,7 @@ fn the_council_needs_five_of_seven_present_and_four_for() {
 }
 
 #[test]
-fn a_sitting_needs_26_senators_and_52_deputies() {
+fn sitting_needs_26_senators_and_52_deputies() {
     let sitting = |senate, majilis| {
         let counts = [
             BodyCount::totals(Body::Senate, SENATORS, senate, 0, 0, 0),
@@ -608,7 +608,7 @@ fn a_sitting_needs_26_senators_and_52_deputies() {
 }
 
 #[test]
-fn the_counts_follow_the_body_when_seats_are_vacant() {
+fn thresholds_follow_members_in_office() {
     // Of 74 deputies: 50 for the quorum and two thirds, 38 for a majority, 56 for three quarters.
     for (motion, senate, needed) in
         [(Motion::Law, 39, 38), (Motion::ObjectionsOverride, 39, 50), (Motion::PresidentDischarge, 39, 56)]
@@ -622,14 +622,14 @@ fn the_counts_follow_the_body_when_seats_are_vacant() {
 }
 
 #[test]
-fn two_votes_short_of_58_is_said_in_numbers() {
+fn shortfall_is_reported() {
     let decision = decide(Motion::PresidentDischarge, &[count(Body::Senate, 39), count(Body::Majilis, 56)]);
     assert_eq!(decision.bodies[0].margin, Some(Margin { needed: 30, short: 0, spare: 9 }));
     assert_eq!(decision.bodies[1].margin, Some(Margin { needed: 58, short: 2, spare: 0 }));
 }
 
 #[test]
-fn equal_votes_in_the_constitutional_council_are_decided_by_its_chairperson() {
+fn chairperson_breaks_tie_in_council() {
     let tied = |chairperson| {
         let count = BodyCount { chairperson, ..BodyCount::totals(Body::ConstitutionalCouncil, 7, 6, 3, 3, 0) };
         decide(Motion::CouncilDecision, &[count])
@@ -642,7 +642,7 @@ fn equal_votes_in_the_constitutional_council_are_decided_by_its_chairperson() {
 }
 
 #[test]
-fn three_of_seven_against_two_are_no_majority_of_the_council() {
+fn three_of_seven_is_no_council_majority() {
     let count = BodyCount::totals(Body::ConstitutionalCouncil, 7, 5, 3, 2, 0);
     let decision = decide(Motion::CouncilDecision, &[count]);
     assert_eq!(decision.outcome, VoteOutcome::NotAdopted);
@@ -651,7 +651,7 @@ fn three_of_seven_against_two_are_no_majority_of_the_council() {
 }
 
 #[test]
-fn a_vote_of_the_wrong_bodies_is_an_error() {
+fn wrong_bodies_are_error() {
     let only_majilis =
         chamber::decide(Motion::NoConfidence, day_of_vote(), &Facts::default(), &[count(Body::Majilis, 70)]);
     assert_eq!(only_majilis, Err(VoteError::MissingBody { motion: Motion::NoConfidence, body: Body::Senate }));
@@ -664,7 +664,7 @@ fn a_vote_of_the_wrong_bodies_is_an_error() {
 }
 
 #[test]
-fn more_votes_than_deputies_present_decide_nothing() {
+fn more_votes_than_present_is_unresolved() {
     let counts = [count(Body::Senate, 39), BodyCount::totals(Body::Majilis, 77, 60, 50, 11, 0)];
     let decision = decide(Motion::Law, &counts);
     assert_eq!(decision.outcome, VoteOutcome::Unresolved);
@@ -676,7 +676,7 @@ fn more_votes_than_deputies_present_decide_nothing() {
 }
 
 #[test]
-fn every_step_has_a_key_of_the_list_and_the_values_named_there() {
+fn steps_use_declared_keys_and_arguments() {
     let known: BTreeMap<&str, BTreeSet<&str>> = chamber::STEPS
         .iter()
         .chain(saylau_parliament::votes::condition::STEPS)
@@ -697,7 +697,7 @@ fn every_step_has_a_key_of_the_list_and_the_values_named_there() {
 }
 
 #[test]
-fn the_page_on_votes_names_every_motion_and_every_fact() {
+fn docs_list_every_motion_and_fact() {
     let page = include_str!("../../../docs/reference/vote-toml.md");
     for motion in Motion::ALL {
         assert!(page.contains(&format!("`{motion}`")), "{motion}");
@@ -708,7 +708,7 @@ fn the_page_on_votes_names_every_motion_and_every_fact() {
     }
 }
 
-/// A Chamber with any total, presence and votes that fit together.
+/// Generates a Chamber with a consistent total, presence and votes.
 fn chamber_count(body: Body, most: u64) -> impl Strategy<Value = BodyCount> {
     (1..=most)
         .prop_flat_map(|total| (Just(total), 0..=total))
@@ -720,7 +720,7 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn a_joint_motion_carries_exactly_when_each_chamber_has_its_quorum_and_its_bar(
+    fn joint_motion_needs_quorum_and_threshold_in_each_chamber(
         senate in chamber_count(Body::Senate, 60),
         majilis in chamber_count(Body::Majilis, 120),
     ) {
@@ -739,7 +739,7 @@ proptest! {
     }
 
     #[test]
-    fn one_more_vote_never_undoes_an_adoption(count in chamber_count(Body::Majilis, 120)) {
+    fn extra_vote_never_undoes_adoption(count in chamber_count(Body::Majilis, 120)) {
         let before = decide(Motion::Resolution, std::slice::from_ref(&count)).outcome;
         let more = BodyCount { votes_for: (count.votes_for + 1).min(count.present.unwrap()), ..count };
         if before == VoteOutcome::Adopted {

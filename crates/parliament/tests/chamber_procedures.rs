@@ -1,4 +1,4 @@
-//! The procedures over several votes, walked from their start to every kind of end.
+//! Tests each procedure from its start to every kind of end.
 
 use std::collections::BTreeSet;
 
@@ -51,7 +51,7 @@ fn nothing() -> Evidence {
     Evidence::default()
 }
 
-/// Walks a case, asserting that nothing on the way is refused.
+/// Runs a case, asserting that no event is refused.
 fn walk<P: Procedure>(events: &[(P::Event, Date, Evidence)]) -> Course<P> {
     let mut course = Course::<P>::new();
     for (event, day, evidence) in events {
@@ -61,7 +61,7 @@ fn walk<P: Procedure>(events: &[(P::Event, Date, Evidence)]) -> Course<P> {
     course
 }
 
-/// Lets one more event happen and gives the article and the key of its last step.
+/// Applies one more event, and returns the article and key of its last step.
 fn then<P: Procedure>(
     course: &mut Course<P>,
     event: P::Event,
@@ -77,7 +77,7 @@ fn refused(key: &str, article: &str) -> (bool, String, String) {
     (true, key.to_owned(), article.to_owned())
 }
 
-/// The article of the term after which the last event happened, where it was late and stands.
+/// Returns the article of the missed deadline, if the last event was accepted late.
 fn late<P: Procedure>(course: &Course<P>) -> Option<String> {
     let entry = course.entries().last().filter(|entry| !entry.refused && !entry.open)?;
     let step = entry.steps.iter().find(|step| step.key == "happened-late")?;
@@ -91,7 +91,7 @@ fn submitted_and_approved() -> Vec<(BillEvent, Date, Evidence)> {
     ]
 }
 
-/// Through a rejection by the Senate, a second vote, a veto and the vote over it.
+/// Returns the events of a Senate rejection, a second vote, a veto and its override.
 fn rejected_and_vetoed() -> Vec<(BillEvent, Date, Evidence)> {
     let mut events = submitted_and_approved();
     events.extend([
@@ -105,7 +105,7 @@ fn rejected_and_vetoed() -> Vec<(BillEvent, Date, Evidence)> {
 }
 
 #[test]
-fn a_bill_becomes_law_through_a_rejection_a_second_vote_a_veto_and_an_override() {
+fn bill_survives_rejection_and_veto() {
     let mut events = rejected_and_vetoed();
     events.extend([
         (BillEvent::Confirmation, date(2005, 5, 8), vote(&[senate(26), majilis(52)])),
@@ -131,7 +131,7 @@ fn a_bill_becomes_law_through_a_rejection_a_second_vote_a_veto_and_an_override()
 }
 
 #[test]
-fn an_override_a_day_too_late_finds_the_objections_accepted() {
+fn late_override_finds_objections_accepted() {
     let mut course = walk::<Bill>(&rejected_and_vetoed());
     let override_vote = vote(&[senate(39), majilis(77)]);
     assert_eq!(
@@ -146,7 +146,7 @@ fn an_override_a_day_too_late_finds_the_objections_accepted() {
 }
 
 #[test]
-fn an_override_one_vote_short_leaves_the_objections_standing() {
+fn override_one_vote_short_fails() {
     let mut course = walk::<Bill>(&rejected_and_vetoed());
     let entry = course.happen(
         BillEvent::Confirmation,
@@ -159,7 +159,7 @@ fn an_override_one_vote_short_leaves_the_objections_standing() {
 }
 
 #[test]
-fn an_override_without_a_quorum_may_be_tried_again_within_the_month() {
+fn inquorate_override_can_be_retried() {
     let mut course = walk::<Bill>(&rejected_and_vetoed());
     let thin = vote(&[senate(39), BodyCount::totals(Body::Majilis, 77, 51, 51, 0, 0)]);
     let entry = course.happen(BillEvent::Confirmation, When::from(date(2005, 5, 6)), &thin, &weekdays);
@@ -170,7 +170,7 @@ fn an_override_without_a_quorum_may_be_tried_again_within_the_month() {
 }
 
 #[test]
-fn the_senate_has_sixty_days_and_a_later_vote_stands_and_is_told_as_late() {
+fn senate_vote_after_sixty_days_is_accepted_as_late() {
     // 2 April 2005 is the sixtieth day after 1 February.
     let approval = vote(&[senate(20)]);
     let mut on_time = walk::<Bill>(&submitted_and_approved());
@@ -187,7 +187,7 @@ fn the_senate_has_sixty_days_and_a_later_vote_stands_and_is_told_as_late() {
 }
 
 #[test]
-fn a_bill_ends_where_the_majilis_fails_its_majorities() {
+fn bill_fails_without_majilis_majority() {
     let mut course = walk::<Bill>(&submitted_and_approved()[..1]);
     then(&mut course, BillEvent::MajilisApproval, date(2005, 2, 1), &vote(&[majilis(38)]));
     assert_eq!(course.state(), BillState::NotAdopted);
@@ -197,7 +197,7 @@ fn a_bill_ends_where_the_majilis_fails_its_majorities() {
 }
 
 #[test]
-fn a_bill_rejected_twice_is_not_submitted_again_in_the_session() {
+fn twice_rejected_bill_cannot_be_resubmitted() {
     let mut course = walk::<Bill>(&rejected_and_vetoed()[..4]);
     let entry =
         course.happen(BillEvent::SenateRejection, When::from(date(2005, 3, 20)), &vote(&[senate(20)]), &weekdays);
@@ -213,7 +213,7 @@ fn a_bill_rejected_twice_is_not_submitted_again_in_the_session() {
 }
 
 #[test]
-fn the_majilis_agrees_to_amendments_or_the_chambers_conciliate() {
+fn senate_amendments_lead_to_agreement_or_conciliation() {
     let mut events = submitted_and_approved();
     events.push((BillEvent::SenateAmendments, date(2005, 3, 1), vote(&[senate(20)])));
     let mut agreed = walk::<Bill>(&events);
@@ -229,7 +229,7 @@ fn the_majilis_agrees_to_amendments_or_the_chambers_conciliate() {
 }
 
 #[test]
-fn a_constitutional_law_needs_two_readings_and_two_thirds_of_each_chamber() {
+fn constitutional_law_needs_two_readings_and_two_thirds() {
     let readings = [
         (BillEvent::ConstitutionalSubmission, date(2005, 1, 10), by(Proposer::Government)),
         (BillEvent::Reading, date(2005, 2, 1), nothing()),
@@ -247,17 +247,17 @@ fn a_constitutional_law_needs_two_readings_and_two_thirds_of_each_chamber() {
 }
 
 #[test]
-fn an_appeal_to_the_council_stops_the_presidents_fifteen_working_days() {
+fn council_appeal_suspends_signing_term() {
     // Presented on Wednesday 30 March; without an appeal the fifteenth working day is 20 April.
     let to_president = &rejected_and_vetoed()[..6];
     let course = walk::<Bill>(to_president);
     assert_eq!(course.due(&weekdays).unwrap().last_day, date(2005, 4, 20));
     let mut course = walk::<Bill>(to_president);
-    // Two working days are used on 31 March and 1 April; from 4 to 14 April the term stands still; thirteen are left.
+    // Two working days are used on 31 March and 1 April. The term is suspended from 4 to 14 April, leaving thirteen.
     then(&mut course, BillEvent::CouncilAppeal, date(2005, 4, 4), &by(Proposer::PrimeMinister));
     then(&mut course, BillEvent::Compliance, date(2005, 4, 14), &nothing());
     assert_eq!(course.due(&weekdays).unwrap().last_day, date(2005, 5, 3));
-    // What the President neither signed nor returned by then is a law all the same.
+    // A bill that the President has neither signed nor returned by then becomes law.
     course.reach(date(2005, 5, 4), &weekdays);
     assert_eq!(course.state(), BillState::DeemedSigned);
     assert_eq!(course.entries().last().unwrap().steps.last().unwrap().citation, Citation::parliament("19(3)"));
@@ -266,7 +266,7 @@ fn an_appeal_to_the_council_stops_the_presidents_fifteen_working_days() {
 }
 
 #[test]
-fn terms_of_the_president_and_the_parliament_do_not_run_out_between_two_sessions() {
+fn terms_do_not_expire_during_recess() {
     let standing = |state, day| Course::<Bill>::standing(state, When::from(day));
     // Fifteen working days from 20 June end on 11 July; the next session begins on 1 September.
     let mut returned = standing(BillState::WithPresident, date(2005, 6, 20));
@@ -275,7 +275,7 @@ fn terms_of_the_president_and_the_parliament_do_not_run_out_between_two_sessions
     let mut silent = standing(BillState::WithPresident, date(2005, 6, 20));
     silent.reach(date(2005, 9, 2), &weekdays);
     assert_eq!(silent.state(), BillState::DeemedSigned);
-    // The month for objections stands still in July and August.
+    // The month for objections is suspended in July and August.
     let mut confirmed = standing(BillState::Returned, date(2005, 6, 20));
     then(&mut confirmed, BillEvent::Confirmation, date(2005, 9, 5), &vote(&[senate(26), majilis(52)]));
     assert_eq!(confirmed.state(), BillState::Confirmed);
@@ -284,14 +284,14 @@ fn terms_of_the_president_and_the_parliament_do_not_run_out_between_two_sessions
 }
 
 #[test]
-fn a_signature_after_the_seven_days_is_late_and_makes_the_law() {
+fn late_signature_still_makes_law() {
     let mut course = Course::<Bill>::standing(BillState::Confirmed, When::from(date(2005, 3, 20)));
     then(&mut course, BillEvent::Signature, date(2005, 3, 28), &nothing());
     assert_eq!((course.state(), late(&course)), (BillState::Law, Some("53(3)".to_owned())));
 }
 
 #[test]
-fn what_the_council_finds_unconstitutional_may_not_be_signed() {
+fn unconstitutional_bill_cannot_be_signed() {
     let mut course = walk::<Bill>(&rejected_and_vetoed()[..6]);
     let signatures = [BodyCount::signatures(Body::Senate, 39, 4), BodyCount::signatures(Body::Majilis, 77, 20)];
     assert!(!then(&mut course, BillEvent::DeputiesAppeal, date(2005, 4, 4), &vote(&signatures)).0);
@@ -304,7 +304,7 @@ fn what_the_council_finds_unconstitutional_may_not_be_signed() {
 }
 
 #[test]
-fn an_event_before_the_last_one_is_refused() {
+fn out_of_order_event_is_refused() {
     let mut course = walk::<Bill>(&submitted_and_approved());
     let entry =
         course.happen(BillEvent::SenateApproval, When::from(date(2005, 1, 31)), &vote(&[senate(39)]), &weekdays);
@@ -313,7 +313,7 @@ fn an_event_before_the_last_one_is_refused() {
 }
 
 #[test]
-fn a_vote_event_without_the_votes_of_its_bodies_is_refused() {
+fn vote_event_without_counts_is_refused() {
     let mut course = walk::<Bill>(&rejected_and_vetoed());
     assert_eq!(
         then(&mut course, BillEvent::Confirmation, date(2005, 5, 1), &vote(&[majilis(77)])),
@@ -322,7 +322,7 @@ fn a_vote_event_without_the_votes_of_its_bodies_is_refused() {
 }
 
 #[test]
-fn an_urgent_draft_not_considered_in_a_month_lets_the_president_issue_a_decree() {
+fn ignored_urgent_draft_allows_decree() {
     let declared = [
         (UrgencyEvent::DraftSubmission, date(2005, 3, 1), nothing()),
         (UrgencyEvent::Declaration, date(2005, 3, 3), by(Proposer::President)),
@@ -340,7 +340,7 @@ fn an_urgent_draft_not_considered_in_a_month_lets_the_president_issue_a_decree()
 }
 
 #[test]
-fn the_parliament_amends_by_three_quarters_in_two_readings() {
+fn amendment_needs_three_quarters_and_two_readings() {
     let passed = [
         (AmendmentEvent::PresidentsInitiative, date(2005, 1, 10), by(Proposer::President)),
         (AmendmentEvent::Transfer, date(2005, 1, 20), nothing()),
@@ -365,7 +365,7 @@ fn the_parliament_amends_by_three_quarters_in_two_readings() {
 }
 
 #[test]
-fn an_amendment_goes_to_the_council_before_the_signature() {
+fn amendment_can_be_appealed_before_signature() {
     let adopted = [
         (AmendmentEvent::PresidentsInitiative, date(2005, 1, 10), by(Proposer::President)),
         (AmendmentEvent::Transfer, date(2005, 1, 11), nothing()),
@@ -386,7 +386,7 @@ fn an_amendment_goes_to_the_council_before_the_signature() {
 }
 
 #[test]
-fn whoever_took_over_the_presidents_powers_starts_no_amendment() {
+fn acting_president_cannot_start_amendment() {
     let mut course = Course::<Amendment>::new();
     assert_eq!(
         then(&mut course, AmendmentEvent::PresidentsInitiative, date(2005, 1, 10), &by(Proposer::ActingPresident)),
@@ -395,7 +395,7 @@ fn whoever_took_over_the_presidents_powers_starts_no_amendment() {
 }
 
 #[test]
-fn four_fifths_overcome_a_refused_referendum_and_the_referendum_decides() {
+fn four_fifths_override_refused_referendum() {
     let refusal = [
         (AmendmentEvent::ParliamentsProposal, date(2005, 1, 10), vote(&[senate(20), majilis(39)])),
         (AmendmentEvent::Refusal, date(2005, 2, 10), nothing()),
@@ -428,7 +428,7 @@ fn in_office() -> Course<Confidence> {
 }
 
 #[test]
-fn no_confidence_needs_a_fifth_of_the_parliament_and_two_thirds_of_each_chamber() {
+fn no_confidence_needs_fifth_and_two_thirds() {
     let initiated = |initiators, deputies| {
         let facts = Facts { initiators: Some(initiators), ..Facts::default() };
         let mut course = in_office();
@@ -446,7 +446,7 @@ fn no_confidence_needs_a_fifth_of_the_parliament_and_two_thirds_of_each_chamber(
 }
 
 #[test]
-fn a_draft_is_deemed_adopted_where_the_prime_ministers_question_does_not_carry() {
+fn draft_is_deemed_adopted_if_no_confidence_fails() {
     let raised = || {
         let mut course = in_office();
         then(&mut course, ConfidenceEvent::DraftFails, date(2005, 2, 1), &nothing());
@@ -468,7 +468,7 @@ fn a_draft_is_deemed_adopted_where_the_prime_ministers_question_does_not_carry()
 }
 
 #[test]
-fn what_may_come_next_names_its_motion_and_how_long_it_is_too_early() {
+fn next_event_shows_motion_and_waiting_period() {
     // Art. 61(7): not earlier than 48 hours from the question. With the days alone it is certain on the third day after it.
     for (raised, too_early) in [("2005-02-02T15:00", "2005-02-04T15:00"), ("2005-02-02", "2005-02-04")] {
         let course = Course::<Confidence>::standing(ConfidenceState::QuestionRaised, raised.parse().unwrap());
@@ -479,7 +479,7 @@ fn what_may_come_next_names_its_motion_and_how_long_it_is_too_early() {
 }
 
 #[test]
-fn the_prime_ministers_question_is_raised_twice_a_year_at_most() {
+fn confidence_question_is_limited_to_twice_yearly() {
     let mut course = Course::<Confidence>::standing(ConfidenceState::DraftNotAdopted, When::from(date(2005, 2, 1)));
     let facts = Facts { proposed_by: Some(Proposer::PrimeMinister), used_this_year: Some(2), ..Facts::default() };
     assert_eq!(
@@ -489,7 +489,7 @@ fn the_prime_ministers_question_is_raised_twice_a_year_at_most() {
 }
 
 #[test]
-fn a_case_counts_the_questions_it_tells_itself() {
+fn case_counts_its_own_confidence_questions() {
     let raised = |years: &[i16], stated| {
         let mut course = in_office();
         let mut last = None;
@@ -509,7 +509,7 @@ fn a_case_counts_the_questions_it_tells_itself() {
 }
 
 #[test]
-fn a_program_that_is_not_rejected_by_two_thirds_the_second_time_is_approved() {
+fn program_not_rejected_again_is_approved() {
     let approved = |senators, deputies| {
         let mut course = walk::<Confidence>(&[
             (ConfidenceEvent::ConsentVote, date(2005, 1, 10), vote(&[senate(20), majilis(39)])),
@@ -529,7 +529,7 @@ fn a_program_that_is_not_rejected_by_two_thirds_the_second_time_is_approved() {
 }
 
 #[test]
-fn a_draft_is_introduced_by_deputies_or_the_government_alone() {
+fn only_deputies_or_government_introduce_drafts() {
     for (proposer, state) in [
         (Proposer::Deputies, BillState::InMajilis),
         (Proposer::Government, BillState::InMajilis),
@@ -542,7 +542,7 @@ fn a_draft_is_introduced_by_deputies_or_the_government_alone() {
 }
 
 #[test]
-fn a_program_rejected_twice_is_no_confidence_and_without_two_thirds_it_is_approved() {
+fn second_program_rejection_is_no_confidence() {
     let presented = [
         (ConfidenceEvent::ConsentVote, date(2005, 1, 10), vote(&[senate(20), majilis(39)])),
         (ConfidenceEvent::ProgramReport, date(2005, 2, 10), nothing()),
@@ -560,7 +560,7 @@ fn a_program_rejected_twice_is_no_confidence_and_without_two_thirds_it_is_approv
 }
 
 #[test]
-fn a_second_refusal_of_consent_opens_the_way_to_dissolution_within_its_limits() {
+fn second_refusal_of_consent_allows_dissolution() {
     let refused_twice = || {
         walk::<Confidence>(&[
             (ConfidenceEvent::ConsentVote, date(2005, 1, 10), vote(&[senate(20), majilis(38)])),
@@ -591,7 +591,7 @@ fn a_second_refusal_of_consent_opens_the_way_to_dissolution_within_its_limits() 
 }
 
 #[test]
-fn a_political_crisis_is_a_ground_for_dissolution_where_it_is_stated() {
+fn stated_political_crisis_allows_dissolution() {
     let dissolve = |political_crisis| {
         let facts = Facts {
             political_crisis,
@@ -610,7 +610,7 @@ fn a_political_crisis_is_a_ground_for_dissolution_where_it_is_stated() {
 }
 
 #[test]
-fn a_government_ends_by_its_own_wish_by_the_presidents_and_with_a_new_president() {
+fn government_ends_by_resignation_dismissal_or_new_president() {
     let after = |events: &[(ConfidenceEvent, Date)]| {
         let mut course = Course::<Confidence>::standing(ConfidenceState::InOffice, When::from(date(2005, 1, 10)));
         for (event, day) in events {
@@ -640,7 +640,7 @@ fn concluded() -> Facts {
 }
 
 #[test]
-fn a_president_is_discharged_by_three_quarters_of_each_chamber() {
+fn discharge_needs_three_quarters_of_each_chamber() {
     let mut events = accused();
     events.push((ImpeachmentEvent::ResultsVote, date(2005, 4, 1), vote(&[senate(20)])));
     events.push((ImpeachmentEvent::DischargeVote, date(2005, 5, 1), with(&[senate(30), majilis(58)], concluded())));
@@ -648,7 +648,7 @@ fn a_president_is_discharged_by_three_quarters_of_each_chamber() {
 }
 
 #[test]
-fn an_accusation_without_a_decision_in_two_months_is_rejected_and_costs_its_initiators_their_seats() {
+fn expired_accusation_unseats_initiators() {
     let mut events = accused();
     events.push((ImpeachmentEvent::ResultsVote, date(2005, 4, 1), vote(&[senate(20)])));
     let mut course = walk::<Impeachment>(&events);
@@ -666,7 +666,7 @@ fn an_accusation_without_a_decision_in_two_months_is_rejected_and_costs_its_init
 }
 
 #[test]
-fn an_accusation_one_vote_short_is_rejected_at_once() {
+fn accusation_one_vote_short_is_rejected() {
     let facts = Facts { initiators: Some(26), ..Facts::default() };
     let mut course = Course::<Impeachment>::new();
     then(&mut course, ImpeachmentEvent::AccusationVote, date(2005, 3, 1), &with(&[majilis(38)], facts));
@@ -674,7 +674,7 @@ fn an_accusation_one_vote_short_is_rejected_at_once() {
 }
 
 #[test]
-fn a_discharge_without_the_supreme_courts_conclusion_waits_for_it() {
+fn discharge_awaits_supreme_court_conclusion() {
     let mut events = accused();
     events.push((ImpeachmentEvent::ResultsVote, date(2005, 4, 1), vote(&[senate(20)])));
     let mut course = walk::<Impeachment>(&events);
@@ -688,7 +688,7 @@ fn a_discharge_without_the_supreme_courts_conclusion_waits_for_it() {
 }
 
 #[test]
-fn a_sick_president_is_released_on_two_conclusions_and_three_quarters() {
+fn release_needs_two_conclusions_and_three_quarters() {
     let commission = Some(Commission { senate: 3, majilis: 3, physicians: 5 });
     let path = [
         (ReleaseEvent::CommissionFormation, date(2005, 1, 10), with(&[], Facts { commission, ..Facts::default() })),
@@ -708,7 +708,7 @@ fn a_sick_president_is_released_on_two_conclusions_and_three_quarters() {
 }
 
 #[test]
-fn a_second_appeal_after_six_months_obliges_the_president() {
+fn second_appeal_obliges_president() {
     let facts = Facts { initiators: Some(26), ..Facts::default() };
     let path = [
         (MinisterEvent::AppealVote, date(2005, 1, 10), with(&[majilis(52)], facts)),
@@ -726,7 +726,7 @@ fn a_second_appeal_after_six_months_obliges_the_president() {
 }
 
 #[test]
-fn the_appeal_of_one_chamber_is_not_repeated_by_the_other() {
+fn other_chamber_cannot_repeat_appeal() {
     let facts = Facts { initiators: Some(26), ..Facts::default() };
     let mut course = walk::<MinisterDischarge>(&[
         (MinisterEvent::AppealVote, date(2005, 1, 10), with(&[majilis(52)], facts)),
@@ -737,13 +737,13 @@ fn the_appeal_of_one_chamber_is_not_repeated_by_the_other() {
 }
 
 #[test]
-fn a_court_appeals_without_deputies_or_the_president() {
+fn court_can_appeal_alone() {
     let course = walk::<Appeal>(&[(AppealEvent::CourtsAppeal, date(2005, 1, 10), nothing())]);
     assert_eq!(course.state(), AppealState::Pending);
 }
 
 #[test]
-fn the_council_overrules_the_presidents_objections_with_five_of_seven() {
+fn council_overrules_objections_with_five_of_seven() {
     let council =
         |votes_for| vote(&[BodyCount::totals(Body::ConstitutionalCouncil, 7, 7, votes_for, 7 - votes_for, 0)]);
     let path = [
@@ -765,7 +765,7 @@ fn the_council_overrules_the_presidents_objections_with_five_of_seven() {
 }
 
 #[test]
-fn a_case_by_names_gives_the_same_course_and_names_what_may_come_next() {
+fn named_case_matches_typed_case() {
     let occurrence = |event: &str, day, evidence| Occurrence { event: event.to_owned(), at: When::from(day), evidence };
     let case = Case {
         standing: None,
@@ -787,7 +787,7 @@ fn a_case_by_names_gives_the_same_course_and_names_what_may_come_next() {
     assert!(procedures::find("no-such").is_none());
 }
 
-/// What every table must satisfy, whatever its procedure.
+/// Checks the invariants of a procedure's table.
 fn check_table<P: Procedure>() {
     let mut pairs = Vec::new();
     let mut reached = vec![P::START];
@@ -822,7 +822,7 @@ fn check_table<P: Procedure>() {
     }
 }
 
-/// Preconditions that the order of events and the terms of a procedure see to, or that its first event checked.
+/// Identifies the preconditions that a procedure's order of events, terms or first event already enforce.
 fn kept_by_the_course(condition: Condition) -> bool {
     matches!(
         condition,
@@ -841,7 +841,7 @@ fn kept_by_the_course(condition: Condition) -> bool {
 }
 
 #[test]
-fn every_table_is_sound() {
+fn every_table_is_valid() {
     check_table::<Bill>();
     check_table::<Urgency>();
     check_table::<Amendment>();
@@ -855,7 +855,7 @@ fn every_table_is_sound() {
 }
 
 #[test]
-fn the_documentation_holds_the_diagram_of_every_table() {
+fn docs_contain_every_diagram() {
     let page = include_str!("../../../docs/reference/procedures.md");
     for table in PROCEDURES {
         let expected = format!("```mermaid\n{}```\n", (table.diagram)());

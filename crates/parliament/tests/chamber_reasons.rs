@@ -1,4 +1,4 @@
-//! What a decided vote says beside its outcome: on which side of its bar it is, on what it hangs, and how the law was read.
+//! Tests the details of a decision: its margins, its dependence on doubts, and the interpretations it uses.
 
 use jiff::civil::date;
 use saylau_parliament::term::When;
@@ -12,7 +12,7 @@ fn decide(motion: Motion, counts: &[BodyCount]) -> Decision {
     chamber::decide(motion, When::from(date(2005, 3, 4)), &Facts::default(), counts).unwrap()
 }
 
-/// A vote of the Majilis with its 77 deputies.
+/// Returns a count of the Majilis with its 77 deputies.
 fn majilis(present: u64, votes_for: u64) -> BodyCount {
     BodyCount::totals(Body::Majilis, 77, present, votes_for, 0, 0)
 }
@@ -22,7 +22,7 @@ fn keys(steps: &[Step]) -> Vec<&str> {
 }
 
 #[test]
-fn a_number_misses_its_bar_meets_it_exactly_or_exceeds_it() {
+fn comparison_is_missed_exact_or_exceeded() {
     // Of 77 deputies two thirds are 52 and a majority is 39.
     for (present, votes_for, side) in [(51, 38, "missed"), (52, 39, "exact"), (53, 40, "exceeded")] {
         let decision = decide(Motion::Resolution, &[majilis(present, votes_for)]);
@@ -32,7 +32,7 @@ fn a_number_misses_its_bar_meets_it_exactly_or_exceeds_it() {
 }
 
 #[test]
-fn a_bar_is_cited_by_the_article_that_sets_it() {
+fn threshold_cites_its_article() {
     let both = [BodyCount::totals(Body::Senate, 39, 39, 0, 39, 0), majilis(77, 0)];
     for (motion, article) in [
         (Motion::PrimeMinisterConsent, "62(5)"),
@@ -47,13 +47,13 @@ fn a_bar_is_cited_by_the_article_that_sets_it() {
 }
 
 #[test]
-fn a_vote_that_hangs_on_what_cannot_be_known_says_so() {
+fn dependence_on_doubt_is_reported() {
     let doubt = |votes, present| Doubt { votes, present, ..Doubt::default() };
     let cases = [
         // One deputy may have made the 52 of the quorum, or the 39 of the majority.
         (majilis(51, 45), doubt(1, 1), VoteOutcome::Unresolved, true),
         (majilis(60, 38), doubt(1, 0), VoteOutcome::Unresolved, true),
-        // A deputy of whom only the vote is not known was there, and is among the 51 already.
+        // A deputy whose vote alone is unknown was present, and is already among the 51.
         (majilis(51, 45), doubt(1, 0), VoteOutcome::NoQuorum, false),
         (majilis(60, 37), doubt(1, 0), VoteOutcome::NotAdopted, false),
     ];
@@ -65,10 +65,10 @@ fn a_vote_that_hangs_on_what_cannot_be_known_says_so() {
 }
 
 #[test]
-fn a_reading_of_the_law_that_was_chosen_is_flagged() {
+fn chosen_interpretation_is_flagged() {
     for motion in Motion::ALL {
-        // Art. 47(2) says "the majority of the deputies"; the quorum of a maslikhat is set by another law. What may stand in the way
-        // nobody has stated here.
+        // Art. 47(2) says "the majority of the deputies", and another law sets a maslikhat's quorum. No impediments are
+        // stated here.
         let expected = match motion {
             Motion::TreasonAccusation => vec!["facts-supposed", "accusation-base-reading"],
             Motion::AkimNoConfidence => vec!["quorum-set-elsewhere"],
@@ -92,7 +92,7 @@ fn a_reading_of_the_law_that_was_chosen_is_flagged() {
 }
 
 #[test]
-fn a_total_number_that_cannot_be_is_asked_about() {
+fn impossible_total_is_a_question() {
     let vote = |total| {
         let count = BodyCount { seats: Some(39), ..BodyCount::totals(Body::Senate, total, total, total, 0, 0) };
         let decision = decide(Motion::Resolution, &[count]);
@@ -107,13 +107,13 @@ fn a_total_number_that_cannot_be_is_asked_about() {
 }
 
 #[test]
-fn a_council_in_which_nobody_votes_for_or_against_has_no_tie_to_decide() {
+fn council_without_votes_has_no_tie() {
     let decision = decide(Motion::CouncilDecision, &[BodyCount::totals(Body::ConstitutionalCouncil, 7, 7, 0, 0, 7)]);
     assert_eq!((decision.outcome, keys(&decision.reasons)), (VoteOutcome::NotAdopted, vec!["bar-missed"]));
 }
 
 #[test]
-fn the_bodies_of_a_vote_are_checked_before_it_is_decided() {
+fn bodies_are_checked_first() {
     let count = [majilis(77, 77)];
     assert_eq!(check_bodies(Motion::MajilisApproval, &count), Ok(()));
     let missing = VoteError::MissingBody { motion: Motion::Law, body: Body::Senate };
@@ -121,20 +121,20 @@ fn the_bodies_of_a_vote_are_checked_before_it_is_decided() {
 }
 
 #[test]
-fn the_chairperson_of_a_chamber_is_elected_by_secret_ballot_and_nothing_else_is() {
+fn only_chairperson_election_is_secret() {
     // Art. 58(1).
     let secret: Vec<&Motion> = Motion::ALL.iter().filter(|motion| motion.is_secret()).collect();
     assert_eq!(secret, [&Motion::ChairpersonElection]);
 }
 
-/// What a condition says of the facts for a Parliament of 39 and 77 deputies.
+/// Returns a condition's result for a Parliament of 39 and 77 deputies.
 fn result(condition: Condition, facts: &Facts) -> Step {
     let senate = BodyCount::totals(Body::Senate, 39, 39, 39, 0, 0);
     condition.check(facts, When::from(date(2005, 3, 4)), &[senate, majilis(77, 77)]).step
 }
 
 #[test]
-fn more_initiators_than_deputies_are_no_initiative_and_not_an_unknown_one() {
+fn too_many_initiators_fail_condition() {
     let initiated = |initiators| result(Condition::FifthOfParliament, &Facts { initiators, ..Facts::default() });
     let word = |text: &str| Value::Word(text.to_owned());
     for (initiators, met) in [(Some(116), "met"), (Some(117), "not-met"), (None, "not-stated")] {
@@ -146,7 +146,7 @@ fn more_initiators_than_deputies_are_no_initiative_and_not_an_unknown_one() {
 }
 
 #[test]
-fn a_commission_without_deputies_has_no_equal_numbers_of_them() {
+fn commission_without_deputies_fails_condition() {
     for (deputies, met) in [(1, "met"), (0, "not-met")] {
         let commission = Some(Commission { senate: deputies, majilis: deputies, physicians: 3 });
         let step = result(Condition::EqualCommission, &Facts { commission, ..Facts::default() });

@@ -1,4 +1,4 @@
-//! Lists of votes by name: what is counted, what is set aside, and when a decision hangs on a row nobody can read.
+//! Tests roll-call lists: counted rows, excluded rows, and decisions that depend on an unreadable row.
 
 use jiff::civil::date;
 use saylau_parliament::term::When;
@@ -60,7 +60,7 @@ fn resolution(counts: &[BodyCount]) -> VoteOutcome {
 }
 
 #[test]
-fn a_clean_list_gives_the_totals_of_the_chamber() {
+fn clean_list_gives_totals() {
     let rows = [Choice::For, Choice::Against, Choice::Abstained, Choice::DidNotVote, Choice::Absent]
         .into_iter()
         .cycle()
@@ -74,7 +74,7 @@ fn a_clean_list_gives_the_totals_of_the_chamber() {
 }
 
 #[test]
-fn every_member_of_a_roll_is_listed_once_with_what_is_in_the_count() {
+fn each_member_is_listed_once() {
     let roll = Roll { members: members("s", 4), ..senate() };
     let mut rows = vec![row("s2", Body::Senate, Choice::For), row("s1", Body::Senate, Choice::Abstained)];
     rows.extend([row("s1", Body::Senate, Choice::Abstained), row("guest", Body::Senate, Choice::For)]);
@@ -94,7 +94,7 @@ fn every_member_of_a_roll_is_listed_once_with_what_is_in_the_count() {
 }
 
 #[test]
-fn a_vote_cast_for_another_is_not_counted() {
+fn proxy_vote_is_not_counted() {
     let mut rows = votes(39, 60);
     rows[38].cast_by = Some(id("m1"));
     rows[37].cast_by = Some(id("m38"));
@@ -107,7 +107,7 @@ fn a_vote_cast_for_another_is_not_counted() {
 }
 
 #[test]
-fn somebody_who_is_not_on_the_roll_is_not_counted() {
+fn non_member_is_not_counted() {
     let mut rows = votes(38, 60);
     rows.push(row("guest", Body::Majilis, Choice::For));
     rows.push(row("s1", Body::Majilis, Choice::For));
@@ -118,7 +118,7 @@ fn somebody_who_is_not_on_the_roll_is_not_counted() {
 }
 
 #[test]
-fn a_row_of_nobody_known_may_be_the_vote_of_whoever_has_none() {
+fn unattributed_row_may_belong_to_missing_member() {
     // 38 of 77 and a row "for" that names nobody: 39 are the majority, unless all the others have a row of their own.
     let decided = |present: usize, choice, seats| {
         let mut rows = votes(38, 77)[..present].to_vec();
@@ -133,7 +133,7 @@ fn a_row_of_nobody_known_may_be_the_vote_of_whoever_has_none() {
 }
 
 #[test]
-fn a_row_that_names_no_body_can_turn_the_quorum_and_the_bar() {
+fn row_without_body_can_change_quorum_and_threshold() {
     for (present, votes_for, stray, outcome) in [
         (51, 51, Some(Choice::Against), VoteOutcome::Unresolved),
         (51, 51, Some(Choice::Absent), VoteOutcome::NoQuorum),
@@ -149,7 +149,7 @@ fn a_row_that_names_no_body_can_turn_the_quorum_and_the_bar() {
 }
 
 #[test]
-fn a_vote_cast_by_somebody_whom_nobody_knows_may_be_the_deputys_own() {
+fn unknown_caster_may_be_member() {
     let mut rows = votes(39, 60);
     rows[0].cast_by = Some(id("m 1"));
     let call = roll::count(&[majilis()], &rows, &[]);
@@ -158,7 +158,7 @@ fn a_vote_cast_by_somebody_whom_nobody_knows_may_be_the_deputys_own() {
 }
 
 #[test]
-fn a_deputy_written_twice_with_the_same_vote_is_counted_once() {
+fn identical_duplicate_counts_once() {
     let mut rows = votes(38, 60);
     rows.push(row("m1", Body::Majilis, Choice::For));
     let call = roll::count(&[majilis()], &rows, &[]);
@@ -168,7 +168,7 @@ fn a_deputy_written_twice_with_the_same_vote_is_counted_once() {
 }
 
 #[test]
-fn two_different_votes_of_one_deputy_are_both_set_aside() {
+fn conflicting_votes_are_set_aside() {
     let mut rows = votes(39, 60);
     rows.push(row("m1", Body::Majilis, Choice::Against));
     let call = roll::count(&[majilis()], &rows, &[]);
@@ -183,7 +183,7 @@ fn two_different_votes_of_one_deputy_are_both_set_aside() {
 }
 
 #[test]
-fn two_votes_of_one_deputy_are_a_doubt_too_where_one_name_is_misspelt() {
+fn misspelt_duplicate_is_doubt() {
     for (choice, outcome) in [(Choice::Against, VoteOutcome::Unresolved), (Choice::For, VoteOutcome::Adopted)] {
         let mut rows = votes(39, 77);
         rows.push(MemberVote { resembles: Some(id("m1")), ..row("m 1", Body::Majilis, choice) });
@@ -193,7 +193,7 @@ fn two_votes_of_one_deputy_are_a_doubt_too_where_one_name_is_misspelt() {
 }
 
 #[test]
-fn a_vote_nobody_can_read_is_a_doubt_and_not_an_absence() {
+fn unreadable_vote_is_doubt_not_absence() {
     let mut rows = votes(39, 52);
     rows[0].choice = None;
     let call = roll::count(&[majilis()], &rows, &[]);
@@ -204,7 +204,7 @@ fn a_vote_nobody_can_read_is_a_doubt_and_not_an_absence() {
 }
 
 #[test]
-fn a_doubt_that_cannot_turn_the_vote_leaves_it_decided() {
+fn immaterial_doubt_keeps_decision() {
     for (votes_for, outcome) in [(41, VoteOutcome::Adopted), (38, VoteOutcome::NotAdopted)] {
         let mut rows = votes(votes_for, 60);
         rows.push(row("m1", Body::Majilis, Choice::Against));
@@ -214,7 +214,7 @@ fn a_doubt_that_cannot_turn_the_vote_leaves_it_decided() {
 }
 
 #[test]
-fn a_member_of_both_chambers_is_counted_in_neither() {
+fn member_of_both_chambers_counts_in_neither() {
     let mut upper = senate();
     upper.members[0] = id("m1");
     let mut rows = votes(60, 77);
@@ -228,7 +228,7 @@ fn a_member_of_both_chambers_is_counted_in_neither() {
 }
 
 #[test]
-fn a_quorum_that_hangs_on_one_row_is_unresolved() {
+fn doubtful_quorum_is_unresolved() {
     let mut rows = votes(52, 52);
     rows.push(row("m1", Body::Majilis, Choice::Absent));
     let call = roll::count(&[majilis()], &rows, &[]);
@@ -237,7 +237,7 @@ fn a_quorum_that_hangs_on_one_row_is_unresolved() {
 }
 
 #[test]
-fn a_name_that_stands_twice_on_the_roll_is_one_deputy() {
+fn duplicate_roll_entry_is_one_member() {
     let mut roll = majilis();
     roll.members[76] = id("m1");
     let call = roll::count(&[roll], &votes(39, 60)[..76], &[]);
@@ -246,14 +246,14 @@ fn a_name_that_stands_twice_on_the_roll_is_one_deputy() {
 }
 
 #[test]
-fn a_deputy_without_a_row_is_absent_and_in_the_base() {
+fn member_without_row_is_absent_and_in_base() {
     let call = roll::count(&[majilis()], &votes(39, 60)[..60], &[]);
     assert_eq!(codes(&call), ["deputy-without-vote"]);
     assert_eq!(call.counts, [BodyCount::totals(Body::Majilis, 77, 60, 39, 21, 0)]);
 }
 
 #[test]
-fn the_vote_of_the_councils_chairperson_is_kept() {
+fn council_chairperson_vote_is_recorded() {
     let council =
         Roll { body: Body::ConstitutionalCouncil, members: members("c", 7), seats: None, chairperson: Some(id("c1")) };
     let rows: Vec<MemberVote> = (1..=6)
@@ -271,7 +271,7 @@ fn the_vote_of_the_councils_chairperson_is_kept() {
 }
 
 #[test]
-fn every_row_read_is_counted_or_set_aside() {
+fn every_row_is_counted_or_set_aside() {
     let mut rows = votes(30, 60);
     rows.push(row("m1", Body::Majilis, Choice::Against));
     rows.push(row("m2", Body::Majilis, Choice::For));

@@ -1,4 +1,4 @@
-//! Asks the calendar, and holds every step of the answer to the list of messages.
+//! Queries the calendar, and checks every step of the answer against the list of messages.
 
 use saylau_parliament::calendar::messages::{FLAGS, STEPS};
 use saylau_parliament::calendar::{Answer, Facts, Matter, answer};

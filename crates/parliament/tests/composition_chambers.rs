@@ -1,4 +1,4 @@
-//! Chambers put together from results, the renewal of the Senate, vacancies, and who succeeds the President.
+//! Tests the composition of Chambers, the renewal of the Senate, vacancies and presidential succession.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -61,8 +61,8 @@ fn keys(composition: &Composition) -> Vec<&str> {
     composition.flags.iter().map(|flag| flag.key.as_str()).collect()
 }
 
-/// The constituencies of 2004 by party: 35 Otan, 10 AIST, 3 Asar, 1 Democratic, 18 of no party. Which constituency went to
-/// whom is made up; the official totals with the list seats are 42, 11, 4, 1 Ak Zhol, 1 and 18.
+/// Returns the 2004 constituencies by party: 35 Otan, 10 AIST, 3 Asar, 1 Democratic and 18 independent. The assignment
+/// to constituencies is arbitrary. With list seats, the official totals are 42, 11, 4, 1 Ak Zhol, 1 and 18.
 fn constituencies_of_2004() -> (Vec<Determination>, Affiliations) {
     let parties = [("otan", 35), ("aist", 10), ("asar", 3), ("democratic", 1), ("", 18)];
     let winners = parties.iter().flat_map(|(party, seats)| std::iter::repeat_n(*party, *seats));
@@ -79,7 +79,7 @@ fn constituencies_of_2004() -> (Vec<Determination>, Affiliations) {
 }
 
 #[test]
-fn the_majilis_of_2004_has_77_deputies_from_67_constituencies_and_the_lists() {
+fn majilis_of_2004_has_77_deputies() {
     let (constituencies, affiliations) = constituencies_of_2004();
     let lists = lists(&[("otan", 7, 0), ("ak-zhol", 1, 0), ("asar", 1, 0), ("aist", 1, 0), ("auyl", 0, 0)]);
     let chamber = checked(majilis(edition("2004"), &[&constituencies], Some(&lists), &affiliations));
@@ -91,7 +91,7 @@ fn the_majilis_of_2004_has_77_deputies_from_67_constituencies_and_the_lists() {
 }
 
 #[test]
-fn a_second_round_takes_the_place_of_the_first() {
+fn second_round_supersedes_first() {
     let (second, affiliations) = constituencies_of_2004();
     let mut first = second.clone();
     for determination in &mut first[45..] {
@@ -105,7 +105,7 @@ fn a_second_round_takes_the_place_of_the_first() {
 }
 
 #[test]
-fn seats_that_are_not_decided_are_open_and_say_why() {
+fn undecided_seats_are_open_with_reason() {
     let question = Question { kind: QuestionKind::Winner, among: vec![id("a"), id("b")], choose: 1 };
     let undecided = [
         runoff("1"),
@@ -125,7 +125,7 @@ fn seats_that_are_not_decided_are_open_and_say_why() {
 }
 
 #[test]
-fn a_list_that_is_too_short_leaves_seats_vacant_and_no_admitted_list_leaves_them_open() {
+fn short_list_leaves_vacancies_and_no_list_leaves_open_seats() {
     let short = lists(&[("otan", 8, 3), ("asar", 2, 0)]);
     let chamber = checked(majilis(edition("2004"), &[], Some(&short), &Affiliations::new()));
     let part = &chamber.parts[1];
@@ -143,7 +143,7 @@ fn a_list_that_is_too_short_leaves_seats_vacant_and_no_admitted_list_leaves_them
 }
 
 #[test]
-fn the_majilis_has_the_seats_of_its_edition() {
+fn majilis_size_follows_edition() {
     use PartKind::{Assembly, Constituencies, Lists};
     let parts = [
         ("1998", [(Constituencies, 67), (Lists, 10)]),
@@ -159,7 +159,7 @@ fn the_majilis_has_the_seats_of_its_edition() {
 }
 
 #[test]
-fn more_deputies_than_seats_and_results_of_something_else_are_errors() {
+fn excess_deputies_and_wrong_contests_are_errors() {
     let too_many: Vec<_> = (1..=68).map(|number| won(&number.to_string(), "a")).collect();
     let error = majilis(edition("2004"), &[&too_many], None, &Affiliations::new());
     assert_eq!(error, Err(CompositionError::TooMany { kind: PartKind::Constituencies, given: 68, seats: 67 }));
@@ -178,7 +178,7 @@ fn regions(number: u8, sitting: u64) -> Vec<Region> {
 }
 
 #[test]
-fn the_senate_of_2004_has_39_senators_of_whom_7_are_appointed() {
+fn senate_of_2004_has_39_senators() {
     let regions = regions(16, 1);
     let elected: Vec<_> = regions.iter().map(|region| won(region.id.as_str(), "a")).collect();
     let chamber = checked(senate(edition("2004"), &regions, &[&elected], Some(7)));
@@ -189,7 +189,7 @@ fn the_senate_of_2004_has_39_senators_of_whom_7_are_appointed() {
 }
 
 #[test]
-fn a_college_without_a_result_leaves_its_seat_open() {
+fn college_without_result_leaves_seat_open() {
     let regions = regions(16, 1);
     let mut results: Vec<_> = regions.iter().map(|region| won(region.id.as_str(), "a")).collect();
     results[3] = determined(regions[3].id.as_str(), Outcome::NotValid);
@@ -199,7 +199,7 @@ fn a_college_without_a_result_leaves_its_seat_open() {
 }
 
 #[test]
-fn a_region_has_two_senators_and_no_third() {
+fn region_has_at_most_two_senators() {
     let full = regions(16, 2);
     let error = senate(edition("2004"), &full, &[&[won("region 5", "a")]], Some(7));
     assert_eq!(error, Err(CompositionError::TooManyInRegion { region: id("region 5"), given: 3, seats: 2 }));
@@ -210,7 +210,7 @@ fn a_region_has_two_senators_and_no_third() {
 }
 
 #[test]
-fn both_senators_of_a_region_can_be_elected_on_one_day() {
+fn both_senators_can_be_elected_on_one_day() {
     // Art. 50(2): 16 regions have 32 senators. The first of region 1 wins in the second round, and the second one's election is repeated.
     let regions = regions(16, 0);
     let all = |option: &str| regions.iter().map(|region| won(region.id.as_str(), option)).collect::<Vec<_>>();
@@ -226,7 +226,7 @@ fn both_senators_of_a_region_can_be_elected_on_one_day() {
 }
 
 #[test]
-fn whoever_wins_both_seats_of_a_region_sits_on_one() {
+fn winner_of_both_seats_fills_one() {
     let (regions, both) = (regions(1, 0), [won("region 1", "a")]);
     let chamber = checked(senate_of_elections(edition("2004"), &regions, &[&[&both], &[&both]], Some(7)));
     assert_eq!((chamber.parts[0].filled, chamber.parts[0].open), (1, 1));
@@ -234,7 +234,7 @@ fn whoever_wins_both_seats_of_a_region_sits_on_one() {
 }
 
 #[test]
-fn an_appeal_to_the_council_keeps_the_elected_from_their_seats() {
+fn council_appeal_suspends_seats() {
     // Art. 73(1): their registration is suspended, so the seats are open and no party has them.
     let constituency = appealed(&won("1", "a"));
     let party = BTreeMap::from([((id("1"), id("a")), id("otan"))]);
@@ -252,18 +252,18 @@ fn an_appeal_to_the_council_keeps_the_elected_from_their_seats() {
 }
 
 #[test]
-fn under_the_constitution_of_2026_there_is_no_senate() {
+fn no_senate_under_constitution_of_2026() {
     assert!(matches!(senate(edition("2026"), &[], &[], None), Err(CompositionError::NoSenate { .. })));
 }
 
 #[test]
-fn the_halves_of_the_first_convocation_sit_two_and_four_years() {
+fn first_convocation_sits_two_and_four_years() {
     assert_eq!(first_convocation(date(1996, 1, 30)), Some((date(1998, 1, 30), date(2000, 1, 30))));
     assert_eq!(first_convocation(date(1996, 2, 29)), Some((date(1998, 2, 28), date(2000, 2, 29))));
 }
 
 #[test]
-fn half_the_senate_is_renewed_every_three_years() {
+fn half_of_senate_renews_every_three_years() {
     let all = renewals([date(2005, 12, 1), date(2002, 12, 1)], 2).unwrap();
     let ends: Vec<_> = all.iter().map(|renewal| renewal.term_ends).collect();
     assert_eq!(ends, [date(2002, 12, 1), date(2005, 12, 1), date(2008, 12, 1), date(2011, 12, 1)]);
@@ -272,7 +272,7 @@ fn half_the_senate_is_renewed_every_three_years() {
 }
 
 #[test]
-fn the_two_seats_of_a_region_fall_vacant_three_years_apart() {
+fn region_seats_expire_three_years_apart() {
     let region = id("AKM");
     assert_eq!(halves_apart(&region, [date(2005, 12, 1), date(2002, 12, 1)]), None);
     let same_year = halves_apart(&region, [date(2005, 12, 1), date(2005, 12, 1)]).unwrap();
@@ -282,7 +282,7 @@ fn the_two_seats_of_a_region_fall_vacant_three_years_apart() {
 }
 
 #[test]
-fn a_vacant_list_seat_goes_to_the_next_on_the_list_until_it_is_exhausted() {
+fn list_vacancy_goes_to_next_until_exhausted() {
     let list = ["a", "b", "c", "d"].map(id);
     let seated = BTreeSet::from([id("a"), id("b")]);
     let next = |out: &[&str]| next_on_list(&list, &seated, &out.iter().copied().map(id).collect());
@@ -293,14 +293,14 @@ fn a_vacant_list_seat_goes_to_the_next_on_the_list_until_it_is_exhausted() {
 }
 
 #[test]
-fn whoever_had_a_seat_of_the_list_before_is_passed_over() {
+fn former_list_deputy_is_skipped() {
     let list = ["a", "b", "c"].map(id);
     let seated = BTreeSet::from([id("a"), id("b"), id("c")]);
     let succession = next_on_list(&list, &seated, &BTreeSet::new());
     assert_eq!((succession.next, succession.step.key.as_str()), (None, "list-exhausted"));
 }
 
-/// Everybody able but those named.
+/// Marks everyone as able except those named.
 fn able(senate_chair: Option<bool>, majilis_chair: Option<bool>, prime_minister: Option<bool>) -> Able {
     Able { senate_chair, majilis_chair, prime_minister }
 }
@@ -314,7 +314,7 @@ fn succeed(cause: Cause, able: Able) -> succession::Succession {
 }
 
 #[test]
-fn the_chairperson_of_the_senate_succeeds_then_that_of_the_majilis_then_the_prime_minister() {
+fn succession_follows_constitutional_order() {
     let who = |able| succeed(Cause::Death, able).outcome;
     let successor = |successor| Succeeds::Successor { successor };
     let (yes, no) = (Some(true), Some(false));
@@ -329,7 +329,7 @@ fn the_chairperson_of_the_senate_succeeds_then_that_of_the_majilis_then_the_prim
 }
 
 #[test]
-fn the_successor_takes_the_oath_within_a_month_and_serves_the_rest_of_the_term() {
+fn successor_swears_within_month_and_completes_term() {
     let succession = succeed(Cause::Discharge, able(Some(true), None, None));
     assert_eq!(succession.oath_by, Some(date(2004, 2, 29)));
     assert_eq!(succession.until, Some(date(2006, 1, 20)));
@@ -339,7 +339,7 @@ fn the_successor_takes_the_oath_within_a_month_and_serves_the_rest_of_the_term()
 }
 
 #[test]
-fn a_resignation_is_not_named_by_the_article_and_covered_since_the_council_said_so() {
+fn resignation_is_covered_since_council_ruling() {
     let everybody = able(Some(true), Some(true), Some(true));
     assert_eq!(succeed(Cause::Resignation, everybody).outcome, Succeeds::Unresolved);
     // The Constitutional Council read the article so on 15 February 2019.
@@ -353,7 +353,7 @@ fn a_resignation_is_not_named_by_the_article_and_covered_since_the_council_said_
 }
 
 #[test]
-fn the_article_is_not_applied_before_1998_nor_under_the_constitution_of_2026() {
+fn succession_is_limited_to_period_of_wording() {
     let everybody = able(Some(true), Some(true), Some(true));
     let on = |day| succession(Cause::Death, day, None, everybody).unwrap().outcome;
     assert_eq!(on(date(1998, 10, 6)), Succeeds::NotApplicable);

@@ -8,7 +8,7 @@ use saylau_parliament::eligibility::{
 };
 use saylau_tally::text::Id;
 
-/// Something else about a person.
+/// A modification of a person.
 type Change = fn(&mut Person);
 
 /// The day of the election of the Majilis in 2004.
@@ -20,7 +20,7 @@ fn region(name: &str) -> Id {
     Id::new(name).expect("a name")
 }
 
-/// Somebody who meets every requirement of every office.
+/// Returns a person who meets every requirement of every office.
 fn somebody() -> Person {
     Person {
         birth: Some(date(1950, 5, 5)),
@@ -61,7 +61,7 @@ fn ask(person: &Person, office: Office) -> Examination {
     listed(examine(person, office, DAY))
 }
 
-/// The verdict on somebody who meets everything but for a change.
+/// Returns the verdict on a qualified person after a change.
 fn changed(office: Office, change: impl FnOnce(&mut Person)) -> Verdict {
     let mut person = somebody();
     change(&mut person);
@@ -69,7 +69,7 @@ fn changed(office: Office, change: impl FnOnce(&mut Person)) -> Verdict {
 }
 
 #[test]
-fn somebody_who_meets_everything_is_eligible_for_every_office() {
+fn qualified_person_is_eligible_for_every_office() {
     for office in OFFICES {
         let examination = ask(&somebody(), office);
         assert_eq!(examination.verdict, Verdict::Eligible, "{office:?}");
@@ -78,7 +78,7 @@ fn somebody_who_meets_everything_is_eligible_for_every_office() {
 }
 
 #[test]
-fn ages_are_reached_on_the_birthday_and_not_the_day_before() {
+fn age_is_reached_on_birthday() {
     for (office, years) in
         [(Office::President, 40), (Office::Senate, 30), (Office::Majilis, 25), (Office::Maslikhat, 20)]
     {
@@ -92,7 +92,7 @@ fn ages_are_reached_on_the_birthday_and_not_the_day_before() {
 }
 
 #[test]
-fn a_birthday_on_the_day_of_the_election_is_flagged() {
+fn birthday_on_election_day_is_flagged() {
     let mut person = somebody();
     person.birth = Some(date(1979, 9, 19));
     let keys: Vec<String> = ask(&person, Office::Majilis).flags.into_iter().map(|flag| flag.key).collect();
@@ -100,7 +100,7 @@ fn a_birthday_on_the_day_of_the_election_is_flagged() {
 }
 
 #[test]
-fn somebody_born_on_29_february_reaches_an_age_on_28_february_of_a_common_year() {
+fn leap_day_birthday_falls_on_28_february() {
     let mut person = somebody();
     person.birth = Some(date(1980, 2, 29));
     let on = |day| listed(examine(&person, Office::Majilis, day));
@@ -115,7 +115,7 @@ fn somebody_born_on_29_february_reaches_an_age_on_28_february_of_a_common_year()
 }
 
 #[test]
-fn no_office_is_open_to_foreigners_the_incapable_prisoners_or_since_2004_the_convicted() {
+fn foreigners_incapable_prisoners_and_convicted_are_ineligible() {
     for office in OFFICES {
         let cases: [(Change, Change, &str); 4] = [
             (|person| person.citizen = Some(false), |person| person.citizen = None, "33(2)"),
@@ -137,7 +137,7 @@ fn no_office_is_open_to_foreigners_the_incapable_prisoners_or_since_2004_the_con
 }
 
 #[test]
-fn a_conviction_is_asked_for_only_since_the_law_of_2004() {
+fn conviction_matters_only_since_2004() {
     let mut person = somebody();
     person.conviction = Some(true);
     assert_eq!(examine(&person, Office::Majilis, date(2004, 4, 13)).verdict, Verdict::Eligible);
@@ -145,7 +145,7 @@ fn a_conviction_is_asked_for_only_since_the_law_of_2004() {
 }
 
 #[test]
-fn the_president_is_a_citizen_by_birth_with_perfect_command_of_the_state_language() {
+fn president_needs_birth_citizenship_and_state_language() {
     assert_eq!(changed(Office::President, |person| person.citizen_by_birth = Some(false)), Verdict::NotEligible);
     assert_eq!(changed(Office::President, |person| person.citizen_by_birth = None), Verdict::CannotBeEstablished);
     assert_eq!(changed(Office::President, |person| person.state_language = Some(false)), Verdict::NotEligible);
@@ -156,7 +156,7 @@ fn the_president_is_a_citizen_by_birth_with_perfect_command_of_the_state_languag
 }
 
 #[test]
-fn the_president_has_lived_in_kazakhstan_for_fifteen_years() {
+fn president_needs_fifteen_years_of_residence() {
     let lived = |years| changed(Office::President, |person| person.lived_years = Some(years));
     assert_eq!(lived(16), Verdict::Eligible);
     assert_eq!(lived(15), Verdict::Eligible);
@@ -179,7 +179,7 @@ fn the_president_has_lived_in_kazakhstan_for_fifteen_years() {
 }
 
 #[test]
-fn nobody_is_elected_president_a_third_time_in_a_row() {
+fn no_third_consecutive_presidential_term() {
     let terms = |terms| changed(Office::President, |person| person.terms_in_row = terms);
     assert_eq!(terms(Some(0)), Verdict::Eligible);
     assert_eq!(terms(Some(1)), Verdict::Eligible);
@@ -189,7 +189,7 @@ fn nobody_is_elected_president_a_third_time_in_a_row() {
 }
 
 #[test]
-fn a_senator_has_been_a_citizen_for_five_years() {
+fn senator_needs_five_years_of_citizenship() {
     let since = |day| {
         changed(Office::Senate, |person| {
             person.citizen_by_birth = Some(false);
@@ -205,7 +205,7 @@ fn a_senator_has_been_a_citizen_for_five_years() {
 }
 
 #[test]
-fn a_senator_has_higher_education_and_five_years_of_service() {
+fn senator_needs_education_and_five_years_of_service() {
     assert_eq!(changed(Office::Senate, |person| person.higher_education = Some(false)), Verdict::NotEligible);
     assert_eq!(changed(Office::Senate, |person| person.higher_education = None), Verdict::CannotBeEstablished);
     let served = |service| changed(Office::Senate, |person| person.service = service);
@@ -217,7 +217,7 @@ fn a_senator_has_higher_education_and_five_years_of_service() {
 }
 
 #[test]
-fn a_senator_has_lived_in_the_region_for_three_years() {
+fn senator_needs_three_years_in_region() {
     let since = |day| changed(Office::Senate, |person| person.region_since = day);
     assert_eq!(since(Some(date(2000, 1, 1))), Verdict::Eligible);
     assert_eq!(since(Some(date(2001, 9, 19))), Verdict::Eligible);
@@ -230,7 +230,7 @@ fn a_senator_has_lived_in_the_region_for_three_years() {
 }
 
 #[test]
-fn somebody_of_whom_nothing_is_known_is_eligible_for_nothing() {
+fn unknown_person_is_not_eligible() {
     for office in OFFICES {
         let examination = ask(&Person::default(), office);
         assert_eq!(examination.verdict, Verdict::CannotBeEstablished);
@@ -243,13 +243,13 @@ fn somebody_of_whom_nothing_is_known_is_eligible_for_nothing() {
 }
 
 #[test]
-fn what_is_known_to_fail_fails_whatever_else_is_missing() {
+fn known_failure_overrides_missing_facts() {
     let person = Person { birth: Some(date(1990, 1, 1)), ..Person::default() };
     assert_eq!(ask(&person, Office::Senate).verdict, Verdict::NotEligible);
 }
 
 #[test]
-fn the_voter_is_a_citizen_of_eighteen_neither_incapable_nor_confined() {
+fn voter_is_adult_citizen_not_incapable_or_confined() {
     let vote = |change: fn(&mut Person)| {
         let mut person = somebody();
         change(&mut person);
@@ -266,7 +266,7 @@ fn the_voter_is_a_citizen_of_eighteen_neither_incapable_nor_confined() {
 }
 
 #[test]
-fn who_turns_eighteen_on_the_day_of_voting_may_vote() {
+fn eighteen_on_voting_day_may_vote() {
     let mut person = somebody();
     person.birth = Some(date(1986, 9, 19));
     let examination = listed(examine_voter(&person, DAY));
@@ -274,7 +274,7 @@ fn who_turns_eighteen_on_the_day_of_voting_may_vote() {
 }
 
 #[test]
-fn who_turns_eighteen_the_day_after_may_not_vote() {
+fn eighteen_on_next_day_may_not_vote() {
     let mut person = somebody();
     person.birth = Some(date(1986, 9, 20));
     let examination = listed(examine_voter(&person, DAY));
@@ -284,7 +284,7 @@ fn who_turns_eighteen_the_day_after_may_not_vote() {
 }
 
 #[test]
-fn where_the_wording_is_not_held_no_verdict_is_given() {
+fn unimplemented_wording_gives_no_verdict() {
     let on = |office, day| examine(&somebody(), office, day).verdict;
     assert_eq!(on(Office::President, date(1998, 10, 6)), Verdict::WordingNotHeld);
     assert_eq!(on(Office::President, date(1998, 10, 7)), Verdict::Eligible);
@@ -295,7 +295,7 @@ fn where_the_wording_is_not_held_no_verdict_is_given() {
     assert_eq!(examine_voter(&somebody(), date(2026, 7, 1)).verdict, Verdict::WordingNotHeld);
 }
 
-/// The articles of the flags for somebody who has these offices.
+/// Returns the articles flagged for a person with these offices.
 fn flagged(office: Office, offices: &[Held]) -> Vec<String> {
     let mut person = somebody();
     person.offices = Some(offices.to_vec());
@@ -305,7 +305,7 @@ fn flagged(office: Office, offices: &[Held]) -> Vec<String> {
 }
 
 #[test]
-fn nobody_sits_in_both_chambers() {
+fn no_seat_in_both_chambers() {
     assert_eq!(flagged(Office::Senate, &[Held::MajilisDeputy]), ["50(4)"]);
     assert_eq!(flagged(Office::Majilis, &[Held::Senator]), ["50(4)"]);
     assert_eq!(flagged(Office::Majilis, &[Held::MajilisDeputy]), [] as [std::string::String; 0]);
@@ -313,7 +313,7 @@ fn nobody_sits_in_both_chambers() {
 }
 
 #[test]
-fn nobody_sits_in_two_maslikhats() {
+fn no_seat_in_two_maslikhats() {
     assert_eq!(flagged(Office::Maslikhat, &[Held::MaslikhatDeputy]), ["86(3)"]);
     // Art. 52(3): a deputy of Parliament is in no other representative body.
     assert_eq!(flagged(Office::Maslikhat, &[Held::Senator, Held::MajilisDeputy]), ["52(3)", "52(3)"]);
@@ -321,7 +321,7 @@ fn nobody_sits_in_two_maslikhats() {
 }
 
 #[test]
-fn a_deputy_of_parliament_gives_up_other_offices_but_may_teach() {
+fn deputy_gives_up_other_offices_except_teaching() {
     for held in [Held::MaslikhatDeputy, Held::PaidOffice, Held::Entrepreneur, Held::CompanyBoard] {
         assert_eq!(flagged(Office::Majilis, &[held]), ["52(3)"], "{held:?}");
         assert_eq!(flagged(Office::Senate, &[held]), ["52(3)"], "{held:?}");
@@ -330,7 +330,7 @@ fn a_deputy_of_parliament_gives_up_other_offices_but_may_teach() {
 }
 
 #[test]
-fn judges_members_of_the_council_and_of_the_government_are_no_deputies() {
+fn judges_council_and_government_cannot_be_deputies() {
     for office in [Office::Senate, Office::Majilis, Office::Maslikhat] {
         assert_eq!(flagged(office, &[Held::Judge]), ["79(4)"]);
         assert_eq!(flagged(office, &[Held::CouncilMember]), ["71(4)"]);
@@ -340,7 +340,7 @@ fn judges_members_of_the_council_and_of_the_government_are_no_deputies() {
 }
 
 #[test]
-fn the_president_gives_up_every_paid_office_even_teaching_and_suspends_work_in_a_party() {
+fn president_gives_up_paid_offices_and_party_work() {
     for held in
         [Held::Senator, Held::MajilisDeputy, Held::MaslikhatDeputy, Held::TeachingOrCreative, Held::Entrepreneur]
     {
@@ -351,7 +351,7 @@ fn the_president_gives_up_every_paid_office_even_teaching_and_suspends_work_in_a
 }
 
 #[test]
-fn the_military_security_law_enforcement_and_judges_stay_out_of_parties() {
+fn security_services_and_judges_cannot_join_parties() {
     for held in [Held::Military, Held::NationalSecurity, Held::LawEnforcement, Held::Judge] {
         let articles = flagged(Office::Majilis, &[held, Held::PartyMember]);
         assert!(articles.contains(&"23(2)".to_owned()), "{held:?}");

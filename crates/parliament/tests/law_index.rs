@@ -1,4 +1,4 @@
-//! The index of the law against the code, the tests and the document made of it.
+//! Checks the index of the law against the code, the tests and the generated document.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -20,7 +20,7 @@ fn read(path: impl AsRef<Path>) -> String {
 }
 
 #[test]
-fn every_rule_is_cited_where_its_code_is() {
+fn every_rule_is_cited_in_its_code() {
     assert!(rows().count() > 100);
     for row in rows() {
         let (name, file) = row.file.split_once('/').unwrap();
@@ -33,13 +33,13 @@ fn every_rule_is_cited_where_its_code_is() {
     }
 }
 
-/// Whether a test or a fixture of this name exists; see [`saylau_parliament::index::Cases`].
+/// Returns whether a test or fixture exists. See [`saylau_parliament::index::Cases`].
 fn exists(name: &str) -> bool {
     let fixtures = crate_folder().join("../../fixtures");
     if let Some((file, test)) = name.split_once("::") {
         let of_crates = ["../tally/tests", "tests"].map(|tests| crate_folder().join(tests).join(format!("{file}.rs")));
         let tests: String = of_crates.into_iter().filter(|path| path.exists()).map(read).collect();
-        // Between the mark of a test and its name stands nothing but other attributes.
+        // The name must directly follow `#[test]`.
         return tests.find(&format!("\nfn {test}(")).is_some_and(|at| tests[..at].ends_with("#[test]"));
     }
     match name.split_once('#') {
@@ -51,7 +51,7 @@ fn exists(name: &str) -> bool {
 }
 
 #[test]
-fn every_rule_was_tried_clearly_met_exactly_at_its_bar_one_below_and_where_it_does_not_apply() {
+fn every_rule_is_tested_in_all_scenarios() {
     for row in rows() {
         let Cases { met, exact, below, not_applicable } = &row.cases;
         let of = row.path();
@@ -66,14 +66,14 @@ fn every_rule_was_tried_clearly_met_exactly_at_its_bar_one_below_and_where_it_do
 }
 
 #[test]
-fn a_test_or_fixture_that_is_not_there_is_noticed() {
+fn missing_test_or_fixture_is_detected() {
     for name in ["rounds::no_such_test", "oddities/no-such-folder", "law/votes.csv#no-such-row", "law/votes.csv#case"] {
         assert!(!exists(name), "{name}");
     }
 }
 
 #[test]
-fn every_row_of_the_tables_of_the_law_belongs_to_a_rule_or_is_an_extra() {
+fn every_law_table_row_belongs_to_rule_or_is_extra() {
     let named: BTreeSet<&String> = rows()
         .flat_map(|row| [&row.cases.met, &row.cases.exact, &row.cases.below, &row.cases.not_applicable])
         .flatten()
@@ -87,8 +87,8 @@ fn every_row_of_the_tables_of_the_law_belongs_to_a_rule_or_is_an_extra() {
 }
 
 #[test]
-fn every_rule_and_edge_case_is_said_in_three_languages() {
-    // Kazakh has letters that Russian has not, and English shares none with either.
+fn rules_and_edge_cases_are_translated() {
+    // Kazakh has letters that Russian lacks, and English shares none with either.
     let kazakh = |text: &str| text.chars().any(|letter| "әғқңөұүһіӘҒҚҢӨҰҮҺІ".contains(letter));
     let cyrillic = |text: &str| text.chars().any(|letter| ('а'..='я').contains(&letter));
     let mut seen = BTreeSet::new();
@@ -110,7 +110,7 @@ fn every_rule_and_edge_case_is_said_in_three_languages() {
 }
 
 #[test]
-fn a_rule_of_a_broken_row_does_not_go_unnoticed() {
+fn incomplete_row_is_rejected() {
     let whole = "act = \"constitution\"\narticle = \"1\"\nfile = \"f\"\nitem = \"i\"\nrule = { kk = \"a\", ru = \"b\", en = \"c\" }\n\
                  cases = { met = [], below = [], not-applicable = [] }\n";
     assert!(toml::from_str::<Row>(whole).is_ok());
@@ -120,7 +120,7 @@ fn a_rule_of_a_broken_row_does_not_go_unnoticed() {
 }
 
 #[test]
-fn every_parameter_of_a_rule_is_one_of_the_editions() {
+fn rule_parameters_exist_in_editions() {
     for row in rows() {
         for key in &row.parameters {
             let known = Edition::all().iter().any(|edition| edition.parameters().iter().any(|one| &one.key == key));
@@ -130,7 +130,7 @@ fn every_parameter_of_a_rule_is_one_of_the_editions() {
 }
 
 #[test]
-fn every_matter_of_the_calendar_has_a_row() {
+fn every_calendar_matter_is_indexed() {
     for matter in Matter::ALL {
         let found = find(&matter.citation().article);
         assert!(
@@ -141,7 +141,7 @@ fn every_matter_of_the_calendar_has_a_row() {
 }
 
 #[test]
-fn every_motion_is_tried_in_all_four_ways() {
+fn every_motion_is_tested_in_all_scenarios() {
     for motion in Motion::ALL {
         for case in ["met", "exact", "not-applicable"] {
             let name = format!("law/votes.csv#{motion}-{case}");
@@ -153,7 +153,7 @@ fn every_motion_is_tried_in_all_four_ways() {
 }
 
 #[test]
-fn an_article_is_found_with_all_its_paragraphs_and_a_paragraph_alone() {
+fn finds_by_article_or_paragraph() {
     let articles = |wanted: &str| {
         let mut articles: Vec<_> = find(wanted).into_iter().map(|row| row.citation().to_string()).collect();
         articles.sort();
@@ -170,7 +170,7 @@ fn an_article_is_found_with_all_its_paragraphs_and_a_paragraph_alone() {
 }
 
 #[test]
-fn a_rule_is_found_by_everyday_words_in_each_language() {
+fn finds_by_keyword_in_each_language() {
     for (words, item) in [
         ("treaty", "TreatyRatification"),
         ("ratification", "TreatyRatification"),
@@ -194,14 +194,14 @@ fn a_rule_is_found_by_everyday_words_in_each_language() {
     assert!(find("coronation").is_empty() && find("...").is_empty());
 }
 
-/// What a result, a diagram or a message cites stands in the code as text.
+/// Every citation in a result, diagram or message is a string literal in the code.
 #[test]
-fn every_article_that_the_code_cites_can_be_looked_up() {
+fn every_cited_article_is_indexed() {
     fn sources(folder: &Path, texts: &mut Vec<String>) {
         for entry in fs::read_dir(folder).unwrap() {
             let path = entry.unwrap().path();
             match path.is_dir() {
-                // The readers of files have spellings of votes, such as "1", and cite nothing.
+                // File readers contain spellings of votes, such as "1", and cite nothing.
                 true if path.ends_with("files") => {}
                 true => sources(&path, texts),
                 false if path.extension().is_some_and(|end| end == "rs") => texts.push(read(&path)),
@@ -216,7 +216,7 @@ fn every_article_that_the_code_cites_can_be_looked_up() {
     let mut missing = BTreeSet::new();
     for text in &texts {
         let code = text.split("#[cfg(test)]").next().unwrap_or_default();
-        // Every second piece between quotes is a text.
+        // Every second piece between quotes is a string literal.
         let quoted = code
             .lines()
             .filter(|line| !line.trim_start().starts_with("//"))
@@ -235,7 +235,7 @@ fn every_article_that_the_code_cites_can_be_looked_up() {
 }
 
 #[test]
-fn an_article_that_a_rule_rests_on_beside_its_own_finds_it_too() {
+fn finds_by_related_article() {
     let found = find("62(3)");
     assert_eq!(found.iter().map(|row| row.citation().article).collect::<Vec<_>>(), ["53(1)"]);
     assert_eq!(found[0].citations(), ["53(1)", "62(3)", "62(6)", "91(2)"].map(Citation::constitution));
@@ -248,7 +248,7 @@ fn an_article_that_a_rule_rests_on_beside_its_own_finds_it_too() {
 
 /// Regenerate with `SAYLAU_BLESS=1 cargo test -p saylau-parliament law_index`.
 #[test]
-fn the_document_is_made_from_the_index() {
+fn document_is_up_to_date() {
     let path = crate_folder().join("../../docs/reference/law.md");
     let made = to_markdown();
     if std::env::var_os("SAYLAU_BLESS").is_some() {

@@ -1,4 +1,4 @@
-//! Every step has words of its own: no key stands in two lists.
+//! Checks that no message key appears in two lists.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use saylau_parliament::{calendar, composition, eligibility, succession};
 use saylau_tally::law::messages;
 
 #[test]
-fn no_message_key_is_used_by_two_parts_of_the_law() {
+fn message_keys_are_unique() {
     let with_values = [
         ("elections", messages::STEPS),
         ("elections", messages::FLAGS),

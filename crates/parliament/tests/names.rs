@@ -1,4 +1,4 @@
-//! A value has one name: the program says it as files and records write it.
+//! Checks that each value's displayed name equals its serialised name.
 
 use saylau_parliament::calendar::{self, Fact, Matter};
 use saylau_parliament::eligibility::{self, Requirement, Right};
@@ -8,7 +8,7 @@ use saylau_tally::finding::Source;
 use saylau_tally::outcome::QuestionKind;
 use serde::Serialize;
 
-/// The name a record holds; a value with figures of its own stands under its name.
+/// Returns a value's serialised name, which is the key if the value has fields.
 fn written(value: &impl Serialize) -> String {
     match serde_json::to_value(value).unwrap() {
         serde_json::Value::String(name) => name,
@@ -24,7 +24,7 @@ fn same<T: Serialize + Copy>(values: &[T], name: fn(T) -> &'static str) {
 }
 
 #[test]
-fn a_name_said_is_the_name_written() {
+fn name_matches_serialised_name() {
     use QuestionKind::{Admission, MissingFigure, Reading, RunoffPair, Seat, Winner};
     use VoteOutcome::{Adopted, Inadmissible, NoQuorum, NotAdopted, Quorate, Unresolved};
     same(&[RunoffPair, Winner, Seat, Admission, Reading, MissingFigure], QuestionKind::name);
@@ -42,7 +42,7 @@ fn a_name_said_is_the_name_written() {
 }
 
 #[test]
-fn a_requirement_is_named_without_its_years() {
+fn requirement_name_omits_years() {
     use Requirement::{
         Age, Citizen, CitizenByBirth, CitizenFor, FewerTermsInRow, HigherEducation, LivedInKazakhstan, NoConviction,
         NotConfined, NotIncapable, ResidentOfRegion, Service, StateLanguage,
@@ -56,21 +56,21 @@ fn a_requirement_is_named_without_its_years() {
 }
 
 #[test]
-fn a_matter_and_a_fact_are_shown_by_their_names() {
+fn matter_and_fact_display_their_names() {
     assert_eq!(Matter::MajilisElection.to_string(), "majilis-election");
     assert_eq!(Fact::PowersTaken.to_string(), "powers-taken");
     assert_eq!(Right::ALL.map(Right::name), ["president", "senate", "majilis", "maslikhat", "voter", "judge"]);
 }
 
 #[test]
-fn a_procedure_names_its_events_and_states_in_their_order() {
+fn procedure_lists_events_and_states_in_order() {
     let urgency = procedures::find("urgency").unwrap();
     assert_eq!((urgency.events)(), ["draft-submission", "declaration", "consideration", "decree", "new-law"]);
     assert_eq!((urgency.states)()[..3], ["not-submitted", "submitted", "urgent"]);
 }
 
 #[test]
-fn a_file_of_which_no_row_was_passed_over_says_nothing_of_it() {
+fn no_skipped_rows_are_not_serialised() {
     let written = |rows_skipped| serde_json::to_value(Source { rows_skipped, ..Source::default() }).unwrap();
     assert_eq!(written(0).get("rows_skipped"), None);
     assert_eq!(written(3)["rows_skipped"], 3);

@@ -1,4 +1,4 @@
-//! The small parts that everything else stands on, each by itself.
+//! Unit tests of basic types.
 
 use jiff::civil::date;
 use saylau_parliament::calendar::Range;
@@ -6,7 +6,7 @@ use saylau_parliament::term::When;
 use saylau_parliament::votes::roll::{Body, BodyCount};
 
 #[test]
-fn a_moment_is_before_another_by_its_hour_where_both_are_known() {
+fn moments_compare_by_time_if_both_known() {
     let day = date(2004, 9, 19);
     let at = |hour: i8| When { date: day, hour: Some(day.at(hour, 0, 0, 0)) };
     assert!(at(10).is_before(at(11)));
@@ -17,7 +17,7 @@ fn a_moment_is_before_another_by_its_hour_where_both_are_known() {
 }
 
 #[test]
-fn a_range_of_whole_days_ends_with_the_last_minute_of_a_day() {
+fn day_range_ends_at_last_minute() {
     let (day, next) = (date(2004, 9, 19), date(2004, 9, 20));
     assert!(Range::ALWAYS.is_of_whole_days() && Range::day(day).is_of_whole_days());
     assert!(Range::days(Some(day), Some(next)).is_of_whole_days());
@@ -28,7 +28,7 @@ fn a_range_of_whole_days_ends_with_the_last_minute_of_a_day() {
 }
 
 #[test]
-fn only_signatures_are_known_of_a_count_of_signatures() {
+fn signature_count_has_only_signatures() {
     let count = BodyCount::signatures(Body::Majilis, 77, 20);
     assert_eq!((count.total, count.votes_for), (77, 20));
     assert_eq!((count.present, count.against, count.abstained), (None, None, None));

@@ -1,4 +1,4 @@
-//! How often members were absent, for a terminal.
+//! Renders members' absences for a terminal.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +10,7 @@ use crate::answers::put;
 use saylau_i18n::numbers;
 use saylau_i18n::{Values, Words};
 
-/// The absences in words: who was absent more than three times, of whom it is open, and everybody else. Lines end with `\n`.
+/// Renders the absences in three groups: more than three, undetermined, and the rest. Lines end with `\n`.
 pub fn render_absences(absences: &[Absences], language: Language) -> String {
     let words = Words::of(language);
     let mut text = String::new();

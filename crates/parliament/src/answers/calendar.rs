@@ -1,4 +1,4 @@
-//! The calendar's answers for a terminal: the lawful time, the verdict, and the reasons with their articles.
+//! Renders calendar answers for a terminal: the lawful period, the verdict, and the reasons with their articles.
 
 use crate::calendar::{Answer, Exception, Fact, Range, Verdict};
 use saylau_tally::text::Language;
@@ -8,7 +8,7 @@ use saylau_i18n::citation::{self, cited};
 use saylau_i18n::numbers;
 use saylau_i18n::{Values, Words};
 
-/// The answers in words, each with the verdict on the date that was asked about, where one was. Lines end with `\n`.
+/// Renders the answers, each with the verdict on the queried date, if any. Lines end with `\n`.
 pub fn render_calendar(answers: &[(Answer, Option<Verdict>)], language: Language) -> String {
     let words = Words::of(language);
     let mut text = String::new();
@@ -39,7 +39,7 @@ fn heading(answer: &Answer, verdict: Option<Verdict>, words: &Words) -> String {
     format!("{matter}{verdict} [{}]", citation::say(&answer.citation, words))
 }
 
-/// The lawful time in words.
+/// Formats the lawful period.
 pub(super) fn time(answer: &Answer, words: &Words) -> String {
     let Some(range) = answer.allowed.filter(|_| answer.not_applicable.is_none()) else {
         let key = if answer.not_applicable.is_some() { "calendar-not-applicable" } else { "calendar-unknown" };
@@ -58,7 +58,7 @@ pub(super) fn time(answer: &Answer, words: &Words) -> String {
     words.say(key, &values)
 }
 
-/// The ends of a range in words; the time of the day is told where the range does not begin and end with whole days.
+/// Formats the ends of a range. Times are included unless it spans whole days.
 fn edges(range: Range, words: &Words) -> (Option<String>, Option<String>) {
     let whole_days = range.is_of_whole_days();
     let edge = |moment: jiff::civil::DateTime| {
@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_says_the_verdict_the_time_and_the_articles() {
+    fn answer_shows_verdict_period_and_articles() {
         let facts = Facts::of([(Fact::MajilisTermBegan, date(1999, 12, 1))]);
         let text = asked(Matter::MajilisElection, &facts, date(2004, 9, 19), Language::English);
         assert_eq!(
@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_missing_is_named_in_every_language() {
+    fn missing_facts_are_named_in_every_language() {
         for language in Language::ALL {
             let text = asked(Matter::FirstSession, &Facts::default(), date(2004, 11, 3), language);
             assert!(text.contains("results-published"), "{text}");
@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn a_time_of_the_day_is_told_where_it_decides() {
+    fn time_of_day_is_shown_if_relevant() {
         let facts = Facts::of([(Fact::VotingDay, date(2004, 9, 19))]);
         let text = asked(Matter::StationCount, &facts, date(2004, 9, 20), Language::Russian);
         assert!(text.contains("19 сентября 2004 года, 20:00"), "{text}");

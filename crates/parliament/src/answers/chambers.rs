@@ -1,4 +1,4 @@
-//! A vote of the Chambers, and a case in a procedure, in words for a terminal.
+//! Renders chamber votes and procedure cases for a terminal.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -17,18 +17,19 @@ use saylau_i18n::wording::{self, sentence};
 use saylau_i18n::{Values, Words};
 use saylau_i18n::{citation, numbers};
 
-/// Where whoever gives the votes states the facts beside them.
+/// Where the user states the facts of a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FactsIn {
     /// The `vote.toml` of a folder.
     Folder,
-    /// The command line, beside a list of votes.
+    /// The command line, with a list of votes.
     CommandLine,
     /// The event of a case.
     Event,
 }
 
-/// A vote in words: the outcome, the figures of each body, every step, why where it did not carry, and the sentence for the minutes.
+/// Renders a vote: the outcome, each body's figures, the steps, the reasons for a failure, and the sentence for the
+/// minutes.
 pub fn render_vote(
     title: Option<&Text>,
     decision: &Decision,
@@ -71,8 +72,8 @@ pub fn render_vote(
     text
 }
 
-/// The decision in one sentence to be copied into the minutes: what was decided, by which count and which article, and what follows.
-/// A vote that is not decided, or whose list has to be corrected first, has none.
+/// Returns a sentence for the minutes with the decision, the count, the article and the consequence. There is none if
+/// the vote is undecided or its list needs correcting.
 pub fn minutes(title: Option<&Text>, decision: &Decision, findings: &[Finding], words: &Words) -> Option<String> {
     if findings.iter().any(|finding| finding.severity == Severity::Blocking) {
         return None;
@@ -131,7 +132,7 @@ fn count_for_minutes(body: &BodyDecision, by_bar: bool, words: &Words) -> String
     }
 }
 
-/// A sentence as the last part of another one: names of offices keep their capital letter.
+/// Converts a sentence to a trailing clause. Names of offices keep their capital letter.
 fn clause(sentence: &str) -> String {
     const NAMES: [&str; 9] =
         ["Президент", "Правительств", "Үкімет", "Парламент", "Сенат", "Мажилис", "Мәжіліс", "Конституци", "Палат"];
@@ -145,7 +146,7 @@ fn clause(sentence: &str) -> String {
     }
 }
 
-/// Where the facts are stated that somebody has to state.
+/// Writes where to state the missing facts.
 fn put_facts<'s>(text: &mut String, steps: impl IntoIterator<Item = &'s Step>, place: FactsIn, words: &Words) {
     let asked = steps.into_iter().filter(|step| step.key == "facts-missing").filter_map(|step| {
         match step.values.get("facts") {
@@ -170,20 +171,20 @@ fn put_facts<'s>(text: &mut String, steps: impl IntoIterator<Item = &'s Step>, p
     put(text, 1, &words.say(key, &Values::default().text("facts", facts)));
 }
 
-/// The outcome in a line, with what the Constitution attaches to it.
+/// Formats the outcome and its constitutional consequence in one line.
 pub fn outcome(decision: &Decision, words: &Words) -> String {
     let outcome = words.plain(&format!("word-vote-{}", decision.outcome.name()));
     let line = words.say("vote-outcome-line", &Values::default().text("outcome", outcome));
     decision.consequence.as_ref().map_or(line.clone(), |step| format!("{line}. {}", said(step, words)))
 }
 
-/// That the result of an open vote is not written, and what to do.
+/// Renders the notice that an unresolved vote was not written, with the remedy.
 pub fn render_open_vote(language: Language) -> String {
     let words = Words::of(language);
     format!("{}\n{}\n", words.plain("refusal"), words.plain("refusal-provisional"))
 }
 
-/// A case in words: what happened and what was refused, where it stands, what may follow and by when.
+/// Renders a case: its accepted and refused events, its state, and the possible next events with their deadlines.
 pub fn render_case(title: Option<&Text>, account: &Account, language: Language) -> String {
     let words = Words::of(language);
     let mut text = String::new();
@@ -243,7 +244,7 @@ fn happened(text: &mut String, entry: &Entry, words: &Words) {
     if let Some(decision) = &entry.decision {
         vote(text, 1, decision, words);
     }
-    // The steps of a vote are told by the vote, and where the event led stands in the line above.
+    // A vote renders its own steps, and the previous line shows the resulting state.
     let told = |step: &&Step| entry.decision.as_ref().is_some_and(|vote| vote.reasons.contains(step));
     for step in entry.steps.iter().filter(|step| !told(step) && step.key != "event-happened") {
         said_step(text, 1, if entry.refused || entry.open { '!' } else { '·' }, step, words);
@@ -251,7 +252,7 @@ fn happened(text: &mut String, entry: &Entry, words: &Words) {
     put_facts(text, &entry.steps, FactsIn::Event, words);
 }
 
-/// The figures of a vote and its steps.
+/// Renders the figures and steps of a vote.
 fn vote(text: &mut String, indent: usize, decision: &Decision, words: &Words) {
     for body in &decision.bodies {
         put(text, indent, &figures(body, words));
@@ -289,7 +290,7 @@ fn figures(body: &BodyDecision, words: &Words) -> String {
     words.say("vote-figures", &known(values, "abstained", count.abstained))
 }
 
-/// A step with its provision, and the arithmetic of its comparison in a line of its own.
+/// Formats a step with its provision, and its arithmetic on a separate line.
 fn said_step(text: &mut String, indent: usize, mark: char, step: &Step, words: &Words) {
     put(text, indent, &format!("{mark} {}", said(step, words)));
     if let Some(comparison) = &step.comparison {
@@ -358,7 +359,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_step_of_a_vote_or_a_procedure_has_a_sentence_in_each_language() {
+    fn every_step_is_translated() {
         let keys = [chamber::STEPS, condition::STEPS, procedure::STEPS].concat();
         for language in Language::ALL {
             let words = Words::of(language);
@@ -372,7 +373,7 @@ mod tests {
     }
 
     #[test]
-    fn every_name_has_a_word_in_each_language() {
+    fn every_name_is_translated() {
         let mut keys: Vec<String> = Motion::ALL.iter().map(|motion| format!("word-motion-{motion}")).collect();
         keys.extend(Fact::ALL.iter().map(|fact| format!("word-stated-{fact}")));
         keys.extend(Proposer::ALL.iter().map(|proposer| format!("word-{proposer}")));

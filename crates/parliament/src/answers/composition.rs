@@ -73,7 +73,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_chamber_says_its_parts_its_parties_and_what_is_open() {
+    fn chamber_shows_parts_parties_and_open_seats() {
         let id = |text: &str| Id::new(text).unwrap();
         let seats = vec![
             ListSeats { option: id("asar"), seats: 3, vacant: 0 },

@@ -1,7 +1,7 @@
-//! The calendar as a file that calendar programs import (RFC 5545).
+//! Exports the calendar as iCalendar (RFC 5545).
 //!
-//! Each limit of a lawful time becomes one event: a whole day where the law counts days, a moment where it counts hours. The
-//! same answers give the same bytes: identifiers and stamps follow from the matter and the date, never from a clock.
+//! Each limit of a lawful period becomes one event: all-day if the law counts days, timed if it counts hours. The
+//! output is deterministic, because identifiers and timestamps are derived from the matter and the date.
 
 use crate::calendar::Answer;
 use jiff::civil::DateTime;
@@ -12,7 +12,7 @@ use saylau_i18n::Words;
 use saylau_i18n::citation;
 use saylau_i18n::citation::cited;
 
-/// The limits of the lawful times of these answers, as an iCalendar file. Lines end with CRLF and are folded at 75 bytes.
+/// Returns the limits in these answers as an iCalendar file. Lines end with CRLF and are folded at 75 bytes.
 pub fn calendar_ics(answers: &[Answer], language: Language) -> String {
     let words = Words::of(language);
     let mut text = String::new();
@@ -45,7 +45,7 @@ pub fn calendar_ics(answers: &[Answer], language: Language) -> String {
     text
 }
 
-/// One end of a lawful time.
+/// One end of a lawful period.
 #[derive(Clone, Copy)]
 struct Edge {
     name: &'static str,
@@ -76,7 +76,7 @@ fn event(text: &mut String, answer: &Answer, edge: Edge, words: &Words) {
             line(text, &format!("DTEND;VALUE=DATE:{}", next.strftime("%Y%m%d")));
         }
     } else {
-        // A time without a zone is the local one, wherever the calendar is read: stations close by their own clocks.
+        // Use floating local time, because stations close by their local clocks.
         line(text, &format!("DTSTART:{}", edge.at.strftime("%Y%m%dT%H%M%S")));
     }
     line(text, &format!("SUMMARY:{}", escaped(&summary)));
@@ -85,7 +85,7 @@ fn event(text: &mut String, answer: &Answer, edge: Edge, words: &Words) {
     line(text, "END:VEVENT");
 }
 
-/// A text as a property value (RFC 5545, 3.3.11).
+/// Escapes a property value (RFC 5545, 3.3.11).
 fn escaped(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for character in text.chars() {
@@ -98,10 +98,10 @@ fn escaped(text: &str) -> String {
     escaped
 }
 
-/// How many bytes a line may have, its end not counted (RFC 5545, 3.1).
+/// The maximum line length in bytes, excluding the line ending (RFC 5545, 3.1).
 const LINE: usize = 75;
 
-/// Adds a line, folded so that no part of it is longer than [`LINE`] bytes and no character is cut.
+/// Appends a line, folded at character boundaries into parts of at most [`LINE`] bytes.
 fn line(text: &mut String, content: &str) {
     let mut length = 0;
     for character in content.chars() {
@@ -126,13 +126,13 @@ mod tests {
         calendar_ics(&[answer(matter, facts).unwrap()], language)
     }
 
-    /// The lines of a file, unfolded.
+    /// Returns the unfolded lines of a file.
     fn unfolded(file: &str) -> Vec<String> {
         file.replace("\r\n ", "").split_terminator("\r\n").map(str::to_owned).collect()
     }
 
     #[test]
-    fn a_single_lawful_day_is_one_event_of_a_whole_day() {
+    fn single_day_is_all_day_event() {
         let facts = Facts::of([(Fact::PresidentElected, date(2005, 12, 4))]).never(Fact::CouncilAppeal);
         let lines = unfolded(&file(Matter::PresidentOath, &facts, Language::English));
         assert_eq!(lines.iter().filter(|line| *line == "BEGIN:VEVENT").count(), 1);
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn a_term_that_runs_from_an_event_is_its_last_day_alone() {
+    fn term_from_event_exports_only_last_day() {
         let facts = Facts::of([(Fact::VotingDay, date(2004, 9, 19))]);
         let lines = unfolded(&file(Matter::MajilisResult, &facts, Language::English));
         let starts: Vec<_> = lines.iter().filter(|line| line.starts_with("DTSTART")).collect();
@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn a_time_counted_in_hours_is_two_moments() {
+    fn period_in_hours_exports_two_timed_events() {
         let facts = Facts::of([(Fact::VotingDay, date(2004, 9, 19))]);
         let lines = unfolded(&file(Matter::StationCount, &facts, Language::English));
         assert!(lines.contains(&"DTSTART:20040919T200000".to_owned()), "{lines:#?}");
@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn no_line_is_longer_than_75_bytes_and_all_end_with_crlf() {
+    fn lines_are_folded_and_end_with_crlf() {
         let facts = Facts::of([(Fact::MajilisTermBegan, date(1999, 12, 1))]);
         for language in Language::ALL {
             let file = file(Matter::MajilisElection, &facts, language);
@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn what_has_no_date_has_no_event() {
+    fn undated_answer_has_no_event() {
         let never = Facts::default().never(Fact::ResultsPublished);
         assert!(!file(Matter::FirstSession, &never, Language::Kazakh).contains("VEVENT"));
         assert!(!file(Matter::FirstSession, &Facts::default(), Language::Kazakh).contains("VEVENT"));

@@ -1,4 +1,4 @@
-//! The index of the law and its parameters for a terminal.
+//! Renders the index of the law and its parameters for a terminal.
 
 use std::collections::BTreeMap;
 
@@ -12,18 +12,18 @@ use saylau_i18n::wording;
 use saylau_i18n::{Values, Words};
 use saylau_i18n::{citation, numbers};
 
-/// What of the law is shown, and in which language.
+/// Options for rendering the law.
 #[derive(Clone, Copy, Debug)]
 pub struct LawView<'a> {
     /// The edition whose numbers are shown.
     pub edition: &'a Edition,
-    /// Whether the sources, the code and the tests are named.
+    /// Whether to list the sources, the code and the tests.
     pub sources: bool,
     /// The language.
     pub language: Language,
 }
 
-/// The rules in words, each with its provision, the numbers in force and what follows at its edge. Lines end with `\n`.
+/// Renders each rule with its provision, the parameters in force and its edge cases. Lines end with `\n`.
 pub fn render_law(rows: &[&Row], view: LawView) -> String {
     let words = Words::of(view.language);
     let mut text = String::new();
@@ -43,7 +43,7 @@ pub fn render_law(rows: &[&Row], view: LawView) -> String {
     text
 }
 
-/// The Constitution of 2026 is in force from this day, and its articles have other numbers.
+/// The Constitution of 2026, which renumbers the articles, is in force from this day.
 const END_OF_1995: Date = date(2026, 7, 1);
 
 fn rule(text: &mut String, row: &Row, view: LawView, words: &Words) {
@@ -78,7 +78,7 @@ fn rule(text: &mut String, row: &Row, view: LawView, words: &Words) {
     }
     put(text, &format!("  {}: {}", words.plain("law-code"), row.path()));
     let cases = &row.cases;
-    // Where a rule has no bar, nothing lies below it: the rule is simply not met.
+    // A rule without a threshold is "not met" rather than "below".
     let below = if row.bar { "law-below" } else { "law-not-met" };
     for (heading, lines) in [
         ("law-met", &cases.met),
@@ -97,7 +97,7 @@ fn list(text: &mut String, heading: &str, lines: &[String]) {
     }
 }
 
-/// The parameters in force in an edition, each with its name, value, day, provision and source. Lines end with `\n`.
+/// Renders an edition's parameters, each with its name, value, date, provision and source. Lines end with `\n`.
 pub fn render_edition(edition: &Edition, language: Language) -> String {
     let words = Words::of(language);
     let from = numbers::date(edition.in_force_from(), language);
@@ -114,7 +114,7 @@ pub fn render_edition(edition: &Edition, language: Language) -> String {
     text
 }
 
-/// The parameters that differ between two editions, by their keys: what each was and what it is, where the edition has it.
+/// Returns the parameters that differ between two editions, by key, with the value in each edition that has one.
 pub fn editions_apart<'e>(
     from: &'e Edition,
     to: &'e Edition,
@@ -130,7 +130,8 @@ pub fn editions_apart<'e>(
     both
 }
 
-/// What differs between two editions: each parameter with both values, and the source of the second. Lines end with `\n`.
+/// Renders the parameters that differ between two editions, with both values and the source of the second. Lines end
+/// with `\n`.
 pub fn render_editions_apart(from: &Edition, to: &Edition, language: Language) -> String {
     let words = Words::of(language);
     let mut text = String::new();
@@ -155,7 +156,7 @@ fn since(parameter: &Parameter, words: &Words) -> String {
     words.say("law-since", &Values::default().text("from", from).text("provision", provision))
 }
 
-/// How sure a parameter is, and the wording it was read in.
+/// Formats the evidence for a parameter and the wording that it was taken from.
 fn sureness(parameter: &Parameter, words: &Words) -> String {
     format!("{}: {}", words.plain(&format!("sure-{}", parameter.sure.name())), parameter.source)
 }
@@ -171,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn the_rule_in_plain_words_stands_first_with_the_numbers_in_force() {
+    fn rule_text_comes_first_with_parameters() {
         let text = shown(&find("97-1"), "2026", false, Language::English);
         assert!(text.starts_with("Majilis, party lists: Hare quota"), "{text}");
         assert!(text.contains("[Law on Elections, Art. 97-1]\n"), "{text}");
@@ -180,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn the_numbers_are_those_of_the_edition() {
+    fn parameters_follow_edition() {
         let bar = |edition| shown(&find("51(5)"), edition, false, Language::English);
         assert!(bar("1998").contains("not less than, per cent: 7 (since "), "{}", bar("1998"));
         assert!(bar("2026").contains("not less than, per cent: 5 (since "), "{}", bar("2026"));
@@ -188,14 +189,14 @@ mod tests {
     }
 
     #[test]
-    fn code_and_tests_are_named_when_asked_for() {
+    fn code_and_tests_are_listed_on_request() {
         let text = shown(&find("48(1)"), "1998", true, Language::English);
         assert!(text.contains("  code: parliament::succession::in_order\n") || text.contains("::in_order\n"), "{text}");
         assert!(text.contains("  not met:\n    law/successions.csv#nobody\n"), "{text}");
     }
 
     #[test]
-    fn every_rule_and_parameter_is_shown_in_each_language_without_a_bare_key() {
+    fn rules_and_parameters_are_fully_translated() {
         let all: Vec<&Row> = rows().collect();
         for language in Language::ALL {
             let mut text = String::new();

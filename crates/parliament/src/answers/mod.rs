@@ -1,4 +1,4 @@
-//! What the law answers beside elections, for a terminal: dates, terms, votes of the Chambers, procedures, articles.
+//! Renders non-election answers for a terminal: dates, terms, chamber votes, procedures and articles.
 
 mod absences;
 mod calendar;

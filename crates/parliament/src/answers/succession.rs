@@ -1,4 +1,4 @@
-//! Who takes over the President's powers, for a terminal.
+//! Renders the presidential succession for a terminal.
 
 use crate::succession::{Outcome, Succession};
 use saylau_tally::text::Language;
@@ -8,7 +8,7 @@ use saylau_i18n::citation::cited;
 use saylau_i18n::numbers;
 use saylau_i18n::{Values, Words};
 
-/// The succession in words: who succeeds, until when and when the oath is due, and why. Lines end with `\n`.
+/// Renders the successor, the end of the term, the deadline for the oath, and the reasons. Lines end with `\n`.
 pub fn render_succession(succession: &Succession, language: Language) -> String {
     let words = Words::of(language);
     let mut text = String::new();

@@ -1,4 +1,4 @@
-//! What the calendar answers: which dates are lawful, and whether a given one is.
+//! The calendar's answers: the lawful dates, and the verdict on a given date.
 
 use jiff::civil::{Date, DateTime};
 use serde::{Deserialize, Serialize};
@@ -8,45 +8,45 @@ use crate::calendar::{Fact, Matter};
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::Step;
 
-/// A stretch of time, both ends included. An end that is absent is open: the law sets no limit on that side.
+/// An inclusive period. An end that is `None` is unbounded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Range {
     /// The first moment.
     pub first: Option<DateTime>,
-    /// The last moment; for a range of days the last minute of its last day.
+    /// The last moment. For a range of days, this is the last minute of the last day.
     pub last: Option<DateTime>,
 }
 
 impl Range {
-    /// All time.
+    /// The unbounded range.
     pub const ALWAYS: Self = Self { first: None, last: None };
 
-    /// From the start of one day to the end of another.
+    /// Creates a range from the start of one day to the end of another.
     pub fn days(first: Option<Date>, last: Option<Date>) -> Self {
         Self { first: first.map(start_of_day), last: last.map(end_of_day) }
     }
 
-    /// One whole day.
+    /// Creates a range of one day.
     pub fn day(day: Date) -> Self {
         Self::days(Some(day), Some(day))
     }
 
-    /// One moment.
+    /// Creates a range of one moment.
     pub fn moment(moment: DateTime) -> Self {
         Self { first: Some(moment), last: Some(moment) }
     }
 
-    /// The first day, where there is one.
+    /// Returns the first day, if any.
     pub fn first_day(self) -> Option<Date> {
         self.first.map(DateTime::date)
     }
 
-    /// The last day, where there is one.
+    /// Returns the last day, if any.
     pub fn last_day(self) -> Option<Date> {
         self.last.map(DateTime::date)
     }
 
-    /// Whether the range begins with the first minute of a day and ends with the last one of a day.
+    /// Returns whether the range consists of whole days.
     pub fn is_of_whole_days(self) -> bool {
         self.first.is_none_or(|first| first == start_of_day(first.date()))
             && self.last.is_none_or(|last| last == end_of_day(last.date()))
@@ -63,40 +63,40 @@ impl Range {
     }
 }
 
-/// A stretch of time in which something is barred, or its lawfulness disputed, with the reason.
+/// A period that is prohibited or disputed, with the reason.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Exception {
-    /// The time.
+    /// The period.
     pub range: Range,
     /// The provision and the reason.
     pub reason: Step,
 }
 
-/// What the law says on the time of one matter.
+/// The lawful timing of one matter.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answer {
     /// The matter.
     pub matter: Matter,
     /// The provision that sets the time.
     pub citation: Citation,
-    /// The lawful time as far as it can be reckoned; `None` where it cannot, or the provision does not apply.
+    /// The lawful period, or `None` if it cannot be computed or the provision does not apply.
     pub allowed: Option<Range>,
-    /// Whether a decision that is not known may have extended it, so that a later date cannot be judged.
+    /// Whether an unknown decision may have extended the period, so that a later date cannot be judged.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub may_be_extended: bool,
-    /// Times inside it that another provision bars.
+    /// Parts of the period that another provision prohibits.
     pub barred: Vec<Exception>,
-    /// Times whose lawfulness depends on how a text is read.
+    /// Periods whose lawfulness depends on the interpretation of a text.
     pub disputed: Vec<Exception>,
-    /// The dates that are missing, without which no time can be called lawful.
+    /// The missing dates, without which no date can be confirmed as lawful.
     pub missing: Vec<Fact>,
-    /// Whether the wording then in force is held; where it is not, the dates follow an earlier one and no verdict is given.
+    /// Whether the wording in force is known. If not, the dates follow an earlier wording and no verdict is given.
     pub wording_held: bool,
-    /// Why the provision does not apply, where it does not.
+    /// The reason that the provision does not apply, if it does not.
     pub not_applicable: Option<Step>,
-    /// How the time was reckoned.
+    /// The steps of the computation.
     pub steps: Vec<Step>,
-    /// Doubts a reader must know.
+    /// Caveats for the reader.
     pub flags: Vec<Step>,
 }
 
@@ -108,16 +108,16 @@ pub enum Verdict {
     Lawful,
     /// The date is not lawful.
     NotLawful,
-    /// The date can neither be called lawful nor unlawful: a date or the time of the day is missing.
+    /// A date or a time of day is missing, so lawfulness is unknown.
     CannotBeEstablished,
-    /// The text can be read in two ways, and the date is lawful in one of them only.
+    /// The date is lawful under only one of two interpretations.
     Disputed,
     /// The provision does not apply to the case.
     NotApplicable,
 }
 
 impl Verdict {
-    /// The name used in files: `lawful`, `not-lawful`, ...
+    /// Returns the name used in files, such as `not-lawful`.
     pub fn name(self) -> &'static str {
         match self {
             Self::Lawful => "lawful",
@@ -146,20 +146,20 @@ impl Answer {
         }
     }
 
-    /// Whether something done on this day is lawful.
+    /// Returns the verdict on an act on this day.
     pub fn check_day(&self, day: Date) -> Verdict {
         self.check(Range::day(day))
     }
 
-    /// Whether something done at this moment is lawful.
+    /// Returns the verdict on an act at this moment.
     pub fn check_moment(&self, moment: DateTime) -> Verdict {
         self.check(Range::moment(moment))
     }
 
-    /// Whether something done within `asked` is lawful, whenever within it. Where a part of it is lawful and another not, it
-    /// cannot be established.
+    /// Returns the verdict on an act at any time within `asked`. It cannot be established if only part of `asked` is
+    /// lawful.
     ///
-    /// That a date is *not* lawful may be clear while dates are missing, that it is lawful never.
+    /// With dates missing, a date can still be found unlawful, but never lawful.
     fn check(&self, asked: Range) -> Verdict {
         if self.not_applicable.is_some() || self.is_outside_the_constitution(asked) {
             return Verdict::NotApplicable;
@@ -187,7 +187,7 @@ impl Answer {
         self.wording_held && !past
     }
 
-    /// Whether all of `asked` lies before the wording, or after the Constitution that it belongs to.
+    /// Returns whether all of `asked` is before the wording or after the end of its Constitution.
     fn is_outside_the_constitution(&self, asked: Range) -> bool {
         let (from, _) = self.matter.wording();
         asked.last_day().is_some_and(|day| day < from)
@@ -202,7 +202,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_day_of_which_only_some_hours_are_lawful_needs_the_time() {
+    fn partly_lawful_day_needs_time() {
         let mut answer = Answer::new(Matter::ConfidenceVote);
         answer.allowed = Some(Range { first: Some(date(2004, 3, 3).at(15, 0, 0, 0)), last: None });
         assert_eq!(answer.check_day(date(2004, 3, 3)), Verdict::CannotBeEstablished);
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_date_never_makes_a_day_lawful_and_may_leave_it_unlawful() {
+    fn missing_date_never_makes_day_lawful() {
         let mut answer = Answer::new(Matter::PresidentElection);
         answer.allowed = Some(Range::day(date(2005, 12, 4)));
         answer.missing = vec![Fact::ParliamentElection];

@@ -1,7 +1,7 @@
-//! Counting days, working days, months and hours the way the law counts them.
+//! Counts days, working days, months and hours by the legal conventions.
 //!
-//! The Constitution names lengths and leaves the counting to custom. The conventions are written here once, because a seat or an
-//! oath can hang on one day:
+//! The Constitution states lengths but not how to count them. A seat or an oath can depend on one day, so the
+//! conventions are defined here:
 //!
 //! * The day of the event is not counted; the term runs from the next day and ends with the end of its last day. So *within ten
 //!   days* of 1 March includes 11 March, and *within two months* of 20 January includes 20 March. The extraordinary elections of
@@ -22,7 +22,7 @@ use saylau_i18n::message::{Message, ToMessage, msg};
 use crate::holidays::{Holidays, HolidaysError};
 use crate::term::{Pause, beyond_recess};
 
-/// A date beyond the years the calendar reckons with (1 to 9999).
+/// A date outside the supported years, 1 to 9999.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.to_message())]
 pub struct OutOfRange;
@@ -33,12 +33,12 @@ impl ToMessage for OutOfRange {
     }
 }
 
-/// Why the end of a term could not be counted.
+/// An error computing the end of a term.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.to_message())]
 #[non_exhaustive]
 pub enum CountError {
-    /// The date is outside the years the calendar reckons with.
+    /// The date is outside the supported years.
     #[error(transparent)]
     OutOfRange(#[from] OutOfRange),
     /// The working days of those years are not known.
@@ -64,16 +64,16 @@ pub enum Length {
     Days(i64),
     /// Working days, the first of them after the day of the event.
     WorkingDays(u32),
-    /// Months, to the day of the same number.
+    /// Months, ending on the same day of the month.
     Months(i32),
-    /// Months that stand still between two regular sessions, in July and August.
+    /// Months that are suspended between regular sessions, in July and August.
     SessionMonths(i32),
     /// Years, to the same day and month.
     Years(i32),
 }
 
 impl Length {
-    /// The number and its unit: `hours`, `days`, `working-days`, `months`, `years`.
+    /// Returns the number and its unit: `hours`, `days`, `working-days`, `months` or `years`.
     pub fn parts(self) -> (u64, &'static str) {
         match self {
             Self::Hours(number) => (number.unsigned_abs(), "hours"),
@@ -85,7 +85,7 @@ impl Length {
     }
 }
 
-/// The last moment of a term of this length from `event`: the end of its last day, or for hours the moment itself.
+/// Returns the last moment of a term from `event`: the end of its last day or, for hours, the exact time.
 pub fn end_of_term(event: DateTime, length: Length, holidays: &Holidays) -> Result<DateTime, CountError> {
     let day = event.date();
     let last = match length {
@@ -99,31 +99,31 @@ pub fn end_of_term(event: DateTime, length: Length, holidays: &Holidays) -> Resu
     Ok(end_of_day(last))
 }
 
-/// The last day that lies at least `months` before `end`, and the last day on which that can be disputed.
+/// Returns the last undisputed day and the last disputed day that are at least `months` before `end`.
 ///
-/// Counted back from the end, the day has the same number as the end, or is the month's last one: two months before 28 February
-/// is 28 December. Counted forward, 29, 30 and 31 December also reach exactly 28 February in two months. Where the two readings
-/// differ, the days between them are disputed: the first value is the last undisputed day, the second the last disputed one.
-/// Where they agree, both are the same day.
+/// Counting backwards gives the same day of the month, or the month's last day: two months before 28 February is 28
+/// December. Counting forwards, 29, 30 and 31 December also reach 28 February in two months. The days between the two
+/// readings are disputed. If the readings agree, both values are the same.
 pub fn last_day_before(end: Date, months: i32) -> Result<(Date, Date), OutOfRange> {
     let backwards = end.checked_sub(months.months()).map_err(|_| OutOfRange)?;
-    // Only the last day of a month is reached from days of other numbers, and then from all to the end of theirs.
+    // Only the last day of a month can be reached from other day numbers, and then from all the later days of their
+    // month.
     let forwards = if end == end.last_of_month() { backwards.last_of_month() } else { backwards };
     Ok((backwards, forwards))
 }
 
-/// The first day on which at least `months` have passed since `event`.
+/// Returns the first day on which at least `months` have passed since `event`.
 pub fn months_passed(event: Date, months: i32) -> Result<Date, OutOfRange> {
     event.checked_add(months.months()).map_err(|_| OutOfRange)
 }
 
-/// The `nth` weekday of a month: the first Sunday of December, the second Wednesday of January.
+/// Returns the `nth` weekday of a month, such as the first Sunday of December.
 pub fn nth_weekday(year: i16, month: i8, nth: i8, weekday: Weekday) -> Result<Date, OutOfRange> {
     let first = Date::new(year, month, 1).map_err(|_| OutOfRange)?;
     first.nth_weekday_of_month(nth, weekday).map_err(|_| OutOfRange)
 }
 
-/// The working day that is the `days`-th after `day`, without those of `pauses`.
+/// Returns the `days`-th working day after `day`, skipping `pauses`.
 pub fn working_days_after(day: Date, days: u32, pauses: &[Pause], holidays: &Holidays) -> Result<Date, CountError> {
     let mut day = day;
     let mut left = days;
@@ -137,12 +137,12 @@ pub fn working_days_after(day: Date, days: u32, pauses: &[Pause], holidays: &Hol
     Ok(day)
 }
 
-/// The first moment of a day.
+/// Returns the first moment of a day.
 pub fn start_of_day(day: Date) -> DateTime {
     day.at(0, 0, 0, 0)
 }
 
-/// The last minute of a day.
+/// Returns the last minute of a day.
 pub fn end_of_day(day: Date) -> DateTime {
     day.at(23, 59, 0, 0)
 }

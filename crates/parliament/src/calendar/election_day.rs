@@ -1,7 +1,7 @@
-//! Whether the day of an election is lawful, as findings beside its count.
+//! Reports the lawfulness of an election's date as findings.
 //!
-//! The verdict never blocks: a count is a count on whatever day the votes were cast, and what follows from a wrong day is for the
-//! Constitutional Council to say (Art. 72(1)).
+//! These findings never block. Votes can be counted whenever they were cast, and the consequences of a wrong date are
+//! for the Constitutional Council to decide (Art. 72(1)).
 
 use jiff::civil::Date;
 use saylau_tally::election::Occasion;
@@ -11,21 +11,22 @@ use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
 
-/// The codes of the findings with the names of their values. `matter` and `why` are words, `article`, `missing` texts; `last` is
-/// the last lawful day.
+/// The finding codes and their argument names. `matter` and `why` are vocabulary words, `article` and `missing` are
+/// texts, and `last` is the last lawful day.
 pub const FINDINGS: &[(Code, &[&str])] = &[
     (Code::DateLawful, &["matter", "article", "date", "last"]),
     (Code::DateNotLawful, &["matter", "article", "date", "last"]),
     (Code::DateNotEstablished, &["matter", "article", "date", "why", "missing"]),
 ];
 
-/// What `why` may say.
+/// The possible values of `why`.
 pub const REASONS: &[&str] = &["date-missing", "date-disputed", "date-wording", "date-not-applicable"];
 
-/// One finding for each first round whose day the calendar knows something of.
+/// Returns a finding for each first round whose date the calendar covers.
 ///
 /// # Errors
-/// A term that ends outside the years 1 to 9999.
+///
+/// Returns an error if a term ends outside the years 1 to 9999.
 pub fn election_day(election: &Election, occasion: Occasion, facts: &Facts) -> Result<Vec<Finding>, CountError> {
     let mut findings = Vec::new();
     for contest in &election.contests {
@@ -37,8 +38,8 @@ pub fn election_day(election: &Election, occasion: Occasion, facts: &Facts) -> R
     Ok(findings)
 }
 
-/// The matter that sets the day. An extraordinary election of the President is not known to the wording of 1998 but by its
-/// transitional provision, which sets no day.
+/// Returns the matter that governs the date. The 1998 wording mentions an extraordinary presidential election only in a
+/// transitional provision, which sets no date.
 fn matter(contest: &Contest, occasion: Occasion) -> Option<Matter> {
     if contest.round != Round::First {
         return None;

@@ -1,4 +1,4 @@
-//! The dates and moments a term is counted from.
+//! The dates and moments from which terms are counted.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -19,19 +19,19 @@ pub enum Fact {
     PresidentElected,
     /// The day on which the President took the oath and so took office (Art. 42(1)).
     PresidentTookOffice,
-    /// The day on which the President's term ends; reckoned from the day of taking office where not given.
+    /// The day on which the President's term ends. By default it is computed from the day of taking office.
     PresidentTermEnd,
     /// The day on which somebody took over the powers of the President (Art. 48).
     PowersTaken,
-    /// The day of the election of a new Parliament; `never` where none is called.
+    /// The day of the election of a new Parliament, or `never` if none is called.
     ParliamentElection,
     /// The day of the first session of the Majilis' convocation (Art. 49(2)).
     MajilisTermBegan,
-    /// The day on which that convocation's term ends; reckoned from its first session where not given.
+    /// The day on which that convocation's term ends. By default it is computed from the first session.
     MajilisTermEnd,
     /// The day on which the term of the senators to be renewed began.
     SenateTermBegan,
-    /// The day on which their term ends; reckoned from its beginning where not given.
+    /// The day on which their term ends. By default it is computed from its start.
     SenateTermEnd,
     /// The day on which the maslikhat's term began.
     MaslikhatTermBegan,
@@ -63,15 +63,15 @@ pub enum Fact {
     LawWithPresident,
     /// The day and time at which a vote of confidence over a draft was called.
     ConfidenceCalled,
-    /// The last earlier use of the right to tie a draft to the Government's confidence; `never` where none.
+    /// The most recent use of the right to tie a draft to a vote of confidence, or `never`.
     ConfidenceLast,
-    /// The use before that; `never` where none.
+    /// The use before that, or `never`.
     ConfidenceLastButOne,
-    /// The day of the previous dissolution of Parliament; `never` where none.
+    /// The day of the previous dissolution of Parliament, or `never`.
     PreviousDissolution,
-    /// The first day of a state of emergency or martial law; `never` where there is none.
+    /// The first day of a state of emergency or martial law, or `never`.
     EmergencyBegan,
-    /// Its last day; `never` where it has not ended.
+    /// Its last day, or `never` if it has not ended.
     EmergencyEnded,
     /// The day on which the Prime Minister was appointed.
     PrimeMinisterAppointed,
@@ -79,7 +79,7 @@ pub enum Fact {
     ProgramRejected,
     /// The day on which the Government or a member of it offered to resign.
     ResignationOffered,
-    /// The day of the appeal to the Constitutional Council; `never` where there is none.
+    /// The day of the appeal to the Constitutional Council, or `never`.
     CouncilAppeal,
     /// The day on which the Constitutional Council decided on it.
     CouncilDecided,
@@ -89,7 +89,7 @@ pub enum Fact {
     SessionDay,
     /// The day of voting.
     VotingDay,
-    /// The day and time at which the station closed and its count began; 20:00 of the day of voting where not given.
+    /// When the station closed and its count began. Defaults to 20:00 on the day of voting.
     PollsClosed,
     /// The day on which the commission established the result.
     ResultEstablished,
@@ -145,7 +145,7 @@ impl Fact {
         Self::ReferendumDecided,
     ];
 
-    /// The name used in files and on the command line: `president-elected`, ...
+    /// Returns the name used in files and on the command line, such as `president-elected`.
     pub fn name(self) -> &'static str {
         match self {
             Self::PresidentElected => "president-elected",
@@ -192,7 +192,7 @@ impl Fact {
         }
     }
 
-    /// The fact of this name.
+    /// Looks up a fact by name.
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|fact| fact.name() == name)
     }
@@ -206,7 +206,7 @@ impl fmt::Display for Fact {
     }
 }
 
-/// What is known of a fact.
+/// The stated value of a fact.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Given {
@@ -238,7 +238,7 @@ impl FromStr for Given {
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let error = || GivenError { text: text.to_owned() };
-        // A date has ten characters; a zone or an offset has no place in a civil time.
+        // A date has ten characters. Civil times have no zone or offset.
         match text.len() {
             5 if text == "never" => Ok(Self::Never),
             10 => text.parse().map(Self::Day).map_err(|_| error()),
@@ -248,37 +248,37 @@ impl FromStr for Given {
     }
 }
 
-/// What is known: the dates given, and the working days of the country.
+/// The known dates and the national working days.
 #[derive(Clone, Debug, Default)]
 pub struct Facts {
-    /// What is known of each fact; what is not here is not known.
+    /// The stated facts. Any other fact is unknown.
     pub given: BTreeMap<Fact, Given>,
     /// The public holidays.
     pub holidays: Holidays,
 }
 
 impl Facts {
-    /// Facts from dates alone.
+    /// Creates facts from dates.
     pub fn of(days: impl IntoIterator<Item = (Fact, Date)>) -> Self {
         let given = days.into_iter().map(|(fact, day)| (fact, Given::Day(day))).collect();
         Self { given, holidays: Holidays::default() }
     }
 
-    /// The same facts, knowing that this one did not happen.
+    /// States that a fact did not happen.
     #[must_use]
     pub fn never(mut self, fact: Fact) -> Self {
         self.given.insert(fact, Given::Never);
         self
     }
 
-    /// The same facts with one more moment.
+    /// States the moment of a fact.
     #[must_use]
     pub fn at(mut self, fact: Fact, moment: DateTime) -> Self {
         self.given.insert(fact, Given::Moment(moment));
         self
     }
 
-    /// The day of a fact, where it is known and happened.
+    /// Returns the day of a fact, if it is known to have happened.
     pub fn day(&self, fact: Fact) -> Option<Date> {
         match self.given.get(&fact)? {
             Given::Day(day) => Some(*day),
@@ -287,7 +287,7 @@ impl Facts {
         }
     }
 
-    /// The moment of a fact, where its time is known.
+    /// Returns the moment of a fact, if its time is known.
     pub fn moment(&self, fact: Fact) -> Option<DateTime> {
         match self.given.get(&fact)? {
             Given::Moment(moment) => Some(*moment),
@@ -295,17 +295,17 @@ impl Facts {
         }
     }
 
-    /// The moment of a fact, or the first one of its day.
+    /// Returns the moment of a fact, or else the start of its day.
     pub(crate) fn start(&self, fact: Fact) -> Option<DateTime> {
         self.moment(fact).or_else(|| self.day(fact).map(start_of_day))
     }
 
-    /// Whether it is known that a fact did not happen.
+    /// Returns whether a fact is known not to have happened.
     pub fn is_never(&self, fact: Fact) -> bool {
         matches!(self.given.get(&fact), Some(Given::Never))
     }
 
-    /// Whether nothing is known of a fact.
+    /// Returns whether a fact is unknown.
     pub fn is_unknown(&self, fact: Fact) -> bool {
         !self.given.contains_key(&fact)
     }
@@ -318,7 +318,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_fact_has_a_name_of_its_own() {
+    fn fact_names_are_unique() {
         for fact in Fact::ALL {
             assert_eq!(Fact::from_name(fact.name()), Some(fact));
         }
@@ -326,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fact_is_a_date_a_moment_or_never() {
+    fn parses_date_moment_or_never() {
         assert_eq!("2004-09-19".parse(), Ok(Given::Day(date(2004, 9, 19))));
         assert_eq!("2004-09-19T20:00".parse(), Ok(Given::Moment(date(2004, 9, 19).at(20, 0, 0, 0))));
         assert_eq!("never".parse(), Ok(Given::Never));

@@ -1,4 +1,4 @@
-//! The matters of the calendar: what is done in time, by which provision, and how its time follows.
+//! The acts and terms that the calendar covers, with their provisions and timing rules.
 
 use std::fmt;
 
@@ -9,17 +9,17 @@ use crate::calendar::arithmetic::Length;
 use crate::calendar::{Fact, Office};
 use saylau_tally::law::{Act, Citation};
 
-/// Something that the law wants done, or not done, in a certain time.
+/// An act or term whose timing the law regulates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Matter {
-    /// How long the President holds office.
+    /// The President's term of office.
     PresidentTerm,
     /// The regular election of the President.
     PresidentElection,
     /// The oath of a President elected in a regular election.
     PresidentOath,
-    /// The oath of whoever took over the President's powers.
+    /// The oath of a successor to the President's powers.
     SuccessorOath,
     /// The call of an election after the President's term was reduced.
     TransitionalCall,
@@ -27,9 +27,9 @@ pub enum Matter {
     TransitionalOath,
     /// The final decision on an accusation of high treason; after it the accusation is rejected.
     TreasonDecision,
-    /// How long the Majilis holds its powers.
+    /// The term of the Majilis.
     MajilisTerm,
-    /// How long a senator holds powers.
+    /// The term of a senator.
     SenateTerm,
     /// The regular election of the Majilis.
     MajilisElection,
@@ -45,15 +45,15 @@ pub enum Matter {
     ReturnedLawVote,
     /// The signing of a law that both Chambers confirmed.
     OverriddenLawSigning,
-    /// How long a member of the Constitutional Council holds office.
+    /// The term of a member of the Constitutional Council.
     CouncilMemberTerm,
     /// The renewal of half the Constitutional Council.
     CouncilRenewal,
-    /// How long a member of the Accounts Committee does.
+    /// The term of a member of the Accounts Committee.
     AccountsCommitteeTerm,
-    /// How long the Procurator General does.
+    /// The term of the Procurator General.
     ProcuratorGeneralTerm,
-    /// How long legislative power may be delegated to the President.
+    /// The maximum delegation of legislative power to the President.
     Delegation,
     /// The second appeal to discharge a member of the Government.
     SecondDismissalAppeal,
@@ -81,7 +81,7 @@ pub enum Matter {
     CouncilDecision,
     /// The resolution of the Constitutional Council where the President demands urgency.
     UrgentCouncilDecision,
-    /// How long a maslikhat holds its powers.
+    /// The term of a maslikhat.
     MaslikhatTerm,
     /// The count at a station.
     StationCount,
@@ -133,30 +133,31 @@ pub enum Matter {
     ReferendumResult,
 }
 
-/// How the time of a matter follows.
+/// The timing rule of a matter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Rule {
-    /// From the event on, and not later than the length after it.
+    /// Within the given length after the event.
     Within(Fact, Length),
-    /// On the expiration of so many months after the event.
+    /// Once the given number of months after the event has expired.
     AfterMonths(Fact, i32),
-    /// By a rule of its own.
+    /// A special rule.
     Own,
 }
 
 /// The day on which the 1998 amendments of the Constitution took effect.
 const AMENDMENTS_1998: Date = date(1998, 10, 7);
-/// The day from which the Constitution was widely amended again; later wordings are not held except where said.
+/// The day of the next major amendments. Later wordings are not implemented unless noted.
 const AMENDMENTS_2007: Date = date(2007, 5, 21);
-/// The day from which the Law on Elections says when an election follows an extraordinary one (Art. 51-1).
+/// The day from which the Law on Elections regulates the election after an extraordinary one (Art. 51-1).
 const FIRST_EXTRAORDINARY_ELECTIONS: Date = date(2011, 2, 3);
 /// The day on which a new Constitution, with other articles, took effect.
 pub(crate) const NEW_CONSTITUTION: Date = date(2026, 7, 1);
-/// The wording of the Law on Elections that is held, and the day of the next amendment.
+/// The start of the implemented wording of the Law on Elections, and the day of its next amendment.
 const ELECTIONS_2004: (Date, Date) = (date(2004, 4, 14), date(2005, 4, 15));
 /// The day from which Art. 95 of the Law on Elections orders repeat voting for the Majilis within one month.
 const REPEAT_VOTING_2023: Date = date(2023, 1, 1);
-/// The wording of the Law on the Referendum that is held: the terms are the same in the wordings of 2004 and 2008.
+/// The period of the implemented wording of the Law on the Referendum. The terms are the same in the 2004 and 2008
+/// wordings.
 const REFERENDUM: (Date, Date) = (date(2004, 4, 14), NEW_CONSTITUTION);
 
 impl Matter {
@@ -223,7 +224,7 @@ impl Matter {
         Self::ReferendumResult,
     ];
 
-    /// The name used in files and on the command line: `president-election`, ...
+    /// Returns the name used in files and on the command line, such as `president-election`.
     pub fn name(self) -> &'static str {
         match self {
             Self::PresidentTerm => "president-term",
@@ -288,12 +289,12 @@ impl Matter {
         }
     }
 
-    /// The matter of this name.
+    /// Looks up a matter by name.
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|matter| matter.name() == name)
     }
 
-    /// The office whose election or term the matter is about, where it is about one alone.
+    /// Returns the office that the matter concerns, if there is exactly one.
     pub fn office(self) -> Option<Office> {
         match self {
             Self::PresidentSigning | Self::SenateConsideration => None,
@@ -305,7 +306,7 @@ impl Matter {
         }
     }
 
-    /// The provision that sets the time.
+    /// Returns the provision that sets the time.
     pub fn citation(self) -> Citation {
         match self {
             Self::PresidentTerm => Citation::constitution("41(1)"),
@@ -363,7 +364,7 @@ impl Matter {
         }
     }
 
-    /// How its time follows.
+    /// Returns the timing rule.
     pub(crate) fn rule(self) -> Rule {
         match self {
             Self::PresidentTerm
@@ -428,7 +429,7 @@ impl Matter {
         }
     }
 
-    /// Returns the rule of a later wording that is held too, if it governs an election on `voting_day`.
+    /// Returns the rule of a later implemented wording, if it governs an election on `voting_day`.
     pub(crate) fn later_rule(self, voting_day: Date) -> Option<Rule> {
         (self == Self::MajilisRepeatVoting && voting_day >= REPEAT_VOTING_2023)
             .then_some(Rule::Within(Fact::VotingDay, Length::Months(1)))
@@ -440,17 +441,17 @@ impl Matter {
         day >= NEW_CONSTITUTION && self != Self::MajilisRepeatElection
     }
 
-    /// Whether the lawful time begins with the event itself, so that its first day is no news to anybody.
+    /// Returns whether the lawful period starts with the event itself, so that its first day need not be shown.
     pub fn begins_with_its_event(self) -> bool {
         matches!(self.rule(), Rule::Within(..)) || matches!(self, Self::UrgentCouncilDecision | Self::PresidentSigning)
     }
 
-    /// Whether the law in force on the very day asked about governs, and not that of an event before it.
+    /// Returns whether the law on the queried day governs, rather than the law on the day of an earlier event.
     pub(crate) fn is_judged_on_the_day(self) -> bool {
         matches!(self, Self::Dissolution | Self::ByElection)
     }
 
-    /// The first day on which the wording that is held was in force, and the first day on which it no longer was.
+    /// Returns the first day on which the implemented wording was in force, and the first day on which it was not.
     pub(crate) fn wording(self) -> (Date, Date) {
         let held_until = match self {
             Self::PresidentElection => FIRST_EXTRAORDINARY_ELECTIONS,
@@ -486,7 +487,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_matter_belongs_to_the_office_it_is_about() {
+    fn matter_maps_to_its_office() {
         assert_eq!(Matter::SenateRepeatVoting.office(), Some(Office::Senate));
         assert_eq!(Matter::PresidentPublication.office(), Some(Office::President));
         assert_eq!(Matter::SuccessorOath.office(), Some(Office::President));
@@ -497,7 +498,7 @@ mod tests {
     }
 
     #[test]
-    fn every_matter_has_a_name_of_its_own() {
+    fn matter_names_are_unique() {
         for matter in Matter::ALL {
             assert_eq!(Matter::from_name(matter.name()), Some(matter));
         }

@@ -1,7 +1,6 @@
-//! The message keys of the calendar's steps and flags, with the values each message speaks of.
+//! The message keys of the calendar's steps and flags, with their argument names.
 //!
-//! Documents hold the sentence in each language under `step-<key>`. `event` is a word, `fact-<name>` of a
-//! [`Fact`](super::Fact).
+//! Each message is stored under `step-<key>`. `event` is the vocabulary word `fact-<name>` of a [`Fact`](super::Fact).
 
 /// The keys of steps and of the reasons in exceptions, with the names of their values.
 pub const STEPS: &[(&str, &[&str])] = &[
@@ -26,7 +25,7 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("second-wednesday-of-january", &["elected", "day"]),
     ("regular-session", &["first", "last"]),
     ("not-known", &["event"]),
-    // Times that another provision bars.
+    // Periods that another provision prohibits.
     ("coincides-with-parliament", &["day"]),
     ("coincides-with-majilis", &["day"]),
     ("suspended-by-appeal", &["from"]),
@@ -35,11 +34,11 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("emergency", &["from"]),
     ("last-six-months", &["from", "term_end"]),
     ("third-in-a-year", &["first", "second", "third"]),
-    // Times whose lawfulness depends on the reading.
+    // Periods whose lawfulness depends on the interpretation.
     ("third-in-twelve-months", &["first", "second", "third"]),
     ("end-of-month-disputed", &["first", "last"]),
     ("long-before-the-end", &["last", "term_end"]),
-    // Why a provision does not apply.
+    // Reasons that a provision does not apply.
     ("did-not-happen", &["event"]),
     ("not-a-regular-election", &["day"]),
     ("wording-begins", &["from"]),
@@ -48,9 +47,9 @@ pub const STEPS: &[(&str, &[&str])] = &[
 
 /// The keys of flags, with the names of their values; documents look them up as `step-<key>` too.
 pub const FLAGS: &[(&str, &[&str])] = &[
-    // The wording in force from that day is not held: the dates follow the earlier one, and no verdict is given.
+    // The wording in force from that day is not implemented. The dates follow the earlier one, and no verdict is given.
     ("wording-not-held", &["from"]),
-    // The term stands still until the Constitutional Council has decided, or while the Parliament is not in session.
+    // The term is suspended until the Constitutional Council decides, or while Parliament is not in session.
     ("stands-still", &["from", "last"]),
     ("over-recess", &["otherwise"]),
     ("appeal-not-known", &[]),

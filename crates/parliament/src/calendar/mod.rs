@@ -1,12 +1,12 @@
-//! The calendar of the Constitution: from an event to the lawful dates, and from a date to whether it is lawful.
+//! The constitutional calendar: computes the lawful dates after an event, and checks a date against them.
 //!
-//! [`answer`] takes a [`Matter`] (what is done in time) and [`Facts`] (the dates that are known) and gives the lawful [`Range`] with
-//! its steps; [`Answer::check_day`] holds a date against it. Nothing is supposed: where a date is missing, the verdict is
-//! *cannot be established* and names it. Where a text can be read in two ways, the days between the readings are
-//! *disputed*. How days and months are counted is written in [`arithmetic`].
+//! [`answer`] takes a [`Matter`] and the known [`Facts`], and returns the lawful [`Range`] with its steps.
+//! [`Answer::check_day`] checks a date against it. If a required date is missing, the verdict is *cannot be
+//! established* and names that date. If a text has two interpretations, the days between them are *disputed*.
+//! [`arithmetic`] defines how days and months are counted.
 //!
-//! A wording is applied only while it was in force and is held: before 7 October 1998 and from the Constitution of 2026 on a matter
-//! does not apply, and where later amendments are not held the dates are reckoned, flagged, and no verdict is given.
+//! Nothing applies before 7 October 1998 or under the Constitution of 2026. If a later amendment is not implemented,
+//! the dates are computed and flagged, but no verdict is given.
 //!
 //! ```
 //! use jiff::civil::date;
@@ -47,10 +47,12 @@ use matter::Rule;
 
 use saylau_tally::outcome::{Step, Value};
 
-/// The lawful time of a matter, as far as `facts` let it be reckoned.
+/// Computes the lawful period of a matter, as far as `facts` allow.
 ///
 /// # Errors
-/// A term that ends outside the years 1 to 9999, or working days in a year whose public holidays are not known.
+///
+/// Returns an error if a term ends outside the years 1 to 9999, or needs working days in a year whose holidays are
+/// unknown.
 pub fn answer(matter: Matter, facts: &Facts) -> Result<Answer, CountError> {
     let mut answer = Answer::new(matter);
     let later_rule = facts.day(Fact::VotingDay).and_then(|day| matter.later_rule(day));
@@ -66,7 +68,7 @@ pub fn answer(matter: Matter, facts: &Facts) -> Result<Answer, CountError> {
     Ok(answer)
 }
 
-/// The answers to all matters of which `facts` tell anything, in the order of [`Matter::ALL`].
+/// Returns the answers to all matters that `facts` bear on, in the order of [`Matter::ALL`].
 pub fn table(facts: &Facts) -> Result<Vec<Answer>, CountError> {
     let mut answers = Vec::new();
     for matter in Matter::ALL {
@@ -129,7 +131,7 @@ fn limit(answer: &mut Answer, event: Fact, length: Length, start: DateTime, end:
     answer.allowed = Some(Range { first: Some(start), last: Some(end) });
 }
 
-/// On the expiration of months: the first lawful day is the one after their last.
+/// Applies a waiting period in months. The first lawful day is the day after it ends.
 fn after_months(answer: &mut Answer, facts: &Facts, event: Fact, months: i32) -> Result<(), CountError> {
     let Some(start) = known(answer, facts, event) else { return Ok(()) };
     let first = months_passed(start.date(), months)?.tomorrow().map_err(|_| OutOfRange)?;
@@ -144,8 +146,8 @@ fn after_months(answer: &mut Answer, facts: &Facts, event: Fact, months: i32) ->
     Ok(())
 }
 
-/// The first moment of a fact; where nothing is known it is noted as missing, where it did not happen the provision
-/// does not apply.
+/// Returns the first moment of a fact. An unknown fact is recorded as missing. If it did not happen, the provision does
+/// not apply.
 fn known(answer: &mut Answer, facts: &Facts, fact: Fact) -> Option<jiff::civil::DateTime> {
     if facts.is_never(fact) {
         answer.not_applicable = Some(Step::new(answer.citation.clone(), "did-not-happen").with("event", word(fact)));
@@ -155,8 +157,8 @@ fn known(answer: &mut Answer, facts: &Facts, fact: Fact) -> Option<jiff::civil::
     facts.start(fact)
 }
 
-/// Applies the wording's days: outside the first one and the Constitution of 2026 nothing applies; where the wording in force is
-/// not held, a flag says so and no verdict follows.
+/// Restricts the answer to the implemented wording. Nothing applies before it or under the Constitution of 2026. Under
+/// an unimplemented wording, a flag is added and no verdict is given.
 fn limit_to_the_wording(answer: &mut Answer, facts: &Facts) {
     let (from, until) = answer.matter.wording();
     let Some(day) = governing_day(answer, facts) else { return };
@@ -172,7 +174,7 @@ fn limit_to_the_wording(answer: &mut Answer, facts: &Facts) {
     }
 }
 
-/// The day whose law governs: the day of the event where the time runs from one, else the earliest limit.
+/// Returns the day whose law governs: that of the event if the period runs from one, or else the earliest limit.
 fn governing_day(answer: &Answer, facts: &Facts) -> Option<Date> {
     if answer.matter.is_judged_on_the_day() {
         return None;
@@ -185,7 +187,7 @@ fn governing_day(answer: &Answer, facts: &Facts) -> Option<Date> {
     event.or(range.first_day()).or(range.last_day())
 }
 
-/// A fact as a word of a step: `fact-<name>`.
+/// Returns the vocabulary word `fact-<name>`.
 fn word(fact: Fact) -> Value {
     Value::Word(format!("fact-{fact}"))
 }

@@ -1,4 +1,4 @@
-//! Terms of office: when they end, and how that follows from when they began.
+//! Computes the end of a term of office.
 
 use jiff::civil::Date;
 
@@ -8,7 +8,7 @@ use saylau_tally::law::Citation;
 use saylau_tally::outcome::Step;
 
 impl Office {
-    /// The fact that says when the term began.
+    /// Returns the fact for the start of the term.
     fn began(self) -> Fact {
         match self {
             Self::President => Fact::PresidentTookOffice,
@@ -18,7 +18,7 @@ impl Office {
         }
     }
 
-    /// The fact that says outright when it ends.
+    /// Returns the fact for the end of the term.
     fn ends(self) -> Option<Fact> {
         match self {
             Self::President => Some(Fact::PresidentTermEnd),
@@ -28,7 +28,7 @@ impl Office {
         }
     }
 
-    /// The provision that sets the length of the term.
+    /// Returns the provision that sets the length of the term.
     pub fn citation(self) -> Citation {
         match self {
             Self::President => Citation::constitution("41(1)"),
@@ -38,15 +38,15 @@ impl Office {
     }
 }
 
-/// The time in which the office is held.
+/// Computes the period of office.
 pub(super) fn term(answer: &mut Answer, facts: &Facts, office: Office) {
     if let Some(end) = end_of_office(answer, facts, office) {
         answer.allowed = Some(Range::days(facts.day(office.began()), Some(end)));
     }
 }
 
-/// The day on which a term ends: as given, or reckoned from its beginning. Where neither is known, the beginning is
-/// noted as missing; where the beginning lies outside every known edition, the end is.
+/// Returns the stated end of a term, or computes it from the start. If neither is known, the start is recorded as
+/// missing. If the start is outside all known editions, the end is recorded as missing.
 pub(super) fn end_of_office(answer: &mut Answer, facts: &Facts, office: Office) -> Option<Date> {
     if let Some(fact) = office.ends()
         && let Some(end) = facts.day(fact)

@@ -20,8 +20,10 @@ const NOT_WITH_THE_MAJILIS: Citation = Citation::elections("69");
 /// Law on Elections, Art. 99: nobody is elected in place of a deputy in the last year of the term.
 const NOT_IN_THE_LAST_YEAR: Citation = Citation::elections("99");
 
-/// Not later than so many months before the term of the Chamber ends. The law sets no earliest day, but a regular election is held because a term
-/// ends: before its last year no deadline forbids one, and nothing allows it.
+/// Applies a deadline of some months before the Chamber's term ends.
+///
+/// The law sets no earliest day, but a regular election is held because a term ends. Before the term's last year, it is
+/// neither prohibited nor provided for.
 pub(super) fn before_the_end(
     answer: &mut Answer,
     facts: &Facts,
@@ -44,8 +46,8 @@ pub(super) fn before_the_end(
     Ok(())
 }
 
-/// The election of half the senators: two months before their term ends, and since the Law on Elections of 2004 not on the
-/// day of the election of the Majilis.
+/// Computes the date for electing half the senators: two months before their term ends and, since the 2004 Law on
+/// Elections, not on the day of the Majilis election.
 pub(super) fn senate_election(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     before_the_end(answer, facts, Office::Senate, 2)?;
     let from = Matter::SenateCall.wording().0;
@@ -58,7 +60,7 @@ pub(super) fn senate_election(answer: &mut Answer, facts: &Facts) -> Result<(), 
     Ok(())
 }
 
-/// In place of a deputy who left: at any time but the last year of the term.
+/// Allows a by-election at any time except in the last year of the term.
 pub(super) fn by_election(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     let Some(end) = end_of_office(answer, facts, Office::Majilis) else { return Ok(()) };
     let (last, last_disputed) = last_day_before(end, 12)?;
@@ -72,7 +74,7 @@ pub(super) fn by_election(answer: &mut Answer, facts: &Facts) -> Result<(), Coun
     Ok(())
 }
 
-/// Notes the days that are lawful counting forwards and not counting backwards.
+/// Marks as disputed the days that are lawful when counting forwards but not backwards.
 fn dispute(answer: &mut Answer, last: Date, last_disputed: Date) -> Result<(), OutOfRange> {
     if last < last_disputed {
         let first = last.tomorrow().map_err(|_| OutOfRange)?;
@@ -84,8 +86,8 @@ fn dispute(answer: &mut Answer, last: Date, last_disputed: Date) -> Result<(), O
     Ok(())
 }
 
-/// The regular session of the parliamentary year in which `session-day` lies; July and August belong to the year that
-/// begins in September.
+/// Computes the regular session of the parliamentary year that contains `session-day`. July and August belong to the
+/// year that starts in September.
 pub(super) fn regular_session(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     let Some(day) = facts.day(Fact::SessionDay) else {
         answer.missing.push(Fact::SessionDay);
@@ -108,7 +110,7 @@ fn last_working_day_of_june(year: i16, holidays: &Holidays) -> Result<Date, Coun
     Ok(day)
 }
 
-/// Art. 63(2): when Parliament may not be dissolved. Whether there is a ground to dissolve it (Art. 63(1)) is another question.
+/// Applies the limits on dissolving Parliament (Art. 63(2)). The grounds for dissolution (Art. 63(1)) are not checked.
 pub(super) fn dissolution(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     answer.allowed = Some(Range::ALWAYS);
     previous_dissolution(answer, facts)?;
@@ -134,7 +136,7 @@ fn emergency(answer: &mut Answer, facts: &Facts) {
     };
     let ended = facts.day(Fact::EmergencyEnded);
     let reason = Step::new(NO_DISSOLUTION, "emergency").with("from", began);
-    // Until it is known that it ended or that it did not, only its first day is certain.
+    // Unless its end is known, only its first day is certain.
     let last = if facts.is_unknown(Fact::EmergencyEnded) { Some(began) } else { ended };
     note_unknown(answer, facts, Fact::EmergencyEnded);
     answer.barred.push(Exception { range: Range::days(Some(began), last), reason });

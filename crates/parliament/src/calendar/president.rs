@@ -72,8 +72,9 @@ fn not_with_parliament(answer: &mut Answer, facts: &Facts) {
     }
 }
 
-/// The oath: the second Wednesday of the January after a regular election. An appeal to the Constitutional Council over the election
-/// suspends it until the Council has decided; when it is taken if that lasts beyond the day, the text does not say.
+/// Computes the date of the oath: the second Wednesday of the January after a regular election. An appeal against the
+/// election suspends the oath until the Constitutional Council decides. The text sets no date if the appeal lasts
+/// longer.
 pub(super) fn oath(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     let Some(elected) = facts.day(Fact::PresidentElected) else {
         answer.missing.push(Fact::PresidentElected);

@@ -1,4 +1,5 @@
-//! Times with a rule of their own: the vote of confidence, the Council's urgent decision, the count, the referendum.
+//! Matters with special timing rules: the vote of confidence, the Council's urgent decision, the count and the
+//! referendum.
 
 use jiff::ToSpan;
 use jiff::civil::{Date, DateTime};
@@ -24,7 +25,7 @@ const COUNT: Citation = Citation::elections("43(1)");
 /// Law on the Referendum, Art. 19: held not earlier than one and not later than three months after the decision.
 const REFERENDUM: Citation = Citation::referendum("19");
 
-/// The vote of confidence. Without the time of the call only its day is certain, and a vote in the hours that depend on it
+/// Computes the time of a vote of confidence. If the time of the call is unknown, a vote in the hours that depend on it
 /// cannot be judged.
 pub(super) fn confidence_vote(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     let Some(called) = known(answer, facts, Fact::ConfidenceCalled) else { return Ok(()) };
@@ -44,8 +45,8 @@ pub(super) fn confidence_vote(answer: &mut Answer, facts: &Facts) -> Result<(), 
     twice_a_year(answer, facts, called.date())
 }
 
-/// The third use within a year is barred. A year is read as a calendar year; where a third use falls into another calendar year
-/// and still within twelve months of the first of the three, the readings differ and the use is disputed.
+/// Prohibits a third use within a calendar year. A third use in another calendar year, but within twelve months of the
+/// first, is disputed.
 fn twice_a_year(answer: &mut Answer, facts: &Facts, called: Date) -> Result<(), CountError> {
     let Some(last) = facts.day(Fact::ConfidenceLast) else {
         if facts.is_unknown(Fact::ConfidenceLast) {
@@ -69,8 +70,9 @@ fn twice_a_year(answer: &mut Answer, facts: &Facts, called: Date) -> Result<(), 
     Ok(())
 }
 
-/// The President's signature or objections: fifteen working days, which stand still while the Constitutional Council considers the law. Where the session ends before
-/// they do, the first day of the next one is in time too.
+/// Computes the deadline for the President's signature or objections: fifteen working days, suspended while the
+/// Constitutional Council considers the law. If the session ends first, the deadline extends to the first day of the
+/// next.
 pub(super) fn president_signing(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     let Some(start) = known(answer, facts, Fact::LawWithPresident) else { return Ok(()) };
     let mut pauses = Vec::new();
@@ -83,7 +85,7 @@ pub(super) fn president_signing(answer: &mut Answer, facts: &Facts) -> Result<()
         pauses.push((appealed, decided));
     }
     let counted = working_days_after(start.date(), 15, &pauses, &facts.holidays)?;
-    // Whether the days of September are worked on is known: those before them were.
+    // The working days of September are known, because those before it were.
     let last = first_day_in_session(start.date(), counted, &|day| facts.holidays.is_working_day(day).unwrap_or(true));
     if last != counted {
         answer.flags.push(Step::new(NEXT_SESSION, "over-recess").with("otherwise", counted));
@@ -92,8 +94,8 @@ pub(super) fn president_signing(answer: &mut Answer, facts: &Facts) -> Result<()
     Ok(())
 }
 
-/// The Council's decision where the President demands urgency. The term is shortened *to* ten days: the official texts in Kazakh and
-/// Russian say so, and an English translation that says *by* ten days has no force. The days between are flagged.
+/// Computes the deadline for an urgent decision of the Council. The official Kazakh and Russian texts shorten the term
+/// *to* ten days. An English translation says *by* ten days, but has no legal force. The days in between are flagged.
 pub(super) fn urgent_council_decision(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     within(answer, facts, Fact::CouncilAppeal, Length::Days(10))?;
     if answer.allowed.is_some() {
@@ -102,8 +104,8 @@ pub(super) fn urgent_council_decision(answer: &mut Answer, facts: &Facts) -> Res
     Ok(())
 }
 
-/// The count at a station: at most twelve hours from its beginning, which is 20:00 of the day of voting unless the hours of
-/// voting were changed there.
+/// Computes the deadline for a station's count: twelve hours from its start, which is 20:00 on the day of voting unless
+/// the voting hours were changed.
 pub(super) fn station_count(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     let given = facts.moment(Fact::PollsClosed);
     let Some(began) = given.or_else(|| facts.day(Fact::VotingDay).map(|day| day.at(20, 0, 0, 0))) else {
@@ -121,7 +123,7 @@ pub(super) fn station_count(answer: &mut Answer, facts: &Facts) -> Result<(), Co
     Ok(())
 }
 
-/// A referendum: one to three months after the decision.
+/// Computes the period for a referendum: one to three months after the decision.
 pub(super) fn referendum(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     let Some(decided) = known(answer, facts, Fact::ReferendumDecided) else { return Ok(()) };
     let first = months_passed(decided.date(), 1)?;
@@ -137,7 +139,7 @@ pub(super) fn referendum(answer: &mut Answer, facts: &Facts) -> Result<(), Count
     Ok(())
 }
 
-/// A moment as it stands in a step: `2004-09-19 20:00`.
+/// Formats a moment for a step, as in `2004-09-19 20:00`.
 fn moment(moment: DateTime) -> Value {
     Value::Text(moment.strftime("%Y-%m-%d %H:%M").to_string())
 }

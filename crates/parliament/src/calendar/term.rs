@@ -1,4 +1,4 @@
-//! How long an office is held: years by date, each with its source.
+//! The lengths of terms of office, by date and with their sources.
 
 use std::sync::LazyLock;
 
@@ -26,7 +26,7 @@ impl Office {
     /// Every office.
     pub const ALL: [Self; 4] = [Self::President, Self::Senate, Self::Majilis, Self::Maslikhat];
 
-    /// The name used in files and on the command line: `president`, ...
+    /// Returns the name used in files and on the command line, such as `president`.
     pub fn name(self) -> &'static str {
         match self {
             Self::President => "president",
@@ -42,14 +42,14 @@ impl Office {
 pub struct YearsInOffice {
     /// The years.
     pub years: i32,
-    /// The day from which this length has been laid down.
+    /// The day from which this length applies.
     pub since: Date,
-    /// Where that is laid down.
+    /// The legal source.
     pub source: String,
 }
 
-/// How long `office` is held by somebody who began on `began`; `None` before the first known edition and from the new
-/// Constitution of 2026 on.
+/// Returns the length of a term that started on `began`, or `None` before the first known edition and under the
+/// Constitution of 2026.
 pub fn years_in_office(office: Office, began: Date) -> Option<YearsInOffice> {
     if office == Office::President {
         return years_of_the_president(began);
@@ -71,7 +71,7 @@ fn years_of_the_president(began: Date) -> Option<YearsInOffice> {
     })
 }
 
-/// The day on which a term of so many years ends: the same day and month, or 28 February for 29 February.
+/// Returns the day on which a term of `years` ends: the same day and month, or 28 February for 29 February.
 pub fn term_end(began: Date, years: i32) -> Option<Date> {
     began.checked_add(years.years()).ok()
 }
@@ -103,7 +103,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_data_parse_and_stand_in_the_order_of_their_days() {
+    fn data_is_valid_and_sorted() {
         let terms = TERMS.as_ref().unwrap();
         for pair in terms.windows(2) {
             assert!(pair[0].office != pair[1].office || pair[0].elected_from < pair[1].elected_from);
@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn a_term_is_known_until_the_constitution_of_2026_and_names_its_source() {
+    fn term_is_known_until_2026_with_source() {
         let years = |office, began| years_in_office(office, began).map(|term| term.years);
         for (office, known) in [(Office::Senate, 6), (Office::Majilis, 5), (Office::Maslikhat, 5)] {
             assert_eq!(years(office, date(2026, 6, 30)), Some(known), "{office:?}");
@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn the_president_elected_in_2005_has_seven_years_and_the_one_of_2011_five() {
+    fn presidential_term_is_seven_years_in_2005_and_five_in_2011() {
         let years = |began| years_in_office(Office::President, began).map(|term| term.years);
         assert_eq!(years(date(2006, 1, 11)), Some(7));
         assert_eq!(years(date(2011, 4, 8)), Some(5));

@@ -12,7 +12,7 @@ const SEATS: Citation = Citation::constitution("50(3)");
 /// Law on Elections, Art. 97-1: seats a list cannot fill stay vacant until the next election.
 const LISTS: Citation = Citation::elections("97-1");
 
-/// The party of each elected deputy of a constituency, by constituency and option. Who is not in it has none.
+/// The party of each constituency deputy, by constituency and option. A deputy without an entry has no party.
 pub type Affiliations = BTreeMap<(Id, Id), Id>;
 
 /// The Majilis as the results leave it.

@@ -54,7 +54,7 @@ pub struct Part {
     pub filled: u64,
     /// Seats that stay empty until the next election, such as those of a list that is too short.
     pub vacant: u64,
-    /// Seats not decided yet, or on which nothing is given.
+    /// Seats that are undecided or have no data.
     pub open: u64,
 }
 
@@ -67,7 +67,7 @@ pub struct Composition {
     pub parts: Vec<Part>,
     /// The seats of each party; those without one are under `None`.
     pub parties: BTreeMap<Option<Id>, u64>,
-    /// How the seats came together.
+    /// The steps of the computation.
     pub steps: Vec<Step>,
     /// Open seats and doubts, each with its place.
     pub flags: Vec<Step>,

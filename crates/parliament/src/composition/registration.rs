@@ -1,4 +1,4 @@
-//! Deputies who are elected and not registered yet.
+//! Deputies who are elected but not yet registered.
 
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Determination, Outcome, Question, QuestionKind, Step, Value};
@@ -7,7 +7,7 @@ use saylau_tally::text::Id;
 /// Art. 73(1): an appeal to the Constitutional Council over an election suspends the registration of the elected deputies.
 const SUSPENDED: Citation = Citation::constitution("73(1)");
 
-/// The result of a constituency while an appeal over it is before the Constitutional Council: who sits there is an open question.
+/// Returns a constituency's result with its seat left open, pending an appeal to the Constitutional Council.
 #[must_use]
 pub fn appealed(determination: &Determination) -> Determination {
     let (kind, among) = match &determination.outcome {
@@ -19,7 +19,7 @@ pub fn appealed(determination: &Determination) -> Determination {
     Determination { outcome, ..determination.clone() }
 }
 
-/// Says that the elected of these constituencies are not registered.
+/// Returns the flag that registration is suspended in these constituencies.
 pub fn registration_suspended<'a>(constituencies: impl IntoIterator<Item = &'a Id>) -> Step {
     let names: Vec<&str> = constituencies.into_iter().map(Id::as_str).collect();
     Step::new(SUSPENDED, "registration-suspended").with("constituencies", Value::Text(names.join(", ")))

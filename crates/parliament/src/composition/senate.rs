@@ -1,4 +1,5 @@
-//! The Senate: two from each region, and those the President appoints; half the elected renewed every three years.
+//! The composition of the Senate: two senators per region, plus presidential appointees. Half of the elected senators
+//! are renewed every three years.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,14 +24,14 @@ const HALVES: Citation = Citation::constitution("51(2)");
 pub struct Region {
     /// The region; its college is the constituency of the same identifier.
     pub id: Id,
-    /// Senators of the region whose term goes on.
+    /// The region's senators whose term continues.
     pub sitting: u64,
 }
 
-/// The Senate as the results leave it.
+/// Computes the Senate after an election.
 ///
-/// `rounds` are the determinations of the colleges, the first round first. The appointed are never counted from votes:
-/// `appointed` is how many the President has appointed, `None` where that is not known.
+/// `rounds` has the determinations of the colleges, first round first. `appointed` is the number of presidential
+/// appointees, or `None` if unknown; it is never derived from votes.
 pub fn senate(
     edition: &Edition,
     regions: &[Region],
@@ -78,8 +79,8 @@ pub fn senate_of_elections(
     Composition::of(parts, BTreeMap::new(), flags)
 }
 
-/// The senators of one region: those who sit on and the newly elected. Whoever won both seats has one; which of them, and who has the other,
-/// the law does not say.
+/// Computes a region's continuing and newly elected senators. A person who wins both seats fills one. The law does not
+/// say which, or who fills the other.
 fn in_region<'a>(
     edition: &Edition,
     region: &Region,
@@ -113,14 +114,14 @@ pub struct Renewal {
     pub elected_by: Date,
 }
 
-/// When the terms of the two halves of the first convocation ended: one half was elected for two years, the other for
-/// four (Art. 95(1)).
+/// Returns the ends of the terms in the first convocation, in which one half was elected for two years and the other
+/// for four (Art. 95(1)).
 pub fn first_convocation(began: Date) -> Option<(Date, Date)> {
     Some((began.checked_add(2.years()).ok()?, began.checked_add(4.years()).ok()?))
 }
 
-/// The renewals of both halves in the order of their days, from the terms that are running on: each half's next term of six
-/// years follows the one before. As many as asked for each half; `None` beyond the known editions.
+/// Returns the requested number of six-year renewals for each half in date order, starting from the current terms.
+/// Returns `None` beyond the known editions.
 pub fn renewals(ends: [Date; 2], each: usize) -> Option<Vec<Renewal>> {
     let mut all = Vec::new();
     for end in ends {
@@ -136,8 +137,8 @@ pub fn renewals(ends: [Date; 2], each: usize) -> Option<Vec<Renewal>> {
     Some(all)
 }
 
-/// Whether the two seats of a region fall vacant three years apart, as halves renewed every three years must. The flag names the
-/// region where they do not: after extraordinary elections, or in the first convocation, other days are recorded.
+/// Checks that a region's two seats fall vacant three years apart, and flags the region if not. This can happen after
+/// extraordinary elections and in the first convocation.
 pub fn halves_apart(region: &Id, ends: [Date; 2]) -> Option<Step> {
     let [one, other] = ends;
     let (earlier, later) = (one.min(other), one.max(other));

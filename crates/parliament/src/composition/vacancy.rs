@@ -1,4 +1,4 @@
-//! Who takes a seat that falls empty on a party list (Law on Elections, Art. 97-1(5)).
+//! Fills vacant party-list seats (Law on Elections, Art. 97-1(5)).
 
 use std::collections::BTreeSet;
 
@@ -11,19 +11,19 @@ use saylau_tally::text::Id;
 /// Law on Elections, Art. 97-1(5): the next of the same list takes the seat; an exhausted list leaves it vacant.
 const NEXT_ON_THE_LIST: Citation = Citation::elections("97-1(5)");
 
-/// Who takes the seat.
+/// The successor to a seat.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Succession {
-    /// The next on the list; `None` where nobody is left and the seat stays vacant until the next election.
+    /// The next candidate, or `None` if the list is exhausted and the seat stays vacant until the next election.
     pub next: Option<Id>,
     /// The reason.
     pub step: Step,
 }
 
-/// The next of a list, in its order, who neither has had a seat nor is out.
+/// Returns the first candidate on a list who is neither seated nor out.
 ///
-/// `list` is the order as the party last had it registered; `seated` are those who took a seat at any time; `out` are those who died,
-/// left the party or declined.
+/// `list` is the order that the party last registered. `seated` has everyone who ever took a seat. `out` has those who
+/// died, left the party or declined.
 pub fn next_on_list(list: &[Id], seated: &BTreeSet<Id>, out: &BTreeSet<Id>) -> Succession {
     let next = list.iter().find(|person| !seated.contains(*person) && !out.contains(*person)).cloned();
     let step = match &next {

@@ -1,6 +1,7 @@
-//! Offices and activities that cannot be kept beside a mandate.
+//! Offices and activities that are incompatible with a mandate.
 //!
-//! They bar nobody from standing: whoever is elected gives them up. So each is a flag with its article.
+//! They do not bar a candidacy, because the winner gives them up. Each is therefore reported as a flag with its
+//! article.
 
 use serde::{Deserialize, Serialize};
 
@@ -65,7 +66,7 @@ impl Held {
         Self::PartyMember,
     ];
 
-    /// The name used in files: `majilis-deputy`, ...
+    /// Returns the name used in files, such as `majilis-deputy`.
     pub fn name(self) -> &'static str {
         match self {
             Self::President => "president",
@@ -86,17 +87,17 @@ impl Held {
         }
     }
 
-    /// The office or activity of this name.
+    /// Looks up an office or activity by name.
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|held| held.name() == name)
     }
 
-    /// Whether those who have it keep away from political parties (Art. 23(2)).
+    /// Returns whether its holders may not belong to a political party (Art. 23(2)).
     fn keeps_away_from_parties(self) -> bool {
         matches!(self, Self::Military | Self::NationalSecurity | Self::LawEnforcement | Self::Judge)
     }
 
-    /// The article by which it cannot be kept beside `office`, where one says so.
+    /// Returns the article that makes it incompatible with `office`, if any.
     fn barred_beside(self, office: Office) -> Option<Citation> {
         let article = match office {
             Office::President => self.barred_beside_the_presidency(),
@@ -106,8 +107,8 @@ impl Held {
         article.map(Citation::constitution)
     }
 
-    /// Art. 43: the President is no deputy, has no other paid office and no enterprise, and suspends work in a party. No
-    /// exception is made for teaching.
+    /// Art. 43: the President may not be a deputy, hold another paid office or run a business, and suspends party
+    /// activity. There is no exception for teaching.
     fn barred_beside_the_presidency(self) -> Option<&'static str> {
         match self {
             Self::President | Self::CompanyBoard => None,
@@ -116,8 +117,8 @@ impl Held {
         }
     }
 
-    /// Art. 50(4): not in both Chambers. Art. 52(3): no other representative body, paid office but teaching, research and creative work,
-    /// enterprise or company board; Art. 68(2), 71(4), 79(4) say the same from the other side.
+    /// Art. 50(4): no seat in both Chambers. Art. 52(3): no other representative body, business, company board, or paid
+    /// office except teaching, research and creative work. Art. 68(2), 71(4) and 79(4) state the converse.
     fn barred_beside_a_seat_in_parliament(self, office: Office) -> Option<&'static str> {
         match self {
             Self::Senator => (office != Office::Senate).then_some("50(4)"),
@@ -137,7 +138,7 @@ impl Held {
         }
     }
 
-    /// Art. 86(3): one maslikhat only; the other offices bar any mandate from their side.
+    /// Art. 86(3): only one maslikhat. The articles on the other offices exclude any mandate.
     fn barred_beside_a_seat_in_a_maslikhat(self) -> Option<&'static str> {
         match self {
             Self::MaslikhatDeputy => Some("86(3)"),
@@ -151,8 +152,8 @@ impl Held {
     }
 }
 
-/// The flags for the offices of a person who becomes a judge. Art. 79(4): no deputy's mandate, other paid office but teaching, research
-/// and creative work, enterprise or company board. Art. 23(2): no party.
+/// Returns the flags for a prospective judge. Art. 79(4): no deputy's mandate, business, company board, or paid office
+/// except teaching, research and creative work. Art. 23(2): no party.
 pub(super) fn flags_of_judge(person: &Person) -> Vec<Step> {
     give_up(person, |held| match held {
         Held::Judge | Held::TeachingOrCreative => None,
@@ -161,7 +162,7 @@ pub(super) fn flags_of_judge(person: &Person) -> Vec<Step> {
     })
 }
 
-/// The flags for a person's offices, in the order they are given.
+/// Returns the flags for a person's offices, in the given order.
 pub(super) fn flags(person: &Person, office: Office) -> Vec<Step> {
     give_up(person, |held| held.barred_beside(office))
 }
@@ -192,7 +193,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_office_has_a_name_of_its_own() {
+    fn office_names_are_unique() {
         for held in Held::ALL {
             assert_eq!(Held::from_name(held.name()), Some(held));
         }

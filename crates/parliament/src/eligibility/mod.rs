@@ -1,15 +1,17 @@
-//! Who may vote, stand for an office and hold it (Art. 33, 41(2), 42(4), 51(4), 86(3) and the articles on incompatible offices).
+//! Eligibility to vote, stand for office and hold it (Art. 33, 41(2), 42(4), 51(4), 86(3) and the articles on
+//! incompatible offices).
 //!
-//! [`examine`] holds what is known of a person against each requirement of the office on the day of the election and gives
-//! a step for each: met, not met, or missing. A person is eligible only if everything asked is known and met. An office that
-//! cannot be held beside a mandate bars nobody from standing; it is a flag.
+//! [`examine`] checks a person against each requirement of the office on election day, and returns a step for each:
+//! met, not met, or missing. A person is eligible only if every requirement is known to be met. An incompatible office
+//! does not bar a candidacy, and is reported as a flag.
 //!
 //! # Ages and years
-//! An age is reached on the birthday, and the whole birthday counts: voters' lists take in those who turn eighteen on the day of voting,
-//! and nothing suggests another count for the right to be elected. Who was born on 29 February reaches an age, in a year
-//! without that day, on 28 February, as any term of years does that ends in a month without its day (Law on Administrative Procedures
-//! of 27 November 2000, Art. 12-1(2)). Both cases are flagged where they decide. Years of citizenship and residence are counted the
-//! same way: five years from 19 September 1999 are complete on 19 September 2004.
+//!
+//! An age is reached at the start of the birthday: voter lists include those who turn eighteen on the day of voting,
+//! and nothing suggests a different rule for candidates. A person born on 29 February reaches an age on 28 February in
+//! a common year, as with any term of years (Law on Administrative Procedures of 27 November 2000, Art. 12-1(2)). Both
+//! cases are flagged if they are decisive. Years of citizenship and residence are counted the same way: five years from
+//! 19 September 1999 are complete on 19 September 2004.
 
 mod incompatible;
 pub mod messages;
@@ -33,18 +35,18 @@ use saylau_tally::outcome::Step;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
-    /// Everything asked is known and met.
+    /// Every requirement is known to be met.
     Eligible,
-    /// Something asked is not met.
+    /// A requirement is not met.
     NotEligible,
-    /// Nothing known stands against it, and something asked is not known.
+    /// No requirement is known to fail, but some are unknown.
     CannotBeEstablished,
-    /// The wording in force on the day is not held.
+    /// The wording in force on the day is not implemented.
     WordingNotHeld,
 }
 
 impl Verdict {
-    /// The name used in files: `eligible`, `not-eligible`, ...
+    /// Returns the name used in files, such as `not-eligible`.
     pub fn name(self) -> &'static str {
         match self {
             Self::Eligible => "eligible",
@@ -55,7 +57,7 @@ impl Verdict {
     }
 }
 
-/// What somebody wants to do: stand for an office, or vote.
+/// A right whose requirements can be examined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Right {
     /// To be elected to an office.
@@ -67,7 +69,7 @@ pub enum Right {
 }
 
 impl Right {
-    /// Every right, those to stand first.
+    /// All rights, with the rights to stand first.
     pub const ALL: [Self; 6] = [
         Self::Stand(Office::President),
         Self::Stand(Office::Senate),
@@ -77,7 +79,7 @@ impl Right {
         Self::Judge,
     ];
 
-    /// The name used in files: that of the office, `voter` or `judge`.
+    /// Returns the name used in files: the name of the office, `voter` or `judge`.
     pub fn name(self) -> &'static str {
         match self {
             Self::Stand(office) => office.name(),
@@ -86,7 +88,7 @@ impl Right {
         }
     }
 
-    /// Whether a person has it on a day.
+    /// Examines whether a person has this right on a day.
     pub fn examine(self, person: &Person, on: Date) -> Examination {
         match self {
             Self::Stand(office) => examine(person, office, on),
@@ -101,22 +103,22 @@ impl Right {
 pub struct Check {
     /// The requirement.
     pub requirement: Requirement,
-    /// Met or not; `None` where it is not known.
+    /// Whether it is met, or `None` if unknown.
     pub met: Option<bool>,
-    /// What is missing to know it.
+    /// The fields that are needed to decide.
     pub missing: Vec<Field>,
     /// The provision and the reason.
     pub step: Step,
 }
 
-/// What the law makes of a person who stands for an office, or votes.
+/// The result of examining a candidate or voter.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Examination {
     /// The verdict.
     pub verdict: Verdict,
     /// Every requirement, in the order of the articles.
     pub checks: Vec<Check>,
-    /// Incompatible offices, and what else a reader must know.
+    /// Incompatible offices and other caveats.
     pub flags: Vec<Step>,
 }
 
@@ -129,14 +131,14 @@ const AMENDMENTS_2007: Date = date(2007, 5, 21);
 /// The day on which a new Constitution took effect.
 const NEW_CONSTITUTION: Date = date(2026, 7, 1);
 
-/// What is known of the requirements since then: education, public service, and a single term.
+/// The known requirements since then: education, public service, and a single term.
 const PRESIDENT_SINCE_2026: Citation = Citation { act: Act::Constitution2026, article: Cow::Borrowed("43") };
 
-/// What an office asks of those who stand for it on a day, each with its provision; `None` where the wording in force on that
-/// day is not held.
+/// Returns an office's requirements on a day with their provisions, or `None` if the wording in force is not
+/// implemented.
 ///
-/// The Constitution's wording of 1998 is held for all offices. The requirements for the Senate and the maslikhats stood
-/// unchanged until the Constitution of 2026; those for the President and the Majilis were changed on 21 May 2007.
+/// The 1998 wording is implemented for all offices. The requirements for the Senate and the maslikhats were unchanged
+/// until the Constitution of 2026. Those for the President and the Majilis changed on 21 May 2007.
 pub fn requirements(office: Office, on: Date) -> Option<Vec<(Citation, Requirement)>> {
     let held_until = match office {
         Office::President | Office::Majilis => AMENDMENTS_2007,
@@ -171,7 +173,7 @@ pub fn requirements(office: Office, on: Date) -> Option<Vec<(Citation, Requireme
     Some(all)
 }
 
-/// What is asked of a voter on a day; `None` before the wording of 1998 and from the Constitution of 2026 on.
+/// Returns the requirements for voters on a day, or `None` before the 1998 wording and under the Constitution of 2026.
 pub fn voting_requirements(on: Date) -> Option<Vec<(Citation, Requirement)>> {
     if !(AMENDMENTS_1998..NEW_CONSTITUTION).contains(&on) {
         return None;
@@ -181,7 +183,7 @@ pub fn voting_requirements(on: Date) -> Option<Vec<(Citation, Requirement)>> {
     Some(all)
 }
 
-/// Art. 33(2)-(3): asked of everybody who elects or is elected.
+/// Returns the requirements common to voters and candidates (Art. 33(2)-(3)).
 fn everybody() -> Vec<(Citation, Requirement)> {
     vec![
         (Citation::constitution("33(2)"), Requirement::Citizen),
@@ -190,7 +192,7 @@ fn everybody() -> Vec<(Citation, Requirement)> {
     ]
 }
 
-/// Whether a person may be elected to an office on a day.
+/// Examines whether a person may be elected to an office on a day.
 pub fn examine(person: &Person, office: Office, on: Date) -> Examination {
     let mut examination = hold_against(person, requirements(office, on), on);
     if requirements(office, on).is_some() {
@@ -201,12 +203,13 @@ pub fn examine(person: &Person, office: Office, on: Date) -> Examination {
     examination
 }
 
-/// Whether a person may vote on a day.
+/// Examines whether a person may vote on a day.
 pub fn examine_voter(person: &Person, on: Date) -> Examination {
     hold_against(person, voting_requirements(on), on)
 }
 
-/// Whether a person may be a judge on a day. The wording of 1998 is held until the amendments of 2007; laws may ask for more.
+/// Examines whether a person may be a judge on a day. The 1998 wording applies until the 2007 amendments. Other laws
+/// may add requirements.
 pub fn examine_judge(person: &Person, on: Date) -> Examination {
     let asked = [
         Requirement::Citizen,

@@ -1,4 +1,4 @@
-//! What is known of a person.
+//! The known facts about a person.
 
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use crate::eligibility::Held;
 use saylau_tally::text::Id;
 
-/// What is known of a person who stands for an office or votes. What is `None` is not known, and is never supposed.
+/// The known facts about a candidate or voter. `None` means unknown, and no value is ever assumed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Person {
     /// Date of birth.
@@ -21,7 +21,7 @@ pub struct Person {
     pub state_language: Option<bool>,
     /// The day from which the person has lived in Kazakhstan without interruption.
     pub resident_since: Option<Date>,
-    /// Whole years lived in Kazakhstan in all, interruptions left out.
+    /// Total whole years lived in Kazakhstan, excluding interruptions.
     pub lived_years: Option<u64>,
     /// The region of permanent residence.
     pub region: Option<Id>,
@@ -39,7 +39,7 @@ pub struct Person {
     pub law_practice: Option<Service>,
     /// The qualification examination of judges was passed.
     pub judge_examination: Option<bool>,
-    /// Citizenship of another state beside that of the Republic.
+    /// Also a citizen of another state.
     pub other_citizenship: Option<bool>,
     /// How many times in a row the person has been elected President up to now.
     pub terms_in_row: Option<u64>,
@@ -49,7 +49,7 @@ pub struct Person {
     pub confined: Option<bool>,
     /// A conviction that is neither spent nor lifted.
     pub conviction: Option<bool>,
-    /// Offices and activities; empty where it is known that there are none.
+    /// Offices and activities. Empty if there are known to be none.
     pub offices: Option<Vec<Held>>,
 }
 
@@ -58,7 +58,7 @@ pub struct Person {
 pub struct Service {
     /// Whole years.
     pub years: u64,
-    /// Whole months beside them, fewer than twelve.
+    /// Additional whole months, fewer than twelve.
     pub months: u64,
 }
 
@@ -116,7 +116,7 @@ impl Field {
         Self::Offices,
     ];
 
-    /// The name used in files: `birth`, `citizen_since`, ...
+    /// Returns the name used in files, such as `citizen_since`.
     pub fn name(self) -> &'static str {
         match self {
             Self::Birth => "birth",
@@ -143,7 +143,7 @@ impl Field {
         }
     }
 
-    /// The field of this name.
+    /// Looks up a field by name.
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|field| field.name() == name)
     }
@@ -154,7 +154,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_field_has_the_name_of_its_place_in_a_person() {
+    fn field_names_match_person() {
         let person = serde_json::to_value(Person::default()).unwrap();
         let names: std::collections::BTreeSet<&str> = Field::ALL.into_iter().map(Field::name).collect();
         let keys: std::collections::BTreeSet<&str> = person.as_object().unwrap().keys().map(String::as_str).collect();

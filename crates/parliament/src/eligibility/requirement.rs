@@ -1,4 +1,4 @@
-//! The single requirements, and how each is held against a person.
+//! The individual requirements and their checks.
 
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -8,7 +8,7 @@ use crate::eligibility::{Check, Field, Person, Service};
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Step, Value};
 
-/// Something that is asked of those who vote or stand.
+/// A requirement for voters or candidates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Requirement {
@@ -22,31 +22,32 @@ pub enum Requirement {
     NoConviction,
     /// A citizen by birth (Art. 41(2)).
     CitizenByBirth,
-    /// A citizen for at least so many years (Art. 51(4)).
+    /// A citizen for at least this many years (Art. 51(4)).
     CitizenFor(u8),
-    /// So many years of age (Art. 41(1), 41(2), 51(4), 86(3)).
+    /// At least this many years old (Art. 41(1), 41(2), 51(4), 86(3)).
     Age(u8),
     /// Perfect command of the state language (Art. 41(2)).
     StateLanguage,
-    /// At least so many years lived in Kazakhstan (Art. 41(2)). The wording of 1998 does not ask that they be the last ones.
+    /// At least this many years lived in Kazakhstan (Art. 41(2)). The 1998 wording does not require them to be the most
+    /// recent.
     LivedInKazakhstan(u8),
     /// Elected fewer times in a row than this (Art. 42(4)).
     FewerTermsInRow(u8),
     /// Higher education (Art. 51(4)).
     HigherEducation,
-    /// At least so many years of service (Art. 51(4)).
+    /// At least this many years of service (Art. 51(4)).
     Service(u8),
     /// Higher education in law (Art. 79(3)).
     LawDegree,
-    /// At least so many years of service in the legal profession (Art. 79(3)).
+    /// At least this many years of service in the legal profession (Art. 79(3)).
     LawPractice(u8),
     /// The qualification examination of judges (Art. 79(3)).
     JudgeExamination,
-    /// Permanently resident in the region for at least so many years (Art. 51(4)).
+    /// Permanently resident in the region for at least this many years (Art. 51(4)).
     ResidentOfRegion(u8),
 }
 
-/// What a comparison came to.
+/// The result of a check.
 enum Answer {
     Met(Step),
     NotMet(Step),
@@ -54,7 +55,7 @@ enum Answer {
 }
 
 impl Requirement {
-    /// The name used in messages: `requirement-<name>`.
+    /// Returns the name used in the message key `requirement-<name>`.
     pub fn name(self) -> &'static str {
         match self {
             Self::Citizen => "citizen",
@@ -127,7 +128,7 @@ fn no(citation: &Citation, known: Option<bool>, field: Field, requirement: Requi
     yes(citation, known.map(|known| !known), field, requirement)
 }
 
-/// Whether `years` have passed by `on` since a day; the anniversary itself counts.
+/// Checks whether `years` have passed between a day and `on`. The anniversary itself counts.
 fn since(citation: &Citation, what: &str, years: u8, since: Option<Date>, field: Field, on: Date) -> Answer {
     let Some(since) = since else { return Answer::Missing(vec![field]) };
     let Some(complete) = anniversary(since, years) else { return Answer::Missing(vec![field]) };
@@ -141,19 +142,19 @@ fn since(citation: &Citation, what: &str, years: u8, since: Option<Date>, field:
     if met { Answer::Met(step) } else { Answer::NotMet(step) }
 }
 
-/// The day on which so many years are complete; 28 February for 29 February in a year without it.
+/// Returns the anniversary of a day. In a common year, that of 29 February is 28 February.
 pub(super) fn anniversary(day: Date, years: u8) -> Option<Date> {
     day.checked_add(i64::from(years).years()).ok()
 }
 
-/// A citizen by birth has been one all along; otherwise the day of acquiring citizenship counts.
+/// Checks the years of citizenship, counted from birth or from naturalisation.
 fn citizen_for(citation: &Citation, years: u8, person: &Person, on: Date) -> Answer {
     let from = person.citizen_since.or(person.birth.filter(|_| person.citizen_by_birth == Some(true)));
     since(citation, "citizenship", years, from, Field::CitizenSince, on)
 }
 
-/// All years lived in the country count. An uninterrupted residence that is long enough settles it; one that is too short
-/// does not, as long as the years before it are not known.
+/// Checks the total years lived in the country. A long enough uninterrupted residence suffices. A shorter one is
+/// inconclusive while the earlier years are unknown.
 fn lived(citation: &Citation, years: u8, person: &Person, on: Date) -> Answer {
     if let Some(lived) = person.lived_years {
         let met = lived >= u64::from(years);
@@ -186,7 +187,7 @@ fn service(citation: &Citation, years: u8, service: Option<Service>, field: Fiel
     if met { Answer::Met(step) } else { Answer::NotMet(step) }
 }
 
-/// The region of residence must be the one the person stands in, and long enough.
+/// Checks that the person has lived long enough in the region in which they stand.
 fn resident_of_region(citation: &Citation, years: u8, person: &Person, on: Date) -> Answer {
     let (Some(region), Some(stands_in)) = (&person.region, &person.stands_in) else {
         let missing = [(person.region.is_none(), Field::Region), (person.stands_in.is_none(), Field::StandsIn)];
@@ -203,7 +204,7 @@ fn resident_of_region(citation: &Citation, years: u8, person: &Person, on: Date)
     since(citation, "region", years, person.region_since, Field::RegionSince, on)
 }
 
-/// Tells that an age is reached on the very day, or on 28 February by someone born on 29 February.
+/// Flags an age that is reached on the day itself, or on 28 February by a person born on 29 February.
 pub(super) fn flag(check: &Check, person: &Person, on: Date) -> Option<Step> {
     let Requirement::Age(years) = check.requirement else { return None };
     let birth = person.birth?;

@@ -1,7 +1,7 @@
-//! Which party the deputies elected in constituencies belong to: a CSV file with the columns `constituency`, `option`, `party`.
+//! Reads the parties of constituency deputies from a CSV file with the columns `constituency`, `option` and `party`.
 //!
-//! The law elects persons there, so the party stands in no ballot and no protocol. It fills no seat; it is for the table of
-//! parties only.
+//! Constituencies elect individuals, so ballots and protocols do not state the party. It is used only for the table of
+//! parties.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -14,10 +14,11 @@ use crate::files::candidates::one_file;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::sheet::{Shape, Sheet};
 
-/// Reads the affiliations of the elected.
+/// Reads the deputies' affiliations.
 ///
 /// # Errors
-/// A file that cannot be read, a missing column, a row that cannot be read, and an option that stands twice.
+///
+/// Returns an error for an unreadable file, a missing column, a malformed row or a duplicate option.
 pub fn read_affiliations(path: &Path) -> Result<Affiliations, Error> {
     let bytes = one_file(path)?;
     let mut sheet = Sheet::open(&bytes, Shape { delimiter: b',', header_rows: 1 })?;
@@ -62,7 +63,7 @@ mod tests {
     }
 
     #[test]
-    fn the_party_of_an_option_is_found_by_its_constituency() {
+    fn party_is_looked_up_by_constituency_and_option() {
         let affiliations = read("party,constituency,option\notan,1,a\nasar,2,a\n").unwrap();
         let id = |text| Id::new(text).unwrap();
         assert_eq!(affiliations[&(id("1"), id("a"))], id("otan"));
@@ -70,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn a_broken_file_is_an_error_with_its_place() {
+    fn malformed_file_reports_location() {
         for (content, line, message) in [
             ("constituency,option\n1,a\n", 1, "there is no column `party`"),
             ("constituency,option,party\n1,a\n", 2, "the row has 2 cells instead of 3"),

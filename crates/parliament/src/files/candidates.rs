@@ -1,7 +1,7 @@
-//! A register of candidates: a CSV file with a row a person, read into what the law asks of them.
+//! Reads a register of candidates from a CSV file with one row per person.
 //!
-//! An empty cell is "not known" and stays so. A cell that cannot be read is an error with its place and not a doubt to be carried
-//! along: a birth date misread would make somebody eligible.
+//! An empty cell means unknown. An unparsable cell is an error rather than a finding, because a misread birth date
+//! could make a person eligible.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -22,20 +22,20 @@ use saylau_sources::sheet::{RowPlace, Shape, Sheet, whole_number};
 /// A candidate of the register.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Candidate {
-    /// The name as the file has it; the number of the row where there is no column of names.
+    /// The name as written, or the row number if there is no name column.
     pub name: String,
-    /// What is known of the person.
+    /// The known facts about the person.
     pub person: Person,
 }
 
-/// How the register is laid out.
+/// The layout of the register.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CandidateColumns {
     /// The separator of the cells.
     pub delimiter: u8,
-    /// The header of the column of names; `name` where not given.
+    /// The header of the name column. Defaults to `name`.
     pub name: Option<String>,
-    /// Fields whose column has another header than the field's own name.
+    /// The headers of fields whose column is not named after the field.
     pub headers: BTreeMap<Field, String>,
 }
 
@@ -48,8 +48,9 @@ impl Default for CandidateColumns {
 /// Reads a register of candidates.
 ///
 /// # Errors
-/// A file that cannot be read, a column named and not found or found twice, a header that is no field, and a row or a cell
-/// that cannot be read, each with its place.
+///
+/// Returns an error for an unreadable file, a missing or duplicate column, an unknown header, or a malformed row or
+/// cell.
 pub fn read_candidates(path: &Path, columns: &CandidateColumns) -> Result<Vec<Candidate>, Error> {
     let bytes = one_file(path)?;
     let mut sheet = Sheet::open(&bytes, Shape { delimiter: columns.delimiter, header_rows: 1 })?;
@@ -69,7 +70,7 @@ pub fn read_candidates(path: &Path, columns: &CandidateColumns) -> Result<Vec<Ca
     }
 }
 
-/// A file that a person names, wherever it lies.
+/// Reads a single file from any location.
 pub(crate) fn one_file(path: &Path) -> Result<Bytes, Error> {
     let name = path.file_name().and_then(|name| name.to_str());
     let name = name.ok_or_else(|| Error::new(ErrorKind::NotAFile, path.display().to_string(), msg!("not-a-file")))?;
@@ -77,7 +78,7 @@ pub(crate) fn one_file(path: &Path) -> Result<Bytes, Error> {
     Folder::open(parent)?.read_text(name, &Wanted::default())
 }
 
-/// Which column holds what.
+/// The column of each field.
 struct Layout {
     name: Option<usize>,
     fields: Vec<(Field, usize)>,
@@ -131,7 +132,7 @@ impl Layout {
     }
 }
 
-/// A header one slip away from a field that has no column would silently leave the field unknown.
+/// Rejects a header that is a near miss of a field without a column, which would silently leave that field unknown.
 fn misspelt(sheet: &Sheet, name: Option<usize>, fields: &[(Field, usize)]) -> Result<(), Error> {
     let missing = || Field::ALL.into_iter().filter(|field| !fields.iter().any(|(known, _)| known == field));
     for (column, header) in sheet.headers().iter().enumerate() {
@@ -154,7 +155,7 @@ fn no_column(sheet: &Sheet, header: &str) -> Error {
         .help(msg!("hint-use-header"))
 }
 
-/// Enters a cell; the error says what was expected.
+/// Sets a field from a cell. The error describes the expected value.
 fn set(person: &mut Person, field: Field, text: &str) -> Result<(), Message> {
     match field {
         Field::Birth => person.birth = Some(day(text)?),
@@ -182,12 +183,12 @@ fn set(person: &mut Person, field: Field, text: &str) -> Result<(), Message> {
     Ok(())
 }
 
-/// A date as `1979-09-20` or `20.09.1979`.
+/// Parses a date such as `1979-09-20` or `20.09.1979`.
 fn day(text: &str) -> Result<Date, Message> {
     values::day(text).ok_or(msg!("expected-birth-date"))
 }
 
-/// Yes or no, in the three languages or as a digit.
+/// Parses yes or no, in the three languages or as a digit.
 fn yes_or_no(text: &str) -> Result<bool, Message> {
     match text.to_lowercase().as_str() {
         "yes" | "true" | "1" | "да" | "иә" => Ok(true),
@@ -204,7 +205,7 @@ fn identifier(text: &str) -> Result<Id, Message> {
     Id::new(text).map_err(|_| msg!("expected-region-id"))
 }
 
-/// A length of service: whole years, with the months after a `+`, such as `4+11`.
+/// Parses a length of service in years, with optional months, such as `4+11`.
 fn service(text: &str) -> Result<Service, Message> {
     const EXPECTED: Message = msg!("expected-years");
     let (years, months) = text.split_once('+').unwrap_or((text, "0"));
@@ -213,7 +214,7 @@ fn service(text: &str) -> Result<Service, Message> {
     if service.months < 12 { Ok(service) } else { Err(EXPECTED) }
 }
 
-/// Offices and activities separated by `;`, or `none`.
+/// Parses offices and activities separated by `;`, or `none`.
 fn offices(text: &str) -> Result<Vec<Held>, Message> {
     const EXPECTED: Message = msg!("expected-office-names");
     if text == "none" {
@@ -228,7 +229,7 @@ mod tests {
 
     use super::*;
 
-    /// Reads a register of this content.
+    /// Reads a register with this content.
     fn read(content: &[u8], columns: &CandidateColumns) -> Result<Vec<Candidate>, Error> {
         let folder = tempfile::tempdir().expect("a temporary folder");
         let path = folder.path().join("candidates.csv");
@@ -236,7 +237,7 @@ mod tests {
         read_candidates(&path, columns)
     }
 
-    /// The place and message of the error that this content gives.
+    /// Returns the location and message of the error for this content.
     fn error(content: &str) -> (usize, usize, String) {
         let error = read(content.as_bytes(), &CandidateColumns::default()).expect_err("a broken register");
         assert_eq!(error.file(), "candidates.csv");
@@ -244,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn every_field_is_read_from_the_column_of_its_name() {
+    fn reads_every_field() {
         let content = "name,birth,citizen,citizen_by_birth,citizen_since,state_language,resident_since,lived_years,region,\
             region_since,stands_in,higher_education,service,law_degree,law_practice,judge_examination,other_citizenship,\
             terms_in_row,incapable,confined,conviction,offices\n\
@@ -278,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn an_empty_cell_is_not_known() {
+    fn empty_cell_is_unknown() {
         let candidates = read(b"birth,citizen,offices\n,,\n1980-01-01,,none\n", &CandidateColumns::default()).unwrap();
         assert_eq!(candidates[0], Candidate { name: "1".to_owned(), person: Person::default() });
         assert_eq!(candidates[1].person.offices, Some(Vec::new()));
@@ -286,7 +287,7 @@ mod tests {
     }
 
     #[test]
-    fn columns_are_found_by_the_headers_given_for_them() {
+    fn custom_headers_are_used() {
         let columns = CandidateColumns {
             delimiter: b';',
             name: Some("ФИО".to_owned()),
@@ -299,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cell_that_cannot_be_read_is_an_error_with_its_place() {
+    fn invalid_cell_reports_location() {
         for (cell, field) in [
             ("1979-02-30", "birth"),
             ("10/09/1979", "birth"),
@@ -319,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn a_broken_row_or_header_is_an_error_with_its_place() {
+    fn malformed_row_or_header_reports_location() {
         assert_eq!(error("name,birth\nA\n"), (2, 1, "the row has 1 cell instead of 2".to_owned()));
         assert_eq!(error("name,birth\n\"A,1980-01-01\n"), (2, 1, "a quote is never closed".to_owned()));
         assert_eq!(error("name,birth,birth\n"), (1, 12, "more than one column is named `birth`".to_owned()));
@@ -331,7 +332,7 @@ mod tests {
     }
 
     #[test]
-    fn a_column_that_is_named_and_missing_is_an_error() {
+    fn missing_named_column_is_error() {
         let columns = CandidateColumns {
             headers: BTreeMap::from([(Field::Birth, "born".to_owned())]),
             ..CandidateColumns::default()
@@ -341,7 +342,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_that_does_not_exist_is_an_error_that_names_it() {
+    fn missing_file_is_named_in_error() {
         let error = read_candidates(Path::new("no-such-register.csv"), &CandidateColumns::default()).unwrap_err();
         assert_eq!((error.kind(), error.file()), (ErrorKind::Missing, "no-such-register.csv"));
     }

@@ -1,4 +1,4 @@
-//! The file of a case: what happened in a procedure, event by event.
+//! Reads a case file, which lists the events of a procedure.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -20,16 +20,16 @@ use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::Folder;
 use saylau_sources::toml_text::TomlText;
 
-/// All that the file of a case says.
+/// The contents of a case file.
 #[derive(Clone, Debug)]
 pub struct LoadedCase {
-    /// What the case is about, in the words of the file.
+    /// The title, as given in the file.
     pub title: Option<Text>,
     /// The procedure.
     pub procedure: &'static Table,
-    /// What happened.
+    /// The events.
     pub case: Case,
-    /// Which days were worked on, as far as the file corrects it.
+    /// The working days, with the file's corrections.
     pub holidays: Holidays,
     /// The file.
     pub source: Source,
@@ -67,7 +67,7 @@ struct EventFormat {
     votes: BTreeMap<Spanned<String>, TotalsFormat>,
 }
 
-/// Reads the file of a case.
+/// Reads a case file.
 pub fn load_case(path: &Path) -> Result<LoadedCase, Error> {
     let shown = path.display().to_string();
     let name = path.file_name().and_then(|name| name.to_str());
@@ -113,7 +113,7 @@ pub fn load_case(path: &Path) -> Result<LoadedCase, Error> {
     })
 }
 
-/// The states before the one in which the case begins. Those from which its terms count are asked for.
+/// Reads the states before the case's initial state. Those from which its terms are counted are required.
 fn before(
     toml: &TomlText,
     procedure: &Table,

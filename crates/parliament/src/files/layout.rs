@@ -1,4 +1,4 @@
-//! How a list of persons is laid out: the row that heads it, and which column holds what.
+//! Finds the header row and the columns in a list of persons.
 
 use crate::votes::roll::Choice;
 use saylau_i18n::message::{Message, msg};
@@ -16,7 +16,7 @@ use crate::files::vocabulary::{
     CHOICES, DEPUTY, FIRST_NAME, MARK, NO_MARK, PATRONYMIC, SURNAME, VOTE, meaning, phrase,
 };
 
-/// The columns of a name: one, or surname, first name and patronymic apart.
+/// The columns of a name: either one, or separate surname, first name and patronymic.
 pub(crate) struct Name(Vec<usize>);
 
 impl Name {
@@ -38,19 +38,19 @@ impl Name {
     }
 }
 
-/// Where the vote of a row stands: in one column, or as a mark in the column of what was chosen.
+/// The columns of a vote: either one, or a mark column for each choice.
 pub(crate) enum Vote {
     Said(usize),
     Marked(Vec<(Choice, usize)>),
 }
 
-/// What a row says of a vote.
+/// The vote in a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Said {
     Choice(Choice),
-    /// Nothing that is understood.
+    /// The vote is not recognised.
     Unclear,
-    /// No choice is marked: whether the deputy was there is not told.
+    /// No choice is marked, so the deputy's presence is unknown.
     Nothing,
 }
 
@@ -91,7 +91,7 @@ impl Vote {
     }
 }
 
-/// The columns headed by a choice each, where there is one for and one against.
+/// Returns the mark columns, if there is one for and one against.
 fn marked(sheet: &Sheet) -> Vec<(Choice, usize)> {
     let choice = |header: &String| meaning(&BTreeMap::new(), CHOICES, header);
     let columns: Vec<_> =
@@ -104,13 +104,14 @@ pub(crate) fn text(row: &Row, column: usize) -> String {
     String::from_utf8_lossy(row.cell(column)).trim().to_owned()
 }
 
-/// A column as the settings name it, and the headers that are known for it.
+/// A column's configured name and its known headers.
 pub(crate) type Wanted<'a> = (Option<&'a Spanned<String>>, &'static [&'static str]);
 
-/// The rows above the header that lists have: a title, the day of the sitting.
+/// The maximum number of rows above the header, such as a title and the date of the sitting.
 const MOST_ABOVE: u64 = 10;
 
-/// Opens a list at the row that heads the `wanted` columns, by the delimiter that is set, or another one where only that gives them.
+/// Opens a list at the header row that has the `wanted` columns. Another delimiter is used if the configured one does
+/// not find them.
 pub(crate) fn open<'a>(bytes: &'a Bytes, delimiter: DelimiterFormat, wanted: &[Wanted]) -> Result<Sheet<'a>, Error> {
     let has_all = |sheet: &Sheet| {
         wanted.iter().all(|(written, names)| match written {
@@ -128,7 +129,7 @@ pub(crate) fn open<'a>(bytes: &'a Bytes, delimiter: DelimiterFormat, wanted: &[W
     shapes.filter_map(|shape| Sheet::open(bytes, shape).ok()).find(has_all).map_or(as_set, Ok)
 }
 
-/// The column with one of these headers, the first of them that there is.
+/// Returns the column of the first of these headers that is present.
 fn known_column(sheet: &Sheet, names: &[&str]) -> Option<usize> {
     let headers: Vec<String> = sheet.headers().iter().map(|header| phrase(header)).collect();
     names.iter().find_map(|name| headers.iter().position(|header| *header == phrase(name)))
@@ -143,7 +144,7 @@ fn column(toml: &TomlText, sheet: &Sheet, written: Option<&Spanned<String>>, nam
     Err(Error::new(ErrorKind::ColumnMissing, sheet.path(), message).help(columns_of(sheet, header)))
 }
 
-/// A column a file may do without, unless it is named.
+/// Resolves a column that is optional unless it is configured.
 pub(crate) fn optional_column(
     toml: &TomlText,
     sheet: &Sheet,

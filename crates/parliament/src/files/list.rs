@@ -1,4 +1,4 @@
-//! A list of votes alone, with what a person says of it on the command line in the place of a `vote.toml`.
+//! A list of votes with its settings from the command line instead of a `vote.toml`.
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
@@ -10,26 +10,26 @@ use saylau_sources::toml_text::TomlText;
 
 use crate::files::votes::{LoadedVote, load};
 
-/// A list of votes, and all that it does not say itself.
+/// A list of votes and its settings.
 #[derive(Clone, Debug)]
 pub struct VoteList {
     /// The file.
     pub list: PathBuf,
-    /// The file of those in office; the list itself where absent.
+    /// The roll of members in office. Defaults to the list itself.
     pub roll: Option<PathBuf>,
     /// The name of the motion.
     pub motion: String,
     /// When the vote was held.
     pub date: When,
-    /// What was voted on, in words.
+    /// The title of the vote.
     pub title: Option<String>,
-    /// The wording of the Constitution, where another one than that of the day is asked for.
+    /// The wording of the Constitution, if not the one in force on the day.
     pub edition: Option<String>,
-    /// The name of the body, where neither the motion nor the list says it.
+    /// The name of the body, if neither the motion nor the list determines it.
     pub body: Option<String>,
-    /// How many members are in office, where the list has not all of them.
+    /// The number of members in office, if the list is incomplete.
     pub total: Option<u64>,
-    /// What the minutes and letters state: names and values.
+    /// The names and values of the facts from minutes and letters.
     pub facts: Vec<(String, String)>,
 }
 
@@ -42,11 +42,11 @@ impl VoteList {
         load(&folder, &TomlText::new("command line", self.vote_toml(name).as_bytes())?)
     }
 
-    /// What was said as a `vote.toml`, with the files by the names that `name` gives them.
+    /// Returns the settings as a `vote.toml`, with the file names mapped by `name`.
     pub fn vote_toml(&self, name: impl Fn(&Path) -> String) -> String {
         let quoted = |text: &str| toml::Value::from(text).to_string();
         let mut text = format!("motion = {}\ndate = {}\n", quoted(&self.motion), self.date);
-        // Writing to a text cannot fail.
+        // Writing to a string cannot fail.
         let mut line = |key: &str, value: String| _ = writeln!(text, "{key} = {value}");
         for (key, text) in [("title", &self.title), ("edition", &self.edition)] {
             if let Some(text) = text {

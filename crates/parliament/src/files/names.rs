@@ -1,4 +1,4 @@
-//! Whom a list names: a person is written in one way on the roll and in others in the minutes.
+//! Matches names in the minutes to their spelling on the roll.
 
 use std::collections::BTreeMap;
 
@@ -6,23 +6,23 @@ use saylau_sources::nearest::nearest;
 use saylau_tally::text::Id;
 use unicode_normalization::UnicodeNormalization as _;
 
-/// The persons whom a list can name, by the words of their names.
+/// The people on a roll, indexed by the words of their names.
 #[derive(Default)]
 pub(crate) struct People(BTreeMap<Vec<String>, Id>);
 
 impl People {
-    /// Adds a person, and gives back the one who stands there already under the same name written otherwise.
+    /// Adds a person. Returns the existing entry if it has the same name in another spelling.
     pub(crate) fn add(&mut self, person: Id) -> Id {
         self.0.entry(words(person.as_str())).or_insert(person).clone()
     }
 
-    /// Whether somebody has a name of the same words.
+    /// Returns whether any name has the same words.
     pub(crate) fn has(&self, written: &str) -> bool {
         self.0.contains_key(&words(written))
     }
 
-    /// The person who is meant, where it can be only one: of the same words, else whose name fits with an initial for a word, without a
-    /// patronymic, or with letters of another alphabet that look alike.
+    /// Returns the only person who matches a name. Identical words are preferred; otherwise initials, a missing
+    /// patronymic and homoglyphs are allowed.
     pub(crate) fn find(&self, written: &str) -> Option<&Id> {
         let wanted = words(written);
         let alike = |words: &[String]| words.iter().map(|word| alike(word)).collect::<Vec<_>>();
@@ -34,13 +34,13 @@ impl People {
         })
     }
 
-    /// The names as the roll has them.
+    /// Returns the names as written on the roll.
     pub(crate) fn names(&self) -> impl Iterator<Item = &str> + Clone {
         self.0.values().map(Id::as_str)
     }
 }
 
-/// The name that a misspelt one resembles most: as a whole, or where a list shortens the others by the first word of it.
+/// Returns the name closest to a misspelt one, comparing whole names or, for abbreviated names, the first word.
 pub(crate) fn like<'a>(written: &str, names: impl Iterator<Item = &'a str> + Clone) -> Option<&'a str> {
     nearest(written, names.clone()).or_else(|| {
         let first = |name: &str| words(name).into_iter().next().unwrap_or_default();
@@ -50,7 +50,7 @@ pub(crate) fn like<'a>(written: &str, names: impl Iterator<Item = &'a str> + Clo
     })
 }
 
-/// The words of a text in lower case, whatever stands between them.
+/// Splits a text into lower-case words.
 pub(crate) fn words(text: &str) -> Vec<String> {
     // The numero sign would become the word "no".
     let shown = text
@@ -61,7 +61,7 @@ pub(crate) fn words(text: &str) -> Vec<String> {
     lower.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }
 
-/// The word with one letter for all that look alike or that Russian writes for a Kazakh one.
+/// Folds homoglyphs, and Kazakh letters that Russian writes differently, to one letter each.
 fn alike(word: &str) -> String {
     const FROM: &str = "abcehkmoptxyiәғқңөұүһіё";
     const TO: &str = "авсенкмортхуиагкноуухие";
@@ -69,8 +69,8 @@ fn alike(word: &str) -> String {
     word.chars().map(letter).collect()
 }
 
-/// Whether both name one person as far as they go: they share a whole word, and of the others each is equal to the one in its place or
-/// its initial.
+/// Returns whether two names are compatible: they share a whole word, and each other word equals its counterpart or
+/// that word's initial.
 fn fits(a: &[String], b: &[String]) -> bool {
     let (a, b) = match (unnumbered(a), unnumbered(b)) {
         (Some(a), None) => (a, b),
@@ -86,7 +86,7 @@ fn fits(a: &[String], b: &[String]) -> bool {
     )
 }
 
-/// The words behind the number of a row, where they begin with one.
+/// Strips a leading row number.
 fn unnumbered(words: &[String]) -> Option<&[String]> {
     words.split_first().filter(|(first, _)| first.bytes().all(|byte| byte.is_ascii_digit())).map(|(_, rest)| rest)
 }
@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn a_person_is_known_however_the_name_is_written() {
+    fn spelling_variants_match() {
         let roll =
             ["Ахметов Айдар Болатович", "Ахметов Бауыржан Серікович", "Қасымова Дина", "O'Brien Pat", "Senator 07"];
         for (written, meant) in [
@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_could_be_two_persons_or_another_one_is_not_found() {
+    fn ambiguous_or_different_name_does_not_match() {
         let roll = ["Ахметов Айдар", "Ахметов Бауыржан", "Иванов Сергей Петрович", "Senator 01", "Senator 10", "1 Ким"];
         for written in [
             "Ахметов",
@@ -152,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn a_misspelt_name_resembles_the_one_that_is_meant() {
+    fn misspelt_name_suggests_closest() {
         let roll = ["Ахметов Айдар Болатович", "Жумабаев Серик Асанович"];
         for (written, meant) in [("Жумабев Серик Асанович", 1), ("мумабаев С.", 1), ("Ахметоф", 0), ("АхметовА. Б.", 0)]
         {
@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn one_name_written_in_two_ways_is_one_person() {
+    fn two_spellings_are_one_person() {
         let mut people = People::default();
         let first = people.add(Id::new("Ким А.").unwrap());
         assert_eq!(people.add(Id::new("КИМ А").unwrap()), first);

@@ -1,6 +1,6 @@
-//! The words that lists of votes are kept in: Kazakh and Russian, the languages of state bodies (Art. 7), and English.
+//! The vocabulary of vote lists in Kazakh and Russian, the languages of state bodies (Art. 7), and in English.
 //!
-//! A word that could mean two things is not here: `нет` may be a vote against and an absence.
+//! Ambiguous words are omitted: `нет` can mean either against or absent.
 
 use std::collections::BTreeMap;
 
@@ -75,7 +75,7 @@ pub(crate) const CHOICES: &[(Choice, &[&str])] = &[
     ),
 ];
 
-/// The headers of a column, the one that the program itself asks for first.
+/// The headers of a column, with the canonical one first.
 pub(crate) const DEPUTY: &[&str] = &[
     "deputy",
     "депутат",
@@ -120,19 +120,19 @@ pub(crate) const VOTE: &[&str] = &[
 ];
 pub(crate) const CAST_BY: &[&str] = &["cast_by", "cast by", "кто голосовал", "кім дауыс берді"];
 
-/// Headers of a surname alone, and of what may stand beside it.
+/// The headers of a separate surname column and of the other name parts.
 pub(crate) const SURNAME: &[&str] = &["фамилия", "тегі", "surname", "last name"];
 pub(crate) const FIRST_NAME: &[&str] = &["имя", "аты", "есімі", "first name", "given name"];
 pub(crate) const PATRONYMIC: &[&str] = &["отчество", "әкесінің аты", "patronymic", "middle name"];
 
-/// What marks a choice in its column, and what leaves it open.
+/// The values that mean marked and unmarked.
 pub(crate) const MARK: &[&str] = &["+", "1", "v", "x", "х", "✓", "✔", "да", "иә", "yes"];
 pub(crate) const NO_MARK: &[&str] = &["", "-", "–", "—", "0", "нет", "жоқ", "no"];
 
-/// The first word of a row that adds up the votes above it.
+/// The first word of a totals row.
 pub(crate) const SUMS: &[&str] = &["итого", "всего", "барлығы", "жиыны", "total", "totals"];
 
-/// What a word of a file means: by the file's own spellings, else by the words above.
+/// Looks up a word in the file's own spellings, and then in the built-in vocabulary.
 pub(crate) fn meaning<T: Copy>(own: &BTreeMap<String, T>, known: &[(T, &[&str])], written: &str) -> Option<T> {
     let said = phrase(written);
     let alike =
@@ -141,7 +141,7 @@ pub(crate) fn meaning<T: Copy>(own: &BTreeMap<String, T>, known: &[(T, &[&str])]
     own.get(written).copied().or_else(alike).or_else(known)
 }
 
-/// The words of a text with one space between them.
+/// Joins the words of a text with single spaces.
 pub(crate) fn phrase(text: &str) -> String {
     words(text).join(" ")
 }

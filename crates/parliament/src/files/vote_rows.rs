@@ -1,7 +1,7 @@
-//! The two CSV files of a vote by name: the roll of the bodies, and a row for each member's vote.
+//! Reads the two CSV files of a roll-call vote: the roll and the members' votes.
 //!
-//! The roll is the base of every bar, so a row of it that cannot be read stops everything. A row of the votes that cannot be
-//! read is a finding: it is set aside, and the decision says if it hangs on it.
+//! The roll is the base of every threshold, so a malformed row in it is fatal. A malformed vote row is set aside with a
+//! finding, and the decision reports whether it depends on that row.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,16 +23,16 @@ use saylau_sources::folder::Bytes;
 use saylau_sources::sheet::{Malformed, Row, RowPlace, Sheet, row_text};
 use saylau_sources::toml_text::TomlText;
 
-/// Where the roll is and how to read it.
+/// The location and layout of the roll.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct RollFormat {
     pub file: Spanned<String>,
     #[serde(default)]
     delimiter: DelimiterFormat,
-    /// The body, where the file has no column of it.
+    /// The body, if the file has no column for it.
     body: Option<Spanned<String>>,
-    /// How many members are in office, where the file has not all of them.
+    /// The number of members in office, if the file is incomplete.
     pub total: Option<Spanned<u64>>,
     chairperson: Option<Spanned<String>>,
     #[serde(default)]
@@ -48,7 +48,7 @@ struct RollColumns {
     chamber: Option<Spanned<String>>,
 }
 
-/// Where the votes are and how to read them.
+/// The location and layout of the votes.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct VotesFormat {
@@ -72,38 +72,38 @@ struct VotesColumns {
     cast_by: Option<Spanned<String>>,
 }
 
-/// The rolls of the bodies that vote, and the members by their names.
+/// The rolls of the voting bodies, and an index of members by name.
 pub(crate) struct Rolls {
-    /// A roll a body.
+    /// One roll per body.
     pub bodies: Vec<Roll>,
-    /// Data rows.
+    /// The number of data rows.
     pub read: u64,
     people: BTreeMap<Body, People>,
     everybody: People,
 }
 
 impl Rolls {
-    /// The member whom a row names, of this body or else of another.
+    /// Finds a member by name, in this body or else in another.
     fn find(&self, body: Option<Body>, written: &str) -> Option<&Id> {
         let of_body = body.and_then(|body| self.people.get(&body)?.find(written));
         of_body.or_else(|| self.everybody.find(written))
     }
 
-    /// The one body that has this member.
+    /// Returns the only body that has this member.
     fn body_of(&self, member: &Id) -> Option<Body> {
         let mut bodies = self.bodies.iter().filter(|roll| roll.members.contains(member)).map(|roll| roll.body);
         let first = bodies.next()?;
         bodies.next().is_none().then_some(first)
     }
 
-    /// Says whose second vote a row may be that names nobody on the roll.
+    /// For a name that is not on the roll, finds the member whose second vote the row may be.
     fn find_misspelt(&self, votes: &mut [MemberVote]) {
         let heard: BTreeSet<(Body, Id)> = votes.iter().map(|vote| (vote.body, vote.member.clone())).collect();
         for roll in &self.bodies {
             let silent = |member: &&Id| !heard.contains(&(roll.body, (*member).clone()));
             for vote in votes.iter_mut().filter(|vote| vote.body == roll.body && !roll.members.contains(&vote.member)) {
                 let name = vote.member.as_str();
-                // Who has no row is the first to be meant.
+                // Prefer members who have no row.
                 let meant = match like(name, roll.members.iter().filter(silent).map(Id::as_str)) {
                     Some(_) => None,
                     None => like(name, roll.members.iter().map(Id::as_str)),
@@ -113,7 +113,7 @@ impl Rolls {
         }
     }
 
-    /// Names, beside a name that the roll does not have, the one that it resembles most.
+    /// Suggests the closest name for one that is not on the roll.
     pub(crate) fn hint(&self, finding: Finding) -> Finding {
         let Some(Value::Text(name)) = finding.values.get("deputy").filter(|_| finding.code == NOT_ON_ROLL) else {
             return finding;
@@ -124,24 +124,24 @@ impl Rolls {
     }
 }
 
-/// What the file of votes gives.
+/// The contents of the votes file.
 #[derive(Default)]
 pub(crate) struct VoteRows {
-    /// Data rows.
+    /// The number of data rows.
     pub read: u64,
     /// The rows that name a member and a body.
     pub votes: Vec<MemberVote>,
-    /// Their text, for those that will be set aside.
+    /// The text of each row, in case it is set aside.
     pub texts: Vec<String>,
-    /// What is understood of the others.
+    /// The usable parts of the other rows.
     pub strays: Vec<Stray>,
     /// The rows that name neither.
     pub set_aside: Vec<SetAside>,
-    /// Why.
+    /// The reasons for setting them aside.
     pub findings: Vec<Finding>,
 }
 
-/// Reads the roll. `only` is the body that votes where there is only one.
+/// Reads the roll. `only` is the voting body, if there is just one.
 pub(crate) fn read_roll(
     toml: &TomlText,
     format: &RollFormat,
@@ -179,7 +179,7 @@ pub(crate) fn read_roll(
             };
             return Err(roll_error(&sheet, bytes, place, column, message));
         };
-        // Who stands on the roll in two spellings is one member.
+        // Two spellings of a name on the roll are one member.
         let member = everybody.add(member.clone());
         people.entry(body).or_default().add(member.clone());
         rolls.entry(body).or_default().push(member);
@@ -196,7 +196,7 @@ pub(crate) fn read_roll(
     Ok(Rolls { bodies: rolls.into_iter().map(of).collect(), read: rows, people, everybody })
 }
 
-/// A complaint about a row of the roll, pointed at a cell.
+/// Returns an error about a cell of the roll.
 fn roll_error(sheet: &Sheet, bytes: &Bytes, row: RowPlace, column: usize, message: Message) -> Error {
     let at = sheet.place(row, Some(column));
     let raw = row_text(bytes, row);
@@ -238,13 +238,13 @@ pub(crate) fn read_votes(
         rows.read += 1;
         let place = row.place;
         let raw = row_text(bytes, place);
-        // An empty cell says nothing, as under a merged one.
+        // An empty cell, such as one under a merged cell, states no body.
         let spelt = chamber.map(|chamber| text(&row, chamber)).filter(|spelt| !spelt.is_empty());
         let (name, said) = (deputy.text(&row), vote.read(&row, &choices));
         let choice = if let Said::Choice(choice) = said { Some(choice) } else { None };
         let caster = cast_by.map(|column| text(&row, column)).filter(|caster| !caster.is_empty());
         let broken = row.malformed.map(Malformed::finding);
-        // A name that no roll has, as it can be shown.
+        // Make a name that is on no roll safe to display.
         let written = |name: &str| Id::new(visible(name).into_owned()).ok();
         let body = match &spelt {
             Some(spelt) => meaning(&bodies, vocabulary::BODIES, spelt),
@@ -260,7 +260,7 @@ pub(crate) fn read_votes(
                 continue;
             }
             (None, Some(_), Some(body)) if said == Said::Nothing => {
-                // Like somebody without a row, but perhaps present.
+                // Treat this like a member without a row, who may have been present.
                 rows.strays.push(Stray { body: Some(body), choice: Some(Choice::DidNotVote) });
                 rows.set_aside.push(SetAside {
                     place: sheet.place(place, None),
@@ -282,10 +282,10 @@ pub(crate) fn read_votes(
             (None, None, _) => (Code::DeputyMissing, Vec::new()),
             (None, Some(_), None) => (Code::ChamberUnknown, vec![("chamber", Value::Text(spelt.unwrap_or_default()))]),
         };
-        // The cells of a broken row may stand in other columns than they seem to.
+        // The cells of a malformed row may be shifted to other columns.
         let whole = row.malformed.is_none();
         let body = body.or_else(|| rolls.body_of(known.as_ref()?)).filter(|_| whole);
-        // A quote that is not closed takes the rows behind it with it.
+        // An unclosed quote swallows the following rows.
         let rows_in_it = if row.malformed == Some(Malformed::QuoteUnclosed) { raw.lines().count() } else { 1 };
         rows.strays.extend(vec![Stray { body, choice: choice.filter(|_| whole) }; rows_in_it]);
         let place = sheet.place(place, None);
@@ -298,7 +298,7 @@ pub(crate) fn read_votes(
     Ok(rows)
 }
 
-/// A name that only fits is not that of a member who has another row: it may be the misspelt one of somebody else.
+/// Rejects an inexact match to a member who has another row, because it may be a misspelling of another name.
 fn doubt_second_rows(votes: &mut [MemberVote], fitted: &BTreeMap<usize, Id>) {
     let mut rows: BTreeMap<(Body, Id), usize> = BTreeMap::new();
     for vote in &*votes {
@@ -317,13 +317,13 @@ fn is_blank(row: &Row) -> bool {
     row.cells.iter().all(|cell| cell.trim_ascii().is_empty())
 }
 
-/// Whether the row adds up the votes above it.
+/// Returns whether this is a totals row.
 fn is_sum(row: &Row) -> bool {
     let first = row.cells.iter().map(|cell| phrase(&String::from_utf8_lossy(cell))).find(|cell| !cell.is_empty());
     first.is_some_and(|first| first.split(' ').next().is_some_and(|word| vocabulary::SUMS.contains(&word)))
 }
 
-/// What a file's own spellings mean.
+/// Returns the meanings of a file's custom spellings.
 fn spellings<T: Copy>(
     toml: &TomlText,
     what: &Message,

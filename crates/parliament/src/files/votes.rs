@@ -1,4 +1,4 @@
-//! The folder of one vote: `vote.toml`, and where votes are by name, the roll and the rows of votes.
+//! Reads the folder of a vote: `vote.toml` and, for a roll-call vote, the roll and the votes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -25,22 +25,22 @@ use saylau_sources::toml_text::TomlText;
 /// The name of the file in the folder of a vote.
 const FILE: &str = "vote.toml";
 
-/// All that the folder of a vote says.
+/// The contents of a vote's folder.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LoadedVote {
-    /// What was voted on, in the words of the file.
+    /// The title, as given in the file.
     pub title: Option<Text>,
     /// The kind of the motion.
     pub motion: Motion,
     /// When the vote was held.
     pub at: When,
-    /// What the minutes and letters state.
+    /// The facts from minutes and letters.
     pub facts: Facts,
     /// One count for each body that voted.
     pub counts: Vec<BodyCount>,
-    /// What is in the counts for each member; absent where only totals are given.
+    /// How each member was counted, or `None` if only totals are given.
     pub members: Option<Vec<CountedMember>>,
-    /// The doubts, ordered by file, line and code; those without a place come first.
+    /// The findings, ordered by file, line and code. Those without a location come first.
     pub findings: Vec<Finding>,
     /// The rows that were not counted, ordered by file and line.
     pub set_aside: Vec<SetAside>,
@@ -73,7 +73,7 @@ pub fn load_vote(dir: &Path) -> Result<LoadedVote, Error> {
     Ok(loaded)
 }
 
-/// Reads a vote by what `toml` says of it.
+/// Reads the vote that `toml` defines.
 pub(crate) fn load(folder: &Folder, toml: &TomlText) -> Result<LoadedVote, Error> {
     let format: VoteFormat = toml.parse()?;
     let motion = toml.named(&msg!("noun-motion"), &format.motion, Motion::ALL, Motion::name)?;
@@ -137,7 +137,7 @@ impl LoadedVote {
         }
         self.set_aside.sort();
         self.findings = findings;
-        // Whoever does not sign is not absent from anything.
+        // Not signing is not an absence.
         let signed = self.motion.rule().voters == Voters::Together;
         let told = |finding: &Finding| !(signed && finding.code == roll::WITHOUT_VOTE);
         self.findings.extend(call.findings.into_iter().filter(told).map(|finding| rolls.hint(finding)));
@@ -156,7 +156,8 @@ impl LoadedVote {
 }
 
 impl LoadedVote {
-    /// Every bar is taken of the total number. Where the roll is the list of votes itself, whoever was absent may not stand on it.
+    /// Adds the members who are not listed. Thresholds are based on the total number, and a list that serves as its own
+    /// roll may omit absentees.
     fn count_those_not_listed(&mut self, toml: &TomlText, roll: &RollFormat, own: bool) -> Result<(), Error> {
         let Some(total) = &roll.total else {
             let whole = |count: &BodyCount| count.seats == Some(count.total);
@@ -178,14 +179,14 @@ impl LoadedVote {
         }
         if *total.get_ref() > count.total {
             count.total = *total.get_ref();
-            // Who the others are nobody says.
+            // The unlisted members' names are unknown.
             self.members = None;
         }
         Ok(())
     }
 }
 
-/// Art. 58(1): what is secret cannot be listed by name.
+/// Rejects a list of names for a secret ballot (Art. 58(1)).
 fn check_not_secret(toml: &TomlText, motion: Motion, facts: &Facts, votes: &Spanned<VotesFormat>) -> Result<(), Error> {
     let message = if motion.is_secret() {
         msg!("motion-is-secret", motion)
@@ -201,7 +202,7 @@ fn either(toml: &TomlText, span: std::ops::Range<usize>) -> Error {
     toml.complain(span, msg!("totals-or-roll-call")).help(msg!("hint-totals-or-roll"))
 }
 
-/// The body that votes on the motion, where there is only one it can be.
+/// Returns the body that votes on the motion, if only one can.
 fn only_body(motion: Motion) -> Option<Body> {
     match motion.rule().voters {
         Voters::One([body]) => Some(*body),
@@ -243,7 +244,7 @@ mod tests {
 
     use super::*;
 
-    /// The outcome of a resolution of 39 senators by this list; nothing where a finding is blocking or the list is an error.
+    /// Returns the outcome of a resolution of 39 senators with this list, or `None` on an error or a blocking finding.
     fn outcome(dir: &Path, votes: &str) -> Option<VoteOutcome> {
         fs::write(dir.join("votes.csv"), votes).unwrap();
         let vote = load_vote(dir).ok()?;
@@ -252,9 +253,9 @@ mod tests {
         Some(decision.outcome).filter(|outcome| !open && *outcome != VoteOutcome::Unresolved)
     }
 
-    /// Wherever a letter is missing, twice, or another one, the list says the same or nothing for certain.
+    /// After any dropped, doubled or changed letter, the list must give the same outcome or none.
     #[test]
-    fn a_letter_that_is_wrong_never_turns_a_vote() {
+    fn typo_never_changes_outcome() {
         let names = ["Ахметов Айдар", "Алиев Болат", "Ким Виктор", "Касымова Дина", "Оспанов Ерлан", "Цой Игорь"];
         let people: Vec<String> =
             (0..39).map(|number| format!("{}{}", names[number % 6], "ов".repeat(number / 6))).collect();
@@ -264,7 +265,8 @@ mod tests {
             "motion = \"resolution\"\ndate = 2004-04-14\n[roll]\nfile = \"roll.csv\"\n[votes]\nfile = \"votes.csv\"\n";
         fs::write(dir.join("vote.toml"), toml).unwrap();
         fs::write(dir.join("roll.csv"), format!("Депутат,Палата\n{},Сенат\n", people.join(",Сенат\n"))).unwrap();
-        // A vote for of exactly the majority, one against with one short of it, and an absence with one short of the quorum.
+        // Mutate a decisive vote for, a vote against when one short of a majority, and an absence when one short of the
+        // quorum.
         for (votes_for, present, number) in [(20, 39, 0), (19, 39, 20), (25, 25, 30)] {
             let row = |(number, name): (usize, &String)| {
                 let vote = if number < votes_for {

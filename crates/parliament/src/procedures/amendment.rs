@@ -11,14 +11,14 @@ use crate::term::Term;
 use crate::votes::condition::{Condition, Fact, Proposer};
 use crate::votes::motion::Motion;
 
-/// The course of amendments to the Constitution.
+/// The procedure for amending the Constitution.
 #[derive(Clone, Copy, Debug)]
 pub struct Amendment;
 
 named! {
-    /// Where a draft of amendments can stand.
+    /// The states of a draft amendment.
     pub enum AmendmentState {
-        /// Nobody has taken it up.
+        /// Not yet proposed.
         Drafted = "drafted",
         /// Proposed to the President by the Parliament.
         ProposedByParliament = "proposed-by-parliament",
@@ -32,7 +32,7 @@ named! {
         ReadOnce = "read-once",
         /// Adopted by the Parliament by three quarters, not signed yet.
         AdoptedByParliament = "adopted-by-parliament",
-        /// Before the Constitutional Council; the term of signature stands still.
+        /// Before the Constitutional Council. The term for signing is suspended.
         AtCouncil = "at-council",
         /// Recognized as not complying with the Constitution; may not be signed.
         Unconstitutional = "unconstitutional",
@@ -56,7 +56,7 @@ named! {
 }
 
 named! {
-    /// What can happen to a draft of amendments.
+    /// The events of a draft amendment.
     pub enum AmendmentEvent {
         /// The Parliament votes on proposing it.
         ParliamentsProposal = "parliaments-proposal",
@@ -76,13 +76,13 @@ named! {
         AmendmentVote = "amendment-vote",
         /// The Chambers vote on adopting the law over the refusal.
         OverrideVote = "override-vote",
-        /// Somebody entitled appeals to the Constitutional Council before the signature.
+        /// An entitled official appeals to the Constitutional Council before the signature.
         CouncilAppeal = "council-appeal",
-        /// One fifth of the deputies do.
+        /// One fifth of the deputies appeal to the Constitutional Council.
         DeputiesAppeal = "deputies-appeal",
         /// The Constitutional Council finds the law in compliance with the Constitution.
         Compliance = "compliance",
-        /// It finds it not in compliance.
+        /// The Constitutional Council finds the law unconstitutional.
         NonCompliance = "non-compliance",
         /// The President signs.
         Signature = "signature",
@@ -100,7 +100,7 @@ const INITIATIVE: &[Condition] = &[
     Condition::ProposedBy(&[Proposer::President], "91(1)"),
     Condition::Unless(Fact::TouchesUnchangeable, "91(2)"),
 ];
-/// Art. 62(6), 91(2): what the Parliament adopts over the refusal are amendments too, and need two readings.
+/// Art. 62(6), 91(2): a law adopted over the refusal is still an amendment, and needs two readings.
 const OVER_REFUSAL: &[Condition] = &[Condition::TwoReadings, Condition::Unless(Fact::TouchesUnchangeable, "91(2)")];
 /// Art. 91(2).
 const CHANGEABLE: &[Condition] = &[Condition::Unless(Fact::TouchesUnchangeable, "91(2)")];

@@ -1,8 +1,8 @@
-//! The course of a bill: from its submission to its signature, or to wherever it ends before.
+//! The procedure for a bill, from submission to signature or failure.
 //!
-//! An ordinary draft passes the Majilis and then the Senate, which may approve, reject as a whole or amend (Art. 61(4)-(5)). A
-//! constitutional law is adopted at a joint session in two readings (Art. 53(1), 62(4), 62(6)). What the Parliament adopted
-//! goes to the President, who signs, objects (Art. 53(3)) or turns to the Constitutional Council (Art. 72(1)).
+//! An ordinary draft passes the Majilis and then the Senate, which may approve, reject or amend it (Art. 61(4)-(5)). A
+//! constitutional law is adopted at a joint session in two readings (Art. 53(1), 62(4), 62(6)). An adopted law goes to
+//! the President, who signs it, objects (Art. 53(3)) or refers it to the Constitutional Council (Art. 72(1)).
 
 use super::procedure::{Deadline, Edge, Effect, Procedure};
 use crate::named::named;
@@ -10,12 +10,12 @@ use crate::term::Term;
 use crate::votes::condition::{Condition, Fact, Proposer};
 use crate::votes::motion::Motion;
 
-/// The course of a bill.
+/// The procedure for a bill.
 #[derive(Clone, Copy, Debug)]
 pub struct Bill;
 
 named! {
-    /// Where a bill can stand.
+    /// The states of a bill.
     pub enum BillState {
         /// Not submitted yet.
         Prepared = "prepared",
@@ -41,7 +41,7 @@ named! {
         Passed = "passed",
         /// With the President for signature.
         WithPresident = "with-president",
-        /// Before the Constitutional Council; the term of signature stands still.
+        /// Before the Constitutional Council. The term for signing is suspended.
         AtCouncil = "at-council",
         /// Back in the Parliament with the President's objections.
         Returned = "returned",
@@ -65,7 +65,7 @@ named! {
 }
 
 named! {
-    /// What can happen to a bill.
+    /// The events of a bill.
     pub enum BillEvent {
         /// It is submitted to the Majilis.
         Submission = "submission",
@@ -99,7 +99,7 @@ named! {
         Signature = "signature",
         /// The President returns it, or articles of it, with objections.
         Objection = "objection",
-        /// Somebody entitled appeals to the Constitutional Council.
+        /// An entitled official appeals to the Constitutional Council.
         CouncilAppeal = "council-appeal",
         /// One fifth of the deputies appeal to the Constitutional Council.
         DeputiesAppeal = "deputies-appeal",
@@ -115,14 +115,14 @@ named! {
 use BillEvent as E;
 use BillState as S;
 
-/// Art. 61(1), (4), (6): who may submit a draft, and what may stand in its way.
+/// Art. 61(1), (4), (6): the right to submit a draft, and its limits.
 const SUBMISSION: &[Condition] = &[
     Condition::ProposedBy(&[Proposer::Deputies, Proposer::Government], "61(1)"),
     Condition::Unless(Fact::RejectedTwice, "61(4)"),
     Condition::GovernmentResolution,
 ];
 
-/// Art. 72(1): who may turn to the Constitutional Council alone; deputies sign together.
+/// Art. 72(1): the officials who may appeal to the Constitutional Council individually. Deputies appeal jointly.
 pub(super) const APPELLANTS: &[Proposer] =
     &[Proposer::President, Proposer::SenateChairperson, Proposer::MajilisChairperson, Proposer::PrimeMinister];
 

@@ -16,7 +16,7 @@ use crate::votes::motion::Motion;
 pub struct Confidence;
 
 named! {
-    /// Where the confidence in the Government can stand.
+    /// The states of a confidence procedure.
     pub enum ConfidenceState {
         /// No Prime Minister is appointed.
         NoPrimeMinister = "no-prime-minister",
@@ -44,7 +44,7 @@ named! {
         NoConfidence = "no-confidence",
         /// The Government submitted its resignation after a vote of no confidence.
         ResignationSubmitted = "resignation-submitted",
-        /// The Government submitted its resignation because it finds itself unable to go on.
+        /// The Government submitted its resignation because it considers itself unable to function.
         ResignationOffered = "resignation-offered",
         /// The resignation was declined; the President may dissolve the Parliament.
         ResignationDeclined = "resignation-declined",
@@ -56,7 +56,7 @@ named! {
 }
 
 named! {
-    /// What can happen to the confidence in the Government.
+    /// The events of a confidence procedure.
     pub enum ConfidenceEvent {
         /// The Chambers vote on the consent to a Prime Minister.
         ConsentVote = "consent-vote",
@@ -108,7 +108,7 @@ const IN_A_CRISIS: &[Condition] = &[
     Condition::YearFromDissolution,
 ];
 
-/// The states in which there is a Government that nobody has dismissed or asked to go.
+/// The states in which the Government is in office and has not been dismissed or asked to resign.
 const GOVERNMENT: &[ConfidenceState] = &[
     S::Appointed,
     S::ProgramPresented,
@@ -207,7 +207,7 @@ impl Procedure for Confidence {
         Group {
             name: "a Government",
             states: GOVERNMENT,
-            // Art. 70(2): a Government may resign whenever it finds itself unable to go on.
+            // Art. 70(2): a Government may resign whenever it considers itself unable to function.
             edges: &[Edge::new(S::InOffice, E::Resignation, S::ResignationOffered, "70(2)"), RELEASE, NEW_PRESIDENT],
         },
         Group { name: "an outgoing Government", states: OUTGOING, edges: &[RELEASE, NEW_PRESIDENT] },

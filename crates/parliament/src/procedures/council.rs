@@ -7,12 +7,12 @@ use crate::term::Term;
 use crate::votes::condition::{Condition, Proposer};
 use crate::votes::motion::Motion;
 
-/// The course of an appeal (Art. 71-74).
+/// The procedure for an appeal (Art. 71-74).
 #[derive(Clone, Copy, Debug)]
 pub struct Appeal;
 
 named! {
-    /// Where an appeal can stand.
+    /// The states of an appeal.
     pub enum AppealState {
         /// Not made.
         NotMade = "not-made",
@@ -32,7 +32,7 @@ named! {
 }
 
 named! {
-    /// What can happen to an appeal.
+    /// The events of an appeal.
     pub enum AppealEvent {
         /// The President, a Chairperson or the Prime Minister appeals.
         Appeal = "appeal",
@@ -78,8 +78,8 @@ impl Procedure for Appeal {
             .otherwise(S::ConsideredNotAdopted),
     ];
 
-    /// Art. 73(3): one month; ten days in all where the President demands urgency. That is the reading of the Kazakh and
-    /// Russian texts, which the official languages make the binding ones; an English rendering says "by ten days".
+    /// Art. 73(3): one month, or ten days in total if the President demands urgency. This follows the binding Kazakh
+    /// and Russian texts; an English translation says "by ten days".
     const DEADLINES: &'static [Deadline<AppealState>] = &[
         Deadline::new(S::Pending, Term::Months(1), "73(3)"),
         Deadline::new(S::PendingUrgent, Term::Days(10), "73(3)").since(S::Pending),

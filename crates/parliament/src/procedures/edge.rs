@@ -1,49 +1,49 @@
-//! What a procedure's table is made of: its rows, the terms that run in a state, and what the Constitution attaches to one.
+//! The building blocks of a procedure's table: transitions, deadlines and effects.
 
 use crate::term::Term;
 use crate::votes::condition::Condition;
 use crate::votes::motion::Motion;
 use saylau_tally::law::Act;
 
-/// One row of a procedure's table: in a state, an event, and where it leads.
+/// A transition between two states.
 #[derive(Clone, Copy, Debug)]
 pub struct Edge<S: 'static, E> {
-    /// The state the case is in.
+    /// The source state.
     pub from: S,
-    /// What happens.
+    /// The triggering event.
     pub event: E,
-    /// The state it leads to; for a vote, when it carries.
+    /// The target state. For a vote, this applies if it carries.
     pub to: S,
     /// The article.
     pub article: &'static str,
-    /// The vote the event consists of.
+    /// The vote that constitutes the event, if any.
     pub vote: Option<Vote>,
-    /// Where a vote leads that does not carry; the case stays where it is when absent.
+    /// The target state if the vote fails. If `None`, the state is unchanged.
     pub otherwise: Option<S>,
-    /// Where a vote without its quorum leads; the case stays where it is when absent.
+    /// The target state if the vote lacks its quorum. If `None`, the state is unchanged.
     pub invalid: Option<S>,
-    /// The message key, after `effect-`, of what it means that a vote does not carry.
+    /// The message key, without `effect-`, of the consequence of a failed vote.
     pub failing: Option<&'static str>,
-    /// The vote is that of the body whose vote led to this state.
+    /// The voting body must be the one whose vote led to this state.
     pub by_body_of: Option<S>,
     /// The event may not happen before this term has passed since the case entered that state.
     pub not_before: Option<(Term, S)>,
-    /// What must hold.
+    /// The preconditions.
     pub conditions: &'static [Condition],
 }
 
-/// Events that may happen alike in several states. Their rows name one of these in `from`, which has no meaning here.
+/// Transitions shared by several states. Their `from` field is ignored.
 #[derive(Clone, Copy, Debug)]
 pub struct Group<S: 'static, E: 'static> {
-    /// What the states have in common, for the diagram.
+    /// The label of the group in the diagram.
     pub name: &'static str,
     /// The states.
     pub states: &'static [S],
-    /// What may happen in each of them; no votes.
+    /// The shared transitions. They may not be votes.
     pub edges: &'static [Edge<S, E>],
 }
 
-/// A vote an event consists of.
+/// The vote that constitutes an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Vote {
     /// A vote of the Chambers or another body.
@@ -59,11 +59,11 @@ pub struct Deadline<S> {
     pub state: S,
     /// The term.
     pub term: Term,
-    /// The state from whose beginning the term is counted: the same one, or an earlier one.
+    /// The state from whose start the term is counted: this one or an earlier one.
     pub since: S,
-    /// What follows by itself when the term runs out; absent where the Constitution does not say.
+    /// The state that follows automatically on expiry, or `None` if the Constitution is silent.
     pub lapse: Option<S>,
-    /// A state in which the term stands still (Art. 73(2)).
+    /// A state in which the term is suspended (Art. 73(2)).
     pub pause: Option<S>,
     /// Whether a term that ends between two sessions lasts until the first day of the next (Law on the Parliament, Art. 19(4)).
     pub to_next_session: bool,
@@ -71,7 +71,7 @@ pub struct Deadline<S> {
     pub article: &'static str,
 }
 
-/// What the Constitution attaches to a state besides what may follow: somebody loses or takes over powers, a term stands still.
+/// A constitutional effect of entering a state, such as a transfer of powers or the suspension of a term.
 #[derive(Clone, Copy, Debug)]
 pub struct Effect<S> {
     /// The state.
@@ -85,12 +85,12 @@ pub struct Effect<S> {
 }
 
 impl<S: Copy> Effect<S> {
-    /// Entering `state` has this effect.
+    /// Creates the effect of entering `state`.
     pub const fn new(state: S, key: &'static str, article: &'static str) -> Self {
         Self { state, key, act: Act::Constitution, article }
     }
 
-    /// The effect stands in the Law on the Parliament.
+    /// Cites the Law on the Parliament instead of the Constitution.
     #[must_use]
     pub const fn by_law_on_parliament(self) -> Self {
         Self { act: Act::Parliament, ..self }
@@ -98,7 +98,7 @@ impl<S: Copy> Effect<S> {
 }
 
 impl<S: Copy, E: Copy> Edge<S, E> {
-    /// In `from`, `event` leads to `to`.
+    /// Creates a transition from `from` to `to` on `event`.
     pub const fn new(from: S, event: E, to: S, article: &'static str) -> Self {
         Self {
             from,
@@ -115,43 +115,43 @@ impl<S: Copy, E: Copy> Edge<S, E> {
         }
     }
 
-    /// The event is a vote on this motion.
+    /// Makes the event a vote on this motion.
     #[must_use]
     pub const fn voting(self, motion: Motion) -> Self {
         Self { vote: Some(Vote::Motion(motion)), ..self }
     }
 
-    /// The event is a referendum; without its quorum it leads to `invalid`.
+    /// Makes the event a referendum, which leads to `invalid` without its quorum.
     #[must_use]
     pub const fn referendum(self, invalid: S) -> Self {
         Self { vote: Some(Vote::Referendum), invalid: Some(invalid), ..self }
     }
 
-    /// A vote that does not carry leads to `state`.
+    /// Sets the target state of a failed vote.
     #[must_use]
     pub const fn otherwise(self, state: S) -> Self {
         Self { otherwise: Some(state), ..self }
     }
 
-    /// What it means that the vote does not carry.
+    /// Sets the consequence of a failed vote.
     #[must_use]
     pub const fn failing(self, effect: &'static str) -> Self {
         Self { failing: Some(effect), ..self }
     }
 
-    /// The vote is that of the body whose vote led to `state`.
+    /// Requires the voting body to be the one whose vote led to `state`.
     #[must_use]
     pub const fn by_body_of(self, state: S) -> Self {
         Self { by_body_of: Some(state), ..self }
     }
 
-    /// The event may not happen before `term` has passed since the case entered `since`.
+    /// Requires `term` to have passed since the case entered `since`.
     #[must_use]
     pub const fn not_before(self, term: Term, since: S) -> Self {
         Self { not_before: Some((term, since)), ..self }
     }
 
-    /// The event needs all of these conditions.
+    /// Requires all of these conditions.
     #[must_use]
     pub const fn if_all(self, conditions: &'static [Condition]) -> Self {
         Self { conditions, ..self }
@@ -159,30 +159,30 @@ impl<S: Copy, E: Copy> Edge<S, E> {
 }
 
 impl<S: Copy> Deadline<S> {
-    /// `state` may last for `term`; what follows is not said.
+    /// Limits `state` to `term`, with no stated consequence.
     pub const fn new(state: S, term: Term, article: &'static str) -> Self {
         Self { state, term, since: state, lapse: None, pause: None, to_next_session: false, article }
     }
 
-    /// The term is counted from the beginning of `since`.
+    /// Counts the term from the start of `since`.
     #[must_use]
     pub const fn since(self, since: S) -> Self {
         Self { since, ..self }
     }
 
-    /// When the term runs out, `lapse` follows by itself.
+    /// Moves the case to `lapse` when the term expires.
     #[must_use]
     pub const fn then(self, lapse: S) -> Self {
         Self { lapse: Some(lapse), ..self }
     }
 
-    /// A term that ends between two sessions lasts until the first day of the next.
+    /// Extends a term that ends between two sessions to the first day of the next.
     #[must_use]
     pub const fn until_next_session(self) -> Self {
         Self { to_next_session: true, ..self }
     }
 
-    /// The term stands still in `pause`.
+    /// Suspends the term while the case is in `pause`.
     #[must_use]
     pub const fn pausing_in(self, pause: S) -> Self {
         Self { pause: Some(pause), ..self }

@@ -11,7 +11,7 @@ use crate::votes::motion::Motion;
 pub struct Impeachment;
 
 named! {
-    /// Where an accusation can stand.
+    /// The states of an accusation.
     pub enum ImpeachmentState {
         /// Not brought.
         NotAccused = "not-accused",
@@ -27,7 +27,7 @@ named! {
 }
 
 named! {
-    /// What can happen to an accusation.
+    /// The events of an accusation.
     pub enum ImpeachmentEvent {
         /// The Majilis votes on bringing it.
         AccusationVote = "accusation-vote",
@@ -83,7 +83,7 @@ impl Procedure for Impeachment {
 pub struct Release;
 
 named! {
-    /// Where a release can stand.
+    /// The states of a release.
     pub enum ReleaseState {
         /// No commission is formed.
         NoCommission = "no-commission",
@@ -105,7 +105,7 @@ named! {
 }
 
 named! {
-    /// What can happen to a release.
+    /// The events of a release.
     pub enum ReleaseEvent {
         /// The Parliament forms the commission.
         CommissionFormation = "commission-formation",

@@ -6,12 +6,12 @@ use crate::term::Term;
 use crate::votes::condition::Condition;
 use crate::votes::motion::Motion;
 
-/// The course of an appeal to discharge a member of the Government (Art. 57(6)).
+/// The procedure for an appeal to discharge a member of the Government (Art. 57(6)).
 #[derive(Clone, Copy, Debug)]
 pub struct MinisterDischarge;
 
 named! {
-    /// Where the appeal can stand.
+    /// The states of the appeal.
     pub enum MinisterState {
         /// The member of the Government is in office.
         MemberInOffice = "member-in-office",
@@ -19,7 +19,7 @@ named! {
         Appealed = "appealed",
         /// The President refused.
         AppealRefused = "appeal-refused",
-        /// The Chamber put the question anew; the President has to release the member.
+        /// The Chamber appealed again, so the President must release the member.
         AppealedAgain = "appealed-again",
         /// The member is released.
         MemberReleased = "member-released",
@@ -27,13 +27,13 @@ named! {
 }
 
 named! {
-    /// What can happen to the appeal.
+    /// The events of the appeal.
     pub enum MinisterEvent {
         /// The Chamber votes on the appeal.
         AppealVote = "appeal-vote",
         /// The President refuses.
         AppealRefusal = "appeal-refusal",
-        /// The Chamber votes on putting the question anew.
+        /// The Chamber votes on appealing again.
         SecondAppealVote = "second-appeal-vote",
         /// The President releases the member.
         MemberRelease = "member-release",

@@ -1,4 +1,4 @@
-//! The list of all procedures, for those who name one in a file: its states and events, its course, its diagram.
+//! The registry of procedures by name, with their states, events and diagrams.
 
 pub mod amendment;
 pub mod bill;
@@ -40,7 +40,7 @@ pub const PROCEDURES: &[Table] = &[
     Table::of::<Appeal>(),
 ];
 
-/// A procedure as an input names it.
+/// A type-erased procedure.
 #[derive(Clone, Copy, Debug)]
 pub struct Table {
     /// Its name.
@@ -49,38 +49,38 @@ pub struct Table {
     pub states: fn() -> Vec<&'static str>,
     /// The names of its events.
     pub events: fn() -> Vec<&'static str>,
-    /// For a state in which a case begins, the earlier ones from which its terms count.
+    /// Returns the earlier states from which an initial state's terms are counted.
     pub counted_from: fn(&str) -> Vec<&'static str>,
-    /// Its diagram, in the language of Mermaid.
+    /// Returns its Mermaid diagram.
     pub diagram: fn() -> String,
     run: fn(&Case, WorkingDay) -> Result<Account, CaseError>,
 }
 
-/// A case to be walked through a procedure.
+/// A case to run through a procedure.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Case {
-    /// A later state the case starts in, and since when; the procedure's own start where absent.
+    /// The initial state and when it was entered. Defaults to the procedure's start.
     pub standing: Option<(String, When)>,
-    /// The states before that one that it was in, and since when: terms may count from them.
+    /// Earlier states and when they were entered, from which terms may be counted.
     pub before: Vec<(String, When)>,
-    /// What happened, in order.
+    /// The events, in order.
     pub events: Vec<Occurrence>,
-    /// The day up to which terms are let run out; the last event's where absent.
+    /// The day up to which terms may expire. Defaults to the day of the last event.
     pub until: Option<Date>,
 }
 
-/// An event as an input states it.
+/// An event as stated in the input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Occurrence {
     /// The name of the event.
     pub event: String,
     /// When it happened.
     pub at: When,
-    /// What it brings with it.
+    /// Its votes and facts.
     pub evidence: Evidence,
 }
 
-/// A name that no procedure, state or event has.
+/// An unknown event or state name.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.to_message())]
 #[non_exhaustive]
@@ -106,7 +106,7 @@ impl ToMessage for CaseError {
     }
 }
 
-/// The procedure of this name.
+/// Looks up a procedure by name.
 pub fn find(name: &str) -> Option<&'static Table> {
     PROCEDURES.iter().find(|table| table.name == name)
 }
@@ -126,7 +126,7 @@ impl Table {
         }
     }
 
-    /// Walks a case through the procedure. Refused events are told in the account and change nothing.
+    /// Runs a case through the procedure. Refused events are recorded but have no effect.
     pub fn run(&self, case: &Case, working: WorkingDay) -> Result<Account, CaseError> {
         (self.run)(case, working)
     }
@@ -157,7 +157,7 @@ fn run<P: Procedure>(case: &Case, working: WorkingDay) -> Result<Account, CaseEr
     Ok(course.account(case.until, working))
 }
 
-/// The state diagram of a procedure, drawn from its table.
+/// Generates the state diagram of a procedure from its table.
 pub fn diagram<P: Procedure>() -> String {
     let mut text = String::from("stateDiagram-v2\n");
     for state in P::State::all() {
@@ -229,12 +229,12 @@ fn bar_in_words(vote: Vote) -> String {
     format!("{bar}{each}")
 }
 
-/// Mermaid takes a hyphen in a name for part of an arrow.
+/// Returns a node name without hyphens, which Mermaid would parse as part of an arrow.
 fn node(state: impl Named) -> String {
     state.name().replace('-', "_")
 }
 
 fn line(text: &mut String, content: &str) {
-    // Writing to a text cannot fail.
+    // Writing to a string cannot fail.
     let _ = writeln!(text, "    {content}");
 }

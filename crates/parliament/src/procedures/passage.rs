@@ -1,4 +1,4 @@
-//! One event of a case: what it needs is checked, its vote is held, and it leads on or is refused.
+//! Processes one event: checks its preconditions, decides its vote, and accepts or refuses it.
 
 use super::edge::{Edge, Vote};
 use super::procedure::{Evidence, Named, event_word, state_word};
@@ -10,14 +10,14 @@ use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Step, Value};
 use saylau_tally::share::Threshold;
 
-/// What an event leads to: the state, and the vote it was.
+/// An accepted event's target state and vote.
 pub(super) struct Passage<S> {
     pub to: S,
     pub steps: Vec<Step>,
     pub decision: Option<Decision>,
 }
 
-/// Why an event is refused, or `open`; the last step is the reason.
+/// The reason that an event is refused or `open`, given by the last step.
 pub(super) struct Objection {
     pub steps: Vec<Step>,
     pub decision: Option<Box<Decision>>,
@@ -30,7 +30,7 @@ impl Objection {
     }
 }
 
-/// Checks what the event needs, holds its vote, and says where it leads.
+/// Checks an event's preconditions, decides its vote, and returns the target state.
 pub(super) fn pass<S: Named, E: Named>(
     edge: &Edge<S, E>,
     at: When,
@@ -49,7 +49,7 @@ pub(super) fn pass<S: Named, E: Named>(
     }
 }
 
-/// Checks everything, so that all that is missing is asked for at once; one condition that does not hold refuses the event.
+/// Checks all conditions, so that all missing facts are requested at once. Any failed condition refuses the event.
 fn check_all<S, E>(edge: &Edge<S, E>, at: When, evidence: &Evidence) -> Result<Vec<Step>, Objection> {
     let (mut steps, mut asked, mut supposed) = (Vec::new(), Vec::new(), Vec::new());
     for condition in edge.conditions {
@@ -101,7 +101,8 @@ fn hold_vote<S: Named, E: Named>(
     Ok(Passage { to, steps, decision: Some(decision) })
 }
 
-/// Art. 91(1): valid if more than half of those entitled took part, adopted if more than half of those voted for.
+/// Decides a referendum (Art. 91(1)). It is valid if more than half of those entitled took part, and adopted if more
+/// than half of those voted for.
 fn hold_referendum<S: Named, E: Named>(
     edge: &Edge<S, E>,
     at: When,

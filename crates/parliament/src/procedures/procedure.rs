@@ -1,13 +1,12 @@
-//! Procedures over several votes: states, events, and the table that joins them.
+//! State machines for procedures that span several votes.
 //!
-//! A procedure of the Constitution is written as a table: in this state, this event, by this article, after this time, if these
-//! conditions hold or this vote carries, leads there; and when a term runs out, what follows by itself. The same table drives
-//! the course of a case, answers what may happen next and by when, and draws the diagram in the documentation. So the three
-//! cannot disagree.
+//! Each procedure is a table of transitions with their articles, waiting periods, conditions and votes, and of
+//! deadlines with their consequences. The same table runs a case, lists its possible next events and generates the
+//! diagram in the documentation, so these cannot disagree.
 //!
-//! An event that is out of order, too early or without its conditions is refused with its article and changes nothing; where nobody
-//! stated what it needs, that is asked for. What is late happens all the same: where the law says what follows from the delay, that has
-//! followed by itself before; where it is silent the event stands and is told as late.
+//! An event that is out of order, too early or fails a condition is refused with its article and has no effect. If a
+//! required fact is missing, it is requested. If an event is late, any legal consequence of the delay is applied first.
+//! If the law states none, the event is accepted and reported as late.
 
 use std::borrow::Cow;
 
@@ -26,39 +25,39 @@ use saylau_tally::outcome::{Step, Value};
 
 /// An enum whose values have names in files and documents.
 pub trait Named: Copy + Eq + std::fmt::Debug + 'static {
-    /// Every value.
+    /// Returns every value.
     fn all() -> &'static [Self];
-    /// The name of the value.
+    /// Returns the name of the value.
     fn name(self) -> &'static str;
 }
 
-/// A procedure: its states, its events, and the table that joins them.
+/// A procedure: its states, events and transitions.
 pub trait Procedure {
-    /// Where a case can stand.
+    /// The states of a case.
     type State: Named;
-    /// What can happen to it.
+    /// The events of a case.
     type Event: Named;
     /// The name used in files.
     const NAME: &'static str;
-    /// Where every case starts.
+    /// The initial state.
     const START: Self::State;
-    /// What leads where; at most one edge for a state and an event.
+    /// The transitions, at most one per state and event.
     const EDGES: &'static [Edge<Self::State, Self::Event>];
-    /// What may happen alike in several states; a row of [`Self::EDGES`] for one of them goes before.
+    /// Transitions shared by several states. An entry in [`Self::EDGES`] takes precedence.
     const GROUPS: &'static [Group<Self::State, Self::Event>] = &[];
-    /// The terms that run in a state; at most one for a state.
+    /// The deadlines, at most one per state.
     const DEADLINES: &'static [Deadline<Self::State>];
-    /// What the Constitution attaches to a state.
+    /// The constitutional effects of entering states.
     const EFFECTS: &'static [Effect<Self::State>];
 }
 
-/// The rows of the table for a state, those of its groups last.
+/// Returns a state's transitions, with those of its groups last.
 fn edges_from<P: Procedure>(state: P::State) -> impl Iterator<Item = &'static Edge<P::State, P::Event>> {
     let groups = P::GROUPS.iter().filter(move |group| group.states.contains(&state));
     P::EDGES.iter().filter(move |edge| edge.from == state).chain(groups.flat_map(|group| group.edges))
 }
 
-/// What an event brings with it: the counts of its vote, and what the minutes and letters state.
+/// The vote counts and the stated facts of an event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Evidence {
     /// One count for each body that votes.
@@ -67,23 +66,23 @@ pub struct Evidence {
     pub facts: Facts,
 }
 
-/// One case on its way through a procedure.
+/// A case in progress.
 #[derive(Clone, Debug)]
 pub struct Course<P: Procedure> {
     state: P::State,
     /// Every state the case entered after the start, and when.
     entered: Vec<(P::State, When)>,
-    /// The last moment anything happened or was tried.
+    /// The time of the last accepted or refused event.
     now: Option<When>,
     entries: Vec<Entry>,
 }
 
-/// One thing that happened in a case, or was refused.
+/// An accepted or refused event, or the expiry of a term.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
-    /// When. For a term that ran out, the day after its last one.
+    /// The time. For an expired term, this is the day after its last day.
     pub at: When,
-    /// The event; absent where a term ran out.
+    /// The event, or `None` if a term expired.
     pub event: Option<String>,
     /// The state before.
     pub from: String,
@@ -91,62 +90,62 @@ pub struct Entry {
     pub to: String,
     /// Whether the event was refused.
     pub refused: bool,
-    /// Whether nobody stated what the event needs, so that nobody can say yet whether it could happen.
+    /// Whether the event is undecided because a required fact is missing.
     pub open: bool,
-    /// Why, step by step, each with its article. The last step of a refused event says why.
+    /// The steps, each with its article. The last step of a refused event gives the reason.
     pub steps: Vec<Step>,
-    /// The vote, where the event was one.
+    /// The decision, if the event was a vote.
     pub decision: Option<Decision>,
 }
 
-/// A term that runs in the present state.
+/// The deadline of the current state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Due {
     /// The last day.
     pub last_day: Date,
-    /// The state that follows by itself; absent where the Constitution does not say.
+    /// The state that follows automatically, or `None` if the Constitution is silent.
     pub lapse: Option<String>,
     /// The article.
     pub citation: Citation,
 }
 
-/// What may happen next.
+/// A possible next event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Next {
     /// The event.
     pub event: String,
-    /// Where it leads; for a vote, when it carries.
+    /// The target state. For a vote, this applies if it carries.
     pub to: String,
-    /// Where a vote leads that does not carry.
+    /// The target state if the vote fails.
     pub otherwise: Option<String>,
     /// The motion voted on.
     pub motion: Option<Motion>,
-    /// The end of the term before which it is too early: its hour, or where that is not known the last day that is too early.
+    /// The end of the waiting period: its time if known, or else the last day that is too early.
     pub after: Option<When>,
     /// The article.
     pub citation: Citation,
 }
 
-/// A case told from its start: what happened, where it stands, what may follow.
+/// The history, current state and possible next events of a case.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Account {
     /// The procedure.
     pub procedure: String,
-    /// What happened and what was refused, in order.
+    /// The accepted and refused events, in order.
     pub entries: Vec<Entry>,
-    /// Where the case stands.
+    /// The current state.
     pub state: String,
-    /// Whether nothing can follow.
+    /// Whether the case has ended.
     pub ended: bool,
-    /// A term that ran out with nothing said about what follows.
+    /// An expired term for which the law states no consequence.
     pub open_question: Option<Step>,
-    /// The term that runs now.
+    /// The current deadline.
     pub due: Option<Due>,
-    /// What may happen next; empty where the case has ended.
+    /// The possible next events. Empty if the case has ended.
     pub next: Vec<Next>,
 }
 
-/// A term that runs, and its last day.
+/// A running term and its last day.
 struct Running<S: 'static> {
     deadline: &'static Deadline<S>,
     last_day: Date,
@@ -161,17 +160,17 @@ impl<P: Procedure> Default for Course<P> {
 }
 
 impl<P: Procedure> Course<P> {
-    /// A case at its start.
+    /// Creates a case in the initial state.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// A case that stands in `state` since `since`; what led there is not told.
+    /// Creates a case that entered `state` at `since`, without a history.
     pub fn standing(state: P::State, since: When) -> Self {
         Self { state, entered: vec![(state, since)], now: Some(since), entries: Vec::new() }
     }
 
-    /// The same case, of which it is known since when it was in some states before.
+    /// Records when the case entered some earlier states.
     #[must_use]
     pub fn after(mut self, mut before: Vec<(P::State, When)>) -> Self {
         before.sort_by_key(|(_, at)| at.date);
@@ -179,23 +178,23 @@ impl<P: Procedure> Course<P> {
         self
     }
 
-    /// Whether something is not decided, because nobody stated what it needs. Nothing follows from it, and no term runs out.
+    /// Returns whether an event is undecided because of a missing fact. The case cannot advance, and no term expires.
     fn waits(&self) -> bool {
         self.entries.iter().any(|entry| entry.open)
     }
 
-    /// Where the case stands.
+    /// Returns the current state.
     pub fn state(&self) -> P::State {
         self.state
     }
 
-    /// What happened and what was refused, in order.
+    /// Returns the accepted and refused events, in order.
     pub fn entries(&self) -> &[Entry] {
         &self.entries
     }
 
-    /// Lets an event happen. Terms that ran out before it take their effect first. Returns the entry that tells how it went;
-    /// a refused event leaves the case where it was.
+    /// Applies an event, after any terms that expired before it, and returns its entry. A refused event does not change
+    /// the state.
     pub fn happen(&mut self, event: P::Event, at: When, evidence: &Evidence, working: WorkingDay) -> Entry {
         let before = self.state;
         let result = if self.now.is_some_and(|now| at.is_before(now)) {
@@ -228,7 +227,7 @@ impl<P: Procedure> Course<P> {
         entry
     }
 
-    /// Lets time pass until `date`: every term that ran out before it takes its effect.
+    /// Advances to `date`, applying every term that expired before it.
     pub fn reach(&mut self, date: Date, working: WorkingDay) {
         if self.waits() {
             return;
@@ -248,19 +247,19 @@ impl<P: Procedure> Course<P> {
         }
     }
 
-    /// The term that runs in the present state.
+    /// Returns the deadline of the current state.
     pub fn due(&self, working: WorkingDay) -> Option<Due> {
         let Running { deadline, last_day, .. } = self.running(working)?;
         let lapse = deadline.lapse.map(|state| state.name().to_owned());
         Some(Due { last_day, lapse, citation: Citation::constitution(deadline.article) })
     }
 
-    /// What may happen next, in the order of the table.
+    /// Returns the possible next events, in the order of the table.
     pub fn next(&self, working: WorkingDay) -> Vec<Next> {
         edges_from::<P>(self.state).map(|edge| self.next_by(edge, working)).collect()
     }
 
-    /// The whole case on the day `date`.
+    /// Returns the account of the case as of `date`.
     pub fn account(mut self, date: Option<Date>, working: WorkingDay) -> Account {
         if let Some(date) = date {
             self.reach(date, working);
@@ -304,7 +303,7 @@ impl<P: Procedure> Course<P> {
         Ok(passage)
     }
 
-    /// That an event is late, or in time only because the Parliament was not in session.
+    /// Reports an event that is late, or timely only because Parliament was in recess.
     fn about_the_term(&self, event: P::Event, date: Date, working: WorkingDay) -> Option<Step> {
         let Running { deadline, last_day, without_recess } = self.running(working)?;
         let of = |key| Step::new(Citation::constitution(deadline.article), key).with("event", event_word(event));
@@ -314,7 +313,7 @@ impl<P: Procedure> Course<P> {
         (without_recess < date).then(|| of("term-over-recess").with("last", last_day).with("otherwise", without_recess))
     }
 
-    /// What one Chamber began the other cannot go on with.
+    /// Checks that the Chamber that continues a case is the one that started it.
     fn check_body(&self, edge: &Edge<P::State, P::Event>, evidence: &Evidence) -> Result<(), Objection> {
         let led_to =
             |entry: &&Entry| edge.by_body_of.is_some_and(|state| entry.to == state.name() && entry.from != entry.to);
@@ -330,7 +329,7 @@ impl<P: Procedure> Course<P> {
         }
     }
 
-    /// A right that may be used so often a year was used at least as often as the case itself tells.
+    /// Raises the stated yearly uses of a limited right to at least those in the case's own history.
     fn with_uses<'e>(&self, edge: &Edge<P::State, P::Event>, at: When, evidence: &'e Evidence) -> Cow<'e, Evidence> {
         if !edge.conditions.contains(&Condition::TwiceAYear) {
             return Cow::Borrowed(evidence);
@@ -341,7 +340,7 @@ impl<P: Procedure> Course<P> {
         };
         let told = u64::try_from(self.entries.iter().filter(used).count()).unwrap_or(u64::MAX);
         let stated = evidence.facts.used_this_year;
-        // Fewer than two say nothing of what happened before the case begins.
+        // Fewer than two uses do not rule out others before the case started.
         let used_this_year = stated.map(|stated| stated.max(told)).or((told >= 2).then_some(told));
         let facts = Facts { used_this_year, ..evidence.facts.clone() };
         Cow::Owned(Evidence { facts, ..evidence.clone() })
@@ -363,7 +362,7 @@ impl<P: Procedure> Course<P> {
         }
     }
 
-    /// A term that ran out by `date` without the Constitution saying what follows.
+    /// Returns a term that expired by `date` with no stated consequence.
     fn overdue(&self, date: Date, working: WorkingDay) -> Option<Step> {
         let Running { deadline, last_day, .. } = self.running(working)?;
         if deadline.lapse.is_some() || last_day >= date {
@@ -373,7 +372,7 @@ impl<P: Procedure> Course<P> {
         Some(step.with("last", last_day).with("state", state_word(self.state)))
     }
 
-    /// The term of the present state and its last day.
+    /// Returns the current state's term and its last day.
     fn running(&self, working: WorkingDay) -> Option<Running<P::State>> {
         let deadline = P::DEADLINES.iter().find(|deadline| deadline.state == self.state)?;
         let (start, pauses) = match deadline.pause {
@@ -389,7 +388,7 @@ impl<P: Procedure> Course<P> {
         Some(Running { deadline, last_day, without_recess })
     }
 
-    /// The beginning of a term that stands still in `pause`, and the stretches on which it stood still.
+    /// Returns the start of a term that is suspended in `pause`, and the periods of suspension.
     fn paused_term(&self, since: P::State, pause: P::State) -> Option<(Date, Vec<Pause>)> {
         let run = self.entered.iter().rev().take_while(|(state, _)| *state == since || *state == pause).count();
         let stretch = self.entered.get(self.entered.len() - run..)?;
@@ -456,7 +455,8 @@ fn effects_of<P: Procedure>(state: P::State) -> impl Iterator<Item = Step> {
     })
 }
 
-/// The earlier states whose days a case that begins in `state` has to tell, because a term counts from them.
+/// Returns the earlier states whose dates are required for a case that starts in `state`, because a term counts from
+/// them.
 pub(super) fn counted_from<P: Procedure>(state: P::State) -> Vec<P::State> {
     let of_terms = P::DEADLINES.iter().filter(|deadline| deadline.state == state || deadline.pause == Some(state));
     let too_early = edges_from::<P>(state).filter_map(|edge| edge.not_before);
@@ -469,13 +469,13 @@ pub(super) fn counted_from<P: Procedure>(state: P::State) -> Vec<P::State> {
     states
 }
 
-/// The article of the first row of the table with this event.
+/// Returns the article of the first transition with this event.
 fn article_of<P: Procedure>(event: P::Event) -> &'static str {
     let all = P::EDGES.iter().chain(P::GROUPS.iter().flat_map(|group| group.edges));
     all.into_iter().find(|edge| edge.event == event).map_or("", |edge| edge.article)
 }
 
-/// States and events are words of the program's vocabulary, looked up as `word-state-<name>` and `word-event-<name>`.
+/// Returns the vocabulary word `word-state-<name>`. Events use `word-event-<name>`.
 pub(super) fn state_word(state: impl Named) -> Value {
     Value::Word(format!("state-{}", state.name()))
 }
@@ -492,7 +492,7 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("term-ran-out-silently", &["last", "state"]),
     // The law does not say what follows from the delay.
     ("happened-late", &["event", "last"]),
-    // In time only because the term stands still, or goes on, while the Parliament is not in session; `otherwise` it had ended before.
+    // Timely only because of the recess. Without it, the term would have ended on `otherwise`.
     ("term-over-recess", &["event", "last", "otherwise"]),
     ("refused-order", &["event", "state"]),
     // `since` is the moment the term is counted from.
@@ -501,15 +501,15 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("refused-backwards", &["event", "state"]),
     // `first` is the body that began, `body` the one that voted now.
     ("refused-other-body", &["event", "state", "first", "body"]),
-    // Something before it is not decided.
+    // An earlier event is undecided.
     ("waits-for-an-answer", &["event", "state"]),
     // `motion` is a word.
     ("refused-without-vote", &["event", "motion"]),
     ("refused-without-referendum", &["event"]),
-    // Compare.
+    // These steps include a comparison.
     ("referendum-valid", &["part", "total"]),
     ("referendum-adopted", &["part", "total"]),
-    // What the Constitution attaches to a state.
+    // The constitutional effects of states.
     ("effect-draft-deemed-adopted", &[]),
     ("effect-government-must-resign", &[]),
     ("effect-dissolution-possible", &[]),

@@ -10,7 +10,7 @@ use crate::votes::condition::{Condition, Proposer};
 pub struct Urgency;
 
 named! {
-    /// Where an urgent draft can stand.
+    /// The states of an urgent draft.
     pub enum UrgencyState {
         /// Not submitted.
         NotSubmitted = "not-submitted",
@@ -30,7 +30,7 @@ named! {
 }
 
 named! {
-    /// What can happen to an urgent draft.
+    /// The events of an urgent draft.
     pub enum UrgencyEvent {
         /// The draft is submitted.
         DraftSubmission = "draft-submission",

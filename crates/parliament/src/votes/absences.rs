@@ -1,7 +1,8 @@
-//! How often members were absent from sittings, counted over several votes by name.
+//! Counts members' absences across several roll-call votes.
 //!
-//! Absence without a good reason for more than three times leads to a penalty (Art. 52(2)). The reason is in no list of votes: it is for people to
-//! say. Nor does the text say whether somebody was absent who left or came in the middle of a sitting, so that is a question too.
+//! More than three absences without good reason lead to a penalty (Art. 52(2)). Vote lists do not record reasons, so
+//! users must judge them. The text also does not say whether attending part of a sitting is an absence, so that is
+//! reported as unclear.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,19 +21,20 @@ pub struct Absences {
     pub member: Id,
     /// The sittings from which the member was absent, by their days.
     pub absent: BTreeSet<Date>,
-    /// Those of which nobody can tell: no row, a row that cannot be known, another roll, or present at one vote and absent from another.
+    /// The unclear sittings: the member has no row or an ambiguous one, the roll differs, or the member attended only
+    /// some votes.
     pub unclear: BTreeSet<Date>,
 }
 
 impl Absences {
-    /// Whether the member was absent more than three times; `None` where it hangs on what is not clear.
+    /// Returns whether the member was absent more than three times, or `None` if that depends on unclear sittings.
     pub fn more_than_thrice(&self) -> Option<bool> {
         let at_most = self.absent.union(&self.unclear).count();
         if self.absent.len() > 3 { Some(true) } else { (at_most <= 3).then_some(false) }
     }
 }
 
-/// The absences of every member who has any, or may have, the most first. Votes of one body on one day are of one sitting.
+/// Returns every member with actual or possible absences, most first. One body's votes on one day form one sitting.
 pub fn absences<'a>(votes: impl IntoIterator<Item = (Date, &'a [CountedMember])>) -> Vec<Absences> {
     let mut sittings: BTreeMap<(Body, Date), Vec<BTreeMap<&Id, Counted>>> = BTreeMap::new();
     let mut members: BTreeSet<(Body, &Id)> = BTreeSet::new();

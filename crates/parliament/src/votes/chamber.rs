@@ -1,11 +1,11 @@
-//! What the Constitution makes of one vote: first the quorum, then the preconditions, then the bar.
+//! Decides a vote: first the quorum, then the preconditions, then the threshold.
 //!
-//! At a joint session each Chamber is counted apart, and a motion carries only if it carries in both (Art. 59(5), 62). Where
-//! the quorum fails nothing was decided, whatever the votes. A figure that hangs on a row nobody can read is not guessed: the
-//! outcome is then unresolved, and the blocking finding says which row to clear up.
+//! At a joint session each Chamber is counted separately, and a motion must carry in both (Art. 59(5), 62). Without a
+//! quorum nothing is decided. If a figure depends on an unreadable row, the outcome is unresolved and a blocking
+//! finding identifies the row.
 //!
-//! Bars are taken of the total number of deputies, and no law says whether vacant seats are in it. Where there are any the vote is decided
-//! both ways: one outcome is the outcome, two are a question.
+//! Thresholds are based on the total number of deputies, and no law says whether that includes vacant seats. If there
+//! are any, the vote is decided both ways, and differing outcomes raise a question.
 
 use std::collections::BTreeSet;
 
@@ -21,11 +21,11 @@ use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Comparison, Step, Value};
 use saylau_tally::share::Threshold;
 
-/// What a vote came to.
+/// The outcome of a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum VoteOutcome {
-    /// The sitting has its quorum; nothing else was asked.
+    /// The sitting has its quorum. There was no motion.
     Quorate,
     /// The motion is adopted.
     Adopted,
@@ -40,7 +40,7 @@ pub enum VoteOutcome {
 }
 
 impl VoteOutcome {
-    /// The name used in documents and records.
+    /// Returns the name used in documents and records.
     pub fn name(self) -> &'static str {
         match self {
             Self::Quorate => "quorate",
@@ -53,7 +53,7 @@ impl VoteOutcome {
     }
 }
 
-/// A vote and what the Constitution makes of it.
+/// A decided vote.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Decision {
     /// The motion.
@@ -62,18 +62,18 @@ pub struct Decision {
     pub at: When,
     /// The outcome.
     pub outcome: VoteOutcome,
-    /// What the Constitution attaches to that outcome, where the outcome alone does not say it.
+    /// The constitutional consequence, if the outcome does not imply it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub consequence: Option<Step>,
-    /// Each Chamber or body apart, in the order of [`Body`].
+    /// The result in each body, in the order of [`Body`].
     pub bodies: Vec<BodyDecision>,
-    /// Why the outcome is not adoption: the steps that failed, each with its article. Empty where the motion is adopted.
+    /// The failed steps, each with its article. Empty if the motion is adopted.
     pub reasons: Vec<Step>,
     /// All steps in the order they were taken; the last one gives the outcome.
     pub steps: Vec<Step>,
-    /// What a reader must know beside the outcome, such as a reading of the law that was chosen.
+    /// Caveats, such as a chosen interpretation of the law.
     pub flags: Vec<Step>,
-    /// What is wrong with the figures.
+    /// Problems with the figures.
     pub findings: Vec<Finding>,
 }
 
@@ -82,38 +82,38 @@ pub struct Decision {
 pub struct BodyDecision {
     /// The figures.
     pub count: BodyCount,
-    /// Members present, held against the quorum; absent where the Constitution sets none or presence is not known.
+    /// The members present compared with the quorum, or `None` if there is no quorum or presence is unknown.
     pub quorum: Option<Comparison>,
-    /// How far presence is from the quorum.
+    /// The margin to the quorum.
     pub quorum_margin: Option<Margin>,
-    /// Votes for, held against the bar of the motion; absent where only the quorum was asked.
+    /// The votes for compared with the threshold, or `None` if only the quorum was checked.
     pub bar: Option<Comparison>,
-    /// How far the votes are from the bar.
+    /// The margin to the threshold.
     pub margin: Option<Margin>,
-    /// Whether a row that cannot be known could turn the quorum or the bar.
+    /// Whether an uncertain row could change the quorum or threshold result.
     pub hangs_on_doubt: bool,
 }
 
-/// How far a number is from the least that meets a bar.
+/// The distance of a number from the minimum that meets a threshold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Margin {
-    /// The least number that meets the bar.
+    /// The minimum that meets the threshold.
     pub needed: u64,
-    /// How many are missing; zero where the bar is met.
+    /// The shortfall, or zero if the threshold is met.
     pub short: u64,
-    /// How many could be spared; zero where the number is exactly the least one or below it.
+    /// The surplus, or zero if the number is at or below the minimum.
     pub spare: u64,
 }
 
 impl Margin {
-    /// The margin of `part` of `whole` to `bar`; `None` for a whole of zero, where no number meets the bar.
+    /// Returns the margin of `part` out of `whole` to `bar`, or `None` if `whole` is zero.
     pub fn of(part: u64, whole: u64, bar: Threshold) -> Option<Self> {
         let needed = bar.least(whole)?;
         Some(Self { needed, short: needed.saturating_sub(part), spare: part.saturating_sub(needed) })
     }
 }
 
-/// Counts that do not fit the motion: which bodies vote is fixed by the Constitution.
+/// An error for counts that do not match the bodies that vote on the motion.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.to_message())]
 #[non_exhaustive]
@@ -132,7 +132,7 @@ pub enum VoteError {
         /// The body.
         body: Body,
     },
-    /// The totals of the bodies are larger than any number.
+    /// The totals of the bodies overflow.
     Overflow,
 }
 
@@ -153,12 +153,12 @@ pub fn decide(motion: Motion, at: When, facts: &Facts, counts: &[BodyCount]) -> 
     decide_under(motion, motion.rule().conditions, at, facts, counts)
 }
 
-/// Whether these are the counts of the bodies that vote on the motion.
+/// Checks that the counts are those of the bodies that vote on the motion.
 pub fn check_bodies(motion: Motion, counts: &[BodyCount]) -> Result<(), VoteError> {
     voting(motion, motion.rule().voters, counts).map(drop)
 }
 
-/// Decides a vote under other preconditions than the motion's own; procedures check time and order by themselves.
+/// Decides a vote with custom preconditions. Procedures check timing and order themselves.
 pub fn decide_under(
     motion: Motion,
     conditions: &[Condition],
@@ -180,7 +180,7 @@ pub fn decide_under(
     }
 }
 
-/// The counts of the bodies that vote on the motion, in the order of [`Body`].
+/// Returns the counts of the voting bodies, in the order of [`Body`].
 fn voting(motion: Motion, voters: Voters, counts: &[BodyCount]) -> Result<Vec<BodyCount>, VoteError> {
     const CHAMBERS: &[Body] = &[Body::Senate, Body::Majilis];
     let allowed = match voters {
@@ -205,7 +205,7 @@ fn voting(motion: Motion, voters: Voters, counts: &[BodyCount]) -> Result<Vec<Bo
     if voters == Voters::Together { together(&ordered).map(|sum| vec![sum]) } else { Ok(ordered) }
 }
 
-/// The deputies of both Chambers as one body: signatures are counted of the Parliament's total number.
+/// Combines both Chambers into one body, because signatures are counted against Parliament's total number.
 fn together(counts: &[BodyCount]) -> Result<BodyCount, VoteError> {
     let mut sum = BodyCount { seats: Some(0), ..BodyCount::signatures(Body::Parliament, 0, 0) };
     for count in counts {
@@ -223,7 +223,7 @@ fn together(counts: &[BodyCount]) -> Result<BodyCount, VoteError> {
     Ok(sum)
 }
 
-/// A vote as it is given.
+/// The inputs of a vote.
 struct Vote<'a> {
     motion: Motion,
     rule: &'a MotionRule,
@@ -234,10 +234,11 @@ struct Vote<'a> {
 }
 
 impl Vote<'_> {
-    /// The decision with every share taken `of` this total number.
+    /// Decides the vote with `of` as the base of every share.
     fn decide(&self, ordered: &[BodyCount], of: TotalNumber) -> Decision {
         let mut decision = self.decide_by_rule(ordered, of);
-        // What is put to the vote as an approval is approved all the same where it was rejected once and is not rejected now.
+        // A program that was rejected once is approved unless it is rejected again, even if the vote to approve it
+        // fails.
         let again = self.motion == Motion::ProgramApproval && self.facts.program_rejected == Some(true);
         if again && decision.outcome == VoteOutcome::NotAdopted {
             let rejected = Condition::NotRejected.check(self.facts, self.at, ordered).answer != Answer::Met;
@@ -257,7 +258,8 @@ impl Vote<'_> {
         draft.finish(self.motion, self.at)
     }
 
-    /// One outcome by both total numbers is the outcome, and a flag says that seats are vacant. Two outcomes are a question.
+    /// Reconciles the decisions under both total numbers. Equal outcomes stand, with a flag about vacant seats.
+    /// Different outcomes raise a question.
     fn reconcile(&self, mut seats: Decision, in_office: &Decision, ordered: &[BodyCount]) -> Decision {
         let vacant = ordered.iter().filter(|count| count.whole(TotalNumber::Seats) != count.total);
         let bar = self.rule.bar.unwrap_or(QUORUM);
@@ -291,7 +293,7 @@ impl Vote<'_> {
     }
 }
 
-/// What is met by one total number and missed by the other, with both numbers: a quorum, a bar, or how many have to initiate the motion.
+/// Describes each quorum, threshold or initiative that is met under one total number but not the other.
 fn turned(seats: &Decision, in_office: &Decision, ordered: &[BodyCount]) -> Vec<Step> {
     let compared = |decision: &Decision| -> Vec<(Step, Comparison)> {
         decision.steps.iter().filter_map(|step| Some((step.clone(), step.comparison?))).collect()
@@ -314,24 +316,24 @@ fn turned(seats: &Decision, in_office: &Decision, ordered: &[BodyCount]) -> Vec<
     turned.map(step).collect()
 }
 
-/// A decision being made.
+/// A decision under construction.
 struct Draft<'a> {
     rule: &'a MotionRule,
     bodies: Vec<BodyDecision>,
-    /// The total number that shares are taken of.
+    /// The base of the shares.
     of: TotalNumber,
     steps: Vec<Step>,
     reasons: Vec<Step>,
     flags: Vec<Step>,
     findings: Vec<Finding>,
-    /// The names in [`Facts`] of what nobody stated and the vote needs.
+    /// The names of required [`Facts`] that were not stated.
     asked: Vec<&'static str>,
-    /// What stands against adoption; the first of [`OBSTACLES`] among them is the outcome.
+    /// The obstacles to adoption. The first in the order of [`OBSTACLES`] is the outcome.
     obstacles: BTreeSet<VoteOutcome>,
 }
 
-/// What can stand against adoption, the one that decides first: without a quorum nothing was decided, and what could not be
-/// put to the vote has no result to be in doubt about.
+/// The obstacles to adoption, by precedence. Without a quorum nothing is decided, and an inadmissible motion has no
+/// result to be uncertain about.
 const OBSTACLES: [VoteOutcome; 4] =
     [VoteOutcome::NoQuorum, VoteOutcome::Inadmissible, VoteOutcome::Unresolved, VoteOutcome::NotAdopted];
 
@@ -378,7 +380,7 @@ impl<'a> Draft<'a> {
         }
     }
 
-    /// Not less than two thirds of the total number of a body are present.
+    /// Checks that at least two thirds of a body's total number are present.
     fn check_quorum(&mut self) {
         if self.rule.voters == Voters::Together {
             return;
@@ -446,12 +448,12 @@ impl<'a> Draft<'a> {
             let hangs = hangs(count.votes_for, whole, bar, count.doubt.perhaps_for(), open_seats(count, self.of));
             let met = bar.is_met(count.votes_for, whole);
             let casting = if met || hangs { None } else { casting_vote(motion, count, whole) };
-            // One more vote on either side, and the votes are not equal.
+            // One more vote on either side would break the tie.
             let hangs = hangs || (casting.is_some() && count.doubt.stray_present > 0);
             let casting = casting.filter(|_| !hangs);
             missed |= !met && !hangs && casting.as_ref().is_none_or(|vote| vote.outcome == VoteOutcome::NotAdopted);
             open |= hangs || casting.as_ref().is_some_and(|vote| vote.outcome == VoteOutcome::Unresolved);
-            // The Chairperson's vote replaces the majority, so a missed majority is no reason any more.
+            // The casting vote replaces the majority, so a missed majority is no longer a reason.
             self.reasons.extend((!met && casting.is_none()).then(|| step.clone()));
             body.bar = step.comparison;
             body.margin = Margin::of(count.votes_for, whole, bar);
@@ -462,7 +464,7 @@ impl<'a> Draft<'a> {
                 self.steps.push(step);
             }
         }
-        // One Chamber that certainly misses the bar settles a joint vote, whatever is open in the other.
+        // A joint vote fails if one Chamber certainly misses the threshold, regardless of doubts about the other.
         if missed {
             self.obstacles.insert(VoteOutcome::NotAdopted);
         } else if open {
@@ -470,7 +472,7 @@ impl<'a> Draft<'a> {
         }
     }
 
-    /// Whether a Chamber votes between the last working day of June and the first one of September (Art. 59(3)).
+    /// Returns whether a Chamber votes between the last working day of June and the first of September (Art. 59(3)).
     fn is_between_sessions(&self, at: When) -> bool {
         let of_chambers = self.bodies.iter().any(|body| matches!(body.count.body, Body::Senate | Body::Majilis));
         of_chambers && matches!(at.date.month(), 7 | 8)
@@ -502,7 +504,8 @@ impl<'a> Draft<'a> {
     }
 
     fn finish(mut self, motion: Motion, at: When) -> Decision {
-        // A motion that fails whatever nobody stated has failed; unless something follows from a failure that was put to the vote.
+        // A motion that fails regardless of missing facts has failed, unless the failure of an admissible motion has
+        // consequences.
         let fails =
             self.obstacles.contains(&VoteOutcome::NotAdopted) && motion.consequence(VoteOutcome::NotAdopted).is_none();
         if !self.asked.is_empty() && !fails {
@@ -528,7 +531,7 @@ impl<'a> Draft<'a> {
     }
 }
 
-/// How many of the total number may not be there; seats laid down are there whoever sits on them.
+/// Returns how many of the total number may not exist. Statutory seats exist regardless of who holds them.
 fn open_seats(count: &BodyCount, of: TotalNumber) -> u64 {
     match of {
         TotalNumber::Seats => 0,
@@ -542,19 +545,19 @@ fn last_step(rule: &MotionRule, motion: Motion, outcome: VoteOutcome) -> Step {
         .with("outcome", Value::Word(format!("vote-{}", outcome.name())))
 }
 
-/// Names what `[facts]` do not state, as it is written there.
+/// Returns a step that lists the missing keys of `[facts]`.
 pub(crate) fn facts_step(article: &'static str, key: &str, facts: &[&str]) -> Step {
     Step::new(Citation::constitution(article), key).with("facts", Value::Text(facts.join(", ")))
 }
 
-/// The vote of the Chairperson over equal votes, and what the body decided by it.
+/// The Chairperson's casting vote and its result.
 struct CastingVote {
     step: Step,
     outcome: VoteOutcome,
 }
 
-/// Equal votes are decided by the Chairperson's: in the Constitutional Council (Art. 71(2)), and in a Chamber where exactly half of the total
-/// number voted for and a majority is asked for (Law on the Parliament, Art. 9(6)).
+/// Applies the Chairperson's casting vote: to a tie in the Constitutional Council (Art. 71(2)), and in a Chamber if a
+/// majority is required and exactly half of the total number voted for (Law on the Parliament, Art. 9(6)).
 fn casting_vote(motion: Motion, count: &BodyCount, whole: u64) -> Option<CastingVote> {
     if count.votes_for == 0 || count.against != Some(count.votes_for) || motion.is_secret() {
         return None;
@@ -571,7 +574,7 @@ fn casting_vote(motion: Motion, count: &BodyCount, whole: u64) -> Option<Casting
     let (side, outcome) = match count.chairperson {
         Some(Choice::For) => ("for", VoteOutcome::Adopted),
         Some(Choice::Against) => ("against", VoteOutcome::NotAdopted),
-        // Whoever stands in for the Chairperson of the Council has no such vote, and it is held again with a member who was absent.
+        // An acting Chairperson of the Council has no casting vote. The vote is repeated with a member who was absent.
         Some(Choice::Absent) if of_council => {
             let step = Step::new(Citation::council("33(3)"), "vote-is-repeated").with("votes", count.votes_for);
             return Some(CastingVote { step, outcome: VoteOutcome::Unresolved });
@@ -585,8 +588,8 @@ fn casting_vote(motion: Motion, count: &BodyCount, whole: u64) -> Option<Casting
     Some(CastingVote { step, outcome })
 }
 
-/// A comparison of a part of the total number as a step, with the least number that would do. Its key says on which side of
-/// it the part is: missed, exact, or exceeded.
+/// Returns a step that compares a part of the total number with the required minimum. Its key is missed, exact or
+/// exceeded.
 fn compare(citation: Citation, key: &str, body: Body, part: u64, total: u64, bar: Threshold) -> Step {
     let number = |number: Option<u64>| number.map_or_else(|| Value::Word("not-stated".to_owned()), Value::Number);
     let margin = Margin::of(part, total, bar);
@@ -605,7 +608,7 @@ fn compare(citation: Citation, key: &str, body: Body, part: u64, total: u64, bar
     step.comparing(part, total, bar)
 }
 
-/// Whether what cannot be known could turn the comparison: `more` votes cast, or so many seats not there.
+/// Returns whether `more` votes, or the given number of missing seats, could change the comparison.
 fn hangs(part: u64, total: u64, bar: Threshold, more: u64, seats: u64) -> bool {
     let met = bar.is_met(part, total);
     let with_votes = bar.is_met(part.saturating_add(more), total);
@@ -613,11 +616,11 @@ fn hangs(part: u64, total: u64, bar: Threshold, more: u64, seats: u64) -> bool {
     with_votes != met || without_seats != met
 }
 
-/// Every message key of this module's steps, with the names of its values. Steps marked *compares* hold their comparison.
+/// The message keys of this module's steps, with their argument names.
 pub const STEPS: &[(&str, &[&str])] = &[
     (DO_NOT_ADD_UP.name(), &["body"]),
     ("presence-not-stated", &["body"]),
-    // Compare. `short` are missing to `needed`; `spare` are more than it takes.
+    // These steps include a comparison. `short` is the shortfall from `needed`, and `spare` is the surplus.
     ("presence-missed", COMPARED),
     ("presence-exact", COMPARED),
     ("presence-exceeded", COMPARED),
@@ -627,12 +630,12 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("bar-missed", COMPARED),
     ("bar-exact", COMPARED),
     ("bar-exceeded", COMPARED),
-    // A body of so many `seats` cannot have so many members in office.
+    // The number of members in office is impossible for this many `seats`.
     ("total-cannot-be", &["body", "total", "seats"]),
     // `votes` on either side; `chairperson` is the word `for`, `against` or `not-stated`.
     ("chairperson-decides", &["body", "votes", "chairperson"]),
     ("vote-is-repeated", &["votes"]),
-    // `facts` are the names under which a file states them, for a prerequisite and for an impediment.
+    // `facts` has the keys of the missing prerequisites or impediments.
     ("facts-missing", &["facts"]),
     ("facts-supposed", &["facts"]),
     // Two total numbers, the least number of votes by each, and two outcomes, which are words.
@@ -646,7 +649,7 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("outside-the-session", &["date"]),
     ("quorum-set-elsewhere", &[]),
     ("council-abstention", &["abstained"]),
-    // The votes of so many members cannot be known, and the outcome hangs on them.
+    // The outcome depends on this many unknown votes.
     ("hangs-on-doubt", &["body", "votes"]),
     // `motion` and `outcome` are words.
     ("vote-outcome", &["motion", "outcome"]),

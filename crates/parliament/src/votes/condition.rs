@@ -1,8 +1,8 @@
-//! What must hold before a motion may be put to the vote, and how it is checked.
+//! The preconditions of motions, and their checks.
 //!
-//! The facts come from minutes and letters and are inputs, as they stand in [`Facts`]. Each check is a step with its article, its
-//! figures and one of three answers: met, not met, not stated. What nobody stated decides nothing: a prerequisite is asked for by name,
-//! and an impediment is named as what the outcome supposes not to be there.
+//! The [`Facts`] are inputs, taken from minutes and letters. Each check is a step with its article, its figures and a
+//! result: met, not met or not stated. A missing prerequisite is requested by name. A missing impediment is assumed
+//! absent, and the assumption is reported.
 
 use std::collections::BTreeMap;
 
@@ -88,7 +88,7 @@ pub enum LastDissolution {
     Never(Never),
 }
 
-/// The word `never`, where a day could stand.
+/// The word `never` in place of a date.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Never {
@@ -96,7 +96,7 @@ pub enum Never {
     Never,
 }
 
-/// What the minutes and letters state beside the votes.
+/// The facts about a vote that minutes and letters state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "snake_case")]
 pub struct Facts {
@@ -177,7 +177,7 @@ pub struct Facts {
     pub barred_by_council: Option<bool>,
     /// Whether the issue is none of those for which the extraordinary session was called.
     pub beyond_the_call: Option<bool>,
-    /// How it was ruled that the total number of deputies is taken while seats are vacant.
+    /// The ruling on the total number of deputies while seats are vacant.
     pub total_number: Option<TotalNumber>,
     /// Whether the Senate transferred the results of its investigation to the joint session.
     pub results_transferred: Option<bool>,
@@ -185,7 +185,7 @@ pub struct Facts {
     pub referendum: Option<ReferendumFigures>,
 }
 
-/// What must hold before a motion may be put to the vote or an event may take place.
+/// A precondition of a motion or event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Condition {
     /// Initiated by not less than one fifth of the Parliament's deputies (Art. 53(7)).
@@ -222,11 +222,11 @@ pub enum Condition {
     SevenCommittees,
     /// The votes against the Government's program are not two thirds of each Chamber, which would be its second rejection (Art. 53(6)).
     NotRejected,
-    /// A fact must be stated as so, under this article: a prerequisite.
+    /// A prerequisite: the fact must be stated as true, under this article.
     Stated(Fact, &'static str),
-    /// A fact must not be stated as so, under this article: an impediment.
+    /// An impediment: the fact must not be stated as true, under this article.
     Unless(Fact, &'static str),
-    /// Whoever took over the powers of the President may not initiate amendments (Art. 48(1)).
+    /// An acting President may not initiate amendments (Art. 48(1)).
     NotActingPresident,
     /// Nominated by the President in the Senate, by the deputies in the Majilis (Art. 58(1)).
     ChairpersonNominated,
@@ -239,7 +239,7 @@ pub enum Condition {
 }
 
 named! {
-    /// A fact that is stated as so or as not so.
+    /// A boolean fact.
     pub enum Fact {
         /// See [`Facts::president_consents`].
         PresidentConsents = "president-consents",
@@ -283,13 +283,13 @@ named! {
 }
 
 named! {
-    /// What a check comes to.
+    /// The result of a check.
     pub enum Answer {
         /// The condition holds.
         Met = "met",
-        /// It does not.
+        /// The condition does not hold.
         NotMet = "not-met",
-        /// Nobody stated what it takes to know.
+        /// A required fact was not stated.
         NotStated = "not-stated",
     }
 }
@@ -297,13 +297,13 @@ named! {
 /// A condition that was checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Checked {
-    /// What the check comes to.
+    /// The result.
     pub answer: Answer,
     /// The check as a step.
     pub step: Step,
-    /// The name in [`Facts`] of what answers it.
+    /// The name of the relevant field of [`Facts`].
     pub fact: &'static str,
-    /// Whether it is an impediment that nobody stated: the act is not stopped by it, and stands only where there is none.
+    /// Whether this is an unstated impediment. The act proceeds, but is valid only if the impediment is absent.
     pub supposed: bool,
 }
 
@@ -332,7 +332,7 @@ impl Fact {
         }
     }
 
-    /// Its name in [`Facts`].
+    /// Returns the name of the field in [`Facts`].
     fn field(self) -> &'static str {
         match self {
             Self::PresidentConsents => "president_consents",
@@ -359,7 +359,7 @@ impl Fact {
 }
 
 impl Condition {
-    /// The article that asks for it.
+    /// Returns the article that requires the condition.
     pub fn article(self) -> &'static str {
         match self {
             Self::FifthOfParliament => "53(7)",
@@ -384,7 +384,7 @@ impl Condition {
         }
     }
 
-    /// The message key of its step, without `step-`.
+    /// Returns the message key of its step, without `step-`.
     pub fn key(self) -> &'static str {
         match self {
             Self::FifthOfParliament => "condition-fifth-of-parliament",
@@ -436,7 +436,7 @@ impl Condition {
         }
     }
 
-    /// The name in [`Facts`] of what answers the condition.
+    /// Returns the name of the relevant field of [`Facts`].
     fn fact(self, facts: &Facts) -> &'static str {
         match self {
             Self::FifthOfParliament | Self::ThirdOfMajilis | Self::ThirdOfChamber => "initiators",
@@ -463,7 +463,7 @@ impl Condition {
         }
     }
 
-    /// The step with its figures, and whether the condition is met; `None` where a fact is not stated.
+    /// Returns the step with its figures, and whether the condition is met, or `None` if a fact is not stated.
     fn measure(self, step: Step, facts: &Facts, now: When, counts: &[BodyCount]) -> (Step, Option<bool>) {
         match self {
             Self::FifthOfParliament => {
@@ -523,7 +523,7 @@ impl Condition {
     }
 }
 
-/// The total number of the deputies of these bodies, where every one of them has a count.
+/// Returns the total number of deputies in these bodies, if each has a count.
 fn total_of(counts: &[BodyCount], bodies: &[Body]) -> Option<u64> {
     bodies.iter().try_fold(0_u64, |sum, body| {
         let count = counts.iter().find(|count| count.body == *body)?;
@@ -582,7 +582,7 @@ fn commission(step: Step, commission: Option<Commission>) -> (Step, Option<bool>
     (step, commission.map(equal))
 }
 
-/// The event is not before the day it is counted from, nor after the last day of the term.
+/// Checks that the event falls within the term.
 fn within(step: Step, since: Option<Date>, now: When, term: Term) -> (Step, Option<bool>) {
     let last = since.map(|since| term.last_day(since, &[], &|_| true));
     let met = since.zip(last).map(|(since, last)| (since..=last).contains(&now.date));
@@ -590,7 +590,7 @@ fn within(step: Step, since: Option<Date>, now: When, term: Term) -> (Step, Opti
     (step, met)
 }
 
-/// The event is after the whole term.
+/// Checks that the event is after the term.
 fn after(step: Step, since: Option<When>, now: When, term: Term) -> (Step, Option<bool>) {
     let shown = since.map(|since| since.to_string());
     let step = match shown {
@@ -601,7 +601,7 @@ fn after(step: Step, since: Option<When>, now: When, term: Term) -> (Step, Optio
     (step, since.map(|since| term.has_passed(since, now, &|_| true)))
 }
 
-/// A year from a day ends on the day of the same number.
+/// Checks that a delegation lasts at most a year, which ends on the same day of the month.
 fn delegated(step: Step, facts: &Facts) -> (Step, Option<bool>) {
     let step = with_date(with_date(step, "from", facts.delegated_from), "until", facts.delegated_until);
     let met = facts
@@ -611,7 +611,8 @@ fn delegated(step: Step, facts: &Facts) -> (Step, Option<bool>) {
     (step, met)
 }
 
-/// Whether two thirds of the total number of each Chamber did not vote against; `None` where they may have.
+/// Returns whether the votes against fall short of a rejection by two thirds of each Chamber, or `None` if they may
+/// not.
 fn not_rejected(counts: &[BodyCount]) -> Option<bool> {
     let two_thirds =
         |against, count: &BodyCount| Threshold::NotLessThan(Ratio::TWO_THIRDS).is_met(against, count.total);
@@ -622,7 +623,7 @@ fn not_rejected(counts: &[BodyCount]) -> Option<bool> {
     counts.iter().all(|count| count.against.is_some()).then_some(false)
 }
 
-/// Who nominates the Chairperson of the Chamber that votes.
+/// Returns who nominates the Chairperson of the voting Chamber.
 fn nominator(counts: &[BodyCount]) -> Option<Proposer> {
     match counts.first()?.body {
         Body::Senate => Some(Proposer::President),
@@ -631,14 +632,14 @@ fn nominator(counts: &[BodyCount]) -> Option<Proposer> {
     }
 }
 
-/// Only a draft that costs the state needs the resolution.
+/// Checks for the Government's resolution, which only a draft with budget costs needs.
 fn government_resolution(facts: &Facts) -> Option<bool> {
     if facts.costs_the_state? { facts.government_agrees } else { Some(true) }
 }
 
 fn not_in_last_six_months(step: Step, facts: &Facts, now: When) -> (Step, Option<bool>) {
     let ends = facts.president_term_ends;
-    // The day on which exactly six months are left is not among them, as in the calendar.
+    // As in the calendar, the day on which exactly six months remain is excluded.
     let met = ends.map(|ends| Term::Months(6).last_day(now.date, &[], &|_| true) <= ends);
     (with_date(step, "ends", ends).with("date", now.date), met)
 }

@@ -1,4 +1,4 @@
-//! What follows from a vote by the Constitution alone, so that whoever reads an outcome learns what it means.
+//! The constitutional consequences of votes.
 
 use super::chamber::VoteOutcome;
 use super::motion::Motion;
@@ -6,7 +6,7 @@ use saylau_tally::law::Citation;
 use saylau_tally::outcome::Step;
 
 impl Motion {
-    /// What follows from this outcome, as a step of the same words that the procedures use; absent where the outcome says it all.
+    /// Returns the consequence of an outcome, using the procedures' message keys, or `None` if there is nothing to add.
     pub fn consequence(self, outcome: VoteOutcome) -> Option<Step> {
         let (key, article) = match (self, outcome) {
             (Self::ConfidenceOnDraft, VoteOutcome::NotAdopted) => ("draft-deemed-adopted", "61(7)"),

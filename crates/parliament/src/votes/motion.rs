@@ -1,7 +1,7 @@
-//! What the Chambers and other bodies vote on: for each kind of motion, who votes, the bar, its base and its preconditions.
+//! The kinds of motion, with their voting bodies, thresholds, bases and preconditions.
 //!
-//! This is the table of the Constitution's parliamentary majorities in its wording of 7 October 1998. The base is always the
-//! total number of deputies, never those present; at a joint session each Chamber is counted apart.
+//! This table has the Constitution's parliamentary majorities in its wording of 7 October 1998. The base is always the
+//! total number of deputies, never those present. At a joint session each Chamber is counted separately.
 
 use jiff::civil::{Date, date};
 
@@ -12,9 +12,9 @@ use crate::named::named;
 use saylau_tally::law::{Act, Citation};
 use saylau_tally::share::{Ratio, Threshold};
 
-/// The name of the wording this table holds.
+/// The name of the implemented wording.
 pub const EDITION: &str = "1998";
-/// The first day of the wording this table holds.
+/// The first day of the implemented wording.
 pub const IN_FORCE_FROM: Date = date(1998, 10, 7);
 /// The last day of that wording: the one of 21 May 2007 gave most votes on the Government to the Majilis alone.
 pub const IN_FORCE_UNTIL: Date = date(2007, 5, 20);
@@ -137,9 +137,9 @@ named! {
 pub enum Voters {
     /// One body, one of these.
     One(&'static [Body]),
-    /// Both Chambers, each counted apart.
+    /// Both Chambers, counted separately.
     EachChamber,
-    /// One Chamber, or both with each counted apart.
+    /// One Chamber, or both counted separately.
     AnyChambers,
     /// The deputies of both Chambers together; they sign and need no quorum.
     Together,
@@ -148,17 +148,17 @@ pub enum Voters {
 /// How a motion is decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MotionRule {
-    /// The article that knows the motion.
+    /// The article that provides for the motion.
     pub article: &'static str,
     /// Who votes.
     pub voters: Voters,
-    /// What adopts, of the total number; absent for a sitting, which needs its quorum only.
+    /// The threshold as a share of the total number, or `None` for a sitting, which needs only its quorum.
     pub bar: Option<Threshold>,
-    /// The act that sets the bar.
+    /// The act that sets the threshold.
     bar_act: Act,
     /// Its article.
     bar_article: &'static str,
-    /// What must hold before the vote.
+    /// The preconditions.
     pub conditions: &'static [Condition],
 }
 
@@ -174,7 +174,7 @@ const ONE_FIFTH: Threshold = Threshold::NotLessThan(Ratio::ONE_FIFTH);
 /// Not less than two thirds of the total number are present at a sitting of a Chamber (Art. 59(5)) and of the Constitutional Council.
 pub const QUORUM: Threshold = TWO_THIRDS;
 
-/// Where the quorum of a body stands; absent where no law that is held sets one.
+/// Returns the provision that sets a body's quorum, or `None` if no implemented law does.
 pub fn quorum_at(body: Body) -> Option<Citation> {
     match body {
         Body::Senate | Body::Majilis => Some(Citation::constitution("59(5)")),
@@ -193,7 +193,7 @@ const MASLIKHAT: Voters = Voters::One(&[Body::Maslikhat]);
 /// Persons whom a Chamber elects or agrees to are proposed by the President.
 const PRESIDENT: &[Proposer] = &[Proposer::President];
 
-/// A motion of both Chambers, each counted apart.
+/// Creates a rule for both Chambers, counted separately.
 const fn each(article: &'static str, bar: Threshold) -> MotionRule {
     MotionRule::new(article, Voters::EachChamber, bar)
 }
@@ -203,17 +203,17 @@ impl MotionRule {
         Self { article, voters, bar: Some(bar), bar_act: Act::Constitution, bar_article: article, conditions: &[] }
     }
 
-    /// The bar stands in another article than the motion.
+    /// Cites a different article for the threshold.
     const fn bar_in(self, bar_article: &'static str) -> Self {
         Self { bar_article, ..self }
     }
 
-    /// The Constitution names a majority, and the Law on the Constitutional Council of whom it is taken.
+    /// Cites the Law on the Constitutional Council, which defines the base of the Constitution's majority.
     const fn bar_in_law_on_council(self, bar_article: &'static str) -> Self {
         Self { bar_act: Act::ConstitutionalCouncil, bar_article, ..self }
     }
 
-    /// Where the bar stands.
+    /// Returns the provision that sets the threshold.
     pub fn bar_at(&self) -> Citation {
         Citation { act: self.bar_act, article: self.bar_article.into() }
     }
@@ -223,7 +223,7 @@ impl MotionRule {
     }
 }
 
-/// Art. 61(4), 61(6): what may keep a draft from being considered at all.
+/// Art. 61(4), 61(6): the impediments to considering a draft.
 const NEW_DRAFT: &[Condition] = &[Unless(Fact::RejectedTwice, "61(4)"), Condition::GovernmentResolution];
 /// Art. 61(4): the Senate considers what the Majilis approved.
 const FROM_MAJILIS: &[Condition] = &[Stated(Fact::MajilisApproved, "61(4)")];
@@ -276,7 +276,7 @@ const ELECTION: &[Condition] =
     &[Condition::Secret, Condition::ChairpersonNominated, Unless(Fact::LacksStateLanguage, "58(1)")];
 
 impl Motion {
-    /// Who votes on the motion, by which bar, and what must hold before: one row a motion.
+    /// Returns the motion's voting bodies, threshold and preconditions.
     pub const fn rule(self) -> MotionRule {
         match self {
             Self::Sitting => MotionRule { bar: None, ..MotionRule::new("59(5)", Voters::AnyChambers, QUORUM) },
@@ -356,7 +356,7 @@ impl Motion {
         }
     }
 
-    /// Whether votes on the motion are secret, so that no list of names may be read (Art. 58(1)).
+    /// Returns whether the ballot is secret, so that a list of names is not accepted (Art. 58(1)).
     pub fn is_secret(self) -> bool {
         self.rule().conditions.contains(&Condition::Secret)
     }

@@ -1,8 +1,8 @@
-//! The roll of a body, the votes of its members, and the counts they give.
+//! Counts members' votes against the roll of a body.
 //!
-//! Every bar of the Chambers is taken of the total number of deputies, so the count starts from the roll and not from the
-//! votes: whoever is on the roll and has no vote still weighs in the base. A vote that is not a deputy's own is a finding and is
-//! not counted; one that cannot be known is kept apart as a [`Doubt`], so that a decision can say whether it hangs on it.
+//! Every threshold is based on the total number of deputies, so the count starts from the roll: a member without a vote
+//! is still in the base. A proxy vote is reported and not counted. An uncertain vote is tracked as a [`Doubt`], so that
+//! a decision can report whether it depends on that vote.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -32,18 +32,19 @@ named! {
 }
 
 named! {
-    /// What the total number of the members is, where seats are vacant. No law defines it.
+    /// The meaning of "total number" while seats are vacant, which no law defines.
     pub enum TotalNumber {
-        /// The seats laid down for the body.
+        /// The statutory number of seats.
         Seats = "seats",
         /// The members in office.
         InOffice = "in-office",
     }
 }
 
-/// Art. 50(2)-(3) and 71(1): the seats of a body on a day of the wording of 1998. In those years the Republic had 14 oblasts, one city of
-/// republican significance and the capital, which elect two senators each; the President appoints seven. Former Presidents are members of
-/// the Constitutional Council for life, beside its seven.
+/// Returns a body's statutory seats on a day under the 1998 wording (Art. 50(2)-(3), 71(1)).
+///
+/// The 14 oblasts, the one city of republican significance and the capital each elected two senators, and the President
+/// appointed seven. Former Presidents are life members of the Constitutional Council in addition to its seven.
 pub fn seats_laid_down(body: Body, on: Date, in_office: u64) -> Option<u64> {
     match body {
         Body::ConstitutionalCouncil => Some(in_office.max(7)),
@@ -77,10 +78,10 @@ pub struct Roll {
     pub body: Body,
     /// Its members, each once; vacant seats are not on the roll.
     pub members: Vec<Id>,
-    /// The seats laid down for it, where known: see [`BodyCount::seats`].
+    /// The statutory seats, if known. See [`BodyCount::seats`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seats: Option<u64>,
-    /// The Chairperson, where the vote of the Chairperson decides a tie (Art. 71(2)).
+    /// The Chairperson, if the Chairperson has a casting vote (Art. 71(2)).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub chairperson: Option<Id>,
 }
@@ -92,27 +93,27 @@ pub struct MemberVote {
     pub member: Id,
     /// The body the row names.
     pub body: Body,
-    /// The vote; absent where the row does not say it in a way anybody understands.
+    /// The vote, or `None` if it is not recognised.
     pub choice: Option<Choice>,
-    /// Who cast it, where the row says so; anybody but the member is a vote by proxy (Art. 52(2)).
+    /// Who cast the vote, if stated. A vote cast by anyone but the member is a proxy vote (Art. 52(2)).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cast_by: Option<Id>,
-    /// Whose name it may be, misspelt, where no roll has this one and everybody whose name is like it has a row.
+    /// The member whose name this may misspell, if it is on no roll and every member with a similar name has a row.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub resembles: Option<Id>,
-    /// Where the row stands.
+    /// The location of the row.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub place: Option<Place>,
 }
 
-/// A row of the list of votes that does not say for certain whose vote it is.
+/// A vote row that cannot be attributed to a member.
 ///
-/// It is in no figure. But somebody who seems to have no row may have cast it, so a decision can hang on it.
+/// It is not counted, but a member who seems to have no row may have cast it, so a decision can depend on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stray {
-    /// The body, where the row leaves no doubt about it.
+    /// The body, if it is certain.
     pub body: Option<Body>,
-    /// The vote, where the row says it in a way that is understood.
+    /// The vote, if it is recognised.
     pub choice: Option<Choice>,
 }
 
@@ -123,27 +124,27 @@ pub struct BodyCount {
     pub body: Body,
     /// The members in office.
     pub total: u64,
-    /// The seats laid down for it, vacant ones included; absent where nobody states them. Whether a bar is taken of these or of the
-    /// members in office the law does not say, see [`TotalNumber`].
+    /// The statutory seats including vacant ones, if stated. The law does not say whether these or the members in
+    /// office are the base; see [`TotalNumber`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seats: Option<u64>,
-    /// Members present, where known.
+    /// Members present, if known.
     pub present: Option<u64>,
     /// Votes for.
     pub votes_for: u64,
-    /// Votes against, where known.
+    /// Votes against, if known.
     pub against: Option<u64>,
-    /// Abstentions, where known.
+    /// Abstentions, if known.
     pub abstained: Option<u64>,
-    /// How the Chairperson voted, where it is known and matters (Art. 71(2)).
+    /// The Chairperson's vote, if known and relevant (Art. 71(2)).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub chairperson: Option<Choice>,
-    /// What the list of votes leaves open.
+    /// The uncertainty in the list of votes.
     #[serde(default)]
     pub doubt: Doubt,
 }
 
-/// What cannot be known from a list of votes and is in no figure.
+/// The uncertain parts of a list of votes, which no figure includes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Doubt {
     /// Members whose vote is not known: the list gives two different ones, or they sit in both Chambers.
@@ -152,10 +153,10 @@ pub struct Doubt {
     pub present: u64,
     /// Members of the total whose seat is in doubt because they are on the rolls of both Chambers (Art. 50(4)).
     pub seats: u64,
-    /// Votes for the motion in rows that do not say for certain whose they are, as far as anybody can have cast them.
+    /// Unattributed votes for the motion, capped at the number of members who could have cast them.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub stray_votes: u64,
-    /// Members who were present by such rows.
+    /// The members whom unattributed rows show as present.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub stray_present: u64,
 }
@@ -166,19 +167,19 @@ fn is_zero(number: &u64) -> bool {
 }
 
 impl Doubt {
-    /// How many more may have voted for.
+    /// Returns how many more members may have voted for.
     pub fn perhaps_for(&self) -> u64 {
         self.votes.saturating_add(self.stray_votes)
     }
 
-    /// How many more may have been present.
+    /// Returns how many more members may have been present.
     pub fn perhaps_present(&self) -> u64 {
         self.present.saturating_add(self.stray_present)
     }
 }
 
 impl BodyCount {
-    /// A count from totals, everything known.
+    /// Creates a count from complete totals.
     pub fn totals(body: Body, total: u64, present: u64, votes_for: u64, against: u64, abstained: u64) -> Self {
         Self {
             body,
@@ -193,12 +194,12 @@ impl BodyCount {
         }
     }
 
-    /// A count of signatures: how many of the total number signed.
+    /// Creates a count of signatures out of the total number.
     pub fn signatures(body: Body, total: u64, signed: u64) -> Self {
         Self { present: None, against: None, abstained: None, ..Self::totals(body, total, 0, signed, 0, 0) }
     }
 
-    /// What a bar is taken of.
+    /// Returns the base of a threshold.
     pub fn whole(&self, of: TotalNumber) -> u64 {
         match of {
             TotalNumber::Seats => self.seats.map_or(self.total, |seats| seats.max(self.total)),
@@ -206,12 +207,13 @@ impl BodyCount {
         }
     }
 
-    /// Whether a body of so many seats cannot have so many members: more than seats, or too few to ever hold a sitting.
+    /// Returns whether the number of members is impossible: more than the seats, or too few for a quorum.
     pub fn cannot_be(&self) -> bool {
         self.seats.is_some_and(|seats| self.total > seats || !QUORUM.is_met(self.total, seats))
     }
 
-    /// Whether the figures contradict each other: more votes than present, more present than the total number, or no members.
+    /// Returns whether the figures are inconsistent: more votes than members present, more present than the total, or
+    /// no members.
     pub fn contradicts_itself(&self) -> bool {
         let cast = [self.votes_for, self.against.unwrap_or(0), self.abstained.unwrap_or(0)];
         let cast = cast.into_iter().try_fold(0_u64, u64::checked_add);
@@ -220,33 +222,33 @@ impl BodyCount {
     }
 }
 
-/// The counts of a list of votes, and the doubts about it.
+/// The counts and findings of a list of votes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RollCall {
-    /// One count a roll, in the order of the rolls.
+    /// One count per roll, in the order of the rolls.
     pub counts: Vec<BodyCount>,
-    /// What is in those counts for each member, in the order of the rolls and then of the members' identifiers.
+    /// How each member was counted, ordered by roll and then by identifier.
     pub members: Vec<CountedMember>,
-    /// What was found wrong with rows and rolls, in their order.
+    /// The problems with rows and rolls, in order.
     pub findings: Vec<Finding>,
-    /// The rows that are in no figure, by their index, with the code of the finding that says why.
+    /// The finding code of each uncounted row, by its index.
     pub set_aside: BTreeMap<usize, String>,
 }
 
-/// One member of a roll, and what of them is in the count.
+/// A member of a roll and how they were counted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CountedMember {
     /// The body whose roll the member is on.
     pub body: Body,
     /// The member.
     pub member: Id,
-    /// What is in the count.
+    /// How the member was counted.
     pub counted: Counted,
-    /// The row it was taken from, where it was taken from one and that has a place.
+    /// The location of the source row, if any.
     pub place: Option<Place>,
 }
 
-/// What is in the count for one member.
+/// How a member was counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Counted {
@@ -270,11 +272,11 @@ pub const WITHOUT_VOTE: Code = Code::DeputyWithoutVote;
 pub(super) const DO_NOT_ADD_UP: Code = Code::VotesDoNotAddUp;
 const UNREADABLE: Code = Code::VoteUnreadable;
 
-/// Counts a list of votes against the rolls; `strays` are the rows of the list that name no member or no body.
+/// Counts a list of votes against the rolls. `strays` are the rows that name no member or no body.
 ///
-/// Not counted, each with a finding: a row of somebody who is not on the roll of the body it names, a vote by proxy
-/// (Art. 52(2)), a repeated row, all rows of a member whose rows differ, and all rows of a member of both Chambers
-/// (Art. 50(4)). A member without a row of their own counts as absent, unless a row that names nobody may be theirs.
+/// These are excluded with a finding: a row for a non-member, a proxy vote (Art. 52(2)), a repeated row, all rows of a
+/// member whose rows conflict, and all rows of a member of both Chambers (Art. 50(4)). A member without a row counts as
+/// absent, unless an unattributed row may be theirs.
 pub fn count(rolls: &[Roll], rows: &[MemberVote], strays: &[Stray]) -> RollCall {
     let mut call =
         RollCall { counts: Vec::new(), members: Vec::new(), findings: Vec::new(), set_aside: BTreeMap::new() };
@@ -329,13 +331,13 @@ impl RollCall {
             let (body, choice) = (Some(row.body), row.choice);
             let caster = row.cast_by.as_ref().filter(|caster| *caster != &row.member);
             if !is_listed(body, &row.member) {
-                // Where the name is on the roll of the other Chamber, nobody knows which of the two the row has wrong.
+                // If the name is on the other Chamber's roll, either the name or the Chamber may be wrong.
                 strays.push(Stray { body: body.filter(|_| !is_listed(None, &row.member)), choice });
                 self.leave_out(index, row, NOT_ON_ROLL, Severity::Warning);
             } else if twice.contains(&row.member) {
                 self.set_aside.insert(index, BOTH_CHAMBERS.to_string());
             } else if let Some(caster) = caster {
-                // A name that no roll has may be the member's own, written otherwise.
+                // A name that is on no roll may be another spelling of the member's own.
                 strays.extend((!is_listed(None, caster)).then_some(Stray { body, choice }));
                 self.leave_out(index, row, BY_PROXY, Severity::Warning);
             } else {
@@ -368,7 +370,7 @@ impl RollCall {
                 self.list(roll.body, member, Counted::NoRow, None);
                 continue;
             };
-            // A second vote of a member may stand under a misspelt name.
+            // A misspelt name may hide a member's second vote.
             let misspelt = rows.iter().filter(|row| row.body == roll.body && row.resembles.as_ref() == Some(*member));
             let choices: BTreeSet<Option<Choice>> =
                 indices.iter().filter_map(|index| rows.get(*index)).chain(misspelt).map(|row| row.choice).collect();
@@ -382,7 +384,7 @@ impl RollCall {
                 _ => self.list(roll.body, member, Counted::NotKnown, None),
             }
         }
-        // Who seems to be missing from the roll may sit on a seat that seems to be vacant.
+        // A person missing from the roll may hold a seat that appears vacant.
         let vacant = roll.seats.map_or(0, |seats| seats.saturating_sub(number(members.len())));
         tally.add_strays(strays, roll.body, vacant.saturating_add(number(without.len())));
         if !without.is_empty() {
@@ -397,7 +399,7 @@ impl RollCall {
         self.members.push(CountedMember { body, member: member.clone(), counted, place });
     }
 
-    /// The first of several equal rows is counted; of rows that differ none is, nor is one that cannot be read.
+    /// Keeps the first of several equal rows, and excludes conflicting and unreadable ones.
     fn leave_out_unknown(&mut self, rows: &[MemberVote], indices: &[usize], choices: &BTreeSet<Option<Choice>>) {
         let (code, severity, counted) = if choices.contains(&None) {
             (UNREADABLE, Severity::Blocking, 0)
@@ -441,7 +443,7 @@ struct Tally {
 }
 
 impl Tally {
-    /// Adds one member: one choice, or what their rows leave open.
+    /// Adds one member's choice, or their uncertainty.
     fn add(&mut self, choices: &BTreeSet<Option<Choice>>) {
         let perhaps_absent = choices.contains(&None) || choices.contains(&Some(Choice::Absent));
         match choices.iter().next() {
@@ -459,7 +461,7 @@ impl Tally {
         self.present += u64::from(!perhaps_absent);
     }
 
-    /// Keeps apart what rows without a certain member may add to the figures of the body; no more than `most` members can have cast them.
+    /// Records what unattributed rows may add to the figures, capped at `most` members.
     fn add_strays(&mut self, strays: &[Stray], of: Body, most: u64) {
         let those = |may: fn(Choice) -> bool| {
             let of_body = strays.iter().filter(|stray| stray.body.is_none_or(|body| body == of));
@@ -492,7 +494,7 @@ fn about(code: Code, severity: Severity, body: Body, member: &Id) -> Finding {
     Finding::new(code, severity).with("deputy", Value::Text(member.to_string())).with("body", word(body))
 }
 
-/// A word of the program's vocabulary naming a body.
+/// Returns the vocabulary word for a body.
 pub(super) fn word(body: Body) -> Value {
     Value::Word(body.name().to_owned())
 }
