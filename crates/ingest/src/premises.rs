@@ -1,5 +1,4 @@
-//! Builds the note that says what a result rests on: how the columns were read, and what names and totals were checked
-//! against.
+//! Builds the note about a result's basis: how the columns were read, and what names and totals were checked against.
 
 use saylau_manifest::{Assumption, Premises};
 use saylau_tally::count::ContestCount;

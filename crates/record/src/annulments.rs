@@ -1,4 +1,4 @@
-//! The annulments in a record: what it withholds of them, and how they fit its other members.
+//! Withholds and validates the annulments in a record.
 
 use std::collections::BTreeSet;
 
@@ -37,7 +37,7 @@ pub fn publish(election: &Election, policy: &Policy, merged: &[MergedRow]) -> El
 }
 
 impl Record {
-    /// Returns `true` if annulments leave a constituency with no counted station and none that votes again.
+    /// Returns `true` if annulments leave a constituency with no counted station and no repeat voting.
     pub fn is_annulled(&self, contest: &Id, constituency: &Id) -> bool {
         let sums = self.sums.iter().find(|sums| sums.contest == *contest);
         self.election
@@ -47,8 +47,8 @@ impl Record {
     }
 }
 
-/// Checks that the `counts` have a row in an annulled place exactly for each station that voted again, and that a
-/// result with a repeat voting still to come is provisional.
+/// Checks that `counts` has a row in an annulled place only for the stations that voted again, and that a result with
+/// pending repeat voting is provisional.
 pub fn check(record: &Record, counts: &[ContestCount]) -> Option<Difference> {
     let contests = record.election.contests.iter().zip(counts).enumerate();
     let (index, contest, station) = contests
@@ -64,7 +64,7 @@ fn misplaced_station<'r>(record: &'r Record, contest: &'r Contest, count: &'r Co
     let counted: BTreeSet<_> =
         count.stations.iter().map(|row| (&row.constituency, &row.station)).chain(merged).collect();
     let mut seen = BTreeSet::new();
-    // Only the last annulment of a station says whether it is counted.
+    // Only a station's last annulment determines whether it is counted.
     for annulment in contest.annulments.iter().rev() {
         let misplaced = annulment.stations.iter().find(|entry| {
             let key = (&entry.constituency, &entry.station);

@@ -38,7 +38,7 @@ pub fn decide(out: &Path, new: &Record) -> Result<Overwrite, Error> {
     // Nothing is known about a damaged result or one from a later release.
     let Ok(old) = record_at(out) else { return Ok(Overwrite::Keep) };
     let (before, after) = (&old.election, &new.election);
-    // The same votes under another title or with other spellings are the same election, described anew.
+    // The same votes with another title or other spellings are still the same election.
     let has_same_votes = old.sums.iter().all(|sums| new.sums.iter().any(|other| votes(sums).eq(votes(other))));
     let is_same = has_same_origin((before, file_names(&old)), (after, file_names(new)))
         && (has_same_votes || has_same_names(before, after));

@@ -31,7 +31,7 @@ pub(crate) fn is_descriptive(table: &Table, column: usize) -> bool {
             "" => true,
             _ => words::is(header, "row-number"),
         };
-        // `pct` also stands for a precinct.
+        // `pct` can also mean precinct.
         let is_share = words::is_share(header)
             && (header.contains('%')
                 || table.values(column).iter().all(|value| !value.text.parse().is_ok_and(|whole: u64| whole > 100)));
@@ -188,7 +188,7 @@ fn is_sum_of_first<'f>(total: &[u128], parts: impl IntoIterator<Item = &'f Vec<u
     false
 }
 
-/// Asks about columns that were taken for candidates only because nothing else explains their figures.
+/// Asks about columns that were treated as candidates only because nothing else explains their figures.
 pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
     let options = table.columns(Role::Option);
     let as_candidates = Answer::new([table.column_option(Role::Option, &options)], msg!("choice-all-candidates"));

@@ -78,7 +78,7 @@ fn is_round(loaded: &Loaded, finding: &Finding) -> bool {
     })
 }
 
-/// Returns the table, the column and the place where a station of a table of totals is named.
+/// Returns the table, column and location at which a table of totals names a station.
 fn find<'t>(station: &str, tables: &'t [Table]) -> Option<(&'t Table, usize, String)> {
     let name = station.rsplit('/').next().unwrap_or(station);
     let columns = tables
@@ -165,7 +165,7 @@ fn check_unexplained(count: &ContestCount, tables: &[Table], asker: &mut Asker) 
     }
 }
 
-/// Compares the count with the totals that stand above or below its table.
+/// Compares the count with the totals above or below its table.
 fn check_stated(table: &Table, count: &ContestCount, votes_each: u64, asker: &mut Asker) {
     for row in table.head.titles.iter().chain(&table.notes) {
         let Some((account, stated)) = totals::stated_total(row) else { continue };

@@ -49,7 +49,7 @@ pub(crate) fn check_quotes(head: &Head, rows: &CodedRows, asker: &mut Asker) {
     }
 }
 
-/// Returns a cell as it reads in windows-1251 and in each Kazakh encoding, which no detection tells apart.
+/// Decodes a cell as windows-1251 and as each Kazakh encoding, which detection cannot distinguish.
 fn readings(cell: &str) -> impl Iterator<Item = (&'static str, String)> {
     ["kz-1048", "pt154", "windows-1251"]
         .into_iter()
@@ -97,7 +97,7 @@ pub(crate) fn check_text(head: &Head, text: &[u8]) -> Result<(), ImportError> {
     rows.and_then(|rows| unclosed_quote(head, &rows)).map_or(Ok(()), |question| Err(question.into()))
 }
 
-/// Asks about a file that is no table or has no rows. Returns `false` if it cannot be read further.
+/// Asks about a file that is not a table or has no rows. Returns `false` if it cannot be read further.
 pub(crate) fn check_head(table: &Table, request: &Request, asker: &mut Asker) -> bool {
     let sample = if table.head.is_whole { &table.head.text[..] } else { &[] };
     let mut question = match check_text(&table.head, sample) {
@@ -131,7 +131,7 @@ pub(crate) fn check_head(table: &Table, request: &Request, asker: &mut Asker) ->
     false
 }
 
-/// Asks about a title that the header follows again.
+/// Asks about a title that is followed by a repeated header.
 pub(crate) fn check_second_table(table: &Table, asker: &mut Asker) {
     let Some(header) = table.head.header.last().filter(|_| !table.is_turned) else { return };
     let cells = |row: usize| (0..table.width()).map(move |column| table.rows.cell(row, column));
@@ -220,7 +220,7 @@ fn check_unseen(table: &Table, asker: &mut Asker) {
     }
 }
 
-/// Asks about lines outside the table that hold further figures, or that speak of a withdrawal or a correction.
+/// Asks about lines outside the table that have further figures, or that mention a withdrawal or a correction.
 fn check_notes(table: &Table, asker: &mut Asker) {
     for row in table.head.titles.iter().chain(&table.notes) {
         let (line, place, subject) =
@@ -272,7 +272,7 @@ fn tail(head: &Head) -> Option<Vec<u8>> {
     Some(tail)
 }
 
-/// Asks if the last line has no end, and its last cell looks like the beginning of a longer one.
+/// Asks if the last line has no line ending and its last cell looks truncated.
 fn check_last_line(table: &Table, asker: &mut Asker) {
     let (head, column) = (&table.head, table.width().saturating_sub(1));
     let is_packed = head.read_as.as_ref().is_some_and(|read_as| read_as.container.is_some());

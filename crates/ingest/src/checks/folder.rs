@@ -94,7 +94,7 @@ pub fn check_folder(
             question.answers.push(Answer::new([Argument::new("confirm", entry)], msg!("choice-follow-manifest")));
         }
     }
-    // What no entry of `confirmed` can dismiss is a finding of the engine too.
+    // The engine also reports everything that `confirmed` cannot dismiss.
     questions.retain(|question| question.confirmation.is_some());
     if questions.is_empty() { Ok(()) } else { Err(ImportError::Questions(questions)) }
 }
@@ -121,7 +121,7 @@ fn check_empty_cells(loaded: &Loaded, sources: &[&SourceSettings], asker: &mut A
     }
 }
 
-/// Opens a file as its `sources` read it. Returns `None` if it is no plain table.
+/// Opens a file as its `sources` read it. Returns `None` if it is not a plain table.
 fn open(
     path: &InputPath,
     name: &str,
@@ -296,7 +296,7 @@ fn set_roles(table: &mut Table, sources: &[&SourceSettings], mappings: &[&Mappin
         table.roles[column] = table.roles[column].or(Some(role));
     }
     for column in table.open_columns() {
-        // The choice of another contest, or a party, is no flag.
+        // Another contest's choice, or a party, is not a flag.
         table.roles[column] = match words::header_role(&table.headers[column]) {
             Some(role @ (Role::Status | Role::Time | Role::Voter)) => Some(role),
             Some(role)

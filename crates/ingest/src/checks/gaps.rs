@@ -171,7 +171,7 @@ fn upper_share(cell: &str) -> Option<(u128, u128)> {
     Some((number.mantissa().unsigned_abs() + 1, 100 * 10_u128.pow(number.scale())))
 }
 
-/// Asks if the percentages beside the votes are of more votes than the table has.
+/// Asks if the percentages next to the votes imply more votes than the table has.
 fn check_percentages(part: &Part, asker: &mut Asker) {
     let table = part.table;
     let is_share = |column: &usize| {

@@ -26,7 +26,7 @@ pub use self::folder::check_folder;
 use crate::Loaded;
 use crate::import::table::Table;
 
-/// Checks the names and figures of a count. `tables` tell where they stand.
+/// Checks the names and figures of a count. `tables` provide their locations.
 pub(crate) fn check_count(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], asker: &mut Asker) {
     names::check(loaded, format, tables, asker);
     figures::check(loaded, tables, asker);

@@ -55,7 +55,7 @@ fn check_one_region(part: &Part, asker: &mut Asker) {
     }
 }
 
-/// Asks about a name that stands for two parties on the ballots of one constituency.
+/// Asks about a name that is paired with two parties on the ballots of one constituency.
 fn check_namesakes(part: &Part, asker: &mut Asker) {
     let (table, is_one_vote) = (part.table, part.is_of_ballots() && part.table.votes.len() == 1);
     let (Some(party), [choice], true) = (table.column(Role::Party), &part.vote.columns()[..], is_one_vote) else {
@@ -76,7 +76,7 @@ fn check_namesakes(part: &Part, asker: &mut Asker) {
     }
 }
 
-/// Asks about a word such as `Rejected`, which is the answer no beside `Approved` and a spoilt ballot elsewhere.
+/// Asks about a word such as `Rejected`, which means no next to `Approved` but a spoilt ballot elsewhere.
 fn check_rejected(part: &Part, request: &Request, asker: &mut Asker) {
     let has =
         |role| part.labels.keys().any(|label| part.name(*label).is_some_and(|name| words::option_role(name) == role));
@@ -101,7 +101,7 @@ fn check_rejected(part: &Part, request: &Request, asker: &mut Asker) {
     }
 }
 
-/// Asks if `--keep` has to choose among the ballots of a voter, and their rows are in no order of time.
+/// Asks if `--keep` must choose among a voter's ballots, and the rows are not in chronological order.
 fn check_order(table: &Table, request: &Request, asker: &mut Asker) {
     let goes_by_time = matches!(request.reading.keep, Some(Keep::First | Keep::Last));
     if goes_by_time && table.has(Role::Voter) && sources::is_oldest_first(table).is_none() {

@@ -1,4 +1,4 @@
-//! Checks what the rows of a table say besides their votes.
+//! Checks the non-vote cells of a table's rows.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,12 +14,12 @@ use crate::import::table::{Table, Value};
 use crate::import::{Answer, Argument, Request, Role, RowFilter, Shape, words};
 use saylau_tally::Kind;
 
-/// What the rows are compared with.
+/// The facts that rows are checked against.
 #[derive(Default)]
 pub(crate) struct Context<'a> {
     /// The days of the first round and of the last.
     pub days: Option<(Date, Date)>,
-    /// Whether the law knows no voting before the day.
+    /// Whether the law has no early voting.
     pub is_one_day: bool,
     /// The cells that mark a spoilt ballot.
     pub invalid: &'a [String],
@@ -53,7 +53,7 @@ pub(crate) fn check(table: &Table, context: &Context, asker: &mut Asker) {
     }
 }
 
-/// Asks about rows that a cell calls a test, cancelled, pending or a recount, and about any status but "counted".
+/// Asks about rows marked as test, cancelled, pending or recount, and about any status other than "counted".
 fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Asker) {
     let role = table.roles[column];
     let is_label = role.is_some_and(|role| role.is_place() || role == Role::Contest);
@@ -84,7 +84,7 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
             && (values.len() > 1 || words::is(cell, "unmarked"))
             && !words::is(cell, "counted")
             && (has_counted || !cell.is_empty());
-        // A spoilt ballot without a choice is counted as that anyway.
+        // A spoilt ballot without a choice is counted as spoilt anyway.
         let matters = || {
             !is_spoilt()
                 || choice.is_none()
@@ -240,7 +240,7 @@ fn check_numbers(table: &Table, column: usize, asker: &mut Asker) {
             || (has_tests && !words::has(&String::from_utf8_lossy(pattern), "uncounted"))
     };
     let Some((usual, _)) = patterns.iter().find(is_usual) else { return };
-    // The scan stops telling patterns apart once there are very many, as with random identifiers.
+    // The scan stops distinguishing patterns once there are very many, as with random identifiers.
     let Some(odd) = values.iter().find(|value| shape(&value.text) != *usual).filter(|_| patterns.len() < MAX_PATTERNS)
     else {
         return;

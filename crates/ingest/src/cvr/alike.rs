@@ -377,7 +377,7 @@ mod tests {
     }
 
     #[test]
-    fn ten_times_the_ballots_are_no_more_rows_to_read_and_come_in_their_order() {
+    fn repeated_ballots_are_batched_in_order() {
         let read = |ballots: usize| {
             let (mut text, mut numbers) = ("Cast Vote Record,Precinct,Mayor\n".to_owned(), String::new());
             for ballot in 0..ballots {

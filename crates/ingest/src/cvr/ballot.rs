@@ -163,8 +163,8 @@ pub(crate) trait Take {
         Ok(false)
     }
 
-    /// Says that the last ballot stood for so many further `rows`, whose weight it included. Returns `false` if they
-    /// must be read one by one instead.
+    /// Reports that the last ballot's weight included this many further `rows`. Returns `false` if they must be read
+    /// individually instead.
     fn repeat(&mut self, _rows: u64) -> bool {
         false
     }

@@ -91,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_column_tells_its_contest_choice_and_rank_whatever_colons_there_are() {
+    fn header_parses_despite_extra_colons() {
         let read = |header| {
             parse_choice_header(header).map(|(contest, name, rank)| (contest.name, contest.votes_each, name, rank))
         };

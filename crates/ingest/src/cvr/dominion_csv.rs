@@ -127,7 +127,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_title_tells_how_many_votes_and_ranks_there_are() {
+    fn parses_votes_and_ranks_from_title() {
         assert_eq!(number_after("Mayor (Vote For=1)", "vote for="), Some(1));
         assert_eq!(number_after("Mayor (Number of positions=1, Number of ranks=4)", "number of ranks="), Some(4));
         assert_eq!(number_after("Mayor", "vote for="), None);
@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn a_ranked_choice_ends_with_its_rank() {
+    fn parses_rank_suffix() {
         assert_eq!(split_rank("HULL David(2)"), Some(("HULL David", 2)));
         assert_eq!(split_rank("Name (Party)(10)"), Some(("Name (Party)", 10)));
         assert_eq!((split_rank("Name"), split_rank("Name (Party)")), (None, None));

@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn a_list_is_cut_where_its_elements_end() {
+    fn splits_array_into_elements() {
         let text = r#"{"a": [1, {"CVR": "]}"}], "n": -1.5e3, "CVR" : [ {"x": "\"}]\\"}, [2],3 ,"4"], "z": null}  "#;
         let whole: Value = serde_json::from_str(text).unwrap();
         let found = elements(text).unwrap();
@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_json_is_noticed() {
+    fn invalid_json_is_detected() {
         for text in [
             "",
             "[]",

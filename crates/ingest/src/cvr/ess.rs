@@ -395,7 +395,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_rank_is_taken_out_of_a_header_wherever_it_stands() {
+    fn rank_is_removed_from_any_position_in_header() {
         for (header, contest, rank) in [
             ("1ST CHOICE MAYOR MINNEAPOLIS", "MAYOR MINNEAPOLIS", 1),
             ("For Mayor Choice 2 (50)", "For Mayor", 2),

@@ -104,7 +104,7 @@ pub(crate) fn read_groups(
     Ok(sheet.next_row()?.is_none())
 }
 
-/// Passes a row's ballot to `take` so many times, weighted by the form's weight column if it has one.
+/// Passes a row's ballot to `take` the given number of times, weighted by the form's weight column if it has one.
 fn emit_ballot(
     form: &Form,
     (row, copies): (&Row, u64),

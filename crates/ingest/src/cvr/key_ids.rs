@@ -1,7 +1,7 @@
-//! Numbers the keys of the row cache in the order in which they first come.
+//! Assigns ids to the keys of the row cache, in order of first appearance.
 //!
-//! The keys stand one behind another in one text. Each in an allocation of its own, they would lie scattered over more
-//! memory than the processor keeps at hand, and one is looked up for every ballot.
+//! The keys share one buffer. One is looked up for every ballot, and separate allocations would not fit in the
+//! processor's cache.
 
 use std::hash::BuildHasher;
 use std::ops::Range;
@@ -12,7 +12,7 @@ use rustc_hash::FxBuildHasher;
 /// Maps place or paper keys to ids.
 #[derive(Default)]
 pub(crate) struct KeyIds {
-    /// Where each key stands in `text`, and its id.
+    /// The range of each key in `text`, and its id.
     table: HashTable<(Range<usize>, usize)>,
     text: Vec<u8>,
 }
@@ -27,7 +27,7 @@ impl KeyIds {
         self.table.find(FxBuildHasher.hash_one(key), |(bytes, _)| self.text[bytes.clone()] == *key).map(|(_, id)| *id)
     }
 
-    /// Adds a key that is not there yet.
+    /// Adds a new key.
     pub(crate) fn insert(&mut self, key: &[u8], id: usize) {
         let bytes = self.text.len()..self.text.len() + key.len();
         self.text.extend_from_slice(key);
@@ -35,7 +35,7 @@ impl KeyIds {
         self.table.insert_unique(FxBuildHasher.hash_one(key), (bytes, id), hash_of);
     }
 
-    /// Moves all keys of `other` here. None of them may be there yet.
+    /// Moves all keys from `other`. They must all be new.
     pub(crate) fn append(&mut self, other: &mut Self) {
         for (bytes, id) in other.table.drain() {
             self.insert(&other.text[bytes], id);

@@ -1,4 +1,4 @@
-//! The cells of a form that differ from row to row without changing what a row means: its voter and its weight.
+//! Handles the cells of a form that vary by row without affecting its choices: the voter and the weight.
 //!
 //! They are read from every row and left out of its cache keys. If one is unusual, its row is parsed in full.
 
@@ -14,23 +14,23 @@ use super::words::{may_label_total, rules_out_total};
 #[derive(Clone, Default)]
 pub(crate) struct OwnCells {
     voter: Vec<usize>,
-    /// What the header rows have in the voter's columns. A row with one of these may be the header again.
+    /// The header cells of the voter columns. A row with one of these may be a repeated header.
     labels: Vec<String>,
     weight: Option<Weight>,
-    /// What stands before the key of each voter; `None` if voters are not compared.
+    /// The prefix of each voter key, or `None` if voters are not compared.
     key_prefix: Option<&'static [u8]>,
 }
 
-/// What the own cells of a row say.
+/// The per-row values of one row.
 #[derive(Clone, Copy)]
 pub(crate) struct Own {
-    /// Whether any of the voter's cells is filled. If none is, the row may be empty altogether.
+    /// Whether any voter cell is filled. If none is, the whole row may be empty.
     pub is_named: bool,
     pub weight: u64,
 }
 
 impl OwnCells {
-    /// Those of a form with these `header` rows.
+    /// Finds the per-row columns of a form with these `header` rows.
     pub(crate) fn of(form: &Form, header: &[Vec<String>]) -> Self {
         let labels = |column: usize| header.iter().filter_map(move |row| row.get(column));
         let voter: Vec<usize> = form.voter.iter().map(|column| column.0).collect();
@@ -42,7 +42,7 @@ impl OwnCells {
         }
     }
 
-    /// The same for a consumer with these `needs`.
+    /// Adapts the columns to a consumer with these `needs`.
     pub(crate) fn fitted(&self, needs: &Needs) -> Self {
         Self { key_prefix: needs.voter_prefix, ..self.clone() }
     }
@@ -55,7 +55,8 @@ impl OwnCells {
         self.weight.map(|weight| weight.column.0)
     }
 
-    /// Reads the cells of a line, and appends the key of its voter to `keys`. `None` if the row has to be parsed.
+    /// Reads the cells of a line, and appends its voter key to `keys`. Returns `None` if the row must be parsed in
+    /// full.
     #[inline]
     pub(crate) fn read(&self, text: &[u8], line: &Line, keys: &mut Vec<u8>) -> Option<Own> {
         let cell = |column: usize| &text[line.span(column, column)];
@@ -90,7 +91,7 @@ impl OwnCells {
         Some(true)
     }
 
-    /// Appends the key of a voter who is named by one word of ASCII, if voters are compared.
+    /// Appends the key of a voter identified by one ASCII word, if voters are compared.
     #[inline]
     fn push_word(&self, word: &[u8], keys: &mut Vec<u8>) {
         let Some(prefix) = self.key_prefix else { return };
@@ -101,12 +102,12 @@ impl OwnCells {
     }
 }
 
-/// The text of a cell that is like most addresses: one long word of ASCII that can label no total.
+/// Returns a cell's text if it looks like a typical address: one long ASCII word that cannot label a total.
 #[inline]
 pub(crate) fn plain_address(cell: &[u8]) -> Option<&[u8]> {
     const ONES: u64 = u64::from_le_bytes([1; 8]);
     let word = if let [b'"', inner @ .., b'"'] = cell { inner } else { cell };
-    // Spaces and quotes lie below `#`. Such a byte, or one beyond ASCII, sets a high bit.
+    // Spaces and quotes sort below `#`. Such a byte, or a non-ASCII one, sets a high bit.
     let odd = |bytes: &[u8; 8]| {
         let bytes = u64::from_le_bytes(*bytes);
         bytes | bytes.wrapping_sub(ONES * u64::from(b'#'))
@@ -119,7 +120,7 @@ pub(crate) fn plain_address(cell: &[u8]) -> Option<&[u8]> {
     is_plain.then_some(word)
 }
 
-/// The text of a voter's cell, if it needs no more than to lose the quotes and spaces around it.
+/// Returns a voter cell's text, if stripping quotes and spaces is the only processing that it needs.
 #[inline]
 fn voter_text(cell: &[u8]) -> Option<&str> {
     let inner = match cell {
@@ -131,7 +132,7 @@ fn voter_text(cell: &[u8]) -> Option<&str> {
     if is_bare { Some(text) } else { (!inner.starts_with(BYTE_ORDER_MARK)).then(|| text.trim()) }
 }
 
-/// The weight in a cell as it stands in its file.
+/// Parses the weight in a raw cell.
 #[inline]
 fn weigh(weight: Weight, cell: &[u8]) -> Option<u64> {
     weight.of(std::str::from_utf8(unquote(cell).trim_ascii()).ok()?)

@@ -233,7 +233,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_names_no_choice_is_told_however_it_is_written() {
+    fn classifies_non_choices_in_any_spelling() {
         for cell in ["overvote", "Over Vote", "OVER-VOTE", "Overvoted"] {
             assert_eq!(no_choice(cell), Some(NoChoice::Overvote), "{cell}");
         }
@@ -247,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn a_row_may_say_that_it_holds_several_ballots() {
+    fn parses_merged_ballot_count() {
         assert_eq!(merged_ballot_count(b"Redacted and Consolidated 10 Ballots"), Some(10));
         for cell in ["Redacted", "10", "1 ballots", "Ballots 10", "Ballot 10"] {
             assert_eq!(merged_ballot_count(cell.as_bytes()), None, "{cell}");
@@ -255,13 +255,13 @@ mod tests {
     }
 
     #[test]
-    fn a_sum_of_ballots_is_told_from_one() {
+    fn detects_totals_row() {
         assert!(["Total", "TOTALS", "Total : 60", "Grand total"].map(str::as_bytes).into_iter().all(is_total));
         assert!(!["", "1", "Total Recall", "T-1"].map(str::as_bytes).into_iter().any(is_total));
     }
 
     #[test]
-    fn a_header_made_of_words_of_ballots_is_no_contest() {
+    fn metadata_header_is_not_contest() {
         for header in ["Cast Vote Record", "BallotStyleID", "Remade", "Image File", "Precinct Portion", "Vote Center"] {
             assert!(is_ballot_metadata(header), "{header}");
         }

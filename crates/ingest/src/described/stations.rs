@@ -198,7 +198,7 @@ impl UsageReader<'_> {
         }
     }
 
-    /// Returns the places whose rows give way to another version in the same file.
+    /// Returns the places whose rows are superseded by another version in the same file.
     fn superseded(&self) -> FxHashSet<PlaceKey> {
         let Some(settings) = &self.source.versions else { return FxHashSet::default() };
         let mut stations = FxHashMap::<(u32, u32), Vec<PlaceKey>>::default();

@@ -1,12 +1,12 @@
-//! Tells a station's number from other labels in its column, such as `Abroad` or `District 2`.
+//! Distinguishes station numbers from other labels in their column, such as `Abroad` or `District 2`.
 
 use std::collections::BTreeMap;
 
-/// How a column numbers its stations: the letters that most of its labels have beside their digits.
+/// The numbering scheme of a column: the letters that most of its labels have in addition to digits.
 pub(super) struct Numbering(Option<String>);
 
 impl Numbering {
-    /// The numbering of these labels.
+    /// Infers the numbering of these labels.
     pub(super) fn of<'l>(labels: impl Iterator<Item = &'l str>) -> Self {
         let mut forms: BTreeMap<Option<String>, usize> = BTreeMap::new();
         labels.for_each(|label| *forms.entry(letters(label)).or_default() += 1);

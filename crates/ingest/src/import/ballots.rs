@@ -19,7 +19,7 @@ use crate::Options;
 use crate::cvr::own_cells::plain_address;
 use crate::grouped::{BallotFile, Digests, Grouped};
 
-/// The most distinct cells that a column of the sample may have to be sure of a place in the groups.
+/// A column with at most this many distinct cells in the sample is always part of the group key.
 const FEW_VALUES: usize = 64;
 /// Reads all rows of `tables`. Returns the groups, which the engine counts too.
 pub(crate) fn read(tables: &mut [&mut Table], options: &Options, digests: Digests) -> Result<Grouped, Error> {
@@ -29,7 +29,7 @@ pub(crate) fn read(tables: &mut [&mut Table], options: &Options, digests: Digest
     for (input, table) in tables.iter_mut().enumerate() {
         let (groups, text) = grouped.groups.of(input);
         let coded = table.parse(&text[..])?;
-        // A group whose cells are all left out is an empty line, and no row.
+        // A group whose cells are all omitted is an empty line, not a row.
         let mut index = 0;
         let of_row = |row: usize| {
             let start = coded.starts().index_at(row);
@@ -107,7 +107,7 @@ pub(crate) fn min_cells(table: &Table) -> usize {
     (0..table.width()).rfind(is_read).map_or(table.width(), |last| last + 1)
 }
 
-/// Takes repeated headers, signatures and empty rows for notes.
+/// Marks repeated headers, signatures and empty rows as notes.
 fn mark_notes(table: &mut Table, apart: &[usize]) {
     let holds_votes =
         |role| matches!(role, Role::Choice | Role::Party | Role::Option | Role::Rank | Role::Preference | Role::Score);
@@ -129,7 +129,7 @@ fn mark_notes(table: &mut Table, apart: &[usize]) {
         table.counted.iter().filter(is_signature).map(|row| table.rows.cell(row, 0).to_owned()).collect();
     table.exclude(0, RowKind::Note, |cell| signatures.iter().any(|signature| signature == cell));
 
-    // An empty row is no blank ballot if every ballot has a number or a station.
+    // An empty row is not a blank ballot if every ballot has a number or a station.
     let is_empty = |row: usize| table.rows.cell(row, 0).is_empty() && is_alone(table, row);
     let empty: Vec<usize> = (0..table.rows.len()).filter(|row| is_empty(*row)).collect();
     let is_always_filled = |column: &usize| !table.has_empty(*column);
@@ -149,8 +149,8 @@ fn mark_notes(table: &mut Table, apart: &[usize]) {
     }
 }
 
-/// Takes what the checks need of a column from the pass that grouped the rows, and returns `false` if it is not there.
-/// `is_regular` says that the ballot numbers are all written alike, or are random.
+/// Fetches a column's summary from the grouping pass, and returns `false` if there is none. `is_regular` means that the
+/// ballot numbers share one pattern or are random.
 fn take_reduced(table: &mut Table, column: usize, (groups, input): (&Groups, usize), is_regular: bool) -> bool {
     let owned = |text: &str, rows| Value { text: Cow::Owned(text.to_owned()), rows };
     let values: Vec<Value<'static>> = match table.roles[column] {
@@ -171,7 +171,7 @@ fn take_reduced(table: &mut Table, column: usize, (groups, input): (&Groups, usi
     is_complete
 }
 
-/// Gives a table the weights that its groups have added up, in place of the `1` that stands for them.
+/// Replaces a table's placeholder weights of `1` with the sums of its groups.
 fn take_weights(table: &mut Table, column: usize, summary: &Summary) {
     let plain = BTreeMap::from_iter(&summary.weights).into_iter().map(|(weight, rows)| (weight.to_string(), *rows));
     let others = table.values(column).into_iter().filter(|value| value.text != "1");
@@ -180,7 +180,7 @@ fn take_weights(table: &mut Table, column: usize, summary: &Summary) {
     table.reduced.insert(column, values);
 }
 
-/// What is kept of the cells of one column in a block of rows: for each key, the first such cell and their number.
+/// A summary of one column in a block of rows: the first cell and the count for each key.
 type Reduced = BTreeMap<Vec<u8>, (String, u64)>;
 
 /// Collects what the checks need from the columns that the groups lack: the patterns of ballot numbers, the days of

@@ -10,7 +10,7 @@ use super::words;
 /// Returns the format in which most of `cells` are whole numbers.
 pub fn number_format<'c>(cells: impl Iterator<Item = &'c str>) -> Numbers {
     let (plain, marked): (Vec<&str>, _) = cells.partition(|cell| cell.bytes().all(|byte| byte.is_ascii_digit()));
-    // Beside `15000`, the point in `24.214` separates no thousands.
+    // Next to `15000`, the point in `24.214` is not a thousands separator.
     let has_ungrouped = plain.iter().any(|cell| cell.len() > 3);
     let fitting = formats().filter(|format| !(has_ungrouped && matches!(format.thousands, Some('.' | ','))));
     let misses = |format: &Numbers| marked.iter().filter(|cell| format.whole_number(cell.as_bytes()).is_none()).count();
@@ -31,7 +31,7 @@ pub(crate) fn is_nothing(cell: &str) -> bool {
     matches!(cell, "" | "-" | "–" | "—")
 }
 
-/// Returns whether a cell marks its candidate, or `None` if it is no mark at all.
+/// Returns whether a cell marks its candidate, or `None` if it is not a recognised mark.
 pub(crate) fn mark(cell: &str) -> Option<bool> {
     match cell.trim_end_matches('\u{fe0f}') {
         "+" | "✓" | "✔" | "☑" | "✅" | "✗" | "✘" | "×" => Some(true),
@@ -50,7 +50,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn point_is_no_thousands_separator_beside_ungrouped_figures() {
+    fn point_is_not_thousands_separator_next_to_ungrouped_figures() {
         assert_eq!(number_format(["24.214", "950"].into_iter()).thousands, Some('.'));
         assert_eq!(number_format(["24.214", "15000"].into_iter()), Numbers::default());
     }

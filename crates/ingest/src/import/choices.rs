@@ -1,4 +1,4 @@
-//! What is elected, when, and by which rule.
+//! The kind, date and rule of an election.
 
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, msg};
@@ -7,16 +7,16 @@ use saylau_tally::law::Edition;
 use saylau_tally::rules::ranked::{SkippedRanks, Slip, Ties};
 use saylau_tally::{Base, Kind, Rule, Threshold};
 
-/// What is elected, when, and by which rule.
+/// The kind, date and rule of an election.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DraftChoices {
     /// The kind of election.
     pub kind: Kind,
     /// The rule of a custom election.
     pub rule: Option<Rule>,
-    /// Seats to fill, where the rule has seats.
+    /// The seats to fill, if the rule has seats.
     pub seats: Option<u64>,
-    /// How many votes a voter has, where the files do not say it.
+    /// The number of votes per voter, if the files do not state it.
     pub votes_each: Option<u64>,
     /// The share of the votes that a list, candidate or question needs.
     pub threshold: Option<Threshold>,
@@ -37,11 +37,11 @@ pub struct DraftChoices {
 /// The settings of a ranked rule that the user states.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RankedChoices {
-    /// What several marks at one rank do.
+    /// The handling of several marks at one rank.
     pub overvote: Option<Slip>,
     /// How many ranks may be skipped.
     pub skipped_ranks: Option<SkippedRanks>,
-    /// What a second rank for one candidate does.
+    /// The handling of a candidate who is ranked twice.
     pub repeated: Option<Slip>,
     /// How ties are broken.
     pub ties: Option<Ties>,

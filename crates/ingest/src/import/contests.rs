@@ -17,7 +17,7 @@ use crate::checks::{Asker, Check, listed};
 use crate::row_set::RowSet;
 use saylau_tally::{Kind, Rule};
 
-/// What `--confirm` takes for a table whose columns are party lists.
+/// The value of `--confirm` for a table whose columns are party lists.
 const ARE_LISTS: &str = "lists-or-people=lists";
 
 /// The rows of one table that belong to one round of one contest. Each becomes a `[[source]]`.
@@ -34,7 +34,7 @@ pub(crate) struct Part<'t> {
     pub rows: RowSet,
     /// Whether some station has no figure for a name on its ballot paper, once that is known.
     pub has_gaps: OnceLock<bool>,
-    /// What each label that occurs stands for, with its votes, by the label's index.
+    /// The meaning and votes of each label that occurs, by the label's index.
     pub labels: BTreeMap<usize, (Meaning, u64)>,
     /// The column of the constituency, and the columns that together name the station.
     pub constituency: Option<usize>,
@@ -48,7 +48,7 @@ impl Part<'_> {
         self.table.shape == Some(Shape::Ballots)
     }
 
-    /// Returns the columns that tell the protocols apart: those of the station, and that of the version.
+    /// Returns the columns that distinguish protocols: the station and the version.
     pub(crate) fn protocol(&self) -> Vec<usize> {
         self.station.iter().copied().chain(self.table.column(Role::Version)).collect()
     }
@@ -433,7 +433,8 @@ fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &m
         let is_for_lists = shown.unwrap_or_else(|| match () {
             () if part.contenders().any(|name| lists.contains(name)) => true,
             () if part.contenders().any(|name| people.contains(name)) => false,
-            // The same names in several constituencies, or none at all, beside the vote in constituencies.
+            // Next to a constituency vote, the list vote has the same names in several constituencies, or no
+            // constituency.
             () if !people.is_empty() && (!has_column || places::has_own_names(&part).is_some()) => true,
             () if has_column && places::has_own_names(&part).is_none() => false,
             () if is_local && request.choices.seats.is_some_and(|seats| seats > 1) => true,

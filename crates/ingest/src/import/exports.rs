@@ -71,7 +71,7 @@ pub(super) fn are_among(tables: &[Table]) -> bool {
     tables.par_iter().any(|table| is_export(&table.head.name, &table.head.text) && !has_choice(&table.head))
 }
 
-/// Files of one system with the same columns beside their votes. They become one source.
+/// Files from one system with the same non-vote columns. They become one source.
 struct Export {
     files: Vec<(InputPath, String)>,
     /// A survey for each set of files that is read together.
@@ -144,7 +144,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     Ok(Some(Described { draft, files, reading, is_closed: Some(paper.is_given()), count: None }))
 }
 
-/// Surveys all files, and asks about those that are no export.
+/// Surveys all files, and asks about those that are not exports.
 fn open(request: &Request, asker: &mut Asker) -> Result<Vec<Export>, ImportError> {
     let paths: Vec<InputPath> = tables::paths(request)?.into_iter().map(|(path, _)| path).collect();
     let (wanted, mut taken) = (tables::wanted(request)?, BTreeSet::from(["election.toml".to_owned()]));
@@ -345,7 +345,7 @@ fn contest(
     }
 }
 
-/// Returns `Ann Hill` for `Ann Hill (5471)` if she is also written so, and no namesake has another number.
+/// Returns `Ann Hill` for `Ann Hill (5471)` if that spelling also occurs and no namesake has another number.
 fn without_number<'n>(written: &'n str, contest: &FileContest, paper: &Paper) -> &'n str {
     fn bare(name: &str) -> Option<&str> {
         let (name, number) = name.strip_suffix(')')?.rsplit_once(" (")?;
@@ -402,7 +402,7 @@ impl Export {
             columns.filter(|column| self.cells(*column).any(|cell| !cell.is_empty()))
         };
         let is_full = |column: &usize| self.cells(*column).all(|cell| !cell.is_empty());
-        // Where each scanner or file counts from 1, a number does not identify a ballot.
+        // If each scanner or file counts from 1, a number does not identify a ballot.
         let identifies = |column: &usize| {
             let [numbers, rows] = [*column..=*column, 0..=self.headers.len() - 1].map(|columns| {
                 let numbered = self.sample.iter().filter(|row| row.get(*column).is_some_and(|cell| !cell.is_empty()));

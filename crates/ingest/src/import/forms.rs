@@ -1,7 +1,8 @@
-//! The exports of Google Forms, Microsoft Forms, Qualtrics and SurveyMonkey, each known by its platform's own headers.
+//! Reads exports of Google Forms, Microsoft Forms, Qualtrics and SurveyMonkey, each recognised by its platform's
+//! headers.
 //!
-//! [`prepare`] gives the platform's own columns their roles, and writes every header of a grid as `Question [Name]`.
-//! [`assign`] takes the remaining columns for questions.
+//! [`prepare`] assigns roles to the platform's own columns, and rewrites every grid header as `Question [Name]`.
+//! [`assign`] treats the remaining columns as questions.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -20,7 +21,7 @@ use super::words::{self, Match, is_answer};
 use super::{Answer, Argument, Request, Role, grids, headings, ranks};
 use crate::checks::{Asker, Check, columns};
 
-/// What Qualtrics calls a response that is no ballot, in exports of labels and of values.
+/// The Qualtrics statuses of responses that are not ballots, in label and value exports.
 const NOT_BALLOTS: [&str; 12] = [
     "Survey Preview",
     "Survey Test",
@@ -35,7 +36,7 @@ const NOT_BALLOTS: [&str; 12] = [
     "12",
     "17",
 ];
-/// What Qualtrics writes for a question that was seen and not answered.
+/// The Qualtrics code for a question that was seen but not answered.
 const UNANSWERED: &str = "-99";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -46,10 +47,10 @@ pub(crate) enum Platform {
     SurveyMonkey,
 }
 
-/// What a platform's headers say beyond the roles.
+/// The information in a platform's headers apart from the roles.
 pub(crate) struct Form {
     pub platform: Platform,
-    /// For the column of a question, the choice that stands for the name in another column.
+    /// For each question column, the choice that is replaced by a write-in from another column.
     pub written_in: BTreeMap<usize, Marker>,
 }
 
@@ -116,7 +117,7 @@ fn own_role(platform: Platform, header: &str) -> Option<Role> {
     roles.find(|role| words::is(header, &format!("{prefix}-{}", role.name()))).or(is_own.then_some(Role::None))
 }
 
-/// If a platform wrote the table, takes its header as the platform writes it, and gives the platform's columns roles.
+/// If a platform wrote the table, parses its header accordingly and assigns roles to the platform's columns.
 pub(crate) fn prepare(table: &mut Table, request: &Request) -> Result<(), Error> {
     let rows: Vec<Row> = parse_rows(&table.head.text, table.head.opening.delimiter).take(3).collect();
     let Some((platform, height)) = platform(&rows) else { return Ok(()) };
@@ -186,7 +187,7 @@ pub(crate) fn prepare(table: &mut Table, request: &Request) -> Result<(), Error>
     Ok(())
 }
 
-/// Returns `true` if a header or the cells say what a column is, and it is no question.
+/// Returns `true` if a column's header or cells identify it as something other than a question.
 fn is_about_voter(table: &Table, column: usize) -> bool {
     let header = &table.headers[column];
     let is_known = words::match_header(header)
@@ -199,7 +200,7 @@ fn is_about_voter(table: &Table, column: usize) -> bool {
         || table.mostly(column, |cell| is_address(cell) || (cell.contains(':') && !days(cell).is_empty()))
 }
 
-/// Takes the columns of a form that have no role yet for its questions.
+/// Treats a form's remaining columns as its questions.
 pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
     for column in table.columns_where(Role::is_place).into_iter().filter(|column| table.mostly(*column, is_address)) {
         let answer = Answer::new([table.column_option(Role::Voter, &[column])], msg!("choice-names-voter"));
@@ -286,7 +287,7 @@ fn is_ranking(table: &Table, column: usize) -> bool {
     table.form.as_ref().is_some_and(|form| form.platform == Platform::Microsoft) && values.len() > 1 && sets.len() == 1
 }
 
-/// Returns the cells of a question, with the name that was written in where a cell has the choice that stands for it.
+/// Returns the cells of a question, with write-in placeholders replaced by the written names.
 pub(crate) fn with_written_in(table: &Table, question: &Question) -> Option<Column> {
     let (asked, Marker { column, equals }) = (question.columns.first()?.0, question.written_in.as_ref()?);
     let mut cells = table.joined(&[asked, column.0]);

@@ -41,7 +41,7 @@ pub(crate) fn by_series(table: &Table, columns: &[usize]) -> Groups {
     groups
 }
 
-/// Returns `true` for tick boxes: each column repeats the name in its header, except one for a name of one's own.
+/// Returns `true` for tick boxes: each column repeats the name in its header, except one for write-ins.
 pub(crate) fn are_boxes(table: &Table, columns: &[usize]) -> bool {
     let is_box = |column: &usize| {
         let name = headings::split(&table.headers[*column]).map_or("", |(_, name)| name);
@@ -54,7 +54,7 @@ pub(crate) fn are_boxes(table: &Table, columns: &[usize]) -> bool {
         && columns.iter().any(|column| is_box(column) && table.mostly(*column, |cell| !ranks::is_unranked(cell)))
 }
 
-/// Returns `true` if some name stands in two of the columns, and none is an answer to a motion.
+/// Returns `true` if some name occurs in two of the columns, and none is an answer to a motion.
 pub(crate) fn share_names(table: &Table, columns: &[usize]) -> bool {
     let values =
         columns.iter().flat_map(|column| table.filled(*column)).filter(|value| words::no_vote(&value.text).is_none());
@@ -143,7 +143,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Option<Ve
     Some(questions.into_iter().map(vote).collect())
 }
 
-/// States what each cell of ranks or points stands for, unless it is a plain number.
+/// Records the meaning of each rank or score cell that is not a plain number.
 fn read_numbers(question: &mut Question, columns: &[usize], table: &Table, request: &Request, paper: &Paper) {
     let cells: BTreeSet<_> = columns.iter().flat_map(|column| table.values(*column)).map(|value| value.text).collect();
     for cell in cells.into_iter().filter(|cell| !cell.is_empty()) {
@@ -152,7 +152,7 @@ fn read_numbers(question: &mut Question, columns: &[usize], table: &Table, reque
         match headings::rank(meant).map(|number| number.to_string()) {
             _ if paper.is_invalid(&cell) => question.invalid.push(cell.to_string()),
             Some(number) => question.same.extend((number != cell).then(|| (cell.to_string(), number))),
-            // -1 marks no rank, but may be negative points.
+            // -1 means unranked, but may also be a negative score.
             None if question.holds == Holds::Scores && meant.contains(char::is_numeric) => {}
             None if is_nothing(meant) || ranks::is_unranked(meant) => question.blank.push(cell.to_string()),
             None => {}

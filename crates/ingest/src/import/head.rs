@@ -38,7 +38,7 @@ impl Row {
     }
 }
 
-/// Splits a text into rows. Empty lines are no rows.
+/// Splits a text into rows, skipping empty lines.
 pub(crate) fn parse_rows(text: &[u8], delimiter: u8) -> impl Iterator<Item = Row> {
     let (mut records, mut record) = (Records::new(text, delimiter, 1), Record::default());
     std::iter::from_fn(move || {
@@ -63,12 +63,12 @@ pub(crate) struct Head {
     pub read_as: Option<ReadAs>,
     /// Whether the text was detected as windows-1251.
     pub may_be_kazakh: bool,
-    /// What a sheet hides.
+    /// The hidden content of a sheet.
     pub unseen: Unseen,
     /// The first lines of the text, without a byte order mark.
     pub text: Vec<u8>,
     pub has_byte_order_mark: bool,
-    /// What the file has in place of each line feed of `text`.
+    /// The file's actual line ending, which `text` has as a line feed.
     pub line_end: u8,
     /// Whether `text` is the whole text.
     pub is_whole: bool,
@@ -144,7 +144,7 @@ impl Head {
         Ok(head)
     }
 
-    /// Takes these `lines` for the header, or finds it.
+    /// Uses these `lines` as the header, or else detects it.
     pub(crate) fn set_header(&mut self, lines: Option<&RangeInclusive<u64>>) {
         let above = lines.map_or(0, |lines| usize::try_from(*lines.end()).unwrap_or(usize::MAX));
         let mut rows: Vec<Row> =
@@ -255,7 +255,7 @@ fn separator(text: &[u8]) -> u8 {
     let best = SEPARATORS.into_iter().rev().filter_map(|separator| Some((rows_alike(separator)?.1, separator)));
     let best = best.max_by_key(|(rows, _)| *rows);
     let lines = sample(b':');
-    // `Ash,10:15` has a time of day, and no label.
+    // `Ash,10:15` has a time of day, not a label.
     let is_labelled =
         |row: &&Row| is_labelled_figure(row) && !(best.is_some() && row.cells[0].ends_with(char::is_numeric));
     let labelled = lines.iter().filter(is_labelled).count();

@@ -112,7 +112,7 @@ impl Draft {
         if self.open.is_empty() { self.to_toml() } else { self.format.to_toml() }
     }
 
-    /// Returns the text of `election.toml`, in which the stand-ins of open settings are comments.
+    /// Returns the text of `election.toml`, with the placeholders of open settings commented out.
     pub(crate) fn to_toml(&self) -> String {
         let line = |line: &str| match line {
             _ if line.starts_with("date = ") && self.open.contains(&Open::Date) => {

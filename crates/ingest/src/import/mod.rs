@@ -75,7 +75,7 @@ pub struct Imported {
     pub files: Vec<(InputPath, String)>,
     /// The settings that the user must fill in before anything can be decided.
     pub open: Vec<Open>,
-    /// The count. While a setting is open, it uses a stand-in and elects nobody.
+    /// The count. While a setting is open, it uses a placeholder and elects nobody.
     pub count: Result<Loaded, Error>,
     /// How the files were read.
     pub reading: Reading,
@@ -147,7 +147,7 @@ struct Described {
     files: Vec<(InputPath, String)>,
     reading: Reading,
     is_closed: Option<bool>,
-    /// The count, if it is at hand.
+    /// The count, if it is already available.
     count: Option<Loaded>,
 }
 

@@ -1,4 +1,4 @@
-//! The ballot paper that the user gave, and what a name in the files stands for.
+//! The user's ballot paper, and the meaning of each name in the files.
 
 use rustc_hash::FxHashMap;
 use saylau_sources::alike::fold;
@@ -8,7 +8,7 @@ use super::cells::is_nothing;
 use super::words::{self, Match};
 use super::{Candidate, Request, Role};
 
-/// What a choice or the header of a column of votes stands for.
+/// The meaning of a choice, or of the header of a column of votes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Meaning {
     /// The candidate, list or answer with this name.
@@ -19,7 +19,7 @@ pub(crate) enum Meaning {
     Absent,
 }
 
-/// What the user says about names: the ballot paper, `--same`, `--invalid` and `--others`.
+/// The user's statements about names: the ballot paper, `--same`, `--invalid` and `--others`.
 pub(crate) struct Paper<'r> {
     request: &'r Request<'r>,
     /// The first line with each name or code, by its [`key`].
@@ -30,20 +30,20 @@ pub(crate) struct Paper<'r> {
     local_codes: FxHashMap<[String; 2], &'r Candidate>,
 }
 
-/// Returns what is equal in names that differ only in case, punctuation and look-alike letters.
+/// Returns a key that is equal for names that differ only in case, punctuation and look-alike letters.
 pub(crate) fn key(name: &str) -> String {
     let mut key = fold(name);
     if key.is_empty() || name.contains(['%', '\\', '?']) {
         return name.to_owned();
     }
-    // These are all that tells `5Ә` from `5А`, and `C++` from `C`.
+    // Only these distinguish `5Ә` from `5А`, and `C++` from `C`.
     let single = name.split(|letter: char| !letter.is_alphabetic()).filter(|word| word.chars().count() == 1);
     key.extend(single.flat_map(kazakh_letters));
     key.push_str(&name[name.trim_end_matches(['+', '#']).len()..]);
     key
 }
 
-/// Returns, in upper case, the letters of a name that [`key`] takes for Russian ones.
+/// Returns, in upper case, the letters of a name that [`key`] folds to Russian ones.
 pub(crate) fn kazakh_letters(name: &str) -> impl Iterator<Item = char> {
     name.chars().flat_map(char::to_uppercase).filter(|letter| "ӘҒҚҢӨҰҮҺ".contains(*letter))
 }

@@ -18,7 +18,7 @@ use crate::checks::{Asker, Check, listed};
 /// The constituency of a contest that needs one, if nothing names it.
 const UNNAMED: &str = "1";
 
-/// A name in the files, with where it first stands.
+/// A name in the files, with its first location.
 struct Found<'p> {
     name: &'p str,
     part: &'p Part<'p>,
@@ -130,7 +130,7 @@ pub(crate) fn fill(
     add_figures(contest, asker);
 }
 
-/// Asks about votes without a constituency, beside others that have one.
+/// Asks about votes without a constituency if other votes have one.
 fn check_unplaced(contest: &Contest, found: &[(String, Vec<Found>)], asker: &mut Asker) {
     if found.len() > 1 && found.iter().any(|(place, _)| place.is_empty()) {
         let part = contest.parts.iter().find(|part| part.constituency.is_none()).unwrap_or(&contest.parts[0]);

@@ -14,7 +14,7 @@ use super::{Answer, Request, Role, Shape};
 use crate::checks::{Asker, Check, listed};
 use saylau_tally::Kind;
 
-/// Finds in each table the column that plays one part, such as its region.
+/// A function that finds the column with a given role, such as the region, in each table.
 type Finder<'f> = &'f dyn Fn(&Table) -> Option<usize>;
 
 type BoxedFinder = Box<dyn Fn(&Table) -> Option<usize>>;
@@ -43,8 +43,8 @@ fn labels_by_place(part: &Part, places: &Column) -> Vec<(usize, usize)> {
     pairs
 }
 
-/// Returns the contenders who have votes in each place that `place_of` names. Of the places of a single part that have
-/// the same names, two stand for all.
+/// Returns the contenders with votes in each place that `place_of` names. Within one part, at most two places with the
+/// same names are kept.
 fn names_by_place<'p>(parts: &'p [Part], place_of: Unit) -> BTreeMap<String, BTreeSet<&'p str>> {
     let mut all: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
     for part in parts {
@@ -73,14 +73,14 @@ fn names_by_place<'p>(parts: &'p [Part], place_of: Unit) -> BTreeMap<String, BTr
     all
 }
 
-/// Returns whether most names stand in only one of the places; `None` unless there are several.
+/// Returns whether most names occur in only one place, or `None` unless there are several places.
 fn are_names_local(places: &BTreeMap<String, BTreeSet<&str>>) -> Option<bool> {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     places.values().flatten().for_each(|name| *counts.entry(name).or_default() += 1);
     (places.len() > 1).then(|| 2 * counts.values().filter(|places| **places > 1).count() < counts.len())
 }
 
-/// Returns whether most names of a part stand in one constituency or area each; `None` unless it has several.
+/// Returns whether most names of a part occur in only one constituency or area, or `None` unless it has several.
 pub(crate) fn has_own_names(part: &Part) -> Option<bool> {
     let column = part.table.column(Role::Constituency).or(part.table.column(Role::Place))?;
     are_names_local(&names_by_place(std::slice::from_ref(part), &|_| vec![column]))
@@ -315,7 +315,7 @@ pub(crate) fn find_stations(contest: &mut Contest, paper: &Paper, asker: &mut As
     contest.spellings = spellings(&contest.parts, paper);
 }
 
-/// Returns `true` if a station stands in two areas. `area` finds the column that names the area in a part.
+/// Returns `true` if a station occurs in two areas. `area` finds a part's area column.
 fn is_in_two_areas(parts: &[Part], area: impl Fn(&Part) -> Option<usize>) -> bool {
     let located: Vec<_> =
         parts.iter().filter_map(|part| Some((part, area(part)?, part.table.joined(&part.station)))).collect();

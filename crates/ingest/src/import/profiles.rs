@@ -68,7 +68,7 @@ impl Profile {
 /// Drafts the election of files that a profile describes; `None` if none does.
 pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportError> {
     let choices = &request.choices;
-    // No profile says which answer means yes, which vote is for lists, or which files hold a runoff.
+    // Profiles do not state which answer means yes, which vote is for lists, or which files have a runoff.
     let says_enough =
         !choices.is_question() && !choices.has_both_votes(request.law()) && request.second_round.is_empty();
     let chosen = match &request.reading.profile {
@@ -139,7 +139,7 @@ fn recognise(files: &[(InputPath, String)], request: &Request) -> Result<Option<
     Err(Question::new(Check::Reading, files[0].0.display().to_string(), text, fitting.iter().map(answer)))
 }
 
-/// Returns a contest that lists the ballot paper if it was given, and else only the options that are no candidates.
+/// Returns a contest with the given ballot paper or, without one, only the non-candidate options.
 fn contest(found: &saylau_tally::election::Contest, request: &Request) -> Contest<'static> {
     let options = found.constituencies.iter().flat_map(|constituency| &constituency.options);
     let has_role = |name: &&str| match words::option_role(name) {

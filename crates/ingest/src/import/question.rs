@@ -60,12 +60,12 @@ impl fmt::Display for Argument {
 
 untranslated!(Argument);
 
-/// One way to settle a question.
+/// An answer that resolves a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
     /// The options that give the answer; empty for advice, such as to correct the file.
     pub arguments: Vec<Argument>,
-    /// What the answer says.
+    /// A description of the answer.
     pub meaning: Message,
 }
 
@@ -80,13 +80,13 @@ impl Answer {
         Self::new([], meaning)
     }
 
-    /// Returns `true` if the answer can be applied as is: it is no mere advice, and has no placeholder.
+    /// Returns `true` if the answer can be applied as is: it is more than advice, and has no placeholder.
     pub fn is_complete(&self) -> bool {
         !self.arguments.is_empty() && self.arguments.iter().all(|argument| !argument.has_placeholder)
     }
 }
 
-/// Something that the files leave open. It stops the count.
+/// An ambiguity in the files. It stops the count.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
     /// The check that asks.

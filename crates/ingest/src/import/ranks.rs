@@ -17,7 +17,7 @@ use crate::checks::{Asker, Check, columns, listed};
 /// The value of `--confirm` which says that 0 is the first rank.
 const FROM_ZERO: &str = "reading=from-zero";
 
-/// Returns `true` if a cell among ranks says that its candidate has none.
+/// Returns `true` if a rank cell means that its candidate is unranked.
 pub(crate) fn is_unranked(cell: &str) -> bool {
     is_nothing(cell)
         || matches!(cell, "*" | "-1" | "-99")
@@ -130,7 +130,7 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
     }
 }
 
-/// Completes the roles beside ranks, and asks about numbers on ballots that no rule or header explains.
+/// Assigns the other roles of a ranked table, and asks about numbers on ballots that no rule or header explains.
 pub(crate) fn complete(table: &mut Table, request: &Request, asker: &mut Asker) {
     if request.reading.is_strict {
         return;

@@ -25,7 +25,7 @@ pub struct Reading {
     pub tables: Vec<TableReading>,
     /// Further facts, such as which rows were left out or which profile was used.
     pub notes: Vec<Message>,
-    /// Those of the notes that say what an option left out, or how weights count. The result repeats them.
+    /// The notes about what an option excluded or how weights count. The result repeats them.
     pub(crate) assumptions: Vec<Message>,
 }
 
@@ -74,7 +74,7 @@ pub struct ColumnReading {
     pub position: usize,
     /// The header; empty if there is none.
     pub header: String,
-    /// The role; `None` if the column is not used and nobody said so.
+    /// The role, or `None` if the column is unused without having been declared so.
     pub role: Option<Role>,
     /// Whether the role comes from the dictionary or the figures, rather than from an option, a documented header or
     /// the ballot paper.
@@ -83,7 +83,7 @@ pub struct ColumnReading {
     pub samples: Vec<String>,
 }
 
-/// A row with what it was taken for.
+/// A row with its classification.
 #[derive(Clone, Debug)]
 pub struct RowReading {
     /// The line in its file.
@@ -190,7 +190,7 @@ impl Reading {
     }
 }
 
-/// Says in which units weights are counted, if there are any.
+/// Describes the unit of the weights, if there are any.
 fn describe_weights(tables: &[Table]) -> Option<Message> {
     let weighted = tables.iter().filter_map(|table| Some((table, ballots::weight(table)?)));
     let (table, weight) = weighted.max_by_key(|(_, weight)| weight.decimals)?;

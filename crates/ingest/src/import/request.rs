@@ -31,13 +31,14 @@ pub struct Request<'a> {
     pub reading: &'a ReadOptions,
     /// The ballot paper; empty if it was not given.
     pub paper: &'a [Candidate],
-    /// The lines of the election that `files` are added to. They tell lists from candidates, and close no ballot paper.
+    /// The options of the election that `files` are added to. They distinguish lists from candidates, but do not
+    /// restrict the ballot paper.
     pub known: &'a [Candidate],
     /// Whether `files` are a runoff and `paper` is that of its first round, so that only the names with votes stand.
     pub is_paper_of_first_round: bool,
     /// Everyone who may vote, each as [`saylau_sources::form::voter`] spells them.
     pub roll: Option<&'a BTreeSet<String>>,
-    /// The names that stand for candidates or lists that are not named.
+    /// The names that represent unnamed candidates or lists.
     pub others: &'a [String],
     /// The edition of the law, if it is not the one in force on the day of voting.
     pub edition: Option<&'static Edition>,

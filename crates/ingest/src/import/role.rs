@@ -76,7 +76,7 @@ pub enum Role {
     Seats,
     /// A line of the protocol other than votes.
     Account(Account),
-    /// Nothing to count.
+    /// The column is ignored.
     None,
 }
 

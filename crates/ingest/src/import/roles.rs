@@ -131,7 +131,7 @@ pub(crate) fn assign(table: &mut Table, request: &Request, paper: &Paper, asker:
     }
 }
 
-/// Takes each column of answers for a question, unless a header names the choice or asks one. Yes and no may also be a
+/// Treats each column of answers as a question, unless a header names the choice or asks one. Yes and no may also be a
 /// flag, so their header must name a question.
 fn by_answers(table: &mut Table) {
     let is_titled = table.headers.iter().any(|header| header.ends_with('?'));
@@ -203,7 +203,7 @@ fn by_headers(table: &mut Table, request: &Request, asker: &mut Asker) {
     }
     for (role, mut claims) in claims {
         claims.sort_unstable();
-        // Beside another header of the voters on the list, `voters` may be those who came.
+        // Next to another header for registered voters, `voters` may mean the turnout.
         if role == Role::Account(Account::OnList)
             && claims.len() > 1
             && claims.iter().any(|(how, _)| *how == Match::Documented)
@@ -254,7 +254,7 @@ fn header_match(table: &Table, column: usize, request: &Request) -> Option<(Role
     let (role, how) = match words::match_header(header)? {
         (Role::Choice, _) if words::normalise(header) == "vote" && !has_numbers => (Role::Choice, Match::Code),
         (Role::Choice, _) if words::normalise(header) == "vote" => (Role::Votes, Match::Whole),
-        // Beside the names, their codes are no second contest.
+        // A column of codes next to the names is not a second contest.
         (Role::Choice, _) if words::normalise(header) == "candidate id" && !has_header_of_votes(table) => {
             (Role::Choice, Match::Code)
         }

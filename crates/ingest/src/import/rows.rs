@@ -71,13 +71,13 @@ impl Column {
     }
 }
 
-/// The rows below a header. For ballots, each stands for all that are equal to it.
+/// The rows below a header. For ballots, each represents all equal rows.
 #[derive(Clone, Default)]
 pub(crate) struct Rows {
     pub columns: Vec<Column>,
     /// The line of each row; empty for groups of ballots.
     pub lines: Ints,
-    /// How many rows of the file each stands for.
+    /// The number of rows in the file that each represents.
     pub counts: Ints,
     /// The rows that have fewer cells than the header, or further filled ones, each with its number of cells.
     pub uneven: Vec<(usize, usize)>,

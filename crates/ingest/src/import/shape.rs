@@ -38,11 +38,11 @@ pub(crate) fn are_rows_distinct(table: &Table) -> bool {
     });
     let (keys, mut seen) = (table.joined(&keys), FxHashSet::default());
     let repeats = table.counted.iter().filter(|row| !seen.insert(keys.code(*row))).count();
-    // A row that was pasted twice does not make ballots of totals.
+    // A row that was pasted twice does not turn totals into ballots.
     2 * repeats < seen.len()
 }
 
-/// Takes for the choice a column that has lines of a protocol, or that stands before the columns of stations.
+/// Uses as the choice a column that has protocol lines or that precedes the station columns.
 pub(crate) fn infer_labels(table: &mut Table) {
     let figures = unknown_figures(table);
     if figures.is_empty() && !table.has(Role::Votes)
@@ -103,7 +103,7 @@ pub(crate) fn decide(table: &mut Table, request: &Request, asker: &mut Asker) {
         infer_choice(table);
         infer_votes(table);
     }
-    // Under a rule for lists the party is the choice, and a candidate only says for whom on its list.
+    // Under a list rule the party is the choice, and the candidate is only a preference within its list.
     if request.choices.is_for_lists() && table.has(Role::Party) && !request.reading.states(Role::Choice) {
         table.explained.extend(table.columns(Role::Choice));
         table.columns(Role::Choice).into_iter().for_each(|column| table.roles[column] = None);
@@ -162,7 +162,7 @@ fn infer_choice(table: &mut Table) {
     if let Some(column) =
         table.column(Role::Choice).filter(|column| table.has(Role::Votes) && words::is(&table.headers[*column], "name"))
     {
-        // A surname has its given names beside it.
+        // A surname is accompanied by given names.
         headed(table, "name")
             .into_iter()
             .filter(|other| other.abs_diff(column) < 3)
@@ -237,7 +237,7 @@ fn check_first_row(table: &Table, asker: &mut Asker) {
     }
 }
 
-/// Finds the votes beside a column of choices, where no header of the dictionary names them.
+/// Finds the votes next to a choice column, if no known header names them.
 fn infer_votes(table: &mut Table) {
     let has_choice = table.has(Role::Choice) || table.has(Role::Party);
     if !has_choice || table.has(Role::Votes) || table.has(Role::Option) || names_ballots(table) || table.form.is_some()
@@ -269,7 +269,7 @@ fn infer_identity(table: &mut Table) {
     }
 }
 
-/// Takes from the columns of a table of totals the roles that only ballots have.
+/// Removes ballot-only roles from the columns of a table of totals.
 fn release_ballot_roles(table: &mut Table, asker: &mut Asker) {
     for column in table.columns_where(|role| matches!(role, Role::Voter | Role::Weight)) {
         let mut answers = vec![Answer::new([table.column_option(Role::None, &[column])], msg!("choice-totals"))];

@@ -1,4 +1,4 @@
-//! Reads a small table beside the votes, such as a list of candidates or voters.
+//! Reads a small auxiliary table, such as a list of candidates or voters.
 
 use saylau_i18n::message::msg;
 use saylau_sources::input::InputPath;
@@ -9,7 +9,7 @@ use super::head::{self, Head, parse_rows};
 use super::{Answer, ImportError, Question};
 use crate::checks::{Check, files};
 
-/// A small table beside the votes.
+/// A small auxiliary table.
 pub struct SideTable {
     /// The filled rows from the header on, each with its line. All have the same width, and cells are trimmed.
     pub rows: Vec<(u64, Vec<String>)>,
@@ -17,17 +17,17 @@ pub struct SideTable {
     pub has_header: bool,
     /// The first cell above the header, if any.
     pub title: Option<String>,
-    /// How many rows stand above the header.
+    /// The number of rows above the header.
     pub skip_rows: u64,
     /// How the file is opened: its separator, encoding and sheet.
     pub opening: Wanted,
 }
 
-/// Reads a whole table, finding its separator and header as for files of votes.
+/// Reads a whole table, detecting its separator and header as for files of votes.
 ///
 /// # Errors
 ///
-/// Returns an error if the file cannot be read, is no table, or has a row of another width.
+/// Returns an error if the file cannot be read, is not a table, or has a row of another width.
 pub fn side_table(path: &InputPath, encoding: Option<&str>) -> Result<SideTable, ImportError> {
     let wanted = Wanted { encoding: encoding.map(head::encoding).transpose()?, guesses: true, ..Wanted::default() };
     let head = Head::open(path, &wanted, None, None)?;

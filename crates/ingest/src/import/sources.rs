@@ -200,7 +200,7 @@ impl Source<'_> {
         })
     }
 
-    /// Returns the labels that are no votes of this kind.
+    /// Returns the labels that are not votes of this kind.
     fn labels_of(&self, meaning: &Meaning) -> Vec<String> {
         let own = self.part.labels.iter().filter(|(_, (own, _))| own == meaning);
         own.map(|(label, _)| self.part.vote.labels[*label].clone()).collect()

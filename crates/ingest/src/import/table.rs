@@ -24,7 +24,7 @@ use super::{Argument, Role, RowFilter, Shape};
 use crate::grouped::Digests;
 use crate::row_set::RowSet;
 
-/// What a row is taken for.
+/// The classification of a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RowKind {
     Counted,
@@ -52,7 +52,7 @@ pub(crate) struct Table {
     pub is_runoff: bool,
     /// Whether the rows are the columns of the file.
     pub is_turned: bool,
-    /// Whether the name of its sheet, rather than of its file, tells the table from the others.
+    /// Whether the table is identified by its sheet name rather than its file name.
     pub is_one_of_sheets: bool,
     pub headers: Vec<String>,
     pub roles: Vec<Option<Role>>,
@@ -275,7 +275,7 @@ impl Table {
         (0..self.width()).filter(|column| self.roles[*column].is_none()).collect()
     }
 
-    /// Gives a column a role that nobody stated.
+    /// Assigns an inferred role to a column.
     pub(crate) fn infer(&mut self, column: usize, role: Role) {
         (self.roles[column], self.is_inferred[column]) = (Some(role), true);
     }

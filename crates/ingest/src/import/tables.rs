@@ -118,7 +118,7 @@ fn is_left_out(request: &Request, column: &str, names: &[&str]) -> bool {
     filters(false).any(matches) || (filters(true).next().is_some() && !filters(true).any(matches))
 }
 
-/// Returns how the options say that files are opened.
+/// Returns the options for opening files.
 pub(super) fn wanted(request: &Request) -> Result<Wanted, Error> {
     let reading = request.reading;
     let encoding = reading.encoding.as_deref().map(head::encoding).transpose()?;

@@ -16,7 +16,7 @@ use super::words::{self, Match};
 use super::{Answer, Role, Shape};
 use crate::checks::{Asker, Check, columns};
 
-/// Returns the table with its columns for rows. `stations` are the columns that hold a station's votes each.
+/// Transposes the table. `stations` are the columns that each hold a station's votes.
 pub(crate) fn turned(table: &Table, stations: &[usize]) -> Result<Table, Error> {
     let head = &table.head;
     let mut content = read_whole(&head.name, head.stream()?.text, &head.opening)?;
@@ -92,7 +92,7 @@ pub(crate) fn stated_total(row: &Row) -> Option<(Account, u64)> {
     }
 }
 
-/// Takes the rows after the last figures for notes, from the first that cannot be a station without figures.
+/// Marks the rows after the last figures as notes, starting with the first that cannot be an unreported station.
 fn mark_notes(table: &mut Table, figures: &[usize]) {
     if table.is_turned {
         return;
@@ -177,7 +177,7 @@ pub(crate) fn sums(table: &Table, columns: &[usize]) -> Vec<u128> {
     sums
 }
 
-/// Returns the columns of the ballots that are no votes.
+/// Returns the columns of ballots without a valid vote.
 fn no_votes(table: &Table) -> Vec<usize> {
     table.columns_where(|role| matches!(role, Role::Account(Account::Invalid | Account::Blank | Account::Overvoted)))
 }

@@ -12,12 +12,12 @@ use super::table::Table;
 use super::{Request, Role, Shape, forms, grids, words};
 use crate::row_set::RowSet;
 
-/// The labels that a cell stands for, each with its figure.
+/// The labels that a cell represents, each with its figure.
 type Entries = Vec<(usize, u64)>;
 
-/// One thing that the rows of a table vote on.
+/// One contest in the rows of a table.
 pub(crate) struct Vote {
-    /// What the table calls it; empty if it has only one.
+    /// Its title in the table, or empty if the table has only one.
     pub title: String,
     /// Whether a column of parties holds it.
     pub is_of_parties: bool,
@@ -27,13 +27,13 @@ pub(crate) struct Vote {
     pub labels: Vec<String>,
     /// For each column, the labels and figures that each of its values stands for.
     cells: Vec<(Column, Vec<Entries>)>,
-    /// What the figures of each row are multiplied by; `None` if its cell of votes is empty.
+    /// The multiplier of each row's figures, or `None` if its vote cell is empty.
     factors: Factors,
 }
 
 /// The factor of each row.
 enum Factors {
-    /// How many ballots each row stands for.
+    /// The number of ballots that each row represents.
     Counts(Ints),
     /// The columns of votes, with the figure of each of their values.
     Votes(Vec<(Column, Vec<Option<u64>>)>),
@@ -84,7 +84,7 @@ impl Vote {
             let mut entries = |cell: &str| match table.shape {
                 Some(Shape::Long) => vec![(label(cell), 1)],
                 Some(Shape::Wide) if is_nothing(cell) => Vec::new(),
-                // The engine reports a cell that is no figure.
+                // The engine reports non-numeric cells.
                 Some(Shape::Wide) => vec![(index, table.numbers.whole_number(cell.as_bytes()).unwrap_or(0))],
                 _ if question.holds == Holds::Marks => vec![(index, u64::from(mark(cell) == Some(true)))],
                 _ if question.holds.is_by_candidate() => {
@@ -176,7 +176,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Vec<Vote>
     if !options.is_empty() {
         return only(by_candidate(table, &options, Holds::Marks));
     }
-    // Beside a candidate, a party is a second vote only if the law has one and it does not follow from the first.
+    // Next to a candidate, a party is a second vote only if the law has one and it is not implied by the first.
     let is_own_vote = |party: &usize| {
         let [choice, party] = [choices[0], *party].map(|column| &table.rows.columns[column]);
         request.choices.has_both_votes(request.law()) && !table.determines(choice, party)
@@ -192,7 +192,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Vec<Vote>
     choices.iter().map(vote).collect()
 }
 
-/// Returns what separates several names in the cells of a column, if some cell has names that also stand elsewhere.
+/// Returns the separator between names in a column, if some cell has names that also occur elsewhere.
 pub(crate) fn separator(table: &Table, column: usize, request: &Request, paper: &Paper) -> Option<String> {
     let values = table.filled(column);
     let separates = |separator: &&str| {

@@ -1,4 +1,4 @@
-//! The dictionary: what headers and cells say. The words are in `words.txt`.
+//! The dictionary of headers and cell values. The words are in `words.txt`.
 
 use std::ops::BitOr;
 use std::sync::LazyLock;
@@ -163,7 +163,7 @@ pub fn has_any(text: &str, meanings: &[&str]) -> bool {
         || DICTIONARY.matching(&words, |rule| meanings.contains(&rule.meaning)).is_some()
 }
 
-/// How surely a header names a role, from the surest.
+/// The confidence of a header match, from highest to lowest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Match {
     /// It is documented.
@@ -178,7 +178,7 @@ pub(crate) enum Match {
     Part,
 }
 
-/// Returns the role that a header suggests, and how surely.
+/// Returns the role that a header suggests, and the confidence.
 pub(crate) fn match_header(header: &str) -> Option<(Role, Match)> {
     if header.is_empty() || is_share(header) {
         return None;
@@ -212,7 +212,7 @@ pub(crate) fn match_header(header: &str) -> Option<(Role, Match)> {
             let stems = word.char_indices().map(|(at, _)| &word[..at]).skip(5);
             figure(word).is_some() || stems.chain([word]).any(|stem| dictionary.terms.contains(stem))
         };
-        // A sentence is no name of a party, but `Free Voters` is one.
+        // A sentence is not a party name, but `Free Voters` is.
         let (all, terms) = (words.split(' ').count(), words.split(' ').filter(|word| is_term(word)).count());
         let is_line = terms == all || (all > 4 && 2 * terms >= all);
         Some((role, if is_line && matches!(role, Role::Account(_)) { Match::Whole } else { Match::Part }))
@@ -262,7 +262,7 @@ pub(crate) fn is_answer(name: &str) -> bool {
     matches!(option_role(name), OptionRole::Yes | OptionRole::No)
 }
 
-/// Returns the kind of ballot that a choice stands for if it is no vote: invalid, blank or overvoted.
+/// Returns the kind of ballot if a choice is not a vote: invalid, blank or overvoted.
 pub(crate) fn no_vote(choice: &str) -> Option<Account> {
     DICTIONARY.meanings(&normalise(choice)).iter().find_map(|meaning| match *meaning {
         "spoilt" => Some(Account::Invalid),

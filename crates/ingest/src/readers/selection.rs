@@ -47,7 +47,7 @@ pub(crate) struct Selection<'a> {
     columns: Vec<(usize, BTreeSet<&'a str>)>,
     /// The scope and contest columns, if rows of contests outside the election are filtered out.
     contests: Option<(&'a Scope<'a>, Locator)>,
-    /// Whether a line break in a cell is taken for a space.
+    /// Whether a line break in a cell is treated as a space.
     joins_lines: bool,
 }
 

@@ -1,4 +1,4 @@
-//! Tells the terms of elections from the names of parties.
+//! Distinguishes election terms from party names.
 //!
 //! The verdict decides a finding of stored results, so neither this code nor `terms.txt` may ever change it.
 
@@ -133,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn terms_are_told_from_names() {
+    fn distinguishes_terms_from_names() {
         let terms = ["Turnout %", "Registered voters", "TotalVotes", "candidatevotes", "Недействительные"];
         assert_eq!(terms.map(has_only_election_terms), [true; 5]);
         assert_eq!(["Free Voters", "Amanat", "12", ""].map(has_only_election_terms), [false; 4]);

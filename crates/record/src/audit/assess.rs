@@ -1,4 +1,4 @@
-//! What the paper says: the outcome is confirmed, more stations are needed, or all of them.
+//! Assesses hand counts: the outcome is confirmed, more stations are needed, or all must be recounted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,55 +13,55 @@ use crate::audit::plan::MOST_DRAWS;
 use crate::audit::risk::Risk;
 use crate::audit::sampler::Seed;
 
-/// What was found in the rows that were counted again, by their place in the frame: one number for each class of ballots.
+/// The hand counts by row index in the frame, with one number per class of ballots.
 pub type Found = BTreeMap<usize, Vec<u64>>;
 
-/// What follows from the stations that were counted again.
+/// The assessment of the recounted stations.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assessment {
-    /// How many draws it rests on: those before the first station that is not counted yet, and no more than confirm the outcome; none where what was
-    /// found settles it without them.
+    /// The number of draws used. They end at the first uncounted station or on confirmation. It is zero if the counts
+    /// alone decide.
     pub draws: u64,
-    /// The risk after them; the whole where it can no longer fall.
+    /// The risk after those draws, or 1 if it can no longer fall.
     pub risk: Risk,
-    /// What to do.
+    /// The next action.
     pub conclusion: Conclusion,
-    /// The stations of these draws and of those still needed, in the order in which they are fetched.
+    /// The stations of these draws and of those still needed, in retrieval order.
     pub stations: Vec<usize>,
 }
 
-/// What to do after some stations were counted again.
+/// The next action after some stations have been recounted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Conclusion {
     /// The outcome is confirmed.
     Confirmed,
-    /// The stations that were drawn and not counted yet are needed.
+    /// More of the drawn stations must be counted.
     DrawOn {
-        /// After how many draws the outcome is confirmed if there is no further error.
+        /// The number of draws that confirms the outcome if there are no further errors.
         draws: u64,
-        /// How many stations are to be counted for them.
+        /// The number of stations to count for those draws.
         stations: u64,
     },
-    /// Every station is counted again, and that count is the result.
+    /// Every station must be recounted, and that count is the result.
     CountAll {
-        /// Why.
+        /// The reason.
         because: Because,
     },
 }
 
-/// Why every station has to be counted again.
+/// The reason for a full recount.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Because {
-    /// With what was found in place of what was reported, the outcome is another one.
+    /// Substituting the hand counts changes the outcome.
     Changed {
         /// The contest of that outcome.
         contest: Id,
         /// Its constituency.
         constituency: Id,
     },
-    /// A station holds more ballots than it can hold by what bounds them.
+    /// A station has more ballots than its bound allows.
     MoreBallots {
         /// The contest.
         contest: Id,
@@ -70,7 +70,7 @@ pub enum Because {
         /// The station.
         station: Id,
     },
-    /// A station is wrong by as much as it could be, so that no further draw can lower the risk.
+    /// A station's error reaches its bound, so no further draw can lower the risk.
     WholeBound {
         /// The contest.
         contest: Id,
@@ -83,7 +83,7 @@ pub enum Because {
     TooManyDraws,
 }
 
-/// Assesses what was found. Nothing found yet gives the stations to begin with.
+/// Assesses the hand counts. Without any, returns the first stations to count.
 ///
 /// # Errors
 ///
@@ -124,13 +124,13 @@ pub fn assess(frame: &Frame, seed: &Seed, limit: Ratio, found: &Found) -> Result
     of(draws, risk, Conclusion::DrawOn { draws: last, stations }, last)
 }
 
-/// The stations of so many draws in the order in which they are fetched, each once.
+/// Returns the distinct stations of a number of draws, in retrieval order.
 fn in_order(frame: &Frame, seed: &Seed, last: u64) -> Vec<usize> {
     let mut before = BTreeSet::new();
     (1..=last).map(|number| frame.drawn(seed, number)).filter(|place| before.insert(*place)).collect()
 }
 
-/// The risk after a draw of this station, whose every row was counted; nothing where no further draw can lower it.
+/// Returns the risk after drawing a fully counted station, or `None` if no further draw can lower it.
 pub(crate) fn after(frame: &Frame, risk: Risk, place: usize, found: &Found) -> Result<Option<Risk>, Overflow> {
     let (above, below) = clean(frame.total);
     let station = &frame.stations[place];
@@ -142,7 +142,8 @@ pub(crate) fn after(frame: &Frame, risk: Risk, place: usize, found: &Found) -> R
     Ok(left.map(|(rest, whole)| risk.times(above, below).times(whole, rest)))
 }
 
-/// What no sample can mend: the stations that were counted change an outcome alone, or one holds more ballots than it can.
+/// Detects what no larger sample can resolve: the hand counts alone change an outcome, or a station exceeds its ballot
+/// bound.
 fn beyond_doubt(frame: &Frame, found: &Found) -> Result<Option<Because>, Overflow> {
     let mut overstated = vec![0_i128; frame.asserted.len()];
     for (place, classes) in found {

@@ -1,11 +1,11 @@
-//! How far a station can overstate what holds an outcome up, and how far it did.
+//! Computes a station's maximum and actual overstatement of the comparisons that determine an outcome.
 //!
-//! Everything is a part of a comparison's lead: a station that overstates it by the whole lead alone changes the outcome. If an outcome is wrong, the
-//! errors of all stations add up to at least one.
+//! Errors are measured as fractions of a comparison's lead, so an overstatement of 1 changes the outcome. If an outcome
+//! is wrong, the errors of all stations add up to at least 1.
 
 use saylau_tally::count::Overflow;
 
-/// Error bounds are whole numbers of this part of one, rounded up: a larger bound is still a bound.
+/// The fixed-point scale of error bounds. They are rounded up, which keeps them valid.
 pub const SCALE: u128 = 1_000_000_000;
 
 /// The ballots of a station by class, with their total.
@@ -21,10 +21,10 @@ impl<'a> Ballots<'a> {
     }
 }
 
-/// A comparison that holds an outcome up, over classes of ballots.
+/// A comparison that determines an outcome, over classes of ballots.
 ///
-/// Most classes have the same weight, so only the others are stored. Evaluating a comparison then takes the same time on
-/// a ballot paper of any length.
+/// Most classes have the same weight, so only the others are stored. Evaluation time is then independent of the length
+/// of the ballot paper.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Compared {
     usual_weight: i128,
@@ -32,7 +32,7 @@ pub struct Compared {
     other_weights: Vec<(usize, i128)>,
     /// The lowest weight, or zero if that is lower.
     worst_weight: i128,
-    /// By how much the reported ballots of all stations hold it.
+    /// The margin by which the reported ballots satisfy the comparison.
     pub lead: i128,
 }
 
@@ -49,7 +49,7 @@ impl Compared {
         Self { usual_weight, other_weights, worst_weight: weights.iter().copied().fold(0, i128::min), lead }
     }
 
-    /// Returns the sum of the ballots, each by the weight of its class.
+    /// Returns the weighted sum of the ballots.
     pub(crate) fn weigh(&self, ballots: Ballots) -> Result<i128, Overflow> {
         let (mut sum, mut rest) = (0_i128, ballots.total);
         for (class, weight) in &self.other_weights {
@@ -60,25 +60,26 @@ impl Compared {
         self.usual_weight.checked_mul(rest).and_then(|part| sum.checked_add(part)).ok_or(Overflow)
     }
 
-    /// By how much a station with these ballots overstates the comparison if it truly has `found`; less than zero where it understates it.
+    /// Returns a station's overstatement if its true ballots are `found`. An understatement is negative.
     pub(crate) fn overstated(&self, reported: Ballots, found: Ballots) -> Result<i128, Overflow> {
         self.weigh(reported)?.checked_sub(self.weigh(found)?).ok_or(Overflow)
     }
 
-    /// The error bound of a station: the largest part of the lead that it can overstate if it has at most `most` ballots, in billionths.
+    /// Returns a station's error bound: the largest fraction of the lead that it can overstate with at most `most`
+    /// ballots, in billionths.
     pub(crate) fn bound(&self, reported: Ballots, most: u64) -> Result<u128, Overflow> {
         let worst = self.worst_weight.checked_mul(i128::from(most)).ok_or(Overflow)?;
         let overstated = self.weigh(reported)?.checked_sub(worst).ok_or(Overflow)?;
-        // Where no marking of its ballots is worse than the reported one, a station has nothing to overstate.
+        // A station cannot overstate if no marking of its ballots is worse than the reported one.
         let overstated = u128::try_from(overstated).unwrap_or(0).checked_mul(SCALE).ok_or(Overflow)?;
         Ok(overstated.div_ceil(u128::try_from(self.lead).map_err(|_| Overflow)?.max(1)))
     }
 }
 
-/// What is left of a station's error bound once its errors are taken away, as a fraction of the bound.
+/// Returns the fraction of a station's error bound that remains after subtracting its errors.
 ///
-/// `bound` is in billionths; `errors` has for each comparison what the station overstates, and the comparison's lead. Nothing where an error is as large
-/// as the bound: then no further draw can confirm the outcome.
+/// `bound` is in billionths. `errors` has each comparison's overstatement and lead. Returns `None` if an error reaches
+/// the bound, in which case no further draw can confirm the outcome.
 ///
 /// # Errors
 ///
@@ -99,24 +100,24 @@ pub fn left(bound: u128, errors: &[(i128, i128)]) -> Result<Option<(u128, u128)>
     Ok(Some(least))
 }
 
-/// What a draw without an error does to the risk, in lowest terms.
+/// Returns the factor by which an error-free draw multiplies the risk, in lowest terms.
 pub fn clean(total: u128) -> (u128, u128) {
-    // Less than one cannot be the sum of the bounds of an outcome that errors could change; one is a larger bound.
+    // If errors can change the outcome, the bounds sum to at least 1. Rounding up to 1 is safe.
     let total = total.max(SCALE);
     reduced(total - SCALE, total)
 }
 
-/// A fraction in lowest terms.
+/// Reduces a fraction to lowest terms.
 pub fn reduced(above: u128, below: u128) -> (u128, u128) {
     let common = common(above, below);
     (above / common, below / common)
 }
 
-/// The greatest common divisor, and 1 of nothing.
+/// Returns the greatest common divisor, or 1 if both numbers are zero.
 pub fn common(a: u128, b: u128) -> u128 {
     let (mut a, mut b) = (a, b);
     while b != 0 {
-        // The processor divides numbers of 64 bits by itself, and most are.
+        // Most operands fit in 64 bits, which the processor divides natively.
         (a, b) = match (u64::try_from(a), u64::try_from(b)) {
             (Ok(a), Ok(b)) => (b.into(), (a % b).into()),
             _ => (b, a % b),

@@ -1,4 +1,4 @@
-//! The stations that an audit draws from, each with its error bound.
+//! The sampling frame: the stations that an audit draws from, with their error bounds.
 
 use std::collections::BTreeMap;
 
@@ -13,68 +13,69 @@ use crate::audit::bounds::{Ballots, Compared};
 use crate::audit::sampler::{Seed, draw};
 use crate::audit::sheet::SheetError;
 
-/// What can bound the ballots of a station, the safest first: a voters' list is made by others than those who count.
+/// The accounts that can bound a station's ballots, safest first. The voter list is safest because the counters do not
+/// compile it.
 pub const BOUNDS: [Account; 4] = [Account::OnList, Account::Received, Account::Issued, Account::InBoxes];
 
-/// What is audited.
+/// The scope of an audit.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Scope {
-    /// The only contest; one sample for all of them where absent.
+    /// The contest to audit. If `None`, one sample covers all contests.
     pub contest: Option<Id>,
-    /// The only constituency; all of them together where absent.
+    /// The constituency to audit. If `None`, all are audited together.
     pub constituency: Option<Id>,
-    /// The line of the protocols that says how many ballots a station holds at most; the first of [`BOUNDS`] that all stations report where absent.
+    /// The account that bounds a station's ballots. Defaults to the first of [`BOUNDS`] that all stations report.
     pub bound: Option<Account>,
 }
 
-/// The stations of an audit in the order of the published result, and the comparisons that their paper has to confirm.
+/// The stations of an audit in published order, and the comparisons that their ballots must confirm.
 #[derive(Clone, Debug)]
 pub struct Frame {
     /// The contests, in the order of the election.
     pub contests: Vec<Id>,
-    /// What bounds the ballots of each station.
+    /// The account that bounds each station's ballots.
     pub bound: Account,
-    /// The comparisons, with the ballots that they are about.
+    /// The comparisons, with the ballots that they cover.
     pub asserted: Vec<(Assertion, Compared)>,
     /// The published rows of stations, in their order.
     pub rows: Vec<Row>,
-    /// What is drawn.
+    /// The sampling units.
     pub stations: Vec<Station>,
     /// The sum of all error bounds, in billionths.
     pub total: u128,
-    /// Up to which number each station is drawn.
+    /// The cumulative error bound up to each station.
     ends: Vec<u128>,
 }
 
-/// The ballots of one contest in a station, or in several that are published as one row and counted together.
+/// The ballots of one contest in a station, or in several stations that are published as one row.
 #[derive(Clone, Debug)]
 pub struct Row {
     /// The contest.
     pub contest: Id,
     /// Its constituency.
     pub constituency: Id,
-    /// Its region, where it has one.
+    /// Its region, if any.
     pub region: Option<Id>,
     /// The station's name in `results.csv`.
     pub station: Id,
     /// The reported ballots: one number for each line of the ballot paper, and a last one for ballots without a valid vote.
     pub reported: Vec<u64>,
-    /// The most ballots that it can hold.
+    /// The upper bound on its ballots.
     pub most: u64,
-    /// The comparisons that its ballots are in, by their place.
+    /// The indices of the comparisons that cover its ballots.
     pub within: Vec<usize>,
 }
 
-/// A station with its ballots of every contest: whoever fetches one bag fetches all.
+/// A station with the ballots of all its contests, which are retrieved together.
 #[derive(Clone, Debug)]
 pub struct Station {
-    /// Its rows, by their place.
+    /// The indices of its rows.
     pub rows: Vec<usize>,
-    /// Its error bound, in billionths of what would change an outcome.
+    /// Its error bound, in billionths of the lead.
     pub weight: u128,
 }
 
-/// Why a result cannot be audited by a sample, and what to do.
+/// The reason that a result cannot be audited by sampling.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.to_message())]
 #[non_exhaustive]
@@ -83,9 +84,9 @@ pub enum Refusal {
     Provisional,
     /// Stations are missing.
     Missing(Id),
-    /// A constituency of several contests, and none of these was named.
+    /// A constituency belongs to several contests, and none was specified.
     SeveralContests(String),
-    /// No such contest, constituency, or station in it.
+    /// The contest or constituency does not exist, or has no stations.
     Nothing(String),
     /// This program does not know the edition of the law that decided.
     Edition(String),
@@ -95,19 +96,19 @@ pub enum Refusal {
     NoAssertions {
         /// The contest.
         contest: Id,
-        /// Why not, and what to do.
+        /// The reason and remedy.
         reason: NoAssertions,
     },
-    /// The rows of stations alone do not hold the outcome up.
+    /// The station rows alone do not support the outcome.
     NoLead(Id),
-    /// Nothing says how many ballots a station can hold.
+    /// No account bounds the ballots of every station.
     NoBound,
-    /// The line that was asked for is not reported by all stations.
+    /// Not all stations report the requested account.
     NotReported(&'static str),
-    /// The sheet of counts is not one.
+    /// The count sheet is invalid.
     #[error(transparent)]
     Sheet(#[from] SheetError),
-    /// A number that 128 bits do not hold.
+    /// A number overflows 128 bits.
     TooLarge,
 }
 
@@ -144,7 +145,7 @@ impl From<Overflow> for Refusal {
 }
 
 impl Frame {
-    /// The stations of a result and what they have to confirm. `counts` are the rows of its `results.csv`.
+    /// Builds the frame of a result. `counts` are the rows of its `results.csv`.
     ///
     /// # Errors
     ///
@@ -178,7 +179,7 @@ impl Frame {
                 region: row.region.clone(),
                 station: row.station.clone(),
                 reported,
-                // A protocol that contradicts itself is bounded by the larger of its numbers.
+                // An inconsistent protocol is bounded by the larger of its figures.
                 most: row.count.account(bound).unwrap_or(0).max(all),
                 within: within(None).chain(of_region).copied().collect(),
             })
@@ -224,18 +225,18 @@ impl Frame {
         Ok(Self { contests, bound, asserted, rows, stations, total, ends })
     }
 
-    /// The place of the station that a draw gives, the first one being number 1.
+    /// Returns the index of the station that a draw selects. Draws are numbered from 1.
     pub fn drawn(&self, seed: &Seed, number: u64) -> usize {
         let drawn = draw(seed.as_str(), number, self.total);
         self.ends.partition_point(|end| *end < drawn).min(self.stations.len() - 1)
     }
 
-    /// Whether the ballots of every contest were counted in a station.
+    /// Returns whether all of a station's contests have been counted.
     pub fn is_counted(&self, station: usize, found: &Found) -> bool {
         self.stations[station].rows.iter().all(|row| found.contains_key(row))
     }
 
-    /// For each comparison that a row is in, what it overstates if its ballots truly are `found`, and the comparison's lead.
+    /// Returns the overstatement and lead of each comparison that covers a row, if its true ballots are `found`.
     ///
     /// # Errors
     ///
@@ -251,7 +252,7 @@ impl Frame {
     }
 }
 
-/// The contests that one sample is drawn for.
+/// Selects the contests that the sample covers.
 fn contests(record: &Record, scope: &Scope) -> Result<Vec<Id>, Refusal> {
     let all = || record.election.contests.iter().map(|contest| &contest.id);
     match &scope.contest {
@@ -264,7 +265,7 @@ fn contests(record: &Record, scope: &Scope) -> Result<Vec<Id>, Refusal> {
     }
 }
 
-/// What the paper has to confirm of a contest whose every station is published.
+/// Returns the assertions of a contest whose stations are all published.
 fn asserted(record: &Record, contest: &Id, scope: &Scope) -> Result<Vec<Assertion>, Refusal> {
     if record.missing(contest).is_some() {
         return Err(Refusal::Missing(contest.clone()));
@@ -283,14 +284,16 @@ fn asserted(record: &Record, contest: &Id, scope: &Scope) -> Result<Vec<Assertio
     if found.is_empty() { Err(Refusal::nothing(contest, scope)) } else { Ok(found) }
 }
 
-/// The stations with their rows. Rows of different contests are of one station where region and name are the same, unless a contest has two such rows:
-/// then nothing says which of them belong together, and each is drawn alone. Either way every ballot is in one station.
+/// Groups rows into stations.
+///
+/// Rows of different contests belong to one station if their region and name match. If a contest has two such rows, the
+/// match is ambiguous and each row is drawn separately. Either way, every ballot is in exactly one station.
 fn stations(rows: &[Row]) -> Vec<Station> {
     let mut named: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (place, row) in rows.iter().enumerate() {
         named.entry((&row.region, &row.station)).or_default().push(place);
     }
-    // Rows stand contest by contest, and so do those of one name.
+    // Rows are ordered by contest, and so are the rows with one name.
     named.retain(|_, places| !places.windows(2).any(|two| rows[two[0]].contest == rows[two[1]].contest));
     let of_row = |(place, row): (usize, &Row)| match named.get(&(&row.region, &row.station)) {
         Some(places) if places[0] == place => Some(places.clone()),
@@ -300,7 +303,7 @@ fn stations(rows: &[Row]) -> Vec<Station> {
     rows.iter().enumerate().filter_map(of_row).map(|rows| Station { rows, weight: 0 }).collect()
 }
 
-/// The line of the protocols that bounds the ballots of every station.
+/// Selects the account that bounds the ballots of every station.
 fn bound(rows: &[(&Id, &StationCount)], wanted: Option<Account>) -> Result<Account, Refusal> {
     let by_all = |account: &Account| rows.iter().all(|(_, row)| row.count.account(*account).is_some());
     match wanted {
@@ -310,7 +313,7 @@ fn bound(rows: &[(&Id, &StationCount)], wanted: Option<Account>) -> Result<Accou
     }
 }
 
-/// The ballots of a row by what is on them: the votes, and those without a valid one as far as they are reported.
+/// Returns a row's ballots by class: the votes, then the reported ballots without a valid vote.
 fn classes(count: &Count) -> Result<Vec<u64>, Overflow> {
     let votes = count.votes_cast()?;
     let without = match count.account(Account::Invalid) {
@@ -320,7 +323,7 @@ fn classes(count: &Count) -> Result<Vec<u64>, Overflow> {
     Ok(count.votes.iter().copied().chain([without]).collect())
 }
 
-/// All ballots of a station.
+/// Returns the total number of a station's ballots.
 ///
 /// # Errors
 ///

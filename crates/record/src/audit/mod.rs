@@ -5,7 +5,7 @@
 //! ```
 //! use saylau_record::audit::sampler::draw;
 //!
-//! // Anybody draws the same: the first three of 1000 by this seed.
+//! // The first three draws out of 1,000 are determined by the seed.
 //! assert_eq!([1, 2, 3].map(|number| draw("999999999999999999999999", number, 1000)), [544, 800, 654]);
 //! ```
 //!

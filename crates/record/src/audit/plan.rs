@@ -1,4 +1,4 @@
-//! What an audit will take if it finds no error, and what makes it dear.
+//! Estimates the workload of an error-free audit, and what drives it.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -14,28 +14,28 @@ use crate::audit::bounds::{Ballots, clean};
 use crate::audit::frame::{Frame, sum};
 use crate::audit::risk::Risk;
 
-/// More draws than this are no sample any more: every station is counted again.
+/// The maximum number of draws. Beyond it, every station is recounted.
 pub const MOST_DRAWS: u64 = 10_000;
 
-/// What an audit takes if it finds no error.
+/// The workload of an error-free audit.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Plan {
-    /// How many draws; absent where more than [`MOST_DRAWS`] are needed.
+    /// The number of draws, or `None` if it exceeds [`MOST_DRAWS`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub draws: Option<u64>,
-    /// How many different stations these are expected to give: a station can be drawn again, and is counted once.
+    /// The expected number of distinct stations. A station that is drawn repeatedly is counted once.
     pub stations: u64,
-    /// How many ballots are expected in them.
+    /// The expected number of ballots in them.
     pub ballots: u64,
-    /// All stations.
+    /// The total number of stations.
     pub all_stations: u64,
-    /// All ballots.
+    /// The total number of ballots.
     pub all_ballots: u64,
 }
 
 impl Plan {
-    /// What confirms the outcome of these stations at a risk limit.
+    /// Plans an audit of these stations at a risk limit.
     ///
     /// # Errors
     ///
@@ -56,16 +56,16 @@ impl Plan {
         Ok(Self { draws, stations: rounded(stations)?, ballots: rounded(in_them)?, all_stations, all_ballots })
     }
 
-    /// Whether counting every station again costs no more, and leaves no risk.
+    /// Returns whether a full recount, which leaves no risk, would cost no more.
     pub fn is_dear(&self) -> bool {
         self.draws.is_none_or(|draws| draws >= self.all_stations)
     }
 }
 
-/// Chances are whole numbers of this part of one: they are for the eye, and decide nothing.
+/// The fixed-point scale of probabilities. They are used only for estimates.
 const PARTS: u128 = 1_000_000_000_000;
 
-/// The chance that a station is in none of so many draws.
+/// Returns the probability that a station is missed by a number of draws.
 fn missed(weight: u128, total: u128, draws: u64) -> Result<u128, Overflow> {
     let total = total.max(1);
     let mut factor = total.saturating_sub(weight).checked_mul(PARTS).ok_or(Overflow)? / total;
@@ -80,7 +80,7 @@ fn missed(weight: u128, total: u128, draws: u64) -> Result<u128, Overflow> {
     Ok(chance)
 }
 
-/// The comparison that makes an audit dear: the one that gives most of the error bounds.
+/// Returns the comparison that contributes most to the error bounds.
 ///
 /// # Errors
 ///
@@ -95,7 +95,7 @@ pub fn dearest(frame: &Frame) -> Result<Option<&Assertion>, Overflow> {
         {
             let (assertion, compared) = &frame.asserted[*place];
             if compared.bound(reported, row.most)? == station.weight {
-                // Regions that are needed together are one reason.
+                // Regions that are needed together count as one reason.
                 let key = (&assertion.contest, &assertion.constituency, &assertion.comparison.change);
                 let (sum, _) = sums.entry(key).or_insert((0, *place));
                 *sum = sum.checked_add(station.weight).ok_or(Overflow)?;
@@ -103,7 +103,7 @@ pub fn dearest(frame: &Frame) -> Result<Option<&Assertion>, Overflow> {
             }
         }
     }
-    // Of equals the first, which is the one that the law looks at first.
+    // On a tie, take the first, which the law also considers first.
     let dearest = sums.into_values().max_by_key(|(sum, place)| (*sum, Reverse(*place)));
     Ok(dearest.map(|(_, place)| &frame.asserted[place].0))
 }

@@ -1,4 +1,5 @@
-//! The record of an audit: what was audited, by which seed, what was found and what follows. Whoever has it, the counts and the result can redo it.
+//! The audit record: its scope, seed, findings and conclusion. With the counts and the result, it lets anyone reproduce
+//! the audit.
 
 use crate::error::Error;
 use crate::reading::Stored;
@@ -17,43 +18,43 @@ use crate::audit::risk::Risk;
 use crate::audit::sampler::Seed;
 use crate::audit::sheet;
 
-/// What a record of an audit calls its own form.
+/// The format identifier of audit records.
 pub const FORMAT: &str = "saylau-audit-1";
-/// The file of the record.
+/// The file name of the record.
 pub const FILE: &str = "audit.json";
-/// The file of the counts.
+/// The file name of the counts.
 pub const COUNTS: &str = "counts.csv";
 
-/// An audit as `audit.json` holds it.
+/// The contents of `audit.json`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AuditRecord {
-    /// The form: `saylau-audit-1`.
+    /// The format: `saylau-audit-1`.
     pub format: String,
     /// The SHA-256 digest of the `record.json` that was audited.
     pub record_sha256: String,
-    /// The contests that the one sample is drawn for, in the order of the election.
+    /// The contests that the sample covers, in the order of the election.
     pub contests: Vec<Id>,
-    /// The constituency, where only one was audited.
+    /// The constituency, if only one was audited.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub constituency: Option<Id>,
-    /// The line of the protocols that bounds the ballots of each station.
+    /// The account that bounds each station's ballots.
     pub bound: Account,
-    /// The largest chance that a wrong outcome is confirmed.
+    /// The maximum probability of confirming a wrong outcome.
     pub risk_limit: Ratio,
     /// The seed.
     pub seed: Seed,
-    /// What the audit was to take.
+    /// The planned workload.
     pub plan: Plan,
     /// The SHA-256 digest of `counts.csv`.
     pub counts_sha256: String,
-    /// How many draws the risk rests on.
+    /// The number of draws used.
     pub draws: u64,
     /// The risk after them, as a fraction in lowest terms.
     pub risk: String,
-    /// The stations where something else was found than was reported.
+    /// The stations whose hand count differs from the protocol.
     pub differences: Vec<Difference>,
-    /// What follows.
+    /// The conclusion.
     pub conclusion: Conclusion,
 }
 
@@ -61,13 +62,13 @@ impl Stored for AuditRecord {
     const FORMAT: &'static str = FORMAT;
     const FILE: &'static str = FILE;
 
-    /// Making the audit again shows whether it fits the result.
+    /// Consistency with the result is checked by reproducing the audit.
     fn misfit(&self) -> Option<crate::difference::Difference> {
         None
     }
 }
 
-/// A station whose paper says something else than its protocol.
+/// A station whose hand count differs from its protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Difference {
@@ -77,13 +78,13 @@ pub struct Difference {
     pub constituency: Id,
     /// The station.
     pub station: Id,
-    /// What was reported: the votes in the order of the ballot paper, then the ballots without a valid one.
+    /// The reported votes in ballot order, followed by the ballots without a valid vote.
     pub reported: Vec<u64>,
-    /// What was found.
+    /// The hand count, in the same order.
     pub found: Vec<u64>,
 }
 
-/// A published result: its record, the digest of that, and the rows of its `results.csv`.
+/// A published result: its record, the record's digest, and the rows of its `results.csv`.
 #[derive(Clone, Debug)]
 pub struct Audited {
     /// The record.
@@ -94,36 +95,36 @@ pub struct Audited {
     pub counts: Vec<ContestCount>,
 }
 
-/// How an audit is made: all of it is fixed before a station is drawn, but the seed, which is thrown then.
+/// The parameters of an audit. All but the seed are fixed before the seed is generated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Terms {
-    /// What is audited.
+    /// The scope.
     pub scope: Scope,
-    /// The largest chance that a wrong outcome is confirmed.
+    /// The maximum probability of confirming a wrong outcome.
     pub risk_limit: Ratio,
     /// The seed.
     pub seed: Seed,
 }
 
-/// An audit as far as it has come.
+/// An audit in progress.
 #[derive(Clone, Debug)]
 pub struct Audit {
     /// Its record.
     pub record: AuditRecord,
-    /// `counts.csv`: what was found, and an empty row for each station that is still needed.
+    /// `counts.csv`: the hand counts, and an empty row for each station that is still needed.
     pub counts: Vec<u8>,
-    /// The stations that are still needed, by their place in the frame, in the order in which they are fetched.
+    /// The frame indices of the stations that are still needed, in retrieval order.
     pub needed: Vec<usize>,
-    /// What was found so far.
+    /// The hand counts so far.
     pub found: Found,
     /// The risk.
     pub risk: Risk,
-    /// The stations it draws from.
+    /// The sampling frame.
     pub frame: Frame,
 }
 
 impl Audit {
-    /// Assesses a filled sheet; nothing filled in gives the stations to begin with.
+    /// Assesses a count sheet. An empty sheet gives the first stations to count.
     ///
     /// # Errors
     ///
@@ -137,7 +138,7 @@ impl Audit {
             assessment.stations.iter().copied().filter(|station| !frame.is_counted(*station, &found)).collect();
         let drawn = assessment.stations.iter().flat_map(|station| &frame.stations[*station].rows);
         let mut rows: Vec<usize> = drawn.copied().collect();
-        // Whoever counted more than was drawn keeps it, behind the others.
+        // Keep stations that were counted without being drawn, after the drawn ones.
         let drawn: BTreeSet<usize> = rows.iter().copied().collect();
         rows.extend(found.keys().filter(|row| !drawn.contains(row)));
         let counts = sheet::write(&frame, &audited.record, &rows, &found)?;
@@ -171,19 +172,19 @@ impl Audit {
 }
 
 impl AuditRecord {
-    /// The terms that it was made by.
+    /// Returns the parameters of the audit.
     pub fn terms(&self) -> Terms {
         let only = if let [only] = self.contests.as_slice() { Some(only.clone()) } else { None };
         let scope = Scope { contest: only, constituency: self.constituency.clone(), bound: Some(self.bound) };
         Terms { scope, risk_limit: self.risk_limit, seed: self.seed.clone() }
     }
 
-    /// Whether the outcome is confirmed.
+    /// Returns whether the outcome is confirmed.
     pub fn is_confirmed(&self) -> bool {
         self.conclusion == Conclusion::Confirmed
     }
 
-    /// The record as it stands in `audit.json`.
+    /// Serialises the record for `audit.json`.
     ///
     /// # Errors
     ///

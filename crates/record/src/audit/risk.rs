@@ -7,7 +7,8 @@ use saylau_tally::share::Ratio;
 
 use crate::audit::bounds::{common, reduced};
 
-/// A P-value: how likely it is at most, if the outcome is wrong, that an audit ever looks as good as this one. Always in lowest terms.
+/// A P-value in lowest terms: an upper bound on the probability that an audit of a wrong outcome ever looks as good as
+/// this one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Risk {
     numerator: BigUint,
@@ -15,19 +16,19 @@ pub struct Risk {
 }
 
 impl Risk {
-    /// One: nothing is confirmed.
+    /// Returns the initial risk, 1.
     pub fn whole() -> Self {
         Self { numerator: BigUint::from(1_u8), denominator: BigUint::from(1_u8) }
     }
 
-    /// The risk times `above / below`; `below` is not 0.
+    /// Multiplies the risk by `above / below`. `below` must not be 0.
     #[must_use]
     pub fn times(self, above: u128, below: u128) -> Self {
         let (above, below) = reduced(above, below);
         if above == below {
             return self;
         }
-        // Small numbers are taken out of the large ones, which then have nothing in common.
+        // Cancel the small factors against the large ones, so that the product is in lowest terms.
         let (one, other) = (common_with(&self.numerator, below), common_with(&self.denominator, above));
         Self {
             numerator: self.numerator / one * (above / other),
@@ -35,12 +36,13 @@ impl Risk {
         }
     }
 
-    /// Whether it is no larger than the risk limit.
+    /// Returns whether the risk is at most the limit.
     pub fn is_within(&self, limit: Ratio) -> bool {
         &self.numerator * limit.denominator() <= &self.denominator * limit.numerator()
     }
 
-    /// The fewest draws, at most `most`, after which it is within the limit where each takes it times `above / below`; nothing where that is not enough.
+    /// Returns the fewest draws that bring the risk within the limit if each multiplies it by `above / below`, or
+    /// `None` if `most` draws are not enough.
     pub fn draws(&self, limit: Ratio, (above, below): (u128, u128), most: u64) -> Option<u64> {
         let (above, below) = (BigUint::from(above), BigUint::from(below));
         let is_enough = |draws: u64| {
@@ -52,7 +54,7 @@ impl Risk {
             };
             after.is_within(limit)
         };
-        // From few draws on: large powers are looked at only where they are needed.
+        // Search upwards, to avoid computing large powers unnecessarily.
         let (mut few, mut enough) = (0, 1.min(most));
         while !is_enough(enough) {
             if enough == most {
@@ -71,7 +73,8 @@ impl Risk {
         Some(enough)
     }
 
-    /// Hundredths of a per cent, rounded up and at most all: what stands within a limit never looks as if it did not, nor the other way round.
+    /// Returns the risk in hundredths of a per cent, rounded up and capped at 100 %, so that the displayed value is on
+    /// the same side of a limit as the exact one.
     pub fn in_ten_thousandths(&self) -> u64 {
         let parts = (&self.numerator * 10_000_u32 + &self.denominator - 1_u32) / &self.denominator;
         u64::try_from(parts).map_or(10_000, |parts| parts.min(10_000))
@@ -79,7 +82,7 @@ impl Risk {
 }
 
 impl fmt::Display for Risk {
-    /// The fraction as `numerator/denominator`, and `1/1` for anything larger.
+    /// Formats the risk as `numerator/denominator`, capped at `1/1`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.numerator >= self.denominator {
             return f.write_str("1/1");
@@ -88,7 +91,7 @@ impl fmt::Display for Risk {
     }
 }
 
-/// A risk limit as people write it: `5%`, `2.5%`.
+/// Parses a risk limit such as `5%` or `2.5%`.
 ///
 /// # Errors
 ///
@@ -116,7 +119,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_risk_limit_is_a_share_in_per_cent() {
+    fn parses_risk_limit_as_percentage() {
         for (text, above, below) in [("5%", 1, 20), ("2.5%", 1, 40), ("0.01%", 1, 10_000), ("99 %", 99, 100)] {
             assert_eq!(limit(text), Ok(Ratio::new(above, below).unwrap()), "{text}");
         }
@@ -126,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn a_share_for_the_eye_never_crosses_the_limit() {
+    fn rounded_share_stays_below_threshold() {
         let limit = Ratio::new(1, 20).unwrap();
         for (above, below, parts) in
             [(1, 20, 500), (500_001, 10_000_000, 501), (499_999, 10_000_000, 500), (7, 3, 10_000)]

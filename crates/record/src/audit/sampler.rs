@@ -1,4 +1,4 @@
-//! Which stations a seed draws: Rivest's sampler of 2011, which anybody can redo with a calculator for SHA-256.
+//! Rivest's 2011 sampler, which anyone can reproduce with a SHA-256 tool.
 
 use std::fmt;
 use std::str::FromStr;
@@ -7,16 +7,16 @@ use num_bigint::BigUint;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-/// How many digits a seed has at least: about 80 bits, more than anybody can try out beforehand.
+/// The minimum number of digits in a seed. That is about 80 bits, too many to search in advance.
 const DIGITS: usize = 24;
 
-/// The digits from which everything is drawn. They are text: `00` is not `0`.
+/// The digits that determine the sample. They are compared as text, so `00` differs from `0`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Seed(String);
 
 impl Seed {
-    /// The digits.
+    /// Returns the digits.
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -53,12 +53,13 @@ impl fmt::Display for Seed {
     }
 }
 
-/// The draw of this number, from 1 on: an integer from 1 to `total`, which is not 0. The digest of the seed, a comma and the number is taken as one
-/// large integer, and what is left of it after division by `total`, plus one, is drawn.
+/// Returns draw `number`, counted from 1, as an integer from 1 to `total`. `total` must not be 0.
+///
+/// The draw is the SHA-256 digest of the seed, a comma and the number, taken as an integer modulo `total`, plus one.
 pub fn draw(seed: &str, number: u64, total: u128) -> u128 {
     let digest = Sha256::digest(format!("{seed},{number}").as_bytes());
     let rest = BigUint::from_bytes_be(&digest) % BigUint::from(total.max(1));
-    // What is left of a division is smaller than the divisor, and so fits as it does.
+    // The remainder is smaller than the divisor, so it fits.
     u128::try_from(rest).map_or(total, |rest| rest + 1)
 }
 
@@ -68,7 +69,7 @@ mod tests {
     use crate::audit::vectors::vectors;
 
     #[test]
-    fn the_published_draws_come_out() {
+    fn draws_match_published_vectors() {
         for case in vectors()["published draws"].as_array().unwrap() {
             let (seed, total) = (case[0].as_str().unwrap(), u128::from(case[1].as_u64().unwrap()));
             for (number, expected) in (1..).zip(case[2].as_array().unwrap()) {
@@ -78,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn a_seed_is_as_many_digits_as_nobody_tries_out() {
+    fn seed_needs_minimum_digits() {
         assert!("012345678901234567890123".parse::<Seed>().is_ok());
         for wrong in ["", "01234567890123456789012", "0123 4567 8901 2345 6789 0123", "abcdefabcdefabcdefabcdef"] {
             assert!(wrong.parse::<Seed>().is_err(), "{wrong}");

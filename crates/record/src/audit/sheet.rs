@@ -1,4 +1,4 @@
-//! `counts.csv`: the stations in the order in which they are fetched, with an empty cell for each figure that is counted again.
+//! `counts.csv`: the stations in retrieval order, with an empty cell for each figure to recount.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,29 +16,29 @@ use crate::record::Record;
 const PLACE: [&str; 4] = ["contest", "region", "constituency", "station"];
 /// The last column: ballots without a valid vote.
 const INVALID: &str = "invalid";
-/// What stands where a station's ballot paper has no such line.
+/// The placeholder for a line that is not on a station's ballot paper.
 const NO_LINE: &str = "x";
 
-/// What is wrong with a sheet of counts, and what to do.
+/// An error in a count sheet.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.to_message())]
 pub enum SheetError {
-    /// It is no table.
+    /// The file is not a table.
     Unreadable(String),
     /// A column is missing.
     NoColumn(String),
-    /// A row is of no station of the audit.
+    /// A row's station is not in the audit.
     NoStation {
         /// The line.
         line: u64,
-        /// The contest as it is written there.
+        /// The contest as written.
         contest: String,
-        /// The constituency as it is written there.
+        /// The constituency as written.
         constituency: String,
-        /// The station as it is written there.
+        /// The station as written.
         station: String,
     },
-    /// A station stands twice.
+    /// A station appears twice.
     Twice {
         /// The line.
         line: u64,
@@ -54,13 +54,13 @@ pub enum SheetError {
         /// The option on that line of the ballot paper.
         option: String,
     },
-    /// A cell is no number.
+    /// A cell is not a number.
     NoNumber {
         /// The line.
         line: u64,
         /// The column.
         column: String,
-        /// What stands there.
+        /// The cell's text.
         found: String,
     },
 }
@@ -91,7 +91,7 @@ fn columns<'a>(frame: &Frame, record: &'a Record) -> (OptionColumns<'a>, Vec<Str
     (columns, PLACE.map(str::to_owned).into_iter().chain(options).chain([INVALID.to_owned()]).collect())
 }
 
-/// The sheet of these rows, with what was found in them so far.
+/// Writes the sheet for these rows, with the hand counts so far.
 ///
 /// # Errors
 ///
@@ -121,14 +121,14 @@ pub fn write(frame: &Frame, record: &Record, rows: &[usize], found: &Found) -> R
     writer.into_inner().map_err(|error| SheetError::Unreadable(error.to_string()))
 }
 
-/// What a filled sheet says was found. Rows without any figure are of stations that are not counted yet.
+/// Reads the hand counts from a sheet. Rows without figures are stations that have not been counted yet.
 ///
 /// # Errors
 ///
 /// Returns an error if a column is missing, or a row has an invalid station or figure.
 pub fn read(bytes: &[u8], frame: &Frame, record: &Record) -> Result<Found, SheetError> {
     let (columns, names) = columns(frame, record);
-    // Spreadsheets of many countries write semicolons between cells.
+    // Spreadsheets in many locales use semicolons as the delimiter.
     let first = bytes.split(|byte| *byte == b'\n').next().unwrap_or_default();
     let delimiter = if first.contains(&b',') { b',' } else { b';' };
     let mut reader = ReaderBuilder::new().delimiter(delimiter).flexible(true).from_reader(bytes);

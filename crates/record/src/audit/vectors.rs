@@ -1,4 +1,5 @@
-//! Holds audits to `fixtures/audit/vectors.json`, made apart from this program, and to simulated nations whose right result is known.
+//! Tests audits against the independently computed `fixtures/audit/vectors.json`, and against simulated elections with
+//! known true results.
 
 use saylau_tally::comparisons::{Change, Decisive};
 use saylau_tally::count::Account;
@@ -26,14 +27,14 @@ fn numbers(value: &Value) -> Vec<u64> {
     list(value).iter().map(|number| number.as_u64().unwrap()).collect()
 }
 
-/// A decimal number of the vectors in billionths.
+/// Parses a decimal from the vectors as billionths.
 fn billionths(value: &Value) -> u64 {
     let text = value.to_string();
     let (whole, part) = text.split_once('.').unwrap_or((&text, ""));
     format!("{whole}{:0<9}", part.get(..9).unwrap_or(part)).parse().unwrap()
 }
 
-/// Stations with these ballots, and at most so many, under comparisons with these weights and constants.
+/// Builds a frame from the stations' ballots and bounds, and the comparisons' weights and constants.
 fn frame(comparisons: &[(Vec<i128>, i128)], stations: &[(Vec<u64>, u64)]) -> Frame {
     let contest = Id::new("contest").unwrap();
     let assertion = |(weights, constant): &(Vec<i128>, i128)| Assertion {
@@ -62,7 +63,7 @@ fn frame(comparisons: &[(Vec<i128>, i128)], stations: &[(Vec<u64>, u64)]) -> Fra
 }
 
 #[test]
-fn bounds_draws_and_risks_are_those_of_another_program() {
+fn bounds_draws_and_risks_match_vectors() {
     let vectors = vectors();
     let seed: Seed = vectors["seed"].as_str().unwrap().parse().unwrap();
     let mut cases = 0;
@@ -94,7 +95,7 @@ fn bounds_draws_and_risks_are_those_of_another_program() {
 }
 
 #[test]
-fn the_published_tests_of_batch_comparison_come_out() {
+fn matches_published_batch_comparison_examples() {
     let near = |ours: u128, published: u64| ours.abs_diff(published.into()) <= u128::from(published / 10_000 + 1);
     for case in list(&vectors()["published audits"]) {
         let (mut stations, mut first) = (Vec::new(), Vec::new());
@@ -121,7 +122,7 @@ fn the_published_tests_of_batch_comparison_come_out() {
         let p = billionths(&case["p"]);
         let limit = |parts| Ratio::new(parts, 1_000_000_000).unwrap();
         assert!(risk.is_within(limit(p + p / 10_000 + 1)) && !risk.is_within(limit(p - p / 10_000 - 1)), "{case}");
-        // The sizes that are published have one draw more than the fewest.
+        // The published sample sizes are one draw above the minimum.
         let quarter = Ratio::new(1, 4).unwrap();
         let of = |risk: Risk| risk.draws(quarter, clean(frame.total), MOST_DRAWS).unwrap() + 1;
         if let Some(size) = case["sizes at 25 %"].as_u64() {
@@ -132,12 +133,12 @@ fn the_published_tests_of_batch_comparison_come_out() {
     }
 }
 
-/// A vote of two candidates in 200 stations of different sizes, which the first one won with 60 of 100 votes.
+/// Generates a two-candidate election in 200 stations of varying size, which the first candidate wins with 60 %.
 fn nation() -> Vec<(Vec<u64>, u64)> {
     (0..200).map(|place| 10 + place % 7 * 5).map(|size| (vec![size * 60, size * 40, 0], size * 100)).collect()
 }
 
-/// Counts again what is drawn, until there is an end: whether the outcome was confirmed, and how many stations it took.
+/// Runs an audit to its end. Returns whether the outcome was confirmed, and how many stations were counted.
 fn audited(frame: &Frame, truth: &[Vec<u64>], run: u64, limit: Ratio) -> (bool, usize) {
     let seed: Seed = format!("{run:024}").parse().unwrap();
     let mut found = Found::new();
@@ -146,7 +147,7 @@ fn audited(frame: &Frame, truth: &[Vec<u64>], run: u64, limit: Ratio) -> (bool, 
         match assessment.conclusion {
             Conclusion::Confirmed => return (true, found.len()),
             Conclusion::CountAll { .. } => return (false, found.len()),
-            // The commission draws no more than sixty, and counts every station then.
+            // The commission switches to a full recount beyond sixty draws.
             Conclusion::DrawOn { draws, .. } if draws > 60 => return (false, found.len()),
             Conclusion::DrawOn { .. } => {
                 found.extend(assessment.stations.into_iter().map(|place| (place, truth[place].clone())));
@@ -156,11 +157,12 @@ fn audited(frame: &Frame, truth: &[Vec<u64>], run: u64, limit: Ratio) -> (bool, 
 }
 
 #[test]
-fn a_wrong_outcome_is_confirmed_in_no_more_runs_than_the_risk_limit_allows() {
+fn wrong_outcome_is_confirmed_within_risk_limit() {
     let (stations, limit) = (nation(), Ratio::new(1, 10).unwrap());
     let frame = frame(&[(vec![1, -1, 0], 0)], &stations);
     let lead: u64 = stations.iter().map(|(votes, _)| votes[0] - votes[1]).sum();
-    // The second one truly has as many votes. Some stations report a third of the winner's votes wrongly, or fewer all of them.
+    // The true result is a tie. Either some stations misreport a third of the winner's votes, or fewer misreport all of
+    // them.
     for part in [3, 1] {
         let mut left = lead.div_ceil(2);
         let mut truth: Vec<Vec<u64>> = stations.iter().map(|(votes, _)| votes.clone()).collect();
@@ -175,7 +177,7 @@ fn a_wrong_outcome_is_confirmed_in_no_more_runs_than_the_risk_limit_allows() {
 }
 
 #[test]
-fn a_right_outcome_takes_about_the_planned_work() {
+fn correct_outcome_takes_about_planned_work() {
     let (stations, limit) = (nation(), Ratio::new(1, 20).unwrap());
     let frame = frame(&[(vec![1, -1, 0], 0)], &stations);
     let plan = Plan::new(&frame, limit).unwrap();
@@ -187,9 +189,9 @@ fn a_right_outcome_takes_about_the_planned_work() {
 }
 
 #[test]
-fn what_no_sample_can_mend_leads_to_a_full_count() {
+fn unrecoverable_errors_lead_to_full_count() {
     let stations = nation();
-    // By a lead of ten thousand, so that no bound has to be rounded.
+    // Use a lead of ten thousand, so that no bound needs rounding.
     let lead: u64 = stations.iter().map(|(votes, _)| votes[0] - votes[1]).sum();
     let frame = frame(&[(vec![1, -1, 0], 10_000 - i128::from(lead))], &stations);
     let seed: Seed = "000000000000000000000000".parse().unwrap();

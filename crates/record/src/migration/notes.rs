@@ -214,7 +214,7 @@ mod tests {
         crate::reading::read(record.to_string().as_bytes()).unwrap()
     }
 
-    /// Creates a note. A string stands for a text, and an integer for a number.
+    /// Creates a note. Strings become text values and integers become numbers.
     fn note(code: &str, mut values: Value) -> Value {
         for value in values.as_object_mut().unwrap().values_mut().filter(|value| !value.is_object()) {
             *value = json!({if value.is_string() { "text" } else { "number" }: value});

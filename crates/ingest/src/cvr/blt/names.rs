@@ -57,7 +57,7 @@ fn split_quoted(line: &str) -> Option<(String, &str)> {
     }
 }
 
-/// The texts of `lines`, if each has one in single quotes, and at most a comment behind it.
+/// Returns the texts of `lines`, if each has one in single quotes followed by at most a comment.
 pub(super) fn in_single_quotes<'a>(lines: &[&'a str]) -> Option<Vec<&'a str>> {
     let inside = |line: &&'a str| {
         let line = line.strip_prefix('\'')?;
