@@ -3,6 +3,7 @@
 mod import;
 mod job;
 mod measure;
+pub(crate) mod sample;
 mod scanner;
 
 use std::fs::File;
@@ -10,7 +11,6 @@ use std::io::{self, BufWriter, IsTerminal, Write};
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 
-use crate::rehearsal::sample::Sample;
 use jiff::civil::date;
 use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
@@ -23,6 +23,7 @@ use crate::exit::{Exit, Failure};
 use crate::output::{quiet, stderr, stdout};
 use crate::overwrite::OutputKind;
 use job::Job;
+use sample::Sample;
 use saylau_job::paths::cannot;
 use scanner::Stages;
 
@@ -105,10 +106,7 @@ impl SampleArgs {
 
     fn write(&self, path: &Path) -> io::Result<()> {
         let mut out = BufWriter::new(File::create(path)?);
-        match self.constituencies {
-            Some(constituencies) => self.sample().write_in_constituencies(constituencies, &mut out)?,
-            None => self.sample().write(&mut out)?,
-        }
+        self.sample().write(self.constituencies, &mut out)?;
         out.flush()
     }
 

@@ -4,7 +4,6 @@ use std::fs;
 use std::num::NonZeroU64;
 use std::path::PathBuf;
 
-use crate::rehearsal::{BallotSettings, Column, Fault, Faults, GenerateError, Given, Order, Settings, generate};
 use clap::ValueEnum;
 use saylau_i18n::message::msg;
 use saylau_ingest::{Options, load};
@@ -14,6 +13,9 @@ use saylau_record::staging::Staging;
 use crate::arguments::certify_command;
 use crate::exit::{Exit, Failure, report_written};
 use crate::limits::max_bytes;
+use crate::rehearsal::{
+    BallotColumn, BallotSettings, BaseResult, Fault, Faults, GenerateError, Generated, Order, Settings, generate,
+};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -92,30 +94,6 @@ enum FileSplit {
     Region,
 }
 
-/// A column of a ballot file.
-#[derive(Clone, Copy, Debug, ValueEnum)]
-enum BallotColumn {
-    /// The ballot number; required to detect duplicates
-    Ballot,
-    /// The station
-    Station,
-    /// The contest
-    Contest,
-    /// The choice
-    Choice,
-}
-
-impl From<BallotColumn> for Column {
-    fn from(column: BallotColumn) -> Self {
-        match column {
-            BallotColumn::Ballot => Self::Ballot,
-            BallotColumn::Station => Self::Station,
-            BallotColumn::Contest => Self::Contest,
-            BallotColumn::Choice => Self::Choice,
-        }
-    }
-}
-
 /// Parses a fault and its count, such as `duplicates=10`.
 fn parse_fault(text: &str) -> Result<(Fault, u64), String> {
     let (name, count) =
@@ -131,25 +109,23 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if loaded.election.contests.iter().any(|contest| contest.ranked || contest.ranked_reading().is_some()) {
         return Err(msg!("cannot-generate-ranked").into());
     }
-    let given = Given { election: &loaded.election, counts: &loaded.counts, decisions: &loaded.decisions };
+    let base = BaseResult { election: &loaded.election, counts: &loaded.counts, decisions: &loaded.decisions };
     if arguments.out.symlink_metadata().is_ok() {
         return Err(GenerateError::Exists(arguments.out.clone()).into());
     }
     // Write to a staging folder: a national election takes a while, and a killed run must not leave files that block
     // the next one.
     let staging = Staging::of(&arguments.out)?;
-    let generated = generate(given, &settings, &staging.join("folder"))?;
+    let Generated { stations, ballots, bytes, faults } = generate(base, &settings, &staging.join("folder"))?;
     let definition = staging.join("folder/election.toml");
     fs::write(&definition, with_settings_of(&fs::read_to_string(&definition)?, &loaded)?)?;
     staging.put("folder", &arguments.out)?;
     let out = arguments.out.display();
     let mut next = format!("next: {}", certify_command(&arguments.out));
-    if !generated.planted.is_empty() {
+    if faults > 0 {
         let faults = arguments.out.join("faults.csv");
         next = format!("{next} --provisional, and compare with {}", faults.display());
     }
-    let (stations, ballots, faults) = (generated.stations, generated.ballots, generated.planted.len());
-    let bytes = generated.bytes;
     report_written(
         &arguments.out,
         &format!("{out}: {stations} stations, {ballots} ballots, {faults} faults, {bytes} bytes\n{next}\n"),
@@ -172,8 +148,8 @@ fn settings(arguments: &Arguments) -> Result<Settings, Failure> {
     let ballots = BallotSettings {
         order,
         quoted_percent: arguments.quoted,
-        a_file_a_region: arguments.files == FileSplit::Region,
-        columns: arguments.columns.iter().copied().map(Column::from).collect(),
+        per_region: arguments.files == FileSplit::Region,
+        columns: arguments.columns.clone(),
     };
     Ok(Settings {
         seed: arguments.seed,

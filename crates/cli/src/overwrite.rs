@@ -5,9 +5,9 @@ use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
-use crate::rehearsal::sample::CHOICES;
 use saylau_i18n::message::msg;
 
+use crate::bench::sample::CHOICES;
 use crate::exit::Failure;
 use saylau_job::paths::cannot;
 

@@ -105,7 +105,6 @@ choice-stop = stop
 prompt-number-range = type a number from 0 to { $last }
 prompt-answer = Answer
 generate-folder-exists = { $path } exists already; generated files never replace others, so name a folder that does not exist
-invalid-new-folder = { $path } is not the name of a new folder
 generate-write-failed = { $path } cannot be written: { $error }
 generate-no-result = the contest `{ $contest }` has no result in the given folder, so there is nothing to make ballots of
 generate-unknown-place = the result of the contest `{ $contest }` speaks of `{ $place }`, which the election does not have

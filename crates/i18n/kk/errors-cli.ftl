@@ -99,7 +99,6 @@ choice-stop = тоқтату
 prompt-number-range = 0 мен { $last } аралығындағы санды енгізіңіз
 prompt-answer = Жауап
 generate-folder-exists = { $path } бұрыннан бар; жасалған файлдар ешқашан басқаларының орнына жазылмайды, сондықтан жоқ қалтаны көрсетіңіз
-invalid-new-folder = { $path } жаңа қалтаның атауы емес
 generate-write-failed = { $path } жазылмады: { $error }
 generate-no-result = берілген қалтада `{ $contest }` дауыс беруінің нәтижесі жоқ, сондықтан бюллетень жасайтын ештеңе жоқ
 generate-unknown-place = `{ $contest }` дауыс беруінің нәтижесінде сайлауда жоқ `{ $place }` аталған

@@ -107,7 +107,6 @@ choice-stop = остановиться
 prompt-number-range = введите число от 0 до { $last }
 prompt-answer = Ответ
 generate-folder-exists = { $path } уже существует; созданные файлы никогда не заменяют других, поэтому назовите папку, которой ещё нет
-invalid-new-folder = { $path } не имя новой папки
 generate-write-failed = не удалось записать { $path }: { $error }
 generate-no-result = в указанной папке нет результата голосования `{ $contest }`, поэтому бюллетени делать не из чего
 generate-unknown-place = в результате голосования `{ $contest }` назван `{ $place }`, которого нет в выборах

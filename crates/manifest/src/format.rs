@@ -9,12 +9,12 @@ use std::collections::BTreeMap;
 use jiff::civil::Date;
 use saylau_tally::commission;
 use saylau_tally::election::Occasion;
-use saylau_tally::{Kind, Method, Rule};
+use saylau_tally::{Kind, Method, Rule, Threshold};
 
 use saylau_tally::election::{Level, Role};
 use saylau_tally::outcome::{DecisionKind, QuestionKind};
 use saylau_tally::rules::ranked::{SkippedRanks, Slip, Ties};
-use saylau_tally::rules::{Base, ThresholdIn};
+use saylau_tally::rules::{Base, CustomRule, ThresholdIn};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Deserializer, Serialize};
 use toml::Spanned;
@@ -420,6 +420,35 @@ impl RuleFormat {
             batch: None,
             until_two: None,
         }
+    }
+
+    /// Converts a rule, or returns `None` if it counts ranked ballots.
+    pub fn from_unranked(rule: &CustomRule) -> Option<Self> {
+        let threshold = |threshold: Threshold| unspanned(threshold.into());
+        Some(match *rule {
+            CustomRule::Count => Self::new(Rule::Count),
+            CustomRule::Plurality { seats } => Self { seats: Some(unspanned(seats)), ..Self::new(Rule::Plurality) },
+            CustomRule::Majority { bar, base, runoff } => Self {
+                bar: Some(threshold(bar)),
+                base: Some(unspanned(base)),
+                runoff: Some(unspanned(runoff)),
+                ..Self::new(Rule::Majority)
+            },
+            CustomRule::Question { quorum, bar, base } => Self {
+                quorum: quorum.map(threshold),
+                bar: Some(threshold(bar)),
+                base: Some(unspanned(base)),
+                ..Self::new(Rule::Question)
+            },
+            CustomRule::PartyList { seats, bar, base, method } => Self {
+                seats: Some(unspanned(seats)),
+                bar: bar.map(threshold),
+                base: Some(unspanned(base)),
+                method: Some(unspanned(method.into())),
+                ..Self::new(Rule::PartyList)
+            },
+            CustomRule::InstantRunoff { .. } | CustomRule::Stv { .. } => return None,
+        })
     }
 }
 

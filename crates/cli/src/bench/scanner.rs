@@ -5,7 +5,6 @@ use std::fs::File;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use crate::rehearsal::sample::Sample;
 use saylau_i18n::message::Message;
 use saylau_sources::ballots::groups::{Grouping, group};
 use saylau_sources::ballots::limit::read_and_add;
@@ -13,6 +12,7 @@ use saylau_sources::ballots::{Content, Input, Scanner, Settings};
 use serde_json::Value;
 
 use super::measure::{Timings, format_quotient, format_seconds};
+use super::sample::Sample;
 use crate::exit::Failure;
 
 struct Stage {

@@ -1,8 +1,9 @@
-//! A total cut into parts that add up to it again.
+//! Splits a total into integer parts that add up to it exactly.
 
-/// Cuts `total` into one whole part for each weight, in proportion to the weights, by largest remainders; equal remainders go
-/// to the earlier part. Weights that are all zero count as equal. A part with the weight zero gets nothing otherwise, and no
-/// part is larger than its exact share rounded up.
+/// Splits `total` in proportion to `weights`, by the largest remainder method. Ties go to the earlier part.
+///
+/// If all weights are zero, they are treated as equal; otherwise a zero weight gets nothing. No part exceeds its exact
+/// share rounded up.
 pub(super) fn apportion(total: u64, weights: &[u64]) -> Vec<u64> {
     let sum: u128 = weights.iter().copied().map(u128::from).sum();
     if sum == 0 {
@@ -10,16 +11,16 @@ pub(super) fn apportion(total: u64, weights: &[u64]) -> Vec<u64> {
     }
     let mut parts = Vec::with_capacity(weights.len());
     let mut remainders = Vec::with_capacity(weights.len());
-    for (at, &weight) in weights.iter().enumerate() {
-        // A product of two 64-bit numbers fits 128 bits, and a part is never larger than the total.
+    for (index, &weight) in weights.iter().enumerate() {
+        // The product of two `u64` fits in a `u128`, and a part never exceeds the total.
         let product = u128::from(total) * u128::from(weight);
         parts.push(u64::try_from(product / sum).unwrap_or(total));
-        remainders.push((product % sum, at));
+        remainders.push((product % sum, index));
     }
-    remainders.sort_unstable_by(|(a, at_a), (b, at_b)| b.cmp(a).then(at_a.cmp(at_b)));
+    remainders.sort_unstable_by(|(a, index_a), (b, index_b)| b.cmp(a).then(index_a.cmp(index_b)));
     let missing = total - parts.iter().sum::<u64>();
-    for ((_, at), _) in remainders.iter().zip(0..missing) {
-        parts[*at] += 1;
+    for ((_, index), _) in remainders.iter().zip(0..missing) {
+        parts[*index] += 1;
     }
     parts
 }
@@ -32,8 +33,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_seats_of_2004_come_out_as_they_were_given() {
-        // The four lists over the bar and ten seats: 7, 1, 1, 1 (Central Election Commission).
+    fn reproduces_seats_of_2004() {
+        // The four lists above the threshold won 7, 1, 1 and 1 of ten seats (Central Election Commission).
         assert_eq!(apportion(10, &[2_883_706, 572_672, 541_239, 336_177]), [7, 1, 1, 1]);
         assert_eq!(apportion(5, &[0, 0, 0]), [2, 2, 1]);
         assert_eq!(apportion(5, &[]), Vec::<u64>::new());
@@ -43,7 +44,7 @@ mod tests {
         #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
         #[test]
-        fn the_parts_add_up_and_stay_within_one_of_their_share(
+        fn parts_add_up_and_are_within_one_of_exact_share(
             total in 0..u64::from(u32::MAX),
             weights in prop::collection::vec(0..u64::from(u32::MAX), 1..40),
         ) {

@@ -1,92 +1,65 @@
-//! A file of ballots, made in blocks of rows.
+//! Writes a ballot file in blocks of rows.
 //!
-//! What a row holds follows from its number alone, so blocks are made on all processors and written in order, and the bytes do
-//! not depend on how many there are. Of the ballots only one small number each is kept; rows are never held.
+//! A row's content depends only on its index, so blocks are rendered in parallel and written in order, and the output
+//! does not depend on the number of threads. Only one `u16` per ballot is kept in memory.
 
 use std::io::{self, Write};
 
 use rayon::prelude::*;
 
-use super::cell::Cell;
-use super::faults::{Extra, Fault};
-use super::figures::Protocol;
-use super::random::{Random, Shuffle, scramble};
-use super::{Column, Order};
+use super::cell::CsvCell;
+use super::faults::{ExtraRow, Fault};
+use super::protocols::Protocol;
+use super::random::{Random, Shuffle, mix};
+use super::{BallotColumn, BallotSettings, Generator, Order, to_index};
 
-/// Which stream of numbers is for what.
-const MARKS: u64 = 5;
-const ORDER: u64 = 6;
-const QUOTES: u64 = 7;
+/// The random streams for the choices, the row order and the quoting.
+const MARKS_STREAM: u64 = 5;
+const ORDER_STREAM: u64 = 6;
+const QUOTES_STREAM: u64 = 7;
 
-/// Rows made at once by one thread.
-const BLOCK: usize = 1 << 14;
-/// Ballots between two landmarks: fewer than most stations have, so that a search takes a step or two.
-const STEP: usize = 256;
-/// Blocks made while others are written.
-const AHEAD: usize = 8;
+/// The number of rows that one thread renders at a time.
+const BLOCK_ROWS: usize = 1 << 14;
+/// The number of ballots per entry of the station index. Most stations have more, so a lookup takes one or two steps.
+const INDEX_STEP: usize = 256;
+/// The number of blocks that are rendered while the previous ones are written.
+const BLOCKS_AHEAD: usize = 8;
 
-/// What stands for an invalid ballot of no particular kind.
+/// The mark of a spoilt ballot.
 pub(super) const INVALID: &str = "INVALID";
-/// What stands for an overvoted ballot.
+/// The mark of an overvoted ballot.
 pub(super) const OVERVOTED: &str = "OVERVOTED";
-/// What stands between the options of an overvoted ballot.
+/// The separator between the options of an overvoted ballot.
 pub(super) const SEPARATOR: &str = "|";
 
-/// The ballots of some stations of one contest, and how they are written down.
+/// The ballots of one file, which covers some stations of one contest.
 pub(super) struct Ballots<'a> {
-    columns: &'a [Column],
+    settings: &'a BallotSettings,
     arrangement: Arrangement,
-    quotes: u64,
-    quoted_percent: u64,
-    contest: Cell,
-    stations: Vec<Cell>,
-    /// For each station where its ballot paper starts in the choices.
+    quote_key: u64,
+    contest: CsvCell,
+    stations: Vec<CsvCell>,
+    /// For each station, the start of its ballot paper in `choices`.
     papers: Vec<usize>,
-    choices: Vec<Cell>,
-    /// For each station its first ballot, and at the end the number of ballots.
+    choices: Vec<CsvCell>,
+    /// The index of each station's first ballot, followed by the total number of ballots.
     starts: Vec<u64>,
-    /// For the first of every [`STEP`] ballots its station, to find the stations of the others from.
-    landmarks: Vec<usize>,
-    /// For each ballot its choice, counted from the start of the station's ballot paper.
+    /// The station of every [`INDEX_STEP`]th ballot, from which the others are found by linear search.
+    station_index: Vec<usize>,
+    /// Each ballot's choice, relative to the start of its station's ballot paper.
     marks: Vec<u16>,
-    /// The number of the first ballot, less one.
-    before: u64,
-    /// How many digits a ballot's number has.
+    /// The number of ballots in earlier files.
+    offset: u64,
+    /// The width of a ballot number; always even.
     digits: usize,
 }
 
-/// What of an election goes into a file of ballots.
-pub(super) struct Content<'a> {
-    /// The position of the contest, for its stream of numbers.
-    pub contest: u64,
-    /// The contest's identifier.
-    pub contest_id: &'a str,
-    /// For each constituency the identifiers on its ballot paper.
-    pub papers: &'a [Vec<&'a str>],
-    /// The stations: position in the register, identifier, protocol.
-    pub stations: Vec<(u64, &'a str, &'a Protocol)>,
-    /// How many ballots other files hold before this one.
-    pub before: u64,
-}
-
-/// How the rows of a file are written down.
-pub(super) struct Form<'a> {
-    /// The columns.
-    pub columns: &'a [Column],
-    /// The order of the rows.
-    pub order: Order,
-    /// How many rows in a hundred are in quotes.
-    pub quoted_percent: u64,
-    /// How many digits a ballot's number has.
-    pub digits: usize,
-}
-
-/// The order of the rows: which ballot stands in a row.
+/// Maps row indices to ballot indices.
 enum Arrangement {
     Grouped,
-    /// Grouped, but for one row in every few, which are shuffled among each other.
+    /// Grouped, except that one row per `interval` is shuffled with the other such rows.
     Strays {
-        every: u64,
+        interval: u64,
         key: u64,
         blocks: u64,
         shuffle: Shuffle,
@@ -99,13 +72,13 @@ impl Arrangement {
         match order {
             Order::Grouped => Self::Grouped,
             Order::Strays { percent } => {
-                let every = 100_u64.checked_div(percent.min(100)).unwrap_or(u64::MAX);
-                let blocks = rows / every;
+                let interval = 100 / percent;
+                let blocks = rows / interval;
                 let key = random.next();
                 if blocks == 0 {
                     Self::Grouped
                 } else {
-                    Self::Strays { every, key, blocks, shuffle: Shuffle::new(blocks, random) }
+                    Self::Strays { interval, key, blocks, shuffle: Shuffle::new(blocks, random) }
                 }
             }
             Order::Shuffled => Self::Shuffled(Shuffle::new(rows, random)),
@@ -115,11 +88,11 @@ impl Arrangement {
     fn ballot(&self, row: u64) -> u64 {
         match self {
             Self::Grouped => row,
-            Self::Shuffled(shuffle) => shuffle.at(row),
-            Self::Strays { every, key, blocks, shuffle } => {
-                let block = row / every;
-                let stray = |block: u64| block * every + scramble(key ^ block) % every;
-                if block < *blocks && stray(block) == row { stray(shuffle.at(block)) } else { row }
+            Self::Shuffled(shuffle) => shuffle.get(row),
+            Self::Strays { interval, key, blocks, shuffle } => {
+                let block = row / interval;
+                let stray = |block: u64| block * interval + mix(key ^ block) % interval;
+                if block < *blocks && stray(block) == row { stray(shuffle.get(block)) } else { row }
             }
         }
     }
@@ -128,66 +101,77 @@ impl Arrangement {
 /// The cells of one row.
 struct Row<'a> {
     number: u64,
-    station: &'a Cell,
-    contest: &'a Cell,
-    choice: &'a Cell,
+    station: &'a CsvCell,
+    contest: &'a CsvCell,
+    choice: &'a CsvCell,
 }
 
 impl<'a> Ballots<'a> {
-    /// The ballots that the protocols of some stations count.
-    pub(super) fn new(seed: u64, content: &Content, form: &Form<'a>) -> Self {
-        let mut choices = Vec::new();
-        let mut paper_starts = Vec::with_capacity(content.papers.len());
-        for paper in content.papers {
+    /// Creates the ballots that the protocols of `stations` count in a contest.
+    ///
+    /// Numbering starts after `offset`. `last_number` is the highest number in any file.
+    pub(super) fn new(
+        generator: &Generator,
+        settings: &'a BallotSettings,
+        contest: usize,
+        stations: &[usize],
+        offset: u64,
+        last_number: u64,
+    ) -> Self {
+        let files = &generator.files[contest];
+        let random =
+            |stream, station: usize| Random::new(generator.settings.seed, &[stream, contest as u64, station as u64]);
+        let (mut choices, mut paper_starts) = (Vec::new(), Vec::new());
+        for paper in &files.papers {
             paper_starts.push(choices.len());
-            choices.extend(paper.iter().map(|option| Cell::new(option.as_bytes())));
-            let several = paper.iter().take(2).copied().collect::<Vec<_>>().join(SEPARATOR);
-            choices.extend(["", INVALID, OVERVOTED, &several].map(|mark| Cell::new(mark.as_bytes())));
+            let overvote = paper[..paper.len().min(2)].join(SEPARATOR);
+            choices.extend(
+                paper.iter().chain(&["", INVALID, OVERVOTED, &overvote]).map(|mark| CsvCell::new(mark.as_bytes())),
+            );
         }
-        let mut starts = vec![0];
-        let mut marks = Vec::new();
-        for (position, _, protocol) in &content.stations {
-            push_marks(&mut marks, protocol, &mut Random::new(seed, &[MARKS, content.contest, *position]));
-            starts.push(number(marks.len()));
+        let (mut starts, mut marks, mut papers, mut ids) = (vec![0], Vec::new(), Vec::new(), Vec::new());
+        for &station in stations {
+            let Some(protocol) = &generator.protocols[contest][station] else { continue };
+            push_marks(&mut marks, protocol, &mut random(MARKS_STREAM, station));
+            starts.push(marks.len() as u64);
+            papers.push(paper_starts[protocol.constituency]);
+            ids.push(CsvCell::new(generator.geography.stations[station].id.as_str().as_bytes()));
         }
-        let landmarks =
-            (0..marks.len()).step_by(STEP).map(|ballot| starts.partition_point(|start| *start <= number(ballot)) - 1);
-        let landmarks = landmarks.collect();
-        let file = content.stations.first().map_or(0, |station| station.0);
-        let mut random = Random::new(seed, &[ORDER, content.contest, file]);
+        let (rows, first) = (marks.len() as u64, stations.first().copied().unwrap_or(0));
+        let station_index =
+            (0..rows).step_by(INDEX_STEP).map(|ballot| starts.partition_point(|start| *start <= ballot) - 1);
         Self {
-            columns: form.columns,
-            arrangement: Arrangement::new(form.order, number(marks.len()), &mut random),
-            quotes: Random::new(seed, &[QUOTES, content.contest, file]).next(),
-            quoted_percent: form.quoted_percent,
-            contest: Cell::new(content.contest_id.as_bytes()),
-            stations: content.stations.iter().map(|station| Cell::new(station.1.as_bytes())).collect(),
-            papers: content.stations.iter().map(|station| paper_starts[station.2.constituency]).collect(),
+            settings,
+            arrangement: Arrangement::new(settings.order, rows, &mut random(ORDER_STREAM, first)),
+            quote_key: random(QUOTES_STREAM, first).next(),
+            contest: CsvCell::new(files.contest.as_bytes()),
+            stations: ids,
+            papers,
             choices,
+            station_index: station_index.collect(),
             starts,
-            landmarks,
             marks,
-            before: content.before,
-            digits: form.digits,
+            offset,
+            digits: last_number.to_string().len().next_multiple_of(2).max(10),
         }
     }
 
-    /// The station an extra row names, as the file writes it; empty where the row is no text.
-    pub(super) fn station_written(&self, extra: &Extra) -> String {
+    /// Returns the station of an extra row, as written in the file.
+    pub(super) fn extra_station(&self, extra: &ExtraRow) -> String {
         let row = if extra.fault == Fault::Duplicates { extra.original } else { extra.after };
         let station = &self.stations[self.station(self.arrangement.ballot(row))].plain;
         let suffix = if extra.fault == Fault::UnknownStations { "X" } else { "" };
         format!("{}{suffix}", String::from_utf8_lossy(station))
     }
 
-    /// What an extra row is, in a few words; `extras` are all of the file.
-    pub(super) fn detail(&self, extra: &Extra, extras: &[Extra]) -> String {
+    /// Describes an extra row. `extras` are all extra rows of the file.
+    pub(super) fn describe_extra(&self, extra: &ExtraRow, extras: &[ExtraRow]) -> String {
         match extra.fault {
             Fault::Duplicates => {
-                let ballot = self.before + self.arrangement.ballot(extra.original) + 1;
+                let ballot = self.offset + self.arrangement.ballot(extra.original) + 1;
                 let number = format!("KZ-{ballot:0digits$}", digits = self.digits);
                 let earlier = extras.partition_point(|other| other.after < extra.original);
-                format!("repeats {number} of line {}", extra.original + 2 + self::number(earlier))
+                format!("repeats {number} of line {}", extra.original + 2 + earlier as u64)
             }
             Fault::UnknownStations => "a ballot of a station that is not in the register".to_owned(),
             Fault::UnknownContests => "a ballot of a contest that is not held".to_owned(),
@@ -198,48 +182,48 @@ impl<'a> Ballots<'a> {
     }
 
     fn station(&self, ballot: u64) -> usize {
-        let mut station = self.landmarks[index(ballot) / STEP];
+        let mut station = self.station_index[to_index(ballot) / INDEX_STEP];
         while self.starts[station + 1] <= ballot {
             station += 1;
         }
         station
     }
 
-    /// Writes the header and every row, with the extra rows, ordered by place, after their places.
-    pub(super) fn write(&self, extras: &[Extra], sink: &mut (impl Write + Send)) -> io::Result<()> {
-        let header: Vec<&str> = self.columns.iter().map(|column| column.name()).collect();
+    /// Writes the header and all rows. `extras` must be sorted by position.
+    pub(super) fn write(&self, extras: &[ExtraRow], sink: &mut (impl Write + Send)) -> io::Result<()> {
+        let header: Vec<&str> = self.settings.columns.iter().map(|column| column.header()).collect();
         writeln!(sink, "{}", header.join(","))?;
-        let blocks = self.marks.len().div_ceil(BLOCK);
-        let make = |from: usize| -> Vec<Vec<u8>> {
-            (from..blocks.min(from + AHEAD)).into_par_iter().map(|block| self.block(block, extras)).collect()
+        let blocks = self.marks.len().div_ceil(BLOCK_ROWS);
+        let render = |from: usize| -> Vec<Vec<u8>> {
+            (from..blocks.min(from + BLOCKS_AHEAD)).into_par_iter().map(|block| self.block(block, extras)).collect()
         };
         let mut next = 0;
-        let mut ready = make(next);
+        let mut ready = render(next);
         while !ready.is_empty() {
-            next += AHEAD;
+            next += BLOCKS_AHEAD;
             let write = || ready.iter().try_for_each(|block| sink.write_all(block));
-            let (outcome, following) = rayon::join(write, || make(next.min(blocks)));
-            outcome?;
+            let (written, following) = rayon::join(write, || render(next.min(blocks)));
+            written?;
             ready = following;
         }
         sink.flush()
     }
 
-    fn block(&self, block: usize, extras: &[Extra]) -> Vec<u8> {
-        let rows = number(block * BLOCK)..number(((block + 1) * BLOCK).min(self.marks.len()));
-        let (first, end) = (extras.partition_point(|extra| extra.after < rows.start), rows.end);
-        let mut extras = extras[first..].iter().take_while(move |extra| extra.after < end).peekable();
-        let mut out = Vec::with_capacity(BLOCK * 48);
-        let mut here = 0..0;
+    fn block(&self, block: usize, extras: &[ExtraRow]) -> Vec<u8> {
+        let rows = (block * BLOCK_ROWS) as u64..((block + 1) * BLOCK_ROWS).min(self.marks.len()) as u64;
+        let mut extras = extras[extras.partition_point(|extra| extra.after < rows.start)..].iter().peekable();
+        let BallotSettings { columns, quoted_percent, .. } = self.settings;
+        let mut out = Vec::with_capacity(BLOCK_ROWS * 48);
+        let mut station_ballots = 0..0;
         let mut station = 0;
         for row in rows {
             let ballot = self.arrangement.ballot(row);
-            if !here.contains(&ballot) {
+            if !station_ballots.contains(&ballot) {
                 station = self.station(ballot);
-                here = self.starts[station]..self.starts[station + 1];
+                station_ballots = self.starts[station]..self.starts[station + 1];
             }
-            let quoted = self.quoted_percent > 0 && scramble(self.quotes ^ row) % 100 < self.quoted_percent;
-            self.append(&mut out, &self.row(ballot, station), self.columns, quoted);
+            let quoted = *quoted_percent > 0 && mix(self.quote_key ^ row) % 100 < *quoted_percent;
+            self.append(&mut out, &self.row(ballot, station), columns, quoted);
             while let Some(extra) = extras.next_if(|extra| extra.after == row) {
                 self.append_extra(&mut out, extra);
             }
@@ -248,36 +232,36 @@ impl<'a> Ballots<'a> {
     }
 
     fn row(&self, ballot: u64, station: usize) -> Row<'_> {
-        let mark = usize::from(self.marks[index(ballot)]);
+        let mark = usize::from(self.marks[to_index(ballot)]);
         Row {
-            number: self.before + ballot + 1,
+            number: self.offset + ballot + 1,
             station: &self.stations[station],
             contest: &self.contest,
             choice: &self.choices[self.papers[station] + mark],
         }
     }
 
-    fn append(&self, out: &mut Vec<u8>, row: &Row, columns: &[Column], quoted: bool) {
-        for (at, column) in columns.iter().enumerate() {
-            if at > 0 {
+    fn append(&self, out: &mut Vec<u8>, row: &Row, columns: &[BallotColumn], quoted: bool) {
+        for (position, column) in columns.iter().enumerate() {
+            if position > 0 {
                 out.push(b',');
             }
             match column {
-                Column::Ballot => append_number(out, row.number, self.digits, quoted),
-                Column::Station => out.extend_from_slice(row.station.spelling(quoted)),
-                Column::Contest => out.extend_from_slice(row.contest.spelling(quoted)),
-                Column::Choice => out.extend_from_slice(row.choice.spelling(quoted)),
+                BallotColumn::Ballot => append_number(out, row.number, self.digits, quoted),
+                BallotColumn::Station => out.extend_from_slice(row.station.bytes(quoted)),
+                BallotColumn::Contest => out.extend_from_slice(row.contest.bytes(quoted)),
+                BallotColumn::Choice => out.extend_from_slice(row.choice.bytes(quoted)),
             }
         }
         out.push(b'\n');
     }
 
-    fn append_extra(&self, out: &mut Vec<u8>, extra: &Extra) {
+    fn append_extra(&self, out: &mut Vec<u8>, extra: &ExtraRow) {
         let ballot = self.arrangement.ballot(extra.after);
         let mut row = Row { number: extra.number, ..self.row(ballot, self.station(ballot)) };
-        let like = |cell: &Cell, suffix: &[u8]| Cell::new(&[&cell.plain, suffix].concat());
-        let strange;
-        let mut columns = self.columns;
+        let with_suffix = |cell: &CsvCell, suffix: &[u8]| CsvCell::new(&[&cell.plain, suffix].concat());
+        let altered;
+        let mut columns = &self.settings.columns[..];
         match extra.fault {
             Fault::Duplicates => {
                 let original = self.arrangement.ballot(extra.original);
@@ -285,81 +269,56 @@ impl<'a> Ballots<'a> {
                 row = Row { choice: &self.choices[self.papers[station]], ..self.row(original, station) };
             }
             Fault::UnknownStations => {
-                strange = like(row.station, b"X");
-                row.station = &strange;
+                altered = with_suffix(row.station, b"X");
+                row.station = &altered;
             }
             Fault::UnknownContests => {
-                strange = like(row.contest, b"X");
-                row.contest = &strange;
+                altered = with_suffix(row.contest, b"X");
+                row.contest = &altered;
             }
             Fault::BrokenText => {
-                strange = Cell::new(b"\xff\xfe");
-                row.choice = &strange;
+                altered = CsvCell::new(b"\xff\xfe");
+                row.choice = &altered;
             }
             Fault::ShortRows => columns = &columns[..columns.len() - 1],
             _ => {
-                strange = like(row.choice, b"X");
-                row.choice = &strange;
+                altered = with_suffix(row.choice, b"X");
+                row.choice = &altered;
             }
         }
         self.append(out, &row, columns, false);
     }
 }
 
-/// Appends the choices of a station's ballots in the order they came out of the box.
+/// Appends the choices of a station's ballots, in random order.
 fn push_marks(marks: &mut Vec<u16>, protocol: &Protocol, random: &mut Random) {
     let first = marks.len();
-    let words = if protocol.votes.len() > 1 { protocol.overvoted / 2 } else { protocol.overvoted };
-    let kinds = [protocol.blank, protocol.spoilt, words, protocol.overvoted - words];
+    let keyword_overvotes = if protocol.votes.len() > 1 { protocol.overvoted / 2 } else { protocol.overvoted };
+    let kinds = [protocol.blank, protocol.spoilt, keyword_overvotes, protocol.overvoted - keyword_overvotes];
     for (mark, ballots) in (0..).zip(protocol.votes.iter().chain(&kinds)) {
-        marks.extend(std::iter::repeat_n(mark, index(*ballots)));
+        marks.extend(std::iter::repeat_n(mark, to_index(*ballots)));
     }
-    let box_of = &mut marks[first..];
-    for last in (1..box_of.len()).rev() {
-        box_of.swap(last, index(random.below(number(last) + 1)));
+    let station_marks = &mut marks[first..];
+    for last in (1..station_marks.len()).rev() {
+        station_marks.swap(last, to_index(random.below(last as u64 + 1)));
     }
 }
 
-/// Two digits at a time: numbering takes most of the time of a row.
-const PAIRS: [[u8; 2]; 100] = {
-    let mut pairs = [[b'0'; 2]; 100];
-    let mut tens = 0;
-    while tens < 10 {
-        let mut ones = 0;
-        while ones < 10 {
-            pairs[tens * 10 + ones] = [DIGITS[tens], DIGITS[ones]];
-            ones += 1;
-        }
-        tens += 1;
-    }
-    pairs
-};
-const DIGITS: &[u8; 10] = b"0123456789";
+/// The two-digit numbers, in order. Formatting the ballot number takes most of the time of a row.
+const DIGIT_PAIRS: &[u8; 200] = b"\
+    0001020304050607080910111213141516171819202122232425262728293031323334353637383940414243444546474849\
+    5051525354555657585960616263646566676869707172737475767778798081828384858687888990919293949596979899";
 
-/// Appends `KZ-` and a number with an even number of digits.
+/// Appends `KZ-` and `number`, padded to an even number of `digits`.
 fn append_number(out: &mut Vec<u8>, mut number: u64, digits: usize, quoted: bool) {
     out.extend_from_slice(if quoted { b"\"KZ-" } else { b"KZ-" });
     let start = out.len();
     out.resize(start + digits, b'0');
     for pair in out[start..].rchunks_exact_mut(2) {
-        pair.copy_from_slice(&PAIRS[index(number % 100)]);
+        pair.copy_from_slice(&DIGIT_PAIRS[to_index(number % 100) * 2..][..2]);
         number /= 100;
     }
     if quoted {
         out.push(b'"');
     }
-}
-
-/// How many digits the numbers up to `last` are written with: ten, or more where they need it; always an even number.
-pub(super) fn digits(last: u64) -> usize {
-    last.to_string().len().next_multiple_of(2).max(10)
-}
-
-/// Positions are made of lengths of vectors, so both ways always fit.
-fn index(number: u64) -> usize {
-    usize::try_from(number).unwrap_or(usize::MAX)
-}
-
-fn number(index: usize) -> u64 {
-    u64::try_from(index).unwrap_or(u64::MAX)
 }

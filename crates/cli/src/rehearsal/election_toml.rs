@@ -1,297 +1,222 @@
-//! The `election.toml` of a generated folder.
+//! Builds the `election.toml` of a generated folder.
 //!
-//! Its title and identifier say that the figures are made up, so that nobody takes its documents for a real result.
+//! The title and identifier mark the election as test data, so that its documents cannot be mistaken for a real result.
 
-use std::fmt::Write;
+use std::collections::BTreeMap;
 
+use saylau_manifest::manifest::{
+    Cells, Choice, ColumnName, ConstituencyFormat, ContestFormat, DecisionFormat, DelimiterFormat, DroppedOutFormat,
+    ElectionFormat, ForContests, Name, OneOrMany, OptionFormat, PartyFormat, Purpose, RegionFormat,
+    RegisterColumnsFormat, RegisterFormat, RuleFormat, SourceFormat, Spanned, Wide, date, unspanned,
+};
+use saylau_tally::Kind;
 use saylau_tally::election::{
-    BallotOption, Constituency, Contest, ContestKind, Election, FilledBy, Level, Region, Role, Round,
+    BallotOption, Constituency, Contest, ContestKind, DroppedOut, FilledBy, Party, Region, Round,
 };
 use saylau_tally::law::Edition;
 use saylau_tally::outcome::RecordedDecision;
-use saylau_tally::rules::CustomRule;
-use saylau_tally::share::Threshold;
 use saylau_tally::text::{Id, Text};
-use serde::Serialize;
 
-use super::Column;
 use super::files::ContestFiles;
+use super::tables::REGISTER;
+use super::{BallotColumn, Generator};
 
-/// What the titles say after the name of the election: Kazakh, Russian, English.
-const TEST_DATA: [&str; 3] = [" (сынақ деректері)", " (тестовые данные)", " (test data)"];
+const HEADER: &str =
+    "# A rehearsal written by `saylau generate`. Its regions, stations, protocols and ballots are synthetic.";
 
-/// The text of the file. `columns` are those of the ballots.
-pub(super) fn text_of(
-    election: &Election,
-    decisions: &[RecordedDecision],
-    regions: &[Region],
-    files: &[ContestFiles],
-    columns: &[Column],
-) -> String {
-    let mut out = String::from(
-        "# Made by `saylau generate`: a rehearsal with the result of an election. Regions, stations, protocols and ballots are made up.\n",
-    );
-    line(&mut out, "id", &text(&format!("{}-rehearsal", election.id)));
-    line(&mut out, "date", &election.date.to_string());
-    line(&mut out, "title", &names(&test_data(&election.title)));
-    for region in regions {
-        out.push_str("\n[[region]]\n");
-        line(&mut out, "id", &id(&region.id));
-        line(&mut out, "name", &names(&region.name));
-    }
-    for party in &election.parties {
-        out.push_str("\n[[party]]\n");
-        line(&mut out, "id", &id(&party.id));
-        line(&mut out, "name", &names(&party.name));
-        if let Some(color) = &party.color {
-            line(&mut out, "color", &text(color));
-        }
-    }
-    for one in &election.contests {
-        contest(&mut out, one, Edition::has_kurultai(election.date));
-    }
-    register(&mut out, files);
-    for files in files {
-        sources(&mut out, files, columns);
-    }
-    for one in decisions {
-        decision(&mut out, one);
-    }
-    out
-}
-
-fn test_data(title: &Text) -> Text {
-    let with = |name: &Option<String>, words: &str| name.as_ref().map(|name| format!("{name}{words}"));
-    Text { kk: with(&title.kk, TEST_DATA[0]), ru: with(&title.ru, TEST_DATA[1]), en: with(&title.en, TEST_DATA[2]) }
-}
-
-fn contest(out: &mut String, contest: &Contest, kurultai: bool) {
-    out.push_str("\n[[contest]]\n");
-    line(out, "id", &id(&contest.id));
-    line(out, "title", &names(&contest.title));
-    let kind = match &contest.kind {
-        ContestKind::President => "president",
-        ContestKind::MajilisList if kurultai => "kurultai-list",
-        ContestKind::MajilisList => "majilis-list",
-        ContestKind::MajilisConstituency => "majilis-constituency",
-        ContestKind::Senate => "senate",
-        ContestKind::Akim => "akim",
-        ContestKind::Maslikhat { by: None, .. } => "maslikhat",
-        ContestKind::Maslikhat { by: Some(FilledBy::Lists), .. } => "maslikhat-list",
-        ContestKind::Maslikhat { by: Some(FilledBy::Constituencies), .. } => "maslikhat-constituency",
-        ContestKind::Maslikhat { by: Some(FilledBy::ByElection), .. } => "maslikhat-by-election",
-        ContestKind::Referendum { .. } => "referendum",
-        ContestKind::Custom(_) => "custom",
-    };
-    line(out, "kind", &text(kind));
-    match &contest.kind {
-        ContestKind::Referendum { amends_constitution: Some(amends), .. } => {
-            line(out, "amends_constitution", if *amends { "true" } else { "false" });
-        }
-        ContestKind::Maslikhat { level: Some(level), .. } => {
-            line(out, "level", &text(if *level == Level::Region { "region" } else { "district" }));
-        }
-        _ => {}
-    }
-    if let Round::Second { follows, dropped_out } = &contest.round {
-        line(out, "round", "2");
-        line(out, "follows", &id(follows));
-        let gone = |gone: &saylau_tally::election::DroppedOut| {
-            format!("{{ constituency = {}, option = {} }}", id(&gone.constituency), id(&gone.option))
+impl Generator<'_> {
+    /// Returns the text of `election.toml`.
+    pub(super) fn election_toml(&self) -> String {
+        let election = self.base.election;
+        let region =
+            |Region { id, name }: &Region| RegionFormat { id: string(id), name: Some(text(name)), stations: None };
+        let party = |Party { id, name, color }: &Party| PartyFormat {
+            id: string(id),
+            name: Some(text(name)),
+            color: color.as_ref().map(string),
         };
-        if !dropped_out.is_empty() {
-            line(out, "dropped_out", &list(dropped_out.iter().map(gone)));
+        let has_kurultai = Edition::has_kurultai(election.date);
+        let format = ElectionFormat {
+            region: self.geography.regions.iter().map(region).collect(),
+            party: election.parties.iter().map(party).collect(),
+            contest: election.contests.iter().map(|contest| unspanned(contest_format(contest, has_kurultai))).collect(),
+            register: Some(self.register_format()),
+            source: self
+                .files
+                .iter()
+                .flat_map(|files| self.ballot_source(files).into_iter().chain([protocol_source(files)]))
+                .collect(),
+            decision: self.base.decisions.iter().map(decision_format).collect(),
+            ..ElectionFormat::new(format!("{}-rehearsal", election.id), election.date, mark_as_test(&election.title))
+        };
+        format!("{HEADER}\n{}", format.to_toml())
+    }
+
+    fn register_format(&self) -> RegisterFormat {
+        let constituency =
+            |files: &ContestFiles| Some((string(files.contest), column(files.constituency_column.as_ref()?)));
+        let constituencies: BTreeMap<_, _> = self.files.iter().filter_map(constituency).collect();
+        RegisterFormat {
+            file: string(REGISTER),
+            encoding: None,
+            member: None,
+            sheet: None,
+            delimiter: DelimiterFormat::Comma,
+            skip_rows: None,
+            header_rows: None,
+            skip: Vec::new(),
+            numbers: None,
+            cells: Cells::default(),
+            columns: RegisterColumnsFormat {
+                station: columns("station"),
+                region: Some(column("region")),
+                constituency: (!constituencies.is_empty()).then_some(ForContests::Each(constituencies)),
+                on_list: Some(column("on_list")),
+            },
         }
     }
-    if let ContestKind::Custom(rule) = &contest.kind {
-        out.push_str("[contest.rule]\n");
-        custom(out, rule);
-    }
-    match contest.constituencies.as_slice() {
-        [nation] if is_nation(contest, nation) => options(out, "contest.option", &nation.options),
-        constituencies => constituencies.iter().for_each(|one| constituency(out, one)),
+
+    fn ballot_source(&self, files: &ContestFiles) -> Option<SourceFormat> {
+        let settings = self.settings.ballots.as_ref().filter(|_| !files.ballots.is_empty())?;
+        let mut source = Choice::new(files.ballots.iter().map(|file| file.name.clone()).collect());
+        source.contest = (!settings.columns.contains(&BallotColumn::Contest)).then(|| string(files.contest));
+        let roles = source.columns.get_mut();
+        for role in &settings.columns {
+            let header = role.header();
+            match role {
+                BallotColumn::Ballot => roles.ballot = Some(column(header)),
+                BallotColumn::Station => roles.station = Some(columns(header)),
+                BallotColumn::Contest => roles.contest = Some(columns(header)),
+                BallotColumn::Choice => roles.choice = Some(column(header)),
+            }
+        }
+        Some(SourceFormat::Choice(Box::new(unspanned(source))))
     }
 }
 
-/// Whether the contest is held in the nation as one constituency, which `election.toml` does not list.
-pub(super) fn is_nation(contest: &Contest, constituency: &Constituency) -> bool {
-    constituency.id == Id::nation()
-        && matches!(
+fn protocol_source(files: &ContestFiles) -> SourceFormat {
+    let mut source = Wide {
+        contest: Some(string(files.contest)),
+        purpose: if files.ballots.is_empty() { Purpose::Count } else { Purpose::Check },
+        accounts: Some(files.accounts.iter().map(|account| (*account, columns(account.name()))).collect()),
+        options: Some(files.options.iter().map(|option| (string(option), column(option))).collect()),
+        ..Wide::new(vec![files.protocols.clone()])
+    };
+    let roles = source.columns.get_mut();
+    (roles.station, roles.region) = (Some(columns("station")), Some(column("region")));
+    SourceFormat::Wide(Box::new(unspanned(source)))
+}
+
+fn mark_as_test(title: &Text) -> Text {
+    Text {
+        kk: title.kk.as_ref().map(|title| format!("{title} (сынақ деректері)")),
+        ru: title.ru.as_ref().map(|title| format!("{title} (тестовые данные)")),
+        en: title.en.as_ref().map(|title| format!("{title} (test data)")),
+    }
+}
+
+fn contest_format(contest: &Contest, has_kurultai: bool) -> ContestFormat {
+    let mut format = ContestFormat::new(contest.id.to_string(), Kind::Custom);
+    format.title = Some(text(&contest.title));
+    format.kind = unspanned(match &contest.kind {
+        ContestKind::President => Kind::President,
+        ContestKind::MajilisList if has_kurultai => Kind::KurultaiList,
+        ContestKind::MajilisList => Kind::MajilisList,
+        ContestKind::MajilisConstituency => Kind::MajilisConstituency,
+        ContestKind::Senate => Kind::Senate,
+        ContestKind::Akim => Kind::Akim,
+        ContestKind::Maslikhat { level, by } => {
+            format.level = level.map(unspanned);
+            match by {
+                None => Kind::Maslikhat,
+                Some(FilledBy::Lists) => Kind::MaslikhatList,
+                Some(FilledBy::Constituencies) => Kind::MaslikhatConstituency,
+                Some(FilledBy::ByElection) => Kind::MaslikhatByElection,
+            }
+        }
+        ContestKind::Referendum { amends_constitution, .. } => {
+            format.amends_constitution = amends_constitution.map(unspanned);
+            Kind::Referendum
+        }
+        // The command rejects ranked contests.
+        ContestKind::Custom(rule) => {
+            format.rule = RuleFormat::from_unranked(rule).map(unspanned);
+            Kind::Custom
+        }
+    });
+    if let Round::Second { follows, dropped_out } = &contest.round {
+        let dropout = |out: &DroppedOut| DroppedOutFormat {
+            constituency: string(&out.constituency),
+            option: string(&out.option),
+        };
+        (format.round, format.follows) = (Some(unspanned(2)), Some(string(follows)));
+        format.dropped_out = dropped_out.iter().map(dropout).collect();
+    }
+    if is_nationwide(contest) {
+        format.option = contest.constituencies[0].options.iter().map(option_format).collect();
+    } else {
+        format.constituency = contest.constituencies.iter().map(constituency_format).collect();
+    }
+    format
+}
+
+/// Returns `true` if the whole nation is the contest's only constituency, which `election.toml` does not list.
+pub(super) fn is_nationwide(contest: &Contest) -> bool {
+    matches!(contest.constituencies.as_slice(), [only] if only.id == Id::nation())
+        && !matches!(
             contest.kind,
-            ContestKind::President
-                | ContestKind::Akim
-                | ContestKind::MajilisList
-                | ContestKind::Referendum { .. }
-                | ContestKind::Custom(_)
+            ContestKind::MajilisConstituency | ContestKind::Senate | ContestKind::Maslikhat { .. }
         )
 }
 
-fn constituency(out: &mut String, constituency: &Constituency) {
-    out.push_str("\n[[contest.constituency]]\n");
-    line(out, "id", &id(&constituency.id));
-    line(out, "name", &names(&constituency.name));
-    if let Some(region) = &constituency.region {
-        line(out, "region", &id(region));
-    }
-    optional(out, "seats", constituency.seats);
-    optional(out, "entitled", constituency.entitled);
-    options(out, "contest.constituency.option", &constituency.options);
-}
-
-fn options(out: &mut String, table: &str, options: &[BallotOption]) {
-    for option in options {
-        let _ = writeln!(out, "\n[[{table}]]");
-        line(out, "id", &id(&option.id));
-        line(out, "name", &names(&option.name));
-        if option.role != Role::Contender {
-            line(out, "role", &word(&option.role));
-        }
-        optional(out, "registered", option.registered);
-        optional(out, "candidates", option.candidates);
-        if let Some(party) = &option.party {
-            line(out, "party", &id(party));
-        }
+fn constituency_format(constituency: &Constituency) -> ConstituencyFormat {
+    ConstituencyFormat {
+        id: string(&constituency.id),
+        name: Some(text(&constituency.name)),
+        region: constituency.region.as_ref().map(string),
+        seats: constituency.seats,
+        entitled: constituency.entitled,
+        present: None,
+        option: constituency.options.iter().map(option_format).collect(),
     }
 }
 
-fn custom(out: &mut String, rule: &CustomRule) {
-    match rule {
-        CustomRule::Count => line(out, "rule", &text("count")),
-        CustomRule::Majority { bar, base, runoff } => {
-            line(out, "rule", &text("majority"));
-            line(out, "bar", &bar_of(*bar));
-            line(out, "base", &word(base));
-            line(out, "runoff", if *runoff { "true" } else { "false" });
-        }
-        CustomRule::Plurality { seats } => {
-            line(out, "rule", &text("plurality"));
-            optional(out, "seats", Some(*seats));
-        }
-        CustomRule::PartyList { seats, bar, base, method } => {
-            line(out, "rule", &text("party-list"));
-            optional(out, "seats", Some(*seats));
-            if let Some(bar) = bar {
-                line(out, "bar", &bar_of(*bar));
-            }
-            line(out, "base", &word(base));
-            line(out, "method", &word(method));
-        }
-        // Made-up ballots have one choice each, so nothing reads the options of these rules.
-        CustomRule::InstantRunoff { .. } => line(out, "rule", &text("instant-runoff")),
-        CustomRule::Stv { method, seats, .. } => {
-            line(out, "rule", &text("stv"));
-            line(out, "method", &word(method));
-            optional(out, "seats", Some(*seats));
-        }
-        CustomRule::Question { quorum, bar, base } => {
-            line(out, "rule", &text("question"));
-            if let Some(quorum) = quorum {
-                line(out, "quorum", &bar_of(*quorum));
-            }
-            line(out, "bar", &bar_of(*bar));
-            line(out, "base", &word(base));
-        }
+fn option_format(option: &BallotOption) -> OptionFormat {
+    OptionFormat {
+        id: string(&option.id),
+        name: Some(text(&option.name)),
+        role: option.role,
+        registered: option.registered,
+        candidates: option.candidates,
+        party: option.party.as_ref().map(string),
     }
 }
 
-fn bar_of(bar: Threshold) -> String {
-    match bar {
-        Threshold::MoreThan(ratio) => format!("{{ more_than = \"{ratio}\" }}"),
-        Threshold::NotLessThan(ratio) => format!("{{ not_less_than = \"{ratio}\" }}"),
+fn decision_format(decision: &RecordedDecision) -> DecisionFormat {
+    DecisionFormat {
+        contest: string(&decision.contest),
+        constituency: Some(string(&decision.constituency)),
+        question: unspanned(decision.question),
+        among: decision.among.iter().map(string).collect(),
+        chosen: decision.chosen.iter().map(string).collect(),
+        by: decision.by,
+        author: decision.author.as_ref().map(text),
+        date: decision.date.map(date),
     }
 }
 
-fn register(out: &mut String, files: &[ContestFiles]) {
-    out.push_str("\n[register]\nfile = \"stations.csv\"\n[register.columns]\n");
-    out.push_str("station = \"station\"\nregion = \"region\"\non_list = \"on_list\"\n");
-    let columns: Vec<String> = files
-        .iter()
-        .filter_map(|files| Some(format!("{} = {}", text(files.contest), text(files.constituency_column.as_ref()?))))
-        .collect();
-    if !columns.is_empty() {
-        line(out, "constituency", &format!("{{ {} }}", columns.join(", ")));
-    }
+fn string(value: &(impl ToString + ?Sized)) -> Spanned<String> {
+    unspanned(value.to_string())
 }
 
-fn sources(out: &mut String, files: &ContestFiles, columns: &[Column]) {
-    if !files.ballots.is_empty() {
-        out.push_str("\n[[source]]\nkind = \"ballots\"\nlayout = \"choice\"\n");
-        line(out, "files", &list(files.ballots.iter().map(|file| text(&file.name))));
-        if !columns.contains(&Column::Contest) {
-            line(out, "contest", &text(files.contest));
-        }
-        out.push_str("[source.columns]\n");
-        for column in columns {
-            line(out, column.name(), &text(column.name()));
-        }
-    }
-    out.push_str("\n[[source]]\nkind = \"protocols\"\nlayout = \"wide\"\n");
-    line(out, "files", &list([text(&files.protocols)].into_iter()));
-    line(out, "contest", &text(files.contest));
-    if !files.ballots.is_empty() {
-        line(out, "use", &text("check"));
-    }
-    out.push_str("[source.columns]\nstation = \"station\"\nregion = \"region\"\n[source.accounts]\n");
-    for account in &files.accounts {
-        line(out, account.name(), &text(account.name()));
-    }
-    out.push_str("[source.options]\n");
-    for option in &files.options {
-        line(out, &text(option), &text(option));
-    }
+fn text(text: &Text) -> Spanned<Name> {
+    unspanned(Name(text.clone()))
 }
 
-fn decision(out: &mut String, decision: &RecordedDecision) {
-    out.push_str("\n[[decision]]\n");
-    line(out, "contest", &id(&decision.contest));
-    line(out, "constituency", &id(&decision.constituency));
-    line(out, "question", &word(&decision.question));
-    line(out, "among", &list(decision.among.iter().map(id)));
-    line(out, "chosen", &list(decision.chosen.iter().map(id)));
-    line(out, "by", &word(&decision.by));
-    if let Some(author) = &decision.author {
-        line(out, "author", &names(author));
-    }
-    if let Some(date) = decision.date {
-        line(out, "date", &date.to_string());
-    }
+fn column(header: &str) -> Spanned<ColumnName> {
+    unspanned(ColumnName::Header(header.to_owned()))
 }
 
-fn line(out: &mut String, key: &str, value: &str) {
-    // Writing to a text cannot fail.
-    let _ = writeln!(out, "{key} = {value}");
-}
-
-fn optional(out: &mut String, key: &str, number: Option<u64>) {
-    if let Some(number) = number {
-        line(out, key, &number.to_string());
-    }
-}
-
-fn list(items: impl Iterator<Item = String>) -> String {
-    format!("[{}]", items.collect::<Vec<_>>().join(", "))
-}
-
-fn id(id: &Id) -> String {
-    text(id.as_str())
-}
-
-/// A text with the quotes and escapes of the format.
-fn text(text: &str) -> String {
-    toml::Value::String(text.to_owned()).to_string()
-}
-
-/// The word that stands for a value with a fixed spelling.
-fn word(value: &impl Serialize) -> String {
-    toml::Value::try_from(value).map_or_else(|_| String::new(), |value| value.to_string())
-}
-
-fn names(name: &Text) -> String {
-    if name.kk == name.ru && name.ru == name.en {
-        return text(name.en.as_deref().unwrap_or_default());
-    }
-    let one = |language: &str, name: &Option<String>| name.as_ref().map(|name| format!("{language} = {}", text(name)));
-    let names: Vec<String> =
-        [one("kk", &name.kk), one("ru", &name.ru), one("en", &name.en)].into_iter().flatten().collect();
-    format!("{{ {} }}", names.join(", "))
+fn columns(header: &str) -> OneOrMany<ColumnName> {
+    OneOrMany(vec![column(header)])
 }

@@ -1,4 +1,4 @@
-//! Why a folder could not be generated.
+//! The error type of the generator.
 
 use std::io;
 use std::path::PathBuf;
@@ -7,79 +7,34 @@ use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::count::Overflow;
 use saylau_tally::text::{Id, IdError};
 
-/// Why a folder could not be generated. Nothing is left behind.
+/// An error generating a rehearsal.
 #[derive(Debug, thiserror::Error)]
 #[error("{}", self.to_message())]
-#[non_exhaustive]
 pub(crate) enum GenerateError {
-    /// The folder to write exists already.
+    /// The output folder already exists.
     Exists(PathBuf),
-    /// The name of the folder to write has no last part, such as `..`.
-    NoName(PathBuf),
     /// A file or folder could not be written.
-    Write {
-        /// The file or folder.
-        path: PathBuf,
-        /// What the operating system says.
-        error: io::Error,
-    },
-    /// A contest has no figures to start from.
-    NoResult {
-        /// The contest.
-        contest: Id,
-    },
-    /// The result speaks of a constituency or region that the election does not have.
-    UnknownPlace {
-        /// The contest.
-        contest: Id,
-        /// The constituency or region.
-        place: Id,
-    },
+    Write { path: PathBuf, error: io::Error },
+    /// A contest has no result to reproduce.
+    NoResult { contest: Id },
+    /// The result refers to a constituency or region that the election does not have.
+    UnknownPlace { contest: Id, place: Id },
     /// A second round follows a contest that the election does not have.
-    UnknownFirstRound {
-        /// The second round.
-        contest: Id,
-        /// The contest it follows.
-        follows: Id,
-    },
+    UnknownFirstRound { contest: Id, follows: Id },
     /// There are fewer stations than constituencies.
-    TooFewStations {
-        /// How many were asked for.
-        stations: u64,
-        /// How many are needed.
-        least: u64,
-    },
+    TooFewStations { stations: u64, least: u64 },
     /// There are more stations than ballots.
-    TooManyStations {
-        /// The contest.
-        contest: Id,
-        /// The constituency.
-        place: Id,
-        /// The ballots there.
-        ballots: u64,
-        /// The stations there.
-        stations: usize,
-    },
-    /// The contest has ballots that no ballot file can show.
-    NotCounted {
-        /// The contest.
-        contest: Id,
-        /// How many ballots.
-        ballots: u64,
-    },
-    /// An option's identifier reads like an invalid ballot.
-    Ambiguous {
-        /// The contest.
-        contest: Id,
-        /// The option.
-        option: Id,
-    },
-    /// A setting that cannot be.
+    TooManyStations { contest: Id, place: Id, ballots: u64, stations: usize },
+    /// The contest has valid but uncounted ballots, which a ballot file cannot represent.
+    NotCounted { contest: Id, ballots: u64 },
+    /// An option's identifier could be mistaken for the mark of an invalid ballot.
+    Ambiguous { contest: Id, option: Id },
+    /// The settings contradict each other.
     Setting(String),
-    /// The figures are larger than a 64-bit number.
+    /// A figure does not fit in a `u64`.
     #[error(transparent)]
     Overflow(#[from] Overflow),
-    /// An identifier could not be made.
+    /// A generated identifier is invalid.
     #[error(transparent)]
     Id(#[from] IdError),
 }
@@ -88,7 +43,6 @@ impl ToMessage for GenerateError {
     fn to_message(&self) -> Message {
         match self {
             Self::Exists(path) => msg!("generate-folder-exists", path = path.display()),
-            Self::NoName(path) => msg!("invalid-new-folder", path = path.display()),
             Self::Write { path, error } => msg!("generate-write-failed", path = path.display(), error),
             Self::NoResult { contest } => msg!("generate-no-result", contest),
             Self::UnknownPlace { contest, place } => msg!("generate-unknown-place", contest, place),

@@ -1,22 +1,26 @@
-//! Faults planted on purpose, and where they stand.
+//! Chooses where to plant faults.
 //!
-//! None of them changes what a right count gives: a planted row has to be set aside, a planted protocol is only compared, and a
-//! planted station has no ballots. So a rehearsal can tell whether every fault was found and whether the result survived it.
+//! No fault changes the correct totals: a planted row must be set aside, a planted protocol is only compared, and a
+//! planted station has no ballots. A rehearsal therefore shows both whether every fault was found and whether the
+//! result is unaffected.
 
-use saylau_tally::finding::Code;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
 
-use super::error::GenerateError;
-use super::random::Random;
+use clap::ValueEnum;
+use saylau_tally::finding::Code;
 
-/// Which stream of numbers is for what.
-const BALLOT_FAULTS: u64 = 8;
-const PROTOCOL_FAULTS: u64 = 9;
+use super::protocols::Protocol;
+use super::random::Random;
+use super::{GenerateError, Settings, to_index};
+
+/// The random streams for faults in ballots and in protocols.
+const BALLOT_FAULTS_STREAM: u64 = 8;
+const PROTOCOL_FAULTS_STREAM: u64 = 9;
 
 /// A kind of fault that can be planted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
 pub(crate) enum Fault {
     /// A row that repeats the number of an earlier ballot, with a vote for the first option on the ballot paper.
     Duplicates,
@@ -26,56 +30,24 @@ pub(crate) enum Fault {
     UnknownChoices,
     /// A ballot of a contest that is not held.
     UnknownContests,
-    /// A row with a cell too few.
+    /// A row that lacks its last cell.
     ShortRows,
-    /// A row with bytes that are no text.
+    /// A row with invalid UTF-8.
     BrokenText,
-    /// A protocol that moves votes from one option to another, against its ballots.
+    /// A protocol that differs from its ballots by votes moved between two options.
     DifferingProtocols,
-    /// A protocol whose unused ballots do not add up with those received.
+    /// A protocol whose unused ballots contradict the ballots received.
     UnbalancedProtocols,
-    /// The row of a protocol a second time.
+    /// A duplicated protocol row.
     RepeatedProtocols,
     /// A station with ballots and without a protocol.
     MissingProtocols,
-    /// A station of the register that sent nothing.
+    /// A registered station that reported nothing.
     MissingStations,
 }
 
 impl Fault {
-    /// Every kind of fault.
-    pub(crate) const ALL: [Self; 11] = [
-        Self::Duplicates,
-        Self::UnknownStations,
-        Self::UnknownChoices,
-        Self::UnknownContests,
-        Self::ShortRows,
-        Self::BrokenText,
-        Self::DifferingProtocols,
-        Self::UnbalancedProtocols,
-        Self::RepeatedProtocols,
-        Self::MissingProtocols,
-        Self::MissingStations,
-    ];
-
-    /// The name used on the command line and in `faults.csv`.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Self::Duplicates => "duplicates",
-            Self::UnknownStations => "unknown-stations",
-            Self::UnknownChoices => "unknown-choices",
-            Self::UnknownContests => "unknown-contests",
-            Self::ShortRows => "short-rows",
-            Self::BrokenText => "broken-text",
-            Self::DifferingProtocols => "differing-protocols",
-            Self::UnbalancedProtocols => "unbalanced-protocols",
-            Self::RepeatedProtocols => "repeated-protocols",
-            Self::MissingProtocols => "missing-protocols",
-            Self::MissingStations => "missing-stations",
-        }
-    }
-
-    /// The code of the finding it must lead to.
+    /// Returns the code of the finding that the fault should cause.
     pub(crate) fn code(self) -> Code {
         match self {
             Self::Duplicates => Code::BallotRepeated,
@@ -92,12 +64,12 @@ impl Fault {
         }
     }
 
-    /// Whether it is a row among the ballots.
+    /// Returns `true` if the fault is an extra row in a ballot file.
     pub(super) fn is_ballot(self) -> bool {
         self <= Self::BrokenText
     }
 
-    /// Whether it is in a protocol.
+    /// Returns `true` if the fault affects a protocol.
     pub(super) fn is_protocol(self) -> bool {
         self >= Self::DifferingProtocols && self != Self::MissingStations
     }
@@ -107,7 +79,7 @@ saylau_i18n::untranslated!(Fault);
 
 impl fmt::Display for Fault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.name())
+        self.to_possible_value().map_or(Ok(()), |value| f.write_str(value.get_name()))
     }
 }
 
@@ -115,63 +87,64 @@ impl FromStr for Fault {
     type Err = String;
 
     fn from_str(name: &str) -> Result<Self, Self::Err> {
-        let names = || Self::ALL.map(Self::name).join(", ");
-        let found = Self::ALL.into_iter().find(|fault| fault.name() == name);
-        found.ok_or_else(|| format!("`{name}` is not a fault that can be planted; there are {}", names()))
+        let names: Vec<_> = Self::value_variants().iter().map(Self::to_string).collect();
+        ValueEnum::from_str(name, false)
+            .map_err(|_| format!("`{name}` is not a fault that can be planted; there are {}", names.join(", ")))
     }
 }
 
-/// How many faults of each kind to plant.
+/// The number of faults to plant, by kind.
 pub(crate) type Faults = BTreeMap<Fault, u64>;
 
-/// A fault as `faults.csv` lists it.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Planted {
+/// A row of `faults.csv`.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct PlantedFault {
     /// The file, relative to the folder.
     pub file: String,
-    /// The line it stands in, 1 for the first; for a missing protocol and a missing station the line of the register.
+    /// The 1-based line number. For a missing protocol or station, this is its line in the register.
     pub line: u64,
-    /// Its kind.
+    /// The kind of fault.
     pub fault: Fault,
-    /// How many findings with its code it must lead to.
+    /// The number of findings that it should cause.
     pub findings: u64,
     /// The contest.
     pub contest: String,
-    /// The station, as the file writes it.
+    /// The station, as written in the file.
     pub station: String,
-    /// What was done, in a few words.
+    /// A short description.
     pub detail: String,
 }
 
-/// An extra row among the ballots.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Extra {
-    /// The row it stands after.
+/// A faulty row that is inserted into a ballot file.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct ExtraRow {
+    /// The index of the row that it follows.
     pub after: u64,
-    /// Its kind.
+    /// The kind of fault.
     pub fault: Fault,
-    /// For a duplicate, the row whose number it repeats; it stands before the extra one.
+    /// For a duplicate, the earlier row whose ballot number it repeats.
     pub original: u64,
-    /// The number of a ballot of its own.
+    /// A ballot number that no other row has.
     pub number: u64,
 }
 
-/// Spreads the faults among ballots over files with so many rows each; numbers of their own start after `last`.
-pub(super) fn among_ballots(seed: u64, faults: &Faults, rows: &[u64], last: u64) -> Vec<Vec<Extra>> {
-    let mut random = Random::new(seed, &[BALLOT_FAULTS]);
-    let mut extras: Vec<Vec<Extra>> = vec![Vec::new(); rows.len()];
-    let all: u64 = rows.iter().sum();
-    let mut number = last;
-    for (&fault, &times) in faults.iter().filter(|(fault, _)| fault.is_ballot() && all > 0) {
-        for _ in 0..times {
-            let mut after = random.below(all);
+/// Distributes the ballot faults over files with the given numbers of `rows`. The extra rows of each file are sorted by
+/// position, and are numbered after all regular ballots.
+pub(super) fn extra_rows(settings: &Settings, rows: &[u64]) -> Vec<Vec<ExtraRow>> {
+    let mut random = Random::new(settings.seed, &[BALLOT_FAULTS_STREAM]);
+    let mut extras: Vec<Vec<ExtraRow>> = vec![Vec::new(); rows.len()];
+    let total_rows: u64 = rows.iter().sum();
+    let mut number = total_rows;
+    for (&fault, &count) in settings.faults.iter().filter(|(fault, _)| fault.is_ballot() && total_rows > 0) {
+        for _ in 0..count {
+            let mut after = random.below(total_rows);
             let mut file = 0;
             while after >= rows[file] {
                 after -= rows[file];
                 file += 1;
             }
             number += 1;
-            extras[file].push(Extra { after, fault, original: random.below(after + 1), number });
+            extras[file].push(ExtraRow { after, fault, original: random.below(after + 1), number });
         }
     }
     for file in &mut extras {
@@ -180,43 +153,41 @@ pub(super) fn among_ballots(seed: u64, faults: &Faults, rows: &[u64], last: u64)
     extras
 }
 
-/// The line of each extra row of a file that starts with a header line.
-pub(super) fn lines(extras: &[Extra]) -> impl Iterator<Item = u64> {
-    (0..).zip(extras).map(|(before, extra)| extra.after + before + 3)
-}
-
 /// A fault in a protocol.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct InProtocol {
-    /// Its kind.
+pub(super) struct ProtocolFault {
+    /// The kind of fault.
     pub fault: Fault,
-    /// A number to vary it by.
-    pub draw: u64,
+    /// A random number that determines the size of the error.
+    pub variation: u64,
 }
 
-/// Picks the protocols with a fault, at most one fault each, among `pairs` of contest and station.
-pub(super) fn in_protocols(
-    seed: u64,
-    faults: &Faults,
-    pairs: &[(usize, usize)],
-) -> Result<BTreeMap<(usize, usize), InProtocol>, GenerateError> {
-    let mut random = Random::new(seed, &[PROTOCOL_FAULTS]);
-    let wanted: u64 = faults.iter().filter(|(fault, _)| fault.is_protocol()).map(|(_, times)| times).sum();
-    let there = u64::try_from(pairs.len()).unwrap_or(u64::MAX);
-    if wanted > there {
+/// Chooses the protocols to alter, by contest and station. Each gets at most one fault.
+pub(super) fn protocol_faults(
+    settings: &Settings,
+    protocols: &[Vec<Option<Protocol>>],
+) -> Result<BTreeMap<(usize, usize), ProtocolFault>, GenerateError> {
+    let mut random = Random::new(settings.seed, &[PROTOCOL_FAULTS_STREAM]);
+    let mut pairs = Vec::new();
+    for (contest, protocols) in protocols.iter().enumerate() {
+        pairs.extend(
+            (0..protocols.len()).filter(|station| protocols[*station].is_some()).map(|station| (contest, station)),
+        );
+    }
+    let faults = settings.faults.iter().filter(|(fault, _)| fault.is_protocol());
+    let (wanted, available) = (faults.clone().map(|(_, count)| count).sum::<u64>(), pairs.len() as u64);
+    if wanted > available {
         return Err(GenerateError::Setting(format!(
-            "{wanted} protocols with a fault are more than the {there} protocols"
+            "{wanted} protocols with a fault are more than the {available} protocols"
         )));
     }
-    let mut taken: BTreeSet<usize> = BTreeSet::new();
     let mut chosen = BTreeMap::new();
-    for (&fault, &times) in faults.iter().filter(|(fault, _)| fault.is_protocol()) {
-        for _ in 0..times {
-            let mut pick = usize::try_from(random.below(there)).unwrap_or(0);
-            while !taken.insert(pick) {
+    for (&fault, &count) in faults {
+        for _ in 0..count {
+            let mut pick = to_index(random.below(available));
+            while chosen.contains_key(&pairs[pick]) {
                 pick = (pick + 1) % pairs.len();
             }
-            chosen.insert(pairs[pick], InProtocol { fault, draw: random.next() });
+            chosen.insert(pairs[pick], ProtocolFault { fault, variation: random.next() });
         }
     }
     Ok(chosen)

@@ -1,9 +1,9 @@
-//! A rehearsal of a real election decides what the real one decided.
+//! Tests that a rehearsal of a real election has the same outcome.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::rehearsal::{BallotSettings, Fault, Faults, GenerateError, Given, Order, Settings, generate};
+use crate::rehearsal::{BallotSettings, BaseResult, Fault, Faults, GenerateError, Order, Settings, generate};
 use saylau_ingest::{Loaded, Options, load};
 use saylau_tally::count::ContestCount;
 use saylau_tally::law::{Edition, decide_election};
@@ -18,36 +18,36 @@ fn history() -> Vec<PathBuf> {
 
 fn outcomes(loaded: &Loaded) -> Vec<Outcome> {
     let sums: Vec<_> = loaded.counts.iter().map(ContestCount::sums).collect::<Result<_, _>>().unwrap();
-    // Before the first edition known here, any one will do: both sides are decided by it.
+    // For dates before the first known edition, any edition will do, because both sides use it.
     let edition = Edition::on(loaded.election.date).or(Edition::all().first()).unwrap();
     let results = decide_election(&loaded.election, &sums, &loaded.decisions, edition).unwrap();
     results.into_iter().flat_map(|result| result.determinations).map(|determination| determination.outcome).collect()
 }
 
 fn rehearse(loaded: &Loaded, settings: &Settings) -> Result<Loaded, GenerateError> {
-    let place = tempfile::tempdir().unwrap();
-    let out = place.path().join("rehearsal");
-    let given = Given { election: &loaded.election, counts: &loaded.counts, decisions: &loaded.decisions };
-    generate(given, settings, &out)?;
+    let temp_dir = tempfile::tempdir().unwrap();
+    let out = temp_dir.path().join("rehearsal");
+    let base = BaseResult { election: &loaded.election, counts: &loaded.counts, decisions: &loaded.decisions };
+    generate(base, settings, &out)?;
     Ok(load(&out, &Options::default()).unwrap())
 }
 
 #[test]
-fn protocols_made_from_a_real_result_lead_to_the_real_outcome_without_a_doubt() {
+fn protocols_reproduce_historical_outcomes() {
     let settings = Settings { seed: 4, stations: Some(1_000), scale: 1, ballots: None, faults: Faults::new() };
     let folders = history();
     assert!(folders.len() > 5);
     for folder in folders {
         let real = load(&folder, &Options::default()).unwrap();
         let rehearsal = rehearse(&real, &settings).unwrap();
-        let doubt = rehearsal.findings.iter().find(|finding| finding.code != "law-not-available");
-        assert_eq!(doubt, None, "{}", folder.display());
+        let unexpected = rehearsal.findings.iter().find(|finding| finding.code != "law-not-available");
+        assert_eq!(unexpected, None, "{}", folder.display());
         assert_eq!(outcomes(&rehearsal), outcomes(&real), "{}", folder.display());
     }
 }
 
 #[test]
-fn the_ballots_of_a_small_election_lead_to_its_outcome() {
+fn ballots_reproduce_outcome() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fixtures/oddities/senate-quorum-half");
     let real = load(&folder, &Options::default()).unwrap();
     let ballots = Some(BallotSettings { order: Order::Shuffled, ..BallotSettings::default() });
@@ -57,7 +57,7 @@ fn the_ballots_of_a_small_election_lead_to_its_outcome() {
 }
 
 #[test]
-fn ballots_that_are_valid_and_not_counted_cannot_be_made() {
+fn valid_uncounted_ballots_are_rejected() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fixtures/history/referendum-2022");
     let real = load(&folder, &Options::default()).unwrap();
     let ballots = Some(BallotSettings::default());
@@ -66,9 +66,9 @@ fn ballots_that_are_valid_and_not_counted_cannot_be_made() {
 }
 
 #[test]
-fn the_committed_rehearsal_is_made_again_byte_for_byte() {
+fn committed_rehearsal_is_reproducible() {
     let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fixtures");
-    let given = load(&fixtures.join("oddities/equal-remainders-drawn"), &Options::default()).unwrap();
+    let base = load(&fixtures.join("oddities/equal-remainders-drawn"), &Options::default()).unwrap();
     let ballots = BallotSettings { order: Order::Shuffled, quoted_percent: 5, ..BallotSettings::default() };
     let faults = [
         (Fault::Duplicates, 2),
@@ -81,10 +81,10 @@ fn the_committed_rehearsal_is_made_again_byte_for_byte() {
     ];
     let settings =
         Settings { seed: 1, stations: Some(20), scale: 1, ballots: Some(ballots), faults: Faults::from(faults) };
-    let place = tempfile::tempdir().unwrap();
-    let out = place.path().join("rehearsal");
-    let whole = Given { election: &given.election, counts: &given.counts, decisions: &given.decisions };
-    generate(whole, &settings, &out).unwrap();
+    let temp_dir = tempfile::tempdir().unwrap();
+    let out = temp_dir.path().join("rehearsal");
+    let result = BaseResult { election: &base.election, counts: &base.counts, decisions: &base.decisions };
+    generate(result, &settings, &out).unwrap();
     for file in fs::read_dir(&out).unwrap() {
         let name = file.unwrap().file_name();
         let committed = fs::read(fixtures.join("inputs/a-rehearsal-with-planted-faults").join(&name)).unwrap();

@@ -1,9 +1,9 @@
-//! Generates a made-up national election whose stations, protocols and ballots add up exactly to a given result. A
-//! commission uses it to test its people, its machines and this program on files of real size. Begin with [`generate`],
-//! then read `stations.rs`, `figures.rs` and `ballots.rs`.
+//! Generates a synthetic national election whose protocols and ballots add up exactly to a given result. Commissions
+//! use it to test their staff, their machines and this program on files of realistic size. Start with [`generate`],
+//! then read `stations.rs`, `protocols.rs` and `ballots.rs`.
 //!
-//! The right sums are written to `result.csv`, and any planted faults with their places to `faults.csv`. The same
-//! result and [`Settings`] give the same bytes everywhere; no float is used.
+//! The expected totals are written to `result.csv`, and the locations of planted faults to `faults.csv`. The output
+//! depends only on the result and the [`Settings`]; no floating-point arithmetic is used.
 
 mod apportion;
 mod ballots;
@@ -11,113 +11,96 @@ mod cell;
 mod election_toml;
 mod error;
 mod faults;
-mod figures;
 mod files;
 #[cfg(test)]
 mod fixture_tests;
-mod folder;
+mod protocols;
 pub(crate) mod random;
 mod regions;
-pub(crate) mod sample;
 mod stations;
 mod tables;
 #[cfg(test)]
 mod tests;
 mod totals;
 
-use std::fs::File;
-use std::io::{BufWriter, Write};
+use std::fs::{self, File};
+use std::io::{self, BufWriter, Write};
 use std::path::Path;
 
-use saylau_tally::count::{Account, ContestCount};
+use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
 use saylau_tally::outcome::RecordedDecision;
 
 pub(crate) use error::GenerateError;
-pub(crate) use faults::{Fault, Faults, Planted};
+pub(crate) use faults::{Fault, Faults, PlantedFault};
 
-use ballots::{Ballots, Content, Form};
-use figures::Protocol;
+use ballots::Ballots;
 use files::ContestFiles;
-use folder::NewFolder;
-use stations::Nation;
+use protocols::Protocol;
+use stations::Geography;
 
-/// The result to rehearse.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Given<'a> {
-    /// The election.
+/// The result that the generated election reproduces.
+#[derive(Clone, Copy)]
+pub(crate) struct BaseResult<'a> {
     pub election: &'a Election,
-    /// The count of each of its contests.
     pub counts: &'a [ContestCount],
-    /// The decisions recorded for it.
     pub decisions: &'a [RecordedDecision],
 }
 
-/// What to generate.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The settings of the generator.
+#[derive(Clone)]
 pub(crate) struct Settings {
-    /// What all made-up figures follow from.
+    /// The random seed.
     pub seed: u64,
-    /// How many stations; about one for each 490 ballots and at most 10,000 where absent.
+    /// The number of stations. Defaults to about one per 490 ballots, and at most 10,000.
     pub stations: Option<u64>,
-    /// How many times the votes of the given result; 1 for the result itself.
+    /// The factor by which all votes are multiplied; at least 1.
     pub scale: u64,
-    /// How to write the ballots; only protocols are made where absent.
+    /// The format of the ballot files, or `None` to generate only protocols.
     pub ballots: Option<BallotSettings>,
     /// The faults to plant.
     pub faults: Faults,
 }
 
-/// How to write the ballots.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The format of the ballot files.
+#[derive(Clone)]
 pub(crate) struct BallotSettings {
     /// The order of the rows.
     pub order: Order,
-    /// How many rows in a hundred have their cells in quotes.
+    /// The percentage of rows with quoted cells.
     pub quoted_percent: u64,
-    /// Whether each region has a file of its own.
-    pub a_file_a_region: bool,
-    /// The columns in their order; station and choice are among them.
-    pub columns: Vec<Column>,
-}
-
-impl Default for BallotSettings {
-    fn default() -> Self {
-        let columns = vec![Column::Ballot, Column::Station, Column::Contest, Column::Choice];
-        Self { order: Order::Grouped, quoted_percent: 0, a_file_a_region: false, columns }
-    }
+    /// Whether to write one file per region.
+    pub per_region: bool,
+    /// The columns, in order. Must include the station and the choice.
+    pub columns: Vec<BallotColumn>,
 }
 
 /// The order of the ballots in a file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy)]
 pub(crate) enum Order {
-    /// Station by station.
+    /// Grouped by station.
     Grouped,
-    /// Station by station, but for some rows that stand among those of another station.
-    Strays {
-        /// About how many rows in a hundred, 1 to 50.
-        percent: u64,
-    },
-    /// Without any order.
+    /// Grouped by station, except for about `percent` per cent of the rows (1 to 50).
+    Strays { percent: u64 },
+    /// In random order.
     Shuffled,
 }
 
-/// A column of a file of ballots.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Column {
-    /// The ballot's number.
+/// A column of a ballot file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+pub(crate) enum BallotColumn {
+    /// The ballot number; required to detect duplicates
     Ballot,
-    /// The station.
+    /// The station
     Station,
-    /// The contest.
+    /// The contest
     Contest,
-    /// The choice.
+    /// The choice
     Choice,
 }
 
-impl Column {
-    /// The header.
-    pub(crate) fn name(self) -> &'static str {
+impl BallotColumn {
+    fn header(self) -> &'static str {
         match self {
             Self::Ballot => "ballot",
             Self::Station => "station",
@@ -127,208 +110,159 @@ impl Column {
     }
 }
 
-/// What was generated.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// Statistics about a generated election.
 pub(crate) struct Generated {
-    /// How many stations there are, those that sent nothing not counted.
-    pub stations: u64,
-    /// How many ballots are in the boxes of all contests.
+    /// The number of stations, excluding those planted as missing.
+    pub stations: usize,
+    /// The number of ballots in all contests.
     pub ballots: u64,
-    /// The size of all files in bytes.
+    /// The total size of the files.
     pub bytes: u64,
-    /// The faults planted, ordered by file and line.
-    pub planted: Vec<Planted>,
+    /// The number of planted faults.
+    pub faults: usize,
 }
 
-/// Writes a new election folder `out` whose count is the given result `scale` times.
+/// Creates `folder` and writes an election to it whose count is `base` multiplied by the scale.
 ///
-/// The folder is written under another name beside it and renamed when it is complete; an existing one is never touched.
-pub(crate) fn generate(given: Given, settings: &Settings, out: &Path) -> Result<Generated, GenerateError> {
-    check(settings)?;
-    let nation = stations::nation(given.election, given.counts, settings.seed, settings.stations, settings.scale)?;
-    let contests = 0..given.election.contests.len();
-    let mut protocols: Vec<_> = contests.map(|contest| figures::protocols(settings.seed, &nation, contest)).collect();
-    share_lists(&nation, &mut protocols);
+/// An error may leave the folder incomplete, so callers should write to a staging folder.
+pub(crate) fn generate(base: BaseResult, settings: &Settings, folder: &Path) -> Result<Generated, GenerateError> {
+    validate_settings(settings)?;
+    let geography = Geography::new(base, settings)?;
+    let protocols = protocols::generate(settings.seed, &geography);
     if settings.ballots.is_some() {
-        check_ballots(given.election, &nation)?;
+        validate_ballots(base.election, &geography)?;
     }
-    let files = files::of(given.election, &nation, &protocols, settings)?;
-    let folder = NewFolder::create(out)?;
-    let work = Work { given, settings, nation: &nation, protocols: &protocols, files: &files, folder: &folder };
-    let planted = work.write()?;
-    let bytes = folder.bytes()?;
-    folder.keep()?;
-    let in_boxes = protocols.iter().flatten().flatten().filter_map(|protocol| protocol.account(Account::InBoxes)).sum();
-    Ok(Generated { stations: number(nation.stations.len()), ballots: in_boxes, bytes, planted })
+    let files = protocols.iter().enumerate();
+    let files =
+        files.map(|(index, protocols)| ContestFiles::new(base.election, index, &geography, protocols, settings));
+    let files = files.collect::<Result<_, _>>()?;
+    Generator { base, settings, geography, protocols, files, folder }.write()
 }
 
-/// A folder being written.
-struct Work<'a> {
-    given: Given<'a>,
+/// The figures of a generated election, and the folder that they are written to.
+struct Generator<'a> {
+    base: BaseResult<'a>,
     settings: &'a Settings,
-    nation: &'a Nation,
-    protocols: &'a [Vec<Option<Protocol>>],
-    files: &'a [ContestFiles<'a>],
-    folder: &'a NewFolder,
+    geography: Geography,
+    /// The protocols by contest and station; `None` if the station does not vote in the contest.
+    protocols: Vec<Vec<Option<Protocol>>>,
+    /// The files of each contest.
+    files: Vec<ContestFiles<'a>>,
+    folder: &'a Path,
 }
 
-impl Work<'_> {
-    fn write(&self) -> Result<Vec<Planted>, GenerateError> {
-        let columns = self.settings.ballots.as_ref().map_or(&[][..], |ballots| &ballots.columns);
-        let toml = election_toml::text_of(
-            self.given.election,
-            self.given.decisions,
-            &self.nation.regions,
-            self.files,
-            columns,
-        );
-        self.folder.write("election.toml", |file| file.write_all(toml.as_bytes()))?;
+impl Generator<'_> {
+    fn write(&self) -> Result<Generated, GenerateError> {
+        let folder_error = |error| GenerateError::Write { path: self.folder.to_owned(), error };
+        fs::create_dir(self.folder).map_err(folder_error)?;
+        self.write_file("election.toml", |out| out.write_all(self.election_toml().as_bytes()))?;
         let mut planted = self.write_register()?;
         planted.extend(self.write_protocols()?);
-        if let Some(ballots) = &self.settings.ballots {
-            planted.extend(self.write_ballots(ballots)?);
+        if let Some(settings) = &self.settings.ballots {
+            planted.extend(self.write_ballots(settings)?);
         }
         planted.sort();
-        self.folder.write("faults.csv", |file| tables::faults(file, &planted))?;
-        self.folder
-            .write("result.csv", |file| tables::result(file, self.given.election, self.files, self.protocols))?;
-        Ok(planted)
+        self.write_faults(&planted)?;
+        self.write_expected_totals()?;
+        let bytes = fs::read_dir(self.folder).and_then(|files| files.map(|file| Ok(file?.metadata()?.len())).sum());
+        Ok(Generated {
+            stations: self.geography.stations.len(),
+            ballots: self.protocols.iter().flatten().flatten().map(Protocol::in_boxes).sum(),
+            bytes: bytes.map_err(folder_error)?,
+            faults: planted.len(),
+        })
     }
 
-    fn write_register(&self) -> Result<Vec<Planted>, GenerateError> {
-        let missing = self.settings.faults.get(&Fault::MissingStations).copied().unwrap_or(0);
-        let missing = tables::missing_stations(self.settings.seed, self.nation, missing)?;
-        self.folder.write("stations.csv", |file| {
-            tables::register(file, self.given.election, self.nation, self.protocols, self.files, &missing)
-        })?;
-        Ok(tables::planted_stations(self.given.election, self.nation, &missing))
+    /// Creates the file `name`, fills it with `write`, and flushes it to disk.
+    fn write_file(
+        &self,
+        name: &str,
+        write: impl FnOnce(&mut BufWriter<File>) -> io::Result<()>,
+    ) -> Result<(), GenerateError> {
+        let path = self.folder.join(name);
+        let result = File::create_new(&path).and_then(|file| {
+            let mut out = BufWriter::with_capacity(1 << 20, file);
+            write(&mut out)?;
+            out.into_inner()?.sync_all()
+        });
+        result.map_err(|error| GenerateError::Write { path, error })
     }
 
-    fn write_protocols(&self) -> Result<Vec<Planted>, GenerateError> {
-        let pairs: Vec<(usize, usize)> = (0..self.files.len())
-            .flat_map(|contest| (0..self.nation.stations.len()).map(move |station| (contest, station)))
-            .filter(|(contest, station)| self.protocols[*contest][*station].is_some())
-            .collect();
-        let faults = faults::in_protocols(self.settings.seed, &self.settings.faults, &pairs)?;
-        let mut planted = Vec::new();
-        for (contest, files) in self.files.iter().enumerate() {
-            let mut found = Vec::new();
-            self.folder.write(&files.protocols, |file| {
-                found = tables::protocols(file, self.nation, contest, files, &self.protocols[contest], &faults)?;
-                Ok(())
-            })?;
-            planted.append(&mut found);
+    /// Writes the ballot files, and returns the faults planted in them.
+    fn write_ballots(&self, settings: &BallotSettings) -> Result<Vec<PlantedFault>, GenerateError> {
+        let (mut files, mut rows) = (Vec::new(), Vec::new());
+        for (contest, protocols) in self.protocols.iter().enumerate() {
+            for file in &self.files[contest].ballots {
+                files.push((contest, file));
+                let protocols = file.stations.iter().filter_map(|station| protocols[*station].as_ref());
+                rows.push(protocols.map(Protocol::in_boxes).sum());
+            }
         }
-        Ok(planted)
-    }
-
-    fn write_ballots(&self, settings: &BallotSettings) -> Result<Vec<Planted>, GenerateError> {
-        let in_boxes = |contest: usize, station: usize| -> u64 {
-            let protocol = self.protocols[contest][station].as_ref();
-            protocol.and_then(|protocol| protocol.account(Account::InBoxes)).unwrap_or(0)
-        };
-        let files: Vec<(usize, &files::BallotFile)> = self
-            .files
-            .iter()
-            .enumerate()
-            .flat_map(|(at, files)| files.ballots.iter().map(move |file| (at, file)))
-            .collect();
-        let rows: Vec<u64> = files
-            .iter()
-            .map(|(contest, file)| file.stations.iter().map(|station| in_boxes(*contest, *station)).sum())
-            .collect();
-        let all: u64 = rows.iter().sum();
-        let extras = faults::among_ballots(self.settings.seed, &self.settings.faults, &rows, all);
-        let added: usize = extras.iter().map(Vec::len).sum();
-        let digits = ballots::digits(all + number(added));
-        let form =
-            Form { columns: &settings.columns, order: settings.order, quoted_percent: settings.quoted_percent, digits };
-        let mut planted = Vec::new();
-        let mut before = 0;
+        let extras = faults::extra_rows(self.settings, &rows);
+        let last_number = rows.iter().sum::<u64>() + extras.iter().flatten().count() as u64;
+        let (mut planted, mut offset) = (Vec::new(), 0);
         for (((contest, file), rows), extras) in files.into_iter().zip(rows).zip(extras) {
-            let ballots = Ballots::new(self.settings.seed, &self.content(contest, file, before), &form);
-            before += rows;
-            self.folder.write(&file.name, |sink| ballots.write(&extras, sink))?;
-            planted.extend(faults::lines(&extras).zip(&extras).map(|(line, extra)| Planted {
+            let ballots = Ballots::new(self, settings, contest, &file.stations, offset, last_number);
+            offset += rows;
+            self.write_file(&file.name, |out| ballots.write(&extras, out))?;
+            planted.extend((0..).zip(&extras).map(|(earlier, extra)| PlantedFault {
                 file: file.name.clone(),
-                line,
+                // The first ballot is on line 2, and an extra row follows its ballot.
+                line: extra.after + earlier + 3,
                 fault: extra.fault,
                 findings: 1,
                 contest: self.files[contest].contest.to_owned(),
-                station: ballots.station_written(extra),
-                detail: ballots.detail(extra, &extras),
+                station: ballots.extra_station(extra),
+                detail: ballots.describe_extra(extra, &extras),
             }));
         }
         Ok(planted)
     }
-
-    fn content<'b>(&'b self, contest: usize, file: &files::BallotFile, before: u64) -> Content<'b> {
-        let station = |at: &usize| {
-            let protocol = self.protocols[contest][*at].as_ref()?;
-            Some((number(*at), self.nation.stations[*at].id.as_str(), protocol))
-        };
-        Content {
-            contest: number(contest),
-            contest_id: self.files[contest].contest,
-            papers: &self.files[contest].papers,
-            stations: file.stations.iter().filter_map(station).collect(),
-            before,
-        }
-    }
 }
 
-/// Refuses settings that contradict each other.
-fn check(settings: &Settings) -> Result<(), GenerateError> {
-    let wrong = |message: &str| Err(GenerateError::Setting(message.to_owned()));
-    if settings.scale == 0 {
-        return wrong("a result cannot be generated 0 times");
-    }
-    let planted = |fault: Fault| settings.faults.get(&fault).is_some_and(|times| *times > 0);
-    let Some(ballots) = &settings.ballots else {
-        let of_ballots =
+/// Returns an error if the settings contradict each other.
+fn validate_settings(settings: &Settings) -> Result<(), GenerateError> {
+    let error = |message: &str| Err(GenerateError::Setting(message.to_owned()));
+    let is_planted = |fault| settings.faults.get(&fault) > Some(&0);
+    let Some(BallotSettings { columns, .. }) = &settings.ballots else {
+        let needs_ballots =
             |fault: Fault| fault.is_ballot() || matches!(fault, Fault::DifferingProtocols | Fault::MissingProtocols);
-        let impossible = Fault::ALL.into_iter().find(|fault| of_ballots(*fault) && planted(*fault));
+        let impossible = settings.faults.keys().find(|fault| needs_ballots(**fault) && is_planted(**fault));
         return impossible
-            .map_or(Ok(()), |fault| wrong(&format!("{fault} can be planted only where there are ballots")));
+            .map_or(Ok(()), |fault| error(&format!("{fault} can be planted only where there are ballots")));
     };
-    // The reader looks for contradictions inside a protocol where it counts it.
-    if planted(Fault::UnbalancedProtocols) {
-        return wrong("unbalanced-protocols can be planted only where protocols are counted, not ballots");
+    // A protocol is checked for internal contradictions only if it is counted.
+    if is_planted(Fault::UnbalancedProtocols) {
+        return error("unbalanced-protocols can be planted only where protocols are counted, not ballots");
     }
-    let columns = &ballots.columns;
-    if columns.iter().enumerate().any(|(at, column)| columns[..at].contains(column)) {
-        return wrong("a column of the ballots is named twice");
+    if columns.iter().enumerate().any(|(index, column)| columns[..index].contains(column)) {
+        return error("a column of the ballots is named twice");
     }
-    if !columns.contains(&Column::Station) || !columns.contains(&Column::Choice) {
-        return wrong("the ballots need the columns `station` and `choice`");
+    if !columns.contains(&BallotColumn::Station) || !columns.contains(&BallotColumn::Choice) {
+        return error("the ballots need the columns `station` and `choice`");
     }
-    if planted(Fault::Duplicates) && !columns.contains(&Column::Ballot) {
-        return wrong("duplicates can be planted only where ballots have numbers; add the column `ballot`");
+    if is_planted(Fault::Duplicates) && !columns.contains(&BallotColumn::Ballot) {
+        return error("duplicates can be planted only where ballots have numbers; add the column `ballot`");
     }
-    if planted(Fault::UnknownContests) && !columns.contains(&Column::Contest) {
-        return wrong(
+    if is_planted(Fault::UnknownContests) && !columns.contains(&BallotColumn::Contest) {
+        return error(
             "unknown-contests can be planted only where ballots name their contest; add the column `contest`",
         );
-    }
-    if ballots.quoted_percent > 100
-        || matches!(ballots.order, Order::Strays { percent } if !(1..=50).contains(&percent))
-    {
-        return wrong("at most 100 rows in a hundred can be quoted, and 1 to 50 can be strays");
     }
     Ok(())
 }
 
-/// Refuses figures that ballots cannot show.
-fn check_ballots(election: &Election, nation: &Nation) -> Result<(), GenerateError> {
-    for (contest, cells) in election.contests.iter().zip(&nation.cells) {
-        for cell in cells {
+/// Returns an error if the figures cannot be represented as ballot files.
+fn validate_ballots(election: &Election, geography: &Geography) -> Result<(), GenerateError> {
+    for (contest, groups) in election.contests.iter().zip(&geography.groups) {
+        for group in groups {
             let id = contest.id.clone();
-            if let Some(ballots) = cell.totals.not_counted.filter(|ballots| *ballots > 0) {
+            if let Some(ballots @ 1..) = group.totals.not_counted {
                 return Err(GenerateError::NotCounted { contest: id, ballots });
             }
-            let (ballots, stations) = (cell.totals.in_boxes(), cell.stations.len());
-            if ballots < number(stations) {
-                let place = contest.constituencies[cell.constituency].id.clone();
+            let (ballots, stations) = (group.totals.in_boxes(), group.stations.len());
+            if ballots < stations as u64 {
+                let place = contest.constituencies[group.constituency].id.clone();
                 return Err(GenerateError::TooManyStations { contest: id, place, ballots, stations });
             }
         }
@@ -336,25 +270,7 @@ fn check_ballots(election: &Election, nation: &Nation) -> Result<(), GenerateErr
     Ok(())
 }
 
-/// A station has one list of voters for all contests of a day: where the result does not report it for a contest, it is that of
-/// the first contest.
-fn share_lists(nation: &Nation, protocols: &mut [Vec<Option<Protocol>>]) {
-    let Some((first, others)) = protocols.split_first_mut() else { return };
-    for (protocols, cells) in others.iter_mut().zip(&nation.cells[1..]) {
-        for station in cells.iter().filter(|cell| !cell.totals.on_list_known).flat_map(|cell| &cell.stations) {
-            let list = first[*station].as_ref().and_then(|protocol| protocol.account(Account::OnList));
-            if let (Some(protocol), Some(list)) = (&mut protocols[*station], list) {
-                let issued = protocol.account(Account::Issued).unwrap_or(0);
-                let on_list = protocol.accounts.iter_mut().filter(|(account, _)| *account == Account::OnList);
-                on_list.for_each(|(_, figure)| *figure = list.max(issued));
-            }
-        }
-    }
+/// Converts a number that is bounded by the length of a vector to an index.
+fn to_index(number: u64) -> usize {
+    usize::try_from(number).unwrap_or(usize::MAX)
 }
-
-fn number(index: usize) -> u64 {
-    u64::try_from(index).unwrap_or(u64::MAX)
-}
-
-/// A file being written.
-type Sink = BufWriter<File>;

@@ -1,24 +1,23 @@
-//! The regions of Kazakhstan as they stood on a day, and about how many people live in each.
+//! The regions of Kazakhstan on a given date, with approximate populations.
 //!
-//! The sizes are populations in thousands, rounded, of 2004 and of 2022; they are weights for a made-up register and nothing is
-//! decided by them.
+//! Populations are in thousands, as of 2004 and 2022. They only serve as weights for the synthetic register.
 
 use jiff::civil::{Date, date};
 use saylau_tally::election::Region;
 use saylau_tally::text::{Id, IdError, Text};
 
-/// A region: identifier, Kazakh, Russian and English name, thousands of people.
+/// A region's identifier, its Kazakh, Russian and English names, and its population in thousands.
 type Row = (&'static str, &'static str, &'static str, &'static str, u64);
 
-/// The day on which South Kazakhstan became Turkistan and Shymkent a city of its own.
+/// The date on which South Kazakhstan became Turkistan and Shymkent became a separate region.
 const TURKISTAN: Date = date(2018, 6, 19);
-/// The days between which the capital was named Nur-Sultan.
+/// The period in which the capital was named Nur-Sultan.
 const NUR_SULTAN: (Date, Date) = (date(2019, 3, 23), date(2022, 9, 17));
-/// The day on which Abai, Zhetisu and Ulytau were founded.
+/// The date on which Abai, Zhetisu and Ulytau were founded.
 const ABAI: Date = date(2022, 6, 8);
 
 /// Fourteen oblasts and two cities, 1999 to 2018.
-const OF_2004: [Row; 16] = [
+const REGIONS_2004: [Row; 16] = [
     ("AKM", "Ақмола облысы", "Акмолинская область", "Akmola", 748),
     ("AKT", "Ақтөбе облысы", "Актюбинская область", "Aktobe", 668),
     ("ALM", "Алматы облысы", "Алматинская область", "Almaty Region", 1571),
@@ -38,7 +37,7 @@ const OF_2004: [Row; 16] = [
 ];
 
 /// Seventeen oblasts and three cities, since 2022.
-const OF_2022: [Row; 20] = [
+const REGIONS_2022: [Row; 20] = [
     ("KZ-10", "Абай облысы", "область Абай", "Abai", 610),
     ("KZ-11", "Ақмола облысы", "Акмолинская область", "Akmola", 788),
     ("KZ-15", "Ақтөбе облысы", "Актюбинская область", "Aktobe", 928),
@@ -61,17 +60,17 @@ const OF_2022: [Row; 20] = [
     ("KZ-79", "Шымкент қаласы", "город Шымкент", "Shymkent", 1192),
 ];
 
-/// The oblasts founded in 2022, and the ones they were part of before.
+/// The oblasts founded in 2022, each with the one that it was split from.
 const FOUNDED: [(&str, &str); 3] = [("KZ-10", "KZ-63"), ("KZ-33", "KZ-19"), ("KZ-62", "KZ-35")];
 
-/// The regions on a day, each with its thousands of people. Days before 1999 get the regions of 1999.
-pub(super) fn on(day: Date) -> Result<Vec<(Region, u64)>, IdError> {
-    let mut rows = if day < TURKISTAN { OF_2004.to_vec() } else { OF_2022.to_vec() };
+/// Returns the regions on `day`, with their populations. Dates before 1999 get the regions of 1999.
+pub(super) fn as_of(day: Date) -> Result<Vec<(Region, u64)>, IdError> {
+    let mut rows = if day < TURKISTAN { REGIONS_2004.to_vec() } else { REGIONS_2022.to_vec() };
     if (TURKISTAN..ABAI).contains(&day) {
-        for (founded, before) in FOUNDED {
-            let people = rows.iter().find(|row| row.0 == founded).map_or(0, |row| row.4);
+        for (founded, parent) in FOUNDED {
+            let population = rows.iter().find(|row| row.0 == founded).map_or(0, |row| row.4);
             rows.retain(|row| row.0 != founded);
-            rows.iter_mut().filter(|row| row.0 == before).for_each(|row| row.4 += people);
+            rows.iter_mut().filter(|row| row.0 == parent).for_each(|row| row.4 += population);
         }
     }
     if (NUR_SULTAN.0..NUR_SULTAN.1).contains(&day) {
@@ -82,9 +81,9 @@ pub(super) fn on(day: Date) -> Result<Vec<(Region, u64)>, IdError> {
     rows.into_iter().map(|row| Ok((region(row)?, row.4))).collect()
 }
 
-/// The thousands of people of a region, where its identifier is one of ours.
-pub(super) fn people(id: &Id) -> Option<u64> {
-    OF_2004.iter().chain(&OF_2022).find(|row| row.0 == id.as_str()).map(|row| row.4)
+/// Returns the population of a region, if its identifier is known.
+pub(super) fn population(id: &Id) -> Option<u64> {
+    REGIONS_2004.iter().chain(&REGIONS_2022).find(|row| row.0 == id.as_str()).map(|row| row.4)
 }
 
 fn region((id, kk, ru, en, _): Row) -> Result<Region, IdError> {
@@ -96,23 +95,23 @@ fn region((id, kk, ru, en, _): Row) -> Result<Region, IdError> {
 mod tests {
     use super::*;
 
-    fn numbers(day: Date) -> (usize, u64) {
-        let regions = on(day).unwrap();
-        (regions.len(), regions.iter().map(|(_, people)| people).sum())
+    fn count_and_population(day: Date) -> (usize, u64) {
+        let regions = as_of(day).unwrap();
+        (regions.len(), regions.iter().map(|(_, population)| population).sum())
     }
 
     #[test]
-    fn there_were_16_regions_in_2004_then_17_and_20_since_2022() {
-        assert_eq!(numbers(date(2004, 9, 19)).0, 16);
-        assert_eq!(numbers(date(2021, 1, 10)).0, 17);
-        assert_eq!(numbers(date(2022, 11, 20)).0, 20);
-        assert_eq!(numbers(date(2021, 1, 10)).1, numbers(date(2022, 11, 20)).1);
+    fn region_count_depends_on_date() {
+        assert_eq!(count_and_population(date(2004, 9, 19)).0, 16);
+        assert_eq!(count_and_population(date(2021, 1, 10)).0, 17);
+        assert_eq!(count_and_population(date(2022, 11, 20)).0, 20);
+        assert_eq!(count_and_population(date(2021, 1, 10)).1, count_and_population(date(2022, 11, 20)).1);
     }
 
     #[test]
-    fn the_capital_has_the_name_of_the_day() {
+    fn capital_name_depends_on_date() {
         let capital =
-            |day| on(day).unwrap().into_iter().find(|(region, _)| region.id.as_str() == "KZ-71").unwrap().0.name;
+            |day| as_of(day).unwrap().into_iter().find(|(region, _)| region.id.as_str() == "KZ-71").unwrap().0.name;
         assert_eq!(capital(date(2021, 1, 10)).en.unwrap(), "Nur-Sultan");
         assert_eq!(capital(date(2023, 3, 19)).en.unwrap(), "Astana");
     }

@@ -1,101 +1,99 @@
-//! The register of stations: how many in each region and constituency, how large, and which contests they vote in.
+//! Generates the stations: their number per region and constituency, their sizes, and the contests they vote in.
 
 use std::collections::BTreeSet;
 
-use saylau_tally::count::{ContestCount, ContestSums, Count};
+use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::{Constituency, Contest, Election, Region, Round};
 use saylau_tally::text::{Id, Text};
 
 use super::apportion::apportion;
-use super::error::GenerateError;
 use super::random::Random;
 use super::regions;
 use super::totals::Totals;
+use super::{BaseResult, GenerateError, Settings};
 
-/// Which stream of numbers is for the sizes of stations.
-const SIZE: u64 = 4;
+/// The random stream for station sizes.
+const SIZE_STREAM: u64 = 4;
 
-/// The ballots of an average station, where nobody says how many stations to make: 4.9 million ballots and about 10,000
-/// stations in 2004.
-const BALLOTS_A_STATION: u64 = 490;
-/// The largest number of stations made without being asked for.
-const MOST_STATIONS: u64 = 10_000;
+/// The default number of ballots per station. The 2004 election had 4.9 million ballots and about 10,000 stations.
+const BALLOTS_PER_STATION: u64 = 490;
+/// The upper limit for the default number of stations.
+const MAX_DEFAULT_STATIONS: u64 = 10_000;
 
-/// The nation a result is spread over.
-pub(super) struct Nation {
-    /// Its regions.
+/// The regions and stations over which a result is distributed.
+pub(super) struct Geography {
+    /// The regions.
     pub regions: Vec<Region>,
-    /// Its stations, ordered by region and number.
+    /// The stations, ordered by region and number.
     pub stations: Vec<Station>,
-    /// For each contest the constituencies, or their parts in each region, whose figures are known.
-    pub cells: Vec<Vec<Cell>>,
+    /// For each contest, the groups of stations whose totals are known.
+    pub groups: Vec<Vec<StationGroup>>,
 }
 
 /// A station of the register.
 pub(super) struct Station {
-    /// Its identifier.
+    /// The identifier.
     pub id: Id,
-    /// The position of its region.
+    /// The index of its region.
     pub region: usize,
-    /// How large it is, compared with others.
+    /// Its relative size.
     pub size: u64,
-    /// For each contest the position of the constituency it votes in.
+    /// For each contest, the index of the constituency that it votes in.
     pub constituencies: Vec<Option<usize>>,
 }
 
-/// Figures that are known of a set of stations.
-pub(super) struct Cell {
-    /// The position of the constituency in the contest.
+/// Stations with known totals: a constituency, or its part in one region.
+pub(super) struct StationGroup {
+    /// The index of the constituency in the contest.
     pub constituency: usize,
-    /// The region, where only a part of the constituency is meant.
+    /// The index of the region, if the group is only part of the constituency.
     pub region: Option<usize>,
-    /// The figures.
+    /// The totals.
     pub totals: Totals,
-    /// The positions of the stations.
+    /// The indices of the stations.
     pub stations: Vec<usize>,
 }
 
-/// A nation of `stations` stations, or of a likely number, for an election and its counts `scale` times.
-pub(super) fn nation(
-    election: &Election,
-    counts: &[ContestCount],
-    seed: u64,
-    stations: Option<u64>,
-    scale: u64,
-) -> Result<Nation, GenerateError> {
-    let sums = counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>()?;
-    let places = Places::of(election, &sums)?;
-    let mut cells = Vec::with_capacity(election.contests.len());
-    for contest in &election.contests {
-        let sums = sums.iter().find(|sums| sums.contest == contest.id);
-        let sums = sums.filter(|sums| !sums.constituencies.is_empty());
-        let sums = sums.ok_or_else(|| GenerateError::NoResult { contest: contest.id.clone() })?;
-        cells.push(cells_of(contest, sums, &places, scale)?);
-    }
-    let homes: Vec<Vec<Option<usize>>> = election.contests.iter().map(|contest| places.homes(contest, &sums)).collect();
-    let sizes = station_numbers(&places, &cells, &homes, stations)?;
-    let stations = build(seed, election, &places, &cells, &homes, &sizes)?;
-    for (contest, cells) in cells.iter_mut().enumerate() {
-        for cell in cells {
-            let here = |station: &Station| {
-                station.constituencies[contest] == Some(cell.constituency)
-                    && cell.region.is_none_or(|region| region == station.region)
-            };
-            cell.stations = (0..stations.len()).filter(|at| here(&stations[*at])).collect();
+impl Geography {
+    /// Creates the stations for `base`, and assigns its scaled totals to groups of them.
+    pub(super) fn new(base: BaseResult, settings: &Settings) -> Result<Self, GenerateError> {
+        let (BaseResult { election, counts, .. }, &Settings { seed, stations, scale, .. }) = (base, settings);
+        let sums = counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>()?;
+        let places = RegionWeights::new(election, &sums)?;
+        let mut groups = Vec::with_capacity(election.contests.len());
+        for contest in &election.contests {
+            let sums = sums.iter().find(|sums| sums.contest == contest.id);
+            let sums = sums.filter(|sums| !sums.constituencies.is_empty());
+            let sums = sums.ok_or_else(|| GenerateError::NoResult { contest: contest.id.clone() })?;
+            groups.push(station_groups(contest, sums, &places, scale)?);
         }
+        let home_regions: Vec<Vec<Option<usize>>> =
+            election.contests.iter().map(|contest| places.home_regions(contest, &sums)).collect();
+        let sizes = stations_per_region(&places, &groups, &home_regions, stations)?;
+        let stations = create_stations(seed, election, &places, &groups, &home_regions, &sizes)?;
+        for (contest, groups) in groups.iter_mut().enumerate() {
+            for group in groups {
+                let local = |station: &Station| {
+                    station.constituencies[contest] == Some(group.constituency)
+                        && group.region.is_none_or(|region| region == station.region)
+                };
+                group.stations = (0..stations.len()).filter(|index| local(&stations[*index])).collect();
+            }
+        }
+        Ok(Self { regions: places.regions, stations, groups })
     }
-    Ok(Nation { regions: places.regions, stations, cells })
 }
 
-/// The regions and how many people live in each.
-struct Places {
+/// The regions and their populations.
+struct RegionWeights {
     regions: Vec<Region>,
-    people: Vec<u64>,
+    populations: Vec<u64>,
 }
 
-impl Places {
-    /// The regions the election lists, else those of its constituencies and results, else those of its day.
-    fn of(election: &Election, sums: &[ContestSums]) -> Result<Self, GenerateError> {
+impl RegionWeights {
+    /// Uses the regions that the election lists. Falls back to those of its constituencies and results, and then to
+    /// those of Kazakhstan on its date.
+    fn new(election: &Election, sums: &[ContestSums]) -> Result<Self, GenerateError> {
         let mut regions = election.regions.clone();
         if regions.is_empty() {
             let named = election.contests.iter().flat_map(|contest| &contest.constituencies);
@@ -105,11 +103,11 @@ impl Places {
             regions = ids.into_iter().map(|id| Region { id: id.clone(), name: Text::same(id.as_str()) }).collect();
         }
         if regions.is_empty() {
-            let (regions, people) = regions::on(election.date)?.into_iter().unzip();
-            return Ok(Self { regions, people });
+            let (regions, populations) = regions::as_of(election.date)?.into_iter().unzip();
+            return Ok(Self { regions, populations });
         }
-        let people = regions.iter().map(|region| regions::people(&region.id).unwrap_or(1000)).collect();
-        Ok(Self { regions, people })
+        let populations = regions.iter().map(|region| regions::population(&region.id).unwrap_or(1000)).collect();
+        Ok(Self { regions, populations })
     }
 
     fn position(&self, contest: &Contest, region: &Id) -> Result<usize, GenerateError> {
@@ -117,8 +115,8 @@ impl Places {
         position.ok_or_else(|| GenerateError::UnknownPlace { contest: contest.id.clone(), place: region.clone() })
     }
 
-    /// For each constituency the region it lies in; none for the only constituency of a contest that spans all regions.
-    fn homes(&self, contest: &Contest, sums: &[ContestSums]) -> Vec<Option<usize>> {
+    /// Returns the region of each constituency, or `None` for a single constituency that spans all regions.
+    fn home_regions(&self, contest: &Contest, sums: &[ContestSums]) -> Vec<Option<usize>> {
         let known = |constituency: &Constituency| {
             let found = sums.iter().find(|sums| sums.contest == contest.id);
             let found = found.and_then(|sums| sums.regions.get(&constituency.id)).filter(|regions| regions.len() == 1);
@@ -127,28 +125,31 @@ impl Places {
             self.regions.iter().position(|region| &region.id == id)
         };
         let constituencies = contest.constituencies.len();
-        let spread = |at: usize| (constituencies > 1).then(|| at * self.regions.len() / constituencies);
-        contest.constituencies.iter().enumerate().map(|(at, one)| known(one).or(spread(at))).collect()
+        let spread = |index: usize| (constituencies > 1).then(|| index * self.regions.len() / constituencies);
+        contest
+            .constituencies
+            .iter()
+            .enumerate()
+            .map(|(index, constituency)| known(constituency).or(spread(index)))
+            .collect()
     }
 }
 
-/// The figures of a contest: by constituency, and by region where a constituency spans several whose figures are all known.
-fn cells_of(contest: &Contest, sums: &ContestSums, places: &Places, scale: u64) -> Result<Vec<Cell>, GenerateError> {
-    let mut cells = Vec::new();
+/// Returns one group per constituency, or one per region if there is a single constituency whose regional totals are
+/// all known.
+fn station_groups(
+    contest: &Contest,
+    sums: &ContestSums,
+    places: &RegionWeights,
+    scale: u64,
+) -> Result<Vec<StationGroup>, GenerateError> {
+    let mut groups = Vec::new();
     for (id, count) in &sums.constituencies {
         let constituency = contest.constituencies.iter().position(|known| &known.id == id);
         let unknown = || GenerateError::UnknownPlace { contest: contest.id.clone(), place: id.clone() };
         let constituency = constituency.ok_or_else(unknown)?;
         let entitled = contest.constituencies[constituency].entitled;
-        let mut cell = |region: Option<usize>, count: &Count, entitled| -> Result<(), GenerateError> {
-            cells.push(Cell {
-                constituency,
-                region,
-                totals: Totals::of(count, entitled, scale)?,
-                stations: Vec::new(),
-            });
-            Ok(())
-        };
+        let group = |region, totals| StationGroup { constituency, region, totals, stations: Vec::new() };
         let regions = sums.regions.get(id).filter(|regions| {
             let stations: u64 = regions.values().map(|count| count.stations).sum();
             stations == count.stations && contest.constituencies.len() == 1
@@ -156,59 +157,59 @@ fn cells_of(contest: &Contest, sums: &ContestSums, places: &Places, scale: u64) 
         match regions {
             Some(regions) => {
                 for (region, count) in regions {
-                    cell(Some(places.position(contest, region)?), count, None)?;
+                    groups.push(group(Some(places.position(contest, region)?), Totals::new(count, None, scale)?));
                 }
             }
-            None => cell(None, count, entitled)?,
+            None => groups.push(group(None, Totals::new(count, entitled, scale)?)),
         }
     }
-    cells.sort_by_key(|cell| (cell.constituency, cell.region));
-    Ok(cells)
+    groups.sort_by_key(|group| (group.constituency, group.region));
+    Ok(groups)
 }
 
-/// How many stations each region has.
-fn station_numbers(
-    places: &Places,
-    cells: &[Vec<Cell>],
-    homes: &[Vec<Option<usize>>],
+/// Returns the number of stations in each region.
+fn stations_per_region(
+    places: &RegionWeights,
+    groups: &[Vec<StationGroup>],
+    home_regions: &[Vec<Option<usize>>],
     stations: Option<u64>,
 ) -> Result<Vec<u64>, GenerateError> {
     let regions = places.regions.len();
     let mut least = vec![0_u64; regions];
     let mut weights: Option<Vec<u64>> = None;
-    for (cells, homes) in cells.iter().zip(homes) {
+    for (groups, home_regions) in groups.iter().zip(home_regions) {
         let mut constituencies = vec![0_u64; regions];
         let mut ballots = vec![0_u64; regions];
-        for cell in cells {
-            if let Some(region) = cell.region.or(homes[cell.constituency]) {
+        for group in groups {
+            if let Some(region) = group.region.or(home_regions[group.constituency]) {
                 constituencies[region] += 1;
-                ballots[region] += cell.totals.in_boxes();
+                ballots[region] += group.totals.in_boxes();
             }
         }
-        least.iter_mut().zip(constituencies).for_each(|(least, here)| *least = (*least).max(here));
+        least.iter_mut().zip(constituencies).for_each(|(least, local)| *least = (*least).max(local));
         if ballots.iter().any(|ballots| *ballots > 0) {
             weights.get_or_insert(ballots);
         }
     }
     let ballots =
-        cells.iter().map(|cells| cells.iter().map(|cell| cell.totals.in_boxes()).sum::<u64>()).max().unwrap_or(0);
+        groups.iter().map(|groups| groups.iter().map(|group| group.totals.in_boxes()).sum::<u64>()).max().unwrap_or(0);
     let needed = least.iter().sum::<u64>().max(1);
-    let stations = stations.unwrap_or((ballots / BALLOTS_A_STATION).min(MOST_STATIONS).max(needed));
+    let stations = stations.unwrap_or((ballots / BALLOTS_PER_STATION).min(MAX_DEFAULT_STATIONS).max(needed));
     if stations < needed {
         return Err(GenerateError::TooFewStations { stations, least: needed });
     }
     let spare = stations - least.iter().sum::<u64>();
-    let weights = weights.unwrap_or_else(|| places.people.clone());
+    let weights = weights.unwrap_or_else(|| places.populations.clone());
     Ok(least.iter().zip(apportion(spare, &weights)).map(|(least, more)| least + more).collect())
 }
 
-/// The stations of every region, divided among the constituencies in it.
-fn build(
+/// Creates the stations of every region, and assigns them to constituencies.
+fn create_stations(
     seed: u64,
     election: &Election,
-    places: &Places,
-    cells: &[Vec<Cell>],
-    homes: &[Vec<Option<usize>>],
+    places: &RegionWeights,
+    groups: &[Vec<StationGroup>],
+    home_regions: &[Vec<Option<usize>>],
     numbers: &[u64],
 ) -> Result<Vec<Station>, GenerateError> {
     let width = numbers.iter().max().map_or(4, |most| most.to_string().len().max(4));
@@ -217,57 +218,67 @@ fn build(
         let first = stations.len();
         for place in 1..=number {
             let id = Id::new(format!("{}-{place:0width$}", places.regions[region].id))?;
-            let size = size(&mut Random::new(seed, &[SIZE, u64::try_from(region).unwrap_or(u64::MAX), place]));
+            let size = size(&mut Random::new(seed, &[SIZE_STREAM, region as u64, place]));
             stations.push(Station { id, region, size, constituencies: vec![None; election.contests.len()] });
         }
-        for (contest, (cells, homes)) in cells.iter().zip(homes).enumerate() {
+        for (contest, (groups, home_regions)) in groups.iter().zip(home_regions).enumerate() {
             if election.contests[contest].round == Round::First {
-                divide(&mut stations[first..], contest, cells, homes, region);
+                assign_constituencies(&mut stations[first..], contest, groups, home_regions, region);
             }
         }
     }
     for (contest, second) in election.contests.iter().enumerate() {
         if let Round::Second { follows, .. } = &second.round {
-            follow(&mut stations, &election.contests, contest, follows)?;
+            assign_runoff(&mut stations, &election.contests, contest, follows)?;
         }
     }
     Ok(stations)
 }
 
-/// Divides the stations of a region among the constituencies of a contest in it, in runs, by their ballots; each gets one at
-/// least.
-fn divide(stations: &mut [Station], contest: usize, cells: &[Cell], homes: &[Option<usize>], region: usize) {
-    let here: Vec<&Cell> = cells.iter().filter(|cell| homes[cell.constituency] == Some(region)).collect();
-    if here.is_empty() {
-        let everywhere = cells.iter().find(|cell| homes[cell.constituency].is_none());
-        if let Some(cell) = everywhere {
+/// Assigns consecutive stations of a region to its constituencies, in proportion to their ballots. Each gets at least
+/// one.
+fn assign_constituencies(
+    stations: &mut [Station],
+    contest: usize,
+    groups: &[StationGroup],
+    home_regions: &[Option<usize>],
+    region: usize,
+) {
+    let local: Vec<&StationGroup> =
+        groups.iter().filter(|group| home_regions[group.constituency] == Some(region)).collect();
+    if local.is_empty() {
+        let nationwide = groups.iter().find(|group| home_regions[group.constituency].is_none());
+        if let Some(group) = nationwide {
             for station in stations {
-                station.constituencies[contest] = Some(cell.constituency);
+                station.constituencies[contest] = Some(group.constituency);
             }
         }
         return;
     }
-    let ballots: Vec<u64> = here.iter().map(|cell| cell.totals.in_boxes()).collect();
-    let spare = u64::try_from(stations.len().saturating_sub(here.len())).unwrap_or(0);
+    let ballots: Vec<u64> = local.iter().map(|group| group.totals.in_boxes()).collect();
+    let spare = stations.len().saturating_sub(local.len()) as u64;
     let mut rest = stations.iter_mut();
-    for (cell, more) in here.iter().zip(apportion(spare, &ballots)) {
-        for _ in 0..=more {
-            if let Some(station) = rest.next() {
-                station.constituencies[contest] = Some(cell.constituency);
-            }
+    for (group, more) in local.iter().zip(apportion(spare, &ballots)) {
+        for (_, station) in (0..=more).zip(&mut rest) {
+            station.constituencies[contest] = Some(group.constituency);
         }
     }
 }
 
-/// A second round is held where the first one was, in the constituencies it still has.
-fn follow(stations: &mut [Station], contests: &[Contest], contest: usize, follows: &Id) -> Result<(), GenerateError> {
+/// Assigns each station to the same constituency as in the first round, if that has a runoff.
+fn assign_runoff(
+    stations: &mut [Station],
+    contests: &[Contest],
+    contest: usize,
+    follows: &Id,
+) -> Result<(), GenerateError> {
     let unknown =
         || GenerateError::UnknownFirstRound { contest: contests[contest].id.clone(), follows: follows.clone() };
     let first = contests.iter().position(|first| &first.id == follows).ok_or_else(unknown)?;
     let second: Vec<Option<usize>> = contests[first]
         .constituencies
         .iter()
-        .map(|one| contests[contest].constituencies.iter().position(|other| other.id == one.id))
+        .map(|constituency| contests[contest].constituencies.iter().position(|other| other.id == constituency.id))
         .collect();
     for station in stations {
         station.constituencies[contest] = station.constituencies[first].and_then(|home| second[home]);
@@ -275,7 +286,7 @@ fn follow(stations: &mut [Station], contests: &[Contest], contest: usize, follow
     Ok(())
 }
 
-/// The size of a station: two of five in towns, near the norm of 3,000 voters, the others in villages.
+/// Returns a random station size. Two in five are urban, near the limit of 3,000 voters, and the rest are rural.
 fn size(random: &mut Random) -> u64 {
     if random.below(5) < 2 { random.between(1500, 2700) } else { random.between(60, 1000) }
 }

@@ -1,217 +1,200 @@
-//! The small tables of a generated folder: the register, the protocols, the planted faults, and the right result.
+//! Writes the small tables of a generated folder: the register, the protocols, the planted faults and the expected
+//! totals.
 
-use std::collections::BTreeMap;
-use std::io;
+use std::fs::File;
+use std::io::BufWriter;
 
-use csv::Writer;
 use saylau_tally::count::Account;
-use saylau_tally::election::Election;
-use saylau_tally::text::Id;
 
-use super::error::GenerateError;
-use super::faults::{Fault, InProtocol, Planted};
-use super::figures::Protocol;
+use super::faults::{self, ProtocolFault};
 use super::files::ContestFiles;
+use super::protocols::Protocol;
 use super::random::Random;
-use super::stations::Nation;
-use super::{Sink, number};
+use super::{Fault, GenerateError, Generator, PlantedFault, to_index};
 
-/// Which stream of numbers is for the stations that sent nothing.
-const MISSING: u64 = 10;
+/// The random stream for the missing stations.
+const MISSING_STREAM: u64 = 10;
 
-/// A station of the register that sent nothing: its identifier, and the station it resembles.
-pub(super) struct MissingStation {
-    id: Id,
-    like: usize,
-}
+/// The file name of the station register.
+pub(super) const REGISTER: &str = "stations.csv";
 
-/// Stations to add to the register that send nothing.
-pub(super) fn missing_stations(seed: u64, nation: &Nation, times: u64) -> Result<Vec<MissingStation>, GenerateError> {
-    let mut random = Random::new(seed, &[MISSING]);
-    let one = |place: u64| {
-        let like = usize::try_from(random.below(number(nation.stations.len()))).unwrap_or(0);
-        let region = &nation.regions[nation.stations[like].region].id;
-        Ok(MissingStation { id: Id::new(format!("{region}-M{place:03}"))?, like })
-    };
-    (1..=times).map(one).collect()
-}
-
-/// The faults that missing stations are, one for each contest they should have voted in.
-pub(super) fn planted_stations(election: &Election, nation: &Nation, missing: &[MissingStation]) -> Vec<Planted> {
-    let mut planted = Vec::new();
-    for (station, line) in missing.iter().zip(number(nation.stations.len()) + 2..) {
-        let homes = &nation.stations[station.like].constituencies;
-        for (contest, _) in election.contests.iter().zip(homes).filter(|(_, home)| home.is_some()) {
-            planted.push(Planted {
-                file: "stations.csv".to_owned(),
-                line,
-                fault: Fault::MissingStations,
-                findings: 1,
-                contest: contest.id.to_string(),
-                station: station.id.to_string(),
-                detail: "is in the register and sent neither ballots nor a protocol".to_owned(),
-            });
-        }
+impl Generator<'_> {
+    fn write_table(
+        &self,
+        name: &str,
+        write: impl FnOnce(&mut csv::Writer<&mut BufWriter<File>>) -> csv::Result<()>,
+    ) -> Result<(), GenerateError> {
+        self.write_file(name, |out| {
+            let mut table = csv::Writer::from_writer(out);
+            write(&mut table)?;
+            table.flush()
+        })
     }
-    planted
-}
 
-/// Writes the register of stations.
-pub(super) fn register(
-    sink: &mut Sink,
-    election: &Election,
-    nation: &Nation,
-    protocols: &[Vec<Option<Protocol>>],
-    files: &[ContestFiles],
-    missing: &[MissingStation],
-) -> io::Result<()> {
-    let mut table = Writer::from_writer(sink);
-    let columns = files.iter().filter_map(|files| files.constituency_column.as_deref());
-    table.write_record(["station", "region", "on_list"].into_iter().chain(columns))?;
-    let present = nation.stations.iter().enumerate().map(|(at, station)| (&station.id, at));
-    for (id, like) in present.chain(missing.iter().map(|station| (&station.id, station.like))) {
-        let station = &nation.stations[like];
-        let first = protocols.iter().find_map(|protocols| protocols[like].as_ref());
-        let on_list = first.and_then(|protocol| protocol.account(Account::OnList)).unwrap_or(0).to_string();
-        let mut row = vec![id.as_str(), nation.regions[station.region].id.as_str(), &on_list];
-        for (contest, _) in files.iter().enumerate().filter(|(_, files)| files.constituency_column.is_some()) {
-            let home = station.constituencies[contest];
-            row.push(home.map_or("", |home| election.contests[contest].constituencies[home].id.as_str()));
+    /// Writes the station register. Returns one fault for each missing station and each contest it should have voted in.
+    pub(super) fn write_register(&self) -> Result<Vec<PlantedFault>, GenerateError> {
+        let (stations, regions) = (&self.geography.stations, &self.geography.regions);
+        // Each row is an identifier and the index of the station whose figures it has.
+        let mut rows: Vec<(String, usize)> = stations.iter().map(|station| station.id.to_string()).zip(0..).collect();
+        let (mut random, mut planted) = (Random::new(self.settings.seed, &[MISSING_STREAM]), Vec::new());
+        for number in 1..=self.settings.faults.get(&Fault::MissingStations).copied().unwrap_or(0) {
+            let template = to_index(random.below(stations.len() as u64));
+            let id = format!("{}-M{number:03}", regions[stations[template].region].id);
+            let contests = self.files.iter().zip(&stations[template].constituencies);
+            planted.extend(contests.filter(|(_, constituency)| constituency.is_some()).map(|(files, _)| {
+                PlantedFault {
+                    file: REGISTER.to_owned(),
+                    line: rows.len() as u64 + 2,
+                    fault: Fault::MissingStations,
+                    findings: 1,
+                    contest: files.contest.to_owned(),
+                    station: id.clone(),
+                    detail: "is in the register and sent neither ballots nor a protocol".to_owned(),
+                }
+            }));
+            rows.push((id, template));
         }
-        table.write_record(row)?;
-    }
-    table.flush()
-}
-
-/// Writes the protocols of a contest with the faults planted in them, and says where those stand.
-pub(super) fn protocols(
-    sink: &mut Sink,
-    nation: &Nation,
-    contest: usize,
-    files: &ContestFiles,
-    protocols: &[Option<Protocol>],
-    faults: &BTreeMap<(usize, usize), InProtocol>,
-) -> io::Result<Vec<Planted>> {
-    let mut table = Writer::from_writer(sink);
-    let accounts = files.accounts.iter().map(|account| account.name());
-    table.write_record(["station", "region"].into_iter().chain(accounts).chain(files.options.iter().copied()))?;
-    let mut planted = Vec::new();
-    let mut repeated = Vec::new();
-    let mut line = 2;
-    for (station, protocol) in protocols.iter().enumerate() {
-        let Some(protocol) = protocol else { continue };
-        let mut protocol = protocol.clone();
-        if let Some(InProtocol { fault, draw }) = faults.get(&(contest, station)) {
-            let (detail, findings) = match fault {
-                Fault::DifferingProtocols => (move_votes(&mut protocol, &files.papers, *draw), 2),
-                Fault::UnbalancedProtocols => (lose_unused(&mut protocol, *draw), 1),
-                Fault::RepeatedProtocols => ("stands in the file a second time".to_owned(), 1),
-                _ => ("has ballots and no protocol".to_owned(), 1),
-            };
-            if *fault == Fault::RepeatedProtocols {
-                repeated.push((planted.len(), station, protocol.clone()));
+        self.write_table(REGISTER, |table| {
+            let columns = self.files.iter().filter_map(|files| files.constituency_column.as_deref());
+            table.write_record(["station", "region", "on_list"].into_iter().chain(columns))?;
+            for (id, index) in rows {
+                let station = &stations[index];
+                let first = self.protocols.iter().find_map(|protocols| protocols[index].as_ref());
+                let on_list = first.and_then(|protocol| protocol.account(Account::OnList)).unwrap_or(0).to_string();
+                let mut row = vec![id.as_str(), regions[station.region].id.as_str(), &on_list];
+                for (contest, constituency) in station.constituencies.iter().enumerate() {
+                    if self.files[contest].constituency_column.is_some() {
+                        let constituencies = &self.base.election.contests[contest].constituencies;
+                        row.push(constituency.map_or("", |index| constituencies[index].id.as_str()));
+                    }
+                }
+                table.write_record(row)?;
             }
-            let missing = *fault == Fault::MissingProtocols;
-            planted.push(Planted {
-                file: if missing { "stations.csv".to_owned() } else { files.protocols.clone() },
-                line: if missing { number(station) + 2 } else { line },
-                fault: *fault,
-                findings,
-                contest: files.contest.to_owned(),
-                station: nation.stations[station].id.to_string(),
-                detail,
-            });
-            if missing {
-                continue;
-            }
+            Ok(())
+        })?;
+        Ok(planted)
+    }
+
+    /// Writes the protocols of each contest, and returns the faults planted in them.
+    pub(super) fn write_protocols(&self) -> Result<Vec<PlantedFault>, GenerateError> {
+        let faults = faults::protocol_faults(self.settings, &self.protocols)?;
+        let mut planted = Vec::new();
+        for (contest, files) in self.files.iter().enumerate() {
+            self.write_table(&files.protocols, |table| {
+                let accounts = files.accounts.iter().map(|account| account.name());
+                table.write_record(["station", "region"].into_iter().chain(accounts).chain(files.options.clone()))?;
+                let (mut repeated, mut line) = (Vec::new(), 2);
+                for (station, protocol) in self.protocols[contest].iter().enumerate() {
+                    let Some(mut protocol) = protocol.clone() else { continue };
+                    if let Some(&ProtocolFault { fault, variation }) = faults.get(&(contest, station)) {
+                        let (detail, findings) = match fault {
+                            Fault::DifferingProtocols => (move_votes(&mut protocol, &files.papers, variation), 2),
+                            Fault::UnbalancedProtocols => (inflate_unused(&mut protocol, variation), 1),
+                            Fault::RepeatedProtocols => {
+                                repeated.push((planted.len(), self.protocol_row(station, files, &protocol)));
+                                ("stands in the file a second time".to_owned(), 1)
+                            }
+                            _ => ("has ballots and no protocol".to_owned(), 1),
+                        };
+                        let is_missing = fault == Fault::MissingProtocols;
+                        planted.push(PlantedFault {
+                            file: if is_missing { REGISTER } else { &files.protocols }.to_owned(),
+                            line: if is_missing { station as u64 + 2 } else { line },
+                            fault,
+                            findings,
+                            contest: files.contest.to_owned(),
+                            station: self.geography.stations[station].id.to_string(),
+                            detail,
+                        });
+                        if is_missing {
+                            continue;
+                        }
+                    }
+                    table.write_record(self.protocol_row(station, files, &protocol))?;
+                    line += 1;
+                }
+                for ((index, row), line) in repeated.into_iter().zip(line..) {
+                    planted[index].line = line;
+                    table.write_record(row)?;
+                }
+                Ok(())
+            })?;
         }
-        table.write_record(protocol_row(nation, station, files, &protocol))?;
-        line += 1;
+        Ok(planted)
     }
-    for (at, station, protocol) in repeated {
-        planted[at].line = line;
-        table.write_record(protocol_row(nation, station, files, &protocol))?;
-        line += 1;
+
+    fn protocol_row(&self, station: usize, files: &ContestFiles, protocol: &Protocol) -> Vec<String> {
+        let (station, paper) = (&self.geography.stations[station], &files.papers[protocol.constituency]);
+        let accounts = files.accounts.iter().map(|account| protocol.account(*account));
+        let votes = files.options.iter().map(|option| Some(protocol.votes[paper.iter().position(|id| id == option)?]));
+        let mut row = vec![station.id.to_string(), self.geography.regions[station.region].id.to_string()];
+        row.extend(accounts.chain(votes).map(|figure| figure.map_or_default(|figure| figure.to_string())));
+        row
     }
-    table.flush()?;
-    Ok(planted)
+
+    /// Writes `faults.csv`.
+    pub(super) fn write_faults(&self, planted: &[PlantedFault]) -> Result<(), GenerateError> {
+        self.write_table("faults.csv", |table| {
+            table.write_record(["fault", "code", "findings", "file", "line", "contest", "station", "detail"])?;
+            planted.iter().try_for_each(|PlantedFault { file, line, fault, findings, contest, station, detail }| {
+                table.serialize((
+                    fault.to_string(),
+                    fault.code().name(),
+                    findings,
+                    file,
+                    line,
+                    contest,
+                    station,
+                    detail,
+                ))
+            })
+        })
+    }
+
+    /// Writes `result.csv`: the votes and accounts that a correct count gives for each constituency.
+    pub(super) fn write_expected_totals(&self) -> Result<(), GenerateError> {
+        self.write_table("result.csv", |table| {
+            table.write_record(["contest", "constituency", "line", "figure"])?;
+            for ((contest, files), protocols) in
+                self.base.election.contests.iter().zip(&self.files).zip(&self.protocols)
+            {
+                for (index, constituency) in contest.constituencies.iter().enumerate() {
+                    let protocols: Vec<_> =
+                        protocols.iter().flatten().filter(|protocol| protocol.constituency == index).collect();
+                    let mut write_sum = |line: &str, figure: &dyn Fn(&Protocol) -> u64| {
+                        let sum: u64 = protocols.iter().copied().map(figure).sum();
+                        table.write_record([files.contest, constituency.id.as_str(), line, &sum.to_string()])
+                    };
+                    for (option, name) in files.papers[index].iter().enumerate() {
+                        write_sum(name, &|protocol| protocol.votes[option])?;
+                    }
+                    for account in &files.accounts {
+                        write_sum(account.name(), &|protocol| protocol.account(*account).unwrap_or(0))?;
+                    }
+                    write_sum(Account::Blank.name(), &|protocol| protocol.blank)?;
+                    write_sum(Account::Overvoted.name(), &|protocol| protocol.overvoted)?;
+                }
+            }
+            Ok(())
+        })
+    }
 }
 
-fn protocol_row(nation: &Nation, station: usize, files: &ContestFiles, protocol: &Protocol) -> Vec<String> {
-    let place = &nation.stations[station];
-    let mut row = vec![place.id.to_string(), nation.regions[place.region].id.to_string()];
-    let figure = |figure: Option<u64>| figure.map_or_else(String::new, |figure| figure.to_string());
-    row.extend(files.accounts.iter().map(|account| figure(protocol.account(*account))));
-    let paper = &files.papers[protocol.constituency];
-    row.extend(files.options.iter().map(|option| {
-        let at = paper.iter().position(|other| other == option);
-        figure(at.map(|at| protocol.votes[at]))
-    }));
-    row
-}
-
-/// Moves some votes from the leading option to the next one on the ballot paper, so that the protocol still adds up.
-fn move_votes(protocol: &mut Protocol, papers: &[Vec<&str>], draw: u64) -> String {
-    let leader = (0..protocol.votes.len()).max_by_key(|at| protocol.votes[*at]).unwrap_or(0);
+/// Moves a few votes from the leading option to the next on the ballot paper, so that the protocol still adds up.
+/// Returns a description of the change.
+fn move_votes(protocol: &mut Protocol, papers: &[Vec<&str>], variation: u64) -> String {
+    let leader = (0..protocol.votes.len()).max_by_key(|index| protocol.votes[*index]).unwrap_or(0);
     let next = (leader + 1) % protocol.votes.len();
-    let moved = (draw % 5 + 1).min(protocol.votes[leader]);
+    let moved = (variation % 5 + 1).min(protocol.votes[leader]);
     protocol.votes[leader] -= moved;
     protocol.votes[next] += moved;
     let paper = &papers[protocol.constituency];
     format!("moves {moved} of the votes for {} to {}", paper[leader], paper[next])
 }
 
-/// Adds to the unused ballots, against the ballots received.
-fn lose_unused(protocol: &mut Protocol, draw: u64) -> String {
-    let more = draw % 9 + 1;
-    let unused = protocol.accounts.iter_mut().filter(|(account, _)| *account == Account::Unused);
-    unused.for_each(|(_, figure)| *figure += more);
-    format!("states {more} unused ballots more than there are")
-}
-
-/// Writes the list of planted faults.
-pub(super) fn faults(sink: &mut Sink, planted: &[Planted]) -> io::Result<()> {
-    let mut table = Writer::from_writer(sink);
-    table.write_record(["fault", "code", "findings", "file", "line", "contest", "station", "detail"])?;
-    for fault in planted {
-        table.write_record([
-            fault.fault.name(),
-            fault.fault.code().name(),
-            &fault.findings.to_string(),
-            &fault.file,
-            &fault.line.to_string(),
-            &fault.contest,
-            &fault.station,
-            &fault.detail,
-        ])?;
-    }
-    table.flush()
-}
-
-/// Writes what a right count gives for each constituency: the votes, and every account.
-pub(super) fn result(
-    sink: &mut Sink,
-    election: &Election,
-    files: &[ContestFiles],
-    protocols: &[Vec<Option<Protocol>>],
-) -> io::Result<()> {
-    let mut table = Writer::from_writer(sink);
-    table.write_record(["contest", "constituency", "line", "figure"])?;
-    for ((contest, files), protocols) in election.contests.iter().zip(files).zip(protocols) {
-        for (at, constituency) in contest.constituencies.iter().enumerate() {
-            let here: Vec<&Protocol> = protocols.iter().flatten().filter(|one| one.constituency == at).collect();
-            let mut write = |line: &str, figure: u64| {
-                table.write_record([contest.id.as_str(), constituency.id.as_str(), line, &figure.to_string()])
-            };
-            for (option, name) in files.papers[at].iter().enumerate() {
-                write(name, here.iter().map(|protocol| protocol.votes[option]).sum())?;
-            }
-            for account in &files.accounts {
-                write(account.name(), here.iter().filter_map(|protocol| protocol.account(*account)).sum())?;
-            }
-            write(Account::Blank.name(), here.iter().map(|protocol| protocol.blank).sum())?;
-            write(Account::Overvoted.name(), here.iter().map(|protocol| protocol.overvoted).sum())?;
-        }
-    }
-    table.flush()
+/// Increases the unused ballots, so that they contradict the ballots received. Returns a description of the change.
+fn inflate_unused(protocol: &mut Protocol, variation: u64) -> String {
+    let excess = variation % 9 + 1;
+    protocol.update(Account::Unused, |unused| unused + excess);
+    format!("states {excess} unused ballots more than there are")
 }

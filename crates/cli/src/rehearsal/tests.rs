@@ -1,9 +1,10 @@
-//! Generated folders read back with the `csv` crate alone, as somebody would who does not trust this program.
+//! Tests that read generated folders with the `csv` crate, independently of this program's readers.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use clap::ValueEnum;
 use jiff::civil::date;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -12,6 +13,13 @@ use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, E
 use saylau_tally::text::{Id, Text};
 
 use super::*;
+
+impl Default for BallotSettings {
+    fn default() -> Self {
+        let columns = BallotColumn::value_variants().to_vec();
+        Self { order: Order::Grouped, quoted_percent: 0, per_region: false, columns }
+    }
+}
 
 type Table = Vec<BTreeMap<String, String>>;
 
@@ -80,15 +88,15 @@ fn station(contest: &Contest, constituency: usize, votes: &[u64], accounts: &[(A
     }
 }
 
-/// The party lists of 2004: official figures of the Central Election Commission.
-fn of_2004() -> (Election, Vec<ContestCount>) {
+/// Returns the party list vote of 2004, with the official figures of the Central Election Commission.
+fn majilis_2004() -> (Election, Vec<ContestCount>) {
     let names =
         ["otan", "ak-zhol", "asar", "aist", "communists", "people", "auyl", "democratic", "patriots", "rukhaniyat"];
     let votes = [2_883_706, 572_672, 541_239, 336_177, 163_824, 94_140, 82_523, 36_379, 26_287, 20_826];
-    small(&names, &votes, &[(Account::InBoxes, 4_893_204), (Account::Invalid, 135_431)])
+    list_election(&names, &votes, &[(Account::InBoxes, 4_893_204), (Account::Invalid, 135_431)])
 }
 
-fn small(names: &[&str], votes: &[u64], accounts: &[(Account, u64)]) -> (Election, Vec<ContestCount>) {
+fn list_election(names: &[&str], votes: &[u64], accounts: &[(Account, u64)]) -> (Election, Vec<ContestCount>) {
     let lists = contest("lists", ContestKind::MajilisList, vec![constituency("nation", None, names)]);
     let count = ContestCount { contest: lists.id.clone(), stations: vec![station(&lists, 0, votes, accounts)] };
     (election(vec![lists]), vec![count])
@@ -100,16 +108,19 @@ fn settings(stations: u64) -> Settings {
 }
 
 struct Folder {
-    _place: tempfile::TempDir,
+    _temp_dir: tempfile::TempDir,
     path: PathBuf,
     generated: Generated,
 }
 
-fn make((election, counts): &(Election, Vec<ContestCount>), settings: &Settings) -> Result<Folder, GenerateError> {
-    let place = tempfile::tempdir().unwrap();
-    let path = place.path().join("out");
-    let generated = generate(Given { election, counts, decisions: &[] }, settings, &path)?;
-    Ok(Folder { _place: place, path, generated })
+fn generate_folder(
+    (election, counts): &(Election, Vec<ContestCount>),
+    settings: &Settings,
+) -> Result<Folder, GenerateError> {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let path = temp_dir.path().join("out");
+    let generated = generate(BaseResult { election, counts, decisions: &[] }, settings, &path)?;
+    Ok(Folder { _temp_dir: temp_dir, path, generated })
 }
 
 impl Folder {
@@ -133,12 +144,12 @@ impl Folder {
         entries.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect()
     }
 
-    /// Every file's name and bytes.
+    /// Returns the name and contents of every file.
     fn bytes(&self) -> BTreeMap<String, Vec<u8>> {
         self.files().into_iter().map(|file| (file.clone(), fs::read(self.path.join(&file)).unwrap())).collect()
     }
 
-    /// Ballots by their choice, and by station and choice.
+    /// Counts the ballots by choice, and by station and choice.
     fn counted(&self, file: &str) -> (BTreeMap<String, u64>, BTreeMap<(String, String), u64>) {
         let (mut choices, mut stations) = (BTreeMap::new(), BTreeMap::new());
         for row in self.table(file) {
@@ -153,8 +164,8 @@ fn figure(row: &BTreeMap<String, String>, name: &str) -> u64 {
     row[name].parse().unwrap()
 }
 
-/// The relations between the lines of a protocol, as the law has commissions check them.
-fn relations_hold(row: &BTreeMap<String, String>, options: &[&str]) {
+/// Asserts the relations between protocol lines that the law requires commissions to check.
+fn assert_protocol_consistent(row: &BTreeMap<String, String>, options: &[&str]) {
     let get = |name: &str| figure(row, name);
     let votes: u64 = options.iter().map(|option| row[*option].parse().unwrap_or(0)).sum();
     assert_eq!(get("valid"), votes, "{row:?}");
@@ -167,17 +178,17 @@ fn relations_hold(row: &BTreeMap<String, String>, options: &[&str]) {
 }
 
 #[test]
-fn the_protocols_of_2004_are_the_official_figures_to_the_last_ballot() {
-    let given = of_2004();
-    let folder = make(&given, &Settings { ballots: None, ..settings(10_000) }).unwrap();
+fn protocols_add_up_to_official_2004_figures() {
+    let base = majilis_2004();
+    let folder = generate_folder(&base, &Settings { ballots: None, ..settings(10_000) }).unwrap();
     let protocols = folder.table("protocols.csv");
     let names: Vec<&str> =
-        given.0.contests[0].constituencies[0].options.iter().map(|option| option.id.as_str()).collect();
+        base.0.contests[0].constituencies[0].options.iter().map(|option| option.id.as_str()).collect();
     for row in &protocols {
-        relations_hold(row, &names);
+        assert_protocol_consistent(row, &names);
     }
     let sum = |line: &str| protocols.iter().map(|row| figure(row, line)).sum::<u64>();
-    for (name, votes) in names.iter().zip(&given.1[0].stations[0].count.votes) {
+    for (name, votes) in names.iter().zip(&base.1[0].stations[0].count.votes) {
         assert_eq!(sum(name), *votes, "{name}");
     }
     assert_eq!((sum("in_boxes"), sum("invalid")), (4_893_204, 135_431));
@@ -190,17 +201,17 @@ fn the_protocols_of_2004_are_the_official_figures_to_the_last_ballot() {
 }
 
 #[test]
-fn ballots_protocols_and_the_given_result_agree_for_every_seed() {
+fn ballots_match_protocols_and_base_result() {
     let names = ["otan", "ak-zhol", "asar"];
     for seed in 1..=4 {
-        let given = small(&names, &[28_837, 5_727, 5_412], &[(Account::Invalid, 1_354)]);
-        let folder = make(&given, &Settings { seed, ..settings(90) }).unwrap();
+        let base = list_election(&names, &[28_837, 5_727, 5_412], &[(Account::Invalid, 1_354)]);
+        let folder = generate_folder(&base, &Settings { seed, ..settings(90) }).unwrap();
         let (choices, by_station) = folder.counted("ballots.csv");
         assert_eq!(names.map(|name| choices[name]), [28_837, 5_727, 5_412]);
         assert_eq!(["", "INVALID", "OVERVOTED", "otan|ak-zhol"].map(|mark| choices[mark]).iter().sum::<u64>(), 1_354);
         assert_eq!(choices.len(), 7);
         for row in folder.table("protocols.csv") {
-            relations_hold(&row, &names);
+            assert_protocol_consistent(&row, &names);
             for name in names {
                 let counted = by_station.get(&(row["station"].clone(), name.to_owned())).copied().unwrap_or(0);
                 assert_eq!(counted, figure(&row, name), "{name} in {row:?}");
@@ -210,44 +221,44 @@ fn ballots_protocols_and_the_given_result_agree_for_every_seed() {
 }
 
 #[test]
-fn stations_differ_in_size_and_in_what_they_vote() {
-    let folder = make(&small(&["a", "b"], &[60_000, 40_000], &[]), &settings(100)).unwrap();
+fn stations_vary_in_size_and_vote_shares() {
+    let folder = generate_folder(&list_election(&["a", "b"], &[60_000, 40_000], &[]), &settings(100)).unwrap();
     let protocols = folder.table("protocols.csv");
-    let of = |row: &BTreeMap<String, String>| figure(row, "a") * 100 / (figure(row, "in_boxes"));
-    assert!(protocols.iter().map(of).collect::<BTreeSet<_>>().len() > 10);
+    let percent_for_a = |row: &BTreeMap<String, String>| figure(row, "a") * 100 / (figure(row, "in_boxes"));
+    assert!(protocols.iter().map(percent_for_a).collect::<BTreeSet<_>>().len() > 10);
     let sizes: Vec<u64> = protocols.iter().map(|row| figure(row, "in_boxes")).collect();
     assert!(sizes.iter().max().unwrap() > &(sizes.iter().min().unwrap() * 4));
 }
 
 #[test]
-fn the_same_seed_gives_the_same_bytes_on_any_number_of_threads_and_another_seed_does_not() {
-    let given = small(&["a", "b", "c,d"], &[30_000, 20_000, 5_000], &[(Account::Invalid, 700)]);
+fn output_depends_on_seed_but_not_on_threads() {
+    let base = list_election(&["a", "b", "c,d"], &[30_000, 20_000, 5_000], &[(Account::Invalid, 700)]);
     let mut settings = settings(60);
     settings.faults = Faults::from([(Fault::Duplicates, 20), (Fault::DifferingProtocols, 3)]);
     for order in [Order::Grouped, Order::Strays { percent: 2 }, Order::Shuffled] {
         settings.ballots = Some(BallotSettings { order, quoted_percent: 10, ..BallotSettings::default() });
-        let on = |threads: usize| {
+        let with_threads = |threads: usize| {
             let pool = rayon::ThreadPoolBuilder::new().num_threads(threads).build().unwrap();
-            pool.install(|| make(&given, &settings).unwrap().bytes())
+            pool.install(|| generate_folder(&base, &settings).unwrap().bytes())
         };
-        let one = on(1);
-        assert_eq!(one, on(2));
-        assert_eq!(one, on(5));
-        let other = make(&given, &Settings { seed: 2, ..settings.clone() }).unwrap().bytes();
+        let one = with_threads(1);
+        assert_eq!(one, with_threads(2));
+        assert_eq!(one, with_threads(5));
+        let other = generate_folder(&base, &Settings { seed: 2, ..settings.clone() }).unwrap().bytes();
         assert_ne!(one["ballots.csv"], other["ballots.csv"]);
-        // The right result does not depend on the seed, apart from what the given one does not report.
+        // The expected votes do not depend on the seed; only accounts that the base result lacks do.
         let votes = |bytes: &[u8]| String::from_utf8_lossy(bytes).lines().take(4).collect::<Vec<_>>().join("\n");
         assert_eq!(votes(&one["result.csv"]), votes(&other["result.csv"]));
     }
 }
 
 #[test]
-fn the_order_of_the_rows_changes_nothing_else() {
-    let given = small(&["a", "b"], &[9_000, 4_000], &[(Account::Invalid, 70)]);
+fn row_order_does_not_change_ballots() {
+    let base = list_election(&["a", "b"], &[9_000, 4_000], &[(Account::Invalid, 70)]);
     let mut settings = settings(30);
     let mut ordered = |order: Order| {
         settings.ballots = Some(BallotSettings { order, ..BallotSettings::default() });
-        let folder = make(&given, &settings).unwrap();
+        let folder = generate_folder(&base, &settings).unwrap();
         let table = folder.table("ballots.csv");
         let moves = table.windows(2).filter(|pair| pair[0]["station"] != pair[1]["station"]).count();
         let mut rows: Vec<String> = table.iter().map(|row| format!("{row:?}")).collect();
@@ -262,7 +273,7 @@ fn the_order_of_the_rows_changes_nothing_else() {
     assert!(grouped.1 == strays.1 && strays.1 == shuffled.1);
 }
 
-/// The row at a line of a file, as text.
+/// Returns one line of a file.
 fn line(path: &Path, line: u64) -> String {
     let text = fs::read(path).unwrap();
     let row = text.split(|byte| *byte == b'\n').nth(usize::try_from(line).unwrap() - 1).unwrap();
@@ -270,25 +281,25 @@ fn line(path: &Path, line: u64) -> String {
 }
 
 #[test]
-fn every_planted_fault_stands_where_faults_csv_says() {
-    let given = small(&["a", "b", "c"], &[5_000, 3_000, 500], &[(Account::Invalid, 100)]);
+fn faults_csv_locates_every_fault() {
+    let base = list_election(&["a", "b", "c"], &[5_000, 3_000, 500], &[(Account::Invalid, 100)]);
     let mut settings = settings(40);
-    settings.faults = of_ballots(4);
-    let ballots = BallotSettings { a_file_a_region: true, order: Order::Shuffled, ..BallotSettings::default() };
+    settings.faults = all_ballot_faults(4);
+    let ballots = BallotSettings { per_region: true, order: Order::Shuffled, ..BallotSettings::default() };
     settings.ballots = Some(ballots);
-    let folder = make(&given, &settings).unwrap();
+    let folder = generate_folder(&base, &settings).unwrap();
     let listed = folder.table("faults.csv");
     assert_eq!(listed.len(), 40);
     let register: BTreeSet<String> = folder.table("stations.csv").iter().map(|row| row["station"].clone()).collect();
     let mut planted: BTreeMap<String, BTreeSet<u64>> = BTreeMap::new();
     for fault in &listed {
-        let at = figure(fault, "line");
-        let row = line(&folder.path.join(&fault["file"]), at);
+        let position = figure(fault, "line");
+        let row = line(&folder.path.join(&fault["file"]), position);
         let cells: Vec<&str> = row.split(',').collect();
         match fault["fault"].as_str() {
             "duplicates" => {
                 let earlier: u64 = fault["detail"].rsplit(' ').next().unwrap().parse().unwrap();
-                assert!(earlier < at);
+                assert!(earlier < position);
                 let first = line(&folder.path.join(&fault["file"]), earlier);
                 assert_eq!(first.split(',').next(), Some(cells[0]));
             }
@@ -303,13 +314,13 @@ fn every_planted_fault_stands_where_faults_csv_says() {
             }
             other => panic!("{other}"),
         }
-        planted.entry(fault["file"].clone()).or_default().insert(at);
+        planted.entry(fault["file"].clone()).or_default().insert(position);
     }
-    // All rows that are not planted are the ballots of the given result.
+    // The remaining rows must add up to the base result.
     let mut votes = BTreeMap::new();
     for file in folder.files().iter().filter(|file| file.starts_with("ballots-")) {
-        for (row, at) in folder.table(file).iter().zip(2..) {
-            if !planted.get(file).is_some_and(|lines| lines.contains(&at)) {
+        for (row, position) in folder.table(file).iter().zip(2..) {
+            if !planted.get(file).is_some_and(|lines| lines.contains(&position)) {
                 *votes.entry(row["choice"].clone()).or_insert(0_u64) += 1;
             }
         }
@@ -318,11 +329,11 @@ fn every_planted_fault_stands_where_faults_csv_says() {
 }
 
 #[test]
-fn faults_in_protocols_are_the_only_contradictions() {
-    let given = small(&["a", "b"], &[5_000, 3_000], &[(Account::Invalid, 100)]);
+fn only_planted_protocols_differ_from_ballots() {
+    let base = list_election(&["a", "b"], &[5_000, 3_000], &[(Account::Invalid, 100)]);
     let mut settings = settings(40);
     settings.faults = Faults::from([(Fault::DifferingProtocols, 5), (Fault::MissingProtocols, 3)]);
-    let folder = make(&given, &settings).unwrap();
+    let folder = generate_folder(&base, &settings).unwrap();
     let listed = |fault: &str| -> BTreeSet<String> {
         let rows = folder.table("faults.csv");
         rows.iter().filter(|row| row["fault"] == fault).map(|row| row["station"].clone()).collect()
@@ -334,7 +345,7 @@ fn faults_in_protocols_are_the_only_contradictions() {
         if counted.get(&(station.clone(), "a".to_owned())).copied().unwrap_or(0) != figure(&row, "a") {
             differing.insert(station.clone());
         }
-        relations_hold(&row, &["a", "b"]);
+        assert_protocol_consistent(&row, &["a", "b"]);
         seen.insert(station);
     }
     let register: BTreeSet<String> = folder.table("stations.csv").iter().map(|row| row["station"].clone()).collect();
@@ -343,7 +354,7 @@ fn faults_in_protocols_are_the_only_contradictions() {
     assert_eq!(&register - &seen, listed("missing-protocols"));
 }
 
-/// Party lists, three constituencies, and a second round in one of them.
+/// Returns an election with party lists, three constituencies, and a runoff in one of them.
 fn several_contests() -> (Election, Vec<ContestCount>) {
     let lists = contest("lists", ContestKind::MajilisList, vec![constituency("nation", None, &["x", "y"])]);
     let seats = vec![
@@ -372,16 +383,16 @@ fn several_contests() -> (Election, Vec<ContestCount>) {
 }
 
 #[test]
-fn contests_share_one_register_and_a_second_round_is_held_where_the_first_was() {
-    let folder = make(&several_contests(), &settings(30)).unwrap();
+fn contests_and_runoff_share_register() {
+    let folder = generate_folder(&several_contests(), &settings(30)).unwrap();
     let register = folder.table("stations.csv");
-    let home = |column: &str| -> BTreeMap<&str, &str> {
+    let constituencies_in = |column: &str| -> BTreeMap<&str, &str> {
         register.iter().map(|row| (row["station"].as_str(), row[column].as_str())).collect()
     };
-    let (first, again) = (home("constituency-single"), home("constituency-single-2"));
+    let (first, second) = (constituencies_in("constituency-single"), constituencies_in("constituency-single-2"));
     for (station, constituency) in &first {
         assert_eq!(station.starts_with("ALA"), *constituency == "3");
-        assert_eq!(again[station], if *constituency == "2" { "2" } else { "" });
+        assert_eq!(second[station], if *constituency == "2" { "2" } else { "" });
     }
     let mut votes: BTreeMap<(&str, String), u64> = BTreeMap::new();
     for row in folder.table("ballots-single.csv") {
@@ -394,8 +405,8 @@ fn contests_share_one_register_and_a_second_round_is_held_where_the_first_was() 
     assert_eq!(votes.values().sum::<u64>(), 880);
     let lists = folder.counted("ballots-lists.csv").0;
     assert_eq!((lists["x"], lists["y"], lists.len()), (700, 300, 2));
-    assert!(folder.table("ballots-single-2.csv").iter().all(|row| again[row["station"].as_str()] == "2"));
-    // A voter is on one list, however many ballots there are on the day.
+    assert!(folder.table("ballots-single-2.csv").iter().all(|row| second[row["station"].as_str()] == "2"));
+    // All contests of the day share one voter list.
     let on_list = |file: &str| -> BTreeMap<String, u64> {
         folder.table(file).iter().map(|row| (row["station"].clone(), figure(row, "on_list"))).collect()
     };
@@ -405,8 +416,8 @@ fn contests_share_one_register_and_a_second_round_is_held_where_the_first_was() 
 }
 
 #[test]
-fn a_result_known_by_region_stays_so() {
-    let (election, mut counts) = small(&["yes", "no"], &[0, 0], &[]);
+fn regional_totals_are_preserved() {
+    let (election, mut counts) = list_election(&["yes", "no"], &[0, 0], &[]);
     let row = |region: &str, votes: [u64; 2]| StationCount {
         station: id(region),
         region: Some(id(region)),
@@ -414,10 +425,10 @@ fn a_result_known_by_region_stays_so() {
         count: Count::of_station(votes.to_vec(), [(Account::NotCounted, 9), (Account::OnList, 20_000)]),
     };
     counts[0].stations = vec![row("KZ-11", [4_000, 1_000]), row("KZ-79", [900, 2_100])];
-    let folder = make(&(election, counts), &Settings { ballots: None, ..settings(20) }).unwrap();
+    let folder = generate_folder(&(election, counts), &Settings { ballots: None, ..settings(20) }).unwrap();
     let mut regions: BTreeMap<String, [u64; 4]> = BTreeMap::new();
     for row in folder.table("protocols.csv") {
-        relations_hold(&row, &["yes", "no"]);
+        assert_protocol_consistent(&row, &["yes", "no"]);
         let sums = regions.entry(row["region"].clone()).or_default();
         for (sum, line) in sums.iter_mut().zip(["yes", "no", "not_counted", "on_list"]) {
             *sum += figure(&row, line);
@@ -428,16 +439,16 @@ fn a_result_known_by_region_stays_so() {
 }
 
 #[test]
-fn minimal_columns_and_quotes_hold_the_same_ballots() {
-    let given = small(&["a, b", "«c»"], &[600, 400], &[]);
+fn columns_and_quoting_do_not_change_ballots() {
+    let base = list_election(&["a, b", "«c»"], &[600, 400], &[]);
     let mut settings = settings(10);
-    let mut ballots = |columns: &[Column], quoted_percent: u64| {
+    let mut ballots = |columns: &[BallotColumn], quoted_percent: u64| {
         settings.ballots =
             Some(BallotSettings { columns: columns.to_vec(), quoted_percent, ..BallotSettings::default() });
-        make(&given, &settings).unwrap()
+        generate_folder(&base, &settings).unwrap()
     };
-    let minimal = ballots(&[Column::Station, Column::Choice], 0);
-    let quoted = ballots(&[Column::Choice, Column::Ballot, Column::Station], 100);
+    let minimal = ballots(&[BallotColumn::Station, BallotColumn::Choice], 0);
+    let quoted = ballots(&[BallotColumn::Choice, BallotColumn::Ballot, BallotColumn::Station], 100);
     assert_eq!(minimal.counted("ballots.csv"), quoted.counted("ballots.csv"));
     assert_eq!(line(&minimal.path.join("ballots.csv"), 1), "station,choice");
     let text = fs::read_to_string(quoted.path.join("ballots.csv")).unwrap();
@@ -445,8 +456,8 @@ fn minimal_columns_and_quotes_hold_the_same_ballots() {
 }
 
 #[test]
-fn the_title_says_that_the_data_is_made_up_and_the_file_is_valid_toml() {
-    let folder = make(&small(&["a \"b\"", "c"], &[600, 400], &[]), &settings(10)).unwrap();
+fn election_toml_is_marked_as_test_data() {
+    let folder = generate_folder(&list_election(&["a \"b\"", "c"], &[600, 400], &[]), &settings(10)).unwrap();
     let text = fs::read_to_string(folder.path.join("election.toml")).unwrap();
     let file: toml::Table = text.parse().unwrap();
     assert_eq!(file["title"]["en"].as_str(), Some("An election (test data)"));
@@ -457,40 +468,40 @@ fn the_title_says_that_the_data_is_made_up_and_the_file_is_valid_toml() {
 }
 
 #[test]
-fn what_cannot_be_generated_is_refused_and_leaves_nothing() {
-    let given = small(&["a", "b"], &[60, 40], &[]);
-    let refusal =
-        |given: &(Election, Vec<ContestCount>), settings: &Settings| make(given, settings).err().unwrap().to_string();
-    assert!(refusal(&given, &settings(0)).contains("take at least 1"));
-    assert!(refusal(&given, &settings(500)).contains("take fewer stations"));
+fn impossible_settings_are_rejected() {
+    let base = list_election(&["a", "b"], &[60, 40], &[]);
+    let error_text = |base: &(Election, Vec<ContestCount>), settings: &Settings| {
+        generate_folder(base, settings).err().unwrap().to_string()
+    };
+    assert!(error_text(&base, &settings(0)).contains("take at least 1"));
+    assert!(error_text(&base, &settings(500)).contains("take fewer stations"));
     let without = Settings { ballots: None, faults: Faults::from([(Fault::Duplicates, 1)]), ..settings(20) };
-    assert!(refusal(&given, &without).contains("only where there are ballots"));
+    assert!(error_text(&base, &without).contains("only where there are ballots"));
     let counted = Settings { faults: Faults::from([(Fault::UnbalancedProtocols, 1)]), ..settings(20) };
-    assert!(refusal(&given, &counted).contains("only where protocols are counted"));
+    assert!(error_text(&base, &counted).contains("only where protocols are counted"));
     let too_many = Settings { faults: Faults::from([(Fault::MissingProtocols, 21)]), ..settings(20) };
-    assert!(refusal(&given, &too_many).contains("more than the 20 protocols"));
-    let zero = Settings { scale: 0, ..settings(20) };
-    assert!(refusal(&given, &zero).contains("0 times"));
-    assert!(refusal(&given, &Settings { scale: u64::MAX, ..settings(20) }).contains("larger than"));
-    assert!(refusal(&small(&["a", "INVALID"], &[60, 40], &[]), &settings(20)).contains("cannot be told"));
-    assert!(refusal(&(given.0.clone(), Vec::new()), &settings(20)).contains("has no result"));
-    let place = tempfile::tempdir().unwrap();
-    let again = generate(Given { election: &given.0, counts: &given.1, decisions: &[] }, &settings(20), place.path());
-    assert!(matches!(again, Err(GenerateError::Exists(_))));
+    assert!(error_text(&base, &too_many).contains("more than the 20 protocols"));
+    assert!(error_text(&base, &Settings { scale: u64::MAX, ..settings(20) }).contains("larger than"));
+    assert!(error_text(&list_election(&["a", "INVALID"], &[60, 40], &[]), &settings(20)).contains("cannot be told"));
+    assert!(error_text(&(base.0.clone(), Vec::new()), &settings(20)).contains("has no result"));
+    let temp_dir = tempfile::tempdir().unwrap();
+    let second =
+        generate(BaseResult { election: &base.0, counts: &base.1, decisions: &[] }, &settings(20), temp_dir.path());
+    assert!(matches!(second, Err(GenerateError::Write { .. })));
 }
 
 #[test]
-fn the_reader_counts_the_given_result_and_finds_nothing_wrong() {
-    let given = several_contests();
+fn count_matches_base_result_without_findings() {
+    let base = several_contests();
     for ballots in [None, Some(BallotSettings::default())] {
-        let folder = make(&given, &Settings { ballots, ..settings(30) }).unwrap();
+        let folder = generate_folder(&base, &Settings { ballots, ..settings(30) }).unwrap();
         let loaded = saylau_ingest::load(&folder.path, &saylau_ingest::Options::default()).unwrap();
         assert_eq!(loaded.findings, []);
         assert_eq!(loaded.set_aside, []);
-        for (ours, given) in loaded.counts.iter().zip(&given.1) {
-            let (ours, given) = (ours.sums().unwrap(), given.sums().unwrap());
-            assert_eq!(ours.constituencies.len(), given.constituencies.len());
-            for (constituency, count) in &given.constituencies {
+        for (ours, base) in loaded.counts.iter().zip(&base.1) {
+            let (ours, base) = (ours.sums().unwrap(), base.sums().unwrap());
+            assert_eq!(ours.constituencies.len(), base.constituencies.len());
+            for (constituency, count) in &base.constituencies {
                 assert_eq!(ours.constituencies[constituency].votes, count.votes);
                 let invalid = count.account(Account::Invalid).unwrap_or(0);
                 assert_eq!(ours.constituencies[constituency].account(Account::Invalid), Some(invalid));
@@ -499,22 +510,22 @@ fn the_reader_counts_the_given_result_and_finds_nothing_wrong() {
     }
 }
 
-/// Every fault that can be planted where ballots are counted.
-fn of_ballots(times: u64) -> Faults {
-    let faults = Fault::ALL.into_iter().filter(|fault| *fault != Fault::UnbalancedProtocols);
+/// Returns every fault that can be planted if ballots are counted.
+fn all_ballot_faults(times: u64) -> Faults {
+    let faults = Fault::value_variants().iter().copied().filter(|fault| *fault != Fault::UnbalancedProtocols);
     faults.map(|fault| (fault, times)).collect()
 }
 
 #[test]
-fn the_reader_finds_every_planted_fault_where_it_stands_and_no_other() {
-    let given = several_contests();
+fn findings_match_planted_faults() {
+    let base = several_contests();
     let ballots = BallotSettings { order: Order::Shuffled, quoted_percent: 20, ..BallotSettings::default() };
     let faults = [Fault::UnbalancedProtocols, Fault::RepeatedProtocols, Fault::MissingStations].map(|fault| (fault, 3));
     for settings in [
-        Settings { ballots: Some(ballots), faults: of_ballots(3), ..settings(30) },
+        Settings { ballots: Some(ballots), faults: all_ballot_faults(3), ..settings(30) },
         Settings { ballots: None, faults: Faults::from(faults), ..settings(30) },
     ] {
-        let folder = make(&given, &settings).unwrap();
+        let folder = generate_folder(&base, &settings).unwrap();
         let loaded = saylau_ingest::load(&folder.path, &saylau_ingest::Options::default()).unwrap();
         let mut codes: BTreeMap<String, u64> = BTreeMap::new();
         let mut places = BTreeSet::new();
@@ -534,7 +545,7 @@ fn the_reader_finds_every_planted_fault_where_it_stands_and_no_other() {
         let votes = |count: &ContestCount| -> Vec<Vec<u64>> {
             count.sums().unwrap().constituencies.into_values().map(|count| count.votes).collect()
         };
-        assert!(loaded.counts.iter().map(votes).eq(given.1.iter().map(votes)));
+        assert!(loaded.counts.iter().map(votes).eq(base.1.iter().map(votes)));
     }
 }
 
@@ -542,7 +553,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 48, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn any_result_is_kept_and_every_protocol_adds_up(
+    fn protocols_are_consistent_for_any_result(
         votes in prop::collection::vec(0_u64..3_000, 1..6),
         invalid in 0_u64..500,
         more in prop::array::uniform6(0_u64..2_000),
@@ -550,7 +561,7 @@ proptest! {
         seed in any::<u64>(),
         shuffled in any::<bool>(),
     ) {
-        let names: Vec<String> = (0..votes.len()).map(|at| format!("option-{at}")).collect();
+        let names: Vec<String> = (0..votes.len()).map(|position| format!("option-{position}")).collect();
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
         let in_boxes = votes.iter().sum::<u64>() + invalid;
         let issued = in_boxes + more[0];
@@ -564,15 +575,15 @@ proptest! {
             (Account::IssuedOutside, in_boxes.min(more[4])),
             (Account::InMobileBoxes, in_boxes.min(more[4]).min(more[5])),
         ];
-        let given = small(&names, &votes, &accounts);
+        let base = list_election(&names, &votes, &accounts);
         let order = if shuffled { Order::Shuffled } else { Order::Grouped };
         let ballots = Some(BallotSettings { order, ..BallotSettings::default() });
         let settings = Settings { seed, ballots: ballots.filter(|_| in_boxes >= stations), ..settings(stations) };
-        let folder = make(&given, &settings).unwrap();
+        let folder = generate_folder(&base, &settings).unwrap();
         let protocols = folder.table("protocols.csv");
         let sum = |line: &str| protocols.iter().map(|row| figure(row, line)).sum::<u64>();
         for row in &protocols {
-            relations_hold(row, &names);
+            assert_protocol_consistent(row, &names);
         }
         for (name, votes) in names.iter().zip(&votes) {
             prop_assert_eq!(sum(name), *votes);

@@ -76,7 +76,7 @@ impl Import {
         Ok(Some(RuleFormat {
             threshold_in: settings.is_national().then(|| unspanned(ThresholdIn::Nation)),
             list_threshold: (!thresholds.is_empty()).then(|| unspanned(thresholds)),
-            ..rule_format(rule)?
+            ..RuleFormat::from_unranked(rule).ok_or_else(unsupported)?
         }))
     }
 
@@ -131,33 +131,4 @@ impl Import {
         }
         Ok(())
     }
-}
-
-fn rule_format(rule: &CustomRule) -> Result<RuleFormat, Message> {
-    Ok(match *rule {
-        CustomRule::Count => RuleFormat::new(Rule::Count),
-        CustomRule::Plurality { seats } => {
-            RuleFormat { seats: Some(unspanned(seats)), ..RuleFormat::new(Rule::Plurality) }
-        }
-        CustomRule::Majority { bar: threshold, base, runoff } => RuleFormat {
-            bar: Some(bar(threshold)),
-            base: Some(unspanned(base)),
-            runoff: Some(unspanned(runoff)),
-            ..RuleFormat::new(Rule::Majority)
-        },
-        CustomRule::Question { quorum, bar: threshold, base } => RuleFormat {
-            quorum: quorum.map(bar),
-            bar: Some(bar(threshold)),
-            base: Some(unspanned(base)),
-            ..RuleFormat::new(Rule::Question)
-        },
-        CustomRule::PartyList { seats, bar: threshold, base, method } => RuleFormat {
-            seats: Some(unspanned(seats)),
-            bar: threshold.map(bar),
-            base: Some(unspanned(base)),
-            method: Some(unspanned(method.into())),
-            ..RuleFormat::new(Rule::PartyList)
-        },
-        CustomRule::InstantRunoff { .. } | CustomRule::Stv { .. } => return Err(unsupported()),
-    })
 }

@@ -1,14 +1,13 @@
-//! Ballot files to measure with: made up, the same everywhere, written faster than they are counted.
+//! Generates deterministic ballot files for benchmarks, faster than they can be counted.
 //!
-//! The rows look like `KZ-0000000001,10-0123,majilis-list,OTAN`. They are no election to rehearse with; `saylau generate`
-//! makes those.
+//! Rows look like `KZ-0000000001,10-0123,majilis-list,OTAN`. For a complete election, use `saylau generate`.
 
 use std::io::{self, Write};
 
 use crate::rehearsal::random::{Random, Shuffle};
 use saylau_sources::ballots::groups::Grouping;
 
-/// The choices and how many of ten thousand ballots name each.
+/// The choices, each with its share of 10,000 ballots.
 pub(crate) const CHOICES: [(&str, u64); 10] = [
     ("OTAN", 6061),
     ("AKZHOL", 1204),
@@ -22,35 +21,29 @@ pub(crate) const CHOICES: [(&str, u64); 10] = [
     ("RUHANIYAT", 44),
 ];
 
-/// What a file of ballots is to look like.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The shape of a generated ballot file.
+#[derive(Clone, Copy, Debug)]
 pub(crate) struct Sample {
-    /// How many ballots; every one has a number of its own.
+    /// The number of ballots, each with a unique number.
     pub ballots: u64,
-    /// How many stations share them evenly, 1 to 159,984.
+    /// The number of equally sized stations, from 1 to 159,984.
     pub stations: u64,
-    /// Whether the rows stand in no order, with no order in their numbers either.
+    /// Whether both the stations and the ballot numbers are in random order.
     pub shuffled: bool,
-    /// Of a hundred rows of a file that is not shuffled, how many stand among those of another station.
+    /// The percentage of rows that belong to a random station, if the file is not shuffled.
     pub strays: u64,
-    /// Of a hundred rows, how many have their cells in quotes.
+    /// The percentage of rows with quoted cells.
     pub quoted: u64,
-    /// Whether there are columns for the number and the contest beside station and choice.
+    /// Whether to include the ballot number and contest columns.
     pub wide: bool,
 }
 
-impl Default for Sample {
-    fn default() -> Self {
-        Self { ballots: 1_000_000, stations: 10_000, shuffled: false, strays: 2, quoted: 0, wide: true }
-    }
-}
-
-/// The name of a station: a region of two digits and a number of four.
+/// Returns a station name: a two-digit region and a four-digit number.
 fn station(number: u64) -> String {
     format!("{}-{:04}", 10 + number % 16, number / 16 + 1)
 }
 
-/// The last ten digits of a number.
+/// Returns the last ten digits of `number`.
 fn digits(mut number: u64) -> [u8; 10] {
     let mut digits = [b'0'; 10];
     for digit in digits.iter_mut().rev() {
@@ -63,24 +56,12 @@ fn digits(mut number: u64) -> [u8; 10] {
 impl Sample {
     /// Writes the file.
     ///
-    /// # Errors
-    /// Where `out` fails.
-    pub(crate) fn write(&self, out: &mut dyn Write) -> io::Result<()> {
-        self.write_rows(None, out)
-    }
-
-    /// Writes a file in which so many constituencies have candidates of their own: `KZ-0000000001,10-0123,7,OTAN candidate 7`.
-    ///
-    /// # Errors
-    /// Where `out` fails.
-    pub(crate) fn write_in_constituencies(&self, constituencies: u64, out: &mut dyn Write) -> io::Result<()> {
-        Self { wide: true, ..*self }.write_rows(Some(constituencies), out)
-    }
-
-    fn write_rows(&self, constituencies: Option<u64>, out: &mut dyn Write) -> io::Result<()> {
+    /// If `constituencies` is given, each has its own candidates, as in `KZ-0000000001,10-0123,7,OTAN candidate 7`. The
+    /// sample must then be `wide`.
+    pub(super) fn write(&self, constituencies: Option<u64>, out: &mut dyn Write) -> io::Result<()> {
         let mut random = Random::new(1, &[self.ballots, self.stations]);
         let shuffle = Shuffle::new(self.ballots, &mut random);
-        // Each station with what stands between it and the choice, and behind the choice.
+        // For each station: its name, the text between it and the choice, and the suffix of the choice.
         let with_contest = |number: u64| match constituencies.map(|all| 1 + number * all / self.stations) {
             Some(constituency) => [station(number), format!(",{constituency},"), format!(" candidate {constituency}")],
             None => [station(number), if self.wide { ",majilis-list," } else { "," }.to_owned(), String::new()],
@@ -97,10 +78,10 @@ impl Sample {
             .flat_map(|(choice, share)| std::iter::repeat_n(choice.as_bytes(), usize::try_from(*share).unwrap_or(0)))
             .collect();
         for row in 0..self.ballots {
-            let number = if self.shuffled { shuffle.at(row) } else { row };
+            let number = if self.shuffled { shuffle.get(row) } else { row };
             let stray = self.shuffled || random.below(100) < self.strays;
             let place = if stray { random.below(self.stations) } else { row * self.stations / self.ballots };
-            let [station, contest, own] = usize::try_from(place)
+            let [station, contest, choice_suffix] = usize::try_from(place)
                 .ok()
                 .and_then(|place| stations.get(place))
                 .map_or_default(|cells| cells.each_ref().map(String::as_bytes));
@@ -109,7 +90,7 @@ impl Sample {
             let quote = if self.quoted > 0 && random.below(100) < self.quoted { b"\"".as_slice() } else { b"" };
             let number = digits(number + 1);
             let before: &[&[u8]] = if self.wide { &[quote, b"KZ-", &number, quote, b","] } else { &[] };
-            let after = [quote, station, quote, contest, quote, choice, own, quote, b"\n"];
+            let after = [quote, station, quote, contest, quote, choice, choice_suffix, quote, b"\n"];
             before.iter().chain(&after).for_each(|piece| block.extend_from_slice(piece));
             if block.len() > 60_000 {
                 out.write_all(&block)?;
@@ -139,11 +120,11 @@ mod tests {
     use saylau_sources::ballots::{Input, Settings};
 
     #[test]
-    fn every_ballot_of_a_sample_is_counted_and_none_is_repeated() {
+    fn all_ballots_are_counted_without_duplicates() {
         for (shuffled, quoted, wide) in [(false, 0, true), (true, 5, true), (false, 100, true), (true, 0, false)] {
             let sample = Sample { ballots: 5000, stations: 70, shuffled, strays: 2, quoted, wide };
             let mut file = Vec::new();
-            sample.write(&mut file).unwrap();
+            sample.write(None, &mut file).unwrap();
             let inputs = vec![(Input::from_bytes("sample", file), sample.grouping(true))];
             let groups = group(inputs, &Settings::default(), &|_| {}, &|_, _, _| {}).unwrap();
             assert_eq!((groups.rows(), groups.has_repeats()), (5000, false), "{sample:?}");
