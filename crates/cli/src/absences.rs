@@ -8,10 +8,9 @@ use saylau_parliament::files::{LoadedVote, VoteList, load_vote};
 use saylau_parliament::votes::absences::absences;
 use saylau_parliament::votes::motion::{Motion, Voters};
 
-use crate::arguments::Lang;
+use crate::arguments::LangArg;
 use crate::exit::{Exit, Failure};
-use crate::messages::to_pretty_json;
-use crate::output::print_as;
+use crate::output::print_json_or;
 use crate::vote::parse_when;
 
 const EXAMPLE: &str = "\
@@ -40,18 +39,15 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: each member's absences
     #[arg(long)]
     json: bool,
-    /// The output language; defaults to the locale
-    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
-    lang: Lang,
+    #[command(flatten)]
+    lang: LangArg,
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let votes = arguments.votes.iter().map(|vote| arguments.load(vote)).collect::<Result<Vec<_>, _>>()?;
     let roll_calls = votes.iter().filter_map(|vote| Some((vote.at.date, vote.members.as_deref()?)));
     let absences = absences(roll_calls);
-    let text =
-        if arguments.json { to_pretty_json(&absences)? } else { render_absences(&absences, arguments.lang.into()) };
-    print_as(arguments.json, &text)?;
+    print_json_or(arguments.json, &absences, || render_absences(&absences, arguments.lang.into()))?;
     let is_undecided = absences.iter().any(|member| member.more_than_thrice().is_none());
     Ok(if is_undecided { Exit::Undecided } else { Exit::Success })
 }

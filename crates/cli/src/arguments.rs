@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use clap::{CommandFactory, Parser, Subcommand, ValueEnum};
 use jiff::civil::Date;
 use saylau_job::paths::{nameless, result_beside};
-use saylau_parliament::calendar::Office;
+use saylau_record::staging::parent;
 use saylau_report::shell_word;
 use saylau_sources::values;
 use saylau_tally::text::Language;
@@ -132,12 +132,8 @@ impl Lang {
         let locale = ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(non_empty_var);
         #[cfg(windows)]
         let locale = locale.or_else(sys_locale::get_locale);
-        Self::from_locale_name(&locale.unwrap_or_default())
-    }
-
-    /// Returns the language of a locale name such as `kk_KZ.UTF-8` or `kk-KZ`.
-    fn from_locale_name(locale: &str) -> Self {
-        match locale.split(['_', '.', '@', '-']).next() {
+        // A locale name looks like `kk_KZ.UTF-8` or `kk-KZ`.
+        match locale.unwrap_or_default().split(['_', '.', '@', '-']).next() {
             Some("kk") => Self::Kk,
             Some("ru") => Self::Ru,
             _ => Self::En,
@@ -155,6 +151,20 @@ impl From<Lang> for Language {
     }
 }
 
+/// The `--lang` option.
+#[derive(Clone, Copy, Debug, clap::Args)]
+pub(crate) struct LangArg {
+    /// The output language; defaults to the locale
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
+    lang: Lang,
+}
+
+impl From<LangArg> for Language {
+    fn from(argument: LangArg) -> Self {
+        argument.lang.into()
+    }
+}
+
 /// Parses a date such as `2004-09-19` or `19.09.2004`.
 pub(crate) fn parse_date(text: &str) -> Result<Date, String> {
     values::day(text).ok_or_else(|| "expected a date as year-month-day, such as 2004-09-19".to_owned())
@@ -165,10 +175,12 @@ pub(crate) fn parse_positive(text: &str) -> Result<u64, &'static str> {
     values::figure(text).filter(|number| *number > 0).ok_or("expected a whole number, such as 3")
 }
 
-/// Parses the name of an office.
-pub(crate) fn parse_office(name: &str) -> Result<Office, &'static str> {
-    let office = Office::ALL.into_iter().find(|office| office.name() == name);
-    office.ok_or("expected president, senate, majilis or maslikhat")
+/// Parses a whole number with an optional suffix, in either case, that multiplies it by its factor in `units`.
+pub(crate) fn parse_with_unit(text: &str, units: &[(char, u64)]) -> Option<u64> {
+    let text = text.to_ascii_lowercase();
+    let suffixed = units.iter().find_map(|(suffix, factor)| Some((text.strip_suffix(*suffix)?, *factor)));
+    let (digits, factor) = suffixed.unwrap_or((&text, 1));
+    factor.checked_mul(digits.parse().ok()?)
 }
 
 /// Returns the sibling of `path` whose name is that of `path` followed by `suffix`, or `None` if `path` has no name.
@@ -187,6 +199,11 @@ pub(crate) fn unused_sibling_path(path: &Path, suffix: &str) -> Result<PathBuf, 
     let numbered = (2..).filter_map(|number: u64| sibling_path(&first, &format!("-{number}")));
     let is_unused = |path: &PathBuf| path.symlink_metadata().is_err();
     Ok(iter::once(first.clone()).chain(numbered).find(is_unused).unwrap_or(first))
+}
+
+/// Returns `true` if `file` would be directly inside `folder`.
+pub(crate) fn is_in_folder(file: &Path, folder: &Path) -> bool {
+    parent(file).canonicalize().is_ok_and(|parent| folder.canonicalize().is_ok_and(|folder| parent == folder))
 }
 
 /// Returns the command that certifies the election in `folder` and writes the result next to it.

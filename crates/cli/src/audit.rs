@@ -13,7 +13,7 @@ use saylau_record::audit::record::{Audit, AuditRecord, Audited, COUNTS, FILE, Te
 use saylau_record::audit::risk::limit;
 use saylau_record::audit::sampler::Seed;
 use saylau_record::audit::sheet;
-use saylau_record::{put_files::put_files, reading, result_file::result_file, signatures};
+use saylau_record::{put_files::put_files, reading, result_file::result_file, signatures, staging::parent};
 use saylau_report::{
     SLIPS, audit_slips, load_for_audit, render_audit, render_audit_plan, render_audit_stations, shell_word,
 };
@@ -22,10 +22,9 @@ use saylau_tally::share::Ratio;
 use saylau_tally::text::Id;
 use serde_json::{Value, json};
 
-use crate::arguments::{Lang, sibling_path};
+use crate::arguments::{LangArg, sibling_path};
 use crate::exit::{Exit, Failure, report_written_files};
-use crate::messages::to_pretty_json;
-use crate::output::{print, stderr, stdout};
+use crate::output::{print, print_json, stderr, stdout};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -92,9 +91,8 @@ struct AuditArgs {
     /// Print JSON instead of text: the plan, or the audit record with the files written and the stations left to count
     #[arg(long)]
     json: bool,
-    /// The output language; defaults to the locale
-    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
-    lang: Lang,
+    #[command(flatten)]
+    lang: LangArg,
 }
 
 #[derive(Debug, clap::Args)]
@@ -164,7 +162,6 @@ fn plan(args: &AuditArgs) -> Result<Exit, Failure> {
     let frame = Frame::new(&audited.record, &audited.counts, &args.scope())?;
     let plan = Plan::new(&frame, args.limit())?;
     let lang = args.lang.into();
-    let mut out = stdout();
     if args.json {
         let plan = json!({
             "contests": frame.contests,
@@ -173,13 +170,13 @@ fn plan(args: &AuditArgs) -> Result<Exit, Failure> {
             "risk_limit": args.limit(),
             "plan": plan,
         });
-        out.write_all(to_pretty_json(&plan)?.as_bytes())?;
+        print_json(&plan)?;
         return Ok(Exit::Success);
     }
     print(&render_audit_plan(&audited.record, &frame, &plan, args.limit(), lang)?)?;
     if plan.draws.is_some() {
         let command = format!("saylau audit draw {}{} --seed …", shell_word(&args.result), args.to_flags());
-        write!(out, "{}\n  {command}\n", Phrases::of(lang).plain("audit-next"))?;
+        write!(stdout(), "{}\n  {command}\n", Phrases::of(lang).plain("audit-next"))?;
     }
     Ok(Exit::Success)
 }
@@ -318,9 +315,8 @@ fn check_no_counts_lost(path: &Path, audit: &Audit, audited: &Audited) -> Result
 /// Returns the audit folder, creating it if necessary.
 fn ensure_audit_folder(result: &Path, draw_args: &DrawArgs) -> Result<PathBuf, Failure> {
     let out = draw_args.out.clone().or_else(|| sibling_path(result, "-audit")).ok_or_else(nameless)?;
-    let parent = out.parent().filter(|parent| *parent != Path::new("")).unwrap_or(Path::new("."));
     let access_error = |error| msg!("output-folder-unusable", path = out.display(), error);
-    let canonical = if out.exists() { &out } else { parent }.canonicalize().map_err(access_error)?;
+    let canonical = if out.exists() { &out } else { parent(&out) }.canonicalize().map_err(access_error)?;
     if canonical.starts_with(result.canonicalize()?) {
         return Err(msg!("output-inside-result").into());
     }

@@ -8,8 +8,7 @@ use saylau_job::Election;
 use saylau_sources::form::Keep;
 
 use crate::arguments::{parse_date, parse_positive};
-use crate::options::WithOptions;
-use crate::options::enum_parser;
+use crate::options::{WithOptions, enum_parser};
 
 /// Options that describe an election's rounds, voters and ballot paper.
 #[derive(Clone, Debug, clap::Args)]
@@ -53,7 +52,7 @@ pub(crate) struct BallotArgs {
     #[arg(long, value_name = "yes|no", value_parser = clap::builder::BoolishValueParser::new(), hide_possible_values = true)]
     amends_constitution: Option<bool>,
     /// Which ballot to count if a voter cast several, or if several have the same number
-    #[arg(long, value_parser = enum_parser(&[Keep::First, Keep::Last, Keep::Every], Keep::name, |_| None))]
+    #[arg(long, value_parser = enum_parser(&[Keep::First, Keep::Last, Keep::Every], Keep::name))]
     keep: Option<Keep>,
 }
 

@@ -18,9 +18,10 @@ use saylau_record::staging::Staging;
 use saylau_tally::Kind;
 use serde_json::json;
 
+use crate::arguments::parse_with_unit;
 use crate::election_args::ElectionArgs;
 use crate::exit::{Exit, Failure};
-use crate::output::{quiet, stderr, stdout};
+use crate::output::{print_json, quiet, stderr, stdout};
 use crate::overwrite::OutputKind;
 use job::Job;
 use sample::Sample;
@@ -89,13 +90,7 @@ struct SampleArgs {
 
 /// Parses a number with an optional suffix: `k` for thousands or `M` for millions.
 fn parse_ballot_count(text: &str) -> Result<u64, &'static str> {
-    let strip_unit = |suffixes: [char; 2], unit: u64| Some((text.strip_suffix(suffixes)?, unit));
-    let (digits, unit) = strip_unit(['k', 'K'], 1000).or(strip_unit(['m', 'M'], 1_000_000)).unwrap_or((text, 1));
-    digits
-        .parse()
-        .ok()
-        .and_then(|number| unit.checked_mul(number))
-        .ok_or("write a whole number, such as 500, 10k or 12M")
+    parse_with_unit(text, &[('k', 1000), ('m', 1_000_000)]).ok_or("write a whole number, such as 500, 10k or 12M")
 }
 
 impl SampleArgs {
@@ -172,8 +167,7 @@ pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, F
             "job": job.json(),
             "stages": stages.as_ref().map_or_default(Stages::json),
         });
-        serde_json::to_writer_pretty(&mut out, &report).map_err(io::Error::from)?;
-        writeln!(out)?;
+        print_json(&report)?;
         return Ok(Exit::Success);
     }
     job.print(&mut out)?;

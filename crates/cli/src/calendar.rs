@@ -1,6 +1,6 @@
 //! `saylau calendar`: computes the legal deadlines that follow from an event, or checks a date.
 
-use std::io::{self, Write as _};
+use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
@@ -11,10 +11,9 @@ use saylau_parliament::calendar::{Answer, Fact, Facts, Given, Matter, Office, Ve
 use saylau_record::put_files::put_files;
 use serde_json::json;
 
-use crate::arguments::{Lang, parse_office};
+use crate::arguments::LangArg;
 use crate::exit::{Exit, Failure};
-use crate::messages::to_pretty_json;
-use crate::output::{print_as, stdout};
+use crate::output::{print_json_or, stdout};
 use crate::overwrite::OutputKind;
 
 const EXAMPLE: &str = "\
@@ -60,9 +59,8 @@ pub(crate) struct Arguments {
     /// List the available deadlines and the dates that can be given
     #[arg(long, conflicts_with_all = ["check", "ics"])]
     list: bool,
-    /// The output language; defaults to the locale
-    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
-    lang: Lang,
+    #[command(flatten)]
+    lang: LangArg,
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
@@ -99,8 +97,9 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
             (answer, verdict)
         })
         .collect();
-    let text = if arguments.json { to_json(&answers)? } else { render_calendar(&answers, arguments.lang.into()) };
-    print_as(arguments.json, &text)?;
+    let json: Vec<_> =
+        answers.iter().map(|(answer, verdict)| json!({ "answer": answer, "verdict": verdict })).collect();
+    print_json_or(arguments.json, &json, || render_calendar(&answers, arguments.lang.into()))?;
     Ok(exit_status(&answers))
 }
 
@@ -142,12 +141,6 @@ fn exit_status(answers: &[(Answer, Option<Verdict>)]) -> Exit {
     }
 }
 
-fn to_json(answers: &[(Answer, Option<Verdict>)]) -> io::Result<String> {
-    let answers: Vec<_> =
-        answers.iter().map(|(answer, verdict)| json!({ "answer": answer, "verdict": verdict })).collect();
-    to_pretty_json(&answers)
-}
-
 fn write_ics(path: &Path, text: &str) -> Result<Exit, Failure> {
     if path.as_os_str() == "-" {
         stdout().write_all(text.as_bytes())?;
@@ -162,6 +155,13 @@ fn render_list() -> String {
     let matters = Matter::ALL.map(|matter| format!("  {matter:<26} {}\n", matter.citation())).concat();
     let facts = Fact::ALL.map(|fact| format!("  {fact}\n")).concat();
     format!("Matters, with the provision that sets their time:\n{matters}\nDates that can be given:\n{facts}")
+}
+
+fn parse_office(name: &str) -> Result<Office, &'static str> {
+    Office::ALL
+        .into_iter()
+        .find(|office| office.name() == name)
+        .ok_or("expected president, senate, majilis or maslikhat")
 }
 
 fn parse_matter(name: &str) -> Result<Matter, String> {

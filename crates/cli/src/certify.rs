@@ -4,7 +4,6 @@ use std::ffi::{OsStr, OsString};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use clap::ValueEnum;
 use saylau_i18n::message::msg;
 use saylau_job::{Counted, Election, ElectionResult, Question, Reading, Written};
 use saylau_record::certification::Certification;
@@ -73,8 +72,8 @@ pub(crate) struct Arguments {
     key: Vec<PathBuf>,
 
     /// The parser for ballot files: the fast scanner, or the csv crate as a cross-check. The result is the same
-    #[arg(long, value_enum, default_value = "fast")]
-    scanner: ScannerName,
+    #[arg(long, value_parser = ["fast", "csv"], default_value = "fast")]
+    scanner: String,
     /// Print JSON instead of text: the record of the result
     #[arg(long, conflicts_with = "steps")]
     json: bool,
@@ -85,21 +84,6 @@ pub(crate) struct Arguments {
     election_args: ElectionArgs,
     #[command(flatten)]
     commission: CommissionArgs,
-}
-
-#[derive(Clone, Copy, Debug, ValueEnum)]
-enum ScannerName {
-    Fast,
-    Csv,
-}
-
-impl From<ScannerName> for Scanner {
-    fn from(name: ScannerName) -> Self {
-        match name {
-            ScannerName::Fast => Self::Fastest,
-            ScannerName::Csv => Self::Csv,
-        }
-    }
 }
 
 /// Describes how the files were read: column by column with `--steps`, otherwise as a summary. Returns no lines with
@@ -122,7 +106,7 @@ fn print_paragraph(lines: &[String], format: MessageFormat) -> io::Result<()> {
 pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
     let lang = arguments.lang.into();
     let counted = arguments.election_args.with_progress(&arguments.files, |election| {
-        let election = election.scanner(arguments.scanner.into());
+        let election = election.scanner(if arguments.scanner == "csv" { Scanner::Csv } else { Scanner::Fastest });
         let election =
             election.with_files(Election::completes, &arguments.completes).option("by-election", arguments.by_election);
         let election = arguments.secrecy.add_to(election.option("provisional", arguments.provisional));

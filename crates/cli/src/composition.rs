@@ -1,7 +1,6 @@
 //! `saylau composition`: computes the composition of a Chamber from election results.
 
 use std::collections::BTreeSet;
-use std::io::{self};
 use std::path::PathBuf;
 
 use saylau_i18n::message::msg;
@@ -13,12 +12,13 @@ use saylau_parliament::files::read_affiliations;
 use saylau_tally::election::ContestKind;
 use saylau_tally::outcome::{Determination, Step};
 use saylau_tally::text::{Id, Language, visible};
+use serde_json::{Value, json};
 
-use crate::arguments::Lang;
+use crate::arguments::LangArg;
 use crate::exit::{Exit, Failure};
 use crate::limits::max_bytes;
 use crate::options::WithOptions;
-use crate::output::print_as;
+use crate::output::print_json_or;
 use saylau_job::{Chamber as Seats, Deputy, Election, Input, Race};
 
 const EXAMPLE: &str = "\
@@ -49,18 +49,13 @@ pub(crate) struct Arguments {
     appointed: Option<u64>,
     /// Constituencies under appeal to the Constitutional Council, where no deputy is registered yet; without a name,
     /// all
-    #[arg(long, value_name = "CONSTITUENCY", num_args = 0.., value_parser = parse_constituency)]
+    #[arg(long, value_name = "CONSTITUENCY", num_args = 0..)]
     appealed: Option<Vec<Id>>,
     /// Print JSON instead of text: the seats per party, the open seats and the deputies
     #[arg(long)]
     json: bool,
-    /// The output language; defaults to the locale
-    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
-    lang: Lang,
-}
-
-fn parse_constituency(name: &str) -> Result<Id, String> {
-    Id::new(name).map_err(|error| error.to_string())
+    #[command(flatten)]
+    lang: LangArg,
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
@@ -72,12 +67,9 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let (chamber, mut composition) = compose(arguments, &seats)?;
     composition.flags.extend(suspended);
     let (deputies, language) = (seats.deputies(), arguments.lang.into());
-    let text = if arguments.json {
-        format!("{}\n", to_json(&composition, &deputies, language)?)
-    } else {
+    print_json_or(arguments.json, &to_json(&composition, &deputies, language), || {
         render_composition(chamber, &composition, &seats.parties, language) + &render_deputies(&deputies, language)
-    };
-    print_as(arguments.json, &text)?;
+    })?;
     let has_open_seats = composition.parts.iter().any(|part| part.open > 0);
     Ok(if has_open_seats { Exit::Undecided } else { Exit::Success })
 }
@@ -182,18 +174,15 @@ fn render_deputies(deputies: &[Deputy], language: Language) -> String {
 }
 
 /// Serialises the composition. Parties are an array, because independents have no name to use as a key.
-fn to_json(composition: &Composition, deputies: &[Deputy], language: Language) -> io::Result<String> {
-    let parties: Vec<_> = composition
-        .parties
-        .iter()
-        .map(|(party, seats)| serde_json::json!({ "party": party, "seats": seats }))
-        .collect();
+fn to_json(composition: &Composition, deputies: &[Deputy], language: Language) -> Value {
+    let parties: Vec<_> =
+        composition.parties.iter().map(|(party, seats)| json!({ "party": party, "seats": seats })).collect();
     let deputy = |deputy: &Deputy| {
         let (name, constituency, party) =
             (deputy.name(language), deputy.constituency(language), deputy.party(language));
-        serde_json::json!({ "name": name, "constituency": constituency, "party": party, "date": deputy.date().to_string() })
+        json!({ "name": name, "constituency": constituency, "party": party, "date": deputy.date().to_string() })
     };
-    let value = serde_json::json!({
+    json!({
         "total": composition.total,
         "filled": composition.filled(),
         "parts": composition.parts,
@@ -201,6 +190,5 @@ fn to_json(composition: &Composition, deputies: &[Deputy], language: Language) -
         "deputies": deputies.iter().map(deputy).collect::<Vec<_>>(),
         "steps": composition.steps,
         "flags": composition.flags,
-    });
-    Ok(serde_json::to_string_pretty(&value)?)
+    })
 }

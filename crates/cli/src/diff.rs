@@ -16,12 +16,12 @@ use saylau_tally::election::ContestKind;
 use saylau_tally::mapping::{Mapping, Meaning};
 use saylau_tally::text::{Id, Language};
 
-use crate::arguments::Lang;
+use crate::arguments::LangArg;
 use crate::election_args::{ColumnArgs, InputArgs, election_from_files};
 use crate::exit::{Exit, Failure};
-use crate::messages::{MessageFormat, print_row_findings, to_pretty_json};
+use crate::messages::{MessageFormat, print_row_findings};
 use crate::options::WithOptions;
-use crate::output::print_as;
+use crate::output::print_json_or;
 use crate::tally::print_input_report;
 
 const EXAMPLE: &str = "\
@@ -64,9 +64,8 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: all differences, with every station and finding
     #[arg(long)]
     json: bool,
-    /// The output language; defaults to the locale
-    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
-    lang: Lang,
+    #[command(flatten)]
+    lang: LangArg,
 }
 
 pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, Failure> {
@@ -87,12 +86,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
 
 fn diff_results(arguments: &Arguments, second: &Path) -> Result<Exit, Failure> {
     let comparison = compare(&arguments.first, second)?;
-    let text = if arguments.json {
-        to_pretty_json(&comparison)?
-    } else {
-        render_comparison(&comparison, arguments.lang.into())
-    };
-    print_as(arguments.json, &text)?;
+    print_json_or(arguments.json, &comparison, || render_comparison(&comparison, arguments.lang.into()))?;
     Ok(if comparison.equal { Exit::Success } else { Exit::CheckFailed })
 }
 
@@ -134,8 +128,7 @@ fn diff_observer(arguments: &Arguments, files: Election, format: MessageFormat) 
     }
     let observed = (&loaded.election, &loaded.counts[..], &loaded.findings[..]);
     let observation = Observation::of(result, against, observed, loaded.set_aside.len(), fold)?;
-    let text = if arguments.json { to_pretty_json(&observation)? } else { render_observation(&observation, language) };
-    print_as(arguments.json, &text)?;
+    print_json_or(arguments.json, &observation, || render_observation(&observation, language))?;
     if observation.is_empty() {
         return Err(msg!("no-station-compared", path = result.join("results.csv").display()).into());
     }

@@ -1,6 +1,5 @@
 //! Options that turn input files into an election, shared by `tally`, `init` and `certify`.
 
-use crate::options::{WithOptions, enum_parser};
 use std::path::PathBuf;
 
 use jiff::civil::Date;
@@ -12,6 +11,7 @@ use crate::arguments::{parse_date, parse_positive};
 use crate::ballots::BallotArgs;
 use crate::decisions::DecisionArgs;
 use crate::limits::max_bytes;
+use crate::options::{WithOptions, enum_parser};
 use crate::progress::Progress;
 use crate::ranked::RankedArgs;
 
@@ -93,9 +93,6 @@ pub(crate) struct ColumnArgs {
     /// value=VALUE; repeatable
     #[arg(long, value_name = "WHAT", allow_hyphen_values = true)]
     pub(crate) confirm: Vec<String>,
-    /// Removed; accepted only to say what replaces it
-    #[arg(long, hide = true)]
-    reading: Option<String>,
 }
 
 fn parse_filter(text: &str) -> Result<String, &'static str> {
@@ -107,7 +104,7 @@ fn parse_filter(text: &str) -> Result<String, &'static str> {
 #[derive(Clone, Debug, clap::Args)]
 pub(crate) struct RuleArgs {
     /// The kind of election in Kazakhstan; `custom` uses --rule
-    #[arg(long, value_parser = enum_parser(Kind::OF_ELECTION, Kind::name, |_| None), default_value = "custom", overrides_with = "kind")]
+    #[arg(long, value_parser = enum_parser(Kind::OF_ELECTION, Kind::name), default_value = "custom", overrides_with = "kind")]
     pub(crate) kind: Kind,
     /// The voting rule, for an election outside the law of Kazakhstan
     #[arg(long, value_parser = crate::rules::rule_parser())]
@@ -165,7 +162,6 @@ pub(crate) fn election_from_files(
         .with("header", &input.header)
         .with("missing", &columns.missing)
         .with("confirm", &columns.confirm)
-        .with("reading", &columns.reading)
         .with("max-bytes", max_bytes())
 }
 

@@ -12,9 +12,9 @@ use saylau_parliament::files::{CandidateColumns, read_candidates};
 use saylau_report::{Examined, eligibility_csv, render_eligibility};
 use serde_json::json;
 
-use crate::arguments::Lang;
+use crate::arguments::LangArg;
 use crate::exit::{Exit, Failure};
-use crate::output::{print, stdout};
+use crate::output::{print, print_json, stdout};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -54,9 +54,8 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the verdict on each person
     #[arg(long, conflicts_with = "format")]
     json: bool,
-    /// The output language; defaults to the locale
-    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
-    lang: Lang,
+    #[command(flatten)]
+    lang: LangArg,
 }
 
 /// An output format for the verdicts.
@@ -77,16 +76,14 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         .into_iter()
         .map(|candidate| (candidate.name, arguments.office.examine(&candidate.person, arguments.on)))
         .collect();
-    let bytes = match if arguments.json { Format::Json } else { arguments.format } {
-        Format::Text => {
-            render_eligibility(&examined, arguments.office, arguments.on, arguments.lang.into()).into_bytes()
+    let language = arguments.lang.into();
+    match if arguments.json { Format::Json } else { arguments.format } {
+        Format::Text => print(&render_eligibility(&examined, arguments.office, arguments.on, language))?,
+        Format::Csv => stdout().write_all(&eligibility_csv(&examined, language).map_err(io::Error::from)?)?,
+        Format::Json => {
+            let entry = |(name, examination): &Examined| json!({ "name": name, "examination": examination });
+            print_json(&examined.iter().map(entry).collect::<Vec<_>>())?;
         }
-        Format::Csv => eligibility_csv(&examined, arguments.lang.into()).map_err(io::Error::from)?,
-        Format::Json => to_json(&examined)?,
-    };
-    match arguments.format {
-        Format::Text if !arguments.json => print(&String::from_utf8_lossy(&bytes))?,
-        _ => stdout().write_all(&bytes)?,
     }
     Ok(exit_status(&examined))
 }
@@ -103,14 +100,6 @@ fn column_mapping(arguments: &Arguments) -> Result<CandidateColumns, Failure> {
         }
     }
     Ok(columns)
-}
-
-fn to_json(examined: &[Examined]) -> io::Result<Vec<u8>> {
-    let examined: Vec<_> =
-        examined.iter().map(|(name, examination)| json!({ "name": name, "examination": examination })).collect();
-    let mut bytes = serde_json::to_vec_pretty(&examined)?;
-    bytes.push(b'\n');
-    Ok(bytes)
 }
 
 fn exit_status(examined: &[Examined]) -> Exit {

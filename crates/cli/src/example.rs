@@ -10,7 +10,7 @@ use saylau_record::staging::Staging;
 use saylau_report::shell_word;
 use serde_json::json;
 
-use crate::arguments::{Lang, certify_command};
+use crate::arguments::{LangArg, certify_command};
 use crate::exit::{Exit, Failure, report_written_files};
 use saylau_job::paths::{cannot, exists};
 
@@ -35,9 +35,8 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the files written
     #[arg(long)]
     json: bool,
-    /// The output language; defaults to the locale
-    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
-    lang: Lang,
+    #[command(flatten)]
+    lang: LangArg,
 }
 
 /// The available examples.

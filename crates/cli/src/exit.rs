@@ -2,7 +2,7 @@
 //!
 //! The codes are stable, and are documented in `docs/reference/commands.md` and `saylau help`.
 
-use std::io::{self, Write as _};
+use std::io;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -12,34 +12,28 @@ use saylau_sources::error::Error as InputError;
 use saylau_tally::text::Language;
 use serde_json::{Value, json};
 
-use crate::messages::{error_json, failure_findings, to_pretty_json};
-use crate::output::{print, quiet, stdout, use_colour};
+use crate::messages::{error_json, failure_findings};
+use crate::output::{print, print_json, quiet, use_colour};
 use crate::reading::questions_json;
 
 /// The exit status of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Exit {
     /// The command succeeded.
-    Success,
+    Success = 0,
     /// A verification or comparison found a difference.
-    CheckFailed,
+    CheckFailed = 1,
     /// The input or the command line is invalid. Nothing was written.
-    BadInput,
+    BadInput = 2,
     /// The election cannot be certified because of blocking findings or open questions. No result was written.
-    Undecided,
+    Undecided = 3,
     /// All files were written, but printing the output failed.
-    PrintFailed,
+    PrintFailed = 4,
 }
 
 impl From<Exit> for ExitCode {
     fn from(exit: Exit) -> Self {
-        Self::from(match exit {
-            Exit::Success => 0,
-            Exit::CheckFailed => 1,
-            Exit::BadInput => 2,
-            Exit::Undecided => 3,
-            Exit::PrintFailed => 4,
-        })
+        Self::from(exit as u8)
     }
 }
 
@@ -68,7 +62,7 @@ pub(crate) fn report_written_files(files: &[PathBuf], object: Option<Value>, tex
     let first = files.first().map_or(Path::new(""), PathBuf::as_path);
     let Some(mut object) = object else { return report_written(first, text) };
     object["written"] = files.iter().map(|file| file.display().to_string()).collect();
-    check_printed(first, to_pretty_json(&object).and_then(|object| stdout().write_all(object.as_bytes())))
+    check_printed(first, print_json(&object))
 }
 
 /// Converts the result of printing into an exit status. The error notes that `written` was written nevertheless.

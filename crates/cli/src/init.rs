@@ -12,7 +12,7 @@ use saylau_tally::text::{Language, visible};
 use saylau_tally::{Kind, Rule};
 use serde_json::json;
 
-use crate::arguments::{Lang, certify_command, unused_sibling_path};
+use crate::arguments::{LangArg, certify_command, unused_sibling_path};
 use crate::commission::CommissionArgs;
 use crate::election_args::ElectionArgs;
 use crate::exit::{Exit, Failure, report_written_files};
@@ -48,9 +48,8 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the files written, the open items and the assumptions
     #[arg(long)]
     json: bool,
-    /// The output language; defaults to the locale
-    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
-    lang: Lang,
+    #[command(flatten)]
+    lang: LangArg,
     #[command(flatten)]
     election_args: ElectionArgs,
     #[command(flatten)]

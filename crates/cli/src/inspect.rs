@@ -9,11 +9,10 @@ use saylau_job::Question;
 use saylau_tally::text::{Language, visible};
 use serde_json::{Value, json};
 
-use crate::arguments::Lang;
+use crate::arguments::LangArg;
 use crate::election_args::{ColumnArgs, InputArgs, election_from_files};
 use crate::exit::{Exit, Failure};
-use crate::messages::to_pretty_json;
-use crate::output::stdout;
+use crate::output::{print_json, stdout};
 use crate::reading::questions_json;
 
 const EXAMPLE: &str = "\
@@ -42,9 +41,8 @@ pub(crate) struct Arguments {
     /// A description of the files: a publisher's name, a file of `[[source]]` tables as in election.toml, or `none`
     #[arg(long, value_name = "NAME", conflicts_with_all = ["contest", "columns", "encoding", "member", "sheet", "header", "missing"])]
     profile: Option<String>,
-    /// The output language; defaults to the locale
-    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
-    lang: Lang,
+    #[command(flatten)]
+    lang: LangArg,
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
@@ -55,7 +53,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let (reading, questions) = election_from_files(files, column_args, input_args, profile.as_deref()).inspect()?;
     let mut out = stdout();
     if arguments.json {
-        out.write_all(to_pretty_json(&to_json(&reading, &questions))?.as_bytes())?;
+        print_json(&to_json(&reading, &questions))?;
         return Ok(Exit::Success);
     }
     let asked = questions.iter().flat_map(|question| [Message::same("")].into_iter().chain(question.lines()));

@@ -8,10 +8,9 @@ use saylau_record::record;
 use saylau_tally::law::Edition;
 use serde_json::{Value, json};
 
-use crate::arguments::Lang;
+use crate::arguments::LangArg;
 use crate::exit::{Exit, Failure};
-use crate::messages::to_pretty_json;
-use crate::output::print_as;
+use crate::output::print_json_or;
 use saylau_job::edition_named;
 
 const EXAMPLE: &str = "\
@@ -44,9 +43,8 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the rules, in all three languages, and the parameters with their sources
     #[arg(long)]
     json: bool,
-    /// The output language; defaults to the locale
-    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
-    lang: Lang,
+    #[command(flatten)]
+    lang: LangArg,
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
@@ -70,8 +68,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
             (render_law(&rows, LawView { edition, sources: arguments.sources, language }), object)
         }
     };
-    let text = if arguments.json { to_pretty_json(&object)? } else { text };
-    print_as(arguments.json, &text)?;
+    print_json_or(arguments.json, &object, || text)?;
     Ok(Exit::Success)
 }
 

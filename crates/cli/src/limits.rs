@@ -2,6 +2,8 @@
 
 use std::sync::OnceLock;
 
+use crate::arguments::parse_with_unit;
+
 static MAX_BYTES: OnceLock<u64> = OnceLock::new();
 
 /// Sets the limit. Must be called once, before any file is read.
@@ -18,13 +20,7 @@ pub(crate) fn max_bytes() -> Option<u64> {
 
 /// Parses a size in bytes, such as `2000000`, `512M` or `2G`.
 pub(crate) fn parse_size(text: &str) -> Result<u64, String> {
-    let (digits, unit) = match text.char_indices().last() {
-        Some((index, 'K' | 'k')) => (&text[..index], 1 << 10),
-        Some((index, 'M' | 'm')) => (&text[..index], 1 << 20),
-        Some((index, 'G' | 'g')) => (&text[..index], 1 << 30),
-        _ => (text, 1),
-    };
-    let number = digits.parse::<u64>().ok().and_then(|number| number.checked_mul(unit));
+    let number = parse_with_unit(text, &[('k', 1 << 10), ('m', 1 << 20), ('g', 1 << 30)]);
     number.filter(|bytes| *bytes > 0).ok_or_else(|| "write a number of bytes, such as 2000000, 512M or 2G".to_owned())
 }
 

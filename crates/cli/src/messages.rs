@@ -9,7 +9,6 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use crate::reading::questions_json;
 use clap::ValueEnum;
 use saylau_i18n::message::msg;
 use saylau_ingest::lines_at;
@@ -18,14 +17,14 @@ use saylau_record::certification::Certification;
 use saylau_report::{FindingMessage, Refusal, finding_messages, open_questions, render_doubts, render_warnings};
 use saylau_sources::excerpt::render_finding;
 use saylau_sources::input::InputPath;
-use saylau_tally::finding::{Finding, Place, SetAside, Severity};
+use saylau_tally::finding::{Finding, Place, SetAside};
 use saylau_tally::outcome::Value as SheetCell;
 use saylau_tally::text::{Language, visible};
-use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::exit::{self, Failure};
 use crate::output::{eprint, stderr, use_colour};
+use crate::reading::questions_json;
 
 /// The format of errors and findings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
@@ -71,15 +70,16 @@ impl<'a> FileLines<'a> {
     }
 }
 
+fn eprint_json_lines(lines: &[Value]) -> io::Result<()> {
+    lines.iter().try_for_each(|line| writeln!(stderr(), "{line}"))
+}
+
 /// Prints a fatal error.
 pub(crate) fn print_failure(failure: &Failure, language: Language, format: MessageFormat) {
-    let mut err = stderr();
     // If stderr is closed, there is nowhere to report the error.
     let _ = match format {
         MessageFormat::Text => eprint(&(exit::failure_text(failure, language) + "\n")),
-        MessageFormat::Json => {
-            exit::failure_json(failure, language).iter().try_for_each(|line| writeln!(err, "{line}"))
-        }
+        MessageFormat::Json => eprint_json_lines(&exit::failure_json(failure, language)),
     };
 }
 
@@ -111,9 +111,9 @@ pub(crate) fn print_refusal(
         if let Some(last) = lines.last_mut() {
             last["questions"] = questions_json(&Question::of_refusal(certification), language);
         }
-        return lines.iter().try_for_each(|line| writeln!(stderr(), "{line}"));
+        return eprint_json_lines(&lines);
     }
-    let excerpts = Excerpts::new(files, certification.findings, certification.set_aside);
+    let excerpts = Excerpts::new(files, certification);
     let picture = &|message: &FindingMessage, help| excerpts.render(message, help, language);
     let refusal = Refusal { certification, picture, is_drafted: !files.originals.is_empty(), reading, next };
     eprint(&refusal.text(language))
@@ -127,14 +127,10 @@ pub(crate) fn print_findings(
     language: Language,
     format: MessageFormat,
 ) -> io::Result<()> {
-    let mut err = stderr();
     match format {
-        MessageFormat::Json => {
-            let lines = certification_json(files, certification, language);
-            lines.iter().try_for_each(|line| writeln!(err, "{line}"))
-        }
+        MessageFormat::Json => eprint_json_lines(&certification_json(files, certification, language)),
         MessageFormat::Text => {
-            let excerpts = Excerpts::new(files, certification.findings, certification.set_aside);
+            let excerpts = Excerpts::new(files, certification);
             let text =
                 render_warnings(certification, language, &|message, help| excerpts.render(message, help, language));
             eprint(&text)
@@ -167,7 +163,7 @@ pub(crate) fn failure_findings(failure: &Failure, language: Language) -> (String
     let (files, Ok(certification)) = (FileLines::new(decided, folder), &decided.certification(false)) else {
         return Default::default();
     };
-    let excerpts = Excerpts::new(files, certification.findings, certification.set_aside);
+    let excerpts = Excerpts::new(files, certification);
     let text = render_doubts(certification, language, &|message, help| excerpts.render(message, help, language));
     (text, certification_json(files, certification, language))
 }
@@ -175,7 +171,7 @@ pub(crate) fn failure_findings(failure: &Failure, language: Language) -> (String
 fn certification_json(files: FileLines, certification: &Certification, language: Language) -> Vec<Value> {
     let election = Some(certification.election);
     let messages = finding_messages(certification.findings, certification.acceptances, election, language);
-    let excerpts = Excerpts::new(files, certification.findings, certification.set_aside);
+    let excerpts = Excerpts::new(files, certification);
     let line = |message: &FindingMessage| finding_json(message, excerpts.row(message.finding.place.as_ref()));
     let mut lines: Vec<Value> = messages.iter().map(line).collect();
     for question in open_questions(certification, language) {
@@ -205,7 +201,7 @@ fn finding_json(message: &FindingMessage, row: Option<(u64, &str)>) -> Value {
     json!({
         "code": finding.code,
         "check": finding.check(),
-        "severity": severity_name(finding.severity),
+        "severity": finding.severity,
         "accepted": message.accepted,
         "file": place.map(|place| &place.file),
         "line": place.map(|place| place.line),
@@ -220,25 +216,12 @@ fn finding_json(message: &FindingMessage, row: Option<(u64, &str)>) -> Value {
     })
 }
 
-/// Serialises a value as pretty-printed JSON with a trailing newline.
-pub(crate) fn to_pretty_json(value: &impl Serialize) -> io::Result<String> {
-    Ok(serde_json::to_string_pretty(value)? + "\n")
-}
-
 /// Converts an error to a JSON object.
 pub(crate) fn error_json(code: &str, message: &str) -> Value {
     json!({
         "code": code, "severity": "error", "file": null, "line": null, "column": null, "message": message, "help": null,
         "values": {},
     })
-}
-
-fn severity_name(severity: Severity) -> &'static str {
-    match severity {
-        Severity::Note => "note",
-        Severity::Warning => "warning",
-        Severity::Blocking => "blocking",
-    }
 }
 
 /// Indexes the uncounted rows by file and line.
@@ -251,7 +234,7 @@ fn index_rows(set_aside: &[SetAside]) -> BTreeMap<(&str, u64), (u64, &str)> {
 fn row_at<'r>(rows: &BTreeMap<(&str, u64), (u64, &'r str)>, place: &Place) -> Option<(u64, &'r str)> {
     let (_, &(line, row)) =
         rows.range(..=(place.file.as_str(), place.line)).next_back().filter(|((file, _), _)| *file == place.file)?;
-    let lines = u64::try_from(row.lines().count()).unwrap_or(u64::MAX).max(1);
+    let lines = (row.lines().count() as u64).max(1);
     (place.line < line + lines).then_some((line, row))
 }
 
@@ -263,9 +246,9 @@ struct Excerpts<'a> {
 }
 
 impl<'a> Excerpts<'a> {
-    fn new(files: FileLines<'a>, findings: &'a [Finding], set_aside: &'a [SetAside]) -> Self {
-        let rows = index_rows(set_aside);
-        let mut findings: Vec<&Finding> = findings.iter().collect();
+    fn new(files: FileLines<'a>, certification: &Certification<'a>) -> Self {
+        let rows = index_rows(certification.set_aside);
+        let mut findings: Vec<&Finding> = certification.findings.iter().collect();
         findings
             .sort_by(|a, b| (Reverse(a.severity), &a.code, &a.place).cmp(&(Reverse(b.severity), &b.code, &b.place)));
         let places = findings.into_iter().filter_map(|finding| finding.place.as_ref());

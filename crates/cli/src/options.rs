@@ -1,6 +1,6 @@
 //! Parses arguments and passes them to an election as options.
 
-use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use saylau_job::{Election, Input};
 use std::fmt::Display;
 use std::path::PathBuf;
@@ -34,15 +34,7 @@ impl WithOptions for Election {
 pub(crate) fn enum_parser<T: Copy + Send + Sync + 'static>(
     all: &'static [T],
     name: fn(T) -> &'static str,
-    help: fn(T) -> Option<&'static str>,
 ) -> impl TypedValueParser<Value = T> {
-    let value = |item: &T| {
-        let value = PossibleValue::new(name(*item));
-        match help(*item) {
-            Some(text) => value.help(text),
-            None => value,
-        }
-    };
     let find = move |input: String| all.iter().copied().find(|item| name(*item) == input).ok_or("unknown value");
-    PossibleValuesParser::new(all.iter().map(value)).try_map(find)
+    PossibleValuesParser::new(all.iter().copied().map(name)).try_map(find)
 }

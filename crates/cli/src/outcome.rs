@@ -1,19 +1,18 @@
 //! The part of `saylau tally` that applies a rule: prints who is elected and optionally writes a web page.
 
 use std::fs;
-use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
 use saylau_job::paths::cannot;
 use saylau_job::{Decided, edition_named, guards};
-use saylau_record::staging::sync_folder;
+use saylau_record::put_files::put_files;
+use saylau_record::staging::parent;
 use saylau_report::{Documents, Origin, Summary};
 use saylau_tally::Kind;
-use tempfile::NamedTempFile;
 
-use crate::arguments::Lang;
+use crate::arguments::LangArg;
 use crate::election_args::{ElectionArgs, RuleArgs};
 use crate::exit::Failure;
 use crate::output::result_text;
@@ -89,7 +88,7 @@ impl OutcomeArgs {
     }
 
     /// Formats the outcome, the path of the page and the suggested `next` command.
-    pub(crate) fn render(&self, documents: &Documents, next: Option<String>, lang: Lang) -> String {
+    pub(crate) fn render(&self, documents: &Documents, next: Option<String>, lang: LangArg) -> String {
         let language = lang.into();
         let mut summary = Summary::new(documents.record(), None, language, Origin::Files, self.steps);
         summary.rows.push(msg!("label-report").get(language), self.page.iter().map(|page| page.display().to_string()));
@@ -105,18 +104,6 @@ fn write_page(bytes: &[u8], page: &Path, files: &[PathBuf]) -> Result<(), Failur
         return Err(msg!("page-overwrites-input", path = page.display()).into());
     }
     OutputKind::Page.check_overwrite(page)?;
-    let folder = page.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let write_error = |error: io::Error| cannot(&msg!("verb-write"), page, &error);
-    fs::create_dir_all(folder).map_err(write_error)?;
-    let mut temp_file = NamedTempFile::new_in(folder).map_err(write_error)?;
-    temp_file.write_all(bytes).map_err(write_error)?;
-    #[cfg(unix)]
-    {
-        use std::os::unix::fs::PermissionsExt;
-        // Temporary files are private by default, but the page should be world-readable.
-        temp_file.as_file().set_permissions(fs::Permissions::from_mode(0o644)).map_err(write_error)?;
-    }
-    temp_file.as_file().sync_all().map_err(write_error)?;
-    temp_file.persist(page).map_err(|error| write_error(error.error))?;
-    sync_folder(folder).map_err(write_error)
+    fs::create_dir_all(parent(page)).map_err(|error| cannot(&msg!("verb-write"), page, &error))?;
+    Ok(put_files(&[(page, bytes)])?)
 }

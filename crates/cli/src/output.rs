@@ -5,6 +5,7 @@ use std::sync::OnceLock;
 
 use clap::ValueEnum;
 use saylau_report::Summary;
+use serde::Serialize;
 use terminal_size::{Height, Width, terminal_size_of};
 
 use crate::wrap::wrap;
@@ -94,9 +95,14 @@ pub(crate) fn eprint(text: &str) -> io::Result<()> {
     write_wrapped(stderr(), terminal_size_of(io::stderr()), text)
 }
 
-/// Prints JSON unchanged, and other text like [`print`].
-pub(crate) fn print_as(is_json: bool, text: &str) -> io::Result<()> {
-    if is_json { stdout().write_all(text.as_bytes()) } else { print(text) }
+/// Prints `value` to stdout as pretty-printed JSON.
+pub(crate) fn print_json(value: &impl Serialize) -> io::Result<()> {
+    writeln!(stdout(), "{}", serde_json::to_string_pretty(value)?)
+}
+
+/// Prints `value` as JSON if `is_json` is `true`, and otherwise the output of `render`.
+pub(crate) fn print_json_or(is_json: bool, value: &impl Serialize, render: impl FnOnce() -> String) -> io::Result<()> {
+    if is_json { print_json(value) } else { print(&render()) }
 }
 
 fn write_wrapped(mut stream: impl Write, size: Option<(Width, Height)>, text: &str) -> io::Result<()> {

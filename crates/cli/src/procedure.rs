@@ -12,10 +12,9 @@ use saylau_parliament::holidays::HolidaysError;
 use saylau_parliament::procedures::procedure::Account;
 use saylau_parliament::procedures::{self, PROCEDURES};
 
-use crate::arguments::Lang;
+use crate::arguments::LangArg;
 use crate::exit::{Exit, Failure};
-use crate::messages::to_pretty_json;
-use crate::output::{print, stdout};
+use crate::output::{print_json_or, stdout};
 use crate::vote::Format;
 
 const EXAMPLE: &str = "\
@@ -42,30 +41,22 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: past events, possible next steps and deadlines
     #[arg(long, conflicts_with = "format")]
     json: bool,
-    /// The output language; defaults to the locale
-    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
-    lang: Lang,
+    #[command(flatten)]
+    lang: LangArg,
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
-    let mut out = stdout();
     if let Some(name) = &arguments.diagram {
         let names: Vec<&str> = PROCEDURES.iter().map(|table| table.name).collect();
         let table = procedures::find(name).ok_or_else(|| msg!("unknown-procedure", name, names = names.join(", ")))?;
-        write!(out, "{}", (table.diagram)())?;
+        write!(stdout(), "{}", (table.diagram)())?;
     }
     let Some(file) = &arguments.file else { return Ok(Exit::Success) };
     let loaded = load_case(file)?;
     let account = run_case(&loaded)?;
-    match if arguments.json { Format::Json } else { arguments.format } {
-        Format::Json => {
-            let json = serde_json::json!({ "title": loaded.title, "account": account, "source": loaded.source });
-            write!(out, "{}", to_pretty_json(&json)?)?;
-        }
-        Format::Text => {
-            print(&render_case(loaded.title.as_ref(), &account, arguments.lang.into()))?;
-        }
-    }
+    let json = serde_json::json!({ "title": loaded.title, "account": account, "source": loaded.source });
+    let is_json = arguments.json || matches!(arguments.format, Format::Json);
+    print_json_or(is_json, &json, || render_case(loaded.title.as_ref(), &account, arguments.lang.into()))?;
     let has_problem = account.entries.iter().any(|entry| entry.refused || entry.open);
     Ok(if has_problem || account.open_question.is_some() { Exit::Undecided } else { Exit::Success })
 }
@@ -81,8 +72,5 @@ fn run_case(loaded: &LoadedCase) -> Result<Account, Failure> {
         })
     };
     let account = loaded.procedure.run(&loaded.case, &is_working_day)?;
-    match first_error.into_inner() {
-        Some(error) => Err(error.into()),
-        None => Ok(account),
-    }
+    first_error.into_inner().map_or(Ok(account), |error| Err(error.into()))
 }

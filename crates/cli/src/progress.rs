@@ -24,12 +24,7 @@ impl Progress {
         let bytes = |path: &PathBuf| {
             if path.is_dir() { folder_size(path) } else { path.metadata().map_or(0, |file| file.len()) }
         };
-        Self::new(paths.iter().map(bytes).sum())
-    }
-
-    /// Creates a bar for `bytes` of input.
-    pub(crate) fn new(bytes: u64) -> Self {
-        let bar = ProgressBar::with_draw_target(Some(bytes), ProgressDrawTarget::hidden());
+        let bar = ProgressBar::with_draw_target(Some(paths.iter().map(bytes).sum()), ProgressDrawTarget::hidden());
         if let Ok(style) = ProgressStyle::with_template("{bar:30} {bytes}/{total_bytes} {bytes_per_sec} {eta} left") {
             bar.set_style(style);
         }

@@ -1,14 +1,15 @@
 //! `saylau protocol`: writes a result's protocol for the commission to print and sign.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use saylau_i18n::message::msg;
 use saylau_job::paths::nameless;
 use saylau_record::put_files::put_files;
+use saylau_record::staging::parent;
 use saylau_report::protocol_page;
 use serde_json::json;
 
-use crate::arguments::{Lang, sibling_path};
+use crate::arguments::{Lang, is_in_folder, sibling_path};
 use crate::exit::{Exit, Failure, report_written_files};
 use crate::overwrite::OutputKind;
 
@@ -49,12 +50,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         Some(file) => file.clone(),
         None => sibling_path(&arguments.result, "-protocol.html").ok_or_else(nameless)?,
     };
-    let folder = match file.parent() {
-        Some(parent) if parent != Path::new("") => parent,
-        _ => Path::new("."),
-    };
-    let is_same_path = |a: &Path, b: &Path| Some(a.canonicalize().ok()? == b.canonicalize().ok()?);
-    if is_same_path(folder, &arguments.result) == Some(true) {
+    let folder = parent(&file);
+    if is_in_folder(&file, &arguments.result) {
         return Err(msg!("protocol-inside-result").into());
     }
     // Typesetting is slow, so check the destination first.

@@ -1,6 +1,6 @@
 //! `saylau prove`: proves that a station's figures are included in a result.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use saylau_i18n::message::{Message, msg};
 use saylau_record::proof::{Wanted, prove};
@@ -10,7 +10,7 @@ use saylau_report::{proof_page, render_proved};
 use saylau_tally::text::Id;
 use serde_json::json;
 
-use crate::arguments::Lang;
+use crate::arguments::{Lang, is_in_folder};
 use crate::exit::{Exit, Failure, report_written_files};
 use crate::overwrite::OutputKind;
 
@@ -58,14 +58,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if page_path == arguments.out {
         return Err(msg!("proof-and-page-same").into());
     }
-    let is_inside_result =
-        |path: &Path| Some(path.parent()?.canonicalize().ok()? == arguments.result.canonicalize().ok()?);
-    let parent = if arguments.out.parent() == Some(Path::new("")) {
-        Path::new(".").join(&arguments.out)
-    } else {
-        arguments.out.clone()
-    };
-    if is_inside_result(&parent) == Some(true) {
+    if is_in_folder(&arguments.out, &arguments.result) {
         return Err(msg!("proof-inside-result").into());
     }
     let record = record_at(&arguments.result)?;

@@ -10,7 +10,7 @@ use saylau_tally::commission::Member;
 use saylau_tally::text::Id;
 use serde_json::json;
 
-use crate::arguments::Lang;
+use crate::arguments::LangArg;
 use crate::exit::{Exit, Failure, report_written_files};
 use crate::output::{stderr, stdout};
 
@@ -52,9 +52,8 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the files written, what was signed, and who has signed so far
     #[arg(long)]
     json: bool,
-    /// The output language; defaults to the locale
-    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
-    lang: Lang,
+    #[command(flatten)]
+    lang: LangArg,
 }
 
 #[derive(Debug, clap::Args)]

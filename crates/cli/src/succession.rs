@@ -6,10 +6,9 @@ use saylau_i18n::message::msg;
 use saylau_parliament::answers::render_succession;
 use saylau_parliament::succession::{Able, Cause, Outcome, succession};
 
-use crate::arguments::Lang;
+use crate::arguments::LangArg;
 use crate::exit::{Exit, Failure};
-use crate::messages::to_pretty_json;
-use crate::output::print_as;
+use crate::output::print_json_or;
 
 const EXAMPLE: &str = "\
 Examples:
@@ -46,9 +45,8 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the successor and the reasoning
     #[arg(long)]
     json: bool,
-    /// The output language; defaults to the locale
-    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
-    lang: Lang,
+    #[command(flatten)]
+    lang: LangArg,
 }
 
 /// Whether an official in the line of succession can take over.
@@ -71,12 +69,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         prime_minister: is_able(arguments.prime_minister),
     };
     let succession = succession(arguments.cause, arguments.on, arguments.term_end, able)?;
-    let text = if arguments.json {
-        to_pretty_json(&succession)?
-    } else {
-        render_succession(&succession, arguments.lang.into())
-    };
-    print_as(arguments.json, &text)?;
+    print_json_or(arguments.json, &succession, || render_succession(&succession, arguments.lang.into()))?;
     Ok(match succession.outcome {
         Outcome::Successor { .. } | Outcome::NotApplicable => Exit::Success,
         Outcome::CannotBeEstablished { .. } | Outcome::Unresolved => Exit::Undecided,

@@ -21,7 +21,7 @@ use saylau_tally::text::{Id, Language, is_control, visible};
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
-use crate::arguments::Lang;
+use crate::arguments::LangArg;
 use crate::exit::{Exit, Failure};
 use crate::messages::{MessageFormat, print_row_findings};
 use crate::outcome::OutcomeArgs;
@@ -50,9 +50,8 @@ pub(crate) struct Arguments {
     /// Files, folders of files, or an election folder; `-` is standard input
     #[arg(required = true)]
     pub(crate) files: Vec<PathBuf>,
-    /// The output language; defaults to the locale
-    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
-    lang: Lang,
+    #[command(flatten)]
+    lang: LangArg,
     /// The output format; csv and json include every station, and rctab the rounds of a ranked count
     #[arg(long, value_enum, default_value = "table")]
     format: Format,
@@ -223,7 +222,7 @@ pub(crate) fn print_input_report(plan: &Plan, loaded: &Loaded, decided: bool, wo
         writeln!(err, "{severity}[{code}]: {}{}", sanitise(&place.unwrap_or_default()), sanitise(&message))?;
     }
     if let Some(more) = warnings.len().checked_sub(MAX_LISTED).filter(|more| *more > 0) {
-        let more = u64::try_from(more).unwrap_or(u64::MAX);
+        let more = more as u64;
         writeln!(err, "{}", words.say("tally-more", &Values::default().number("more", more, words)))?;
     }
     if decided && !quiet() {

@@ -20,11 +20,11 @@ use saylau_report::{
 use saylau_tally::commission::Announced;
 use serde_json::{Value, json};
 
-use crate::arguments::{Lang, certify_command};
+use crate::arguments::{LangArg, certify_command};
 use crate::exit::{Exit, Failure};
 use crate::limits::max_bytes;
 use crate::messages::{MessageFormat, print_failure};
-use crate::output::{print, print_as, quiet, stderr, stdout};
+use crate::output::{print, quiet, stderr, stdout};
 use crate::progress::Progress;
 use crate::vote::DecidedVote;
 use saylau_ingest::Options;
@@ -80,9 +80,8 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: whether verification passed, and every check
     #[arg(long, requires = "result")]
     json: bool,
-    /// The output language; defaults to the locale
-    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
-    lang: Lang,
+    #[command(flatten)]
+    lang: LangArg,
 }
 
 pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, Failure> {
@@ -263,9 +262,10 @@ fn run_proof(path: &Path, arguments: &Arguments) -> Result<Exit, Failure> {
         Ok((_, None)) => return Err(msg!("proof-not-checked").into()),
         Err(refusal) => (false, render_disproved(&refusal, arguments.lang.into())),
     };
-    let text = if arguments.json { format!("{}\n", json!({ "passed": passed })) } else { text };
-    if arguments.json || !quiet() {
-        print_as(arguments.json, &text)?;
+    if arguments.json {
+        writeln!(stdout(), "{}", json!({ "passed": passed }))?;
+    } else if !quiet() {
+        print(&text)?;
     }
     Ok(if passed { Exit::Success } else { Exit::CheckFailed })
 }
@@ -278,7 +278,7 @@ fn read_limited(path: &Path) -> Result<Vec<u8>, Failure> {
     let mut bytes = Vec::new();
     let read = File::open(path).and_then(|file| file.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes));
     read.map_err(|error| msg!("cannot-read-given", given = path.display(), error))?;
-    if u64::try_from(bytes.len()).is_ok_and(|length| length > MAX_FILE_BYTES) {
+    if bytes.len() as u64 > MAX_FILE_BYTES {
         return Err(msg!("proof-file-too-large", path = path.display(), max_file_bytes = MAX_FILE_BYTES).into());
     }
     Ok(bytes)
@@ -288,7 +288,10 @@ fn read_limited(path: &Path) -> Result<Vec<u8>, Failure> {
 type Checked = (Verification, Option<Failure>, GoneOn);
 
 fn check_vote(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> {
-    let (decided, failure) = split_result(arguments.inputs.as_deref().map(DecidedVote::from_folder));
+    let (decided, failure) = match arguments.inputs.as_deref().map(DecidedVote::from_folder).transpose() {
+        Ok(decided) => (decided, None),
+        Err(failure) => (None, Some(failure)),
+    };
     // The record itself states whether it is provisional, and a separate check validates that.
     let vote = decided.as_ref().map(|decided| decided.vote(false));
     let mut verification = verify_vote(result, vote.as_ref())?;
@@ -307,13 +310,4 @@ fn check_election(result: &Path, arguments: &Arguments) -> Result<Checked, Failu
         ..saylau_job::load_options()
     };
     recount(&Unverified::at(result)?, inputs.map(InputPath::on_disk).as_ref(), &options)
-}
-
-/// Splits an optional result into its value and its error.
-fn split_result<T>(result: Option<Result<T, Failure>>) -> (Option<T>, Option<Failure>) {
-    match result {
-        None => (None, None),
-        Some(Ok(result)) => (Some(result), None),
-        Some(Err(failure)) => (None, Some(failure)),
-    }
 }

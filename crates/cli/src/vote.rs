@@ -17,9 +17,9 @@ use saylau_report::{Vote, VoteDocuments};
 use saylau_tally::text::{Language, Text};
 
 use crate::arguments::Lang;
-use crate::exit::{Exit, Failure};
+use crate::exit::{Exit, Failure, check_printed};
 use crate::messages::{MessageFormat, print_kept, print_row_findings};
-use crate::output::{stderr, stdout};
+use crate::output::{print, print_json, stderr, stdout};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -158,11 +158,8 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     let printed = print_vote(arguments, &decided, written.as_ref())
         .and_then(|()| print_row_findings(&findings, &decided.loaded.set_aside, arguments.lang.into(), format));
     if let Some(written) = written {
-        crate::exit::check_printed(
-            &written.folder,
-            print_kept(written.kept.as_deref(), arguments.lang.into(), format),
-        )?;
-        return crate::exit::check_printed(&written.folder, printed);
+        check_printed(&written.folder, print_kept(written.kept.as_deref(), arguments.lang.into(), format))?;
+        return check_printed(&written.folder, printed);
     }
     printed?;
     if is_blocked && arguments.out.is_some() {
@@ -203,12 +200,12 @@ fn print_vote(arguments: &Arguments, decided: &DecidedVote, written: Option<&Wri
     let DecidedVote { loaded, decision } = decided;
     let mut out = stdout();
     match if arguments.json { Format::Json } else { arguments.format } {
-        Format::Json => writeln!(out, "{}", to_json(loaded, decision)?)?,
+        Format::Json => print_json(&to_json(loaded, decision))?,
         Format::Text => {
             let findings = (loaded.findings.as_slice(), loaded.set_aside.as_slice());
             let facts = if arguments.list.motion.is_some() { FactsIn::CommandLine } else { FactsIn::Folder };
             let text = render_vote(loaded.title.as_ref(), decision, findings, facts, arguments.lang.into());
-            crate::output::print(&text)?;
+            print(&text)?;
             if let Some(written) = written {
                 writeln!(out, "SHA-256 record.json  {}", written.record_sha256)?;
                 writeln!(out, "\n{}", written.folder.join("report.html").display())?;
@@ -226,8 +223,8 @@ fn minutes_text(loaded: &LoadedVote, decision: &Decision) -> Option<Text> {
     (!text.is_empty()).then_some(text)
 }
 
-fn to_json(loaded: &LoadedVote, decision: &Decision) -> io::Result<String> {
-    Ok(serde_json::to_string_pretty(&serde_json::json!({
+fn to_json(loaded: &LoadedVote, decision: &Decision) -> serde_json::Value {
+    serde_json::json!({
         "title": loaded.title,
         "decision": decision,
         "minutes": minutes_text(loaded, decision),
@@ -235,5 +232,5 @@ fn to_json(loaded: &LoadedVote, decision: &Decision) -> io::Result<String> {
         "findings": loaded.findings,
         "rows_set_aside": loaded.set_aside,
         "sources": loaded.sources,
-    }))?)
+    })
 }

@@ -18,7 +18,6 @@ answer-has-placeholder = the answer --{ $name } { $value } has a placeholder; se
 unknown-option = unknown option “{ $option }”; see `saylau certify --help` for the list of options
 invalid-header-option = --header takes a line such as 3, lines such as 3-4, or 0 for none, not “{ $value }”
 invalid-confirm-option = --confirm takes the code of a question, CODE=SUBJECT, name=NAME, column=HEADER or value=VALUE, not “{ $value }”
-reading-option-removed = --reading was removed; state the columns instead, as in --column station=1 --column option=2-5
 list-not-on-ballot = the list `{ $option }` is not on this ballot paper; check `contest`, `constituency` and `option`
 list-length-mismatch = the length of the list `{ $option }` is stated as { $stated }, but the number of names is { $length }
 hint-did-you-mean = did you mean `{ $meant }`?

@@ -18,7 +18,6 @@ answer-has-placeholder = --{ $name } { $value } жауабында мәннің 
 unknown-option = белгісіз параметр «{ $option }»; параметрлер тізімін `saylau certify --help` көрсетеді
 invalid-header-option = --header жол нөмірін (мысалы, 3), жолдарды (3-4) немесе тақырып болмаса 0 қабылдайды, «{ $value }» емес
 invalid-confirm-option = --confirm сұрақ кодын, CODE=SUBJECT, name=NAME, column=HEADER немесе value=VALUE қабылдайды, «{ $value }» емес
-reading-option-removed = --reading алынып тасталды; оның орнына бағандарды көрсетіңіз, мысалы: --column station=1 --column option=2-5
 list-not-on-ballot = бұл бюллетеньде `{ $option }` тізімі жоқ; `contest`, `constituency` және `option` мәндерін тексеріңіз
 list-length-mismatch = `{ $option }` тізімінде { $stated } кандидат бар деп көрсетілген, ал есімдер саны – { $length }
 hint-did-you-mean = мүмкін, `{ $meant }`?

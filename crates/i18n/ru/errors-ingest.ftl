@@ -18,7 +18,6 @@ answer-has-placeholder = в ответе --{ $name } { $value } вместо з�
 unknown-option = неизвестный параметр «{ $option }»; список параметров показывает `saylau certify --help`
 invalid-header-option = --header принимает номер строки (например, 3), строки (3-4) или 0, если заголовка нет, но не «{ $value }»
 invalid-confirm-option = --confirm принимает код вопроса, CODE=SUBJECT, name=NAME, column=HEADER или value=VALUE, но не «{ $value }»
-reading-option-removed = параметр --reading удалён; вместо него укажите столбцы, например: --column station=1 --column option=2-5
 list-not-on-ballot = списка `{ $option }` нет в этом бюллетене; проверьте `contest`, `constituency` и `option`
 list-length-mismatch = для списка `{ $option }` указано число кандидатов { $stated }, а имён в нём { $length }
 hint-did-you-mean = возможно, имелось в виду `{ $meant }`?

@@ -270,7 +270,7 @@ fn run_pipeline(
         completes,
         ignored: file.premises().ignore.clone(),
         confirmed: file.premises().confirmed.clone(),
-        counts_copy: !file.originals().is_empty(),
+        counts_copy: !file.premises().originals.is_empty(),
         lines,
     })
 }
@@ -416,7 +416,7 @@ fn read_completed(
 /// Adds the files whose figures were copied to `sources`. Returns an error if one has changed, since its copy is then
 /// out of date.
 fn add_originals(folder: &Folder, file: &ElectionFile, sources: &mut Vec<Source>) -> Result<(), Error> {
-    for original in file.originals() {
+    for original in &file.premises().originals {
         let (name, span) = (original.file.get_ref(), original.file.span());
         let bytes = folder.read(name).map_err(|error| error.spot_in(file, span.clone()))?;
         if bytes.sha256 != original.sha256 {

@@ -24,7 +24,7 @@ pub(crate) fn policy(
         names_voters: file.premises().names_voters
             || toml.content.starts_with(PRIVATE_MARKER)
             || forms.any(|form| !form.voter.is_empty()),
-        definition_has_digests: !file.originals().is_empty(),
+        definition_has_digests: !file.premises().originals.is_empty(),
         ..Policy::new(election, counts, settings.min_ballots.as_ref().map(|minimum| *minimum.get_ref()))
     }
 }

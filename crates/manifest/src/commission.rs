@@ -37,7 +37,7 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<CommissionFormat>) -> R
         refuse_repetition(file, one, &member, &members)?;
         members.push(member);
     }
-    let all = u64::try_from(members.len()).unwrap_or(u64::MAX);
+    let all = members.len() as u64;
     if all == 0 {
         return Err(file.complain(at, msg!("commission-empty")).help(msg!("hint-add-member")));
     }
@@ -53,7 +53,7 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<CommissionFormat>) -> R
     };
     let keys = members.iter().filter(|member| member.key.is_some()).count();
     // A commission that has no keys at all is only named; one that has some, but too few, is a mistake that would be found too late.
-    if keys > 0 && u64::try_from(keys).unwrap_or(u64::MAX) < must_sign {
+    if keys > 0 && (keys as u64) < must_sign {
         let span = format.must_sign.as_ref().map_or(at, Spanned::span);
         let message = msg!("too-few-keys", must_sign, keys, all);
         return Err(file.complain(span, message).help(msg!("hint-add-keys")));

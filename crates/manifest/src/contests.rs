@@ -14,6 +14,7 @@ use toml::Spanned;
 use super::format::{
     AnnouncedRegionsFormat, ConstituencyFormat, ContestFormat, DroppedOutFormat, ElectionFormat, OptionFormat,
 };
+use super::values::OptionalKey;
 use super::{Constituencies, ContestSettings, ElectionFile, parties, ranked, rule};
 use saylau_sources::error::Error;
 use saylau_tally::Kind;
@@ -66,8 +67,10 @@ fn read_contest(
             .help(msg!("hint-entitled-per-constituency")));
     }
     let listed = match constituencies {
-        Constituencies::Nation => vec![nation(file, format, shared.clone())?],
-        Constituencies::AsFound if shared.is_empty() && !options_as_found => return Err(no_options(file, format)),
+        Constituencies::Nation | Constituencies::AsFound if shared.is_empty() && !options_as_found => {
+            return Err(no_options(file, format));
+        }
+        Constituencies::Nation => vec![nation(format.entitled.value(), shared.clone())],
         Constituencies::AsFound => Vec::new(),
         Constituencies::Listed => read_constituencies(file, format, &kind, &shared, (election, parties))?,
     };
@@ -79,8 +82,9 @@ fn read_contest(
         shared,
         options_at: own.chain(&format.option).map(|option| (option.id.get_ref().clone(), option.id.span())).collect(),
         own_ballot: format.constituency.iter().map(|constituency| !constituency.option.is_empty()).collect(),
-        second_round: format.round.as_ref().is_some_and(|round| *round.get_ref() == 2),
-        first_preferences: format.ranks.is_some() || ranks_in_a_source(election, format.id.get_ref()),
+        second_round: format.round.value() == Some(2),
+        first_preferences: format.ranks.is_some()
+            || election.source.iter().any(|source| source.ranks_in(format.id.get_ref())),
         votes_unsaid: (several && format.votes_each.is_none()).then(|| format.id.span()),
         votes_said: format.votes_each.is_some(),
         date: second_day(file, format, election)?,
@@ -89,21 +93,29 @@ fn read_contest(
     let title = file.name_or(format.title.as_ref(), &id)?;
     let round = read_round(file, format)?;
     let votes_each = votes_each(file, format, &kind)?;
-    Ok((
-        Contest {
-            id,
-            title,
-            kind,
-            round,
-            votes_each,
-            quorum: None,
-            lists: saylau_tally::ListSettings::new(),
-            ranked: false,
-            annulments: Vec::new(),
-            constituencies: listed.into(),
-        },
-        settings,
-    ))
+    Ok((Contest { title, round, votes_each, ..new_contest(id, kind, listed) }, settings))
+}
+
+/// Creates a first round with one vote per voter, titled by its identifier.
+pub(super) fn new_contest(id: Id, kind: ContestKind, constituencies: Vec<Constituency>) -> Contest {
+    Contest {
+        title: Text::same(id.as_str()),
+        id,
+        kind,
+        round: Round::First,
+        votes_each: 1,
+        quorum: None,
+        lists: saylau_tally::ListSettings::new(),
+        ranked: false,
+        annulments: Vec::new(),
+        constituencies: constituencies.into(),
+    }
+}
+
+/// Creates the single constituency of a nationwide contest.
+pub(super) fn nation(entitled: Option<u64>, options: Vec<BallotOption>) -> Constituency {
+    let id = Id::nation();
+    Constituency { name: Text::same(id.as_str()), id, region: None, seats: None, entitled, options: options.into() }
 }
 
 /// Whether the files name the options; those that the contest lists then only say more about some of them. The answers to a question are all listed.
@@ -118,11 +130,6 @@ fn options_as_found(file: &ElectionFile, format: &ContestFormat, kind: &ContestK
         }
         None => Ok(true),
     }
-}
-
-/// Whether a source says what ranks mean, as sources of one contest may.
-fn ranks_in_a_source(election: &ElectionFormat, contest: &str) -> bool {
-    election.source.iter().any(|source| source.ranks_in(contest))
 }
 
 fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFormat) -> Result<ContestKind, Error> {
@@ -149,7 +156,7 @@ fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFor
         Kind::MaslikhatConstituency => maslikhat(format, Some(FilledBy::Constituencies)),
         Kind::MaslikhatByElection => maslikhat(format, Some(FilledBy::ByElection)),
         Kind::Referendum => ContestKind::Referendum {
-            amends_constitution: format.amends_constitution.as_ref().map(|amends| *amends.get_ref()),
+            amends_constitution: format.amends_constitution.value(),
             announced_regions: announced_regions(file, format)?,
         },
         Kind::Custom => {
@@ -200,7 +207,7 @@ fn votes_each(file: &ElectionFile, format: &ContestFormat, kind: &ContestKind) -
 }
 
 fn maslikhat(format: &ContestFormat, by: Option<FilledBy>) -> ContestKind {
-    ContestKind::Maslikhat { level: format.level.as_ref().map(|level| *level.get_ref()), by }
+    ContestKind::Maslikhat { level: format.level.value(), by }
 }
 
 /// What was announced of the regions of a referendum.
@@ -216,7 +223,7 @@ fn announced_regions(file: &ElectionFile, format: &ContestFormat) -> Result<Opti
 
 fn where_from(file: &ElectionFile, format: &ContestFormat) -> Result<Constituencies, Error> {
     let listed = format.constituency.first().map(|constituency| constituency.id.span());
-    let as_found = format.constituencies.as_ref().map(Spanned::span);
+    let as_found = format.constituencies.span();
     let of_nation =
         matches!(format.kind.get_ref(), Kind::President | Kind::MajilisList | Kind::KurultaiList | Kind::Referendum);
     match (listed, as_found) {
@@ -231,14 +238,6 @@ fn where_from(file: &ElectionFile, format: &ContestFormat) -> Result<Constituenc
             Err(file.complain(format.kind.span(), msg!("constituencies-missing")).help(msg!("hint-add-constituencies")))
         }
     }
-}
-
-fn nation(file: &ElectionFile, format: &ContestFormat, options: Vec<BallotOption>) -> Result<Constituency, Error> {
-    if options.is_empty() && format.options.is_none() {
-        return Err(no_options(file, format));
-    }
-    let (id, entitled) = (Id::nation(), format.entitled.as_ref().map(|entitled| *entitled.get_ref()));
-    Ok(Constituency { name: Text::same(id.as_str()), id, region: None, seats: None, entitled, options: options.into() })
 }
 
 fn no_options(file: &ElectionFile, format: &ContestFormat) -> Error {
@@ -354,15 +353,14 @@ fn check_roles(
     options: &[BallotOption],
 ) -> Result<(), Error> {
     let Some(last) = formats.last() else { return Ok(()) };
-    let wanted: &[(&[Role], Message)] = if is_question(kind) {
-        &[(&[Role::Yes], msg!("yes-option-missing")), (&[Role::No], msg!("no-option-missing"))]
-    } else {
-        &[(&[Role::Contender, Role::WriteIn], msg!("nobody-electable"))]
+    let lacks = |role| options.iter().all(|option| option.role != role);
+    let message = match is_question(kind) {
+        true if lacks(Role::Yes) => msg!("yes-option-missing"),
+        true if lacks(Role::No) => msg!("no-option-missing"),
+        false if lacks(Role::Contender) && lacks(Role::WriteIn) => msg!("nobody-electable"),
+        _ => return Ok(()),
     };
-    match wanted.iter().find(|(roles, _)| options.iter().all(|option| !roles.contains(&option.role))) {
-        Some((_, message)) => Err(file.complain(last.id.span(), message.clone())),
-        None => Ok(()),
-    }
+    Err(file.complain(last.id.span(), message))
 }
 
 fn is_question(kind: &ContestKind) -> bool {
@@ -370,7 +368,7 @@ fn is_question(kind: &ContestKind) -> bool {
 }
 
 fn read_round(file: &ElectionFile, format: &ContestFormat) -> Result<Round, Error> {
-    let number = format.round.as_ref().map_or(1, |round| *round.get_ref());
+    let number = format.round.value().unwrap_or(1);
     match (number, &format.follows) {
         (1, None) => Ok(Round::First),
         (2, Some(follows)) => Ok(Round::Second {
@@ -385,7 +383,7 @@ fn read_round(file: &ElectionFile, format: &ContestFormat) -> Result<Round, Erro
             None => Ok(Round::Second { follows: file.id(&format.id)?, dropped_out: Vec::new() }),
         },
         _ => {
-            let span = format.round.as_ref().map_or_else(|| format.id.span(), Spanned::span);
+            let span = format.round.span().unwrap_or(format.id.span());
             Err(file.complain(span, msg!("round-out-of-range")))
         }
     }
@@ -398,7 +396,7 @@ fn needs_first_round(file: &ElectionFile, span: std::ops::Range<usize>) -> Error
 /// The day of a second round.
 fn second_day(file: &ElectionFile, format: &ContestFormat, election: &ElectionFormat) -> Result<Option<Date>, Error> {
     let Some(written) = &format.date else { return Ok(None) };
-    if format.follows.is_none() && format.round.as_ref().is_some_and(|round| *round.get_ref() == 2) {
+    if format.follows.is_none() && format.round.value() == Some(2) {
         return Err(needs_first_round(file, written.span()));
     }
     if format.follows.is_none() {

@@ -146,13 +146,10 @@ pub(super) fn acceptances(
 ) -> Result<Vec<(Range<usize>, Acceptance)>, Error> {
     let mut acceptances: Vec<(Range<usize>, Acceptance)> = Vec::new();
     for format in formats {
-        let contest = match &format.contest {
-            Some(name) => Some(election.contests[file.contest(name, election)?].id.clone()),
-            None => None,
-        };
+        let contest = format.contest.as_ref().map(|name| file.contest(name, election)).transpose()?;
         let acceptance = Acceptance {
             code: format.code.get_ref().clone(),
-            contest,
+            contest: contest.map(|index| election.contests[index].id.clone()),
             station: format.station.as_ref().map(|station| file.id(station)).transpose()?,
             author: format.author.as_ref().map(|author| file.statement(&msg!("noun-author"), author)).transpose()?,
             date: format.date.as_ref().map(|date| file.date(date)).transpose()?,

@@ -135,6 +135,7 @@ pub struct BelowSettings {
 }
 
 /// What a contest says beyond [`saylau_tally::election::Contest`].
+#[derive(Default)]
 #[allow(clippy::struct_excessive_bools, reason = "each is a key of its own")]
 pub struct ContestSettings {
     /// Where the constituencies come from.
@@ -162,9 +163,10 @@ pub struct ContestSettings {
 }
 
 /// Where the constituencies of a contest come from.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Constituencies {
     /// There is one, the nation.
+    #[default]
     Nation,
     /// They are listed.
     Listed,
@@ -175,11 +177,6 @@ pub enum Constituencies {
 /// The text of `election.toml`, to point into.
 pub struct ElectionFile {
     text: TomlText,
-    warnings: OnceLock<Vec<(Option<Id>, Text)>>,
-    notices: OnceLock<Vec<Text>>,
-    originals: OnceLock<Vec<Original>>,
-    settles_totals: OnceLock<bool>,
-    unstated: OnceLock<Vec<Unstated>>,
     premises: OnceLock<Premises>,
 }
 
@@ -199,41 +196,7 @@ impl ElectionFile {
 
     /// The same of a definition that has another name.
     pub fn named(name: &str, content: &[u8]) -> Result<Self, Error> {
-        TomlText::new(name, content).map(|text| Self {
-            text,
-            warnings: OnceLock::new(),
-            notices: OnceLock::new(),
-            originals: OnceLock::new(),
-            settles_totals: OnceLock::new(),
-            unstated: OnceLock::new(),
-            premises: OnceLock::new(),
-        })
-    }
-
-    /// The check and the text of each `[[warning]]`, once the settings have been read.
-    pub fn warnings(&self) -> &[(Option<Id>, Text)] {
-        self.warnings.get().map_or(&[], Vec::as_slice)
-    }
-
-    /// The facts that the result tells right below its outcome, once the settings are read.
-    pub fn notices(&self) -> &[Text] {
-        self.notices.get().map_or(&[], Vec::as_slice)
-    }
-
-    /// Its `[[original]]` tables, once its settings have been read.
-    pub fn originals(&self) -> &[Original] {
-        self.originals.get().map_or(&[], Vec::as_slice)
-    }
-
-    /// Whether a total row may agree with the corrected figures instead of the written ones, once its settings have
-    /// been read.
-    pub fn settles_totals(&self) -> bool {
-        self.settles_totals.get() == Some(&true)
-    }
-
-    /// What each contest says of figures that the files do not state, once its settings have been read.
-    pub fn unstated(&self) -> &[Unstated] {
-        self.unstated.get().map_or(&[], Vec::as_slice)
+        TomlText::new(name, content).map(|text| Self { text, premises: OnceLock::new() })
     }
 
     /// What the result rests on besides its files. Read the settings first.
@@ -244,8 +207,7 @@ impl ElectionFile {
     /// A place in the file, as findings name it.
     pub fn place(&self, span: Range<usize>) -> Place {
         let spot = self.spot(span);
-        let number = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
-        Place { file: FILE.to_owned(), line: number(spot.line), column: Some(number(spot.column())) }
+        Place { file: FILE.to_owned(), line: spot.line as u64, column: Some(spot.column() as u64) }
     }
 
     /// Parses the keys without validating their values.
@@ -273,12 +235,6 @@ impl ElectionFile {
         premises::apply_law(self, &format.law, &mut election)?;
         let premises = premises::read(self, &format, &election)?;
         self.premises.get_or_init(|| premises);
-        let unstated = format
-            .contest
-            .iter()
-            .map(|one| unstated::read(self, one.get_ref(), format.law.quorum.is_some()))
-            .collect::<Result<_, _>>()?;
-        self.unstated.get_or_init(|| unstated);
         let stations = self.stations(&format)?;
         let reported = self.reported(&format, stations)?;
 
@@ -294,13 +250,6 @@ impl ElectionFile {
         let decisions = decisions::decisions(self, &format.decision, &election, &contest_settings)?;
         let acceptances = decisions::acceptances(self, &format.acceptance, &election)?;
         let assumptions = format.assumption.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;
-        let warnings = format.warning.into_iter().map(|one| Ok((one.check, self.name(&one.text)?)));
-        let warnings = warnings.collect::<Result<_, Error>>()?;
-        self.warnings.get_or_init(|| warnings);
-        self.settles_totals.get_or_init(|| format.corrections.as_ref().is_some_and(|table| table.settle_totals));
-        let notices = format.notice.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;
-        self.notices.get_or_init(|| notices);
-        self.originals.get_or_init(|| format.original);
         let date = format.date.span();
         let calendar = format.calendar.map(|calendar| (calendar, date));
         let commission = format.commission.map(|format| commission::read(self, &format)).transpose()?;
@@ -429,9 +378,8 @@ impl ElectionFile {
         let written = date.get_ref();
         match (written.date, written.time, written.offset) {
             (Some(day), None, None) => {
-                let part = |part: u8| i8::try_from(part).map_err(|_| wrong(msg!("no-such-date")));
-                let year = i16::try_from(day.year).map_err(|_| wrong(msg!("no-such-date")))?;
-                Date::new(year, part(day.month)?, part(day.day)?).map_err(|_| wrong(msg!("no-such-date")))
+                let year = day.year.cast_signed();
+                Date::new(year, day.month.cast_signed(), day.day.cast_signed()).map_err(|_| wrong(msg!("no-such-date")))
             }
             _ => Err(wrong(msg!("time-not-allowed"))),
         }

@@ -1,7 +1,5 @@
 //! The keys `others`, `threshold_in` and `list_threshold` of a contest.
 
-use std::ops::Range;
-
 use saylau_sources::error::Error;
 use saylau_tally::ThresholdIn;
 use saylau_tally::share::Threshold;
@@ -9,6 +7,7 @@ use toml::Spanned;
 
 use crate::ElectionFile;
 use crate::format::ContestFormat;
+use crate::values::OptionalKey;
 
 /// The list settings of one contest as they are written. The names are validated after the count, since the files may
 /// supply the ballot paper.
@@ -25,12 +24,12 @@ pub struct StatedLists {
 
 pub(super) fn read(file: &ElectionFile, contest: &ContestFormat) -> Result<StatedLists, Error> {
     let rule = contest.rule.as_ref().map(Spanned::get_ref);
-    let named = |name: &str, span: Range<usize>| Spanned::new(span, name.to_owned());
     let thresholds = rule.and_then(|rule| rule.list_threshold.as_ref()).into_iter().flat_map(Spanned::get_ref);
-    let thresholds = thresholds.map(|(name, bar)| Ok((named(name, bar.span()), crate::threshold::read(file, bar)?)));
+    let thresholds =
+        thresholds.map(|(name, bar)| Ok((Spanned::new(bar.span(), name.clone()), crate::threshold::read(file, bar)?)));
     Ok(StatedLists {
         others: contest.others.clone(),
-        threshold_in: rule.and_then(|rule| Some(*rule.threshold_in.as_ref()?.get_ref())).unwrap_or_default(),
+        threshold_in: rule.and_then(|rule| rule.threshold_in.value()).unwrap_or_default(),
         thresholds: thresholds.collect::<Result<_, Error>>()?,
     })
 }

@@ -5,6 +5,7 @@ use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::law::Edition;
+use saylau_tally::text::{Id, Text};
 use serde::{Deserialize, Serialize};
 use toml::Spanned;
 
@@ -13,7 +14,8 @@ use crate::format::{BarFormat, ElectionFormat};
 use crate::revision::{self, ElectionFlags};
 use crate::values::OneOrMany;
 use crate::{
-    ElectionFile, LowerCommission, PartSettings, StatedAnnulment, StatedLists, annulments, levels, list_settings, lists,
+    ElectionFile, LowerCommission, Original, PartSettings, StatedAnnulment, StatedLists, Unstated, annulments, levels,
+    list_settings, lists, unstated,
 };
 use saylau_tally::law::deputies::PartyList;
 use saylau_tally::replacement::Earlier;
@@ -52,6 +54,16 @@ pub struct Premises {
     pub ignore: Vec<String>,
     /// The doubts about the reading that were answered with `--confirm`, such as `name=Kim`.
     pub confirmed: Vec<String>,
+    /// The check and text of each `[[warning]]`.
+    pub warnings: Vec<(Option<Id>, Text)>,
+    /// The notices that the result shows directly below its outcome.
+    pub notices: Vec<Text>,
+    /// The `[[original]]` tables.
+    pub originals: Vec<Original>,
+    /// Whether a total row may match the corrected figures instead of the original ones.
+    pub settles_totals: bool,
+    /// For each contest, the figures that `election.toml` supplies because the files lack them.
+    pub unstated: Vec<Unstated>,
 }
 
 /// One `[[expect]]`: what the stations of a place add up to.
@@ -160,5 +172,18 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
         has_guessed_columns: readings().map(|reading| reading.columns == Columns::Guessed).max(),
         has_found_paper: readings().filter_map(|reading| Some(reading.ballot_paper? == BallotPaper::AsFound)).max(),
         controls: format.expect.iter().map(control).collect::<Result<_, _>>()?,
+        warnings: format
+            .warning
+            .iter()
+            .map(|warning| Ok((warning.check.clone(), file.name(&warning.text)?)))
+            .collect::<Result<_, Error>>()?,
+        notices: format.notice.iter().map(|notice| file.name(&notice.text)).collect::<Result<_, _>>()?,
+        originals: format.original.clone(),
+        settles_totals: format.corrections.as_ref().is_some_and(|table| table.settle_totals),
+        unstated: format
+            .contest
+            .iter()
+            .map(|contest| unstated::read(file, contest.get_ref(), format.law.quorum.is_some()))
+            .collect::<Result<_, _>>()?,
     })
 }

@@ -2,12 +2,13 @@
 
 use jiff::civil::date;
 use saylau_sources::error::Error;
-use saylau_tally::election::{Constituency, Contest, ContestKind, Election, Round};
+use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::rules::CustomRule;
 use saylau_tally::text::{Id, Text};
 use serde::Deserialize;
 use toml::Spanned;
 
+use super::contests::{nation, new_contest};
 use super::described::DescribedFormat;
 use super::layouts::SourceFormat;
 use super::values::{Name, OneOrMany};
@@ -21,11 +22,6 @@ struct ProfileFormat {
 }
 
 impl ElectionFile {
-    /// The profile of these bytes; `name` is shown in errors.
-    pub fn profile(name: &str, content: &[u8]) -> Result<Self, Error> {
-        Self::named(name, content)
-    }
-
     /// Returns the sources of a profile, each with its contest and its share of these files.
     pub fn profile_sources(&self, files: &[String]) -> Result<Vec<Spanned<DescribedFormat>>, Error> {
         Ok(self.profile_format(files)?.source)
@@ -78,10 +74,12 @@ impl ElectionFile {
             // What a file calls a contest and cannot be a name is told with its row.
             let Ok(id) = Id::new(name) else { continue };
             if election.contest(&id).is_none() {
-                election.contests.push(contest(id, constituencies));
+                let listed = Vec::from_iter((!in_constituencies).then(|| nation(None, Vec::new())));
+                election.contests.push(new_contest(id, ContestKind::Custom(CustomRule::Count), listed));
             }
         }
-        let contests: Vec<ContestSettings> = election.contests.iter().map(|_| as_found(constituencies)).collect();
+        let as_found = |_| ContestSettings { constituencies, options_as_found: true, ..ContestSettings::default() };
+        let contests: Vec<_> = election.contests.iter().map(as_found).collect();
         let described = format.source.into_iter().map(|source| SourceFormat::Described(source.into())).collect();
         let (_, mut sources) = sources::read(self, None, described, &election, &contests)?;
         // All contests are counted, so there are no others.
@@ -113,46 +111,4 @@ impl ElectionFile {
 /// The name of a file without its folders.
 fn name_of(path: &str) -> String {
     path.rsplit('/').next().unwrap_or(path).to_owned()
-}
-
-fn contest(id: Id, constituencies: Constituencies) -> Contest {
-    let nation = |id: Id| Constituency {
-        name: Text::same(id.as_str()),
-        id,
-        region: None,
-        seats: None,
-        entitled: None,
-        options: Vec::new().into(),
-    };
-    let listed = if constituencies == Constituencies::Nation { vec![nation(Id::nation())] } else { Vec::new() };
-    let title = Text::same(id.as_str());
-    let kind = ContestKind::Custom(CustomRule::Count);
-    Contest {
-        id,
-        title,
-        kind,
-        round: Round::First,
-        votes_each: 1,
-        quorum: None,
-        lists: saylau_tally::ListSettings::new(),
-        ranked: false,
-        annulments: Vec::new(),
-        constituencies: listed.into(),
-    }
-}
-
-fn as_found(constituencies: Constituencies) -> ContestSettings {
-    ContestSettings {
-        date: None,
-        assumed: Vec::new(),
-        constituencies,
-        options_as_found: true,
-        shared: Vec::new(),
-        options_at: std::collections::BTreeMap::new(),
-        own_ballot: Vec::new(),
-        second_round: false,
-        first_preferences: false,
-        votes_unsaid: None,
-        votes_said: false,
-    }
 }

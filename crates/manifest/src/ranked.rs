@@ -3,10 +3,10 @@
 use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_tally::election::{Contest, Role};
-use toml::Spanned;
 
 use super::ElectionFile;
 use super::format::{ContestFormat, ElectionFormat};
+use super::values::OptionalKey;
 
 /// Refuses what a ranked count would have to ignore. Any other contest passes.
 pub(super) fn check(
@@ -20,15 +20,14 @@ pub(super) fn check(
     }
     let in_a_source = election.source.iter().any(|source| source.ranks_in(contest.id.as_str()));
     let keys = [
-        ("ranks", format.ranks.as_ref().map(Spanned::span).or_else(|| in_a_source.then(|| format.id.span()))),
-        ("votes_each", format.votes_each.as_ref().map(Spanned::span)),
-        ("follows", format.follows.as_ref().map(Spanned::span)),
+        ("ranks", format.ranks.span().or_else(|| in_a_source.then(|| format.id.span()))),
+        ("votes_each", format.votes_each.span()),
+        ("follows", format.follows.span()),
     ];
     if let Some((key, span)) = keys.into_iter().find_map(|(key, span)| Some((key, span?))) {
         return Err(file.complain(span, msg!("key-unused-in-ranked", key)).help(msg!("hint-remove-or-change-rule")));
     }
-    let parts =
-        election.part.as_ref().map(Spanned::span).or_else(|| election.below.first().map(|below| below.result.span()));
+    let parts = election.part.span().or_else(|| election.below.first().map(|below| below.result.span()));
     if let Some(span) = parts {
         return Err(file.complain(span, msg!("ranked-from-parts")).help(msg!("hint-ranked-single-manifest")));
     }

@@ -7,6 +7,7 @@ use toml::Spanned;
 
 use super::ElectionFile;
 use super::format::{MethodName, RuleFormat};
+use super::values::OptionalKey;
 use saylau_sources::error::Error;
 use saylau_tally::Rule;
 
@@ -24,23 +25,20 @@ pub(super) fn read(
         error.help(msg!("hint-add-key-line", key))
     };
     let bar = rule.bar.as_ref().map(|bar| crate::threshold::read(file, bar)).transpose()?;
-    let base = rule.base.as_ref().map(|base| *base.get_ref());
-    let seats = match &rule.seats {
-        Some(seats) if *seats.get_ref() == 0 => {
-            return Err(file.complain(seats.span(), msg!("seats-zero")));
-        }
-        Some(seats) => Some(*seats.get_ref()),
-        None => None,
-    };
+    let base = rule.base.value();
+    if let Some(seats) = rule.seats.as_ref().filter(|seats| *seats.get_ref() == 0) {
+        return Err(file.complain(seats.span(), msg!("seats-zero")));
+    }
+    let seats = rule.seats.value();
     let method = || rule.method.as_ref().ok_or_else(|| missing("method"));
     let other_method = |method: &Spanned<MethodName>, known: &str| {
         file.complain(method.span(), msg!("method-of-other-rule")).help(msg!("hint-expected-one-of", known))
     };
     let usual = Reading::default();
     let reading = Reading {
-        overvote: said(rule.overvote.as_ref(), usual.overvote),
-        skipped_ranks: said(rule.skipped_ranks.as_ref(), usual.skipped_ranks),
-        repeated: said(rule.repeated.as_ref(), usual.repeated),
+        overvote: rule.overvote.value().unwrap_or(usual.overvote),
+        skipped_ranks: rule.skipped_ranks.value().unwrap_or(usual.skipped_ranks),
+        repeated: rule.repeated.value().unwrap_or(usual.repeated),
     };
     Ok(match name {
         Rule::Count => CustomRule::Count,
@@ -58,7 +56,7 @@ pub(super) fn read(
         Rule::Majority => CustomRule::Majority {
             bar: bar.ok_or_else(|| missing("bar"))?,
             base: base.ok_or_else(|| missing("base"))?,
-            runoff: *rule.runoff.as_ref().ok_or_else(|| missing("runoff"))?.get_ref(),
+            runoff: rule.runoff.value().ok_or_else(|| missing("runoff"))?,
         },
         Rule::Plurality => CustomRule::Plurality { seats: seats.ok_or_else(|| missing("seats"))? },
         Rule::Question => CustomRule::Question {
@@ -67,9 +65,9 @@ pub(super) fn read(
             base: base.ok_or_else(|| missing("base"))?,
         },
         Rule::InstantRunoff => CustomRule::InstantRunoff {
-            batch: said(rule.batch.as_ref(), false),
-            until_two: said(rule.until_two.as_ref(), false),
-            ties: said(rule.ties.as_ref(), Ties::Lot),
+            batch: rule.batch.value().unwrap_or(false),
+            until_two: rule.until_two.value().unwrap_or(false),
+            ties: rule.ties.value().unwrap_or(Ties::Lot),
             reading,
         },
         Rule::Stv => {
@@ -81,35 +79,31 @@ pub(super) fn read(
             CustomRule::Stv {
                 method,
                 seats: seats.ok_or_else(|| missing("seats"))?,
-                ties: said(rule.ties.as_ref(), ties),
+                ties: rule.ties.value().unwrap_or(ties),
                 reading,
             }
         }
     })
 }
 
-fn said<T: Copy>(value: Option<&Spanned<T>>, usual: T) -> T {
-    value.map_or(usual, |value| *value.get_ref())
-}
-
 fn refuse_strange_keys(file: &ElectionFile, rule: &RuleFormat, name: Rule) -> Result<(), Error> {
     type Key<'a> = (&'a str, Option<std::ops::Range<usize>>, &'a [Rule]);
     let ranked = &[Rule::InstantRunoff, Rule::Stv];
     let keys: [Key; 14] = [
-        ("threshold_in", rule.threshold_in.as_ref().map(Spanned::span), &[Rule::PartyList]),
-        ("list_threshold", rule.list_threshold.as_ref().map(Spanned::span), &[Rule::PartyList]),
-        ("seats", rule.seats.as_ref().map(Spanned::span), &[Rule::PartyList, Rule::Plurality, Rule::Stv]),
-        ("bar", rule.bar.as_ref().map(Spanned::span), &[Rule::PartyList, Rule::Majority, Rule::Question]),
-        ("quorum", rule.quorum.as_ref().map(Spanned::span), &[Rule::Question]),
-        ("base", rule.base.as_ref().map(Spanned::span), &[Rule::PartyList, Rule::Majority, Rule::Question]),
-        ("method", rule.method.as_ref().map(Spanned::span), &[Rule::PartyList, Rule::Stv]),
-        ("runoff", rule.runoff.as_ref().map(Spanned::span), &[Rule::Majority]),
-        ("overvote", rule.overvote.as_ref().map(Spanned::span), ranked),
-        ("skipped_ranks", rule.skipped_ranks.as_ref().map(Spanned::span), ranked),
-        ("repeated", rule.repeated.as_ref().map(Spanned::span), ranked),
-        ("ties", rule.ties.as_ref().map(Spanned::span), ranked),
-        ("batch", rule.batch.as_ref().map(Spanned::span), &[Rule::InstantRunoff]),
-        ("until_two", rule.until_two.as_ref().map(Spanned::span), &[Rule::InstantRunoff]),
+        ("threshold_in", rule.threshold_in.span(), &[Rule::PartyList]),
+        ("list_threshold", rule.list_threshold.span(), &[Rule::PartyList]),
+        ("seats", rule.seats.span(), &[Rule::PartyList, Rule::Plurality, Rule::Stv]),
+        ("bar", rule.bar.span(), &[Rule::PartyList, Rule::Majority, Rule::Question]),
+        ("quorum", rule.quorum.span(), &[Rule::Question]),
+        ("base", rule.base.span(), &[Rule::PartyList, Rule::Majority, Rule::Question]),
+        ("method", rule.method.span(), &[Rule::PartyList, Rule::Stv]),
+        ("runoff", rule.runoff.span(), &[Rule::Majority]),
+        ("overvote", rule.overvote.span(), ranked),
+        ("skipped_ranks", rule.skipped_ranks.span(), ranked),
+        ("repeated", rule.repeated.span(), ranked),
+        ("ties", rule.ties.span(), ranked),
+        ("batch", rule.batch.span(), &[Rule::InstantRunoff]),
+        ("until_two", rule.until_two.span(), &[Rule::InstantRunoff]),
     ];
     for (key, span, rules) in keys {
         if let Some(span) = span.filter(|_| !rules.contains(&name)) {

@@ -379,10 +379,7 @@ impl Reading<'_> {
         contest: &ContestOf,
         accounts: bool,
     ) -> Result<BTreeMap<String, String>, Error> {
-        let as_found = match contest {
-            ContestOf::Source(contest) => self.contests[*contest].options_as_found,
-            ContestOf::Columns(_) | ContestOf::File => self.contests.iter().any(|contest| contest.options_as_found),
-        };
+        let as_found = self.contests[self.positions(contest)].iter().any(|contest| contest.options_as_found);
         let is_known = |name: &str| self.has_option(contest, name);
         let mut choices = BTreeMap::new();
         for (spelling, meaning) in written {
@@ -432,8 +429,7 @@ fn refuse_unknown_options(
         ContestOf::Columns(_) | ContestOf::File => true,
     };
     for (at, _) in contests.iter().enumerate().filter(|(_, contest)| contest.options_as_found) {
-        let others = sources.iter().filter(|source| source.layout.free_form().is_none() && about(source, at));
-        if let Some(source) = others.into_iter().next() {
+        if let Some(source) = sources.iter().find(|source| source.layout.free_form().is_none() && about(source, at)) {
             let id = &election.contests[at].id;
             return Err(file
                 .complain(source.columns_at.clone(), msg!("layout-needs-options", id))

@@ -14,7 +14,7 @@ use saylau_tally::Kind;
 
 /// What one contest says of figures that its files do not state.
 #[non_exhaustive]
-#[derive(Default)]
+#[derive(Debug, Default)]
 pub struct Unstated {
     /// Whether a station that states neither its invalid ballots nor those in its boxes has no invalid ones.
     pub invalid_is_zero: bool,

@@ -6,11 +6,12 @@
 use std::collections::BTreeMap;
 use std::fmt;
 use std::marker::PhantomData;
+use std::ops::Range;
 
 use saylau_i18n::message::msg;
 use saylau_tally::text::Text;
-use serde::de::value::MapAccessDeserializer;
-use serde::de::{Error as _, MapAccess, SeqAccess, Visitor};
+use serde::de::value::{MapAccessDeserializer, SeqAccessDeserializer};
+use serde::de::{Error, IntoDeserializer, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use toml::Spanned;
 use toml::value::Datetime;
@@ -24,6 +25,30 @@ pub fn unspanned<T>(value: T) -> Spanned<T> {
 pub fn date(date: jiff::civil::Date) -> Spanned<Datetime> {
     let year = date.year().try_into().unwrap_or(0);
     unspanned(toml::value::Date { year, month: date.month().unsigned_abs(), day: date.day().unsigned_abs() }.into())
+}
+
+/// Accessors for an optional key.
+pub(crate) trait OptionalKey<T> {
+    /// Returns the position of the value in the file.
+    fn span(&self) -> Option<Range<usize>>;
+
+    /// Returns the value without its position.
+    fn value(&self) -> Option<T>
+    where
+        T: Copy;
+}
+
+impl<T> OptionalKey<T> for Option<Spanned<T>> {
+    fn span(&self) -> Option<Range<usize>> {
+        self.as_ref().map(Spanned::span)
+    }
+
+    fn value(&self) -> Option<T>
+    where
+        T: Copy,
+    {
+        self.as_ref().map(|value| *value.get_ref())
+    }
 }
 
 pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
@@ -53,7 +78,7 @@ impl<'de> Deserialize<'de> for Name {
                 f.write_str(&msg!("expected-localized-text").encode())
             }
 
-            fn visit_str<E: serde::de::Error>(self, text: &str) -> Result<Name, E> {
+            fn visit_str<E: Error>(self, text: &str) -> Result<Name, E> {
                 if text.trim().is_empty() {
                     Err(E::custom(msg!("name-empty").encode()))
                 } else {
@@ -63,8 +88,9 @@ impl<'de> Deserialize<'de> for Name {
 
             fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Name, A::Error> {
                 let text = Text::deserialize(MapAccessDeserializer::new(map))?;
-                let blank = |name: &Option<String>| name.as_ref().is_some_and(|name| name.trim().is_empty());
-                if text.is_empty() || blank(&text.kk) || blank(&text.ru) || blank(&text.en) {
+                if text.is_empty()
+                    || [&text.kk, &text.ru, &text.en].into_iter().flatten().any(|name| name.trim().is_empty())
+                {
                     return Err(A::Error::custom(msg!("name-translation-empty").encode()));
                 }
                 Ok(Name(text))
@@ -126,24 +152,20 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for OneOrManyInside<T> {
                 f.write_str(&msg!("expected-value-or-list").encode())
             }
 
-            fn visit_str<E: serde::de::Error>(self, text: &str) -> Result<Self::Value, E> {
-                T::deserialize(serde::de::value::StrDeserializer::new(text)).map(OneOrManyInside::One)
+            fn visit_str<E: Error>(self, text: &str) -> Result<Self::Value, E> {
+                T::deserialize(text.into_deserializer()).map(OneOrManyInside::One)
             }
 
-            fn visit_i64<E: serde::de::Error>(self, number: i64) -> Result<Self::Value, E> {
-                T::deserialize(serde::de::value::I64Deserializer::new(number)).map(OneOrManyInside::One)
+            fn visit_i64<E: Error>(self, number: i64) -> Result<Self::Value, E> {
+                T::deserialize(number.into_deserializer()).map(OneOrManyInside::One)
             }
 
             fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Self::Value, A::Error> {
                 T::deserialize(MapAccessDeserializer::new(map)).map(OneOrManyInside::One)
             }
 
-            fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<Self::Value, A::Error> {
-                let mut many = Vec::new();
-                while let Some(value) = list.next_element()? {
-                    many.push(value);
-                }
-                Ok(OneOrManyInside::Many(many))
+            fn visit_seq<A: SeqAccess<'de>>(self, list: A) -> Result<Self::Value, A::Error> {
+                Vec::deserialize(SeqAccessDeserializer::new(list)).map(OneOrManyInside::Many)
             }
         }
         deserializer.deserialize_any(ListVisitor(PhantomData))
@@ -186,12 +208,12 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for ForContestsInside<T> {
                 f.write_str(&msg!("expected-value-or-table").encode())
             }
 
-            fn visit_str<E: serde::de::Error>(self, text: &str) -> Result<Self::Value, E> {
-                T::deserialize(serde::de::value::StrDeserializer::new(text)).map(ForContestsInside::All)
+            fn visit_str<E: Error>(self, text: &str) -> Result<Self::Value, E> {
+                T::deserialize(text.into_deserializer()).map(ForContestsInside::All)
             }
 
-            fn visit_i64<E: serde::de::Error>(self, number: i64) -> Result<Self::Value, E> {
-                T::deserialize(serde::de::value::I64Deserializer::new(number)).map(ForContestsInside::All)
+            fn visit_i64<E: Error>(self, number: i64) -> Result<Self::Value, E> {
+                T::deserialize(number.into_deserializer()).map(ForContestsInside::All)
             }
 
             fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Self::Value, A::Error> {

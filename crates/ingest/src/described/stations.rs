@@ -227,7 +227,7 @@ impl UsageReader<'_> {
                 .with("counted", saturate(total.counted));
             let contest = self.fixed_contest.or_else(|| self.scope.contest(self.texts.text(total.contest)));
             finding.contest = contest.map(|contest| self.scope.contest_id(contest).clone());
-            if self.scope.file.settles_totals()
+            if self.scope.file.premises().settles_totals
                 && self.scope.settings.sources[self.inputs.usages[usage].source].purpose == Purpose::Count
             {
                 reading

@@ -21,11 +21,12 @@ pub(crate) fn findings(scope: &Scope, election: &Election, expected: &[Expected]
         scope.settings.assumptions.iter().map(|text| message_finding(&in_each_language(text), Severity::Note));
     let warnings = scope
         .file
-        .warnings()
+        .premises()
+        .warnings
         .iter()
         .map(|(check, text)| warning(check.as_ref().map(Id::as_str), &in_each_language(text)));
     let mut findings: Vec<Finding> = assumptions.chain(warnings).collect();
-    findings.extend(scope.file.notices().iter().map(|text| notice(&in_each_language(text))));
+    findings.extend(scope.file.premises().notices.iter().map(|text| notice(&in_each_language(text))));
     for (contest, settings) in election.contests.iter().zip(&scope.settings.contests) {
         let day = settings.date.map(|date| note(Code::SecondRoundDay).with("date", Value::Date(date)));
         let is_stated = || expected.iter().any(|entry| entry.contest == contest.id && entry.stations.is_some());

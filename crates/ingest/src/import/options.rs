@@ -41,9 +41,6 @@ impl ReadOptions {
             "missing" if text == "zero" => self.is_missing_zero = true,
             "missing" => return Err(invalid()),
             "confirm" => self.confirmed.push(parse_confirmation(text)?),
-            "reading" => {
-                return Err(msg!("reading-option-removed"));
-            }
             "only" => self.filters.push(pair().map(|(column, value)| RowFilter::only(column, value))?),
             "skip" => self.filters.push(pair().map(|(column, value)| RowFilter::skip(column, value))?),
             "strict" => self.is_strict = parse_flag(text).ok_or_else(invalid)?,

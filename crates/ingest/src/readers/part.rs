@@ -115,7 +115,7 @@ impl<'a> Reader<'a> {
         let mut accounts = figures::parse_accounts(&self.accounts, row)?;
         // Drop the lower commission's assumed zero so that it is assumed again here. The combined result then reports
         // whether the outcome depends on it.
-        let is_assumed = paper.assumes_no_invalid && scope.file.unstated()[paper.contest].invalid_is_zero;
+        let is_assumed = paper.assumes_no_invalid && scope.file.premises().unstated[paper.contest].invalid_is_zero;
         if is_assumed && accounts.iter().all(|(account, _)| *account != Account::InBoxes) {
             accounts.retain(|figure| *figure != (Account::Invalid, 0));
         }
