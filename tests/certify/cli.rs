@@ -467,7 +467,7 @@ fn every_subcommand_help_has_example() {
         let run = saylau([subcommand, "--help"]);
         assert_eq!(run.code, Some(0));
         assert!(run.stdout.contains(&format!("saylau {subcommand} ")), "{}", run.stdout);
-        let (example, shared) = (run.stdout.find("Example"), run.stdout.find("Options of every command"));
+        let (example, shared) = (run.stdout.find("Example"), run.stdout.find("Global options"));
         assert!(example.is_some() && example < shared, "{}", run.stdout);
     }
     assert_eq!(saylau(["no-such-subcommand"]).code, Some(2));

@@ -106,7 +106,7 @@ pub(crate) enum Command {
 }
 
 /// The help heading for global options.
-const GLOBAL_HEADING: &str = "Options of every command";
+const GLOBAL_HEADING: &str = "Global options";
 
 /// Returns the command line definition, for example to generate man pages.
 pub fn command_line() -> clap::Command {

@@ -59,7 +59,7 @@ pub(crate) struct Arguments {
     /// The result whose open seats this repeat election fills
     #[arg(long, value_name = "RESULT")]
     completes: Option<PathBuf>,
-    /// The seats of --completes were filled and have become vacant
+    /// Treat the seats of --completes as filled and since vacated
     #[arg(long, requires = "completes")]
     by_election: bool,
     /// Print how each column is read, every step with its article and its arithmetic, and the margins

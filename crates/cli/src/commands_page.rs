@@ -73,7 +73,7 @@ fn render_page() -> String {
             write_command(&mut page, &mut seen, program.find_subcommand(name).unwrap(), "saylau");
         }
     }
-    page.push_str("\n## Options of every command\n\n| | |\n|---|---|\n");
+    page.push_str("\n## Global options\n\n| | |\n|---|---|\n");
     for argument in program.get_arguments().filter(|argument| argument.is_global_set()) {
         write_row(&mut page, argument);
     }

@@ -32,7 +32,7 @@ The election determines the chamber. Open seats are listed, and the exit code is
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// An election folder, or results: that of an election, and those of its repeat elections and by-elections
+    /// An election folder, or the results of an election and of its repeat elections and by-elections
     #[arg(required = true, value_name = "FOLDER")]
     folders: Vec<PathBuf>,
     /// Use this edition of the law instead of the one then in force
@@ -74,7 +74,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     Ok(if has_open_seats { Exit::Undecided } else { Exit::Success })
 }
 
-/// Counts the one election folder, or reads the results.
+/// Counts a single election folder, or reads the given results.
 fn read_seats(arguments: &Arguments) -> Result<Seats, Failure> {
     match &arguments.folders[..] {
         [folder] if !folder.join("record.json").is_file() || folder.join("election.toml").is_file() => {
@@ -88,13 +88,13 @@ fn read_seats(arguments: &Arguments) -> Result<Seats, Failure> {
 
 fn set_parties(seats: &mut Seats, affiliations: &Affiliations) {
     for race in &mut seats.races {
-        let own = affiliations.iter().filter(|((constituency, _), _)| *constituency == race.paper.id);
-        race.parties = own.map(|((_, option), party)| (option.clone(), party.clone())).collect();
+        let local = affiliations.iter().filter(|((constituency, _), _)| *constituency == race.paper.id);
+        race.parties = local.map(|((_, option), party)| (option.clone(), party.clone())).collect();
     }
 }
 
-/// Leaves the constituencies under appeal without a winner, and returns a step that says so. An empty `under_appeal`
-/// means every constituency.
+/// Removes the winners of the constituencies under appeal, and returns a step that records this. An empty
+/// `under_appeal` means every constituency.
 fn suspend(seats: &mut Seats, under_appeal: Option<&[Id]>) -> Result<Option<Step>, Failure> {
     let known: BTreeSet<Id> = seats.races.iter().map(|race| race.paper.id.clone()).collect();
     let suspended: BTreeSet<&Id> = match under_appeal {
@@ -112,9 +112,10 @@ fn suspend(seats: &mut Seats, under_appeal: Option<&[Id]>) -> Result<Option<Step
 }
 
 fn compose(arguments: &Arguments, seats: &Seats) -> Result<(Chamber, Composition), Failure> {
-    let of_kind = |kind: ContestKind| seats.races.iter().filter(|race| race.kind == kind).collect::<Vec<&Race>>();
-    let (colleges, constituencies) = (of_kind(ContestKind::Senate), of_kind(ContestKind::MajilisConstituency));
-    let lists = of_kind(ContestKind::MajilisList).first().map(|race| &race.determination);
+    let races_of_kind = |kind: ContestKind| seats.races.iter().filter(|race| race.kind == kind).collect::<Vec<&Race>>();
+    let (colleges, constituencies) =
+        (races_of_kind(ContestKind::Senate), races_of_kind(ContestKind::MajilisConstituency));
+    let lists = races_of_kind(ContestKind::MajilisList).first().map(|race| &race.determination);
     match (colleges.is_empty(), constituencies.is_empty() && lists.is_none()) {
         (true, false) => {
             let parties = constituencies.iter().flat_map(|race| {

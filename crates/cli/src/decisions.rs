@@ -24,10 +24,10 @@ pub(crate) struct DecisionArgs {
     /// Annul the vote in station=NAME, region=NAME or constituency=NAME. Its figures stay visible, but are not counted
     #[arg(long, value_name = "PLACE", requires_all = ["reason", "decided_by", "decided_on"])]
     annul: Vec<String>,
-    /// The contest or round that --annul is about, or "all"
+    /// The contest or round that --annul applies to, or "all"
     #[arg(long, value_name = "CONTEST", requires = "annul")]
     annul_in: Vec<String>,
-    /// Whether the annulled places vote again, where the law leaves that open
+    /// Whether the annulled places vote again, if the law does not say
     #[arg(long, value_name = "ANSWER", value_parser = ["yes", "no"], requires = "annul")]
     votes_again: Option<String>,
     /// The ballots or totals of the repeat voting, which replace the annulled figures
@@ -42,10 +42,10 @@ pub(crate) struct DecisionArgs {
     /// The reason for --accept, --annul or --replace, recorded in the result
     #[arg(long, value_name = "TEXT", requires = "reasoned", value_parser = clap::builder::NonEmptyStringValueParser::new())]
     reason: Option<String>,
-    /// The date of these decisions; without it, they have no date
+    /// The date of these decisions; none is recorded by default
     #[arg(long, value_name = "DAY", value_parser = parse_date, requires = "decided")]
     decided_on: Option<Date>,
-    /// Who made these decisions; without it, they name nobody
+    /// Who made these decisions; nobody is recorded by default
     #[arg(long, value_name = "NAME", requires = "decided", value_parser = clap::builder::NonEmptyStringValueParser::new())]
     decided_by: Option<String>,
     /// A table of corrected figures, with the columns date, author, reason, station, figure, old and new, and contest

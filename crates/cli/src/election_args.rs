@@ -114,8 +114,8 @@ pub(crate) struct RuleArgs {
     #[arg(long, value_name = "N", value_parser = parse_positive)]
     pub(crate) seats: Option<u64>,
     /// The required share: `7` for at least 7 per cent, `>50` for more than half, `>2/3`
-    #[arg(long = "threshold", value_name = "SHARE")]
-    pub(crate) bar: Option<String>,
+    #[arg(long, value_name = "SHARE")]
+    pub(crate) threshold: Option<String>,
     /// Where the list threshold is applied; defaults to each constituency
     #[arg(long, value_parser = ["constituency", "nation"])]
     pub(crate) threshold_in: Option<String>,
@@ -168,13 +168,13 @@ pub(crate) fn election_from_files(
 impl ElectionArgs {
     /// Builds the library's [`Election`] from `files` and these options.
     pub(crate) fn election(&self, files: &[PathBuf]) -> Election {
-        let RuleArgs { kind, rule, seats, bar, threshold_in, list_threshold, others, quorum, base, method } =
+        let RuleArgs { kind, rule, seats, threshold, threshold_in, list_threshold, others, quorum, base, method } =
             &self.rule_args;
         let election = election_from_files(files, &self.column_args, &self.input_args, self.profile.as_deref())
             .option("kind", kind.name())
             .with("rule", rule.map(Rule::name))
             .with("seats", seats)
-            .with("threshold", bar)
+            .with("threshold", threshold)
             .with("base", base)
             .with("method", method)
             .with("threshold-in", threshold_in)

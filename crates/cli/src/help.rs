@@ -7,11 +7,11 @@ use clap::{Arg, Command};
 /// The subcommands, grouped by topic.
 pub(crate) const GROUPS: [(&str, &[&str]); 6] = [
     ("Files", &["tally", "certify", "inspect", "init"]),
-    ("A result", &["verify", "diff", "prove", "audit", "sign", "protocol", "page", "export"]),
-    ("To try things out", &["example", "generate", "bench"]),
-    ("A vote of Parliament", &["vote", "absences", "procedure", "composition"]),
-    ("A question about the law", &["law", "calendar", "eligibility", "succession"]),
-    ("Your shell", &["completions"]),
+    ("Results", &["verify", "diff", "prove", "audit", "sign", "protocol", "page", "export"]),
+    ("Examples and benchmarks", &["example", "generate", "bench"]),
+    ("Parliament", &["vote", "absences", "procedure", "composition"]),
+    ("Law", &["law", "calendar", "eligibility", "succession"]),
+    ("Shell", &["completions"]),
 ];
 
 /// The number of groups whose commands `-h` describes. The remaining commands are only listed by name.
@@ -41,7 +41,7 @@ const COMMAND_TEMPLATE: &str = "{about-with-newline}\n{usage-heading} {usage}{af
 /// The options of the counting commands, grouped by task, with the most common first.
 const OPTION_GROUPS: [(&str, &[&str]); 8] = [
     (
-        "What is elected",
+        "Election",
         &[
             "kind",
             "date",
@@ -62,9 +62,9 @@ const OPTION_GROUPS: [(&str, &[&str]); 8] = [
         ],
     ),
     ("Checks and voters", &["candidates", "expect", "strict", "voters", "present", "amends-constitution"]),
-    ("The runoff", &["second-round", "second-date", "round", "withdrawn"]),
+    ("Runoff", &["second-round", "second-date", "round", "withdrawn"]),
     (
-        "How files are read",
+        "Input files",
         &[
             "column",
             "contest",
@@ -85,14 +85,11 @@ const OPTION_GROUPS: [(&str, &[&str]); 8] = [
         ],
     ),
     (
-        "Decisions of the commission",
+        "Commission decisions",
         &["lot", "ruling", "accept", "replace", "reason", "decided-on", "decided-by", "corrections"],
     ),
     ("Annulment and repeat voting", &["annul", "annul-in", "votes-again", "repeat-voting", "repeat-date"]),
-    (
-        "The commission and its signatures",
-        &["commission", "commission-name", "key", "part", "lower-commissions", "lists"],
-    ),
+    ("Commission and signatures", &["commission", "commission-name", "key", "part", "lower-commissions", "lists"]),
     ("Ranked ballots", &["overvote", "skipped-ranks", "repeated", "ties", "batch", "until-two"]),
 ];
 

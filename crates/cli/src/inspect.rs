@@ -56,8 +56,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         print_json(&to_json(&reading, &questions))?;
         return Ok(Exit::Success);
     }
-    let asked = questions.iter().flat_map(|question| [Message::same("")].into_iter().chain(question.lines()));
-    for line in reading.lines().into_iter().chain(asked) {
+    let question_lines = questions.iter().flat_map(|question| [Message::same("")].into_iter().chain(question.lines()));
+    for line in reading.lines().into_iter().chain(question_lines) {
         // Escape control characters, so that file contents cannot manipulate the terminal.
         writeln!(out, "{}", visible(line.get(arguments.lang.into())))?;
     }
@@ -68,7 +68,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
 fn to_json(reading: &import::Reading, questions: &[import::Question]) -> Vec<Value> {
     let english =
         |lines: Vec<Message>| lines.iter().map(|line| line.get(Language::English).to_owned()).collect::<Vec<_>>();
-    let (lines, asked) =
+    let (lines, question_lines) =
         (english(reading.lines()), english(questions.iter().flat_map(import::Question::lines).collect()));
     let questions = questions_json(&questions.iter().map(Question::from).collect::<Vec<_>>(), Language::English);
     let mut tables: Vec<Value> = reading.tables.iter().map(table_json).collect();
@@ -77,7 +77,7 @@ fn to_json(reading: &import::Reading, questions: &[import::Question]) -> Vec<Val
     }
     for table in &mut tables {
         table["reading"] = json!(lines);
-        table["question"] = (!asked.is_empty()).then(|| asked.join("\n")).into();
+        table["question"] = (!question_lines.is_empty()).then(|| question_lines.join("\n")).into();
         table["questions"] = questions.clone();
     }
     tables

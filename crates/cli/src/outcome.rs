@@ -37,10 +37,15 @@ pub(crate) struct OutcomeArgs {
 impl OutcomeArgs {
     /// Returns `true` if any option requires deciding who is elected.
     pub(crate) fn wants_outcome(&self) -> bool {
-        let ElectionArgs { rule_args: RuleArgs { kind, rule, seats, bar, base, method, .. }, date, law, title, .. } =
-            &self.election_args;
+        let ElectionArgs {
+            rule_args: RuleArgs { kind, rule, seats, threshold, base, method, .. },
+            date,
+            law,
+            title,
+            ..
+        } = &self.election_args;
         let has_rule_options =
-            bar.is_some() || base.is_some() || method.is_some() || self.election_args.decisions.has_any();
+            threshold.is_some() || base.is_some() || method.is_some() || self.election_args.decisions.has_any();
         let has_page_options = date.is_some() || law.is_some() || title.is_some() || self.page.is_some() || self.steps;
         *kind != Kind::Custom || rule.is_some() || seats.is_some() || has_rule_options || has_page_options
     }

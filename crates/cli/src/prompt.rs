@@ -1,7 +1,7 @@
 //! Asks the questions of `tally`, `certify` and `init` on a terminal.
 //!
-//! An answer is a set of options. They are added to the command line, which is then run again from the start, so a
-//! prompt can do nothing that the printed command does not do.
+//! An answer is a set of options, which are added to the command line before the command is run again. A prompt
+//! therefore has exactly the effect of the printed command.
 
 use std::ffi::OsString;
 use std::io::{self, IsTerminal, Write as _};
@@ -32,7 +32,7 @@ pub(crate) fn run_with_answers(typed: &[OsString], attempt: fn(&[OsString]) -> A
     let mut arguments = typed.to_vec();
     loop {
         let Attempt { exit, language, questions } = attempt(&arguments);
-        // A terminal that cannot be read or written gives no answer.
+        // Treat a terminal I/O error as no answer.
         if ask_all(&questions, &mut arguments, language).unwrap_or(false) {
             continue;
         }
@@ -95,12 +95,12 @@ fn subcommand(arguments: &[OsString]) -> Option<Command> {
     program.find_subcommand(name).cloned()
 }
 
-/// Lets the user choose an answer by its number. Returns `None` if they stop. There is no default, so that Enter alone
-/// cannot dismiss a doubt.
+/// Lets the user choose an answer by its number. Returns `None` if they stop. There is no default, so that pressing
+/// Enter cannot dismiss a question.
 fn choose(question: &Question, language: Language) -> io::Result<Option<&Answer>> {
     let answers = question.answers();
     let line = |(number, answer): (usize, &Answer)| {
-        let options: Vec<OsString> = answer.options().flat_map(|(name, value)| words(name, value)).collect();
+        let options: Vec<OsString> = answer.options().flat_map(|(name, value)| option_args(name, value)).collect();
         format!("  {number}  {} ({})", answer.meaning(language), shell_join(&options))
     };
     let stop = format!("  0  {}", msg!("choice-stop").get(language));
@@ -120,10 +120,10 @@ fn choose(question: &Question, language: Language) -> io::Result<Option<&Answer>
 fn fill_in(answer: &Answer) -> io::Result<Vec<(&str, String)>> {
     let mut options = Vec::new();
     for (index, (name, value)) in answer.options().enumerate() {
-        let (stated, last) = value.split_at(value.rfind('=').map_or(0, |at| at + 1));
+        let (prefix, last) = value.split_at(value.rfind('=').map_or(0, |at| at + 1));
         let is_placeholder = |first| index == first || (index > first && last.ends_with(char::is_uppercase));
         let value = if answer.first_placeholder().is_some_and(is_placeholder) {
-            Input::new().with_prompt(visible(&format!("--{name} {value}"))).with_initial_text(stated).interact_text()?
+            Input::new().with_prompt(visible(&format!("--{name} {value}"))).with_initial_text(prefix).interact_text()?
         } else {
             value.to_owned()
         };
@@ -132,8 +132,8 @@ fn fill_in(answer: &Answer) -> io::Result<Vec<(&str, String)>> {
     Ok(options)
 }
 
-/// Returns the arguments that give an option.
-fn words(name: &str, value: &str) -> Vec<OsString> {
+/// Returns the command line arguments for an option and its value.
+fn option_args(name: &str, value: &str) -> Vec<OsString> {
     if value.starts_with('-') {
         vec![format!("--{name}={value}").into()]
     } else {
@@ -160,7 +160,7 @@ fn with_options(arguments: &[OsString], command: &Command, options: &[(&str, Str
     }
     for (name, value) in options {
         if find_option(command, name).is_none_or(takes_value) {
-            kept.extend(words(name, value));
+            kept.extend(option_args(name, value));
         } else if !matches!(value.as_str(), "false" | "no") {
             kept.push(format!("--{name}").into());
         }

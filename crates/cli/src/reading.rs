@@ -106,11 +106,11 @@ pub(crate) fn reading_json(reading: &Reading, language: Language) -> Value {
             paper.votes(language).into_iter().map(|(name, votes)| json!({ "name": name, "votes": votes })).collect();
         json!({ "contest": paper.contest(), "constituency": paper.constituency(), "options": options })
     };
-    let loose_end = |finding: &Finding| json!({ "check": finding.check(), "message": finding.text(language), "warning": finding.is_warning() });
+    let finding_json = |finding: &Finding| json!({ "check": finding.check(), "message": finding.text(language), "warning": finding.is_warning() });
     json!({
         "columns": reading.columns().iter().map(column).collect::<Value>(),
         "ballot_papers": reading.ballot_papers().iter().map(paper).collect::<Value>(),
-        "loose_ends": reading.loose_ends().iter().map(loose_end).collect::<Value>(),
+        "loose_ends": reading.loose_ends().iter().map(finding_json).collect::<Value>(),
         "names_voters": reading.names_voters(),
     })
 }

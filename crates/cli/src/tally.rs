@@ -114,7 +114,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         MessageFormat::Json => print_row_findings(&loaded.findings, &loaded.set_aside, words.language(), format)?,
     }
     let decided = decided?;
-    // With a rule, the outcome says that nothing is decided.
+    // With a rule, the outcome itself reports that the election is undecided.
     if decided.is_none() && has_unread_rows(&loaded) {
         return Ok(Exit::Undecided);
     }
@@ -160,7 +160,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
 fn has_unread_rows(loaded: &Loaded) -> bool {
     let uncounted: BTreeSet<_> = loaded.set_aside.iter().map(|row| (&row.place.file, row.place.line)).collect();
     loaded.findings.iter().any(|finding| {
-        // A station that has not reported is shown as that.
+        // A station that has not reported is shown as missing instead.
         finding.severity == Severity::Blocking
             && finding.code != Code::ProtocolWithoutFigures
             && finding.place.as_ref().is_some_and(|place| uncounted.contains(&(&place.file, place.line)))

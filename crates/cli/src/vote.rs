@@ -61,7 +61,7 @@ pub(crate) struct Arguments {
 
 /// Options that describe a standalone vote list. For a folder, `vote.toml` provides these values.
 #[derive(Debug, clap::Args)]
-#[command(next_help_heading = "For a list of votes alone")]
+#[command(next_help_heading = "Vote list options")]
 struct ListArgs {
     /// The motion, such as `law` or `senate-consent`; search with `saylau law WORD`
     #[arg(long, requires = "date")]

@@ -1,4 +1,4 @@
-//! Provisions of the law in words: `Constitution, Art. 51(5)`, `Конституция, ст. 51, п. 5`, `Конституция, 51-бап 5-тармақ`.
+//! Formats legal citations: `Constitution, Art. 51(5)`, `Конституция, ст. 51, п. 5`, `Конституция, 51-бап 5-тармақ`.
 
 use saylau_tally::law::{Act, Citation};
 use saylau_tally::outcome::Step;
@@ -7,8 +7,8 @@ use saylau_tally::text::Language;
 use crate::Words;
 use crate::wording::sentence;
 
-/// The citation in the language of `words`.
-pub fn say(citation: &Citation, words: &Words) -> String {
+/// Formats a citation.
+pub fn format(citation: &Citation, words: &Words) -> String {
     let act = match citation.act {
         Act::Constitution => words.plain("act-constitution"),
         Act::Constitution2026 => words.plain("act-constitution-2026"),
@@ -20,37 +20,38 @@ pub fn say(citation: &Citation, words: &Words) -> String {
     };
     let text = &citation.article;
     let language = words.language();
-    if citation.act == Act::Constitution && without_paragraphs(text) {
+    if citation.act == Act::Constitution && has_no_paragraphs(text) {
         return format!("{act}, {}", subparagraph_of_article(text, language));
     }
     format!("{act}, {}", article(text, language))
 }
 
-/// Several citations, each act named once: `Constitution, Art. 55(2); Art. 62(5)`.
-pub fn say_all(citations: &[Citation], words: &Words) -> String {
-    let mut before = None;
-    let said = citations.iter().map(|citation| {
-        let whole = say(citation, words);
+/// Formats several citations, omitting an act that is the same as the previous one: `Constitution, Art. 55(2); Art.
+/// 62(5)`.
+pub fn format_all(citations: &[Citation], words: &Words) -> String {
+    let mut previous_act = None;
+    let parts = citations.iter().map(|citation| {
+        let full = format(citation, words);
         let article =
-            whole.split_once(", ").filter(|_| before == Some(citation.act)).map(|(_, article)| article.to_owned());
-        before = Some(citation.act);
-        article.unwrap_or(whole)
+            full.split_once(", ").filter(|_| previous_act == Some(citation.act)).map(|(_, article)| article.to_owned());
+        previous_act = Some(citation.act);
+        article.unwrap_or(full)
     });
-    said.collect::<Vec<_>>().join("; ")
+    parts.collect::<Vec<_>>().join("; ")
 }
 
-/// A step with its provision: `Constitution, Art. 51(1): ...`.
+/// Formats a step, preceded by its citation: `Constitution, Art. 51(1): ...`.
 pub fn cited(step: &Step, words: &Words) -> String {
-    format!("{}: {}", say(&step.citation, words), sentence(step, words))
+    format!("{}: {}", format(&step.citation, words), sentence(step, words))
 }
 
-/// Whether the article of the Constitution has no paragraphs, so that its subparagraphs stand right under it.
-fn without_paragraphs(text: &str) -> bool {
+/// Returns `true` if this article of the Constitution has subparagraphs but no paragraphs.
+fn has_no_paragraphs(text: &str) -> bool {
     let number = text.split('(').next().unwrap_or_default();
     matches!(number, "44" | "53" | "54" | "55" | "56" | "57" | "67")
 }
 
-/// The subparagraph of an article without paragraphs, `53(3)`.
+/// Formats a subparagraph of an article without paragraphs, such as `53(3)`.
 fn subparagraph_of_article(text: &str, language: Language) -> String {
     let mut parts = text.split(['(', ')']).filter(|part| !part.is_empty());
     let (Some(number), Some(subparagraph), None) = (parts.next(), parts.next(), parts.next()) else {
@@ -63,11 +64,13 @@ fn subparagraph_of_article(text: &str, language: Language) -> String {
     }
 }
 
-/// An article with its paragraph and subparagraph, `51(5)` or `77(3)(1)`.
+/// Formats an article with its paragraph and subparagraph, such as `51(5)` or `77(3)(1)`.
 fn article(text: &str, language: Language) -> String {
     let mut parts = text.split(['(', ')']).filter(|part| !part.is_empty());
     let well_formed = text.chars().all(|character| character.is_ascii_digit() || "()-".contains(character));
-    let (Some(article), true) = (parts.next(), well_formed) else { return format!("{} {text}", short(language)) };
+    let (Some(article), true) = (parts.next(), well_formed) else {
+        return format!("{} {text}", article_abbreviation(language));
+    };
     let (paragraph, subparagraph) = (parts.next(), parts.next());
     match language {
         Language::English => format!("Art. {text}"),
@@ -84,8 +87,8 @@ fn article(text: &str, language: Language) -> String {
     }
 }
 
-/// The abbreviation before an article whose numbering is not the usual one.
-fn short(language: Language) -> &'static str {
+/// Returns the abbreviation of "article", for citations with irregular numbering.
+fn article_abbreviation(language: Language) -> &'static str {
     match language {
         Language::English => "Art.",
         Language::Russian => "ст.",
@@ -98,25 +101,25 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_paragraph_is_cited_as_each_language_does_it() {
+    fn cites_paragraph_in_each_language() {
         let citation = Citation::constitution("51(5)");
-        let say = |language| say(&citation, &Words::of(language));
-        assert_eq!(say(Language::Kazakh), "Конституция, 51-бап 5-тармақ");
-        assert_eq!(say(Language::Russian), "Конституция, ст. 51, п. 5");
-        assert_eq!(say(Language::English), "Constitution, Art. 51(5)");
+        let cite = |language| format(&citation, &Words::of(language));
+        assert_eq!(cite(Language::Kazakh), "Конституция, 51-бап 5-тармақ");
+        assert_eq!(cite(Language::Russian), "Конституция, ст. 51, п. 5");
+        assert_eq!(cite(Language::English), "Constitution, Art. 51(5)");
     }
 
     #[test]
-    fn a_subparagraph_of_an_article_without_paragraphs_is_cited_as_one() {
+    fn cites_subparagraph_without_paragraph() {
         let citation = Citation::constitution("53(3)");
-        let say = |language| say(&citation, &Words::of(language));
-        assert_eq!(say(Language::Kazakh), "Конституция, 53-бап 3-тармақша");
-        assert_eq!(say(Language::Russian), "Конституция, ст. 53, подп. 3");
-        assert_eq!(say(Language::English), "Constitution, Art. 53(3)");
+        let cite = |language| format(&citation, &Words::of(language));
+        assert_eq!(cite(Language::Kazakh), "Конституция, 53-бап 3-тармақша");
+        assert_eq!(cite(Language::Russian), "Конституция, ст. 53, подп. 3");
+        assert_eq!(cite(Language::English), "Constitution, Art. 53(3)");
     }
 
     #[test]
-    fn articles_with_dashes_and_subparagraphs_keep_their_numbers() {
+    fn keeps_irregular_article_numbers() {
         assert_eq!(article("97-1", Language::Russian), "ст. 97-1");
         assert_eq!(article("43(3-1)", Language::Kazakh), "43-бап 3-1-тармақ");
         assert_eq!(article("77(3)(1)", Language::Russian), "ст. 77, п. 3, подп. 1");

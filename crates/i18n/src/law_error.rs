@@ -1,23 +1,25 @@
-//! Why the law cannot be applied to an election, in the reader's language.
+//! Translates the errors that occur in applying the law to an election.
 
 use saylau_tally::law::{ConstituencyRule, Edition, Error, Known};
 use saylau_tally::text::{Id, Language};
 
 use crate::{Values, Words, citation};
 
-/// The error about the file at `place`, on one line without its end.
+/// Formats an error as one line, without a newline. An error in the definition is prefixed with its path, `place`.
 pub fn render_law_error(error: &Error, place: &str, language: Language) -> String {
     let message = message(error, &Words::of(language));
-    // The others are met by people who never wrote that file, and their advice does without it.
+    // Other errors also reach users who never wrote an `election.toml`, so they do not mention it.
     if place.is_empty() || !error.is_in_definition() { message } else { format!("{place}: {message}") }
 }
 
 fn message(error: &Error, words: &Words) -> String {
-    let of = |contest: &Id| Values::default().text("contest", contest.as_str());
-    let at = |contest: &Id, constituency: &Id| of(contest).text("constituency", constituency.as_str());
-    // The whole nation has one runoff, which needs no name.
+    let contest_values = |contest: &Id| Values::default().text("contest", contest.as_str());
+    let place_values =
+        |contest: &Id, constituency: &Id| contest_values(contest).text("constituency", constituency.as_str());
+    // A nationwide runoff needs no place name.
     let runoff = |contest: &Id, constituency: &Id| {
-        let place = (*constituency != Id::nation()).then(|| words.say("law-error-place", &at(contest, constituency)));
+        let place =
+            (*constituency != Id::nation()).then(|| words.say("law-error-place", &place_values(contest, constituency)));
         Values::default().text("place", place.map_or_default(|place| format!(" ({place})")))
     };
     let list = |ids: &[Id]| match ids {
@@ -28,25 +30,29 @@ fn message(error: &Error, words: &Words) -> String {
         Error::KindUnknown { kind, edition, at, missing, .. } => (
             "kind-unknown",
             Values::default()
-                .text("other", last_with(kind))
+                .text("other", latest_edition_with(kind))
                 .text("kind", *kind)
                 .text("edition", edition.as_str())
-                .text("at", citation::say(at, words))
+                .text("at", citation::format(at, words))
                 .text("missing", missing.as_str()),
         ),
-        Error::ReadingByLot { contest, constituency } => ("reading-by-lot", at(contest, constituency)),
-        Error::RoundUnknown { contest } => ("round-unknown", of(contest)),
+        Error::ReadingByLot { contest, constituency } => ("reading-by-lot", place_values(contest, constituency)),
+        Error::RoundUnknown { contest } => ("round-unknown", contest_values(contest)),
         Error::FirstRoundMissing { contest, follows } => {
-            ("first-round-missing", of(contest).text("follows", follows.as_str()))
+            ("first-round-missing", contest_values(contest).text("follows", follows.as_str()))
         }
-        Error::SecondRoundNotCalled { contest, constituency } => ("second-round-not-called", at(contest, constituency)),
+        Error::SecondRoundNotCalled { contest, constituency } => {
+            ("second-round-not-called", place_values(contest, constituency))
+        }
         Error::PairDiffers { contest, constituency, expected, found } => {
             let values = runoff(contest, constituency).text("expected", list(expected)).text("found", list(found));
             match &expected.iter().filter(|id| !found.contains(id)).collect::<Vec<_>>()[..] {
                 [] => ("pair-differs", values),
-                lacking => (
+                absent => (
                     "pair-lacks",
-                    values.text("option", withdrawn(lacking)).text("line", dropped_out(constituency, lacking)),
+                    values
+                        .text("option", withdrawn_options(absent))
+                        .text("line", dropped_out_line(constituency, absent)),
                 ),
             }
         }
@@ -54,43 +60,44 @@ fn message(error: &Error, words: &Words) -> String {
             ("no-pair", runoff(contest, constituency).text("found", list(found)))
         }
         Error::DropOutUnknown { contest, constituency, option } => {
-            ("drop-out-unknown", at(contest, constituency).text("option", option.as_str()))
+            ("drop-out-unknown", place_values(contest, constituency).text("option", option.as_str()))
         }
-        Error::NotTheNation { contest } => ("not-the-nation", of(contest)),
+        Error::NotTheNation { contest } => ("not-the-nation", contest_values(contest)),
         Error::Seats { contest, constituency, expected, found } => {
-            let values = at(contest, constituency).text("expected", expected.to_string());
+            let values = place_values(contest, constituency).text("expected", expected.to_string());
             ("seats", values.text("found", found.to_string()))
         }
         Error::Roles { contest, constituency, expected } => {
-            ("roles", at(contest, constituency).text("expected", *expected))
+            ("roles", place_values(contest, constituency).text("expected", *expected))
         }
-        Error::AkimNotElected { contest } => ("akim-not-elected", of(contest)),
-        Error::NoLists { contest } => ("no-lists", of(contest)),
-        Error::SumsMissing { contest } => ("sums-missing", of(contest)),
+        Error::AkimNotElected { contest } => ("akim-not-elected", contest_values(contest)),
+        Error::NoLists { contest } => ("no-lists", contest_values(contest)),
+        Error::SumsMissing { contest } => ("sums-missing", contest_values(contest)),
         Error::BallotLength { contest, constituency, expected, found } => {
-            let values = at(contest, constituency).text("expected", expected.to_string());
+            let values = place_values(contest, constituency).text("expected", expected.to_string());
             ("ballot-length", values.text("found", found.to_string()))
         }
-        Error::Overflow { contest, constituency } => ("overflow", at(contest, constituency)),
-        Error::Paths { contest, constituency } => ("paths", at(contest, constituency)),
+        Error::Overflow { contest, constituency } => ("overflow", place_values(contest, constituency)),
+        Error::Paths { contest, constituency } => ("paths", place_values(contest, constituency)),
         Error::DecisionNotAsked { contest, constituency, question } => {
-            ("decision-not-asked", at(contest, constituency).text("question", question.name()))
+            ("decision-not-asked", place_values(contest, constituency).text("question", question.name()))
         }
-        Error::DecisionAmong { contest, constituency, expected, found } => {
-            ("decision-among", at(contest, constituency).text("expected", list(expected)).text("found", list(found)))
-        }
+        Error::DecisionAmong { contest, constituency, expected, found } => (
+            "decision-among",
+            place_values(contest, constituency).text("expected", list(expected)).text("found", list(found)),
+        ),
         Error::DecisionChoice { contest, constituency, choose, among, found } => {
-            let values = at(contest, constituency).text("choose", choose.to_string());
+            let values = place_values(contest, constituency).text("choose", choose.to_string());
             ("decision-choice", values.text("among", list(among)).text("found", list(found)))
         }
-        // An error that this page does not know yet speaks for itself.
+        // Errors without a translation fall back to English.
         other => return other.to_string(),
     };
     words.say(&format!("law-error-{key}"), &values)
 }
 
-/// The name of the last edition that has a rule for a kind of contest.
-fn last_with(kind: &str) -> &'static str {
+/// Returns the name of the latest edition that has a rule for this kind of contest.
+fn latest_edition_with(kind: &str) -> &'static str {
     let has = |edition: &&Edition| match kind {
         "senate" => edition.has_senate(),
         "referendum" => edition.referendum_rule().value != Known::No,
@@ -99,14 +106,14 @@ fn last_with(kind: &str) -> &'static str {
     Edition::all().iter().rev().find(has).map_or("", Edition::name)
 }
 
-/// The options of the command line that name those who withdrew, as they are typed into a shell.
-fn withdrawn(names: &[&Id]) -> String {
+/// Formats the shell-quoted `--withdrawn` options for `names`.
+fn withdrawn_options(names: &[&Id]) -> String {
     let option = |name: &&Id| format!("--withdrawn {}", crate::shell::portable_word(name.as_str()));
     names.iter().map(option).collect::<Vec<_>>().join(" ")
 }
 
-/// The line of `election.toml` that says the same.
-fn dropped_out(constituency: &Id, names: &[&Id]) -> String {
+/// Formats the `dropped_out_line` line of `election.toml` for `names`.
+fn dropped_out_line(constituency: &Id, names: &[&Id]) -> String {
     let quoted = |id: &Id| format!("\"{}\"", id.as_str().replace('\\', r"\\").replace('"', "\\\""));
     let table = |name: &&Id| format!("{{ constituency = {}, option = {} }}", quoted(constituency), quoted(name));
     format!("dropped_out = [{}]", names.iter().map(table).collect::<Vec<_>>().join(", "))
@@ -117,13 +124,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_error_of_the_law_is_said_in_the_readers_language() {
+    fn translates_law_error() {
         let id = |text| Id::new(text).unwrap();
         let error = Error::ReadingByLot { contest: id("c"), constituency: id("nation") };
-        let said = |language| render_law_error(&error, "e/election.toml", language);
-        assert_eq!(said(Language::English), format!("e/election.toml: {error}"));
-        assert!(said(Language::Russian).starts_with("e/election.toml: голосование `c`"), "{}", said(Language::Russian));
-        assert!(said(Language::Kazakh).starts_with("e/election.toml: сайлау `c`"), "{}", said(Language::Kazakh));
+        let render = |language| render_law_error(&error, "e/election.toml", language);
+        assert_eq!(render(Language::English), format!("e/election.toml: {error}"));
+        assert!(
+            render(Language::Russian).starts_with("e/election.toml: голосование `c`"),
+            "{}",
+            render(Language::Russian)
+        );
+        assert!(render(Language::Kazakh).starts_with("e/election.toml: сайлау `c`"), "{}", render(Language::Kazakh));
         let error = Error::DecisionChoice {
             contest: id("c"),
             constituency: id("1"),
@@ -135,9 +146,9 @@ mod tests {
     }
 
     #[test]
-    fn whoever_is_lacking_in_a_runoff_is_named_in_the_advice() {
+    fn advice_names_missing_runoff_candidate() {
         let id = |text: &str| Id::new(text).unwrap();
-        let said = |found: &[&str], language| {
+        let render = |found: &[&str], language| {
             let (expected, found) = (vec![id("Kim"), id("A. Bekova")], found.iter().map(|name| id(name)).collect());
             render_law_error(
                 &Error::PairDiffers { contest: id("c"), constituency: id("7"), expected, found },
@@ -146,22 +157,22 @@ mod tests {
             )
         };
         for language in Language::ALL {
-            let lacking = said(&["Kim", "Li"], language);
-            assert!(lacking.contains(r#"--withdrawn "A. Bekova""#) && !lacking.contains("e/f"), "{lacking}");
-            assert!(lacking.contains(r#"dropped_out = [{ constituency = "7", option = "A. Bekova" }]"#), "{lacking}");
-            assert!(!said(&["Kim", "A. Bekova", "Li"], language).contains("--withdrawn"));
+            let absent = render(&["Kim", "Li"], language);
+            assert!(absent.contains(r#"--withdrawn "A. Bekova""#) && !absent.contains("e/f"), "{absent}");
+            assert!(absent.contains(r#"dropped_out = [{ constituency = "7", option = "A. Bekova" }]"#), "{absent}");
+            assert!(!render(&["Kim", "A. Bekova", "Li"], language).contains("--withdrawn"));
         }
     }
 
     #[test]
-    fn a_kind_without_law_is_sent_to_the_last_edition_that_has_it() {
-        // The Constitution of 1995 ended with June 2026, and with it the Senate and the constituencies.
+    fn unsupported_kind_suggests_latest_edition() {
+        // The Constitution of 1995 expired at the end of June 2026, and with it the Senate and the constituencies.
         let last = Edition::on("2026-06-30".parse().unwrap()).unwrap();
         for kind in ["senate", "referendum", "majilis-constituency"] {
             let (contest, at) = (Id::nation(), last.referendum_rule().at.clone());
             let error = Error::KindUnknown { contest, kind, edition: "2026".to_owned(), at, missing: String::new() };
-            for said in Language::ALL.map(|language| render_law_error(&error, "election.toml", language)) {
-                assert!(said.contains(&format!("--law {}", last.name())) && !said.contains("toml"), "{said}");
+            for text in Language::ALL.map(|language| render_law_error(&error, "election.toml", language)) {
+                assert!(text.contains(&format!("--law {}", last.name())) && !text.contains("toml"), "{text}");
             }
         }
     }

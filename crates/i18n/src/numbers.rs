@@ -1,16 +1,16 @@
-//! Numbers, shares and dates as each language writes them; for the eye only.
+//! Formats numbers, shares and dates for display in each language.
 
 use jiff::civil::Date;
 
 use saylau_tally::share::{Share, Threshold};
 use saylau_tally::text::Language;
 
-/// The space that groups digits in Kazakh and Russian: narrow, and no line breaks at it.
+/// The narrow no-break space that separates thousands in Kazakh and Russian.
 const NARROW_SPACE: char = '\u{202f}';
 /// The space between a number and its unit.
 const NO_BREAK_SPACE: char = '\u{a0}';
 
-/// A whole number with its thousands grouped: `4,757,773`.
+/// Formats an integer with thousands separators: `4,757,773`.
 pub fn whole(number: impl Into<u128>, language: Language) -> String {
     let digits = number.into().to_string();
     let separator = if language == Language::English { ',' } else { NARROW_SPACE };
@@ -24,12 +24,12 @@ pub fn whole(number: impl Into<u128>, language: Language) -> String {
     text
 }
 
-/// A share in per cent with two decimals, or a dash where there is nothing to be a share of.
+/// Formats a percentage with two decimals, or a dash if `whole` is zero.
 pub fn percent(part: u64, whole: u64, language: Language) -> String {
     rounded_percent(part, whole, 2, language)
 }
 
-/// The same with any number of decimals. A share that would round to zero is `<0.01%`.
+/// Formats a percentage with `places` decimals. A non-zero share that would round to zero is `<0.01%`.
 fn rounded_percent(part: u64, whole: u64, places: u32, language: Language) -> String {
     match Share::new(part, whole).percent(places) {
         Some(percent) if percent.is_zero() && part > 0 => with_percent_sign("<0.01", language),
@@ -38,58 +38,59 @@ fn rounded_percent(part: u64, whole: u64, places: u32, language: Language) -> St
     }
 }
 
-/// A share in per cent that does not look like the bar it is held against: 36,467 of 72,932 is 50.001%, and not 50.00%.
-pub fn percent_beside(part: u64, whole: u64, bar: Threshold, language: Language) -> String {
-    let ratio = bar.ratio();
-    let exactly =
+/// Formats a percentage with enough decimals to distinguish it from `threshold`: 36,467 of 72,932 is 50.001%, not
+/// 50.00%.
+pub fn percent_near_threshold(part: u64, whole: u64, threshold: Threshold, language: Language) -> String {
+    let ratio = threshold.ratio();
+    let is_exact =
         u128::from(part) * u128::from(ratio.denominator()) == u128::from(whole) * u128::from(ratio.numerator());
     let rounded = |places| Share::new(part, whole).percent(places);
-    let of_bar = |places| Share::new(ratio.numerator(), ratio.denominator()).percent(places);
-    let places = (2..8).find(|places| exactly || rounded(*places) != of_bar(*places)).unwrap_or(8);
+    let rounded_threshold = |places| Share::new(ratio.numerator(), ratio.denominator()).percent(places);
+    let places = (2..8).find(|places| is_exact || rounded(*places) != rounded_threshold(*places)).unwrap_or(8);
     rounded_percent(part, whole, places, language)
 }
 
-/// A whole number of per cent: `70%`.
+/// Formats a whole percentage: `70%`.
 pub fn whole_percent(percent: u64, language: Language) -> String {
     with_percent_sign(&percent.to_string(), language)
 }
 
-/// A share in thousandths, at most all of them: the length of a bar.
+/// Returns a share in thousandths, capped at 1,000, for the length of a chart bar.
 pub fn permille(part: u64, whole: u64) -> u64 {
     let whole = u128::from(whole).max(1);
     u64::try_from(u128::from(part).min(whole) * 1000 / whole).unwrap_or(0)
 }
 
-/// A fraction written out and as a decimal number: `4,333,794 / 10 = 433,379.4`; `≈` where four decimals do not hold it.
+/// Formats a fraction with its decimal value: `4,333,794 / 10 = 433,379.4`. Uses `≈` if four decimals are not exact.
 pub fn fraction(numerator: u64, denominator: u64, language: Language) -> String {
-    let (above, below) = (whole(numerator, language), whole(denominator, language));
+    let (top, bottom) = (whole(numerator, language), whole(denominator, language));
     if denominator == 0 {
-        return format!("{above} / {below}");
+        return format!("{top} / {bottom}");
     }
     let (n, d) = (u128::from(numerator), u128::from(denominator));
     if d == 1 {
-        return above;
+        return top;
     }
-    // Halves are rounded away from zero; the fraction itself stands beside it and is exact.
+    // Round half away from zero. The exact fraction is printed too.
     let (scaled, exact) = ((n * 20_000 + d) / (2 * d), (n * 10_000).is_multiple_of(d));
     let decimals = format!("{:04}", scaled % 10_000);
     let decimals = if exact { decimals.trim_end_matches('0') } else { &decimals };
     let point = if decimals.is_empty() { String::new() } else { format!("{}{decimals}", decimal_point(language)) };
     let sign = if exact { '=' } else { '≈' };
-    format!("{above} / {below} {sign} {}{point}", whole(scaled / 10_000, language))
+    format!("{top} / {bottom} {sign} {}{point}", whole(scaled / 10_000, language))
 }
 
-/// Whether a fraction is said as such: the Constitution speaks of two thirds, three quarters, four fifths and one fifth, and of 50 and
-/// 7 per cent.
-fn is_said_as_fraction(denominator: u64) -> bool {
+/// Returns `true` if a share with this denominator is written as a fraction. The Constitution says two thirds, three
+/// quarters, four fifths and one fifth, but 50 and 7 per cent.
+fn is_written_as_fraction(denominator: u64) -> bool {
     matches!(denominator, 3..=5)
 }
 
-/// What a bar asks, as a share: `7%`, `50%`, or `2/3`, `3/4` as the law says it.
-pub fn bar(bar: Threshold, language: Language) -> String {
-    let ratio = bar.ratio();
+/// Formats the share of a threshold as the law does: `7%`, `50%`, `2/3` or `3/4`.
+pub fn threshold(threshold: Threshold, language: Language) -> String {
+    let ratio = threshold.ratio();
     let (n, d) = (u128::from(ratio.numerator()), u128::from(ratio.denominator()));
-    if (n * 10_000).is_multiple_of(d) && !is_said_as_fraction(ratio.denominator()) {
+    if (n * 10_000).is_multiple_of(d) && !is_written_as_fraction(ratio.denominator()) {
         let hundredths = n * 10_000 / d;
         let decimals = format!("{:02}", hundredths % 100);
         let decimals = decimals.trim_end_matches('0');
@@ -104,33 +105,35 @@ pub fn bar(bar: Threshold, language: Language) -> String {
     }
 }
 
-/// The multiplication anybody can redo: `336,177 × 100 = 33,617,700 ≥ 7 × 4,757,773 = 33,304,411`.
-pub fn comparison(part: u64, of: u64, bar: Threshold, language: Language) -> String {
-    let ratio = bar.ratio();
-    // Seven per cent is said as 7 and 100 and five per cent as 5 and 100, not as 1 and 20; a half stays 1 and 2.
-    let (above, below) = (ratio.numerator(), ratio.denominator());
-    let in_hundredths = below > 2 && !is_said_as_fraction(below) && above <= below && 100_u64.is_multiple_of(below);
-    let (above, below) = if in_hundredths { (above * (100 / below), 100) } else { (above, below) };
-    let left = u128::from(part) * u128::from(below);
-    let right = u128::from(above) * u128::from(of);
+/// Formats the cross-multiplication that compares a share with a threshold: `336,177 × 100 = 33,617,700 > 7 × 4,757,773
+/// = 33,304,411`.
+pub fn comparison(part: u64, total: u64, threshold: Threshold, language: Language) -> String {
+    let ratio = threshold.ratio();
+    // Show percentages in hundredths (5 and 100, not 1 and 20), but keep a half as 1 and 2.
+    let (top, bottom) = (ratio.numerator(), ratio.denominator());
+    let in_hundredths =
+        bottom > 2 && !is_written_as_fraction(bottom) && top <= bottom && 100_u64.is_multiple_of(bottom);
+    let (top, bottom) = if in_hundredths { (top * (100 / bottom), 100) } else { (top, bottom) };
+    let left = u128::from(part) * u128::from(bottom);
+    let right = u128::from(top) * u128::from(total);
     let sign = match left.cmp(&right) {
         std::cmp::Ordering::Less => '<',
         std::cmp::Ordering::Equal => '=',
         std::cmp::Ordering::Greater => '>',
     };
     let number = |number: u128| whole(number, language);
-    // A factor of one is left out: `50 × 2 = 100` is compared with `100`, not with `1 × 100 = 100`.
+    // Omit a factor of one: write `100`, not `1 × 100 = 100`.
     let side = |votes: u64, factor: u64, product: u128, votes_first: bool| match (factor, votes_first) {
         (1, _) => number(product),
         (_, true) => format!("{} × {} = {}", number(votes.into()), number(factor.into()), number(product)),
         (_, false) => format!("{} × {} = {}", number(factor.into()), number(votes.into()), number(product)),
     };
-    let left = side(part, below, left, true);
-    let right = side(of, above, right, false);
+    let left = side(part, bottom, left, true);
+    let right = side(total, top, right, false);
     format!("{left} {sign} {right}")
 }
 
-/// A date in words.
+/// Formats a date with the name of its month.
 pub fn date(date: Date, language: Language) -> String {
     let month = usize::try_from(date.month() - 1).unwrap_or(0);
     let (day, year) = (date.day(), date.year());
@@ -216,16 +219,19 @@ mod tests {
     const RU: Language = Language::Russian;
 
     #[test]
-    fn thousands_are_grouped_as_the_language_does_it() {
+    fn groups_thousands() {
         assert_eq!(whole(4_757_773_u64, EN), "4,757,773");
         assert_eq!(whole(4_757_773_u64, RU), "4\u{202f}757\u{202f}773");
         assert_eq!([0_u64, 999, 1_000].map(|number| whole(number, EN)), ["0", "999", "1,000"]);
     }
 
     #[test]
-    fn a_comparison_can_be_redone_by_hand() {
-        let bar = Threshold::NotLessThan(Ratio::new(7, 100).unwrap());
-        assert_eq!(comparison(336_177, 4_757_773, bar, EN), "336,177 × 100 = 33,617,700 > 7 × 4,757,773 = 33,304,411");
+    fn comparison_shows_cross_multiplication() {
+        let threshold = Threshold::NotLessThan(Ratio::new(7, 100).unwrap());
+        assert_eq!(
+            comparison(336_177, 4_757_773, threshold, EN),
+            "336,177 × 100 = 33,617,700 > 7 × 4,757,773 = 33,304,411"
+        );
         assert_eq!(comparison(50, 100, Threshold::MAJORITY, EN), "50 × 2 = 100 = 100");
         let five = Threshold::NotLessThan(Ratio::new(5, 100).unwrap());
         assert_eq!(comparison(6, 100, five, EN), "6 × 100 = 600 > 5 × 100 = 500");
@@ -234,25 +240,25 @@ mod tests {
     }
 
     #[test]
-    fn a_few_votes_are_not_shown_as_none() {
+    fn tiny_share_is_not_zero() {
         assert_eq!([0, 6, 50].map(|votes| percent(votes, 1_000_000, EN)), ["0.00%", "<0.01%", "0.01%"]);
-        assert_eq!(percent_beside(6, 1_000_000, Threshold::MAJORITY, EN), "<0.01%");
+        assert_eq!(percent_near_threshold(6, 1_000_000, Threshold::MAJORITY, EN), "<0.01%");
         assert!(percent(6, 1_000_000, Language::Russian).starts_with("<0,01"));
     }
 
     #[test]
-    fn a_rounded_share_never_lands_on_its_bar() {
-        let half = |part, whole| percent_beside(part, whole, Threshold::MAJORITY, EN);
+    fn rounded_share_differs_from_threshold() {
+        let half = |part, whole| percent_near_threshold(part, whole, Threshold::MAJORITY, EN);
         assert_eq!(half(36_467, 72_932), "50.001%");
         assert_eq!(half(50, 100), "50.00%");
         assert_eq!(half(499_999_999, 1_000_000_000), "49.9999999%");
         let seven = Threshold::NotLessThan(Ratio::new(7, 100).unwrap());
-        assert_eq!(percent_beside(336_177, 4_757_773, seven, EN), "7.07%");
-        assert_eq!(percent_beside(0, 0, seven, EN), "–");
+        assert_eq!(percent_near_threshold(336_177, 4_757_773, seven, EN), "7.07%");
+        assert_eq!(percent_near_threshold(0, 0, seven, EN), "–");
     }
 
     #[test]
-    fn a_fraction_says_whether_its_decimals_are_all_of_it() {
+    fn fraction_marks_inexact_decimals() {
         assert_eq!(fraction(4_333_794, 10, EN), "4,333,794 / 10 = 433,379.4");
         assert_eq!(fraction(10, 3, RU), "10 / 3 ≈ 3,3333");
         assert_eq!(fraction(7, 1, EN), "7");
@@ -262,8 +268,8 @@ mod tests {
     }
 
     #[test]
-    fn a_bar_is_said_in_per_cent_where_that_is_exact() {
-        let text = |n, d| bar(Threshold::NotLessThan(Ratio::new(n, d).unwrap()), EN);
+    fn threshold_is_a_percentage_if_exact() {
+        let text = |n, d| threshold(Threshold::NotLessThan(Ratio::new(n, d).unwrap()), EN);
         assert_eq!([text(7, 100), text(1, 2), text(3, 40), text(2, 3)], ["7%", "50%", "7.5%", "2/3"]);
     }
 
@@ -274,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn a_date_is_said_in_words() {
+    fn formats_date() {
         let day = jiff::civil::date(2004, 9, 19);
         assert_eq!(date(day, Language::Kazakh), "2004 жылғы 19 қыркүйек");
         assert_eq!(date(day, RU), "19 сентября 2004 года");

@@ -1,4 +1,4 @@
-//! Outcomes, steps and comparisons in words: the sentences that the page and the terminal share.
+//! Formats outcomes, steps and comparisons as sentences, for both the web page and the terminal.
 
 use jiff::civil::{Date, DateTime, Time};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election};
@@ -12,52 +12,52 @@ use saylau_tally::text::{Id, Language};
 use crate::numbers;
 use crate::{Values, Words, listed};
 
-/// The names on one ballot paper.
+/// Looks up the display names on one ballot paper.
 #[derive(Clone, Copy)]
 #[must_use]
 pub struct Names<'a> {
     words: &'a Words,
     election: &'a Election,
     constituency: Option<&'a Constituency>,
-    /// Whether a list is called by the name of its party, which is the shorter one.
+    /// Whether lists are called by their party's name, which is shorter.
     short: bool,
-    of_lists: bool,
-    /// Whether electors vote, and not all citizens.
+    has_lists: bool,
+    /// Whether the voters are electors rather than all citizens.
     by_electors: bool,
 }
 
 impl<'a> Names<'a> {
-    /// The names on the ballot paper of a constituency of the election.
-    pub fn of(election: &'a Election, contest: &Id, constituency: &Id, words: &'a Words) -> Self {
+    /// Creates the lookup for a constituency of a contest.
+    pub fn new(election: &'a Election, contest: &Id, constituency: &Id, words: &'a Words) -> Self {
         let contest = election.contest(contest);
-        let of_lists = contest.is_some_and(Contest::is_of_lists);
+        let has_lists = contest.is_some_and(Contest::is_of_lists);
         let by_electors = contest.is_some_and(|contest| contest.kind == ContestKind::Senate);
         let constituency = contest.and_then(|contest| contest.constituency(constituency));
-        Self { words, election, constituency, of_lists, by_electors, short: false }
+        Self { words, election, constituency, has_lists, by_electors, short: false }
     }
 
-    /// The same names, with lists called by their parties.
+    /// Calls lists by their party's name.
     pub fn short(self) -> Self {
         Self { short: true, ..self }
     }
 
-    /// The name of an option, or its identifier where the ballot paper does not have it.
+    /// Returns the name of an option, or its identifier if it is not on the ballot paper.
     pub fn option(&self, id: &Id) -> String {
         let option = self.constituency.and_then(|constituency| constituency.option(id));
-        let party = option.filter(|_| self.short && self.of_lists).and_then(|option| self.election.party_of(option));
+        let party = option.filter(|_| self.short && self.has_lists).and_then(|option| self.election.party_of(option));
         if let Some(party) = party {
             return party.name.get(self.words.language()).to_owned();
         }
         option.map_or_else(|| id.to_string(), |option| option.name.get(self.words.language()).to_owned())
     }
 
-    /// The names of several options.
+    /// Returns the names of several options as a list.
     pub fn options(&self, ids: &[Id]) -> String {
         listed(ids.iter().map(|id| self.option(id)))
     }
 }
 
-/// What a ballot paper has that asks a question, in small letters.
+/// The answers to a yes-or-no question, in lower case.
 const ANSWERS: [&str; 18] = [
     "yes",
     "no",
@@ -80,52 +80,54 @@ const ANSWERS: [&str; 18] = [
 ];
 
 impl Names<'_> {
-    /// Whether the ballot paper has only answers such as yes and no. Under a rule for candidates one of them wins, but nobody is elected.
+    /// Returns `true` if all options are answers such as yes and no. Under a rule for candidates one of them wins, but
+    /// nobody is elected.
     pub fn are_answers(&self) -> bool {
         let is_answer =
             |option: &BallotOption| ANSWERS.contains(&option.name.get(self.words.language()).to_lowercase().as_str());
         self.constituency.is_some_and(|constituency| constituency.options.iter().all(is_answer))
     }
 
-    /// Some options as the value `options` of a sentence.
-    pub fn several(&self, ids: &[Id]) -> Values {
+    /// Returns message values with the names of `ids` as `options`.
+    pub fn option_values(&self, ids: &[Id]) -> Values {
         Values::default().names("options", ids.iter().map(|id| self.option(id)), self.words)
     }
 
-    /// The names of several choices: options, or readings of the law and missing figures, which are on no ballot and have words of their own.
+    /// Like [`options`](Self::options), but also translates interpretations of the law and missing figures, which are
+    /// not on the ballot paper.
     pub fn choices(&self, ids: &[Id]) -> String {
         let name = |id: &Id| {
             let on_ballot = self.constituency.is_some_and(|constituency| constituency.option(id).is_some());
-            let mut own = ["reading", "account"].map(|kind| format!("word-{kind}-{id}")).into_iter();
-            let own = own.find(|key| !on_ballot && self.words.has(key));
-            own.map_or_else(|| self.option(id), |key| self.words.plain(&key))
+            let mut specific_key = ["reading", "account"].map(|kind| format!("word-{kind}-{id}")).into_iter();
+            let specific_key = specific_key.find(|key| !on_ballot && self.words.has(key));
+            specific_key.map_or_else(|| self.option(id), |key| self.words.plain(&key))
         };
         listed(ids.iter().map(name))
     }
 }
 
-/// The outcome of a constituency in one sentence.
+/// Formats a constituency's outcome as one sentence, with its reason if there is one.
 pub fn outcome(determination: &Determination, names: &Names, words: &Words) -> String {
     if let Some(tied) = tie(determination, names, words) {
         return tied;
     }
     let key = match &determination.outcome {
         Outcome::Elected { elected } if is_won_by_lot(determination) && !names.are_answers() => {
-            return words.say("outcome-elected-by-lot", &names.several(elected));
+            return words.say("outcome-elected-by-lot", &names.option_values(elected));
         }
         Outcome::NotValid => "outcome-not-valid-for",
         Outcome::NotAdopted => "outcome-not-adopted-for",
-        _ => return outcome_of(&determination.outcome, names, words),
+        _ => return plain_outcome(&determination.outcome, names, words),
     };
     let missed =
         determination.steps.iter().rev().filter(|step| step.comparison.is_some_and(|comparison| !comparison.met));
-    match missed.into_iter().find_map(|step| figures(step, names, words)) {
+    match missed.into_iter().find_map(|step| quorum_figures(step, names, words)) {
         Some(reason) => words.say(key, &Values::default().text("reason", reason)),
-        None => outcome_of(&determination.outcome, names, words),
+        None => plain_outcome(&determination.outcome, names, words),
     }
 }
 
-/// Who is tied, and with how many votes, where that is what leaves the outcome open.
+/// Describes who is tied and with how many votes, if a tie leaves the outcome unresolved.
 pub fn tie(determination: &Determination, names: &Names, words: &Words) -> Option<String> {
     let Outcome::Unresolved { question } = &determination.outcome else { return None };
     let has = |key: &str| determination.steps.iter().any(|step| step.key == key);
@@ -141,14 +143,14 @@ pub fn tie(determination: &Determination, names: &Names, words: &Words) -> Optio
         return None;
     };
     let is_asked = options.len() == question.among.len() && options.iter().all(|id| question.among.contains(id));
-    let values = names.several(options).number("votes", *votes, words).number("choose", question.choose, words);
+    let values = names.option_values(options).number("votes", *votes, words).number("choose", question.choose, words);
     is_asked.then(|| words.say(key, &values))
 }
 
-/// The steps that find equal votes.
+/// The keys of the steps that report a tie.
 const TIES: [&str; 3] = ["equal-votes-for-seats", "runoff-pair-tied", "second-round-tied"];
 
-/// Whether a lot chose all who are elected. One for a place in the runoff elects nobody.
+/// Returns `true` if all winners were chosen by lot. A lot for a place in the runoff does not count.
 pub fn is_won_by_lot(determination: &Determination) -> bool {
     let Outcome::Elected { elected } = &determination.outcome else { return false };
     let mut steps = determination.steps.iter().rev();
@@ -158,23 +160,28 @@ pub fn is_won_by_lot(determination: &Determination) -> bool {
     tie.is_some_and(|tie| tie.key != "runoff-pair-tied") && elected.iter().all(|id| chosen.contains(id))
 }
 
-/// The value of a parameter of the law in words.
+/// Formats the value of a legal parameter.
 pub fn parameter(parameter: &Parameter, words: &Words) -> String {
     if parameter.value.starts_with(|first: char| first.is_ascii_digit()) {
         return parameter.value.clone();
     }
-    let own = format!("value-{}-{}", parameter.key, parameter.value);
-    if words.has(&own) { words.plain(&own) } else { words.plain(&format!("value-{}", parameter.value)) }
+    let specific_key = format!("value-{}-{}", parameter.key, parameter.value);
+    if words.has(&specific_key) {
+        words.plain(&specific_key)
+    } else {
+        words.plain(&format!("value-{}", parameter.value))
+    }
 }
 
-/// Formats a day in words, with the time if it is known.
+/// Formats a date, with the time if it is known.
 pub fn moment(day: Date, time: Option<Time>, language: Language) -> String {
     let day = numbers::date(day, language);
     time.map_or_else(|| day.clone(), |time| format!("{day}, {:02}:{:02}", time.hour(), time.minute()))
 }
 
-/// What a step holds against a quorum or the bar of a question, and how many are needed; nothing for other steps.
-pub fn figures(step: &Step, names: &Names, words: &Words) -> Option<String> {
+/// Describes the figure that a step compares with a quorum or a referendum threshold, and the minimum required. Returns
+/// `None` for other steps.
+pub fn quorum_figures(step: &Step, names: &Names, words: &Words) -> Option<String> {
     let key = match step.key.as_str() {
         "regions-missed" | "regions-announced-missed" => "reason-regions",
         "question-not-adopted" => "reason-votes",
@@ -189,16 +196,18 @@ pub fn figures(step: &Step, names: &Names, words: &Words) -> Option<String> {
     Some(words.say(key, &values.number("least", bar.least(whole)?, words)))
 }
 
-/// An outcome in one sentence.
-pub fn outcome_of(outcome: &Outcome, names: &Names, words: &Words) -> String {
+/// Formats an outcome as one sentence, without its reason.
+pub fn plain_outcome(outcome: &Outcome, names: &Names, words: &Words) -> String {
     let plain = |key: &str| words.plain(key);
     match outcome {
-        Outcome::Elected { elected } if names.are_answers() => words.say("outcome-answer", &names.several(elected)),
-        Outcome::Elected { elected } => words.say("outcome-elected", &names.several(elected)),
-        Outcome::Runoff { between } => words.say("outcome-runoff", &names.several(between)),
+        Outcome::Elected { elected } if names.are_answers() => {
+            words.say("outcome-answer", &names.option_values(elected))
+        }
+        Outcome::Elected { elected } => words.say("outcome-elected", &names.option_values(elected)),
+        Outcome::Runoff { between } => words.say("outcome-runoff", &names.option_values(between)),
         Outcome::RepeatElection => plain("outcome-repeat-election"),
         Outcome::Leads { leading } if leading.is_empty() => plain("outcome-not-elected"),
-        Outcome::Leads { leading } => words.say("outcome-leads", &names.several(leading)),
+        Outcome::Leads { leading } => words.say("outcome-leads", &names.option_values(leading)),
         Outcome::Figures => plain("outcome-figures"),
         Outcome::NotElected => plain("outcome-not-elected"),
         Outcome::Seats { seats, vacant } => {
@@ -216,7 +225,7 @@ pub fn outcome_of(outcome: &Outcome, names: &Names, words: &Words) -> String {
     }
 }
 
-/// The lists with a seat, the largest first, each with how many it takes.
+/// Formats the lists that won seats, largest first, each with its number of seats.
 pub fn seats(seats: &[ListSeats], names: &Names) -> String {
     let mut won: Vec<&ListSeats> = seats.iter().filter(|list| list.seats > 0).collect();
     won.sort_by_key(|list| std::cmp::Reverse(list.taken()));
@@ -224,7 +233,7 @@ pub fn seats(seats: &[ListSeats], names: &Names) -> String {
     Values::default().names("list", won, names.words).take("list")
 }
 
-/// What a question asks.
+/// Formats an open question.
 pub fn question(question: &Question, names: &Names, words: &Words) -> String {
     let key = match question.kind {
         QuestionKind::RunoffPair => "question-runoff-pair",
@@ -240,19 +249,20 @@ pub fn question(question: &Question, names: &Names, words: &Words) -> String {
     words.say(key, &Values::default().text("among", among).number("choose", question.choose, words))
 }
 
-/// Whether a lot may answer what is asked. What the law says is ruled on, and so is what follows where its text is silent or not at hand.
-pub fn by_lot(question: &Question, steps: &[Step]) -> bool {
+/// Returns `true` if a lot may resolve the question. Interpreting the law needs a ruling, as does a case on which the
+/// law is silent or its text is unavailable.
+pub fn allows_lot(question: &Question, steps: &[Step]) -> bool {
     let silent = |step: &Step| {
         step.citation.act != Act::Custom && ["law-silent", "pair-incomplete"].contains(&step.key.as_str())
     };
     question.kind != QuestionKind::Reading && !steps.last().is_some_and(silent)
 }
 
-/// A step or a flag of the law that speaks of no option of a ballot, in one sentence.
+/// Formats a step or flag that names no ballot option as one sentence.
 pub fn sentence(step: &Step, words: &Words) -> String {
     let mut values = Values::of(&step.values, words, ToString::to_string);
     for name in ["since", "moment"] {
-        // A moment with or without its hour stands in a step as text.
+        // Steps store dates as text, with an optional time.
         if let Some(Value::Text(text)) = step.values.get(name)
             && let Ok(when) = text.parse::<DateTime>()
         {
@@ -263,7 +273,7 @@ pub fn sentence(step: &Step, words: &Words) -> String {
     words.say(&format!("step-{}", step.key), &values)
 }
 
-/// A step or a flag in one sentence.
+/// Formats a step or flag as one sentence.
 pub fn step(step: &Step, names: &Names, words: &Words) -> String {
     let missing = unregistered(step, names);
     if !missing.is_empty() {
@@ -273,8 +283,8 @@ pub fn step(step: &Step, names: &Names, words: &Words) -> String {
     words.say(&format!("step-{}", step.key), &values(step, names, words))
 }
 
-/// Of the lists with equal remainders, those whose place in the order of registration nobody gave, where the law asks for it
-/// (Law on Elections, Art. 97-1): the law is not silent there, the inputs are.
+/// Returns the lists with equal remainders whose order of registration is unknown, if the law breaks the tie by that
+/// order (Law on Elections, Art. 97-1). The input is then incomplete, not the law.
 pub fn unregistered(step: &Step, names: &Names) -> Vec<Id> {
     let Some(Value::Options(options)) = step.values.get("options") else { return Vec::new() };
     if step.key != "remainders-equal" || step.citation.act != Act::Elections {
@@ -287,10 +297,10 @@ pub fn unregistered(step: &Step, names: &Names) -> Vec<Id> {
     options.iter().filter(|id| !registered(id)).cloned().collect()
 }
 
-/// The values of a step in words.
+/// Formats the values of a step.
 pub fn values(step: &Step, names: &Names, words: &Words) -> Values {
     let values = Values::of(&step.values, words, |id| names.option(id));
-    // A region is named by its identifier; readers know it by its name.
+    // Steps store a region's identifier, but readers know it by its name.
     let Some(Value::Text(id)) = step.values.get("region") else { return values };
     let region = names.election.regions.iter().find(|region| region.id.as_str() == id);
     match region {
@@ -299,17 +309,17 @@ pub fn values(step: &Step, names: &Names, words: &Words) -> Values {
     }
 }
 
-/// A text that is written to stand inside a sentence, at the beginning of one.
-pub fn capital(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
+/// Converts the first letter to upper case.
+pub fn capitalize(text: &str) -> String {
+    let mut chars = text.chars();
+    chars.next().into_iter().flat_map(char::to_uppercase).chain(chars).collect()
 }
 
-/// A rule written out, as a sentence without its full stop.
+/// Describes a custom rule in one sentence, without a full stop.
 pub fn rule(rule: &CustomRule, words: &Words) -> String {
-    let bar_of = |bar: Threshold, base: Base| {
+    let threshold_values = |bar: Threshold, base: Base| {
         let base = words.plain(if base == Base::Valid { "rule-base-valid" } else { "rule-base-ballots" });
-        Values::default().text("bar", self::bar(bar, words)).text("base", base)
+        Values::default().text("bar", threshold(bar, words)).text("base", base)
     };
     match rule {
         CustomRule::Count => words.plain("rule-count"),
@@ -317,7 +327,7 @@ pub fn rule(rule: &CustomRule, words: &Words) -> String {
             words.say("rule-plurality", &Values::default().number("seats", *seats, words))
         }
         CustomRule::Majority { bar, base, runoff } => {
-            words.say(if *runoff { "rule-majority-runoff" } else { "rule-majority" }, &bar_of(*bar, *base))
+            words.say(if *runoff { "rule-majority-runoff" } else { "rule-majority" }, &threshold_values(*bar, *base))
         }
         CustomRule::PartyList { seats, bar, base, method } => {
             let method = match method {
@@ -325,15 +335,14 @@ pub fn rule(rule: &CustomRule, words: &Words) -> String {
                 Method::DHondt => "rule-by-d-hondt",
                 Method::SainteLague => "rule-by-sainte-lague",
             };
-            let values = bar.map_or_else(Values::default, |bar| bar_of(bar, *base));
+            let values = bar.map_or_else(Values::default, |bar| threshold_values(bar, *base));
             let key = if bar.is_some() { "rule-party-list-bar" } else { "rule-party-list" };
             words.say(key, &values.number("seats", *seats, words).text("method", words.plain(method)))
         }
         CustomRule::Question { quorum, bar, base } => match quorum {
-            Some(quorum) => {
-                words.say("rule-question-quorum", &bar_of(*bar, *base).text("quorum", self::bar(*quorum, words)))
-            }
-            None => words.say("rule-question", &bar_of(*bar, *base)),
+            Some(quorum) => words
+                .say("rule-question-quorum", &threshold_values(*bar, *base).text("quorum", threshold(*quorum, words))),
+            None => words.say("rule-question", &threshold_values(*bar, *base)),
         },
         CustomRule::InstantRunoff { batch, until_two, ties, reading } => {
             let options = [(*batch, "rule-ranked-batch"), (*until_two, "rule-ranked-until-two")];
@@ -356,9 +365,9 @@ pub fn rule(rule: &CustomRule, words: &Words) -> String {
     }
 }
 
-/// What both ranked rules say of ties and of the slips of voters. A name marked again is mentioned only where it ends the ballot.
+/// Describes how a ranked rule handles ties and voter errors. A repeated name is mentioned only if it ends the ballot.
 fn ranked(ties: Ties, reading: Reading, words: &Words) -> String {
-    let mut said = vec![
+    let mut clauses = vec![
         words.plain(if ties == Ties::Lot { "rule-ranked-lot" } else { "rule-ranked-earlier-rounds" }),
         words.plain(if reading.overvote == Slip::Ends {
             "rule-ranked-overvote-ends"
@@ -372,26 +381,26 @@ fn ranked(ties: Ties, reading: Reading, words: &Words) -> String {
             }
         },
     ];
-    said.extend((reading.repeated == Slip::Ends).then(|| words.plain("rule-ranked-repeated-ends")));
-    said.join("; ")
+    clauses.extend((reading.repeated == Slip::Ends).then(|| words.plain("rule-ranked-repeated-ends")));
+    clauses.join("; ")
 }
 
-/// What a comparison asked for and whether that was met.
+/// Describes a comparison's threshold and whether it was met.
 pub fn verdict(comparison: &Comparison, words: &Words) -> String {
     let key = if comparison.met { "comparison-met" } else { "comparison-missed" };
-    words.say(key, &Values::default().text("bar", bar(comparison.bar, words)))
+    words.say(key, &Values::default().text("bar", threshold(comparison.bar, words)))
 }
 
-/// A bar in words: `not less than 7%`.
-pub fn bar(bar: Threshold, words: &Words) -> String {
-    let key = match bar {
+/// Formats a threshold: `not less than 7%`.
+pub fn threshold(threshold: Threshold, words: &Words) -> String {
+    let key = match threshold {
         Threshold::MoreThan(_) => "bar-more-than",
         Threshold::NotLessThan(_) => "bar-not-less-than",
     };
-    words.say(key, &Values::default().text("bar", numbers::bar(bar, words.language())))
+    words.say(key, &Values::default().text("bar", numbers::threshold(threshold, words.language())))
 }
 
-/// The multiplication that decided a comparison.
+/// Formats the cross-multiplication that decided a comparison.
 pub fn arithmetic(comparison: &Comparison, words: &Words) -> String {
     numbers::comparison(comparison.part, comparison.whole, comparison.bar, words.language())
 }

@@ -45,7 +45,7 @@ impl Scope<'_> {
 
     /// Returns the annulments that `election.toml` states for a contest, in order.
     fn annulments(&self, contest: usize) -> impl DoubleEndedIterator<Item = &StatedAnnulment> {
-        self.file.premises().annulments.iter().filter(move |stated| stated.contest == contest)
+        self.file.extra().annulments.iter().filter(move |stated| stated.contest == contest)
     }
 
     /// Returns the last annulment that covers a station.

@@ -76,7 +76,7 @@ pub(crate) fn reject_signed<'f>(
     file: &'f ElectionFile,
     settings: &mut Settings,
 ) -> Result<Signed<'f>, Error> {
-    let premises = file.premises();
+    let premises = file.extra();
     if premises.keys.is_empty() && premises.lower_commissions.is_empty() && settings.below.is_empty() {
         return Ok(Signed::default());
     }

@@ -310,7 +310,7 @@ impl Inputs {
             let Origin { usage, place } = aside.origin;
             let file = self.usages[usage].file;
             if *listed.entry((file, place, aside.code, &aside.row)).or_insert(usage) == usage {
-                let is_secret = scope.settings.sources[self.usages[usage].source].layout.is_of_ballots();
+                let is_secret = scope.settings.sources[self.usages[usage].source].layout.contains_ballots();
                 rows.push(self.describe_row(is_secret, &files[file], file, aside));
             }
         }

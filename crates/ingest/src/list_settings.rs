@@ -18,7 +18,7 @@ const OTHER_LISTS: Message = msg!("title-other-lists");
 /// Applies the party list settings to the contests of `election`.
 pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<(), Error> {
     let is_part = election.part.is_some();
-    for (contest, stated) in election.contests.iter_mut().zip(&file.premises().list_settings) {
+    for (contest, stated) in election.contests.iter_mut().zip(&file.extra().list_settings) {
         // A list need not be on the ballot in every part of an election.
         if !is_part {
             validate(file, contest, stated)?;

@@ -10,7 +10,7 @@ use saylau_tally::law::deputies::PartyList;
 /// vacant.
 pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<Vec<PartyList>, Error> {
     let mut lists = Vec::new();
-    for spanned in &file.premises().lists {
+    for spanned in &file.extra().lists {
         let PartyList { contest, constituency, option, names, .. } = spanned.get_ref();
         let contests = election.contests.iter_mut().filter(|entry| entry.id == *contest);
         let papers = contests.flat_map(|entry| &mut entry.constituencies).filter(|paper| paper.id == *constituency);

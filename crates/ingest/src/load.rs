@@ -38,7 +38,9 @@ use crate::scope::Scope;
 use crate::{
     annulments, corrections, described, list_settings, lists, premises, register, secrecy, unstated, withdrawals,
 };
-use saylau_manifest::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Purpose, RegisterSettings, Settings};
+use saylau_manifest::{
+    Constituencies, ContestSelector, ElectionFile, FILE, Layout, Purpose, RegisterSettings, Settings,
+};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::{Bytes, Folder, digest};
 
@@ -125,10 +127,10 @@ pub(crate) fn load_inputs_by_profile(
     with_thread_pool(options, || {
         let folder = Folder::of_inputs(files);
         let names: Vec<String> = files.iter().map(|(_, name)| name.clone()).collect();
-        let file = ElectionFile::profile(name, profile)?;
+        let file = ElectionFile::named(name, profile)?;
         let mut settings = file.profile_settings(&names, &[])?;
         let mut read = None;
-        if settings.sources.iter().any(|source| matches!(source.contest, ContestOf::Columns(_))) {
+        if settings.sources.iter().any(|source| matches!(source.contest, ContestSelector::Columns(_))) {
             let inputs = Inputs::new(&folder, &file, &settings, options)?;
             let described = described::read(&folder, &file, &settings, &inputs, DraftHints::NONE, options)?;
             settings = file.profile_settings(&names, &described.contest_names())?;
@@ -229,7 +231,7 @@ fn run_pipeline(
     findings.extend(calendar::check(file, &settings)?);
     findings.extend(secrecy::check_min_ballots(file, &settings));
     counts.iter().try_for_each(check_no_overflow)?;
-    findings.extend(impossible::check(&election, &counts, file.premises().flags.checks_station_voters));
+    findings.extend(impossible::check(&election, &counts, file.extra().flags.checks_station_voters));
     let ballot_files = truncation::BallotFiles { folder, inputs: &inputs, files: &files, mappings: &columns };
     findings.extend(ballot_files.check(&scope, &election, &first_counts));
     findings.extend(invalid::check(&scope, &election, &counts, &filled));
@@ -238,7 +240,7 @@ fn run_pipeline(
     let acceptances = validated_acceptances(file, &settings.acceptances, &findings)?;
     let expected = expected::expected(&scope, &election, &counts, &findings, &acceptances);
     findings.extend(assumptions::findings(&scope, &election, &expected));
-    findings.extend(sources.iter().flat_map(|source| assumptions::workbook_warnings(folder, source, file.premises())));
+    findings.extend(sources.iter().flat_map(|source| assumptions::workbook_warnings(folder, source, file.extra())));
     cells::add_columns(&scope, &inputs, &files, &mut findings);
     sort_findings(&mut findings);
     // A malformed row is reported by every source that uses its file.
@@ -268,9 +270,9 @@ fn run_pipeline(
         replaces,
         previous,
         completes,
-        ignored: file.premises().ignore.clone(),
-        confirmed: file.premises().confirmed.clone(),
-        counts_copy: !file.premises().originals.is_empty(),
+        ignored: file.extra().ignore.clone(),
+        confirmed: file.extra().confirmed.clone(),
+        counts_copy: !file.extra().originals.is_empty(),
         lines,
     })
 }
@@ -289,7 +291,7 @@ fn annul_and_fill_in(
     let mut none = Vec::new();
     let corrections = corrections.as_mut().unwrap_or(&mut none);
     // A cross-check source confirms the first vote, so it is compared before any station is taken out.
-    let has_annulments = !scope.file.premises().annulments.is_empty();
+    let has_annulments = !scope.file.extra().annulments.is_empty();
     findings.extend(has_annulments.then(|| cross_check::compare(scope, inputs, assembled)).into_iter().flatten());
     let annulled = annulments::apply(scope, inputs, assembled, corrections)?;
     annulments::drop_findings(scope, inputs, &annulled, findings);
@@ -302,7 +304,7 @@ fn annul_and_fill_in(
 /// Returns the earlier results. If `replaces` was edited, the stored outcomes and figures belong to another result and
 /// are left out.
 fn earlier_results(file: &ElectionFile, replaces: Option<&String>) -> Option<Earlier> {
-    let earlier = file.premises().earlier.clone()?;
+    let earlier = file.extra().earlier.clone()?;
     let is_replaced = earlier.results.last() == replaces;
     Some(if is_replaced { earlier } else { Earlier { outcomes: None, comparison: None, ..earlier } })
 }
@@ -351,7 +353,7 @@ fn require_votes_each(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -
     };
     let tallies = readings.iter().filter(is_not_cvr).flat_map(|reading| &reading.tallies);
     let contests = tallies.filter(|tally| tally.overvoted > 0).map(|tally| tally.located.contest);
-    match contests.min().and_then(|contest| scope.settings.contests[contest].votes_unsaid.clone()) {
+    match contests.min().and_then(|contest| scope.settings.contests[contest].missing_votes_each.clone()) {
         None => Ok(()),
         Some(span) => Err(scope.file.complain(span, msg!("votes-each-missing")).help(msg!("hint-set-votes-each"))),
     }
@@ -406,7 +408,7 @@ fn read_completed(
     file: &ElectionFile,
     sources: &mut Vec<Source>,
 ) -> Result<Option<CompletedRecord>, Error> {
-    let Some(completes) = &file.premises().completes else { return Ok(None) };
+    let Some(completes) = &file.extra().completes else { return Ok(None) };
     let bytes =
         folder.read(completes.record.get_ref()).map_err(|error| error.spot_in(file, completes.record.span()))?;
     sources.push(source(&bytes, 0, 0));
@@ -416,7 +418,7 @@ fn read_completed(
 /// Adds the files whose figures were copied to `sources`. Returns an error if one has changed, since its copy is then
 /// out of date.
 fn add_originals(folder: &Folder, file: &ElectionFile, sources: &mut Vec<Source>) -> Result<(), Error> {
-    for original in &file.premises().originals {
+    for original in &file.extra().originals {
         let (name, span) = (original.file.get_ref(), original.file.span());
         let bytes = folder.read(name).map_err(|error| error.spot_in(file, span.clone()))?;
         if bytes.sha256 != original.sha256 {

@@ -75,7 +75,7 @@ pub(crate) fn summary(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> 
         count: with_complete_accounts(count),
     });
     let mut rows: Vec<PartRow> = rows.collect();
-    let commissions = &scope.file.premises().lower_commissions;
+    let commissions = &scope.file.extra().lower_commissions;
     rows.sort_by_cached_key(|row| {
         (row.contest.clone(), commissions.iter().position(|commission| commission.part.as_str() == row.part))
     });

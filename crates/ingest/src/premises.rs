@@ -1,6 +1,6 @@
 //! Builds the note about a result's basis: how the columns were read, and what names and totals were checked against.
 
-use saylau_manifest::{Assumption, Premises};
+use saylau_manifest::{Assumption, ExtraSettings};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Code, Finding, Severity};
@@ -12,14 +12,14 @@ use crate::scope::Scope;
 
 /// Checks the control figures, and adds the note.
 pub(crate) fn check(scope: &Scope, election: &Election, counts: &[ContestCount], findings: &mut Vec<Finding>) {
-    let (differences, reconciled) = controls::check(&scope.file.premises().controls, election, counts);
+    let (differences, reconciled) = controls::check(&scope.file.extra().controls, election, counts);
     findings.retain(|finding| reconciled != Reconciled::All || finding.code != Code::VotesUnchecked);
     findings.extend(differences.into_iter().chain(premises_note(scope, reconciled)));
 }
 
 /// Builds the note. Returns `None` if `election.toml` says neither how it was made nor what to check.
 fn premises_note(scope: &Scope, reconciled: Reconciled) -> Option<Finding> {
-    let Premises { has_guessed_columns, has_found_paper, controls, .. } = scope.file.premises();
+    let ExtraSettings { has_guessed_columns, has_found_paper, controls, .. } = scope.file.extra();
     if has_guessed_columns.is_none() && controls.is_empty() {
         return None;
     }

@@ -182,16 +182,16 @@ enum ContestSource {
 impl Locator {
     /// Resolves a source's location columns against a sheet's header.
     pub(crate) fn new(source: &SourceSettings, sheet: &Sheet, file: &ElectionFile) -> Result<Self, Error> {
-        use saylau_manifest::ContestOf;
+        use saylau_manifest::ContestSelector;
         let optional =
             |column: &Option<Spanned<ColumnName>>| column.as_ref().map(|name| sheet.column(name, file)).transpose();
         Ok(Self {
             contest: match &source.contest {
-                ContestOf::Source(contest) => ContestSource::Source(*contest),
-                ContestOf::Columns(names) => {
+                ContestSelector::Fixed(contest) => ContestSource::Source(*contest),
+                ContestSelector::Columns(names) => {
                     ContestSource::Columns(names.iter().map(|name| sheet.column(name, file)).collect::<Result<_, _>>()?)
                 }
-                ContestOf::File => ContestSource::File,
+                ContestSelector::File => ContestSource::File,
             },
             station: source.station.iter().map(|name| sheet.column(name, file)).collect::<Result<_, _>>()?,
             station_else: source.station_else.iter().map(|name| sheet.column(name, file)).collect::<Result<_, _>>()?,

@@ -21,10 +21,10 @@ pub(crate) fn policy(
     let mut forms = settings.sources.iter().filter_map(|source| source.ballots.form.as_ref());
     Policy {
         together: settings.together.clone(),
-        names_voters: file.premises().names_voters
+        names_voters: file.extra().names_voters
             || toml.content.starts_with(PRIVATE_MARKER)
             || forms.any(|form| !form.voter.is_empty()),
-        definition_has_digests: !file.premises().originals.is_empty(),
+        definition_has_digests: !file.extra().originals.is_empty(),
         ..Policy::new(election, counts, settings.min_ballots.as_ref().map(|minimum| *minimum.get_ref()))
     }
 }

@@ -18,7 +18,7 @@ use crate::scope::Scope;
 /// Sets the number of electors present at each constituency's only station, from `election.toml`. Returns an error if
 /// there are several stations or the files report a different number.
 pub(crate) fn fill_in_present(scope: &Scope, assembled: &mut Assembled) -> Result<(), Error> {
-    for (contest, unstated) in scope.file.premises().unstated.iter().enumerate() {
+    for (contest, unstated) in scope.file.extra().unstated.iter().enumerate() {
         let Some(entries) = assembled.stations.get_mut(&(SourceGroup::Count, contest)) else { continue };
         for (constituency, present, span) in &unstated.present {
             let mut stations = entries.iter_mut().filter(|entry| entry.count.constituency == *constituency);
@@ -43,7 +43,7 @@ pub(crate) fn fill_in_present(scope: &Scope, assembled: &mut Assembled) -> Resul
 /// Applies from revision 2. Returns a note for each contest in which this increases a reported figure.
 pub(crate) fn add_blank_to_invalid(scope: &Scope, assembled: &mut Assembled) -> Vec<Finding> {
     let mut notes = Vec::new();
-    let stations = assembled.stations.iter_mut().filter(|_| scope.file.premises().flags.adds_blank_to_invalid);
+    let stations = assembled.stations.iter_mut().filter(|_| scope.file.extra().flags.adds_blank_to_invalid);
     for ((group, contest), entries) in stations {
         let (contest, mut raised) = (&scope.settings.election.contests[*contest], 0_u64);
         for count in entries.iter_mut().map(|entry| &mut entry.count.count) {
@@ -62,7 +62,7 @@ pub(crate) fn add_blank_to_invalid(scope: &Scope, assembled: &mut Assembled) -> 
 /// Returns the invalid ballots assumed for a station that does not report them, which is the sum of its blank and
 /// overvoted ballots. Returns `None` if the station has the figure or `election.toml` does not enable the assumption.
 pub(crate) fn assumed_invalid(scope: &Scope, contest: usize, count: &Count) -> Option<u64> {
-    let is_enabled = scope.file.premises().unstated.get(contest).is_some_and(|unstated| unstated.invalid_is_zero);
+    let is_enabled = scope.file.extra().unstated.get(contest).is_some_and(|unstated| unstated.invalid_is_zero);
     let stated = [Account::Invalid, Account::InBoxes].iter().any(|account| count.accounts.contains_key(account));
     let part = |account| count.account(account).unwrap_or(0);
     (is_enabled && !stated).then(|| part(Account::Blank).saturating_add(part(Account::Overvoted)))

@@ -11,7 +11,7 @@ use crate::doubts::assumptions::{in_each_language, notice};
 /// Adds each withdrawal to its runoff, and warns about withdrawals that have no runoff yet.
 pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<Vec<Finding>, Error> {
     let mut findings = Vec::new();
-    for (index, unstated) in file.premises().unstated.iter().enumerate() {
+    for (index, unstated) in file.extra().unstated.iter().enumerate() {
         for (withdrawal, span) in &unstated.dropped_out {
             let first = election.contests[index].id.clone();
             let who = candidate_label(&election.contests[index], withdrawal).ok_or_else(|| {

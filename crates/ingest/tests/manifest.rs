@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use saylau_ingest::{Options, load};
 use saylau_manifest::ElectionFile;
 use saylau_manifest::manifest::{
-    BarFormat, Choice, ColumnName, ContestFormat, ElectionFormat, FileCell, NoChoice, RuleFormat, SourceFormat,
+    Choice, ColumnName, ContestFormat, ElectionFormat, FileCell, NoChoice, RuleFormat, SourceFormat, ThresholdFormat,
     unspanned,
 };
 use saylau_tally::text::Text;
@@ -69,7 +69,7 @@ fn writes_sections_and_omits_defaults() {
     let mut election = ElectionFormat::new("club".into(), "2024-06-09".parse().unwrap(), Text::same("Club"));
     election.confirmed.push("name=Kim".into());
     let mut rule = RuleFormat::new(Rule::Question);
-    rule.bar = Some(unspanned(BarFormat::from(saylau_tally::Threshold::MAJORITY)));
+    rule.bar = Some(unspanned(ThresholdFormat::from(saylau_tally::Threshold::MAJORITY)));
     let mut contest = ContestFormat::new("motion".into(), Kind::Custom);
     contest.rule = Some(unspanned(rule));
     election.contest.push(unspanned(contest));

@@ -69,7 +69,7 @@ impl Unresolved<'_> {
     fn to_question(&self) -> Option<Question> {
         let Self { election, contest, determination, question } = *self;
         let words = Words::of(Language::English);
-        let names = Names::of(election, contest, &determination.constituency, &words);
+        let names = Names::new(election, contest, &determination.constituency, &words);
         let lacks_order =
             determination.steps.last().is_some_and(|step| !wording::unregistered(step, &names).is_empty());
         let among: Vec<&str> = question.among.iter().map(Id::as_str).collect();
@@ -90,7 +90,7 @@ impl Unresolved<'_> {
                 Question { answers, ..for_option(text, "amends-constitution", "ANSWER") }
             }
             (QuestionKind::Seat, _) if lacks_order => for_option(msg!("need-registration-order"), "candidates", "FILE"),
-            _ if !wording::by_lot(question, &determination.steps) => self.choice_question(
+            _ if !wording::allows_lot(question, &determination.steps) => self.choice_question(
                 msg!("need-ruling", names = self.tied_names()),
                 &msg!("then-enter-ruling"),
                 "ruling",

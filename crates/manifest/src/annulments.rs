@@ -64,9 +64,9 @@ fn read_table(
     format: &ElectionFormat,
     election: &Election,
 ) -> Result<StatedAnnulment, Error> {
-    let written = table.get_ref();
-    let contest = file.contest(&written.contest, election)?;
-    let (area, place, within) = match (&written.station, &written.region, &written.constituency) {
+    let raw = table.get_ref();
+    let contest = file.contest(&raw.contest, election)?;
+    let (area, place, within) = match (&raw.station, &raw.region, &raw.constituency) {
         (Some(station), None, within) => (Area::Station, station, within.as_ref()),
         (None, Some(region), None) => (Area::Region, region, None),
         (None, None, Some(constituency)) => (Area::Constituency, constituency, None),
@@ -80,22 +80,22 @@ fn read_table(
         return Err(error.help(msg!("hint-annul-constituency")));
     }
     let runoff_date = format.contest[contest].get_ref().date.as_ref();
-    let (voting_day, date) = (runoff_date.map_or(Ok(election.date), |day| file.date(day))?, file.date(&written.date)?);
+    let (voting_day, date) = (runoff_date.map_or(Ok(election.date), |day| file.date(day))?, file.date(&raw.date)?);
     if date < voting_day {
-        let error = file.complain(written.date.span(), msg!("annulment-before-vote", voting_day));
+        let error = file.complain(raw.date.span(), msg!("annulment-before-vote", voting_day));
         return Err(error.help(msg!("hint-correct-date")));
     }
-    let repeat_date = written.repeat_date.as_ref().map(|day| file.date(day)).transpose()?;
-    if let Some(day) = written.repeat_date.as_ref().filter(|_| repeat_date < Some(date)) {
+    let repeat_date = raw.repeat_date.as_ref().map(|day| file.date(day)).transpose()?;
+    if let Some(day) = raw.repeat_date.as_ref().filter(|_| repeat_date < Some(date)) {
         let error = file.complain(day.span(), msg!("repeat-before-annulment", date));
         return Err(error.help(msg!("hint-correct-date")));
     }
     let annulment = Annulment {
         area,
         place: file.id(place)?,
-        author: file.statement(&msg!("noun-author"), &written.author)?,
+        author: file.statement(&msg!("noun-author"), &raw.author)?,
         date,
-        reason: file.statement(&msg!("noun-reason"), &written.reason)?,
+        reason: file.statement(&msg!("noun-reason"), &raw.reason)?,
         votes_again: votes_again(file, table, kind, area, election)?,
         repeat_date,
         part: None,
@@ -104,7 +104,7 @@ fn read_table(
     Ok(StatedAnnulment { contest, annulment, within: within.map(|id| file.id(id)).transpose()?, span: place.span() })
 }
 
-/// Returns whether the annulled place votes again, as the table or the law says.
+/// Returns whether the annulled place votes again, according to the table or the law.
 fn votes_again(
     file: &ElectionFile,
     table: &Spanned<AnnulmentFormat>,

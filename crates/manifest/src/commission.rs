@@ -1,4 +1,4 @@
-//! The commission of `election.toml`: who signs the result, and with which keys.
+//! The `[commission]` table: who signs the result, and with which keys.
 
 use saylau_i18n::message::{ToMessage, msg};
 use saylau_tally::commission::{Announced, Commission, Member, Role};
@@ -12,7 +12,8 @@ use super::format::{CommissionFormat, MemberFormat};
 use saylau_sources::error::Error;
 
 impl ElectionFile {
-    /// Reads only the commission, its keys and the election that it is named for. The election may be still to come.
+    /// Reads only the commission, its keys, and the election's identifier and date. The rest of the file may be
+    /// incomplete, as it is before the vote.
     pub fn announced(&self) -> Result<Option<(Announced, Vec<StatedKey>)>, Error> {
         #[derive(Deserialize)]
         struct Definition {
@@ -27,19 +28,19 @@ impl ElectionFile {
     }
 }
 
-/// Reads the table `commission`.
+/// Validates the `[commission]` table.
 pub(super) fn read(file: &ElectionFile, format: &Spanned<CommissionFormat>) -> Result<Commission, Error> {
-    let (at, format) = (format.span(), format.get_ref());
+    let (table_span, format) = (format.span(), format.get_ref());
     let name = file.name(&format.name)?;
     let mut members: Vec<Member> = Vec::new();
-    for one in &format.member {
-        let member = member(file, one)?;
-        refuse_repetition(file, one, &member, &members)?;
+    for raw in &format.member {
+        let member = member(file, raw)?;
+        check_duplicate_member(file, raw, &member, &members)?;
         members.push(member);
     }
     let all = members.len() as u64;
     if all == 0 {
-        return Err(file.complain(at, msg!("commission-empty")).help(msg!("hint-add-member")));
+        return Err(file.complain(table_span, msg!("commission-empty")).help(msg!("hint-add-member")));
     }
     let majority = Commission::majority(all);
     let must_sign = match &format.must_sign {
@@ -52,9 +53,9 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<CommissionFormat>) -> R
         }
     };
     let keys = members.iter().filter(|member| member.key.is_some()).count();
-    // A commission that has no keys at all is only named; one that has some, but too few, is a mistake that would be found too late.
+    // A commission without keys is merely named. Too few keys is a mistake that would otherwise only show at signing.
     if keys > 0 && (keys as u64) < must_sign {
-        let span = format.must_sign.as_ref().map_or(at, Spanned::span);
+        let span = format.must_sign.as_ref().map_or(table_span, Spanned::span);
         let message = msg!("too-few-keys", must_sign, keys, all);
         return Err(file.complain(span, message).help(msg!("hint-add-keys")));
     }
@@ -72,11 +73,16 @@ fn member(file: &ElectionFile, format: &MemberFormat) -> Result<Member, Error> {
         id: Id::new(id.clone()).map_err(|error| file.complain(format.id.span(), error.to_message()))?,
         name: file.name(&format.name)?,
         role: format.role,
-        key: format.key.as_ref().map(|key| without_comment(key.get_ref())),
+        key: format.key.as_ref().map(|key| strip_key_comment(key.get_ref())),
     })
 }
 
-fn refuse_repetition(file: &ElectionFile, format: &MemberFormat, new: &Member, others: &[Member]) -> Result<(), Error> {
+fn check_duplicate_member(
+    file: &ElectionFile,
+    format: &MemberFormat,
+    new: &Member,
+    others: &[Member],
+) -> Result<(), Error> {
     if others.iter().any(|other| other.id == new.id) {
         return Err(file.complain(format.id.span(), msg!("member-listed-twice", member = new.id)));
     }
@@ -86,12 +92,12 @@ fn refuse_repetition(file: &ElectionFile, format: &MemberFormat, new: &Member, o
     Ok(())
 }
 
-/// A public key as `election.toml` states it. This crate does not validate keys.
+/// A public key from `election.toml`. This crate does not validate keys.
 #[derive(Debug)]
 pub struct StatedKey {
-    /// The member of this election's commission who holds it, or `None` for a key of a lower commission.
+    /// The member who holds the key, or `None` for a key of a lower commission.
     pub member: Option<String>,
-    /// The line of the key.
+    /// The key, as an OpenSSH line.
     pub line: Spanned<String>,
 }
 
@@ -103,7 +109,7 @@ pub(super) fn keys(format: &Spanned<CommissionFormat>) -> impl Iterator<Item = S
     format.get_ref().member.iter().filter_map(key)
 }
 
-/// Returns the line of a key without its comment.
-pub(super) fn without_comment(line: &str) -> String {
+/// Strips the comment from an OpenSSH key line.
+pub(super) fn strip_key_comment(line: &str) -> String {
     line.split_ascii_whitespace().take(2).collect::<Vec<_>>().join(" ")
 }

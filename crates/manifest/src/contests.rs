@@ -1,4 +1,4 @@
-//! The contests of `election.toml`, their constituencies and ballot papers.
+//! The `[[contest]]` tables, with their constituencies and ballot papers.
 
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, msg};
@@ -19,7 +19,7 @@ use super::{Constituencies, ContestSettings, ElectionFile, parties, ranked, rule
 use saylau_sources::error::Error;
 use saylau_tally::Kind;
 
-/// The contests, and what they say beyond their type.
+/// Validates the contests, and returns each with its settings.
 pub(super) fn read(
     file: &ElectionFile,
     format: &ElectionFormat,
@@ -55,7 +55,7 @@ fn read_contest(
     let format = spanned.get_ref();
     let id = file.id(&format.id)?;
     let kind = read_kind(file, format, election)?;
-    let constituencies = where_from(file, format)?;
+    let constituencies = constituency_source(file, format)?;
     let options_as_found = options_as_found(file, format, &kind)?;
     let shared = read_options(file, &format.option, &kind, parties)?;
     if !options_as_found {
@@ -75,19 +75,19 @@ fn read_contest(
         Constituencies::Listed => read_constituencies(file, format, &kind, &shared, (election, parties))?,
     };
     let own = format.constituency.iter().flat_map(|constituency| &constituency.option);
-    let several = matches!(&kind, ContestKind::Custom(CustomRule::Plurality { seats, .. }) if *seats > 1);
+    let has_several_seats = matches!(&kind, ContestKind::Custom(CustomRule::Plurality { seats, .. }) if *seats > 1);
     let settings = ContestSettings {
         constituencies,
         options_as_found,
         shared,
-        options_at: own.chain(&format.option).map(|option| (option.id.get_ref().clone(), option.id.span())).collect(),
-        own_ballot: format.constituency.iter().map(|constituency| !constituency.option.is_empty()).collect(),
+        option_spans: own.chain(&format.option).map(|option| (option.id.get_ref().clone(), option.id.span())).collect(),
+        has_own_paper: format.constituency.iter().map(|constituency| !constituency.option.is_empty()).collect(),
         second_round: format.round.value() == Some(2),
         first_preferences: format.ranks.is_some()
-            || election.source.iter().any(|source| source.ranks_in(format.id.get_ref())),
-        votes_unsaid: (several && format.votes_each.is_none()).then(|| format.id.span()),
-        votes_said: format.votes_each.is_some(),
-        date: second_day(file, format, election)?,
+            || election.source.iter().any(|source| source.sets_ranks_for(format.id.get_ref())),
+        missing_votes_each: (has_several_seats && format.votes_each.is_none()).then(|| format.id.span()),
+        has_votes_each: format.votes_each.is_some(),
+        date: runoff_date(file, format, election)?,
         assumed: format.assumed.clone(),
     };
     let title = file.name_or(format.title.as_ref(), &id)?;
@@ -118,7 +118,8 @@ pub(super) fn nation(entitled: Option<u64>, options: Vec<BallotOption>) -> Const
     Constituency { name: Text::same(id.as_str()), id, region: None, seats: None, entitled, options: options.into() }
 }
 
-/// Whether the files name the options; those that the contest lists then only say more about some of them. The answers to a question are all listed.
+/// Returns `true` if the options come from the input files, in which case listed options only add details. The answers
+/// to a question must always be listed.
 fn options_as_found(file: &ElectionFile, format: &ContestFormat, kind: &ContestKind) -> Result<bool, Error> {
     let Some(as_found) = &format.options else { return Ok(false) };
     if is_question(kind) {
@@ -136,11 +137,11 @@ fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFor
     let kind = match format.kind.get_ref() {
         Kind::President => ContestKind::President,
         Kind::MajilisList | Kind::KurultaiList => {
-            let meant = *format.kind.get_ref() == Kind::KurultaiList;
-            match (Edition::has_kurultai(file.date(&election.date)?), meant) {
+            let is_kurultai = *format.kind.get_ref() == Kind::KurultaiList;
+            match (Edition::has_kurultai(file.date(&election.date)?), is_kurultai) {
                 _ if election.law.edition.is_some() => ContestKind::MajilisList,
-                (true, false) => return Err(other_chamber(file, format, KURULTAI, "kurultai-list")),
-                (false, true) => return Err(other_chamber(file, format, MAJILIS, "majilis-list")),
+                (true, false) => return Err(wrong_chamber(file, format, KURULTAI, "kurultai-list")),
+                (false, true) => return Err(wrong_chamber(file, format, MAJILIS, "majilis-list")),
                 _ => ContestKind::MajilisList,
             }
         }
@@ -190,12 +191,12 @@ fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFor
 const KURULTAI: Message = msg!("kurultai-not-majilis");
 const MAJILIS: Message = msg!("majilis-not-kurultai");
 
-/// The lists of a chamber that is not elected on that day.
-fn other_chamber(file: &ElectionFile, format: &ContestFormat, elected: Message, kind: &str) -> Error {
+/// Returns the error for the party lists of a chamber that is not elected on that date.
+fn wrong_chamber(file: &ElectionFile, format: &ContestFormat, elected: Message, kind: &str) -> Error {
     file.complain(format.kind.span(), elected).help(msg!("hint-set-kind", kind))
 }
 
-/// How many votes a voter has: several only where the rule is written out, for no law known here gives more than one.
+/// Returns the number of votes per voter. Only a custom rule allows several, because no supported law does.
 fn votes_each(file: &ElectionFile, format: &ContestFormat, kind: &ContestKind) -> Result<u64, Error> {
     let Some(votes) = &format.votes_each else { return Ok(1) };
     match (votes.get_ref(), kind) {
@@ -210,7 +211,7 @@ fn maslikhat(format: &ContestFormat, by: Option<FilledBy>) -> ContestKind {
     ContestKind::Maslikhat { level: format.level.value(), by }
 }
 
-/// What was announced of the regions of a referendum.
+/// Validates the announced regional outcome of a referendum.
 fn announced_regions(file: &ElectionFile, format: &ContestFormat) -> Result<Option<AnnouncedRegions>, Error> {
     let Some(announced) = &format.announced_regions else { return Ok(None) };
     let AnnouncedRegionsFormat { with_majority, of, source } = announced.get_ref();
@@ -221,17 +222,19 @@ fn announced_regions(file: &ElectionFile, format: &ContestFormat) -> Result<Opti
     Ok(Some(AnnouncedRegions { with_majority: *with_majority.get_ref(), of: *of, source }))
 }
 
-fn where_from(file: &ElectionFile, format: &ContestFormat) -> Result<Constituencies, Error> {
+fn constituency_source(file: &ElectionFile, format: &ContestFormat) -> Result<Constituencies, Error> {
     let listed = format.constituency.first().map(|constituency| constituency.id.span());
     let as_found = format.constituencies.span();
-    let of_nation =
+    let is_nationwide =
         matches!(format.kind.get_ref(), Kind::President | Kind::MajilisList | Kind::KurultaiList | Kind::Referendum);
     match (listed, as_found) {
-        (Some(span), None) | (None, Some(span)) if of_nation => Err(file.complain(span, msg!("kind-is-nationwide"))),
+        (Some(span), None) | (None, Some(span)) if is_nationwide => {
+            Err(file.complain(span, msg!("kind-is-nationwide")))
+        }
         (Some(_), Some(span)) => Err(file.complain(span, msg!("constituencies-listed-and-found"))),
         (Some(_), None) => Ok(Constituencies::Listed),
         (None, Some(_)) => Ok(Constituencies::AsFound),
-        (None, None) if of_nation || matches!(format.kind.get_ref(), Kind::Custom | Kind::Akim) => {
+        (None, None) if is_nationwide || matches!(format.kind.get_ref(), Kind::Custom | Kind::Akim) => {
             Ok(Constituencies::Nation)
         }
         (None, None) => {
@@ -312,7 +315,7 @@ fn read_options(
         check_option(file, format, kind, &options)?;
         let name = file.name_or(format.name.as_ref(), &id)?;
         let OptionFormat { role, registered, candidates, .. } = *format;
-        let party = parties::of_option(file, format, &id, parties)?;
+        let party = parties::option_party(file, format, &id, parties)?;
         options.push(BallotOption { id, name, role, registered, candidates, party });
     }
 
@@ -326,22 +329,22 @@ fn check_option(
     before: &[BallotOption],
 ) -> Result<(), Error> {
     let id = format.id.get_ref();
-    let complain = |message: Message| Err(file.complain(format.id.span(), message));
+    let error_here = |message: Message| Err(file.complain(format.id.span(), message));
     let answer = matches!(format.role, Role::Yes | Role::No);
     if is_question(kind) != answer {
         return if answer {
-            complain(msg!("answer-without-question", id))
+            error_here(msg!("answer-without-question", id))
         } else {
-            complain(msg!("answer-role-missing", id))
+            error_here(msg!("answer-role-missing", id))
         };
     }
     if !matches!(format.role, Role::Contender | Role::Withdrawn | Role::WriteIn)
         && before.iter().any(|other| other.role == format.role)
     {
-        return complain(msg!("option-role-duplicate", id));
+        return error_here(msg!("option-role-duplicate", id));
     }
     if format.registered == Some(0) {
-        return complain(msg!("registration-zero", id));
+        return error_here(msg!("registration-zero", id));
     }
     Ok(())
 }
@@ -393,18 +396,18 @@ fn needs_first_round(file: &ElectionFile, span: std::ops::Range<usize>) -> Error
     file.complain(span, msg!("lone-second-round")).help(msg!("hint-add-follows"))
 }
 
-/// The day of a second round.
-fn second_day(file: &ElectionFile, format: &ContestFormat, election: &ElectionFormat) -> Result<Option<Date>, Error> {
-    let Some(written) = &format.date else { return Ok(None) };
+/// Validates the date of a second round.
+fn runoff_date(file: &ElectionFile, format: &ContestFormat, election: &ElectionFormat) -> Result<Option<Date>, Error> {
+    let Some(raw) = &format.date else { return Ok(None) };
     if format.follows.is_none() && format.round.value() == Some(2) {
-        return Err(needs_first_round(file, written.span()));
+        return Err(needs_first_round(file, raw.span()));
     }
     if format.follows.is_none() {
-        return Err(file.complain(written.span(), msg!("date-needs-second-round")));
+        return Err(file.complain(raw.span(), msg!("date-needs-second-round")));
     }
-    let (first, second) = (file.date(&election.date)?, file.date(written)?);
+    let (first, second) = (file.date(&election.date)?, file.date(raw)?);
     if second < first {
-        return Err(file.complain(written.span(), msg!("second-round-too-early", first)));
+        return Err(file.complain(raw.span(), msg!("second-round-too-early", first)));
     }
     Ok(Some(second))
 }
@@ -413,7 +416,7 @@ pub(super) fn read_dropped_out(file: &ElectionFile, format: &DroppedOutFormat) -
     Ok(DroppedOut { constituency: file.id(&format.constituency)?, option: file.id(&format.option)? })
 }
 
-/// Checks what a second round says of the first one; possible only once all contests are known.
+/// Validates a second round's references to the first. Requires all contests to have been read.
 fn check_round(file: &ElectionFile, format: &ContestFormat, contests: &[Contest]) -> Result<(), Error> {
     let Some(follows) = &format.follows else { return Ok(()) };
     let Some(first) = contests.iter().find(|contest| contest.id.as_str() == follows.get_ref()) else {

@@ -1,4 +1,4 @@
-//! Recorded decisions and acceptances of `election.toml`, checked against the election they speak of.
+//! The `[[decision]]` and `[[acceptance]]` tables.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -14,7 +14,7 @@ use super::format::{AcceptanceFormat, DecisionFormat};
 use super::{Constituencies, ContestSettings, ElectionFile};
 use saylau_sources::error::Error;
 
-/// The recorded decisions.
+/// Validates the decisions against the election.
 pub(super) fn decisions(
     file: &ElectionFile,
     formats: &[DecisionFormat],
@@ -26,12 +26,12 @@ pub(super) fn decisions(
         let position = file.contest(&format.contest, election)?;
         let decision = read(file, format, election, contests, position)?;
         let among = |decision: &RecordedDecision| decision.among.iter().cloned().collect::<BTreeSet<_>>();
-        let twice = decisions.iter().any(|other| {
+        let is_duplicate = decisions.iter().any(|other| {
             (&other.contest, &other.constituency, other.question)
                 == (&decision.contest, &decision.constituency, decision.question)
                 && among(other) == among(&decision)
         });
-        if twice {
+        if is_duplicate {
             return Err(file.complain(format.question.span(), msg!("decision-duplicate")));
         }
         decisions.push(decision);
@@ -62,14 +62,18 @@ fn read(
     if among.is_empty() || chosen.is_empty() {
         return Err(file.complain(format.question.span(), msg!("decision-incomplete")));
     }
-    if let Some(stranger) = format.chosen.iter().find(|one| among.iter().all(|id| id.as_str() != one.get_ref())) {
-        return Err(file.complain(stranger.span(), msg!("decision-chose-outsider", name = stranger.get_ref())));
+    if let Some(unknown_option) = format.chosen.iter().find(|one| among.iter().all(|id| id.as_str() != one.get_ref())) {
+        return Err(
+            file.complain(unknown_option.span(), msg!("decision-chose-outsider", name = unknown_option.get_ref()))
+        );
     }
-    // Who the files name is not known yet. A decision that answers no question is refused when they are counted.
+    // Options from the input files are not known yet. A decision that answers no question is rejected after the count.
     if question != QuestionKind::Reading && !settings.options_as_found {
-        let options = options_in_question(election, contests, contest, &constituency);
-        if let Some(stranger) = format.among.iter().find(|one| options.iter().all(|id| id.as_str() != one.get_ref())) {
-            return Err(file.unknown(&msg!("noun-option"), stranger, options));
+        let options = eligible_options(election, contests, contest, &constituency);
+        if let Some(unknown_option) =
+            format.among.iter().find(|one| options.iter().all(|id| id.as_str() != one.get_ref()))
+        {
+            return Err(file.unknown(&msg!("noun-option"), unknown_option, options));
         }
     }
     Ok(RecordedDecision {
@@ -84,8 +88,9 @@ fn read(
     })
 }
 
-/// The options of a ballot paper; in a second round also those of the first, one of whom may take the place of another.
-fn options_in_question<'a>(
+/// Returns the options that a decision may name. For a second round these include the first round's, who may replace a
+/// candidate.
+fn eligible_options<'a>(
     election: &'a Election,
     contests: &'a [ContestSettings],
     asked: &'a Contest,
@@ -138,7 +143,7 @@ fn names(file: &ElectionFile, names: &[Spanned<String>]) -> Result<Vec<Id>, Erro
     Ok(ids)
 }
 
-/// The acceptances, each with its place.
+/// Validates the acceptances, and returns each with its span.
 pub(super) fn acceptances(
     file: &ElectionFile,
     formats: &[AcceptanceFormat],
@@ -155,8 +160,8 @@ pub(super) fn acceptances(
             date: format.date.as_ref().map(|date| file.date(date)).transpose()?,
             reason: file.statement(&msg!("noun-reason"), &format.reason)?,
         };
-        let about = |one: &Acceptance| (one.code.clone(), one.contest.clone(), one.station.clone());
-        if acceptances.iter().any(|(_, other)| about(other) == about(&acceptance)) {
+        let key = |one: &Acceptance| (one.code.clone(), one.contest.clone(), one.station.clone());
+        if acceptances.iter().any(|(_, other)| key(other) == key(&acceptance)) {
             let message = msg!("accepted-twice", code = acceptance.code);
             return Err(file.complain(format.code.span(), message).help(msg!("hint-keep-one-acceptance")));
         }

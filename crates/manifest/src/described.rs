@@ -1,7 +1,8 @@
-//! Sources without a layout: they say where the figures of a table stand, whatever it looks like.
+//! Sources without a `layout`, which describe where the figures are in a table of any shape.
 //!
-//! Every table is a list of figures, each of a place, a contest and a choice. The keys of `[source.columns]` say which columns name
-//! these, `[source.figures]` which columns hold figures, and `header`, `lines`, `keep`, `drop` and `total` which rows are which.
+//! A table is treated as a list of figures, each with a place, a contest and a choice. `[source.columns]` gives the
+//! columns that name these, `[source.figures]` the columns with figures, and `header`, `lines`, `keep`, `drop` and
+//! `total` classify the rows.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -20,29 +21,30 @@ use toml::de::DeTable;
 
 use super::format::{DelimiterFormat, EmptyVotes, NumbersFormat, OtherContests, Purpose, VersionsFormat};
 use super::row_rules::numbers;
-use super::sources::{ColumnOfOption, Layout, Reading, SourceSettings, wanted};
+use super::sources::{ColumnsByOption, Layout, SourceContext, SourceSettings, open_options};
 use super::values::{OneOrMany, many, unspanned};
 use super::versions;
 
-/// Keys that only sources with a layout have: one with them and none of its own has a layout that is misspelt or forgotten.
-const OF_LAYOUTS: [&str; 6] = ["accounts", "options", "where", "skip", "skip_rows", "header_rows"];
+/// Keys that only sources with a `layout` have. If a source has one of them and no descriptive key, its `layout` is
+/// misspelt or missing.
+const LAYOUT_KEYS: [&str; 6] = ["accounts", "options", "where", "skip", "skip_rows", "header_rows"];
 
-/// Whether a source says where its figures stand, and has no layout.
+/// Returns `true` if a source table is a description rather than a layout.
 pub(super) fn is_described(source: &DeTable) -> bool {
-    let of_ballots = source.get("kind").is_some_and(|kind| kind.get_ref().as_str() == Some("ballots"));
+    let is_ballots = source.get("kind").is_some_and(|kind| kind.get_ref().as_str() == Some("ballots"));
     let has = |keys: &[&str]| keys.iter().any(|key| source.contains_key(*key));
-    !has(&["layout"]) && !of_ballots && (has(&["figures", "header", "keep", "drop", "total"]) || !has(&OF_LAYOUTS))
+    !has(&["layout"]) && !is_ballots && (has(&["figures", "header", "keep", "drop", "total"]) || !has(&LAYOUT_KEYS))
 }
 
-/// Columns, each with the texts of which a cell must be one; `*` stands for any characters.
+/// Row filters: the patterns that a cell may match, by column. `*` matches any characters.
 pub type RulesFormat = BTreeMap<Spanned<String>, OneOrMany<String>>;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DescribedFormat {
-    /// Only protocols have figures.
-    pub kind: Option<OfProtocols>,
-    /// A profile may leave them out.
+    /// Only protocols can be described.
+    pub kind: Option<DescribedKind>,
+    /// Optional in a profile.
     pub files: Option<Spanned<OneOrMany<String>>>,
     pub encoding: Option<Encoding>,
     pub member: Option<String>,
@@ -83,7 +85,7 @@ pub struct DescribedFormat {
 }
 
 impl DescribedFormat {
-    /// Creates a source of these files with no other key.
+    /// Creates a source for `files`, with default settings.
     pub fn new(files: Vec<String>) -> Self {
         Self {
             kind: None,
@@ -117,12 +119,12 @@ impl DescribedFormat {
         }
     }
 
-    /// Whether it names its contest, or the columns that do.
+    /// Returns `true` if the source names its contest or has a contest column.
     pub(super) fn has_contest(&self) -> bool {
         self.contest.is_some() || self.columns.get_ref().contest.is_some()
     }
 
-    /// Whether a column names the constituency of a row.
+    /// Returns `true` if the source has a constituency column.
     pub(super) fn has_constituencies(&self) -> bool {
         self.columns.get_ref().constituency.is_some()
     }
@@ -130,7 +132,7 @@ impl DescribedFormat {
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum OfProtocols {
+pub enum DescribedKind {
     Protocols,
 }
 
@@ -147,12 +149,12 @@ pub struct ColumnsFormat {
     pub merged: Option<OneOrMany<ColumnName>>,
 }
 
-/// Lines of a file as an editor counts them: `3`, `"3-5"`, or `"7-"` for all from the seventh.
+/// An inclusive range of 1-based line numbers: `3`, `"3-5"` or `"7-"`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Lines {
-    /// The first one.
+    /// The first line.
     pub first: u64,
-    /// The last one; `u64::MAX` where all others follow.
+    /// The last line, or `u64::MAX` if the range is open.
     pub last: u64,
 }
 
@@ -193,62 +195,63 @@ impl<'de> Deserialize<'de> for Lines {
     }
 }
 
-/// A column, and the texts of which a cell in it must be one; `*` stands for any characters.
+/// A row filter: a column and the patterns that its cell may match. `*` matches any characters.
 pub type Rule = (Spanned<ColumnName>, Vec<String>);
 
-/// The columns of a table with one column per station, 0 for the first.
+/// The 0-based column indices of a table with one column per station.
 #[derive(Clone, Copy)]
 pub struct StationColumns {
     /// The column that names the lines.
     pub line: usize,
     /// The column of the first station.
     pub first: usize,
-    /// The column of the last station; the last of the table if absent.
+    /// The column of the last station; defaults to the table's last column.
     pub last: Option<usize>,
 }
 
-/// Where the figures of a table stand.
+/// Describes where the figures are in a table.
 #[derive(Default)]
 pub struct Description {
     /// The `layout` that this description was converted from, if any.
     pub layout: Option<mapping::Layout>,
-    /// The column of each option in `wide` and `columns`; columns named like options if absent.
-    pub options: Option<ColumnOfOption>,
-    /// The columns of each account in `wide` and `columns`; columns named like accounts if absent.
+    /// The column of each option in `wide` and `columns`. If `None`, headers are matched against the options.
+    pub options: Option<ColumnsByOption>,
+    /// The columns of each account in `wide` and `columns`. If `None`, headers are matched against the accounts.
     pub accounts: Option<BTreeMap<Account, Vec<Spanned<ColumnName>>>>,
     /// Where the stations are in `columns`.
     pub stations: Option<StationColumns>,
     /// The lines of the header. If the first is 0, only the source's `header_rows` apply.
     pub header: Lines,
-    /// The lines of the data; all below the header where absent.
+    /// The data lines; defaults to all lines below the header.
     pub lines: Option<Lines>,
-    /// Whether the table lies on its side.
+    /// Whether the table is transposed.
     pub turned: bool,
-    /// The element of XML that is a row, below the one it stands in.
+    /// The XML element that represents a row, qualified by its parent.
     pub each: Option<Spanned<String>>,
-    /// Several tables stand below each other: how the header of each begins.
+    /// If several tables are stacked in one file, the start of each header.
     pub tables: Option<String>,
-    /// Only rows that fit all of these are read.
+    /// Only rows that match all of these are read.
     pub keep: Vec<Rule>,
-    /// Rows that fit one of these are passed over.
+    /// Rows that match any of these are skipped.
     pub drop: Vec<Rule>,
-    /// Rows that fit one of these are sums of the others.
+    /// Rows that match any of these are totals.
     pub total: Vec<Rule>,
-    /// The columns that name a choice together.
+    /// The columns that together name a choice.
     pub choice: Vec<Spanned<ColumnName>>,
-    /// The columns that make its votes together.
+    /// The columns that add up to its votes.
     pub votes: Vec<Spanned<ColumnName>>,
-    /// The columns in which the rows of one figure may differ: such rows are added up.
+    /// Rows that differ only in these columns are added up.
     pub parts: Vec<Spanned<ColumnName>>,
-    /// Columns in which an empty cell has the value of the one above it.
+    /// Columns in which an empty cell repeats the value above it.
     pub merged: Vec<Spanned<ColumnName>>,
-    /// Choices and accounts with their columns, which are added up, and taken away where `-` stands before them. `*` makes a choice of each column.
+    /// The columns to add up for each choice or account. A column prefixed with `-` is subtracted. The name `*` makes
+    /// each column a choice.
     pub figures: Vec<(Spanned<String>, Vec<Spanned<ColumnName>>)>,
-    /// What stands in a cell that has no figure.
+    /// The cell values that mean that there is no figure.
     pub empty: Vec<String>,
-    /// Whether an option without a figure has no votes.
+    /// Whether a missing figure counts as zero votes.
     pub empty_is_zero: bool,
-    /// Spellings of choices and accounts.
+    /// Maps alternative spellings to choices and accounts.
     pub choices: BTreeMap<String, String>,
 }
 
@@ -259,25 +262,25 @@ impl Description {
         self.layout.is_some()
     }
 
-    /// Returns the option or account that a spelling stands for.
+    /// Returns the option or account that `spelling` refers to.
     pub fn meaning<'a>(&'a self, spelling: &'a str) -> &'a str {
         self.choices.get(spelling).map_or(spelling, String::as_str)
     }
 }
 
-/// The meaning of a source without a layout.
-pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Result<SourceSettings, Error> {
-    let file = reading.file;
+/// Validates a described source.
+pub(super) fn read(context: &SourceContext, format: Spanned<DescribedFormat>) -> Result<SourceSettings, Error> {
+    let file = context.file;
     let span = format.span();
     let format = format.into_inner();
-    let columns_at = format.columns.span();
+    let columns_span = format.columns.span();
     let columns = format.columns.into_inner();
     let Some(files) = format.files else {
         return Err(file.complain(span, msg!("source-files-missing")).help(msg!("hint-add-files")));
     };
-    let contest = reading.contest_named(span, format.contest.as_ref(), columns.contest.as_ref())?;
-    let leaves_out_others = reading.leaves_out(format.other_contests.as_ref(), &contest)?;
-    reading.check_constituency(columns_at.clone(), columns.constituency.as_ref(), &contest)?;
+    let contest = context.select_contest(span, format.contest.as_ref(), columns.contest.as_ref())?;
+    let skips_other_contests = context.skips_other_contests(format.other_contests.as_ref(), &contest)?;
+    context.check_constituency(columns_span.clone(), columns.constituency.as_ref(), &contest)?;
     match (&columns.choice, &columns.votes) {
         (Some(choice), None) => {
             return Err(file.complain(choice.0[0].span(), msg!("choice-without-votes")).help(msg!("hint-add-votes")));
@@ -287,12 +290,12 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
         }
         (None, None) if format.figures.is_empty() => {
             return Err(file
-                .complain(columns_at, msg!("source-figures-missing"))
+                .complain(columns_span, msg!("source-figures-missing"))
                 .help(msg!("hint-add-choice-and-votes")));
         }
         _ => {}
     }
-    let choices = reading.choices(&format.choices, &contest, true)?;
+    let choices = context.choices(&format.choices, &contest, true)?;
     let rules = |rules: RulesFormat| rules.into_iter().map(|(column, texts)| rule(&column, texts)).collect();
     let description = Description {
         header: format.header.unwrap_or(Lines { first: 1, last: 1 }),
@@ -315,7 +318,7 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
     };
     Ok(SourceSettings {
         files: files.into_inner().0,
-        opening: wanted(format.encoding, format.member, format.sheet, format.delimiter),
+        opening: open_options(format.encoding, format.member, format.sheet, format.delimiter),
         header_rows: 0,
         rules: RowRules {
             numbers: numbers(file, format.numbers.as_ref())?,
@@ -325,10 +328,11 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
         },
         purpose: format.purpose,
         contest,
-        leaves_out_others,
-        station: columns
-            .station
-            .map_or_else(|| vec![Spanned::new(columns_at.clone(), ColumnName::File(FileCell::NAME))], |named| named.0),
+        skips_other_contests,
+        station: columns.station.map_or_else(
+            || vec![Spanned::new(columns_span.clone(), ColumnName::File(FileCell::NAME))],
+            |named| named.0,
+        ),
         station_else: Vec::new(),
         region: columns.region,
         constituency: columns.constituency,
@@ -336,17 +340,17 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
         not_votes: many(format.not_votes),
         versions: format.versions.map(|format| versions::read(file, format)).transpose()?,
         layout: Layout::Described(Box::new(description)),
-        columns_at,
+        columns_span,
         is_result: false,
         ballots: crate::BallotRules {
-            flags: reading.flags(format.revision.as_ref())?,
+            flags: context.flags(format.revision.as_ref())?,
             beside_ballots: format.beside_ballots,
             ..crate::BallotRules::default()
         },
     })
 }
 
-/// A key of a table is always a text, so a position comes as one.
+/// Converts a row filter. TOML keys are always strings, so a numeric key is a column position.
 fn rule(column: &Spanned<String>, texts: OneOrMany<String>) -> Rule {
     let position = column.get_ref().parse().ok().filter(|position: &usize| *position > 0);
     let name = position.map_or_else(|| ColumnName::Header(column.get_ref().clone()), ColumnName::Position);

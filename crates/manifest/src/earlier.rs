@@ -1,9 +1,9 @@
-//! The table `[earlier]`: the results of this election that came before.
+//! The `[earlier]` table, which lists the previous results of this election.
 
 use saylau_tally::replacement::{Comparison, Earlier};
 use serde::Serialize;
 
-/// Returns the table as TOML, with a line for each item of a list.
+/// Formats the table as TOML, with one line per array item.
 pub fn earlier_toml(earlier: &Earlier) -> String {
     fn list<T: Serialize>(key: &str, items: &[T]) -> String {
         let line = |item| Some(format!("  {},\n", toml::Value::try_from(item).ok()?));

@@ -1,6 +1,6 @@
-//! `election.toml` as it is written: every key, its type, and the place of every value a later check may reject.
+//! The raw keys of `election.toml`. Values that validation may reject keep their span.
 //!
-//! Nothing is decided here. A key that is not listed is an error, so that a misspelt one is never silently ignored.
+//! Unknown keys are errors, so that a misspelt key is never silently ignored.
 
 use crate::LowerCommission;
 use saylau_tally::law::deputies::PartyList;
@@ -20,8 +20,8 @@ use serde::{Deserialize, Deserializer, Serialize};
 use toml::Spanned;
 use toml::value::Datetime;
 
+use super::extra::{ControlFigures, LawFormat, ReadingFormat};
 use super::layouts::SourceFormat;
-use super::premises::{ControlFigures, LawFormat, ReadingFormat};
 use super::values::{Name, OneOrMany, date, unspanned};
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::opening::Encoding;
@@ -45,7 +45,7 @@ pub struct ElectionFormat {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub contest: Vec<Spanned<ContestFormat>>,
     pub register: Option<RegisterFormat>,
-    #[serde(default, deserialize_with = "read_apart", skip_serializing_if = "Vec::is_empty")]
+    #[serde(default, deserialize_with = "skip_tables", skip_serializing_if = "Vec::is_empty")]
     pub source: Vec<SourceFormat>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub below: Vec<BelowFormat>,
@@ -133,8 +133,8 @@ impl ElectionFormat {
     }
 }
 
-/// Makes sure that the sources are a list. Its tables are read one by one, each by its layout.
-fn read_apart<'de, D: Deserializer<'de>>(list: D) -> Result<Vec<SourceFormat>, D::Error> {
+/// Checks only that `source` is an array. Its tables are deserialised separately, according to their layouts.
+fn skip_tables<'de, D: Deserializer<'de>>(list: D) -> Result<Vec<SourceFormat>, D::Error> {
     Vec::<IgnoredAny>::deserialize(list).map(|_| Vec::new())
 }
 
@@ -262,7 +262,7 @@ pub struct ContestFormat {
 }
 
 impl ContestFormat {
-    /// Creates a contest with no other key.
+    /// Creates a contest with default settings.
     pub fn new(id: String, kind: Kind) -> Self {
         Self {
             id: unspanned(id),
@@ -298,28 +298,28 @@ pub struct AnnouncedRegionsFormat {
     pub source: Spanned<Name>,
 }
 
-/// Something that was taken from the files alone. The result says so until a person takes it out.
+/// A fact that was inferred from the files. The result reports it until someone removes it from `assumed`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Assumption {
-    /// Who stands is whoever got a vote.
+    /// The candidates are those who received a vote.
     BallotPaper,
     /// The constituencies are those that have ballots.
     Constituencies,
-    /// No ballot stands twice, although nothing numbers them.
+    /// No ballot is duplicated, although ballots are not numbered.
     NoRepeats,
-    /// The stations are those that the files have, unless their number is stated.
+    /// The files include every station, unless the number of stations is given.
     Stations,
 }
 
-/// What a figure is taken for that the files do not state.
+/// The value assumed for a figure that the files lack.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Zero {
     Zero,
 }
 
-/// What the files name, and `election.toml` does not list.
+/// Marks a list that is taken from the input files instead of `election.toml`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum AsFound {
@@ -347,7 +347,7 @@ pub struct ConstituencyFormat {
 }
 
 impl ConstituencyFormat {
-    /// Creates a constituency with no other key.
+    /// Creates a constituency with default settings.
     pub fn new(id: String) -> Self {
         Self {
             id: unspanned(id),
@@ -374,7 +374,7 @@ pub struct OptionFormat {
 }
 
 impl OptionFormat {
-    /// Creates an option with no other key.
+    /// Creates an option with default settings.
     pub fn new(id: String) -> Self {
         Self { id: unspanned(id), name: None, role: Role::default(), registered: None, candidates: None, party: None }
     }
@@ -385,10 +385,10 @@ impl OptionFormat {
 pub struct RuleFormat {
     pub rule: Spanned<Rule>,
     pub seats: Option<Spanned<u64>>,
-    pub bar: Option<Spanned<BarFormat>>,
+    pub bar: Option<Spanned<ThresholdFormat>>,
     pub threshold_in: Option<Spanned<ThresholdIn>>,
-    pub list_threshold: Option<Spanned<BTreeMap<String, Spanned<BarFormat>>>>,
-    pub quorum: Option<Spanned<BarFormat>>,
+    pub list_threshold: Option<Spanned<BTreeMap<String, Spanned<ThresholdFormat>>>>,
+    pub quorum: Option<Spanned<ThresholdFormat>>,
     pub base: Option<Spanned<Base>>,
     pub method: Option<Spanned<MethodName>>,
     pub runoff: Option<Spanned<bool>>,
@@ -452,7 +452,7 @@ impl RuleFormat {
     }
 }
 
-/// The methods of party lists, and those of the single transferable vote.
+/// An allocation method for party lists, or a variant of the single transferable vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum MethodName {
@@ -475,7 +475,7 @@ impl From<Method> for MethodName {
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct BarFormat {
+pub struct ThresholdFormat {
     pub more_than: Option<Spanned<String>>,
     pub not_less_than: Option<Spanned<String>>,
 }
@@ -526,7 +526,7 @@ pub struct NumbersFormat {
     pub share: bool,
 }
 
-/// What stands between the cells of a row.
+/// A field delimiter.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DelimiterFormat {
     /// `,`
@@ -536,7 +536,7 @@ pub enum DelimiterFormat {
     /// `;`
     #[serde(rename = ";")]
     Semicolon,
-    /// A tabulator.
+    /// A tab.
     #[serde(rename = "tab")]
     Tab,
     /// `|`
@@ -548,14 +548,14 @@ pub enum DelimiterFormat {
 }
 
 impl DelimiterFormat {
-    /// Returns the delimiter that is this byte, or `None` if the file cannot state it.
-    pub fn of(byte: u8) -> Option<Self> {
+    /// Returns the delimiter for `byte`, or `None` if `election.toml` does not support it.
+    pub fn from_byte(byte: u8) -> Option<Self> {
         [Self::Comma, Self::Semicolon, Self::Tab, Self::Bar, Self::Colon]
             .into_iter()
             .find(|delimiter| delimiter.byte() == byte)
     }
 
-    /// The character itself.
+    /// Returns the delimiter as a byte.
     pub fn byte(self) -> u8 {
         match self {
             Self::Comma => b',',
@@ -567,41 +567,41 @@ impl DelimiterFormat {
     }
 }
 
-/// What a source is for.
+/// How a source is used.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Purpose {
-    /// Its figures make the result.
+    /// Its figures are counted.
     #[default]
     Count,
-    /// Its figures are held against those that are counted.
+    /// Its figures are compared with the counted ones.
     Check,
-    /// Its figures are those of a repeat voting, and replace the annulled ones.
+    /// Its figures come from a repeat vote, and replace the annulled ones.
     Repeat,
 }
 
-/// Which preferences of ranked ballots decide.
+/// Which preferences of ranked ballots are counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Ranks {
     First,
 }
 
-/// What becomes of rows of contests that the election does not have.
+/// How to handle rows for contests that the election does not have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum OtherContests {
-    /// They are not the source's.
+    /// Skip them.
     LeftOut,
 }
 
-/// What a record of a ballot that says nothing of a contest means.
+/// How to interpret a ballot record that omits a contest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum WithoutContest {
-    /// The voter marked nothing in it.
+    /// The voter left the contest blank.
     Blank,
-    /// The ballot paper does not have it.
+    /// The contest was not on that ballot paper.
     OtherPaper,
 }
 
@@ -652,7 +652,7 @@ pub struct AcceptanceFormat {
     pub reason: Spanned<Name>,
 }
 
-/// What an empty cell of votes is.
+/// How to interpret an empty vote cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum EmptyVotes {
@@ -660,7 +660,7 @@ pub enum EmptyVotes {
     Zero,
 }
 
-/// One `[[original]]`: a file whose figures were copied into a source.
+/// An `[[original]]` table: a file whose figures were copied into a source.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Original {

@@ -1,7 +1,7 @@
-//! Sources with a layout. Each layout is a struct with its own keys beside those that all have, so a key that has no meaning in it is refused: it
-//! would be a column that the author believes to be read.
+//! Sources with a `layout`. Each layout has its own struct, so that keys of other layouts are rejected. Otherwise a
+//! user could believe that a column is read when it is not.
 
-/// The struct of a layout and that of its `[source.columns]`, each with the keys that every source has.
+/// Defines the structs for a layout and its `[source.columns]`, adding the keys that all layouts share.
 macro_rules! layout {
     ($(#[$doc:meta])* struct $source:ident($kind:ident, $layout:ident) { $($(#[$key_meta:meta])* pub $key:ident: $type:ty,)* } struct $columns:ident { $($column_keys:tt)* }) => {
         $(#[$doc])*
@@ -45,7 +45,7 @@ macro_rules! layout {
         }
 
         impl $source {
-            /// Creates a source of these files in this layout, with no other key.
+            /// Creates a source for `files`, with default settings.
             pub fn new(files: Vec<String>) -> Self {
                 Self {
                     kind: super::Kind::$kind,
@@ -69,26 +69,26 @@ macro_rules! layout {
                 }
             }
 
-            /// What the keys say that every source has. `own` gives the layout, once the contest is known.
+            /// Validates the shared keys. `own` builds the layout once the contest is known.
             fn settings(
                 &mut self,
-                (reading, span): Within,
-                own: impl FnOnce(&mut Self, &ContestOf) -> Result<Layout, Error>,
+                (context, span): TableContext,
+                own: impl FnOnce(&mut Self, &ContestSelector) -> Result<Layout, Error>,
             ) -> Result<SourceSettings, Error> {
-                let (columns_at, columns) = (self.columns.span(), self.columns.get_ref());
+                let (columns_span, columns) = (self.columns.span(), self.columns.get_ref());
                 let named = (self.contest.as_ref(), columns.contest.as_ref());
-                let contest = super::contest_of((reading, span), *self.layout.get_ref(), named)?;
-                super::check_station((reading, columns_at.clone()), self.kind, columns.station.is_some())?;
-                reading.check_constituency(columns_at.clone(), columns.constituency.as_ref(), &contest)?;
+                let contest = super::contest_selector((context, span), *self.layout.get_ref(), named)?;
+                super::check_station((context, columns_span.clone()), self.kind, columns.station.is_some())?;
+                context.check_constituency(columns_span.clone(), columns.constituency.as_ref(), &contest)?;
                 let layout = own(self, &contest)?;
                 let (skip, columns) = (take(&mut self.skip), self.columns.get_mut());
                 Ok(SourceSettings {
                     files: take(&mut self.files.0),
-                    opening: crate::sources::wanted(self.encoding.take(), self.member.take(), self.sheet.take(), self.delimiter),
+                    opening: crate::sources::open_options(self.encoding.take(), self.member.take(), self.sheet.take(), self.delimiter),
                     header_rows: self.header_rows.unwrap_or(1),
-                    rules: crate::row_rules::rules(reading.file, self.skip_rows, skip, self.numbers.as_ref(), self.cells)?,
+                    rules: crate::row_rules::rules(context.file, self.skip_rows, skip, self.numbers.as_ref(), self.cells)?,
                     purpose: self.purpose,
-                    leaves_out_others: reading.leaves_out(self.other_contests.as_ref(), &contest)?,
+                    skips_other_contests: context.skips_other_contests(self.other_contests.as_ref(), &contest)?,
                     contest,
                     station: many(columns.station.take()),
                     station_else: many(columns.station_else.take()),
@@ -98,7 +98,7 @@ macro_rules! layout {
                     not_votes: Vec::new(),
                     versions: None,
                     layout,
-                    columns_at,
+                    columns_span,
                     is_result: false,
                     ballots: crate::BallotRules::default(),
                 })
@@ -125,7 +125,7 @@ use toml::de::DeValue;
 
 use crate::ElectionFile;
 use crate::described::{self, DescribedFormat};
-use crate::sources::{ContestOf, Reading, SourceSettings};
+use crate::sources::{ContestSelector, SourceContext, SourceSettings};
 use crate::values::OneOrMany;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -148,32 +148,32 @@ pub enum Name {
     Form,
 }
 
-/// The election that a table of the file belongs to, and where that table stands.
-type Within<'a> = (&'a Reading<'a>, Range<usize>);
+/// The validation context and the span of the current table.
+type TableContext<'a> = (&'a SourceContext<'a>, Range<usize>);
 
-/// What the texts of a file stand for.
+/// Maps spellings in a file to identifiers.
 pub type Spellings = BTreeMap<Spanned<String>, Spanned<String>>;
 
-/// One `[[source]]` as it is written.
+/// A raw `[[source]]` table.
 #[derive(Clone, Debug, Serialize)]
 #[serde(untagged)]
 pub enum SourceFormat {
     Described(Box<Spanned<DescribedFormat>>),
     Wide(Box<Spanned<protocols::Wide>>),
-    Columns(Box<Spanned<protocols::Turned>>),
+    Columns(Box<Spanned<protocols::Transposed>>),
     Long(Box<Spanned<protocols::Long>>),
     Choice(Box<Spanned<ballots::Choice>>),
     Marks(Box<Spanned<ballots::Marked>>),
     Cvr(Box<Spanned<ballots::Cvr>>),
     Form(Box<Spanned<form::Answers>>),
-    /// Its layout, which stands here, is none of this kind.
+    /// A source whose `layout`, at this span, is not valid for its `kind`.
     #[serde(skip)]
-    OfOtherKind(Kind, Range<usize>),
+    KindMismatch(Kind, Range<usize>),
 }
 
 impl SourceFormat {
-    /// Hands a table to the struct of its layout.
-    pub(crate) fn of(mut table: Spanned<DeValue>) -> Result<Self, toml::de::Error> {
+    /// Deserialises a table according to its layout.
+    pub(crate) fn from_table(mut table: Spanned<DeValue>) -> Result<Self, toml::de::Error> {
         #[derive(Deserialize)]
         struct Head {
             kind: Option<Kind>,
@@ -182,7 +182,7 @@ impl SourceFormat {
         if table.get_ref().as_table().is_some_and(described::is_described) {
             return Deserialize::deserialize(table.into_deserializer()).map(Self::Described);
         }
-        // A misspelt `layout` is told where it stands: any layout refuses it.
+        // To report a misspelt `layout` key at its position, let any layout reject it as unknown.
         let is_misspelt = |key: &str| nearest(key, ["layout"]).is_some();
         if let DeValue::Table(keys) = table.get_mut()
             && !keys.contains_key("layout")
@@ -192,9 +192,9 @@ impl SourceFormat {
             return Deserialize::deserialize(table.into_deserializer()).map(Self::Wide);
         }
         let Head { kind, layout } = Head::deserialize(table.clone().into_deserializer())?;
-        let of_ballots = matches!(layout.get_ref(), Name::Choice | Name::Marks | Name::Cvr | Name::Form);
-        if let Some(kind) = kind.filter(|kind| (*kind == Kind::Ballots) != of_ballots) {
-            return Ok(Self::OfOtherKind(kind, layout.span()));
+        let is_ballots = matches!(layout.get_ref(), Name::Choice | Name::Marks | Name::Cvr | Name::Form);
+        if let Some(kind) = kind.filter(|kind| (*kind == Kind::Ballots) != is_ballots) {
+            return Ok(Self::KindMismatch(kind, layout.span()));
         }
         let table = table.into_deserializer();
         match layout.into_inner() {
@@ -208,56 +208,56 @@ impl SourceFormat {
         }
     }
 
-    /// What it means.
-    pub(crate) fn read(self, reading: &Reading) -> Result<SourceSettings, Error> {
+    /// Validates the source.
+    pub(crate) fn read(self, context: &SourceContext) -> Result<SourceSettings, Error> {
         match self {
-            Self::Described(source) => described::read(reading, *source),
-            Self::Wide(source) => protocols::wide((reading, source.span()), source.into_inner()),
-            Self::Columns(source) => protocols::turned((reading, source.span()), source.into_inner()),
-            Self::Long(source) => protocols::long((reading, source.span()), source.into_inner()),
-            Self::Choice(source) => ballots::choice((reading, source.span()), source.into_inner()),
-            Self::Marks(source) => ballots::marks((reading, source.span()), source.into_inner()),
-            Self::Cvr(source) => ballots::cvr((reading, source.span()), source.into_inner()),
-            Self::Form(source) => form::form((reading, source.span()), source.into_inner()),
-            Self::OfOtherKind(kind, layout) => Err(of_other_kind(reading.file, kind, layout)),
+            Self::Described(source) => described::read(context, *source),
+            Self::Wide(source) => protocols::wide((context, source.span()), source.into_inner()),
+            Self::Columns(source) => protocols::transposed((context, source.span()), source.into_inner()),
+            Self::Long(source) => protocols::long((context, source.span()), source.into_inner()),
+            Self::Choice(source) => ballots::choice((context, source.span()), source.into_inner()),
+            Self::Marks(source) => ballots::marks((context, source.span()), source.into_inner()),
+            Self::Cvr(source) => ballots::cvr((context, source.span()), source.into_inner()),
+            Self::Form(source) => form::form((context, source.span()), source.into_inner()),
+            Self::KindMismatch(kind, layout) => Err(kind_mismatch(context.file, kind, layout)),
         }
     }
 
-    /// Whether it says what ranks mean in this contest.
-    pub(crate) fn ranks_in(&self, contest: &str) -> bool {
-        matches!(self, Self::Cvr(source) if source.get_ref().ranks_in(contest))
+    /// Returns `true` if the source sets `ranks` for `contest`.
+    pub(crate) fn sets_ranks_for(&self, contest: &str) -> bool {
+        matches!(self, Self::Cvr(source) if source.get_ref().sets_ranks_for(contest))
     }
 }
 
-fn contest_of(
-    (reading, span): Within,
+fn contest_selector(
+    (context, span): TableContext,
     layout: Name,
     (contest, columns): (Option<&Spanned<String>>, Option<&OneOrMany<ColumnName>>),
-) -> Result<ContestOf, Error> {
+) -> Result<ContestSelector, Error> {
     match (layout, columns) {
-        (Name::Cvr | Name::Form, None) => Ok(ContestOf::File),
+        (Name::Cvr | Name::Form, None) => Ok(ContestSelector::File),
         (Name::Cvr | Name::Form, Some(columns)) => {
-            let error = reading.file.complain(columns.0[0].span(), msg!("key-unused-in-layout", key = "contest"));
+            let error = context.file.complain(columns.0[0].span(), msg!("key-unused-in-layout", key = "contest"));
             Err(error.help(msg!("hint-source-contests")))
         }
-        _ => reading.contest_named(span, contest, columns),
+        _ => context.select_contest(span, contest, columns),
     }
 }
 
-fn check_station((reading, columns): Within, kind: Kind, is_named: bool) -> Result<(), Error> {
-    if is_named || (kind == Kind::Ballots && reading.register.is_none()) {
+fn check_station((context, columns): TableContext, kind: Kind, is_named: bool) -> Result<(), Error> {
+    if is_named || (kind == Kind::Ballots && context.register.is_none()) {
         return Ok(());
     }
-    Err(reading.file.complain(columns, msg!("source-station-missing")))
+    Err(context.file.complain(columns, msg!("source-station-missing")))
 }
 
-/// The complaint that `[source.columns]` lacks a key.
-fn lacks((reading, columns): Within, key: &str) -> Error {
-    reading.file.complain(columns, msg!("layout-column-missing", key))
+/// Returns the error for a key that is missing from `[source.columns]`.
+fn missing_column((context, columns): TableContext, key: &str) -> Error {
+    context.file.complain(columns, msg!("layout-column-missing", key))
 }
 
-/// The error for a layout that sources of this kind do not have.
-pub(crate) fn of_other_kind(file: &ElectionFile, kind: Kind, layout: Range<usize>) -> Error {
+/// Returns the error for a layout that is not valid for `kind`.
+pub(crate) fn kind_mismatch(file: &ElectionFile, kind: Kind, layout: Range<usize>) -> Error {
     let layouts = match kind {
         Kind::Protocols => msg!("protocol-layouts"),
         Kind::Ballots => msg!("ballot-layouts"),

@@ -1,4 +1,4 @@
-//! The lower commissions of `election.toml`, and the results that are held against them.
+//! The `[[lower_commission]]` tables, and the `[[below]]` results that are verified against them.
 
 use std::collections::BTreeMap;
 
@@ -9,54 +9,54 @@ use serde::{Deserialize, Serialize};
 use toml::Spanned;
 
 use crate::ElectionFile;
-use crate::commission::without_comment;
+use crate::commission::strip_key_comment;
 use crate::format::{BelowFormat, ElectionFormat};
 use crate::revision::{self, PartFlags};
 
-/// One `[[lower_commission]]`, as it was published before the vote.
+/// A `[[lower_commission]]` table, as published before the vote.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LowerCommission {
     /// The part that it certifies.
     pub part: Id,
-    /// How many members it has, with a key or without one.
+    /// The number of members, including those without a key.
     pub members: usize,
     /// Their public keys.
     pub keys: Vec<String>,
-    /// Whether it numbers its stations on its own, so that the name of the part goes before each number.
+    /// Whether its station numbers are local, so that each must be prefixed with the name of the part.
     #[serde(default, skip_serializing_if = "crate::values::is_default")]
     pub own_numbers: bool,
 }
 
-/// One `[[below]]` of a lower commission.
+/// A `[[below]]` table that refers to a lower commission.
 #[derive(Clone, Debug)]
 pub struct PartSettings {
     /// The folder of the result.
     pub result: Spanned<String>,
     /// The behaviour that its `revision` selects.
     pub flags: PartFlags,
-    /// Its contests that have another identifier here.
+    /// Maps its contest identifiers to those of this election, if they differ.
     pub contests: BTreeMap<String, String>,
-    /// Its names that are spelt otherwise here: of the part, of options, constituencies and regions.
+    /// Maps its spellings of the part, options, constituencies and regions to those of this election.
     pub names: BTreeMap<String, String>,
 }
 
 impl PartSettings {
-    /// How a name of the result is spelt here.
-    pub fn spelt<'n>(&'n self, name: &'n str) -> &'n str {
+    /// Returns this election's spelling of a name from the lower result.
+    pub fn local_name<'n>(&'n self, name: &'n str) -> &'n str {
         self.names.get(name).map_or(name, String::as_str)
     }
 }
 
 pub(super) fn commissions(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<LowerCommission>, Error> {
     let mut all: Vec<LowerCommission> = Vec::new();
-    for written in &format.lower_commission {
-        let one = written.get_ref();
-        if all.iter().any(|other| other.part == one.part) {
-            return Err(file.complain(written.span(), msg!("part-listed-twice", part = one.part)));
+    for raw in &format.lower_commission {
+        let commission = raw.get_ref();
+        if all.iter().any(|other| other.part == commission.part) {
+            return Err(file.complain(raw.span(), msg!("part-listed-twice", part = commission.part)));
         }
-        let keys = one.keys.iter().map(|key| without_comment(key));
-        all.push(LowerCommission { keys: keys.collect(), ..one.clone() });
+        let keys = commission.keys.iter().map(|key| strip_key_comment(key));
+        all.push(LowerCommission { keys: keys.collect(), ..commission.clone() });
     }
     Ok(all)
 }
@@ -71,14 +71,14 @@ pub(super) fn parts(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<
             }
             None => all.push(PartSettings {
                 result: result.clone(),
-                flags: PartFlags::of(revision::read(file, revision.as_ref(), PartFlags::LATEST)?),
+                flags: PartFlags::from_revision(revision::read(file, revision.as_ref(), PartFlags::LATEST)?),
                 contests: contests.clone(),
                 names: names.clone(),
             }),
             Some(_) if contests.is_empty() && names.is_empty() => {}
             Some(digest) => {
-                let why = msg!("mapping-needs-lower-commission");
-                return Err(file.complain(digest.span(), why));
+                let message = msg!("mapping-needs-lower-commission");
+                return Err(file.complain(digest.span(), message));
             }
         }
     }

@@ -1,6 +1,6 @@
-//! Parses and validates `election.toml`, which defines an election and says how its files are read. It opens no other
-//! file, and each error points at the line and column of the value at fault. Begin with [`ElectionFile`], which turns
-//! the raw keys of `format` into checked [`Settings`].
+//! Parses and validates `election.toml`, which defines an election and how its files are read. This crate opens no
+//! other file, and each error points to the line and column of the offending value. Start with [`ElectionFile`], which
+//! turns the raw keys of the [`manifest`] into validated [`Settings`].
 //!
 //! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
 //!
@@ -23,6 +23,8 @@ mod decisions;
 mod described;
 mod earlier;
 #[expect(missing_docs, reason = "the reference of `election.toml` documents the keys")]
+mod extra;
+#[expect(missing_docs, reason = "the reference of `election.toml` documents the keys")]
 mod format;
 #[expect(missing_docs, reason = "the reference of `election.toml` documents the keys")]
 mod layouts;
@@ -31,8 +33,6 @@ mod list_settings;
 mod lists;
 pub mod manifest;
 mod parties;
-#[expect(missing_docs, reason = "the reference of `election.toml` documents the keys")]
-mod premises;
 mod profile;
 mod ranked;
 mod result_source;
@@ -63,70 +63,71 @@ pub use self::annulments::StatedAnnulment;
 pub use self::commission::StatedKey;
 pub use self::described::{Description, Lines, Rule, StationColumns};
 pub use self::earlier::earlier_toml;
+pub use self::extra::{ControlFigures, ExtraSettings};
 use self::format::BelowFormat;
 pub use self::format::CalendarFormat;
 pub use self::format::Original;
 pub use self::format::{Assumption, DelimiterFormat, Purpose, WithoutContest};
 pub use self::levels::{LowerCommission, PartSettings};
 pub use self::list_settings::StatedLists;
-pub use self::premises::{ControlFigures, Premises};
 pub use self::revision::{ElectionFlags, PartFlags, SourceFlags};
 pub use self::sources::{
-    BallotRules, ColumnOfOption, ContestOf, ContestsInFile, Layout, MarkSpellings, RegisterSettings, SourceSettings,
+    BallotRules, ColumnsByOption, ContestMapping, ContestSelector, Layout, MarkSpellings, RegisterSettings,
+    SourceSettings,
 };
 pub use self::unstated::Unstated;
 pub use self::values::{ForContests, Name};
-pub use self::versions::{Choose, Rank, Version, VersionOf, VersionOrder, VersionSettings};
+pub use self::versions::{Rank, Version, VersionChoice, VersionOrder, VersionSettings, VersionSource};
 
 use saylau_sources::error::Error;
 use saylau_sources::nearest::did_you_mean;
 
 use saylau_sources::toml_text::TomlText;
 
-/// The name of the file in an election's folder.
+/// The file name within an election folder.
 pub const FILE: &str = "election.toml";
 
-/// All that `election.toml` says.
+/// The validated contents of `election.toml`.
 pub struct Settings {
-    /// The election; contests with constituencies as found have none yet, and so have regions as found.
+    /// The election. Constituencies and regions that come from the input files are still missing.
     pub election: Election,
-    /// One for each contest of the election.
+    /// The settings of each contest.
     pub contests: Vec<ContestSettings>,
-    /// How many stations there are, where the file says it.
+    /// The total number of stations, if given.
     pub stations: Option<u64>,
-    /// How many of them are in the figures, where the rows of the files are sums of several.
+    /// The number of stations that have reported, if the rows of the files are sums over several.
     pub reported: Option<u64>,
     /// The register of stations.
     pub register: Option<RegisterSettings>,
-    /// The sources, in the order of the file.
+    /// The sources, in file order.
     pub sources: Vec<SourceSettings>,
-    /// The results of the level below.
+    /// The results of lower commissions.
     pub below: Vec<BelowSettings>,
     /// The recorded decisions.
     pub decisions: Vec<RecordedDecision>,
-    /// The acceptances, and where each stands in the file.
+    /// The acceptances, each with its span.
     pub acceptances: Vec<(Range<usize>, Acceptance)>,
-    /// What was assumed in reading the files, in words.
+    /// The assumptions made in reading the files.
     pub assumptions: Vec<Text>,
-    /// The dates around the election, and the position of the day of voting in the file.
+    /// The dates related to the election, and the span of the voting date.
     pub calendar: Option<(CalendarFormat, Range<usize>)>,
-    /// Who signs the result, where the file names anybody.
+    /// The commission that signs the result.
     pub commission: Option<Commission>,
     /// The SHA-256 digest of the record of the result that this one replaces.
     pub replaces: Option<String>,
-    /// The folder or record of an earlier result, to say what changed.
+    /// The folder or record of an earlier result to compare with.
     pub previous: Option<Spanned<String>>,
-    /// The file of the corrections, where there is one.
+    /// The corrections file.
     pub corrections: Option<Spanned<String>>,
-    /// How few ballots of a row tell how somebody voted, where the file says it; more than [`HIGHEST_BOUND`] counts as that.
+    /// The number of ballots below which a row could reveal how someone voted. It is capped at [`HIGHEST_BOUND`].
     ///
     /// [`HIGHEST_BOUND`]: saylau_tally::secrecy::HIGHEST_BOUND
     pub min_ballots: Option<Spanned<u64>>,
-    /// Stations that are in one row wherever rows are merged.
+    /// Groups of stations that share a row whenever rows are merged.
     pub together: Vec<Vec<Id>>,
 }
 
-/// One `[[below]]`: a signed result of the level below.
+/// A `[[below]]` table: a signed result of a lower commission.
 pub struct BelowSettings {
     /// The folder of the result.
     pub result: Spanned<String>,
@@ -134,50 +135,50 @@ pub struct BelowSettings {
     pub commission: String,
 }
 
-/// What a contest says beyond [`saylau_tally::election::Contest`].
+/// The settings of a contest that [`saylau_tally::election::Contest`] does not hold.
 #[derive(Default)]
 #[allow(clippy::struct_excessive_bools, reason = "each is a key of its own")]
 pub struct ContestSettings {
     /// Where the constituencies come from.
     pub constituencies: Constituencies,
-    /// Whether the files name the options: then no ballot paper has any before they are read.
+    /// Whether the options come from the input files. If so, ballot papers are empty until the files are read.
     pub options_as_found: bool,
     /// The ballot paper of the constituencies without one of their own.
     pub shared: Vec<BallotOption>,
-    /// Where each option stands in the file, by its identifier; of several places the last.
-    pub options_at: BTreeMap<String, Range<usize>>,
+    /// The span of each option, by identifier. If an option is listed more than once, the last span is kept.
+    pub option_spans: BTreeMap<String, Range<usize>>,
     /// For each listed constituency, whether it has a ballot paper of its own.
-    pub own_ballot: Vec<bool>,
+    pub has_own_paper: Vec<bool>,
     /// Whether it is a second round.
     pub second_round: bool,
-    /// Whether the first preferences of ranked ballots decide.
+    /// Whether only the first preferences of ranked ballots are counted.
     pub first_preferences: bool,
-    /// The contest, where those with the most votes take several seats and nothing says how many votes a voter has.
-    pub votes_unsaid: Option<Range<usize>>,
-    /// Whether the file says how many votes a voter has.
-    pub votes_said: bool,
-    /// The day of a second round, where the file says it.
+    /// The span of the contest, if it fills several seats by plurality but does not set `votes_each`.
+    pub missing_votes_each: Option<Range<usize>>,
+    /// Whether `votes_each` is set.
+    pub has_votes_each: bool,
+    /// The date of a second round, if given.
     pub date: Option<Date>,
-    /// What nobody has confirmed of the contest.
+    /// The unconfirmed assumptions about the contest.
     pub assumed: Vec<Assumption>,
 }
 
 /// Where the constituencies of a contest come from.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Constituencies {
-    /// There is one, the nation.
+    /// The nation is the only constituency.
     #[default]
     Nation,
-    /// They are listed.
+    /// They are listed in `election.toml`.
     Listed,
-    /// They are as found in the files.
+    /// They come from the input files.
     AsFound,
 }
 
-/// The text of `election.toml`, to point into.
+/// The text of `election.toml`, kept so that errors can point into it.
 pub struct ElectionFile {
     text: TomlText,
-    premises: OnceLock<Premises>,
+    extra: OnceLock<ExtraSettings>,
 }
 
 impl std::ops::Deref for ElectionFile {
@@ -189,22 +190,23 @@ impl std::ops::Deref for ElectionFile {
 }
 
 impl ElectionFile {
-    /// The file of these bytes.
+    /// Decodes the contents of `election.toml`.
     pub fn new(content: &[u8]) -> Result<Self, Error> {
         Self::named(FILE, content)
     }
 
-    /// The same of a definition that has another name.
+    /// Like [`new`](Self::new), but for a file with another name, such as a profile.
     pub fn named(name: &str, content: &[u8]) -> Result<Self, Error> {
-        TomlText::new(name, content).map(|text| Self { text, premises: OnceLock::new() })
+        TomlText::new(name, content).map(|text| Self { text, extra: OnceLock::new() })
     }
 
-    /// What the result rests on besides its files. Read the settings first.
-    pub fn premises(&self) -> &Premises {
-        self.premises.get_or_init(Premises::default)
+    /// Returns the settings that are not in [`Settings`]. They are empty until [`settings`](Self::settings) has been
+    /// called.
+    pub fn extra(&self) -> &ExtraSettings {
+        self.extra.get_or_init(ExtraSettings::default)
     }
 
-    /// A place in the file, as findings name it.
+    /// Converts a span to the place of a finding.
     pub fn place(&self, span: Range<usize>) -> Place {
         let spot = self.spot(span);
         Place { file: FILE.to_owned(), line: spot.line as u64, column: Some(spot.column() as u64) }
@@ -212,11 +214,11 @@ impl ElectionFile {
 
     /// Parses the keys without validating their values.
     fn format(&self) -> Result<format::ElectionFormat, Error> {
-        let (format, source) = self.parse_apart("source", layouts::SourceFormat::of)?;
+        let (format, source) = self.parse_apart("source", layouts::SourceFormat::from_table)?;
         Ok(format::ElectionFormat { source, ..format })
     }
 
-    /// Reads what the file says.
+    /// Parses and validates the file.
     pub fn settings(&self) -> Result<Settings, Error> {
         let format = self.format()?;
         let parties = parties::read(self, &format)?;
@@ -232,9 +234,9 @@ impl ElectionFile {
             parties,
             contests: contests.into(),
         };
-        premises::apply_law(self, &format.law, &mut election)?;
-        let premises = premises::read(self, &format, &election)?;
-        self.premises.get_or_init(|| premises);
+        extra::apply_law(self, &format.law, &mut election)?;
+        let extra = extra::read(self, &format, &election)?;
+        self.extra.get_or_init(|| extra);
         let stations = self.stations(&format)?;
         let reported = self.reported(&format, stations)?;
 
@@ -245,11 +247,11 @@ impl ElectionFile {
             .map(|source| &mut source.opening)
             .chain(register.as_mut().map(|register| &mut register.opening))
         {
-            opening.counts_unseen = !self.premises().flags.ignores_unseen_content;
+            opening.counts_unseen = !self.extra().flags.ignores_unseen_content;
         }
         let decisions = decisions::decisions(self, &format.decision, &election, &contest_settings)?;
         let acceptances = decisions::acceptances(self, &format.acceptance, &election)?;
-        let assumptions = format.assumption.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;
+        let assumptions = format.assumption.iter().map(|value| self.name(&value.text)).collect::<Result<_, _>>()?;
         let date = format.date.span();
         let calendar = format.calendar.map(|calendar| (calendar, date));
         let commission = format.commission.map(|format| commission::read(self, &format)).transpose()?;
@@ -285,31 +287,31 @@ impl ElectionFile {
         })
     }
 
-    /// A SHA-256 digest as it is printed, or read aloud in groups.
-    fn digest(&self, written: &Spanned<String>, of: &Message) -> Result<String, Error> {
-        let digest: String = written.get_ref().split_whitespace().collect::<String>().to_ascii_lowercase();
+    /// Validates a SHA-256 digest, ignoring case and whitespace.
+    fn digest(&self, raw: &Spanned<String>, of: &Message) -> Result<String, Error> {
+        let digest: String = raw.get_ref().split_whitespace().collect::<String>().to_ascii_lowercase();
         if digest.len() == 64 && digest.bytes().all(|digit| digit.is_ascii_hexdigit()) {
             return Ok(digest);
         }
         let help = msg!("hint-digest-format");
-        Err(self.complain(written.span(), msg!("invalid-digest", of)).help(help))
+        Err(self.complain(raw.span(), msg!("invalid-digest", of)).help(help))
     }
 
-    /// Lists of stations. They need not be there: some protocols may still be on their way.
+    /// Validates `secrecy.together`. The stations need not exist, because their protocols may not have arrived yet.
     fn together(&self, lists: &[Spanned<Vec<String>>]) -> Result<Vec<Vec<Id>>, Error> {
         let mut seen = BTreeSet::new();
         let mut read = Vec::new();
         for list in lists {
-            let complain = |message: Message| self.complain(list.span(), message);
+            let error_here = |message: Message| self.complain(list.span(), message);
             if list.get_ref().len() < 2 {
-                return Err(complain(msg!("merged-row-too-short")).help(msg!("hint-list-merged-stations")));
+                return Err(error_here(msg!("merged-row-too-short")).help(msg!("hint-list-merged-stations")));
             }
             let mut ids = Vec::new();
             for station in list.get_ref() {
                 if !seen.insert(station.as_str()) {
-                    return Err(complain(msg!("merged-station-twice", station)).help(msg!("hint-join-lists")));
+                    return Err(error_here(msg!("merged-station-twice", station)).help(msg!("hint-join-lists")));
                 }
-                ids.push(Id::new(station.as_str()).map_err(|error| complain(error.to_message()))?);
+                ids.push(Id::new(station.as_str()).map_err(|error| error_here(error.to_message()))?);
             }
             read.push(ids);
         }
@@ -318,9 +320,9 @@ impl ElectionFile {
 
     fn id(&self, id: &Spanned<String>) -> Result<Id, Error> {
         let text = id.get_ref().as_str();
-        // Cells of files are compared with identifiers as they stand, so two that look the same must be the same.
-        let unseen = |c: char| !c.is_control() && (is_control(c) || is_invisible(c));
-        self.refuse_characters(id.span(), &msg!("noun-identifier"), text, unseen)?;
+        // Cells are compared with identifiers exactly, so identifiers that look equal must be equal.
+        let is_hidden = |c: char| !c.is_control() && (is_control(c) || is_invisible(c));
+        self.reject_characters(id.span(), &msg!("noun-identifier"), text, is_hidden)?;
         let read = Id::new(text).map_err(|error| self.complain(id.span(), error.to_message()))?;
         if text.trim() != text {
             let message = msg!("identifier-whitespace", text);
@@ -329,42 +331,42 @@ impl ElectionFile {
         Ok(read)
     }
 
-    /// Refuses a text with one of the characters that would let it look like another.
-    fn refuse_characters(
+    /// Returns an error if `text` contains a character that could disguise it as another text.
+    fn reject_characters(
         &self,
         span: Range<usize>,
         what: &Message,
         text: &str,
-        refused: impl Fn(char) -> bool,
+        is_rejected: impl Fn(char) -> bool,
     ) -> Result<(), Error> {
-        match text.chars().find(|c| refused(*c)) {
-            Some(culprit) => {
-                let message = msg!("invisible-character", what, code = format_args!("{:04X}", u32::from(culprit)));
+        match text.chars().find(|c| is_rejected(*c)) {
+            Some(character) => {
+                let message = msg!("invisible-character", what, code = format_args!("{:04X}", u32::from(character)));
                 Err(self.complain(span, message).help(msg!("hint-retype-text")))
             }
             None => Ok(()),
         }
     }
 
-    /// A name for the documents.
+    /// Validates a display name.
     fn name(&self, name: &Spanned<values::Name>) -> Result<Text, Error> {
         let text = &name.get_ref().0;
-        for one in [&text.kk, &text.ru, &text.en].into_iter().flatten() {
-            self.refuse_characters(name.span(), &msg!("noun-name"), one, is_control)?;
+        for value in [&text.kk, &text.ru, &text.en].into_iter().flatten() {
+            self.reject_characters(name.span(), &msg!("noun-name"), value, is_control)?;
         }
         Ok(text.clone())
     }
 
-    /// What a person has to say, in any number of lines; `…` and the like say nothing.
+    /// Validates free text, which may span several lines. Rejects placeholders such as `…`.
     fn statement(&self, what: &Message, statement: &Spanned<values::Name>) -> Result<Text, Error> {
         let text = &statement.get_ref().0;
-        for one in [&text.kk, &text.ru, &text.en].into_iter().flatten() {
-            if !one.chars().any(char::is_alphanumeric) {
-                let message = msg!("placeholder-text", value = one.trim(), what);
+        for value in [&text.kk, &text.ru, &text.en].into_iter().flatten() {
+            if !value.chars().any(char::is_alphanumeric) {
+                let message = msg!("placeholder-text", value = value.trim(), what);
                 return Err(self.complain(statement.span(), message).help(msg!("hint-replace-placeholder", what)));
             }
-            let refused = |c: char| is_control(c) && !matches!(c, '\n' | '\r' | '\t');
-            self.refuse_characters(statement.span(), &msg!("noun-text"), one, refused)?;
+            let is_rejected = |c: char| is_control(c) && !matches!(c, '\n' | '\r' | '\t');
+            self.reject_characters(statement.span(), &msg!("noun-text"), value, is_rejected)?;
         }
         Ok(text.clone())
     }
@@ -374,14 +376,14 @@ impl ElectionFile {
     }
 
     fn date(&self, date: &Spanned<Datetime>) -> Result<Date, Error> {
-        let wrong = |message: Message| self.complain(date.span(), message).help(msg!("hint-write-date"));
-        let written = date.get_ref();
-        match (written.date, written.time, written.offset) {
+        let error = |message: Message| self.complain(date.span(), message).help(msg!("hint-write-date"));
+        let raw = date.get_ref();
+        match (raw.date, raw.time, raw.offset) {
             (Some(day), None, None) => {
                 let year = day.year.cast_signed();
-                Date::new(year, day.month.cast_signed(), day.day.cast_signed()).map_err(|_| wrong(msg!("no-such-date")))
+                Date::new(year, day.month.cast_signed(), day.day.cast_signed()).map_err(|_| error(msg!("no-such-date")))
             }
-            _ => Err(wrong(msg!("time-not-allowed"))),
+            _ => Err(error(msg!("time-not-allowed"))),
         }
     }
 
@@ -397,32 +399,33 @@ impl ElectionFile {
         Ok(regions)
     }
 
-    /// How many stations there are: one number, or one for each region.
+    /// Returns the number of stations, given either as a total or per region.
     fn stations(&self, format: &format::ElectionFormat) -> Result<Option<u64>, Error> {
-        let of_regions: Vec<_> = format.region.iter().filter_map(|region| region.stations.as_ref()).collect();
-        let Some(stated) = format.stations.as_ref().or(of_regions.first().copied()) else { return Ok(None) };
-        let complain = |message: Message, help: Message| Err(self.complain(stated.span(), message).help(help));
+        let per_region: Vec<_> = format.region.iter().filter_map(|region| region.stations.as_ref()).collect();
+        let Some(stated) = format.stations.as_ref().or(per_region.first().copied()) else { return Ok(None) };
+        let error_here = |message: Message, help: Message| Err(self.complain(stated.span(), message).help(help));
         if format.register.is_some() {
-            return complain(msg!("stations-set-by-register"), msg!("hint-remove-stations"));
+            return error_here(msg!("stations-set-by-register"), msg!("hint-remove-stations"));
         }
-        if of_regions.is_empty() {
+        if per_region.is_empty() {
             return Ok(Some(*stated.get_ref()));
         }
-        if of_regions.len() < format.region.len() {
-            let message = msg!("region-stations-partial", count = of_regions.len(), regions = format.region.len());
-            return complain(message, msg!("hint-region-stations"));
+        if per_region.len() < format.region.len() {
+            let message = msg!("region-stations-partial", count = per_region.len(), regions = format.region.len());
+            return error_here(message, msg!("hint-region-stations"));
         }
-        let sum = of_regions.iter().try_fold(0_u64, |sum, stations| sum.checked_add(*stations.get_ref()));
+        let sum = per_region.iter().try_fold(0_u64, |sum, stations| sum.checked_add(*stations.get_ref()));
         match (sum, &format.stations) {
-            (None, _) => complain(msg!("region-stations-overflow"), msg!("hint-correct-numbers")),
-            (Some(sum), Some(stated)) if sum != *stated.get_ref() => {
-                complain(msg!("region-stations-mismatch", sum, stated = stated.get_ref()), msg!("hint-correct-number"))
-            }
+            (None, _) => error_here(msg!("region-stations-overflow"), msg!("hint-correct-numbers")),
+            (Some(sum), Some(stated)) if sum != *stated.get_ref() => error_here(
+                msg!("region-stations-mismatch", sum, stated = stated.get_ref()),
+                msg!("hint-correct-number"),
+            ),
             (Some(sum), _) => Ok(Some(sum)),
         }
     }
 
-    /// How many of the stations have reported.
+    /// Returns the number of stations that have reported.
     fn reported(&self, format: &format::ElectionFormat, stations: Option<u64>) -> Result<Option<u64>, Error> {
         let Some(reported) = &format.reported else { return Ok(None) };
         match stations {
@@ -437,9 +440,9 @@ impl ElectionFile {
         }
     }
 
-    /// The complaint that `name` is not among `known`, with the nearest one that is.
+    /// Returns the error for a `name` that is not in `known`, with the closest match as a suggestion.
     fn unknown<'a>(&self, what: &Message, name: &Spanned<String>, known: impl IntoIterator<Item = &'a Id>) -> Error {
-        // Each constituency may have the same ones.
+        // Several constituencies may have the same options.
         let mut known: Vec<&str> = known.into_iter().map(Id::as_str).collect();
         let mut seen = BTreeSet::new();
         known.retain(|name| seen.insert(*name));
@@ -448,7 +451,7 @@ impl ElectionFile {
         if known.is_empty() { error } else { error.help(msg!("hint-known-values", meant, names = known.join(", "))) }
     }
 
-    /// The position of the contest with this name.
+    /// Returns the index of the contest with this identifier.
     fn contest(&self, name: &Spanned<String>, election: &Election) -> Result<usize, Error> {
         election.contests.iter().position(|contest| contest.id.as_str() == name.get_ref()).ok_or_else(|| {
             self.unknown(&msg!("noun-contest"), name, election.contests.iter().map(|contest| &contest.id))
@@ -456,7 +459,7 @@ impl ElectionFile {
     }
 }
 
-/// Whether a character takes no room.
+/// Returns `true` for zero-width characters.
 fn is_invisible(c: char) -> bool {
     matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}'..='\u{2064}' | '\u{feff}')
 }

@@ -9,12 +9,12 @@ use crate::ElectionFile;
 use crate::format::ContestFormat;
 use crate::values::OptionalKey;
 
-/// The list settings of one contest as they are written. The names are validated after the count, since the files may
-/// supply the ballot paper.
+/// The raw list settings of one contest. The names are validated after the count, because the ballot paper may come
+/// from the input files.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct StatedLists {
-    /// The names of the options that collect the votes for those who are not named.
+    /// The options that collect the votes for unnamed lists or candidates.
     pub others: Vec<Spanned<String>>,
     /// Where the thresholds are measured.
     pub threshold_in: ThresholdIn,

@@ -13,19 +13,19 @@ use crate::format::ElectionFormat;
 
 pub(super) fn read(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<Spanned<PartyList>>, Error> {
     let mut seen = BTreeSet::new();
-    for written in &format.list {
-        let PartyList { contest, constituency, option, names, chosen } = written.get_ref();
-        let is_unfit = |name: &String| name.trim().is_empty() || name.contains(';') || name.contains(is_control);
-        let why = if !seen.insert((contest, constituency, option)) {
+    for raw in &format.list {
+        let PartyList { contest, constituency, option, names, chosen } = raw.get_ref();
+        let is_invalid = |name: &String| name.trim().is_empty() || name.contains(';') || name.contains(is_control);
+        let message = if !seen.insert((contest, constituency, option)) {
             msg!("list-given-twice", option)
-        } else if names.is_empty() || names.iter().any(is_unfit) {
+        } else if names.is_empty() || names.iter().any(is_invalid) {
             msg!("candidate-name-invalid")
         } else if chosen.iter().any(|position| !(1..=names.len()).contains(position)) {
             msg!("chosen-out-of-range", last = names.len())
         } else {
             continue;
         };
-        return Err(file.complain(written.span(), why));
+        return Err(file.complain(raw.span(), message));
     }
     Ok(format.list.clone())
 }

@@ -12,21 +12,21 @@ pub use saylau_sources::opening::Encoding;
 pub use saylau_sources::row_rules::Cells;
 pub use toml::Spanned;
 
-pub use crate::described::{ColumnsFormat, DescribedFormat, Lines, OfProtocols, RulesFormat};
+pub use crate::described::{ColumnsFormat, DescribedFormat, DescribedKind, Lines, RulesFormat};
+pub use crate::extra::{BallotPaper, Columns, ControlFigures, LawFormat, ReadingFormat};
 pub use crate::format::*;
 pub use crate::layouts::ballots::{
     Choice, ChoiceColumns, Cvr, CvrColumns, MarkCells, Marked, MarkedColumns, NoChoice, NoVote,
 };
 pub use crate::layouts::form::{AnswerColumns, Answers};
-pub use crate::layouts::protocols::{Accounts, Long, LongColumns, Turned, TurnedColumns, Wide, WideColumns};
+pub use crate::layouts::protocols::{Accounts, Long, LongColumns, Transposed, TransposedColumns, Wide, WideColumns};
 pub use crate::layouts::{Kind as SourceKind, Name as LayoutName, SourceFormat, Spellings};
-pub use crate::premises::{BallotPaper, Columns, ControlFigures, LawFormat, ReadingFormat};
-pub use crate::sources::ColumnOfOption;
+pub use crate::sources::ColumnsByOption;
 pub use crate::values::{ForContests, Name, OneOrMany, date, unspanned};
 use crate::{ElectionFile, layouts};
 
-/// The keys whose tables get a header, such as `[source.columns]`, unless they are at the top level, where all but
-/// names do. Other tables are written inline.
+/// The nested keys whose tables get a header, such as `[source.columns]`. So do all top-level tables except names.
+/// Other tables are written inline.
 const SECTIONS: [&str; 23] = [
     "calendar.given",
     "commission.member",
@@ -62,8 +62,8 @@ impl ElectionFormat {
         let file = ElectionFile::new(text.as_bytes())?;
         let format = file.format()?;
         for source in &format.source {
-            if let SourceFormat::OfOtherKind(kind, layout) = source {
-                return Err(layouts::of_other_kind(&file, *kind, layout.clone()));
+            if let SourceFormat::KindMismatch(kind, layout) = source {
+                return Err(layouts::kind_mismatch(&file, *kind, layout.clone()));
             }
         }
         Ok(format)
@@ -84,7 +84,7 @@ impl ElectionFormat {
     }
 }
 
-/// Gives headers to the sections in the table at `path`, and breaks its long arrays into lines.
+/// Converts the sections in the table at `path` to tables with headers, and breaks long arrays into lines.
 fn lay_out(table: &mut Table, path: &str) {
     for (mut key, item) in table.iter_mut() {
         let is_top_level = path.is_empty();

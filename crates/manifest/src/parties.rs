@@ -1,4 +1,4 @@
-//! The parties of `election.toml`: what ties a list to the candidates of the same party in other contests.
+//! The `[[party]]` tables, which link a list to the same party's candidates in other contests.
 
 use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
@@ -8,7 +8,7 @@ use saylau_tally::text::Id;
 use super::ElectionFile;
 use super::format::{ElectionFormat, OptionFormat};
 
-/// The parties, each once.
+/// Validates the parties.
 pub(super) fn read(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<Party>, Error> {
     let mut parties: Vec<Party> = Vec::new();
     for party in &format.party {
@@ -31,8 +31,8 @@ fn is_color(text: &str) -> bool {
         .is_some_and(|digits| digits.len() == 6 && digits.bytes().all(|digit| digit.is_ascii_hexdigit()))
 }
 
-/// The party of an option: the one it names, or the one whose identifier it has, as lists do.
-pub(super) fn of_option(
+/// Returns the party that an option names or, as is usual for lists, the party with the same identifier.
+pub(super) fn option_party(
     file: &ElectionFile,
     option: &OptionFormat,
     id: &Id,

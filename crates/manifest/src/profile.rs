@@ -1,4 +1,5 @@
-//! A profile: how a publisher's files are described, without an election. Whoever counts them names the files.
+//! Profiles, which describe a publisher's file format independently of any election. The caller supplies the file
+//! names.
 
 use jiff::civil::date;
 use saylau_sources::error::Error;
@@ -22,7 +23,7 @@ struct ProfileFormat {
 }
 
 impl ElectionFile {
-    /// Returns the sources of a profile, each with its contest and its share of these files.
+    /// Returns the profile's sources, with their contests and files filled in.
     pub fn profile_sources(&self, files: &[String]) -> Result<Vec<Spanned<DescribedFormat>>, Error> {
         Ok(self.profile_format(files)?.source)
     }
@@ -33,12 +34,10 @@ impl ElectionFile {
         for source in &mut format.source {
             let span = source.span();
             let source = source.get_mut();
-            // Of several sources each has to say which of the files are its own, wherever they lie.
-            let written = source.files.take().filter(|_| !only).map(|files| files.into_inner().0);
-            let own = match written {
-                Some(written) => {
-                    written.iter().map(|file| Spanned::new(file.span(), name_of(file.get_ref()))).collect()
-                }
+            // If there are several sources, each selects its files by name, in any folder.
+            let raw = source.files.take().filter(|_| !only).map(|files| files.into_inner().0);
+            let own = match raw {
+                Some(raw) => raw.iter().map(|file| Spanned::new(file.span(), file_name(file.get_ref()))).collect(),
                 None => files.iter().map(|file| Spanned::new(span.clone(), file.clone())).collect(),
             };
             if !source.has_contest() {
@@ -49,8 +48,9 @@ impl ElectionFile {
         Ok(format)
     }
 
-    /// What a profile says of these files. The contests are those that its sources name and `contests`, which the files name; their votes are
-    /// counted, and nobody is elected.
+    /// Returns the settings for counting `files` with this profile, without electing anyone.
+    ///
+    /// The election has the contests that the sources name, followed by `contests`, which were found in the files.
     pub fn profile_settings(&self, files: &[String], contests: &[String]) -> Result<Settings, Error> {
         let format = self.profile_format(files)?;
         let named = format.source.iter().filter_map(|source| source.get_ref().contest.as_ref());
@@ -62,7 +62,7 @@ impl ElectionFile {
         let mut election = Election {
             id: Id::nation(),
             title,
-            // A count needs no day.
+            // The date is irrelevant to a plain count.
             date: date(2000, 1, 1),
             edition: None,
             part: None,
@@ -71,7 +71,7 @@ impl ElectionFile {
             contests: Vec::new().into(),
         };
         for name in named {
-            // What a file calls a contest and cannot be a name is told with its row.
+            // An invalid contest name is reported later, with its row.
             let Ok(id) = Id::new(name) else { continue };
             if election.contest(&id).is_none() {
                 let listed = Vec::from_iter((!in_constituencies).then(|| nation(None, Vec::new())));
@@ -84,7 +84,7 @@ impl ElectionFile {
         let (_, mut sources) = sources::read(self, None, described, &election, &contests)?;
         // All contests are counted, so there are no others.
         for source in &mut sources {
-            source.leaves_out_others = false;
+            source.skips_other_contests = false;
         }
         Ok(Settings {
             election,
@@ -108,7 +108,7 @@ impl ElectionFile {
     }
 }
 
-/// The name of a file without its folders.
-fn name_of(path: &str) -> String {
+/// Returns the last component of `path`.
+fn file_name(path: &str) -> String {
     path.rsplit('/').next().unwrap_or(path).to_owned()
 }

@@ -1,4 +1,4 @@
-//! What cannot stand beside a rule that counts ranked ballots in rounds.
+//! Validates contests that count ranked ballots in rounds.
 
 use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
@@ -8,7 +8,7 @@ use super::ElectionFile;
 use super::format::{ContestFormat, ElectionFormat};
 use super::values::OptionalKey;
 
-/// Refuses what a ranked count would have to ignore. Any other contest passes.
+/// Rejects settings that a ranked count would have to ignore. Does nothing for other contests.
 pub(super) fn check(
     file: &ElectionFile,
     contest: &Contest,
@@ -18,9 +18,9 @@ pub(super) fn check(
     if contest.ranked_reading().is_none() {
         return Ok(());
     }
-    let in_a_source = election.source.iter().any(|source| source.ranks_in(contest.id.as_str()));
+    let in_source = election.source.iter().any(|source| source.sets_ranks_for(contest.id.as_str()));
     let keys = [
-        ("ranks", format.ranks.span().or_else(|| in_a_source.then(|| format.id.span()))),
+        ("ranks", format.ranks.span().or_else(|| in_source.then(|| format.id.span()))),
         ("votes_each", format.votes_each.span()),
         ("follows", format.follows.span()),
     ];

@@ -6,7 +6,7 @@ use saylau_sources::row_rules::{Cells, RowRules};
 use saylau_tally::mapping;
 use toml::Spanned;
 
-use crate::{BallotRules, ContestOf, Description, Layout, Purpose, SourceSettings};
+use crate::{BallotRules, ContestSelector, Description, Layout, Purpose, SourceSettings};
 
 impl SourceSettings {
     /// Returns `true` if the source is a `results.csv` with the pairs of columns `option_N` and `votes_N`.
@@ -16,7 +16,7 @@ impl SourceSettings {
 
     /// Returns settings that read the station rows of `file` as protocols. `options` has the identifier and the header of
     /// each option, or is `None` if the file has the pairs of columns `option_N` and `votes_N`.
-    pub fn of_result(file: &Spanned<String>, options: Option<impl Iterator<Item = (String, String)>>) -> Self {
+    pub fn from_result(file: &Spanned<String>, options: Option<impl Iterator<Item = (String, String)>>) -> Self {
         let spanned = |text: &str| Spanned::new(file.span(), text.to_owned());
         let column = |name: &str| Spanned::new(file.span(), ColumnName::Header(name.to_owned()));
         Self {
@@ -25,8 +25,8 @@ impl SourceSettings {
             header_rows: 1,
             rules: RowRules { cells: Cells::Apostrophe, of_stations: true, ..RowRules::default() },
             purpose: Purpose::Count,
-            contest: ContestOf::Columns(vec![column("contest")]),
-            leaves_out_others: false,
+            contest: ContestSelector::Columns(vec![column("contest")]),
+            skips_other_contests: false,
             station: vec![column("station")],
             station_else: Vec::new(),
             region: Some(column("region")),
@@ -39,7 +39,7 @@ impl SourceSettings {
                 options: options.map(|options| options.map(|(id, header)| (spanned(&id), column(&header))).collect()),
                 ..Description::default()
             })),
-            columns_at: file.span(),
+            columns_span: file.span(),
             is_result: true,
             ballots: BallotRules::default(),
         }

@@ -1,7 +1,7 @@
 //! Turns the three `revision` numbers of `election.toml` into named flags.
 //!
-//! A stored election keeps its revisions, so that its results verify by the rules that made them. A change that could
-//! alter a stored result needs a new flag here and a higher `LATEST`. No flag is set in revision 1.
+//! A stored election keeps its revisions, so that its results are verified by the rules that produced them. A change
+//! that could alter a stored result needs a new flag here and a higher `LATEST`. No flag is set in revision 1.
 
 use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
@@ -21,11 +21,11 @@ pub struct ElectionFlags {
     pub names_workbook_check: bool,
     /// A last line that may be cut short is a warning.
     pub warns_of_cut_line: bool,
-    /// Doubts about the reading are questions before the count, and not warnings in the result.
+    /// Ambiguities in the files are raised as questions before the count, instead of as warnings in the result.
     pub asks_about_reading: bool,
     /// Text boxes and values under merged cells are not cell content.
     pub ignores_unseen_content: bool,
-    /// Rules that select or skip rows take a line break in a cell for a space, as the importer does.
+    /// Row filters treat a line break in a cell as a space, as the importer does.
     pub joins_lines: bool,
     /// Neighbouring stations with equal protocols are reported at any number of stations.
     pub compares_neighbours: bool,
@@ -36,7 +36,7 @@ impl ElectionFlags {
     pub const LATEST: u64 = 3;
 
     /// Returns the flags of a revision.
-    pub fn of(revision: u64) -> Self {
+    pub fn from_revision(revision: u64) -> Self {
         Self {
             checks_station_voters: revision >= 2,
             adds_blank_to_invalid: revision >= 2,
@@ -89,7 +89,7 @@ impl SourceFlags {
     pub const LATEST: u64 = 4;
 
     /// Returns the flags of a revision.
-    pub fn of(revision: u64) -> Self {
+    pub fn from_revision(revision: u64) -> Self {
         Self {
             repairs_contest_headers: revision >= 2,
             detects_redaction: revision >= 2,
@@ -123,12 +123,12 @@ impl PartFlags {
     pub const LATEST: u64 = 2;
 
     /// Returns the flags of a revision.
-    pub fn of(revision: u64) -> Self {
+    pub fn from_revision(revision: u64) -> Self {
         Self { carries_acts: revision >= 2, allows_named_edition: revision >= 2 }
     }
 }
 
-/// Validates a stated revision against the `latest` one. Without one, the first applies.
+/// Validates a revision against the `latest` one. Defaults to 1.
 pub(crate) fn read(file: &ElectionFile, stated: Option<&Spanned<u64>>, latest: u64) -> Result<u64, Error> {
     match stated {
         None => Ok(1),

@@ -1,4 +1,4 @@
-//! Which rows of a file are passed over, and how its numbers are written.
+//! Validates the keys that skip rows and set the number format.
 
 use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
@@ -9,7 +9,7 @@ use super::ElectionFile;
 use super::format::{NumbersFormat, SkipFormat};
 use super::values::OneOrMany;
 
-/// The rules of the rows, from the keys that write them.
+/// Builds the row rules from their keys.
 pub(super) fn rules(
     file: &ElectionFile,
     skip_rows: Option<u64>,
@@ -26,13 +26,13 @@ pub(super) fn rules(
     })
 }
 
-/// How numbers are written.
+/// Validates the number format.
 pub(super) fn numbers(file: &ElectionFile, format: Option<&Spanned<NumbersFormat>>) -> Result<Numbers, Error> {
     let Some(format) = format else { return Ok(Numbers::default()) };
-    let one = |mark: &Option<Spanned<String>>, allowed: &[char]| one_of(file, mark.as_ref(), allowed);
+    let separator = |mark: &Option<Spanned<String>>, allowed: &[char]| separator_char(file, mark.as_ref(), allowed);
     let numbers = Numbers {
-        thousands: one(&format.get_ref().thousands, &[' ', ',', '.', '\''])?,
-        decimal: one(&format.get_ref().decimal, &['.', ','])?,
+        thousands: separator(&format.get_ref().thousands, &[' ', ',', '.', '\''])?,
+        decimal: separator(&format.get_ref().decimal, &['.', ','])?,
         share: format.get_ref().share,
     };
     if numbers.thousands.is_some() && numbers.thousands == numbers.decimal {
@@ -41,11 +41,15 @@ pub(super) fn numbers(file: &ElectionFile, format: Option<&Spanned<NumbersFormat
     Ok(numbers)
 }
 
-/// A mark that is one of a few characters.
-fn one_of(file: &ElectionFile, mark: Option<&Spanned<String>>, allowed: &[char]) -> Result<Option<char>, Error> {
+/// Validates a separator, which must be one of the `allowed` characters.
+fn separator_char(
+    file: &ElectionFile,
+    mark: Option<&Spanned<String>>,
+    allowed: &[char],
+) -> Result<Option<char>, Error> {
     let Some(mark) = mark else { return Ok(None) };
-    let mut letters = mark.get_ref().chars();
-    match (letters.next(), letters.next()) {
+    let mut chars = mark.get_ref().chars();
+    match (chars.next(), chars.next()) {
         (Some(letter), None) if allowed.contains(&letter) => Ok(Some(letter)),
         _ => {
             let listed = allowed.iter().map(|letter| format!("\"{letter}\"")).collect::<Vec<_>>().join(", ");
@@ -59,9 +63,7 @@ fn skip_rule(file: &ElectionFile, rule: Spanned<SkipFormat>) -> Result<SkipRule,
     let SkipFormat { column, equals, starts_with, empty } = rule.into_inner();
     let texts = |texts: OneOrMany<String>| texts.0.into_iter().map(|text| text.into_inner().trim().to_owned());
     let fits = match (equals, starts_with, empty) {
-        (Some(equals), None, None) if file.premises().flags.joins_lines => {
-            Fits::EqualsInOneLine(texts(equals).collect())
-        }
+        (Some(equals), None, None) if file.extra().flags.joins_lines => Fits::EqualsInOneLine(texts(equals).collect()),
         (Some(equals), None, None) => Fits::Equals(texts(equals).collect()),
         (None, Some(starts), None) => Fits::StartsWith(texts(starts).collect()),
         (None, None, Some(true)) => Fits::Empty,

@@ -1,4 +1,4 @@
-//! A rule written out in `[contest.rule]`: each rule has its own keys, and a key of another rule is a mistake.
+//! The `[contest.rule]` table. Each rule has its own keys, and the keys of other rules are rejected.
 
 use saylau_i18n::message::msg;
 use saylau_tally::rules::ranked::{Reading, StvMethod, Ties};
@@ -11,7 +11,7 @@ use super::values::OptionalKey;
 use saylau_sources::error::Error;
 use saylau_tally::Rule;
 
-/// The rule of a custom contest. A list rule needs no `seats` if `each_has_seats` of the constituencies.
+/// Validates a custom rule. A party list rule needs no `seats` if every constituency has its own (`each_has_seats`).
 pub(super) fn read(
     file: &ElectionFile,
     format: &Spanned<RuleFormat>,
@@ -19,7 +19,7 @@ pub(super) fn read(
 ) -> Result<CustomRule, Error> {
     let rule = format.get_ref();
     let name = *rule.rule.get_ref();
-    refuse_strange_keys(file, rule, name)?;
+    reject_foreign_keys(file, rule, name)?;
     let missing = |key: &str| {
         let error = file.complain(rule.rule.span(), msg!("rule-key-missing", key));
         error.help(msg!("hint-add-key-line", key))
@@ -34,11 +34,11 @@ pub(super) fn read(
     let other_method = |method: &Spanned<MethodName>, known: &str| {
         file.complain(method.span(), msg!("method-of-other-rule")).help(msg!("hint-expected-one-of", known))
     };
-    let usual = Reading::default();
+    let defaults = Reading::default();
     let reading = Reading {
-        overvote: rule.overvote.value().unwrap_or(usual.overvote),
-        skipped_ranks: rule.skipped_ranks.value().unwrap_or(usual.skipped_ranks),
-        repeated: rule.repeated.value().unwrap_or(usual.repeated),
+        overvote: rule.overvote.value().unwrap_or(defaults.overvote),
+        skipped_ranks: rule.skipped_ranks.value().unwrap_or(defaults.skipped_ranks),
+        repeated: rule.repeated.value().unwrap_or(defaults.repeated),
     };
     Ok(match name {
         Rule::Count => CustomRule::Count,
@@ -86,7 +86,7 @@ pub(super) fn read(
     })
 }
 
-fn refuse_strange_keys(file: &ElectionFile, rule: &RuleFormat, name: Rule) -> Result<(), Error> {
+fn reject_foreign_keys(file: &ElectionFile, rule: &RuleFormat, name: Rule) -> Result<(), Error> {
     type Key<'a> = (&'a str, Option<std::ops::Range<usize>>, &'a [Rule]);
     let ranked = &[Rule::InstantRunoff, Rule::Stv];
     let keys: [Key; 14] = [

@@ -1,4 +1,4 @@
-//! The register and the sources of `election.toml`: which columns mean what.
+//! The `[register]` and `[[source]]` tables, which give the meaning of each column.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -24,17 +24,17 @@ use saylau_sources::opening::{Encoding, Wanted};
 use saylau_sources::row_rules::RowRules;
 use saylau_sources::sheet::Shape;
 
-/// The register of stations as `[register]` describes it.
+/// The validated `[register]` table.
 pub struct RegisterSettings {
     /// The file.
     pub file: Spanned<String>,
-    /// How it is opened, and the separator of its cells.
+    /// How to open the file, including its delimiter.
     pub opening: Wanted,
-    /// How many rows of headers come before the data.
+    /// The number of header rows.
     pub header_rows: u64,
-    /// Notes, totals, and how numbers are written.
+    /// The rows to skip, and the number format.
     pub rules: RowRules,
-    /// The columns that make the station.
+    /// The columns that identify the station.
     pub station: Vec<Spanned<ColumnName>>,
     /// The column of the region.
     pub region: Option<Spanned<ColumnName>>,
@@ -45,62 +45,62 @@ pub struct RegisterSettings {
 }
 
 /// `[source.options]`: the column of each option.
-pub type ColumnOfOption = BTreeMap<Spanned<String>, Spanned<ColumnName>>;
+pub type ColumnsByOption = BTreeMap<Spanned<String>, Spanned<ColumnName>>;
 
-/// One `[[source]]`.
+/// A validated `[[source]]` table.
 pub struct SourceSettings {
     /// The names or patterns of its files.
     pub files: Vec<Spanned<String>>,
-    /// How they are opened, and the separator of their cells.
+    /// How to open the files, including their delimiter.
     pub opening: Wanted,
-    /// How many rows of headers come before the data.
+    /// The number of header rows.
     pub header_rows: u64,
-    /// Notes, totals, and how numbers are written.
+    /// The rows to skip, and the number format.
     pub rules: RowRules,
     /// Whether it is counted or compared.
     pub purpose: Purpose,
     /// Which contest a row belongs to.
-    pub contest: ContestOf,
-    /// Whether rows of contests that the election does not have are left out; they are set aside otherwise.
-    pub leaves_out_others: bool,
-    /// The columns that make the station; empty where everything is one station.
+    pub contest: ContestSelector,
+    /// Whether rows for unknown contests are skipped instead of being set aside.
+    pub skips_other_contests: bool,
+    /// The columns that identify the station; empty if there is only one.
     pub station: Vec<Spanned<ColumnName>>,
-    /// The columns that name a station where one of its own is empty; such a row is set aside where there are none.
+    /// The fallback columns if a station cell is empty. Without them, such a row is set aside.
     pub station_else: Vec<Spanned<ColumnName>>,
     /// The column of the region.
     pub region: Option<Spanned<ColumnName>>,
     /// The column of the constituency.
     pub constituency: Option<Spanned<ColumnName>>,
-    /// The rows that are read, where not all are: each column by its header, with the values of which a row must have one.
+    /// Row filters: each header with the values that a row may have in that column.
     pub only: Vec<(Spanned<String>, Vec<Spanned<String>>)>,
-    /// The columns of numbers that are neither votes nor accounts, as somebody has said.
+    /// The numeric columns that the user declared to be neither votes nor accounts.
     pub not_votes: Vec<Spanned<ColumnName>>,
-    /// Which of several protocols of one station is counted; the first where absent.
+    /// How to choose among several protocols of one station. If `None`, the first is counted.
     pub versions: Option<VersionSettings>,
-    /// What a row holds.
+    /// The layout of the rows.
     pub layout: Layout,
-    /// Where `[source.columns]` stands in the file, for complaints about what is not in it.
-    pub columns_at: Range<usize>,
-    /// Whether its files are those of results of the level below.
+    /// The span of `[source.columns]`, for errors about missing columns.
+    pub columns_span: Range<usize>,
+    /// Whether the files are results of lower commissions.
     pub is_result: bool,
-    /// What only ballots have.
+    /// Settings that mainly apply to ballots.
     pub ballots: BallotRules,
 }
 
-/// How the cells and the numbers of ballots are compared.
+/// How ballot cells and ballot numbers are interpreted.
 #[derive(Default)]
 #[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "each is a key of its own")]
 pub struct BallotRules {
-    /// Whether spaces around a cell are no part of it.
+    /// Whether to trim spaces around cells.
     pub trim: bool,
-    /// Whether a ballot with an empty cell for its number counts.
+    /// Whether a ballot without a number is counted.
     pub number_optional: bool,
-    /// The columns in each of whose values the ballot numbers begin anew.
+    /// The columns within whose values ballot numbers are unique.
     pub within: Vec<Spanned<ColumnName>>,
-    /// Other spellings of stations, constituencies and regions, each with the name that it means.
+    /// Maps alternative spellings to stations, constituencies and regions.
     pub places: BTreeMap<String, String>,
-    /// Whether ballot numbers are compared although voters are.
+    /// Whether to check for duplicate ballot numbers as well as duplicate voters.
     pub distinct_numbers: bool,
     /// The choices of an export or a form that mark a blank ballot.
     pub blank: Vec<String>,
@@ -108,73 +108,73 @@ pub struct BallotRules {
     pub invalid: Vec<String>,
     /// The behaviour that the `revision` of an export, a form or a described table selects.
     pub flags: SourceFlags,
-    /// The cells that a row needs, if it may lack the last ones or have further ones that are empty.
+    /// The minimum number of cells, if rows may lack trailing cells or have extra empty ones.
     pub min_cells: Option<usize>,
-    /// Whether these are protocols of other stations than the ballots of their contest.
+    /// Whether these protocols cover stations for which the contest has no ballots.
     pub beside_ballots: bool,
-    /// What the columns hold, where the ballots are the answers of a form.
+    /// The form definition, if the ballots are form responses.
     pub form: Option<Form>,
 }
 
 impl SourceSettings {
-    /// How the cells are told apart, and where the data begin.
+    /// Returns the delimiter and the number of header rows.
     pub fn shape(&self) -> Shape {
         Shape { delimiter: self.opening.delimiter, header_rows: self.header_rows }
     }
 }
 
 /// Which contest a row belongs to.
-pub enum ContestOf {
-    /// Every row to the contest at this position.
-    Source(usize),
-    /// Each row says so in these columns, whose filled cells are joined by `/`.
+pub enum ContestSelector {
+    /// All rows belong to the contest at this index.
+    Fixed(usize),
+    /// These columns name the contest. Their non-empty cells are joined with `/`.
     Columns(Vec<Spanned<ColumnName>>),
-    /// A row has several, and the file names them.
+    /// Each row covers several contests, which the file names.
     File,
 }
 
-/// What a row of a source holds.
+/// The layout of a source's rows.
 pub enum Layout {
-    /// Figures wherever the description says.
+    /// Totals, located by a description.
     Described(Box<Description>),
-    /// A ballot that names its choice.
+    /// One ballot per row, with the choice in one column.
     Choice {
         /// The column of the ballot's number.
         ballot: Option<Spanned<ColumnName>>,
         /// The column of the choice.
         choice: Spanned<ColumnName>,
-        /// Spellings of options.
+        /// Maps alternative spellings to options.
         choices: BTreeMap<String, String>,
-        /// What stands for a ballot without a valid choice.
+        /// The cell values that mark a ballot without a valid choice.
         marks: MarkSpellings,
     },
-    /// A ballot with a mark in the column of an option.
+    /// One ballot per row, with one column per option.
     Marks {
         /// The column of the ballot's number.
         ballot: Option<Spanned<ColumnName>>,
-        /// The column of each option; columns named like options where absent.
-        options: Option<ColumnOfOption>,
-        /// What stands for a mark.
+        /// The column of each option. If `None`, headers are matched against the options.
+        options: Option<ColumnsByOption>,
+        /// The cell values that count as a mark.
         marked: Vec<String>,
-        /// What stands for no mark.
+        /// The cell values that count as no mark.
         unmarked: Vec<String>,
     },
-    /// Ballots with all contests on each, as a voting system exports them.
+    /// Cast vote records from a voting system, each with all contests of a ballot.
     Cvr {
-        /// The column, or member, of the ballot's number.
+        /// The column or JSON member with the ballot number.
         ballot: Option<Spanned<ColumnName>>,
-        /// Which contest each of the file is.
-        contests: ContestsInFile,
-        /// The names of choices = options.
+        /// Maps the file's contests to the election's.
+        contests: ContestMapping,
+        /// Maps choice names to options.
         choices: BTreeMap<String, String>,
-        /// What a record without a contest means; a question where absent and the file does not show it.
+        /// How to interpret a record that omits a contest. If `None` and the file does not show it, the user is asked.
         without_contest: Option<WithoutContest>,
     },
 }
 
 impl Layout {
-    /// Whether a row is one ballot, or part of one.
-    pub fn is_of_ballots(&self) -> bool {
+    /// Returns `true` if rows are ballots, or parts of ballots, rather than totals.
+    pub fn contains_ballots(&self) -> bool {
         !matches!(self, Self::Described(_))
     }
 
@@ -187,30 +187,30 @@ impl Layout {
     }
 }
 
-/// `[source.contests]`: the contests of a file by their names there.
-pub struct ContestsInFile {
-    /// The names as they are written, to point at.
+/// The `[source.contests]` table, which maps contest names in a file to contests of the election.
+pub struct ContestMapping {
+    /// The names as written, with their spans.
     pub named: Vec<Spanned<String>>,
-    /// The position of the contest that each name means, the name with single spaces.
+    /// The contest index for each name, with whitespace normalised.
     pub positions: BTreeMap<String, usize>,
-    /// The only contest that is read, where the source names one: of a file that has no other, it needs no name.
+    /// The only contest to read, if the source names one. It needs no mapping if the file has a single contest.
     pub only: Option<usize>,
 }
 
-/// What stands for a ballot without a valid choice.
+/// The cell values that mark a ballot without a valid choice.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MarkSpellings {
-    /// No mark.
+    /// Values that mean a blank ballot.
     pub blank: Vec<String>,
-    /// Invalid for another reason.
+    /// Values that mean a spoilt ballot.
     pub invalid: Vec<String>,
-    /// More marks than the voter has votes.
+    /// Values that mean an overvoted ballot.
     pub overvoted: Vec<String>,
-    /// Stands between the options of an overvoted ballot; none where absent.
+    /// The separator between the options of an overvoted ballot.
     pub separator: Option<String>,
 }
 
-/// Reads the register and the sources.
+/// Validates the register and the sources.
 pub(super) fn read(
     file: &ElectionFile,
     register: Option<RegisterFormat>,
@@ -221,11 +221,11 @@ pub(super) fn read(
     let register = register.map(|format| read_register(file, format, election, contests)).transpose()?;
     let option_ids =
         election.contests.iter().zip(contests).map(|both| option_ids(both).map(Id::as_str).collect()).collect();
-    let reading = Reading { file, election, contests, register: register.as_ref(), option_ids };
-    let sources = sources.into_iter().map(|source| source.read(&reading)).collect::<Result<Vec<_>, _>>()?;
-    refuse_unknown_options(file, &sources, election, contests)?;
-    refuse_two_counts(file, &sources, election)?;
-    versions::refuse_two_orders(file, &sources)?;
+    let context = SourceContext { file, election, contests, register: register.as_ref(), option_ids };
+    let sources = sources.into_iter().map(|source| source.read(&context)).collect::<Result<Vec<_>, _>>()?;
+    require_listed_options(file, &sources, election, contests)?;
+    check_double_counting(file, &sources, election)?;
+    versions::check_consistent_order(file, &sources)?;
     Ok((register, sources))
 }
 
@@ -245,7 +245,7 @@ fn read_register(
     }
     Ok(RegisterSettings {
         file: format.file,
-        opening: wanted(format.encoding, format.member, format.sheet, format.delimiter),
+        opening: open_options(format.encoding, format.member, format.sheet, format.delimiter),
         header_rows: format.header_rows.unwrap_or(1),
         rules: RowRules {
             of_stations: true,
@@ -258,8 +258,8 @@ fn read_register(
     })
 }
 
-/// How a file is opened; how much it may hold is said when the program is run.
-pub(super) fn wanted(
+/// Returns the options for opening a file. The size limit is set later, from the command line.
+pub(super) fn open_options(
     encoding: Option<Encoding>,
     member: Option<String>,
     sheet: Option<String>,
@@ -268,8 +268,8 @@ pub(super) fn wanted(
     Wanted { encoding, member, sheet, delimiter: delimiter.byte(), ..Wanted::default() }
 }
 
-/// What is known of the election while its sources are read.
-pub(super) struct Reading<'a> {
+/// The parts of the election that are needed to validate its sources.
+pub(super) struct SourceContext<'a> {
     pub(super) file: &'a ElectionFile,
     pub(super) election: &'a Election,
     contests: &'a [ContestSettings],
@@ -278,51 +278,51 @@ pub(super) struct Reading<'a> {
     option_ids: Vec<BTreeSet<&'a str>>,
 }
 
-impl Reading<'_> {
-    /// Returns the flags of a source's `revision`, if this release knows it.
+impl SourceContext<'_> {
+    /// Validates a source's `revision` and returns its flags.
     pub(crate) fn flags(&self, stated: Option<&Spanned<u64>>) -> Result<SourceFlags, Error> {
-        revision::read(self.file, stated, SourceFlags::LATEST).map(SourceFlags::of)
+        revision::read(self.file, stated, SourceFlags::LATEST).map(SourceFlags::from_revision)
     }
 
-    /// The contest of all rows, or the columns that name it.
-    pub(super) fn contest_named(
+    /// Returns the contest of all rows, or the columns that name it.
+    pub(super) fn select_contest(
         &self,
         span: Range<usize>,
         contest: Option<&Spanned<String>>,
         columns: Option<&OneOrMany<ColumnName>>,
-    ) -> Result<ContestOf, Error> {
+    ) -> Result<ContestSelector, Error> {
         match (contest, columns) {
             (Some(_), Some(columns)) => Err(self.file.complain(columns.0[0].span(), msg!("contest-named-and-column"))),
-            (Some(name), None) => Ok(ContestOf::Source(self.file.contest(name, self.election)?)),
-            (None, Some(columns)) => Ok(ContestOf::Columns(columns.0.clone())),
+            (Some(name), None) => Ok(ContestSelector::Fixed(self.file.contest(name, self.election)?)),
+            (None, Some(columns)) => Ok(ContestSelector::Columns(columns.0.clone())),
             (None, None) => {
                 Err(self.file.complain(span, msg!("source-contest-missing")).help(msg!("hint-source-contest")))
             }
         }
     }
 
-    /// Whether rows of other contests are left out, which only rows that name theirs can be.
-    pub(super) fn leaves_out(
+    /// Returns `true` if rows of other contests are skipped. This requires a contest column.
+    pub(super) fn skips_other_contests(
         &self,
         others: Option<&Spanned<OtherContests>>,
-        contest: &ContestOf,
+        contest: &ContestSelector,
     ) -> Result<bool, Error> {
         match others {
-            Some(others) if !matches!(contest, ContestOf::Columns(_)) => {
+            Some(others) if !matches!(contest, ContestSelector::Columns(_)) => {
                 Err(self.file.complain(others.span(), msg!("other-contests-needs-column")))
             }
             others => Ok(others.is_some()),
         }
     }
 
-    /// Rows of a contest with several constituencies must tell theirs, or the register must.
+    /// Checks that the source or the register gives the constituency of each row, if the contest has several.
     pub(super) fn check_constituency(
         &self,
-        columns_at: Range<usize>,
+        columns_span: Range<usize>,
         constituency: Option<&Spanned<ColumnName>>,
-        contest: &ContestOf,
+        contest: &ContestSelector,
     ) -> Result<(), Error> {
-        let ContestOf::Source(position) = *contest else { return Ok(()) };
+        let ContestSelector::Fixed(position) = *contest else { return Ok(()) };
         let id = self.election.contests[position].id.as_str();
         let registered = match self.register.and_then(|register| register.constituency.as_ref()) {
             Some(ForContests::All(_)) => true,
@@ -338,35 +338,37 @@ impl Reading<'_> {
             }
             None if !nation && !registered && !only_one => Err(self
                 .file
-                .complain(columns_at, msg!("station-constituencies-missing", id))
+                .complain(columns_span, msg!("station-constituencies-missing", id))
                 .help(msg!("hint-constituency-column"))),
             _ => Ok(()),
         }
     }
 
-    /// Returns the positions of the contests that rows of a source may be about.
-    fn positions(&self, contest: &ContestOf) -> Range<usize> {
+    /// Returns the indices of the contests that a source may cover.
+    fn positions(&self, contest: &ContestSelector) -> Range<usize> {
         match contest {
-            ContestOf::Source(position) => *position..*position + 1,
-            ContestOf::Columns(_) | ContestOf::File => 0..self.contests.len(),
+            ContestSelector::Fixed(position) => *position..*position + 1,
+            ContestSelector::Columns(_) | ContestSelector::File => 0..self.contests.len(),
         }
     }
 
-    /// The identifiers of the options that rows of this source may be about.
-    fn known_options(&self, contest: &ContestOf) -> Vec<&Id> {
-        self.positions(contest).flat_map(|at| option_ids((&self.election.contests[at], &self.contests[at]))).collect()
+    /// Returns the identifiers of the options that a source may name.
+    fn known_options(&self, contest: &ContestSelector) -> Vec<&Id> {
+        self.positions(contest)
+            .flat_map(|index| option_ids((&self.election.contests[index], &self.contests[index])))
+            .collect()
     }
 
-    fn has_option(&self, contest: &ContestOf, id: &str) -> bool {
+    fn has_option(&self, contest: &ContestSelector, id: &str) -> bool {
         self.option_ids[self.positions(contest)].iter().any(|ids| ids.contains(id))
     }
 
     pub(super) fn options(
         &self,
-        written: Option<ColumnOfOption>,
-        contest: &ContestOf,
-    ) -> Result<Option<ColumnOfOption>, Error> {
-        let Some(options) = written else { return Ok(None) };
+        raw: Option<ColumnsByOption>,
+        contest: &ContestSelector,
+    ) -> Result<Option<ColumnsByOption>, Error> {
+        let Some(options) = raw else { return Ok(None) };
         match options.keys().find(|option| !self.has_option(contest, option.get_ref())) {
             Some(option) => Err(self.file.unknown(&msg!("noun-option"), option, self.known_options(contest))),
             None => Ok(Some(options)),
@@ -375,22 +377,22 @@ impl Reading<'_> {
 
     pub(super) fn choices(
         &self,
-        written: &BTreeMap<Spanned<String>, Spanned<String>>,
-        contest: &ContestOf,
+        raw: &BTreeMap<Spanned<String>, Spanned<String>>,
+        contest: &ContestSelector,
         accounts: bool,
     ) -> Result<BTreeMap<String, String>, Error> {
         let as_found = self.contests[self.positions(contest)].iter().any(|contest| contest.options_as_found);
         let is_known = |name: &str| self.has_option(contest, name);
         let mut choices = BTreeMap::new();
-        for (spelling, meaning) in written {
+        for (spelling, meaning) in raw {
             let account = accounts && Account::from_name(meaning.get_ref()).is_some();
             if !account && !as_found && !is_known(meaning.get_ref()) {
                 let what = if accounts { msg!("noun-option-or-account") } else { msg!("noun-option") };
                 return Err(self.file.unknown(&what, meaning, self.known_options(contest)));
             }
-            // Among the contests of an export, a spelling in one may be an option of another.
-            let is_one = !matches!(contest, ContestOf::File) || self.contests.len() == 1;
-            if is_one && is_known(spelling.get_ref()) && spelling.get_ref() != meaning.get_ref() {
+            // In an export with several contests, a spelling in one may be an option in another.
+            let is_single_contest = !matches!(contest, ContestSelector::File) || self.contests.len() == 1;
+            if is_single_contest && is_known(spelling.get_ref()) && spelling.get_ref() != meaning.get_ref() {
                 let message = msg!("alias-is-identifier", spelling = spelling.get_ref());
                 return Err(self.file.complain(spelling.span(), message));
             }
@@ -417,43 +419,46 @@ fn option_ids<'a>((contest, settings): (&'a Contest, &'a ContestSettings)) -> im
     listed.chain(&settings.shared).map(|option| &option.id)
 }
 
-/// Only a description can find the options of a contest.
-fn refuse_unknown_options(
+/// Rejects a source with a `layout` for a contest whose options come from the files, because only a description can
+/// discover options.
+fn require_listed_options(
     file: &ElectionFile,
     sources: &[SourceSettings],
     election: &Election,
     contests: &[ContestSettings],
 ) -> Result<(), Error> {
-    let about = |source: &SourceSettings, at: usize| match &source.contest {
-        ContestOf::Source(contest) => *contest == at,
-        ContestOf::Columns(_) | ContestOf::File => true,
+    let covers = |source: &SourceSettings, index: usize| match &source.contest {
+        ContestSelector::Fixed(contest) => *contest == index,
+        ContestSelector::Columns(_) | ContestSelector::File => true,
     };
-    for (at, _) in contests.iter().enumerate().filter(|(_, contest)| contest.options_as_found) {
-        if let Some(source) = sources.iter().find(|source| source.layout.free_form().is_none() && about(source, at)) {
-            let id = &election.contests[at].id;
+    for (index, _) in contests.iter().enumerate().filter(|(_, contest)| contest.options_as_found) {
+        if let Some(source) = sources.iter().find(|source| source.layout.free_form().is_none() && covers(source, index))
+        {
+            let id = &election.contests[index].id;
             return Err(file
-                .complain(source.columns_at.clone(), msg!("layout-needs-options", id))
+                .complain(source.columns_span.clone(), msg!("layout-needs-options", id))
                 .help(msg!("hint-list-options")));
         }
     }
     Ok(())
 }
 
-/// A contest is counted from protocols or from ballots: adding one to the other would count every vote twice,
-/// unless the protocols are said to be of other stations.
-fn refuse_two_counts(file: &ElectionFile, sources: &[SourceSettings], election: &Election) -> Result<(), Error> {
-    let ballots = |source: &SourceSettings| source.layout.is_of_ballots();
+/// Rejects a contest that is counted from both protocols and ballots, which would count every vote twice, unless the
+/// protocols are declared to cover other stations.
+fn check_double_counting(file: &ElectionFile, sources: &[SourceSettings], election: &Election) -> Result<(), Error> {
+    let ballots = |source: &SourceSettings| source.layout.contains_ballots();
     let counted: Vec<_> =
         sources.iter().filter(|source| source.purpose == Purpose::Count && !source.ballots.beside_ballots).collect();
-    for (at, source) in counted.iter().enumerate() {
-        let ContestOf::Source(contest) = source.contest else { continue };
-        let other = counted[..at].iter().find(|other| {
-            matches!(other.contest, ContestOf::Source(same) if same == contest) && ballots(other) != ballots(source)
+    for (index, source) in counted.iter().enumerate() {
+        let ContestSelector::Fixed(contest) = source.contest else { continue };
+        let other = counted[..index].iter().find(|other| {
+            matches!(other.contest, ContestSelector::Fixed(same) if same == contest)
+                && ballots(other) != ballots(source)
         });
         if other.is_some() {
             let id = &election.contests[contest].id;
             return Err(file
-                .complain(source.columns_at.clone(), msg!("source-counted-twice", id))
+                .complain(source.columns_span.clone(), msg!("source-counted-twice", id))
                 .help(msg!("hint-use-check")));
         }
     }

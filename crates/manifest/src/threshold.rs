@@ -1,4 +1,4 @@
-//! Thresholds as `election.toml` and the command line write them.
+//! Parses and formats thresholds, for `election.toml` and the command line.
 
 use rust_decimal::Decimal;
 use saylau_i18n::message::{Message, ToMessage, msg};
@@ -8,17 +8,17 @@ use saylau_tally::share::{Ratio, RatioError, Threshold};
 use toml::Spanned;
 
 use crate::ElectionFile;
-use crate::format::BarFormat;
+use crate::format::ThresholdFormat;
 use crate::values::unspanned;
 
-/// How to write a share.
+/// The help text for an invalid share.
 pub const HELP: Message = msg!("hint-share-format");
 
 /// Parses the value of an option, such as `7,5`, `5%`, `>1/2` or `>=2/3`.
 ///
 /// # Errors
 ///
-/// Returns an error unless `text` is a percentage or a fraction of at most the whole.
+/// Returns an error unless `text` is a percentage or a fraction between 0 and 1.
 pub fn parse(text: &str) -> Result<Threshold, Message> {
     let text = text.trim().trim_start_matches(">=").trim_end_matches('%');
     match text.strip_prefix('>') {
@@ -27,7 +27,7 @@ pub fn parse(text: &str) -> Result<Threshold, Message> {
     }
 }
 
-/// Formats a threshold as [`parse`] takes it.
+/// Formats a threshold in the syntax that [`parse`] accepts.
 pub fn format(threshold: Threshold) -> String {
     let sign = if matches!(threshold, Threshold::MoreThan(_)) { ">" } else { "" };
     format!("{sign}{}", format_share(threshold.ratio()))
@@ -52,17 +52,18 @@ fn parse_share(text: &str) -> Result<Ratio, Message> {
     ratio.and_then(at_most_whole).map_err(|error| error.to_message())
 }
 
-pub(crate) fn read(file: &ElectionFile, format: &Spanned<BarFormat>) -> Result<Threshold, Error> {
-    let share =
-        |text: &Spanned<String>| parse_share(text.get_ref()).map_err(|why| file.complain(text.span(), why).help(HELP));
+pub(crate) fn read(file: &ElectionFile, format: &Spanned<ThresholdFormat>) -> Result<Threshold, Error> {
+    let share = |text: &Spanned<String>| {
+        parse_share(text.get_ref()).map_err(|message| file.complain(text.span(), message).help(HELP))
+    };
     match format.get_ref() {
-        BarFormat { more_than: Some(text), not_less_than: None } => share(text).map(Threshold::MoreThan),
-        BarFormat { more_than: None, not_less_than: Some(text) } => share(text).map(Threshold::NotLessThan),
+        ThresholdFormat { more_than: Some(text), not_less_than: None } => share(text).map(Threshold::MoreThan),
+        ThresholdFormat { more_than: None, not_less_than: Some(text) } => share(text).map(Threshold::NotLessThan),
         _ => Err(file.complain(format.span(), msg!("invalid-threshold"))),
     }
 }
 
-impl From<Threshold> for BarFormat {
+impl From<Threshold> for ThresholdFormat {
     fn from(threshold: Threshold) -> Self {
         let share = Some(unspanned(format_share(threshold.ratio())));
         match threshold {
@@ -77,7 +78,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn formats_what_it_parses() {
+    fn format_round_trips() {
         for (text, formatted) in
             [("7,5", "7.5"), ("5%", "5"), (">1/2", ">50"), (">=2/3", "2/3"), ("0", "0"), ("0.125", "1/800")]
         {

@@ -1,4 +1,4 @@
-//! What `election.toml` says of figures that the files do not state.
+//! Figures that `election.toml` supplies because the input files lack them.
 
 use std::ops::Range;
 
@@ -12,15 +12,15 @@ use super::contests::read_dropped_out;
 use super::format::ContestFormat;
 use saylau_tally::Kind;
 
-/// What one contest says of figures that its files do not state.
+/// The figures that `election.toml` supplies for one contest.
 #[non_exhaustive]
 #[derive(Debug, Default)]
 pub struct Unstated {
-    /// Whether a station that states neither its invalid ballots nor those in its boxes has no invalid ones.
+    /// Whether to assume no invalid ballots at a station that reports neither them nor the ballots in its boxes.
     pub invalid_is_zero: bool,
-    /// Constituencies with the electors present at their sitting, and where that stands in the file.
+    /// Each constituency with the number of electors present at its sitting, and the span of that number.
     pub present: Vec<(Id, u64, Range<usize>)>,
-    /// Of a first round: who withdrew after it, and where that stands in the file.
+    /// The candidates who withdrew after a first round, each with its span.
     pub dropped_out: Vec<(DroppedOut, Range<usize>)>,
 }
 
@@ -31,17 +31,17 @@ pub(super) fn read(file: &ElectionFile, contest: &ContestFormat, has_quorum: boo
         unstated.dropped_out.push((read_dropped_out(file, out)?, out.option.span()));
     }
     for constituency in &contest.constituency {
-        let Some(written) = &constituency.present else { continue };
-        let present = *written.get_ref();
+        let Some(raw) = &constituency.present else { continue };
+        let present = *raw.get_ref();
         if *contest.kind.get_ref() != Kind::Senate {
-            return Err(file.complain(written.span(), msg!("present-senate-only")).help(msg!("hint-remove-present")));
+            return Err(file.complain(raw.span(), msg!("present-senate-only")).help(msg!("hint-remove-present")));
         }
         if let Some(entitled) = constituency.entitled.filter(|entitled| *entitled < present) {
             return Err(file
-                .complain(written.span(), msg!("present-exceeds-electors", present, entitled))
+                .complain(raw.span(), msg!("present-exceeds-electors", present, entitled))
                 .help(msg!("hint-correct-number")));
         }
-        unstated.present.push((file.id(&constituency.id)?, present, written.span()));
+        unstated.present.push((file.id(&constituency.id)?, present, raw.span()));
     }
     Ok(unstated)
 }

@@ -1,7 +1,7 @@
-//! Values that `election.toml` lets people write in more than one way.
+//! Values that can be written in more than one form.
 //!
-//! Each has a visitor of its own instead of an untagged enum: an untagged enum loses the place of the mistake and says only
-//! that nothing matched.
+//! Each has a custom visitor, because an untagged enum loses the position of an error and only reports that no variant
+//! matched.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -55,7 +55,7 @@ pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
-/// A name: one text for all languages, or a table of languages.
+/// A name: one string for all languages, or a table with one per language.
 #[derive(Clone, Debug)]
 pub struct Name(pub Text);
 
@@ -100,7 +100,7 @@ impl<'de> Deserialize<'de> for Name {
     }
 }
 
-/// One value or a list of at least one, each with its place.
+/// A single value or a non-empty list, with the span of each value.
 #[derive(Clone, Debug)]
 pub struct OneOrMany<T>(pub Vec<Spanned<T>>);
 
@@ -119,105 +119,105 @@ impl<T: Serialize> Serialize for OneOrMany<T> {
     }
 }
 
-/// The values of a key that may be left out.
+/// Returns the values of an optional key.
 pub(super) fn many<T>(values: Option<OneOrMany<T>>) -> Vec<Spanned<T>> {
     values.map_or_default(|values| values.0)
 }
 
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for OneOrMany<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        // The place of a single value is known only from outside of it, so the value is asked for with its place first.
-        let value = Spanned::<OneOrManyInside<T>>::deserialize(deserializer)?;
+        // A visitor cannot see the span of its own value, so deserialise through `Spanned`.
+        let value = Spanned::<RawOneOrMany<T>>::deserialize(deserializer)?;
         let span = value.span();
         match value.into_inner() {
-            OneOrManyInside::One(one) => Ok(Self(vec![Spanned::new(span, one)])),
-            OneOrManyInside::Many(many) if many.is_empty() => Err(D::Error::custom(msg!("list-empty").encode())),
-            OneOrManyInside::Many(many) => Ok(Self(many)),
+            RawOneOrMany::One(one) => Ok(Self(vec![Spanned::new(span, one)])),
+            RawOneOrMany::Many(many) if many.is_empty() => Err(D::Error::custom(msg!("list-empty").encode())),
+            RawOneOrMany::Many(many) => Ok(Self(many)),
         }
     }
 }
 
-enum OneOrManyInside<T> {
+enum RawOneOrMany<T> {
     One(T),
     Many(Vec<Spanned<T>>),
 }
 
-impl<'de, T: Deserialize<'de>> Deserialize<'de> for OneOrManyInside<T> {
+impl<'de, T: Deserialize<'de>> Deserialize<'de> for RawOneOrMany<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         struct ListVisitor<T>(PhantomData<T>);
         impl<'de, T: Deserialize<'de>> Visitor<'de> for ListVisitor<T> {
-            type Value = OneOrManyInside<T>;
+            type Value = RawOneOrMany<T>;
 
             fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
                 f.write_str(&msg!("expected-value-or-list").encode())
             }
 
             fn visit_str<E: Error>(self, text: &str) -> Result<Self::Value, E> {
-                T::deserialize(text.into_deserializer()).map(OneOrManyInside::One)
+                T::deserialize(text.into_deserializer()).map(RawOneOrMany::One)
             }
 
             fn visit_i64<E: Error>(self, number: i64) -> Result<Self::Value, E> {
-                T::deserialize(number.into_deserializer()).map(OneOrManyInside::One)
+                T::deserialize(number.into_deserializer()).map(RawOneOrMany::One)
             }
 
             fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Self::Value, A::Error> {
-                T::deserialize(MapAccessDeserializer::new(map)).map(OneOrManyInside::One)
+                T::deserialize(MapAccessDeserializer::new(map)).map(RawOneOrMany::One)
             }
 
             fn visit_seq<A: SeqAccess<'de>>(self, list: A) -> Result<Self::Value, A::Error> {
-                Vec::deserialize(SeqAccessDeserializer::new(list)).map(OneOrManyInside::Many)
+                Vec::deserialize(SeqAccessDeserializer::new(list)).map(RawOneOrMany::Many)
             }
         }
         deserializer.deserialize_any(ListVisitor(PhantomData))
     }
 }
 
-/// One value for all contests, or a table of contests.
+/// One value for all contests, or a table with one per contest.
 #[derive(Clone, Debug, Serialize)]
 #[serde(untagged)]
 pub enum ForContests<T> {
-    /// The same for every contest that has constituencies.
+    /// The value for every contest that has constituencies.
     All(Spanned<T>),
-    /// Contest = value.
+    /// The values by contest.
     Each(BTreeMap<Spanned<String>, Spanned<T>>),
 }
 
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for ForContests<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let value = Spanned::<ForContestsInside<T>>::deserialize(deserializer)?;
+        let value = Spanned::<RawForContests<T>>::deserialize(deserializer)?;
         let span = value.span();
         Ok(match value.into_inner() {
-            ForContestsInside::All(value) => Self::All(Spanned::new(span, value)),
-            ForContestsInside::Each(each) => Self::Each(each),
+            RawForContests::All(value) => Self::All(Spanned::new(span, value)),
+            RawForContests::Each(each) => Self::Each(each),
         })
     }
 }
 
-enum ForContestsInside<T> {
+enum RawForContests<T> {
     All(T),
     Each(BTreeMap<Spanned<String>, Spanned<T>>),
 }
 
-impl<'de, T: Deserialize<'de>> Deserialize<'de> for ForContestsInside<T> {
+impl<'de, T: Deserialize<'de>> Deserialize<'de> for RawForContests<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         struct TableVisitor<T>(PhantomData<T>);
         impl<'de, T: Deserialize<'de>> Visitor<'de> for TableVisitor<T> {
-            type Value = ForContestsInside<T>;
+            type Value = RawForContests<T>;
 
             fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
                 f.write_str(&msg!("expected-value-or-table").encode())
             }
 
             fn visit_str<E: Error>(self, text: &str) -> Result<Self::Value, E> {
-                T::deserialize(text.into_deserializer()).map(ForContestsInside::All)
+                T::deserialize(text.into_deserializer()).map(RawForContests::All)
             }
 
             fn visit_i64<E: Error>(self, number: i64) -> Result<Self::Value, E> {
-                T::deserialize(number.into_deserializer()).map(ForContestsInside::All)
+                T::deserialize(number.into_deserializer()).map(RawForContests::All)
             }
 
             fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Self::Value, A::Error> {
-                BTreeMap::deserialize(MapAccessDeserializer::new(map)).map(ForContestsInside::Each)
+                BTreeMap::deserialize(MapAccessDeserializer::new(map)).map(RawForContests::Each)
             }
         }
         deserializer.deserialize_any(TableVisitor(PhantomData))

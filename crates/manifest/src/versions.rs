@@ -1,4 +1,4 @@
-//! `[source.versions]`: which of several protocols of one station is counted.
+//! The `[source.versions]` table, which selects one of several protocols of a station.
 
 use jiff::civil::DateTime;
 use saylau_i18n::message::msg;
@@ -6,85 +6,87 @@ use toml::Spanned;
 
 use super::ElectionFile;
 use super::format::{Purpose, VersionsFormat};
-use super::sources::{ContestOf, SourceSettings};
+use super::sources::{ContestSelector, SourceSettings};
 use super::values::unspanned;
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
 
-/// Which of several protocols of one station is counted.
+/// How to choose among several protocols of one station.
 #[derive(Clone, Debug)]
 pub struct VersionSettings {
-    /// Where the version is said.
-    pub of: VersionOf,
-    /// What versions are compared by.
+    /// Where the version comes from.
+    pub source: VersionSource,
+    /// How versions are ordered.
     pub order: VersionOrder,
-    /// Which one is counted.
-    pub choose: Choose,
+    /// Which version is counted.
+    pub choose: VersionChoice,
 }
 
-/// Where the version of a protocol is said.
+/// Where a protocol's version comes from.
 #[derive(Clone, Debug)]
-pub enum VersionOf {
-    /// In a column.
+pub enum VersionSource {
+    /// A column.
     Column(Spanned<ColumnName>),
-    /// All protocols of the source have the same.
-    Source(Version),
+    /// One version for all protocols of the source.
+    Fixed(Version),
 }
 
-/// What versions are compared by.
+/// How versions are ordered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum VersionOrder {
-    /// These values, the earliest first.
+    /// In the listed order, earliest first.
     Listed(Vec<String>),
-    /// Their number.
+    /// Numerically.
     Number,
-    /// Their day and time.
+    /// By date and time.
     Date,
 }
 
 /// Which version is counted.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Choose {
+pub enum VersionChoice {
     /// The latest one.
     Latest,
-    /// This one and no other.
+    /// Only this version.
     Only(Rank),
 }
 
 /// The version of a protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Version {
-    /// Its place among the versions.
+    /// The sort key.
     pub rank: Rank,
-    /// As it stands in the file.
+    /// The text from the file.
     pub text: String,
 }
 
-/// What versions are compared by. Only ranks of one order are ever compared: sources of one contest have one order.
+/// The sort key of a version. Different variants are never compared, because all sources of a contest have the same
+/// order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rank {
-    /// The position in a list of versions.
+    /// An index into the listed versions.
     Listed(usize),
     /// A number.
     Number(u64),
-    /// A day and time.
+    /// A date and time.
     Moment(DateTime),
 }
 
 impl VersionOrder {
-    /// The version a text names.
+    /// Parses a version.
     pub fn version(&self, cell: &str) -> Option<Version> {
         let rank = match self {
             Self::Listed(values) => Rank::Listed(values.iter().position(|value| value == cell)?),
             Self::Number => Rank::Number(saylau_sources::sheet::whole_number(cell.as_bytes())?),
-            Self::Date => Rank::Moment(moment(cell)?),
+            Self::Date => Rank::Moment(parse_datetime(cell)?),
         };
         Some(Version { rank, text: cell.to_owned() })
     }
 }
 
-/// A day, with or without a time, as `2004-09-19T21:30` or `19.09.2004 21:30`; a day alone is its first moment.
-fn moment(cell: &str) -> Option<DateTime> {
+/// Parses a date with an optional time, such as `2004-09-19T21:30` or `19.09.2004 21:30`. The time defaults to
+/// midnight.
+fn parse_datetime(cell: &str) -> Option<DateTime> {
     let (day, time) = cell.split_once([' ', 'T']).map_or((cell, None), |(day, time)| (day, Some(time.trim_start())));
     let day = saylau_sources::values::day(day)?;
     match time {
@@ -108,7 +110,7 @@ impl VersionsFormat {
     }
 }
 
-/// Reads the table.
+/// Validates the `[source.versions]` table.
 pub(super) fn read(file: &ElectionFile, format: Spanned<VersionsFormat>) -> Result<VersionSettings, Error> {
     let span = format.span();
     let format = format.into_inner();
@@ -118,29 +120,29 @@ pub(super) fn read(file: &ElectionFile, format: Spanned<VersionsFormat>) -> Resu
         values => VersionOrder::Listed(listed(file, values)?),
     };
     let choose = match (format.choose.get_ref().as_str(), &order) {
-        (LATEST, _) => Choose::Latest,
+        (LATEST, _) => VersionChoice::Latest,
         (value, VersionOrder::Listed(_)) => {
             let version = order.version(value).ok_or_else(|| {
                 file.complain(format.choose.span(), msg!("version-not-listed", value)).help(msg!("hint-choose-version"))
             })?;
-            Choose::Only(version.rank)
+            VersionChoice::Only(version.rank)
         }
         (value, _) => {
             let message = msg!("only-latest-version", value);
             return Err(file.complain(format.choose.span(), message).help(msg!("hint-choose-latest")));
         }
     };
-    let of = match (format.column, format.value) {
-        (Some(column), None) => VersionOf::Column(column),
+    let source = match (format.column, format.value) {
+        (Some(column), None) => VersionSource::Column(column),
         (None, Some(value)) => {
             let unknown = || file.complain(value.span(), msg!("version-invalid", value = value.get_ref()));
-            VersionOf::Source(order.version(value.get_ref()).ok_or_else(unknown)?)
+            VersionSource::Fixed(order.version(value.get_ref()).ok_or_else(unknown)?)
         }
         _ => {
             return Err(file.complain(span, msg!("version-column-or-value")).help(msg!("hint-version-column")));
         }
     };
-    Ok(VersionSettings { of, order, choose })
+    Ok(VersionSettings { source, order, choose })
 }
 
 fn listed(file: &ElectionFile, values: &[Spanned<String>]) -> Result<Vec<String>, Error> {
@@ -161,25 +163,26 @@ fn listed(file: &ElectionFile, values: &[Spanned<String>]) -> Result<Vec<String>
     Ok(listed)
 }
 
-/// Versions of one contest's protocols are compared with each other, so the sources must agree about them.
-pub(super) fn refuse_two_orders(file: &ElectionFile, sources: &[SourceSettings]) -> Result<(), Error> {
+/// Checks that all sources of a contest agree on `order` and `choose`, because their versions are compared with each
+/// other.
+pub(super) fn check_consistent_order(file: &ElectionFile, sources: &[SourceSettings]) -> Result<(), Error> {
     let counted: Vec<_> = sources.iter().filter(|source| source.purpose == Purpose::Count).collect();
-    for (at, source) in counted.iter().enumerate() {
+    for (index, source) in counted.iter().enumerate() {
         let Some(versions) = &source.versions else { continue };
-        let other = counted[..at].iter().filter(|other| may_share(&other.contest, &source.contest));
+        let other = counted[..index].iter().filter(|other| may_overlap(&other.contest, &source.contest));
         let differs = |other: &VersionSettings| (&other.order, &other.choose) != (&versions.order, &versions.choose);
         if other.filter_map(|other| other.versions.as_ref()).any(differs) {
             return Err(file
-                .complain(source.columns_at.clone(), msg!("version-orders-differ"))
+                .complain(source.columns_span.clone(), msg!("version-orders-differ"))
                 .help(msg!("hint-same-order")));
         }
     }
     Ok(())
 }
 
-fn may_share(one: &ContestOf, other: &ContestOf) -> bool {
+fn may_overlap(one: &ContestSelector, other: &ContestSelector) -> bool {
     match (one, other) {
-        (ContestOf::Source(one), ContestOf::Source(other)) => one == other,
+        (ContestSelector::Fixed(one), ContestSelector::Fixed(other)) => one == other,
         _ => true,
     }
 }
@@ -193,13 +196,14 @@ mod tests {
     }
 
     #[test]
-    fn days_are_read_as_they_are_written_in_kazakhstan_and_as_the_standard_writes_them() {
+    fn parses_local_and_iso_dates() {
         assert_eq!(date("19.09.2004 21:30"), date("2004-09-19T21:30:00"));
         assert_eq!(date("9.9.2004 9:05"), date("2004-09-09 09:05"));
         assert!(date("19.09.2004") < date("19.09.2004 00:01") && date("30.09.2004") < date("01.10.2004"));
-        for wrong in ["", "09/10/2004", "31.02.2004", "19.09.04", "2004-09-19T21:30Z", "yesterday", "2004-09-19T25:00"]
+        for invalid in
+            ["", "09/10/2004", "31.02.2004", "19.09.04", "2004-09-19T21:30Z", "yesterday", "2004-09-19T25:00"]
         {
-            assert_eq!(date(wrong), None, "{wrong}");
+            assert_eq!(date(invalid), None, "{invalid}");
         }
     }
 }

@@ -36,7 +36,7 @@ static EXPECTED: [(&str, Message, Message); 9] = [
     ("a boolean", msg!("noun-boolean"), msg!("hint-toml-boolean")),
     ("a sequence", msg!("noun-list"), msg!("hint-toml-array")),
     ("a map", msg!("noun-table"), msg!("hint-toml-table")),
-    ("struct BarFormat", msg!("noun-threshold"), msg!("hint-toml-threshold")),
+    ("struct ThresholdFormat", msg!("noun-threshold"), msg!("hint-toml-threshold")),
     ("struct", msg!("noun-table"), msg!("hint-toml-table")),
 ];
 

@@ -1,5 +1,5 @@
-//! Times the full job using the commands' own code: from input files to a written result, or to vote totals if no kind
-//! or rule is given.
+//! Times the whole pipeline using the commands' own code: from input files to a written result, or to vote totals if no
+//! kind or rule is given.
 
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};

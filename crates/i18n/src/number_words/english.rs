@@ -1,4 +1,4 @@
-//! English as it is written in Britain: groups with commas between them, `and` before the tens.
+//! Spells out numbers in British English, with commas between groups and `and` before the tens.
 
 use crate::number_words::{groups, word};
 
@@ -33,13 +33,13 @@ pub(super) fn in_words(number: u64) -> String {
     }
     let mut text = String::new();
     for (place, group) in groups(number) {
-        // The last group is tied to those before it by `and` where it has no hundreds: one thousand and five.
-        let between = match (text.is_empty(), place == 0 && group < 100) {
+        // A last group without hundreds is joined with `and`, as in "one thousand and five".
+        let separator = match (text.is_empty(), place == 0 && group < 100) {
             (true, _) => "",
             (false, true) => " and ",
             (false, false) => ", ",
         };
-        text.push_str(between);
+        text.push_str(separator);
         text.push_str(&below_thousand(group));
         text.push_str(PLACES[place]);
     }

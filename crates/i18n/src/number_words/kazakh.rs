@@ -1,4 +1,4 @@
-//! Kazakh: every word keeps its form, and one hundred is said without its one.
+//! Spells out numbers in Kazakh. Words are not inflected, and one hundred is simply "жүз".
 
 use crate::number_words::{groups, word};
 

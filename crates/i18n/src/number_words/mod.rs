@@ -1,7 +1,8 @@
-//! Whole numbers in words, as a protocol repeats them so that no figure can be altered with a pen (Law on Elections, Art. 43(8)).
+//! Spells out whole numbers. A protocol repeats its figures in words so that they cannot be altered by hand (Law on
+//! Elections, Art. 43(8)).
 //!
-//! Each language counts in groups of three digits and has a file of its own for what it does with them. The words stand alone, in the
-//! nominative; in Russian they are masculine, as everything counted in a protocol is: voters, ballots, votes, stations, seats.
+//! All languages use groups of three digits. The words are in the nominative case. In Russian they are masculine, like
+//! everything that a protocol counts: voters, ballots, votes, stations and seats.
 
 mod english;
 mod kazakh;
@@ -9,7 +10,7 @@ mod russian;
 
 use saylau_tally::text::Language;
 
-/// A number in words: `one million, two hundred and thirty-four`.
+/// Spells out a number, such as `one million, two hundred and thirty-four`.
 pub fn in_words(number: u64, language: Language) -> String {
     match language {
         Language::Kazakh => kazakh::in_words(number),
@@ -18,14 +19,14 @@ pub fn in_words(number: u64, language: Language) -> String {
     }
 }
 
-/// The groups of three digits that are not zero, the highest first, each with its place: 0 for the units, 1 for the thousands.
+/// Returns the non-zero groups of three digits, highest first, each with its power of 1,000.
 fn groups(number: u64) -> impl Iterator<Item = (usize, u64)> {
     let group = move |place: usize| number / 1000_u64.pow(u32::try_from(place).unwrap_or(0)) % 1000;
-    // The largest number of 64 bits has seven groups.
+    // `u64::MAX` has seven groups.
     (0..7).rev().map(move |place| (place, group(place))).filter(|(_, group)| *group > 0)
 }
 
-/// The word of a table at a number below its length.
+/// Returns the word at `index` in `table`.
 fn word(table: &[&'static str], index: u64) -> &'static str {
     usize::try_from(index).ok().and_then(|index| table.get(index)).copied().unwrap_or_default()
 }
@@ -36,11 +37,11 @@ mod tests {
 
     use super::*;
 
-    /// Numbers with their words in each language, made by another program; `tests/number_words/README.md` tells which.
+    /// Reference spellings from another program; see `tests/number_words/README.md`.
     const TABLE: &str = include_str!("../../tests/number_words/words.tsv");
 
     #[test]
-    fn numbers_are_worded_as_another_program_words_them() {
+    fn matches_reference_spellings() {
         let mut seen = 0;
         for line in TABLE.lines().skip(1) {
             let cells: Vec<&str> = line.split('\t').collect();
@@ -53,7 +54,8 @@ mod tests {
         assert!(seen > 1_100, "{seen}");
     }
 
-    // What every word stands for, written down apart from the tables: a value to add, or a power of a thousand to multiply by.
+    // The value of each word, listed independently of the tables under test. Powers of 1,000 multiply, and other values
+    // add.
     const KAZAKH_WORDS: &str = "\
         нөл 0, бір 1, екі 2, үш 3, төрт 4, бес 5, алты 6, жеті 7, сегіз 8, тоғыз 9, он 10, жиырма 20, \
         отыз 30, қырық 40, елу 50, алпыс 60, жетпіс 70, сексен 80, тоқсан 90, жүз 100, мың 1000, \
@@ -72,7 +74,7 @@ mod tests {
         twenty 20, thirty 30, forty 40, fifty 50, sixty 60, seventy 70, eighty 80, ninety 90, hundred 100, \
         thousand 1000, million 1000000, billion 1000000000,";
 
-    fn meanings(language: Language) -> BTreeMap<&'static str, u64> {
+    fn word_values(language: Language) -> BTreeMap<&'static str, u64> {
         let listed = match language {
             Language::Kazakh => KAZAKH_WORDS,
             Language::Russian => RUSSIAN_WORDS,
@@ -82,48 +84,48 @@ mod tests {
         pairs.map(|(word, value)| (word, value.parse().unwrap())).collect()
     }
 
-    /// The number that words stand for.
-    fn read(words: &str, meanings: &BTreeMap<&str, u64>) -> u64 {
-        let hundreds_multiply = meanings.get("hundred").or(meanings.get("жүз")).is_some();
+    /// Parses a spelled-out number.
+    fn parse(words: &str, word_values: &BTreeMap<&str, u64>) -> u64 {
+        let hundreds_multiply = word_values.get("hundred").or(word_values.get("жүз")).is_some();
         let (mut whole, mut group) = (0, 0);
         for word in words.split([' ', '-', ',']).filter(|word| !word.is_empty() && *word != "and") {
-            let meaning = *meanings.get(word).unwrap_or_else(|| panic!("`{word}` in `{words}`"));
-            match meaning {
+            let value = *word_values.get(word).unwrap_or_else(|| panic!("`{word}` in `{words}`"));
+            match value {
                 1_000.. => {
-                    whole += group * meaning;
+                    whole += group * value;
                     group = 0;
                 }
                 // Russian has words for the hundreds; the others multiply.
                 100 if hundreds_multiply => group = group.max(1) * 100,
-                _ => group += meaning,
+                _ => group += value,
             }
         }
         whole + group
     }
 
     #[test]
-    fn every_number_up_to_a_hundred_thousand_is_read_back_from_its_words() {
+    fn small_numbers_round_trip() {
         for language in Language::ALL {
-            let meanings = meanings(language);
+            let word_values = word_values(language);
             for number in 0..=100_000 {
-                assert_eq!(read(&in_words(number, language), &meanings), number);
+                assert_eq!(parse(&in_words(number, language), &word_values), number);
             }
         }
     }
 
     #[test]
-    fn numbers_of_a_nation_are_read_back_and_no_two_have_the_same_words() {
+    fn large_numbers_round_trip_and_are_distinct() {
         for language in Language::ALL {
             let numbers: BTreeSet<u64> = (0..30_000_u64).map(|step| step * 397_951 + step % 7).collect();
             let words: BTreeSet<String> = numbers.iter().map(|number| in_words(*number, language)).collect();
             assert_eq!(words.len(), numbers.len());
-            let meanings = meanings(language);
-            assert!(numbers.iter().all(|number| read(&in_words(*number, language), &meanings) == *number));
+            let word_values = word_values(language);
+            assert!(numbers.iter().all(|number| parse(&in_words(*number, language), &word_values) == *number));
         }
     }
 
     #[test]
-    fn the_largest_number_of_a_record_and_of_64_bits_have_words() {
+    fn spells_largest_numbers() {
         let largest = 9_007_199_254_740_991;
         let russian = "девять квадриллионов семь триллионов сто девяносто девять миллиардов двести пятьдесят четыре миллиона \
                        семьсот сорок тысяч девятьсот девяносто один";

@@ -1,4 +1,4 @@
-//! Russian: thousands are feminine, and the name of a group takes the form its number asks for.
+//! Spells out numbers in Russian. Thousands are feminine, and the name of each group agrees with its number.
 
 use saylau_tally::text::Language;
 
@@ -31,7 +31,7 @@ const TENS: [&str; 10] =
     ["", "", "двадцать", "тридцать", "сорок", "пятьдесят", "шестьдесят", "семьдесят", "восемьдесят", "девяносто"];
 const HUNDREDS: [&str; 10] =
     ["", "сто", "двести", "триста", "четыреста", "пятьсот", "шестьсот", "семьсот", "восемьсот", "девятьсот"];
-/// The names of the groups after one, after two to four, and after more.
+/// The name of each group in the plural forms `one`, `few` and `many`.
 const PLACES: [[&str; 3]; 7] = [
     ["", "", ""],
     ["тысяча", "тысячи", "тысяч"],

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use saylau_i18n::message::{Message, msg};
 use saylau_manifest::manifest::{
-    BarFormat, ContestFormat, ControlFigures, ElectionFormat, OneOrMany, RuleFormat, Spanned, unspanned,
+    ContestFormat, ControlFigures, ElectionFormat, OneOrMany, RuleFormat, Spanned, ThresholdFormat, unspanned,
 };
 use saylau_tally::election::ContestKind;
 use saylau_tally::rules::CustomRule;
@@ -19,7 +19,7 @@ fn unsupported() -> Message {
     msg!("kind-needs-manifest")
 }
 
-fn bar(threshold: Threshold) -> Spanned<BarFormat> {
+fn bar(threshold: Threshold) -> Spanned<ThresholdFormat> {
     unspanned(threshold.into())
 }
 

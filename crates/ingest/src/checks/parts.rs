@@ -30,7 +30,7 @@ pub(crate) fn check(contest: &Contest, request: &Request, asker: &mut Asker) {
             check_one_region(part, asker);
         }
         check_order(part.table, request, asker);
-        if !part.is_of_ballots() {
+        if !part.contains_ballots() {
             gaps::check(contest, part, request, asker);
         } else if contest.kind == Kind::Custom
             && request.choices.votes_each.is_none()
@@ -57,7 +57,7 @@ fn check_one_region(part: &Part, asker: &mut Asker) {
 
 /// Asks about a name that is paired with two parties on the ballots of one constituency.
 fn check_namesakes(part: &Part, asker: &mut Asker) {
-    let (table, is_one_vote) = (part.table, part.is_of_ballots() && part.table.votes.len() == 1);
+    let (table, is_one_vote) = (part.table, part.contains_ballots() && part.table.votes.len() == 1);
     let (Some(party), [choice], true) = (table.column(Role::Party), &part.vote.columns()[..], is_one_vote) else {
         return;
     };
@@ -224,7 +224,7 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
                 msg!("ask-duplicate-file", file = name(other)),
                 if is_copy { Message::default() } else { msg!("choice-different-votes") },
             );
-        } else if part.is_of_ballots() != first.is_of_ballots() {
+        } else if part.contains_ballots() != first.contains_ballots() {
             ask(first, part, msg!("ask-ballots-or-totals", file = name(first)), msg!("choice-count-ballots"));
         } else if layout(table) != layout(first.table) && !is_stated(table) {
             ask(first, part, msg!("ask-different-layout", file = name(first)), msg!("choice-different-votes"));

@@ -176,7 +176,7 @@ pub(crate) trait Take {
 
     /// Returns the reading rules to apply.
     fn flags(&self) -> SourceFlags {
-        SourceFlags::of(SourceFlags::LATEST)
+        SourceFlags::from_revision(SourceFlags::LATEST)
     }
 
     /// Whether every ballot of a form or a typed list has all contests, so that one without a mark is blank.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
 use saylau_i18n::message::msg;
-use saylau_manifest::{ContestOf, ElectionFile, Purpose, Rule, VersionOf};
+use saylau_manifest::{ContestSelector, ElectionFile, Purpose, Rule, VersionSource};
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
 use saylau_sources::sheet::Sheet;
@@ -106,13 +106,13 @@ pub(super) fn columns(
     let resolve_optional =
         |name: &Option<Spanned<ColumnName>>| name.as_ref().map(|name| first_column(sheet, name, file)).transpose();
     let contest = match &source.contest {
-        ContestOf::Columns(names) => resolve_all(names)?,
-        ContestOf::Source(_) | ContestOf::File => Vec::new(),
+        ContestSelector::Columns(names) => resolve_all(names)?,
+        ContestSelector::Fixed(_) | ContestSelector::File => Vec::new(),
     };
     let (region, constituency) = (resolve_optional(&source.region)?, resolve_optional(&source.constituency)?);
-    let version = match source.versions.as_ref().map(|versions| &versions.of) {
-        Some(VersionOf::Column(name)) => Some(first_column(sheet, name, file)?),
-        Some(VersionOf::Source(_)) | None => None,
+    let version = match source.versions.as_ref().map(|versions| &versions.source) {
+        Some(VersionSource::Column(name)) => Some(first_column(sheet, name, file)?),
+        Some(VersionSource::Fixed(_)) | None => None,
     };
     let station = [resolve_all(&source.station)?, resolve_all(&source.station_else)?].concat();
     let place = PlaceColumns { contest, station, region, constituency, version };
@@ -125,7 +125,7 @@ pub(super) fn columns(
     let layout = if groups.is_empty() { mapping::Layout::Wide } else { mapping::Layout::Long };
     let mut mapping = Mapping::new(description.layout.unwrap_or(layout));
     mapping.check = source.purpose == Purpose::Check;
-    if let ContestOf::Source(contest) = source.contest {
+    if let ContestSelector::Fixed(contest) = source.contest {
         mapping.contest = Some(settings.election.contests[contest].id.clone());
     }
     add_columns(&mut mapping, sheet, Meaning::Contest, place.contest.iter().copied());

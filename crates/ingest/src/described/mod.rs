@@ -84,7 +84,7 @@ impl Described {
 /// Returns `true` if a source can be read before the contests are known. This excludes wide tables, whose unused
 /// columns are summed per contest, and sources that filter out other contests.
 pub(crate) fn can_read_without_contests(source: &SourceSettings) -> bool {
-    source.layout.free_form().is_some_and(|description| !description.votes.is_empty()) && !source.leaves_out_others
+    source.layout.free_form().is_some_and(|description| !description.votes.is_empty()) && !source.skips_other_contests
 }
 
 /// Reads every file of totals whose source has no layout.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 
 use rustc_hash::FxHashMap;
 use saylau_i18n::message::msg;
-use saylau_manifest::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Settings};
+use saylau_manifest::{Constituencies, ContestSelector, ElectionFile, FILE, Layout, Settings};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::nearest::did_you_mean;
 use saylau_tally::count::Account;
@@ -36,8 +36,8 @@ pub(crate) fn fill_in_options(
     for (extract_index, extract) in described.extracts.iter().enumerate() {
         for (place, choice) in extract.found.choices.iter().enumerate() {
             let key = match &settings.sources[inputs.usages[extract.usage].source].contest {
-                ContestOf::Source(only) => ContestKey::Position(*only),
-                ContestOf::Columns(_) | ContestOf::File => ContestKey::Text(choice.contest),
+                ContestSelector::Fixed(only) => ContestKey::Position(*only),
+                ContestSelector::Columns(_) | ContestSelector::File => ContestKey::Text(choice.contest),
             };
             named.entry(key).or_default().push((extract_index, place));
         }
@@ -69,7 +69,7 @@ pub(crate) fn fill_in_options(
             if found.peek().is_none() {
                 let meant =
                     did_you_mean(listed.id.as_str(), papers.values().flatten().map(|option| option.id.as_str()));
-                let span = contest_settings.options_at.get(listed.id.as_str()).cloned().unwrap_or_default();
+                let span = contest_settings.option_spans.get(listed.id.as_str()).cloned().unwrap_or_default();
                 let error = file.complain(span, msg!("option-not-in-files", option = listed.id));
                 return Err(error.help(msg!("hint-spell-as-files", meant)));
             }
@@ -92,7 +92,7 @@ pub(crate) fn fill_in_options(
                 }
             }
         }
-        contest_settings.own_ballot = vec![true; settings.election.contests[contest].constituencies.len()];
+        contest_settings.has_own_paper = vec![true; settings.election.contests[contest].constituencies.len()];
     }
     Ok(())
 }

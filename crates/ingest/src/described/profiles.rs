@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
 
-use saylau_manifest::{ContestOf, Description, ElectionFile, Layout, Settings, SourceSettings};
+use saylau_manifest::{ContestSelector, Description, ElectionFile, Layout, Settings, SourceSettings};
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::folder::Bytes;
 use saylau_sources::input::InputPath;
@@ -42,7 +42,7 @@ fn matches_profile(
     opened: &mut BTreeMap<(Wanted, u64), Option<Bytes>>,
 ) -> Option<bool> {
     let file_name = path.file_name()?.to_string_lossy().into_owned();
-    let file = ElectionFile::profile(name, profile.as_bytes()).ok()?;
+    let file = ElectionFile::named(name, profile.as_bytes()).ok()?;
     let settings = file.profile_settings(std::slice::from_ref(&file_name), &[]).ok()?;
     let matching_sources =
         || settings.sources.iter().filter(|source| source.files.iter().any(|file| *file.get_ref() == file_name));
@@ -96,7 +96,8 @@ fn read_prefix(name: &str, path: &InputPath, wanted: &Wanted, limit: u64) -> Opt
 /// Returns the columns that a source refers to by header text rather than by position.
 fn named_columns(source: &SourceSettings) -> Vec<&str> {
     let Layout::Described(description) = &source.layout else { return Vec::new() };
-    let contest: &[Spanned<ColumnName>] = if let ContestOf::Columns(columns) = &source.contest { columns } else { &[] };
+    let contest: &[Spanned<ColumnName>] =
+        if let ContestSelector::Columns(columns) = &source.contest { columns } else { &[] };
     let Description { keep, drop, total, choice, votes, parts, merged, figures, .. } = &**description;
     let all = source.station.iter().chain(&source.region).chain(&source.constituency).chain(&source.not_votes);
     let all = all.chain(contest).chain(choice).chain(votes).chain(parts).chain(merged);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-use saylau_manifest::{ContestOf, Description, ElectionFile, Settings, SourceSettings};
+use saylau_manifest::{ContestSelector, Description, ElectionFile, Settings, SourceSettings};
 use saylau_sources::error::Error;
 use saylau_sources::folder::Bytes;
 use saylau_sources::reason::Reason;
@@ -164,7 +164,7 @@ impl<'a> TableReader<'a> {
             && description.lines.is_none()
             && source.rules.merged.is_empty()
             && source.rules.skip.is_empty();
-        let is_filtered = !columns.keep.is_empty() || !source.only.is_empty() || source.leaves_out_others;
+        let is_filtered = !columns.keep.is_empty() || !source.only.is_empty() || source.skips_other_contests;
         let (mapping, selected) = (Some(Arc::new(mapping)), is_filtered.then(Selected::default));
         Ok(Self {
             row_cache: RowCache::new(&columns, source.opening.delimiter).filter(|_| is_plain),
@@ -243,7 +243,7 @@ impl<'a> TableReader<'a> {
         {
             return false;
         }
-        let own = shared.rows_to_read(sheet, &self.columns, (source.rules.cells, file.premises().flags.joins_lines));
+        let own = shared.rows_to_read(sheet, &self.columns, (source.rules.cells, file.extra().flags.joins_lines));
         let (mut known, mut next) = (CodeCache::new(&self.columns, table), data.start);
         for range in own.as_ref().map_or(std::slice::from_ref(&data), |own| own.ranges()) {
             let range = range.start.max(data.start)..range.end.min(data.end);
@@ -283,7 +283,7 @@ impl<'a> TableReader<'a> {
             return strict.process_row(self, row, place).unwrap_or_else(RowOutcome::Rejected);
         }
         let Context { file, settings, source, .. } = *self.given;
-        let joins_lines = file.premises().flags.joins_lines;
+        let joins_lines = file.extra().flags.joins_lines;
         let Self { columns, texts, name, figures, .. } = self;
         if row.malformed.is_some() && source.ballots.flags.tolerates_unused_cells && has_used_cells(row, columns.width)
         {
@@ -302,8 +302,8 @@ impl<'a> TableReader<'a> {
         }
         let place = place.unwrap_or_else(|| columns.place(row, self.previous, texts, name));
         self.previous = place;
-        let known = !source.leaves_out_others
-            || matches!(source.contest, ContestOf::Source(_))
+        let known = !source.skips_other_contests
+            || matches!(source.contest, ContestSelector::Fixed(_))
             || find_contest(settings, texts.text(place.contest)).is_some();
         let is_selected =
             (columns.keep.iter().all(|rule| matches_rule(rule, row, joins_lines)) && known) || row.malformed.is_some();
@@ -418,8 +418,8 @@ fn assess_unused(
     figures: &[Figure],
 ) {
     let contest = match given.source.contest {
-        ContestOf::Source(contest) => Some(contest),
-        ContestOf::Columns(_) | ContestOf::File => find_contest(given.settings, texts.text(place.contest)),
+        ContestSelector::Fixed(contest) => Some(contest),
+        ContestSelector::Columns(_) | ContestSelector::File => find_contest(given.settings, texts.text(place.contest)),
     };
     let constituency = Id::new(texts.text(place.constituency)).unwrap_or_else(|_| Id::nation());
     let (mut votes, mut accounts) = (0_u64, Vec::new());

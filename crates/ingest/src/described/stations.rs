@@ -5,7 +5,7 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use saylau_manifest::{ContestOf, Description, Layout, Purpose, Rank, SourceSettings, Version, VersionOf};
+use saylau_manifest::{ContestSelector, Description, Layout, Purpose, Rank, SourceSettings, Version, VersionSource};
 use saylau_sources::folder::{Bytes, ReadFile};
 use saylau_sources::reason::Reason;
 use saylau_sources::sheet::{RowPlace, Sheet};
@@ -42,8 +42,8 @@ pub(super) fn build(
         let Layout::Described(description) = &source.layout else { continue };
         let (bytes, sheet) = (files[file].bytes.as_ref().filter(|_| description.is_strict()), OnceCell::new());
         let fixed_contest = match source.contest {
-            ContestOf::Source(contest) => Some(contest),
-            ContestOf::Columns(_) | ContestOf::File => None,
+            ContestSelector::Fixed(contest) => Some(contest),
+            ContestSelector::Columns(_) | ContestSelector::File => None,
         };
         let reader = UsageReader { scope, inputs, texts, source, description, figures, fixed_contest, bytes, sheet };
         let group = SourceGroup::of(scope, source_index);
@@ -192,9 +192,9 @@ impl UsageReader<'_> {
     /// Returns the version that has this interned name, or else the version of the whole source.
     fn version(&self, name: u32) -> Option<Version> {
         let settings = self.source.versions.as_ref()?;
-        match &settings.of {
-            VersionOf::Column(_) => settings.order.version(self.texts.text(name)),
-            VersionOf::Source(version) => Some(version.clone()),
+        match &settings.source {
+            VersionSource::Column(_) => settings.order.version(self.texts.text(name)),
+            VersionSource::Fixed(version) => Some(version.clone()),
         }
     }
 
@@ -227,7 +227,7 @@ impl UsageReader<'_> {
                 .with("counted", saturate(total.counted));
             let contest = self.fixed_contest.or_else(|| self.scope.contest(self.texts.text(total.contest)));
             finding.contest = contest.map(|contest| self.scope.contest_id(contest).clone());
-            if self.scope.file.premises().settles_totals
+            if self.scope.file.extra().settles_totals
                 && self.scope.settings.sources[self.inputs.usages[usage].source].purpose == Purpose::Count
             {
                 reading
@@ -329,7 +329,7 @@ impl StationAssembler<'_, '_> {
             }
         }
         let severity =
-            if self.scope.file.premises().flags.asks_about_reading { Severity::Note } else { Severity::Warning };
+            if self.scope.file.extra().flags.asks_about_reading { Severity::Note } else { Severity::Warning };
         for ((ballot, option), (first, stations)) in empty {
             let finding = Finding::new(Code::EmptyTakenForZero, severity)
                 .at(place(self.readers[0].inputs, first))

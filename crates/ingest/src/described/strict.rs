@@ -5,7 +5,7 @@
 //! protocol, with the columns of its own ballot paper.
 
 use saylau_i18n::message::msg;
-use saylau_manifest::{Description, SourceSettings, VersionOf};
+use saylau_manifest::{Description, SourceSettings, VersionSource};
 use saylau_sources::error::Error;
 use saylau_sources::reason::Reason;
 use saylau_sources::sheet::{Row, Sheet, text};
@@ -74,7 +74,7 @@ impl<'a> StrictRules<'a> {
         let mut votes = options.iter().flatten().flatten().flat_map(|paper| &paper.on_paper);
         if let Some(&column) = votes.find(|column| accounts.iter().any(|(_, columns)| columns.contains(column))) {
             let message = msg!("column-option-and-account", column = sheet.column_name(column));
-            return Err(scope.file.complain(source.columns_at.clone(), message));
+            return Err(scope.file.complain(source.columns_span.clone(), message));
         }
         for names in [&description.choice, &description.votes, &description.parts, &source.not_votes] {
             resolve_columns(scope, sheet, names)?;
@@ -154,7 +154,7 @@ impl<'a> StrictRules<'a> {
         let located = self.locator.locate(self.scope, contest, name, row)?;
         let version = match (&given.source.versions, columns.place.version) {
             (Some(settings), Some(column)) => Some(parse_version(settings, row, column)?),
-            (Some(settings), None) if let VersionOf::Source(version) = &settings.of => Some(version.clone()),
+            (Some(settings), None) if let VersionSource::Fixed(version) = &settings.source => Some(version.clone()),
             _ => None,
         };
         let Some(Some(papers)) = self.options.get(contest) else {

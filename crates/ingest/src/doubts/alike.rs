@@ -21,7 +21,7 @@ use saylau_sources::alike::fold;
 /// are left to the importer's checks.
 pub(crate) fn check(scope: &Scope, election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
     let mut findings = Vec::new();
-    let checks_options = !scope.file.premises().flags.asks_about_reading;
+    let checks_options = !scope.file.extra().flags.asks_about_reading;
     for contest in &election.contests {
         let mut contest_groups = BTreeSet::new();
         let mut seen: Option<&[BallotOption]> = None;

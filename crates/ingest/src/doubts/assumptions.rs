@@ -2,7 +2,7 @@
 //! unavailable.
 
 use saylau_i18n::message::Message;
-use saylau_manifest::{Assumption, Premises};
+use saylau_manifest::{Assumption, ExtraSettings};
 use saylau_sources::folder::Folder;
 use saylau_sources::opening::{Unseen, is_workbook};
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
@@ -21,12 +21,12 @@ pub(crate) fn findings(scope: &Scope, election: &Election, expected: &[Expected]
         scope.settings.assumptions.iter().map(|text| message_finding(&in_each_language(text), Severity::Note));
     let warnings = scope
         .file
-        .premises()
+        .extra()
         .warnings
         .iter()
         .map(|(check, text)| warning(check.as_ref().map(Id::as_str), &in_each_language(text)));
     let mut findings: Vec<Finding> = assumptions.chain(warnings).collect();
-    findings.extend(scope.file.premises().notices.iter().map(|text| notice(&in_each_language(text))));
+    findings.extend(scope.file.extra().notices.iter().map(|text| notice(&in_each_language(text))));
     for (contest, settings) in election.contests.iter().zip(&scope.settings.contests) {
         let day = settings.date.map(|date| note(Code::SecondRoundDay).with("date", Value::Date(date)));
         let is_stated = || expected.iter().any(|entry| entry.contest == contest.id && entry.stations.is_some());
@@ -44,7 +44,7 @@ pub(crate) fn findings(scope: &Scope, election: &Election, expected: &[Expected]
 }
 
 /// Warns about workbook content that is read differently from how the sheet displays it.
-pub(crate) fn workbook_warnings(folder: &Folder, source: &Source, premises: &Premises) -> Vec<Finding> {
+pub(crate) fn workbook_warnings(folder: &Folder, source: &Source, premises: &ExtraSettings) -> Vec<Finding> {
     if premises.flags.asks_about_reading {
         return Vec::new();
     }

@@ -217,7 +217,7 @@ fn check_sole_candidates(scope: &Scope, contest: usize, election: &Election) -> 
     }
     let place = |option: &Id| {
         let (_, span) =
-            scope.settings.contests[contest].options_at.iter().find(|(index, _)| *index == option.as_str())?;
+            scope.settings.contests[contest].option_spans.iter().find(|(index, _)| *index == option.as_str())?;
         Some(scope.file.place(span.clone()))
     };
     let sole_candidates = constituencies.iter().filter_map(|constituency| {
@@ -262,7 +262,7 @@ fn options_without_votes(scope: &Scope, contest: usize, election: &Election, cou
     for (index, constituency) in election.contests[contest].constituencies.iter().enumerate() {
         papers.insert(
             &constituency.id,
-            (settings.own_ballot.get(index).copied().unwrap_or(false), &constituency.options),
+            (settings.has_own_paper.get(index).copied().unwrap_or(false), &constituency.options),
         );
     }
     for (constituency, stations) in group_by_constituency(count) {

@@ -10,7 +10,7 @@ use saylau_tally::text::Id;
 use crate::assemble::{Assembled, SourceGroup, StationEntry, place};
 use crate::inputs::Inputs;
 use crate::scope::Scope;
-use saylau_manifest::{ContestOf, Purpose};
+use saylau_manifest::{ContestSelector, Purpose};
 
 /// Returns a finding for each difference between the count and a cross-check source.
 pub(crate) fn compare(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Vec<Finding> {
@@ -21,7 +21,7 @@ pub(crate) fn compare(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> 
         }
         for contest in 0..scope.settings.contests.len() {
             let checked = assembled.stations.get(&(SourceGroup::Check(source_index), contest));
-            let is_fixed_contest = matches!(source.contest, ContestOf::Source(only) if only == contest);
+            let is_fixed_contest = matches!(source.contest, ContestSelector::Fixed(only) if only == contest);
             if checked.is_none() && !is_fixed_contest {
                 continue;
             }

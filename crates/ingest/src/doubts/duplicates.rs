@@ -49,7 +49,7 @@ fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[Stat
     for (row, others) in &sums {
         // A row named like a numbered station is counted regardless of its figures, so only warn.
         let is_numbered = rows[*row].flags(scope, inputs).trusts_numbered_stations && numbering.has(short_name(*row));
-        let severity = if scope.file.premises().flags.asks_about_reading {
+        let severity = if scope.file.extra().flags.asks_about_reading {
             Severity::Note
         } else if is_numbered {
             Severity::Warning
@@ -60,7 +60,7 @@ fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[Stat
             .with("station", Value::Text(rows[*row].count.station.to_string()));
         findings.push(with_location(finding.with("stations", *others), rows[*row]));
     }
-    for (row, first) in find_duplicates(&rows, scope.file.premises().flags.compares_neighbours) {
+    for (row, first) in find_duplicates(&rows, scope.file.extra().flags.compares_neighbours) {
         // A lone station equals its own subtotal, which is not a duplicate.
         if !sums.contains_key(&row) && !sums.contains_key(&first) {
             let finding = Finding::new(Code::ProtocolsAlike, Severity::Warning)

@@ -12,7 +12,7 @@ use saylau_tally::text::Id;
 
 use crate::doubts::completeness::needs_no_vote;
 use crate::scope::Scope;
-use saylau_manifest::{Constituencies, ContestOf, Purpose, SourceSettings};
+use saylau_manifest::{Constituencies, ContestSelector, Purpose, SourceSettings};
 
 /// Computes each contest's expected and missing stations from the blocking findings. A station is no longer missing
 /// once the commission accepts that it has no protocol. A station whose protocol has no figures remains missing.
@@ -121,10 +121,10 @@ fn missing_station(scope: &Scope, contest: usize, station: &Id) -> Option<Missin
 fn is_counted_from_ballots(scope: &Scope, contest: usize) -> bool {
     let sources = scope.settings.sources.iter().filter(|source| source.purpose == Purpose::Count);
     let covers_contest = |source: &&SourceSettings| match source.contest {
-        ContestOf::Source(only) => only == contest,
-        ContestOf::Columns(_) | ContestOf::File => true,
+        ContestSelector::Fixed(only) => only == contest,
+        ContestSelector::Columns(_) | ContestSelector::File => true,
     };
-    sources.filter(covers_contest).any(|source| source.layout.is_of_ballots())
+    sources.filter(covers_contest).any(|source| source.layout.contains_ballots())
 }
 
 /// Returns `true` if the register specifies which stations take part in a contest.

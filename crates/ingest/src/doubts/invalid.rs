@@ -37,11 +37,11 @@ pub(crate) fn check(
         let stations: Vec<&StationCount> = filled.iter().map(|index| &count.stations[*index]).collect();
         // A control figure for the whole contest rules out additional ballots.
         let covers_contest = |control: &ControlFigures| {
-            control.is_of_all_places()
+            control.covers_all_places()
                 && control.ballots.or(control.invalid).is_some()
                 && control.contests.iter().any(|index| election.contests[*index].id == contest.id)
         };
-        if stations.is_empty() || scope.file.premises().controls.iter().any(covers_contest) {
+        if stations.is_empty() || scope.file.extra().controls.iter().any(covers_contest) {
             continue;
         }
         findings.push(message_finding(&note(&stations, count.stations.len()), Severity::Note).about(&contest.id));

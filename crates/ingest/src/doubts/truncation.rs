@@ -30,7 +30,7 @@ impl BallotFiles<'_> {
     /// Warns about each file whose last line has no terminator and ends in a prefix of another choice. Applies only
     /// in revision 2.
     pub(crate) fn check(&self, scope: &Scope, election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
-        if !scope.file.premises().flags.warns_of_cut_line {
+        if !scope.file.extra().flags.warns_of_cut_line {
             return Vec::new();
         }
         let usages = (0..self.inputs.usages.len()).into_par_iter();

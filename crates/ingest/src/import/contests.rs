@@ -44,7 +44,7 @@ pub(crate) struct Part<'t> {
 }
 
 impl Part<'_> {
-    pub(crate) fn is_of_ballots(&self) -> bool {
+    pub(crate) fn contains_ballots(&self) -> bool {
         self.table.shape == Some(Shape::Ballots)
     }
 
@@ -270,11 +270,11 @@ fn add_labels(parts: &mut [Part], constituency: Option<usize>, paper: &Paper) {
                 // A header that is known as a line of the protocol has that role, so any other names a candidate.
                 let is_header = label < vote.question.candidates.len();
                 let is_joined = !is_header
-                    && !part.is_of_ballots()
+                    && !part.contains_ballots()
                     && vote.question.columns.len() > 1
                     && paper.renamed(&vote.labels[label]).is_none();
                 let label = if is_joined { &vote.labels[label].replace('/', " ") } else { &vote.labels[label] };
-                paper.meaning(label, part.is_of_ballots() || is_header)
+                paper.meaning(label, part.contains_ballots() || is_header)
             });
             let coded = || paper.local_code(&vote.labels[label], table.rows.cell(part.rows.nth(0), constituency?));
             let meaning = match coded() {

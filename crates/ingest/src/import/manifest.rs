@@ -153,7 +153,7 @@ impl Draft {
         format.follows = contest.follows.map(|first| unspanned(all[first].id.clone()));
         format.date = request.second_date.filter(|_| contest.follows.is_some() && choices.date.is_some()).map(date);
         let lacks_numbers = |part: &super::contests::Part| {
-            part.is_of_ballots() && !part.table.has(Role::Ballot) && !part.table.has(Role::Voter)
+            part.contains_ballots() && !part.table.has(Role::Ballot) && !part.table.has(Role::Voter)
         };
         let are_all_listed = request.paper.iter().any(|line| line.constituency.is_some());
         let assumed = [
@@ -176,7 +176,7 @@ impl Draft {
             || choices.base == Some(saylau_tally::Base::Ballots)
             || request.quorum.is_some()
             || request.rule.is_some();
-        let is_zero = |part: &super::contests::Part| !part.is_of_ballots() && (needs_ballots || has_blank(part));
+        let is_zero = |part: &super::contests::Part| !part.contains_ballots() && (needs_ballots || has_blank(part));
         format.unstated_invalid = contest.parts.iter().any(is_zero).then_some(Zero::Zero);
         let most_options = contest.papers.iter().map(|paper| paper.names.len() as u64).max().unwrap_or(0).max(1);
         let votes_each =

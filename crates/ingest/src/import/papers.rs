@@ -200,7 +200,8 @@ fn names_by_constituency<'c>(contest: &'c Contest) -> Vec<(String, Vec<Found<'c>
             all[place].1.push(Found { name, part, label, has_votes: seen[&(place, label)] });
         }
     }
-    let is_by_cells = contest.parts.iter().all(|part| part.is_of_ballots() && part.vote.question.candidates.is_empty());
+    let is_by_cells =
+        contest.parts.iter().all(|part| part.contains_ballots() && part.vote.question.candidates.is_empty());
     for (_, names) in &mut all {
         let with_votes: BTreeSet<&str> = names.iter().filter(|found| found.has_votes).map(|found| found.name).collect();
         let mut seen = BTreeSet::new();
@@ -262,7 +263,7 @@ fn add_figures(contest: &mut Contest, asker: &mut Asker) {
     let mut figures: Vec<(Role, String, String, u64)> = Vec::new();
     for part in &contest.parts {
         let table = part.table;
-        let voters = table.column(Role::Account(Account::OnList)).filter(|_| part.is_of_ballots());
+        let voters = table.column(Role::Account(Account::OnList)).filter(|_| part.contains_ballots());
         for (column, place) in [(table.column(Role::Seats), part.constituency.as_slice()), (voters, &part.station)] {
             let Some((column, role)) = column.and_then(|column| Some((column, table.roles[column]?))) else { continue };
             let places = table.joined(place);

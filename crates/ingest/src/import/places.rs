@@ -179,7 +179,7 @@ pub(crate) fn find_constituencies(
     let places = names_by_place(&contest.parts, &all_places);
     let groups = separate_groups(&places);
     // A few ballots may all be for one candidate.
-    let are_ballots = contest.parts.iter().all(Part::is_of_ballots);
+    let are_ballots = contest.parts.iter().all(Part::contains_ballots);
     let contested = groups.iter().filter(|names| names.len() > 1).count();
     let is_split = groups.len() > 1 && (contested > 1 || !are_ballots);
     let separates = |find: &&BoxedFinder| {
@@ -287,7 +287,7 @@ pub(crate) fn find_stations(contest: &mut Contest, paper: &Paper, asker: &mut As
         if station.is_empty() {
             let finest =
                 areas.filter(is_filled).max_by_key(|column| distinct(part, &table.rows.columns[*column]).len());
-            station.extend(finest.or((has_several_files || !part.is_of_ballots()).then_some(table.width())));
+            station.extend(finest.or((has_several_files || !part.contains_ballots()).then_some(table.width())));
         }
         part.station = station;
     }
@@ -342,11 +342,11 @@ fn ask_about_empty(part: &Part, asker: &mut Asker) {
     let is_uneven = |row: usize| table.rows.uneven.binary_search_by_key(&row, |(row, _)| *row).is_ok();
     let lacks = |row: usize, column: usize| {
         table.rows.cell(row, column).is_empty()
-            && (part.is_of_ballots() || Some(column) == part.constituency || Some(&column) == part.station.last())
+            && (part.contains_ballots() || Some(column) == part.constituency || Some(&column) == part.station.last())
     };
     for &column in part.station.iter().rev().chain(&part.constituency).filter(|column| table.has_empty(**column)) {
         let Some(row) = part.rows.iter().find(|row| lacks(*row, column) && !is_uneven(*row)) else { continue };
-        let counted = (part.is_of_ballots() && Some(column) != part.constituency)
+        let counted = (part.contains_ballots() && Some(column) != part.constituency)
             .then(|| Answer::new([table.column_option(Role::None, &[column])], msg!("choice-ignore-column")));
         let skipped = Answer::new(
             [table.skip_option(column, "")],
@@ -360,7 +360,7 @@ fn ask_about_empty(part: &Part, asker: &mut Asker) {
 
 /// Asks about a constituency of totals that `--same` names, since only those of ballots are renamed.
 fn ask_about_renamed(part: &Part, paper: &Paper, asker: &mut Asker) {
-    let Some(column) = part.constituency.filter(|_| !part.is_of_ballots()) else { return };
+    let Some(column) = part.constituency.filter(|_| !part.contains_ballots()) else { return };
     for (cell, row) in distinct(part, &part.table.rows.columns[column]) {
         if let Some(name) = paper.renamed(cell).filter(|name| *name != cell && cell.parse::<u64>().is_err()) {
             let text = msg!("same-cannot-rename");
@@ -384,7 +384,7 @@ fn find_restarts(parts: &mut [Part]) {
     ];
     let restarts = |unit: &&Unit| {
         let mut lowest: BTreeMap<String, u64> = BTreeMap::new();
-        for part in parts.iter().filter(|part| part.is_of_ballots() && part.table.has(Role::Ballot)) {
+        for part in parts.iter().filter(|part| part.contains_ballots() && part.table.has(Role::Ballot)) {
             let places = part.table.joined(&unit(part));
             let mut own = vec![u64::MAX; places.values.len()];
             part.rows.iter().for_each(|row| own[places.code(row)] = own[places.code(row)].min(part.table.lowest[row]));
@@ -409,7 +409,7 @@ fn find_restarts(parts: &mut [Part]) {
 /// Maps the other spellings of each place on ballots to the first in the alphabet, or to the name that `--same` gives.
 fn spellings(parts: &[Part], paper: &Paper) -> BTreeMap<String, String> {
     let mut all: BTreeSet<(usize, &str)> = BTreeSet::new();
-    for part in parts.iter().filter(|part| part.is_of_ballots()) {
+    for part in parts.iter().filter(|part| part.contains_ballots()) {
         let columns = [part.constituency, part.table.column(Role::Region), part.station.last().copied()];
         for (level, column) in columns.into_iter().enumerate().filter_map(|(level, column)| Some((level, column?))) {
             all.extend(distinct(part, &part.table.rows.columns[column]).into_iter().map(|(cell, _)| (level, cell)));

@@ -95,7 +95,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
         format.constituencies = (!is_national).then(|| unspanned(AsFound::AsFound));
     }
     let names: Vec<String> = files.iter().map(|(_, name)| name.clone()).collect();
-    let sources = ElectionFile::profile(&profile.name, profile.text.as_bytes())?.profile_sources(&names)?;
+    let sources = ElectionFile::named(&profile.name, profile.text.as_bytes())?.profile_sources(&names)?;
     draft.format.source = sources.into_iter().map(|source| SourceFormat::Described(source.into())).collect();
     // The profile explains all columns, and the publisher states the names.
     draft.format.confirmed =

@@ -176,10 +176,10 @@ pub(crate) fn complete(table: &mut Table, request: &Request, asker: &mut Asker) 
             numbers.contains(&1) && numbers.iter().all(|number| *number <= group.len() as u64)
         };
         let look_ranked = || table.columns_where(Role::is_place).is_empty() && table.counted.iter().all(is_ranking);
-        let is_of_ballots = (title.is_some() && table.form.is_some())
+        let contains_ballots = (title.is_some() && table.form.is_some())
             || is_of_paper
             || (!has_votes && (names_ballots || look_ranked()));
-        if group.len() > 1 && is_of_ballots && !group.iter().all(|column| has_marks(table, *column)) {
+        if group.len() > 1 && contains_ballots && !group.iter().all(|column| has_marks(table, *column)) {
             let answer = |role, meaning| Answer::new([table.column_option(role, &group)], meaning);
             let answers = [answer(Role::Rank, msg!("choice-ranks")), answer(Role::Score, msg!("choice-points"))];
             let unweighted = || [table.column_option(Role::Score, &group), table.column_option(Role::None, &weights)];

@@ -122,7 +122,7 @@ impl Reading {
         reading.assumptions.extend(describe_weights(tables));
         reading.notes.clone_from(&reading.assumptions);
         let parts = || {
-            contests.iter().flat_map(|contest| &contest.parts).filter(|part| part.is_of_ballots() && !part.is_spoilt)
+            contests.iter().flat_map(|contest| &contest.parts).filter(|part| part.contains_ballots() && !part.is_spoilt)
         };
         let blank = parts().flat_map(|part| {
             let blank = part

@@ -29,7 +29,7 @@ pub(crate) fn all(contests: &[Contest], request: &Request) -> Vec<SourceFormat> 
     let mut sources = Vec::new();
     for contest in contests {
         let listed = &contest.papers.iter().flat_map(|paper| &paper.names).map(String::as_str).collect();
-        let has_ballots = contest.parts.iter().any(Part::is_of_ballots);
+        let has_ballots = contest.parts.iter().any(Part::contains_ballots);
         let source = |part, files| {
             Source { contest, listed, has_ballots, part, request, files, decimals: decimals.unwrap_or(0) }.format()
         };
@@ -93,7 +93,7 @@ macro_rules! ballot_source {
         let mut format = $layout::new($source.files.clone());
         (format.encoding, format.member, format.sheet) =
             (head.opening.encoding, head.opening.member.clone(), head.opening.sheet.clone());
-        format.delimiter = DelimiterFormat::of(head.opening.delimiter).unwrap_or_default();
+        format.delimiter = DelimiterFormat::from_byte(head.opening.delimiter).unwrap_or_default();
         format.skip_rows = Some(head.titles.len() as u64).filter(|rows| *rows > 0);
         format.header_rows = Some(head.header.len() as u64).filter(|rows| *rows != 1);
         format.contest = Some(unspanned(contest.id.clone()));
@@ -349,7 +349,7 @@ impl Source<'_> {
         let mut format = DescribedFormat::new(self.files.clone());
         (format.encoding, format.member, format.sheet) =
             (head.opening.encoding, head.opening.member.clone(), head.opening.sheet.clone());
-        format.delimiter = DelimiterFormat::of(head.opening.delimiter).unwrap_or_default();
+        format.delimiter = DelimiterFormat::from_byte(head.opening.delimiter).unwrap_or_default();
         (format.contest, format.revision, format.turned) =
             (Some(unspanned(contest.id.clone())), Some(unspanned(2)), table.is_turned);
         if self.has_ballots {

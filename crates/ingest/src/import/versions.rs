@@ -27,7 +27,7 @@ pub(crate) fn find_order(contest: &Contest, request: &Request, asker: &mut Asker
         .find(|order| cells.iter().all(|cell| order.version(cell).is_some()));
     let (table, values) = (first.table, listed(cells.iter().copied()));
     let text = match order {
-        _ if contest.parts.iter().any(Part::is_of_ballots) => {
+        _ if contest.parts.iter().any(Part::contains_ballots) => {
             msg!("ask-ballot-versions", column = table.label(column), values)
         }
         Some(order) => {

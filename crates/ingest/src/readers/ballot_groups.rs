@@ -48,7 +48,7 @@ pub(crate) fn count(
     options: &Options,
 ) -> Result<Vec<(usize, ReadFile, SourceRows)>, Error> {
     let source = |usage: usize| &scope.settings.sources[inputs.usages[usage].source];
-    let is_pending = |usage: usize| source(usage).layout.is_of_ballots() && !handled.contains(&usage);
+    let is_pending = |usage: usize| source(usage).layout.contains_ballots() && !handled.contains(&usage);
     let all: Vec<Range<usize>> =
         inputs.usage_ranges().into_iter().filter(|uses| uses.clone().any(is_pending)).collect();
     if all.is_empty() || options.scanner == Scanner::Csv || !all.iter().all(|uses| uses.clone().all(is_pending)) {

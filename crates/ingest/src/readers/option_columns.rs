@@ -8,7 +8,7 @@ use saylau_tally::finding::Code;
 use saylau_tally::text::Id;
 
 use crate::scope::{Located, Locator, Scope};
-use saylau_manifest::{ColumnOfOption, FILE, SourceSettings};
+use saylau_manifest::{ColumnsByOption, FILE, SourceSettings};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::nearest::did_you_mean;
 use saylau_sources::reason::Reason;
@@ -49,7 +49,7 @@ impl OptionColumns {
 pub(crate) fn option_columns(
     scope: &Scope,
     source: &SourceSettings,
-    options: Option<&ColumnOfOption>,
+    options: Option<&ColumnsByOption>,
     locator: &Locator,
     sheet: &Sheet,
 ) -> Result<Vec<Option<Vec<OptionColumns>>>, Error> {
@@ -110,9 +110,9 @@ pub(crate) fn option_columns(
                 msg!("option-column-missing", file = sheet.path(), option, contest = scope.contest_id(contest));
             let error = Error::new(ErrorKind::ColumnMissing, FILE, message);
             let matches_by_header = options.is_none() && sheet.has_header();
-            let span = match scope.settings.contests[contest].options_at.get(option.as_str()) {
+            let span = match scope.settings.contests[contest].option_spans.get(option.as_str()) {
                 Some(span) if matches_by_header => span.clone(),
-                _ => source.columns_at.clone(),
+                _ => source.columns_span.clone(),
             };
             let error = error.spot(scope.file.spot(span));
             let way_out = msg!("hint-list-option-columns");

@@ -107,7 +107,7 @@ impl<'a> Reader<'a> {
         let place = PlaceCells {
             station: Some(STATION),
             constituency: Some((CONSTITUENCY, constituency.as_str())),
-            region: Some((REGION, settings.spelt(text(row.cell(REGION))))),
+            region: Some((REGION, settings.local_name(text(row.cell(REGION))))),
         };
         let columns = paper.columns.iter().map(|column| column.map(|index| self.column(index)));
         let number = |index| row.whole_number(row.cell(index)).ok_or_else(|| not_a_number(index, row.cell(index)));
@@ -115,7 +115,7 @@ impl<'a> Reader<'a> {
         let mut accounts = figures::parse_accounts(&self.accounts, row)?;
         // Drop the lower commission's assumed zero so that it is assumed again here. The combined result then reports
         // whether the outcome depends on it.
-        let is_assumed = paper.assumes_no_invalid && scope.file.premises().unstated[paper.contest].invalid_is_zero;
+        let is_assumed = paper.assumes_no_invalid && scope.file.extra().unstated[paper.contest].invalid_is_zero;
         if is_assumed && accounts.iter().all(|(account, _)| *account != Account::InBoxes) {
             accounts.retain(|figure| *figure != (Account::Invalid, 0));
         }

@@ -2,7 +2,7 @@
 //!
 //! Stored elections depend on them: they decide which rows count, and the codes that acceptances name.
 
-use saylau_manifest::{ContestOf, Layout, SourceSettings};
+use saylau_manifest::{ContestSelector, Layout, SourceSettings};
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::reason::Reason;
 use saylau_sources::sheet::{Malformed, Row, text};
@@ -16,16 +16,16 @@ use crate::scope::{Locator, Scope};
 pub(super) fn is_plain(scope: &Scope, source: &SourceSettings) -> bool {
     let Layout::Choice { marks, .. } = &source.layout else { return false };
     let (contests, columns) = match &source.contest {
-        ContestOf::Source(contest) => (*contest..contest + 1, &[][..]),
-        ContestOf::Columns(columns) => (0..scope.settings.contests.len(), &columns[..]),
-        ContestOf::File => (0..scope.settings.contests.len(), &[][..]),
+        ContestSelector::Fixed(contest) => (*contest..contest + 1, &[][..]),
+        ContestSelector::Columns(columns) => (0..scope.settings.contests.len(), &columns[..]),
+        ContestSelector::File => (0..scope.settings.contests.len(), &[][..]),
     };
     let has_one_vote = |contest: usize| {
         scope.settings.election.contests[contest].votes_each <= 1
             && (scope.register.is_some() || scope.ballot_paper_count(contest) == 1)
     };
     let ballots = &source.ballots;
-    !(ballots.trim || ballots.number_optional || source.leaves_out_others)
+    !(ballots.trim || ballots.number_optional || source.skips_other_contests)
         && (source.region.is_none() && source.constituency.is_none() && ballots.min_cells.is_none())
         && (source.only.is_empty() && source.station_else.is_empty())
         && (ballots.places.is_empty() && ballots.within.is_empty() && source.rules.are_plain())

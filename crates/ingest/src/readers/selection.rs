@@ -71,14 +71,14 @@ impl<'a> Selection<'a> {
             let column = sheet.column(&toml::Spanned::new(name.span(), column), scope.file)?;
             columns.push((column, values.iter().map(|value| value.get_ref().as_str()).collect()));
         }
-        let locator = source.leaves_out_others.then(|| Locator::new(source, sheet, scope.file)).transpose()?;
+        let locator = source.skips_other_contests.then(|| Locator::new(source, sheet, scope.file)).transpose()?;
         if !columns.is_empty() || locator.is_some() {
             reading.selected.get_or_insert_default();
         }
         Ok(Self {
             columns,
             contests: locator.map(|locator| (scope, locator)),
-            joins_lines: scope.file.premises().flags.joins_lines,
+            joins_lines: scope.file.extra().flags.joins_lines,
         })
     }
 

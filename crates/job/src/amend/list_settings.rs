@@ -5,7 +5,7 @@ use crate::request::{law_format, refused};
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{Argument, ImportError, words};
-use saylau_manifest::manifest::BarFormat;
+use saylau_manifest::manifest::ThresholdFormat;
 use saylau_manifest::threshold;
 use saylau_sources::nearest::did_you_mean;
 use saylau_tally::election::{BallotOption, Contest, ContestKind, Role};
@@ -104,7 +104,9 @@ fn set_threshold_in(contest: &mut Table, threshold_in: ThresholdIn) {
 
 fn set_threshold(contest: &mut Table, list: &str, share: Threshold) {
     let all = inner(contest, "rule").map(|rule| rule.entry("list_threshold").or_insert(value(InlineTable::new())));
-    if let (Some(all), Some(threshold)) = (all.and_then(Item::as_table_like_mut), serialized(&BarFormat::from(share))) {
+    if let (Some(all), Some(threshold)) =
+        (all.and_then(Item::as_table_like_mut), serialized(&ThresholdFormat::from(share)))
+    {
         all.insert(list, threshold);
     }
 }

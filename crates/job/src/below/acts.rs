@@ -69,7 +69,7 @@ pub(super) fn annulments(
     papers: &[Paper],
     election: &Election,
 ) -> Vec<(usize, Annulment)> {
-    let respelt = |id: &Id| Id::new(settings.spelt(id.as_str())).unwrap_or_else(|_| id.clone());
+    let respelt = |id: &Id| Id::new(settings.local_name(id.as_str())).unwrap_or_else(|_| id.clone());
     let station_id = |id: &Id| {
         let prefixed = commission.own_numbers.then(|| Id::new(format!("{}/{id}", commission.part)).ok());
         prefixed.flatten().unwrap_or_else(|| id.clone())

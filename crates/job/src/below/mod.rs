@@ -28,7 +28,7 @@ pub fn load_options<'a>() -> Options<'a> {
 }
 
 fn open_signed<'f>(folder: &Folder, file: &'f ElectionFile, settings: &mut Settings) -> Result<Signed<'f>, Error> {
-    crate::keys::validate(file, &file.premises().keys)?;
+    crate::keys::validate(file, &file.extra().keys)?;
     let mut signed = Signed::default();
     signed.findings = import_results(folder, file, settings, &mut signed.sources)?;
     parts::import(folder, file, settings, &mut signed)?;
@@ -117,5 +117,5 @@ fn results_csv_source<'o>(
 ) -> SourceSettings {
     let options = options.into_iter().map(|option| (option.id.to_string(), heading(&option.id)));
     let file = Spanned::new(span, format!("{}/results.csv", below.path));
-    SourceSettings::of_result(&file, (!below.is_paired).then_some(options))
+    SourceSettings::from_result(&file, (!below.is_paired).then_some(options))
 }

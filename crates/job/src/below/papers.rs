@@ -44,7 +44,7 @@ pub(super) fn match_papers(
         let constituencies = &settings.election.contests[contest].constituencies;
         for paper in &part_contest.constituencies {
             let constituency = constituencies
-                .position(part.spelt(paper.id.as_str()))
+                .position(part.local_name(paper.id.as_str()))
                 .ok_or_else(|| unknown_value(received, "constituencies", paper.id.as_str()))?;
             let (target, count) =
                 (&constituencies[constituency], received.record.count_of(&part_contest.id, &paper.id));
@@ -109,7 +109,7 @@ fn match_contest(
 }
 
 fn match_option(part_option: &BallotOption, paper: &Constituency, part: &PartSettings) -> Option<usize> {
-    let name = part.spelt(part_option.name.get(Language::English));
+    let name = part.local_name(part_option.name.get(Language::English));
     let is_match = |target: &BallotOption| {
         if is_unnamed(part_option) {
             target.role == part_option.role

@@ -38,7 +38,7 @@ pub(super) fn import<'f>(
     settings: &mut Settings,
     Signed { parts, acts, sources, findings }: &mut Signed<'f>,
 ) -> Result<(), Error> {
-    let (commissions, part_settings) = (&file.premises().lower_commissions, &file.premises().parts);
+    let (commissions, part_settings) = (&file.extra().lower_commissions, &file.extra().parts);
     let files = part_settings.iter().map(|part| ResultFiles::open_named(folder, file, &part.result, sources));
     let files = files.collect::<Result<Vec<_>, _>>()?.into_par_iter().zip(part_settings);
     let checked: Vec<_> = files.map(|(files, part)| Verified::new(files, part, commissions, settings)).collect();
@@ -87,7 +87,7 @@ impl<'f> Verified<'f> {
         combined: &Settings,
     ) -> Result<Self, Box<Finding>> {
         let received = files.read()?;
-        let name = received.part().map(|name| settings.spelt(name));
+        let name = received.part().map(|name| settings.local_name(name));
         let commission = commissions.iter().find(|candidate| Some(candidate.part.as_str()) == name);
         let commission = commission.ok_or_else(|| papers::unknown_value(&received, "part", name.unwrap_or("–")))?;
         let record = &received.record;

@@ -1,4 +1,4 @@
-//! The layouts of ballots.
+//! The layouts of ballot files.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
@@ -10,15 +10,15 @@ use saylau_sources::row_rules::RowRules;
 use serde::{Deserialize, Serialize};
 use toml::Spanned;
 
-use super::{Spellings, Within, lacks};
+use super::{Spellings, TableContext, missing_column};
 use crate::format::{Ranks, WithoutContest};
 use crate::sources::{
-    BallotRules, ColumnOfOption, ContestOf, ContestsInFile, Layout, MarkSpellings, Reading, SourceSettings,
+    BallotRules, ColumnsByOption, ContestMapping, ContestSelector, Layout, MarkSpellings, SourceContext, SourceSettings,
 };
 use crate::values::{OneOrMany, many};
 
 layout! {
-    /// Ballots that name their choice.
+    /// One row per ballot, with the choice in one column.
     struct Choice(Ballots, Choice) {
         #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
         pub choices: Spellings,
@@ -38,7 +38,7 @@ layout! {
     }
 }
 
-/// What stands for a ballot without a valid choice.
+/// The cell values that mark a ballot without a valid choice.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct NoChoice {
@@ -48,16 +48,16 @@ pub struct NoChoice {
     pub separator: Option<String>,
 }
 
-pub(super) fn choice((reading, span): Within, mut format: Choice) -> Result<SourceSettings, Error> {
-    let (at, written) = format.marks.take().map_or_default(|marks| (marks.span(), marks.into_inner()));
-    let usual = MarkSpellings::default();
+pub(super) fn choice((context, span): TableContext, mut format: Choice) -> Result<SourceSettings, Error> {
+    let (marks_span, raw) = format.marks.take().map_or_default(|marks| (marks.span(), marks.into_inner()));
+    let defaults = MarkSpellings::default();
     let marks = MarkSpellings {
-        blank: written.blank.unwrap_or(usual.blank),
-        invalid: written.invalid.unwrap_or(usual.invalid),
-        overvoted: written.overvoted.unwrap_or(usual.overvoted),
-        separator: written.separator.or(usual.separator).filter(|separator| !separator.is_empty()),
+        blank: raw.blank.unwrap_or(defaults.blank),
+        invalid: raw.invalid.unwrap_or(defaults.invalid),
+        overvoted: raw.overvoted.unwrap_or(defaults.overvoted),
+        separator: raw.separator.or(defaults.separator).filter(|separator| !separator.is_empty()),
     };
-    refuse_two_meanings((reading, at), &[&marks.blank, &marks.invalid, &marks.overvoted])?;
+    check_distinct_marks((context, marks_span), &[&marks.blank, &marks.invalid, &marks.overvoted])?;
     let ballots = BallotRules {
         trim: format.trim,
         min_cells: format.min_cells,
@@ -66,19 +66,19 @@ pub(super) fn choice((reading, span): Within, mut format: Choice) -> Result<Sour
         places: take(&mut format.places),
         ..BallotRules::default()
     };
-    let source = format.settings((reading, span), |format, contest| {
-        let (columns_at, columns) = (format.columns.span(), format.columns.get_mut());
-        let choice = columns.choice.take().ok_or_else(|| lacks((reading, columns_at), "choice"))?;
-        let choices = reading.choices(&format.choices, contest, false)?;
+    let source = format.settings((context, span), |format, contest| {
+        let (columns_span, columns) = (format.columns.span(), format.columns.get_mut());
+        let choice = columns.choice.take().ok_or_else(|| missing_column((context, columns_span), "choice"))?;
+        let choices = context.choices(&format.choices, contest, false)?;
         Ok(Layout::Choice { ballot: columns.ballot.take(), choice, choices, marks })
     })?;
     Ok(SourceSettings { ballots, ..source })
 }
 
 layout! {
-    /// Ballots with a mark in the column of an option.
+    /// One row per ballot, with one column per option.
     struct Marked(Ballots, Marks) {
-        pub options: Option<ColumnOfOption>,
+        pub options: Option<ColumnsByOption>,
         pub marks: Option<Spanned<MarkCells>>,
         pub min_cells: Option<usize>,
         #[serde(default, skip_serializing_if = "crate::values::is_default")]
@@ -99,11 +99,11 @@ pub struct MarkCells {
     pub unmarked: Option<Vec<String>>,
 }
 
-pub(super) fn marks((reading, span): Within, mut format: Marked) -> Result<SourceSettings, Error> {
-    let (at, written) = format.marks.take().map_or_default(|marks| (marks.span(), marks.into_inner()));
-    let marked = written.marked.unwrap_or_else(|| ["1", "x", "X"].map(str::to_owned).into());
-    let unmarked = written.unmarked.unwrap_or_else(|| ["0", ""].map(str::to_owned).into());
-    refuse_two_meanings((reading, at), &[&marked, &unmarked])?;
+pub(super) fn marks((context, span): TableContext, mut format: Marked) -> Result<SourceSettings, Error> {
+    let (marks_span, raw) = format.marks.take().map_or_default(|marks| (marks.span(), marks.into_inner()));
+    let marked = raw.marked.unwrap_or_else(|| ["1", "x", "X"].map(str::to_owned).into());
+    let unmarked = raw.unmarked.unwrap_or_else(|| ["0", ""].map(str::to_owned).into());
+    check_distinct_marks((context, marks_span), &[&marked, &unmarked])?;
     let ballots = BallotRules {
         trim: true,
         min_cells: format.min_cells,
@@ -112,23 +112,23 @@ pub(super) fn marks((reading, span): Within, mut format: Marked) -> Result<Sourc
         places: take(&mut format.places),
         ..BallotRules::default()
     };
-    let source = format.settings((reading, span), |format, contest| {
-        let options = reading.options(format.options.take(), contest)?;
+    let source = format.settings((context, span), |format, contest| {
+        let options = context.options(format.options.take(), contest)?;
         Ok(Layout::Marks { ballot: format.columns.get_mut().ballot.take(), options, marked, unmarked })
     })?;
     Ok(SourceSettings { ballots, ..source })
 }
 
-fn refuse_two_meanings((reading, marks): Within, lists: &[&Vec<String>]) -> Result<(), Error> {
+fn check_distinct_marks((context, marks): TableContext, lists: &[&Vec<String>]) -> Result<(), Error> {
     let mut seen = BTreeSet::new();
     match lists.iter().copied().flatten().find(|text| !seen.insert(text.as_str())) {
-        Some(text) => Err(reading.file.complain(marks, msg!("alias-ambiguous", text))),
+        Some(text) => Err(context.file.complain(marks, msg!("alias-ambiguous", text))),
         None => Ok(()),
     }
 }
 
 layout! {
-    /// Ballots with all contests on each, as a voting system exports them.
+    /// Cast vote records from a voting system, each with all contests of a ballot.
     struct Cvr(Ballots, Cvr) {
         #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
         pub contests: Spellings,
@@ -136,9 +136,9 @@ layout! {
         pub choices: Spellings,
         pub without_contest: Option<WithoutContest>,
         pub revision: Option<Spanned<u64>>,
-        /// An earlier spelling of one line of `[source.contests]`.
+        /// Stored elections may use this instead of an entry in `[source.contests]`.
         pub contest_in_file: Option<Spanned<String>>,
-        /// An earlier spelling of the contest's `ranks`.
+        /// Stored elections may use this instead of the contest's `ranks`.
         pub ranks: Option<Ranks>,
         #[serde(default, skip_serializing_if = "crate::values::is_default")]
         pub marks: NoVote,
@@ -153,7 +153,7 @@ layout! {
     }
 }
 
-/// The choices of an export or a form that choose nobody.
+/// The choices in an export or a form that are not votes.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct NoVote {
@@ -163,27 +163,27 @@ pub struct NoVote {
     pub invalid: Vec<String>,
 }
 
-/// Whether nothing is said of the cells of rows. Which rows are passed over may be.
+/// Returns `true` if the source has default row rules, apart from `skip`.
 pub(super) fn has_plain_cells(source: &SourceSettings) -> bool {
     RowRules { skip: Vec::new(), ..source.rules.clone() }.are_default()
 }
 
-pub(super) fn cvr((reading, span): Within, mut format: Cvr) -> Result<SourceSettings, Error> {
-    let source = format.settings((reading, span), |format, contest| {
+pub(super) fn cvr((context, span): TableContext, mut format: Cvr) -> Result<SourceSettings, Error> {
+    let source = format.settings((context, span), |format, contest| {
         Ok(Layout::Cvr {
             ballot: format.columns.get_mut().ballot.take(),
-            contests: format.contests_in_file(reading)?,
-            choices: reading.choices(&format.choices, contest, false)?,
+            contests: format.contest_mapping(context)?,
+            choices: context.choices(&format.choices, contest, false)?,
             without_contest: format.without_contest,
         })
     })?;
     if !has_plain_cells(&source) || format.header_rows.is_some() {
         let message = msg!("table-keys-unused");
-        return Err(reading.file.complain(format.layout.span(), message));
+        return Err(context.file.complain(format.layout.span(), message));
     }
 
     let ballots = BallotRules {
-        flags: reading.flags(format.revision.as_ref())?,
+        flags: context.flags(format.revision.as_ref())?,
         number_optional: format.number_optional,
         within: many(format.columns.into_inner().ballot_within),
         places: format.places,
@@ -195,29 +195,29 @@ pub(super) fn cvr((reading, span): Within, mut format: Cvr) -> Result<SourceSett
 }
 
 impl Cvr {
-    pub(super) fn ranks_in(&self, contest: &str) -> bool {
+    pub(super) fn sets_ranks_for(&self, contest: &str) -> bool {
         self.ranks.is_some() && self.contest.as_ref().is_some_and(|named| named.get_ref() == contest)
     }
 
-    fn contests_in_file(&self, reading: &Reading) -> Result<ContestsInFile, Error> {
+    fn contest_mapping(&self, context: &SourceContext) -> Result<ContestMapping, Error> {
         if let (Some(name), None) = (&self.contest_in_file, &self.contest) {
             let message = msg!("contest-in-file-unmapped");
             let help = msg!("hint-contest-mapping");
-            return Err(reading.file.complain(name.span(), message).help(help));
+            return Err(context.file.complain(name.span(), message).help(help));
         }
         let named = self.contests.iter().chain(self.contest_in_file.as_ref().zip(self.contest.as_ref()));
-        contests_in_file(reading, self.contest.as_ref(), named)
+        contest_mapping(context, self.contest.as_ref(), named)
     }
 }
 
-/// Which contest of the election each of a file is: the `only` one, or that of its name.
-pub(super) fn contests_in_file<'n>(
-    Reading { file, election, .. }: &Reading,
+/// Maps the contests in a file to those of the election, by name or to the `only` one.
+pub(super) fn contest_mapping<'n>(
+    SourceContext { file, election, .. }: &SourceContext,
     only: Option<&Spanned<String>>,
     named: impl Iterator<Item = (&'n Spanned<String>, &'n Spanned<String>)>,
-) -> Result<ContestsInFile, Error> {
+) -> Result<ContestMapping, Error> {
     let only = only.map(|contest| file.contest(contest, election)).transpose()?;
-    let mut contests = ContestsInFile { named: Vec::new(), positions: BTreeMap::new(), only };
+    let mut contests = ContestMapping { named: Vec::new(), positions: BTreeMap::new(), only };
     for (name, contest) in named {
         let folded = name.get_ref().split_whitespace().collect::<Vec<_>>().join(" ");
         contests.positions.insert(folded, file.contest(contest, election)?);

@@ -1,4 +1,4 @@
-//! The layout of the answers of a form.
+//! The layout of form responses.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
@@ -9,14 +9,14 @@ use saylau_sources::error::Error;
 use saylau_sources::form::{Form, Keep, Marker, Position, Question, Weight};
 use toml::Spanned;
 
-use super::ballots::{NoVote, contests_in_file, has_plain_cells};
-use super::{Spellings, Within};
+use super::ballots::{NoVote, contest_mapping, has_plain_cells};
+use super::{Spellings, TableContext};
 use crate::format::WithoutContest;
-use crate::sources::{BallotRules, ContestOf, Layout, SourceSettings};
+use crate::sources::{BallotRules, ContestSelector, Layout, SourceSettings};
 use crate::values::{OneOrMany, many};
 
 layout! {
-    /// A row for each time that a form was filled in.
+    /// One row per response.
     struct Answers(Ballots, Form) {
         #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
         pub contests: Spellings,
@@ -47,27 +47,27 @@ layout! {
     }
 }
 
-pub(super) fn form((reading, span): Within, mut format: Answers) -> Result<SourceSettings, Error> {
+pub(super) fn form((context, span): TableContext, mut format: Answers) -> Result<SourceSettings, Error> {
     let skip_rows = format.skip_rows.take().unwrap_or(0);
-    let source = format.settings((reading, span), |format, contest| {
+    let source = format.settings((context, span), |format, contest| {
         Ok(Layout::Cvr {
             ballot: format.columns.get_mut().ballot.take(),
-            contests: contests_in_file(reading, format.contest.as_ref(), format.contests.iter())?,
-            choices: reading.choices(&format.choices, contest, false)?,
+            contests: contest_mapping(context, format.contest.as_ref(), format.contests.iter())?,
+            choices: context.choices(&format.choices, contest, false)?,
             without_contest: format.without_contest,
         })
     })?;
     if !has_plain_cells(&source) {
         let message = msg!("number-keys-unused");
-        return Err(reading.file.complain(format.layout.span(), message));
+        return Err(context.file.complain(format.layout.span(), message));
     }
     if let Some(keep) = format.keep.as_ref().filter(|_| format.voter.is_empty()) {
-        return Err(reading.file.complain(keep.span(), msg!("keep-needs-voter")));
+        return Err(context.file.complain(keep.span(), msg!("keep-needs-voter")));
     }
     let mut titles = BTreeSet::new();
     for question in &format.question {
         let Question { title, columns, holds, candidates, separator, order, .. } = question.get_ref();
-        let wrong = if columns.is_empty() {
+        let message = if columns.is_empty() {
             msg!("question-columns-missing")
         } else if candidates.len() != if holds.is_by_candidate() { columns.len() } else { 0 } {
             msg!("question-candidates-mismatch")
@@ -78,7 +78,7 @@ pub(super) fn form((reading, span): Within, mut format: Answers) -> Result<Sourc
         } else {
             continue;
         };
-        return Err(reading.file.complain(question.span(), wrong));
+        return Err(context.file.complain(question.span(), message));
     }
     let rows = |rows: u64| usize::try_from(rows).unwrap_or(usize::MAX);
     let form = Form {
@@ -93,7 +93,7 @@ pub(super) fn form((reading, span): Within, mut format: Answers) -> Result<Sourc
         questions: format.question.into_iter().map(Spanned::into_inner).collect(),
     };
     let ballots = BallotRules {
-        flags: reading.flags(format.revision.as_ref())?,
+        flags: context.flags(format.revision.as_ref())?,
         trim: false,
         min_cells: format.min_cells,
         number_optional: format.number_optional,

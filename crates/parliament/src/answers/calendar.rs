@@ -36,7 +36,7 @@ fn heading(answer: &Answer, verdict: Option<Verdict>, words: &Words) -> String {
     let matter = words.plain(&format!("word-matter-{}", answer.matter));
     let verdict = verdict.map(|verdict| words.plain(&format!("verdict-{}", verdict.name())));
     let verdict = verdict.map_or_default(|verdict| format!(": {verdict}"));
-    format!("{matter}{verdict} [{}]", citation::say(&answer.citation, words))
+    format!("{matter}{verdict} [{}]", citation::format(&answer.citation, words))
 }
 
 /// Formats the lawful period.

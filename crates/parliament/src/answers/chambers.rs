@@ -95,7 +95,7 @@ pub fn minutes(title: Option<&Text>, decision: &Decision, findings: &[Finding], 
     };
     let mut seen = BTreeSet::new();
     cited.retain(|citation| seen.insert(citation.clone()));
-    let mut articles = citation::say_all(&cited, words);
+    let mut articles = citation::format_all(&cited, words);
     if !(IN_FORCE_FROM..=IN_FORCE_UNTIL).contains(&decision.at.date) {
         articles = format!("{articles}; {}", words.say("minutes-wording", &Values::default().text("name", EDITION)));
     }
@@ -211,7 +211,7 @@ pub fn render_case(title: Option<&Text>, account: &Account, language: Language) 
             None => words.say("case-due", &values),
             Some(lapse) => words.say("case-due-then", &values.text("lapse", self::state(lapse, &words))),
         };
-        put(&mut text, 0, &format!("{said} [{}]", citation::say(&due.citation, &words)));
+        put(&mut text, 0, &format!("{said} [{}]", citation::format(&due.citation, &words)));
     }
     if !account.next.is_empty() {
         put(&mut text, 0, &words.plain("case-next"));
@@ -239,7 +239,7 @@ fn happened(text: &mut String, entry: &Entry, words: &Words) {
         }
     };
     let by = entry.steps.iter().find(|step| step.key == "event-happened");
-    let by = by.map_or_default(|step| format!(" [{}]", citation::say(&step.citation, words)));
+    let by = by.map_or_default(|step| format!(" [{}]", citation::format(&step.citation, words)));
     put(text, 0, &format!("{said}{by}"));
     if let Some(decision) = &entry.decision {
         vote(text, 1, decision, words);
@@ -300,7 +300,7 @@ fn said_step(text: &mut String, indent: usize, mark: char, step: &Step, words: &
 }
 
 fn said(step: &Step, words: &Words) -> String {
-    format!("{} [{}]", sentence(step, words), citation::say(&step.citation, words))
+    format!("{} [{}]", sentence(step, words), citation::format(&step.citation, words))
 }
 
 fn said_finding(finding: &Finding, words: &Words) -> String {
@@ -328,7 +328,7 @@ fn said_next(next: &Next, words: &Words) -> String {
         let values = Values::default().text("moment", moment(after, words.language()));
         format!("; {}", words.say("case-next-after", &values))
     });
-    format!("{said}{} [{}]", after.unwrap_or_default(), citation::say(&next.citation, words))
+    format!("{said}{} [{}]", after.unwrap_or_default(), citation::format(&next.citation, words))
 }
 
 fn state(name: &str, words: &Words) -> String {

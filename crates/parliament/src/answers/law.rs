@@ -47,7 +47,7 @@ pub fn render_law(rows: &[&Row], view: LawView) -> String {
 const END_OF_1995: Date = date(2026, 7, 1);
 
 fn rule(text: &mut String, row: &Row, view: LawView, words: &Words) {
-    let citations: Vec<_> = row.citations().iter().map(|citation| citation::say(citation, words)).collect();
+    let citations: Vec<_> = row.citations().iter().map(|citation| citation::format(citation, words)).collect();
     put(text, &format!("{} [{}]", row.rule.get(view.language), citations.join("; ")));
     if let Some(motion) = row.motion() {
         put(text, &format!("  saylau vote LIST --motion {motion} --date DATE"));
@@ -152,7 +152,7 @@ pub fn render_editions_apart(from: &Edition, to: &Edition, language: Language) -
 
 fn since(parameter: &Parameter, words: &Words) -> String {
     let from = numbers::date(parameter.from, words.language());
-    let provision = citation::say(&parameter.citation, words);
+    let provision = citation::format(&parameter.citation, words);
     words.say("law-since", &Values::default().text("from", from).text("provision", provision))
 }
 

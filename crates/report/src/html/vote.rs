@@ -139,7 +139,7 @@ fn title(record: &VoteRecord, words: &Words) -> String {
     let title = record.title.as_ref().map(|title| title.get(words.language()).to_owned());
     title.unwrap_or_else(|| {
         // Motion names are in lower case, for use inside sentences.
-        wording::capital(&motion_name(record, words))
+        wording::capitalize(&motion_name(record, words))
     })
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_i18n::wording::capital;
+use saylau_i18n::wording::capitalize;
 use saylau_i18n::{Values, Words};
 use saylau_record::record::{FindingCount, Record};
 use saylau_tally::finding::{Acceptance, Finding};
@@ -81,7 +81,7 @@ fn correction_sections(record: &Record, rows: &[CorrectionRow], words: &Words) -
             [
                 place_if_ambiguous(record, &row.place),
                 row.station.clone(),
-                capital(&row.figure),
+                capitalize(&row.figure),
                 row.old.clone(),
                 row.new.clone(),
             ]
@@ -110,7 +110,7 @@ fn change_sections(record: &Record, view: CorrectionsView, words: &Words) -> Vec
     let totals = view
         .totals
         .into_iter()
-        .map(|row| [place_if_ambiguous(record, &row.place), capital(&row.figure), row.old, row.new]);
+        .map(|row| [place_if_ambiguous(record, &row.place), capitalize(&row.figure), row.old, row.new]);
     let outcomes = view.outcomes.into_iter().map(|row| [place_if_ambiguous(record, &row.place), row.before, row.after]);
     let totals = Block::table([PLACE, FIGURE, OLD, NEW], totals, words);
     let mut effect: Vec<Block> =

@@ -160,7 +160,7 @@ impl<'r> ContestPart<'r> {
         if record.progress_in(&contest.id, &race.paper.id).is_some() {
             return None;
         }
-        let names = Names::of(&record.election, &contest.id, &race.paper.id, words);
+        let names = Names::new(&record.election, &contest.id, &race.paper.id, words);
         let steps =
             |first: &'static str| race.determination.steps.iter().filter(move |step| step.key.starts_with(first));
         let row = |step: &Step| {
@@ -178,7 +178,7 @@ impl<'r> ContestPart<'r> {
             (Column::Label, "column-result"),
         ];
         let format_step =
-            |step| format!("{} [{}]", wording::step(step, &names, words), citation::say(&step.citation, words));
+            |step| format!("{} [{}]", wording::step(step, &names, words), citation::format(&step.citation, words));
         let mut blocks = vec![Block::heading(words.plain("protocol-majority-of-regions"))];
         blocks.extend(Block::table(columns, steps("region-").filter_map(row), words));
         blocks.extend(steps("regions-").map(format_step).map(Block::text));

@@ -107,7 +107,7 @@ fn write_figures(
     compared: &ComparedFigures,
     words: &Words,
 ) {
-    let names = Names::of(&comparison.records[1].election, &contest.contest, &compared.constituency, words);
+    let names = Names::new(&comparison.records[1].election, &contest.contest, &compared.constituency, words);
     for figure in &compared.figures {
         let _ = writeln!(text, "{}", figure_line(figure, &names, words));
     }

@@ -64,7 +64,7 @@ pub(super) fn lines(record: &Record, all: bool, words: &Words) -> Option<Vec<Str
     let language = words.language();
     let row = |total: &Total| {
         let share = match total.threshold {
-            Some(threshold) => numbers::percent_beside(total.votes, whole, threshold, language),
+            Some(threshold) => numbers::percent_near_threshold(total.votes, whole, threshold, language),
             None => numbers::percent(total.votes, whole, language),
         };
         let seats = if total.seats > 0 { numbers::whole(total.seats, language) } else { String::new() };

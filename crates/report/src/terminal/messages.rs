@@ -108,7 +108,7 @@ pub fn open_questions(certification: &Certification, language: Language) -> Vec<
     for result in certification.results {
         for determination in &result.determinations {
             let Outcome::Unresolved { question } = &determination.outcome else { continue };
-            let names = Names::of(certification.election, &result.contest, &determination.constituency, &words);
+            let names = Names::new(certification.election, &result.contest, &determination.constituency, &words);
             let help = if question.kind == QuestionKind::MissingFigure { "refusal-figure" } else { "refusal-decide" };
             questions.push(OpenQuestion {
                 contest: result.contest.clone(),
@@ -116,7 +116,7 @@ pub fn open_questions(certification: &Certification, language: Language) -> Vec<
                 kind: question.kind.name(),
                 among: question.among.clone(),
                 choose: question.choose,
-                by_lot: wording::by_lot(question, &determination.steps),
+                by_lot: wording::allows_lot(question, &determination.steps),
                 message: wording::question(question, &names, &words),
                 help: words.plain(help).trim_end_matches(':').to_owned(),
             });

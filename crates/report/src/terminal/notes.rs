@@ -99,13 +99,13 @@ fn distinct_flags(record: &Record, headline: &[String], words: &Words) -> Vec<St
         for determination in
             decided.filter(|determination| record.progress_in(&contest.id, &determination.constituency).is_none())
         {
-            let names = Names::of(&record.election, &contest.id, &determination.constituency, words);
+            let names = Names::new(&record.election, &contest.id, &determination.constituency, words);
             for flag in &determination.flags {
                 let text = wording::step(flag, &names, words);
                 if is_single && headline.contains(&text) {
                     continue;
                 }
-                let text = format!("{text} [{}]", citation::say(&flag.citation, words));
+                let text = format!("{text} [{}]", citation::format(&flag.citation, words));
                 let place = titles::place(&record.election, contest, &determination.constituency, words);
                 let at = *known.entry(text.clone()).or_insert_with(|| {
                     flags.push((text, Vec::new()));

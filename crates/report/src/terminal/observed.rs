@@ -48,7 +48,7 @@ fn difference_lines(observation: &Observation, words: &Words) -> Vec<String> {
         let Difference { contest, constituency, station, .. } = &group[0];
         let values = Values::default().text("place", place_name(election, contest, constituency, words));
         lines.push(format!("  {}", words.say("comparison-station", &values.text("station", station.as_str()))));
-        let names = Names::of(election, contest, constituency, words);
+        let names = Names::new(election, contest, constituency, words);
         for difference in group {
             let figure = ComparedFigure {
                 figure: difference.figure.clone(),
@@ -70,9 +70,9 @@ fn outcome_lines(observation: &Observation, words: &Words) -> Vec<String> {
         None => "observed-outcome-unknown",
     })];
     for change in &observation.outcomes {
-        let names = Names::of(election, &change.contest, &change.constituency, words);
+        let names = Names::new(election, &change.contest, &change.constituency, words);
         let [result, observed] =
-            [&change.result, &change.observed].map(|outcome| wording::outcome_of(outcome, &names, words));
+            [&change.result, &change.observed].map(|outcome| wording::plain_outcome(outcome, &names, words));
         let place = place_name(election, &change.contest, &change.constituency, words);
         lines.extend([format!("  {place}"), format!("  - {result}"), format!("  + {observed}")]);
     }

@@ -155,7 +155,7 @@ impl Refusal<'_> {
             let Some(contest) = election.contest(&result.contest) else { continue };
             for determination in &result.determinations {
                 let Outcome::Unresolved { question } = &determination.outcome else { continue };
-                let names = Names::of(election, &contest.id, &determination.constituency, words);
+                let names = Names::new(election, &contest.id, &determination.constituency, words);
                 if !is_single {
                     let _ = write!(text, "{}: ", titles::place(election, contest, &determination.constituency, words));
                 }
@@ -178,7 +178,7 @@ impl Refusal<'_> {
                 } else if lacks_order && question.kind == QuestionKind::Seat {
                     let _ = writeln!(text, "{}", words.plain("refusal-registered"));
                 } else {
-                    let by_lot = wording::by_lot(question, &determination.steps);
+                    let by_lot = wording::allows_lot(question, &determination.steps);
                     write_answer(text, (&contest.id, &determination.constituency), question, by_lot, words);
                 }
                 text.push('\n');

@@ -29,12 +29,12 @@ pub(super) fn paragraphs(record: &Record, words: &Words) -> Vec<Vec<String>> {
                 let story = ranked.story.into_iter().chain([words.plain("ranked-no-margin")]);
                 lines.extend(story.map(|round| format!("  {round}")));
             }
-            let names = Names::of(&record.election, &contest.id, &determination.constituency, words).short();
+            let names = Names::new(&record.election, &contest.id, &determination.constituency, words).short();
             for step in &determination.steps {
                 lines.push(format!(
                     "  · {} [{}]",
                     wording::step(step, &names, words),
-                    citation::say(&step.citation, words)
+                    citation::format(&step.citation, words)
                 ));
                 lines.extend(step.comparison.iter().map(|comparison| {
                     format!(

@@ -49,7 +49,7 @@ impl<'r> Round<'r> {
             by_option: paper.options.iter().map(|option| &option.id).zip(count.votes.iter().copied()).collect(),
             count,
             lists: ListResults::new(determination),
-            names: Names::of(&record.election, &contest.id, &paper.id, words).short(),
+            names: Names::new(&record.election, &contest.id, &paper.id, words).short(),
             is_complete: record.progress_in(&contest.id, &paper.id).is_none(),
             record,
             words,
@@ -186,7 +186,7 @@ impl<'r> Round<'r> {
     fn heading(&self) -> String {
         let round = self.words.plain(if self.contest.first_round().is_some() { "mark-runoff" } else { "round-first" });
         let day = rounds::format_round_date(self.record, self.contest, self.words).map(|day| format!(", {day}"));
-        wording::capital(&round) + &day.unwrap_or_default()
+        wording::capitalize(&round) + &day.unwrap_or_default()
     }
 }
 

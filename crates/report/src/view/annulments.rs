@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_i18n::wording::{self, Names, capital};
+use saylau_i18n::wording::{self, Names, capitalize};
 use saylau_i18n::{Values, Words, citation, numbers};
 use saylau_record::record::Record;
 use saylau_tally::annulment::{AnnulledStation, Annulment, Area};
@@ -88,7 +88,7 @@ fn describe(record: &Record, contest: &Contest, group: &[Annulment], words: &Wor
         None => words.plain("annulment-not-counted"),
     };
     let law = record.edition.law().filter(|_| !matches!(contest.kind, ContestKind::Custom(_)));
-    let law = law.map(|edition| citation::say(&annulment_rule(&contest.kind, first.area, edition).0, words));
+    let law = law.map(|edition| citation::format(&annulment_rule(&contest.kind, first.area, edition).0, words));
     format!(
         "{} {consequence}{}",
         words.say("annulment-decision", &values),
@@ -101,7 +101,9 @@ fn quarter_lines(record: &Record, contest: &Contest, words: &Words) -> Vec<Strin
     let results = record.results.iter().filter(|result| result.contest == contest.id);
     let flags = results.flat_map(|result| &result.determinations).flat_map(|determination| &determination.flags);
     let flags = flags.filter(|flag| flag.key.starts_with("quarter-of-"));
-    flags.map(|flag| format!("{} [{}]", wording::sentence(flag, words), citation::say(&flag.citation, words))).collect()
+    flags
+        .map(|flag| format!("{} [{}]", wording::sentence(flag, words), citation::format(&flag.citation, words)))
+        .collect()
 }
 
 /// States the turnout without and with the annulled stations that do not vote again, if both are known.
@@ -148,7 +150,7 @@ fn announced_numbers(record: &Record, words: &Words) -> Vec<String> {
             }));
         }
     }
-    let law = citation::say(&Citation::elections("44(5)"), words);
+    let law = citation::format(&Citation::elections("44(5)"), words);
     let numbers = [("annulment-repeat-elections", elections.len()), ("annulment-repeat-votings", votings.len())];
     let line = |(key, number)| {
         format!("{} [{law}]", words.say(key, &Values::default().number("number", number as u64, words)))
@@ -187,7 +189,7 @@ impl AnnulledFigures {
         stations: &[AnnulledStation],
         words: &Words,
     ) -> Self {
-        let names = Names::of(&record.election, &contest.id, &paper.id, words);
+        let names = Names::new(&record.election, &contest.id, &paper.id, words);
         let list = |key: &str, is_listed: fn(&AnnulledStation) -> bool| {
             let listed: Vec<_> =
                 stations.iter().filter(|entry| is_listed(entry)).map(|entry| entry.station.as_str()).collect();
@@ -205,7 +207,7 @@ impl AnnulledFigures {
         let row = |figure: Corrected| {
             figures().next()?;
             let sum = figures().try_fold(0_u64, |sum, figures| sum.checked_add(figures.get(&figure)?))?;
-            Some([capital(&figure_name(&figure, &names, words)), numbers::whole(sum, words.language())])
+            Some([capitalize(&figure_name(&figure, &names, words)), numbers::whole(sum, words.language())])
         };
         let rows = Account::ALL.map(Corrected::Account).into_iter().chain(options).filter_map(row).collect();
 

@@ -76,7 +76,7 @@ impl RawMargin<'_> {
             Self::Margin(closeness, ..) => (record.election.contest(&closeness.contest)?, &closeness.constituency),
             Self::Lead(contest, determination, _) => (*contest, &determination.constituency),
         };
-        let names = Names::of(&record.election, &contest.id, id, words).short();
+        let names = Names::new(&record.election, &contest.id, id, words).short();
         let outcomes: usize = record.results.iter().map(|result| result.determinations.len()).sum();
         let votes = |votes: u64| words.say("close-votes", &Values::default().number("votes", votes, words));
         let (figure, sentence) = match self {
@@ -174,7 +174,7 @@ pub(crate) fn certainty_view(
 ) -> Option<Certain> {
     let is_match = |entry: &&Certainty| entry.contest == *contest && entry.constituency == determination.constituency;
     let certainty = record.certainty.iter().find(is_match)?;
-    let names = Names::of(&record.election, contest, &determination.constituency, words).short();
+    let names = Names::new(&record.election, contest, &determination.constituency, words).short();
     let mut notes = vec![words.say("certain-voters", &Values::default().number("voters", certainty.voters, words))];
     if certainty.certain {
         let outcome = wording::outcome(determination, &names, words);

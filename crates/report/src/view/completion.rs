@@ -12,6 +12,7 @@ pub(crate) fn line(record: &Record, words: &Words) -> Option<String> {
         .text("date", numbers::date(completed.date, words.language()))
         .text("former", completed.sha256.get(..8).unwrap_or_default());
     let sentence = words.say(if completed.by_election { "completes-by-election" } else { "completes-repeat" }, &values);
-    let article = completed.citation(&record.election).map(|article| format!(" [{}]", citation::say(&article, words)));
+    let article =
+        completed.citation(&record.election).map(|article| format!(" [{}]", citation::format(&article, words)));
     Some(sentence + &article.unwrap_or_default())
 }

@@ -197,7 +197,7 @@ impl ConstituencyView {
         // While stations are missing, there is a leader but no outcome.
         let counting = record.progress_in(&contest.id, &constituency.id).is_some();
         let outcome = if counting { None } else { Some(&determination.outcome) };
-        let names = Names::of(election, &contest.id, &constituency.id, words);
+        let names = Names::new(election, &contest.id, &constituency.id, words);
         let empty = Count::empty(constituency.options.len());
         let count = sums.constituencies.get(&constituency.id).unwrap_or(&empty);
         let stated = summary::share_base(determination);
@@ -254,7 +254,7 @@ impl ConstituencyView {
             steps: steps::blocks(steps, &names, words),
             flags: flags
                 .iter()
-                .map(|flag| (wording::step(flag, &names, words), citation::say(&flag.citation, words)))
+                .map(|flag| (wording::step(flag, &names, words), citation::format(&flag.citation, words)))
                 .collect(),
             options,
         })
@@ -325,7 +325,7 @@ pub(crate) fn tally(record: &Record, contest: &Contest, result: &ContestResult, 
         let values = Values::default().text("outcome", words.plain(&format!("word-outcome-{kind}")));
         (places > 0).then(|| words.say(key, &values.number("places", places, words)))
     };
-    wording::capital(&OUTCOME_KINDS.iter().filter_map(count).collect::<Vec<_>>().join(" · "))
+    wording::capitalize(&OUTCOME_KINDS.iter().filter_map(count).collect::<Vec<_>>().join(" · "))
 }
 
 /// Returns a sentence that states the base of the percentages.
@@ -366,8 +366,8 @@ pub(crate) fn required_share(
 ) -> Option<String> {
     let Comparison { bar, whole, .. } = threshold(determination)?;
     let share = match bar {
-        Threshold::NotLessThan(_) if contest.is_of_lists() => numbers::bar(bar, words.language()),
-        _ => wording::bar(bar, words),
+        Threshold::NotLessThan(_) if contest.is_of_lists() => numbers::threshold(bar, words.language()),
+        _ => wording::threshold(bar, words),
     };
     let values = Values::default().text("bar", share);
     Some(match (base_is_all_ballots(determination), with_number) {
@@ -386,7 +386,7 @@ pub(crate) fn threshold(determination: &Determination) -> Option<Comparison> {
 /// Formats a share without rounding it onto or across the threshold.
 pub(crate) fn format_share(votes: u64, base: u64, bar: Option<Comparison>, words: &Words) -> String {
     match bar {
-        Some(Comparison { bar, .. }) => numbers::percent_beside(votes, base, bar, words.language()),
+        Some(Comparison { bar, .. }) => numbers::percent_near_threshold(votes, base, bar, words.language()),
         None => numbers::percent(votes, base, words.language()),
     }
 }

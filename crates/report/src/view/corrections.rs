@@ -282,7 +282,7 @@ fn total(correction: &Correction, election: &Election, sums: &[ContestSums]) -> 
 }
 
 fn corrected_figure_name(correction: &Correction, election: &Election, words: &Words) -> String {
-    figure_name(&correction.figure, &Names::of(election, &correction.contest, &correction.constituency, words), words)
+    figure_name(&correction.figure, &Names::new(election, &correction.contest, &correction.constituency, words), words)
 }
 
 pub(super) fn figure_name(figure: &Corrected, names: &Names, words: &Words) -> String {
@@ -313,6 +313,6 @@ fn describe_outcome(
         return words.plain("word-outcome-counting");
     }
     let Some(outcome) = outcome else { return words.plain("correction-no-outcome") };
-    let names = Names::of(&record.election, contest, constituency, words);
-    wording::outcome_of(outcome, &names, words)
+    let names = Names::new(&record.election, contest, constituency, words);
+    wording::plain_outcome(outcome, &names, words)
 }

@@ -89,14 +89,14 @@ fn settled_ties(record: &Record, first: &str, words: &Words) -> Vec<String> {
     let by_lot = ["headline-elected-by-lot", "headline-president-by-lot"];
     let remark = |decision: &RecordedDecision| {
         let contest = record.election.contest(&decision.contest)?;
-        let names = Names::of(&record.election, &contest.id, &decision.constituency, words).short();
+        let names = Names::new(&record.election, &contest.id, &decision.constituency, words).short();
         let is_in_headline =
             |id| by_lot.iter().any(|key| first == words.say(key, &Values::default().text("option", names.option(id))));
         if decision.question == QuestionKind::Reading || decision.among.iter().any(is_in_headline) {
             return None;
         }
         let key = if decision.by == DecisionKind::Lot { "stand-lot" } else { "stand-ruling" };
-        let sentence = words.say(key, &names.several(&decision.among));
+        let sentence = words.say(key, &names.option_values(&decision.among));
         let place = titles::place(&record.election, contest, &decision.constituency, words);
         Some(if outcomes > 1 { format!("{place}: {sentence}") } else { sentence })
     };
@@ -113,7 +113,7 @@ fn against_all_remarks(record: &Record, words: &Words) -> Vec<String> {
         let is_elected =
             matches!(entry.outcome, Outcome::Elected { .. }) && record.progress_in(&contest.id, id).is_none();
         let flag = standing::against_all_flag(entry).filter(|_| is_elected)?;
-        let sentence = wording::step(flag, &Names::of(&record.election, &contest.id, id, words), words);
+        let sentence = wording::step(flag, &Names::new(&record.election, &contest.id, id, words), words);
         Some(if all.len() > 1 {
             format!("{}: {sentence}", titles::place(&record.election, contest, id, words))
         } else {
@@ -195,12 +195,12 @@ fn contest_sentence(
     determination: &Determination,
     words: &Words,
 ) -> Option<String> {
-    let names = Names::of(&record.election, &contest.id, &determination.constituency, words);
+    let names = Names::new(&record.election, &contest.id, &determination.constituency, words);
     let (key, values) = match &determination.outcome {
         Outcome::Elected { elected } if names.are_answers() => {
             ("headline-answer", Values::default().text("option", names.options(elected)))
         }
-        Outcome::Elected { elected } => ("headline-office", names.several(elected)),
+        Outcome::Elected { elected } => ("headline-office", names.option_values(elected)),
         Outcome::Adopted => ("headline-question-adopted", Values::default()),
         Outcome::NotAdopted => ("headline-question-not-adopted", Values::default()),
         _ => return None,
@@ -239,7 +239,7 @@ fn multi_contest_headline(record: &Record, last: &[(&Contest, &Determination)], 
         .iter()
         .map(|(contest, entry)| contest_sentence(record, contest, entry, words).filter(|_| last.len() <= MAX_NAMED));
     let has_answers = |(contest, entry): &(&Contest, &Determination)| {
-        Names::of(&record.election, &contest.id, &entry.constituency, words).are_answers()
+        Names::new(&record.election, &contest.id, &entry.constituency, words).are_answers()
     };
     let each: Option<Vec<String>> = each.collect();
     if last.iter().filter(is_question).count() == last.len() {
@@ -307,7 +307,7 @@ fn senator_sentence(
 ) -> Option<String> {
     let Outcome::Elected { elected } = &determination.outcome else { return None };
     let region = contest.constituency(&determination.constituency).filter(|_| contest.kind == ContestKind::Senate)?;
-    let names = Names::of(&record.election, &contest.id, &region.id, words);
+    let names = Names::new(&record.election, &contest.id, &region.id, words);
     let values = Values::default().text("option", names.options(elected));
     Some(words.say("headline-senator", &values.text("region", titles::constituency(region, words))))
 }
@@ -319,7 +319,7 @@ fn single_ballot_headline(
     determination: &Determination,
     words: &Words,
 ) -> Headline {
-    let names = Names::of(&record.election, &contest.id, &determination.constituency, words).short();
+    let names = Names::new(&record.election, &contest.id, &determination.constituency, words).short();
     let constituency = contest.constituency(&determination.constituency);
     let count = record.count_of(&contest.id, &determination.constituency);
     let near = NearThreshold::find(determination);
@@ -411,7 +411,7 @@ fn single_ballot_headline(
             Headline { first, then: then("then-over-half", "then-short-of-half"), stand: Vec::new() }
         }
         Outcome::Runoff { between } => {
-            let first = words.say("headline-runoff", &names.several(between));
+            let first = words.say("headline-runoff", &names.option_values(between));
             Headline { first, then: then("then-over-half", "then-short-of-half"), stand: Vec::new() }
         }
         Outcome::Adopted => Headline { first: words.plain("headline-adopted"), ..Headline::default() },

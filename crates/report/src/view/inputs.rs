@@ -226,7 +226,7 @@ fn acceptance_rows(record: &Record, words: &Words) -> Vec<AcceptanceRow> {
 }
 
 pub(crate) fn decision_row(election: &Election, decision: &RecordedDecision, words: &Words) -> DecisionRow {
-    let names = Names::of(election, &decision.contest, &decision.constituency, words);
+    let names = Names::new(election, &decision.contest, &decision.constituency, words);
     let kind = match decision.by {
         DecisionKind::Lot => "decision-lot",
         DecisionKind::Ruling => "decision-ruling",

@@ -64,7 +64,7 @@ fn citations(record: &Record) -> BTreeSet<&Citation> {
 
 /// Formats an act with its wording and the cited articles.
 fn format_act(record: &Record, act: Act, cited: &[Citation], words: &Words) -> String {
-    let all = citation::say_all(cited, words);
+    let all = citation::format_all(cited, words);
     let Some((name, articles)) = all.split_once(", ") else { return all };
     let constitutional = record.edition.parameters.iter().filter(|entry| entry.citation.act == Act::Constitution);
     let name = match act {
@@ -97,11 +97,11 @@ fn custom_rule_lines(record: &Record, words: &Words) -> Vec<String> {
 /// Describes a contest's custom `rule` and list settings, as sentences without full stops.
 pub(crate) fn describe_rule(contest: &Contest, rule: &CustomRule, words: &Words) -> Vec<String> {
     let &CustomRule::PartyList { seats, bar, base, method } = rule else {
-        return vec![wording::capital(&wording::rule(rule, words))];
+        return vec![wording::capitalize(&wording::rule(rule, words))];
     };
     let seats = contest.constituencies.iter().map(|entry| entry.seats.unwrap_or(seats)).fold(0, u64::saturating_add);
     let mut sentences =
-        vec![wording::capital(&wording::rule(&CustomRule::PartyList { seats, bar, base, method }, words))];
+        vec![wording::capitalize(&wording::rule(&CustomRule::PartyList { seats, bar, base, method }, words))];
     sentences.extend((contest.constituencies.len() > 1).then(|| words.plain("rule-in-constituencies")));
     sentences.extend(contest.has_national_threshold().then(|| words.plain("rule-threshold-in-nation")));
     for (name, threshold) in contest.lists.list_thresholds() {
@@ -110,7 +110,7 @@ pub(crate) fn describe_rule(contest: &Contest, rule: &CustomRule, words: &Words)
         sentences.push(if threshold.exempts() {
             words.say("rule-list-exempt", &values)
         } else {
-            words.say("rule-list-threshold", &values.text("bar", wording::bar(threshold, words)))
+            words.say("rule-list-threshold", &values.text("bar", wording::threshold(threshold, words)))
         });
     }
     sentences

@@ -136,7 +136,7 @@ impl Race {
         determination: &Determination,
         words: &Words,
     ) -> Self {
-        let names = Names::of(&record.election, &contest.id, &paper.id, words);
+        let names = Names::new(&record.election, &contest.id, &paper.id, words);
         let count = record.count_of(&contest.id, &paper.id);
         let lines = count.into_iter().flat_map(|count| {
             let base = summary::share_base(determination).unwrap_or_else(|| count.votes_cast().unwrap_or(0));
@@ -148,8 +148,9 @@ impl Race {
                 is_against_all: paper.options[at].role == Role::AgainstAll,
             })
         });
-        let flag =
-            |flag: &Step| format!("{} [{}]", wording::step(flag, &names, words), citation::say(&flag.citation, words));
+        let flag = |flag: &Step| {
+            format!("{} [{}]", wording::step(flag, &names, words), citation::format(&flag.citation, words))
+        };
         let against_all = standing::against_all_flag(determination);
         Self {
             place: String::new(),

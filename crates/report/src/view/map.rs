@@ -154,7 +154,7 @@ fn vote_modes(
     let yes = constituency.options.iter().position(|option| option.role == Role::Yes);
     let near = NearThreshold::find(only).filter(|_| yes.is_none()).and_then(|near| place(&near.option));
     let first = yes.or_else(|| place(standing::leaders(constituency, nation).first()?.0));
-    let names = Names::of(&record.election, &contest.id, &constituency.id, words).short();
+    let names = Names::new(&record.election, &contest.id, &constituency.id, words).short();
     let option_name = |index: &usize| names.option(&constituency.options[*index].id);
     let mut shown: Vec<usize> = near.into_iter().chain(first).collect();
     shown.dedup();

@@ -104,7 +104,7 @@ fn distance_to_threshold(determination: &Determination, option: &Id, votes: u64)
 
 /// Describes the outcome that a margin would produce, as the end of a sentence that starts with the number of ballots.
 fn describe_alternative(before: &Outcome, margin: &Margin, names: &Names, words: &Words) -> String {
-    let options = |key: &str, ids: &[Id]| words.say(key, &names.several(ids));
+    let options = |key: &str, ids: &[Id]| words.say(key, &names.option_values(ids));
     match &margin.outcome {
         Outcome::Elected { elected } => {
             let already = if let Outcome::Elected { elected } = before { &elected[..] } else { &[] };

@@ -67,7 +67,12 @@ impl NearThreshold {
         let language = words.language();
         Some(Lens {
             at: u64::try_from(at.clamp(0, 1000)).ok()?,
-            share: numbers::percent_beside(self.comparison.part, self.comparison.whole, self.comparison.bar, language),
+            share: numbers::percent_near_threshold(
+                self.comparison.part,
+                self.comparison.whole,
+                self.comparison.bar,
+                language,
+            ),
             from: numbers::whole_percent(percent - 1, language),
             bar: numbers::whole_percent(percent, language),
             to: numbers::whole_percent(percent + 1, language),

@@ -67,7 +67,7 @@ fn compare_contest(
     let result = record.results.iter().find(|result| result.contest == contest.id)?;
     let determination = result.determinations.first()?;
     let lists = ListResults::new(determination);
-    let names = Names::of(&record.election, &contest.id, &constituency.id, words).short();
+    let names = Names::new(&record.election, &contest.id, &constituency.id, words).short();
     let cast = count.votes_cast().ok()?;
     let row = |id: &Id, votes: u64| {
         let before = then.options.iter().find(|option| option.option == *id);

@@ -25,11 +25,11 @@ impl Quorum {
         let is_quorum_step = |step: &&Step| step.key.contains("quorum-") || step.key.starts_with("attendance-");
         let steps = determination.steps.iter().filter(is_quorum_step);
         let (compared, clauses): (Vec<_>, Vec<_>) =
-            steps.filter_map(|step| step.comparison.zip(wording::figures(step, names, words))).unzip();
+            steps.filter_map(|step| step.comparison.zip(wording::quorum_figures(step, names, words))).unzip();
         let first = compared.first()?;
         Some(Self {
-            said: words.say("sentence", &Values::default().text("text", wording::capital(&clauses.join("; ")))),
-            share: numbers::percent_beside(first.part, first.whole, first.bar, words.language()),
+            said: words.say("sentence", &Values::default().text("text", wording::capitalize(&clauses.join("; ")))),
+            share: numbers::percent_near_threshold(first.part, first.whole, first.bar, words.language()),
             fill: numbers::permille(first.part, first.whole),
             point: numbers::permille(threshold_votes(*first), first.whole),
             is_turnout: determination

@@ -83,7 +83,7 @@ impl Ranked {
         if record.progress_in(&contest.id, &constituency.id).is_some() || active_votes(first) == 0 {
             return None;
         }
-        let names = Names::of(&record.election, &contest.id, &constituency.id, words);
+        let names = Names::new(&record.election, &contest.id, &constituency.id, words);
         let formatter = RoundFormatter { determination, method, names, words };
         let order = formatter.order(constituency);
         let longest = order.iter().map(|id| formatter.final_round(id).1).max().unwrap_or(0).max(last.quota);
@@ -196,7 +196,7 @@ impl RoundFormatter<'_> {
         let words = self.words;
         let most = first.votes.values().copied().max().unwrap_or(0);
         let leaders: Vec<Id> = order.iter().filter(|id| votes_of(first, id) == most).map(|id| (*id).clone()).collect();
-        let led = self.names.several(&leaders).text("votes", self.votes(most));
+        let led = self.names.option_values(&leaders).text("votes", self.votes(most));
         let led = words.say("ranked-led", &led);
         let Outcome::Elected { elected } = &self.determination.outcome else { return led };
         let in_round = |id: &Id| {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_i18n::wording::{Names, capital};
+use saylau_i18n::wording::{Names, capitalize};
 use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
 use saylau_record::replaced;
@@ -61,7 +61,7 @@ impl ProtocolView {
     fn new(record: &Record, protocol: &NewProtocol, words: &Words) -> Self {
         let NewProtocol { contest, constituency, station, date, author, reason, old, new } = protocol;
         let current = new.as_ref();
-        let names = Names::of(&record.election, contest, constituency, words);
+        let names = Names::new(&record.election, contest, constituency, words);
         let line = |figure: Corrected| {
             // The station's current figures include corrections that were made to this protocol later.
             let corrections = record.corrections.iter().flat_map(|corrections| &corrections.made);
@@ -71,7 +71,7 @@ impl ProtocolView {
             });
             let new = first_correction.map_or_else(|| current?.get(&figure), |entry| entry.old);
             let old = old.as_ref().map(|old| format_value(old.get(&figure), words));
-            [capital(&figure_name(&figure, &names, words)), old.unwrap_or_default(), format_value(new, words)]
+            [capitalize(&figure_name(&figure, &names, words)), old.unwrap_or_default(), format_value(new, words)]
         };
         let figures = current.map(|current| list_figures(record, contest, constituency, old.iter().chain([current])));
         let mut heading = words.say("new-protocol", &Values::default().text("station", station.as_str()));
@@ -99,7 +99,7 @@ fn total_rows(
     [old, new]: [&Figures; 2],
     words: &Words,
 ) -> Vec<TotalRow> {
-    let names = Names::of(&record.election, contest, constituency, words);
+    let names = Names::new(&record.election, contest, constituency, words);
     let stations = (words.plain("protocol-stations"), Some(old.stations), Some(new.stations));
     let figures = list_figures(record, contest, constituency, [old, new].into_iter())
         .into_iter()

@@ -14,7 +14,7 @@ use saylau_record::record::Record;
 pub(crate) fn outcome(record: &Record, contest: &Contest, determination: &Determination, words: &Words) -> String {
     let contest_id = &contest.id;
     let id = &determination.constituency;
-    let names = Names::of(&record.election, contest_id, id, words);
+    let names = Names::new(&record.election, contest_id, id, words);
     match (record.progress_in(contest_id, id), record.count_of(contest_id, id)) {
         (None, count) => {
             let outcome = describe_first_round(record, contest, determination, &names, words)
@@ -50,7 +50,7 @@ fn describe_first_round(
 ) -> Option<String> {
     let Outcome::Runoff { between } = &determination.outcome else { return None };
     rounds::counted_runoff(record, first, &determination.constituency)?;
-    Some(words.say("outcome-led-to-runoff", &names.several(between)))
+    Some(words.say("outcome-led-to-runoff", &names.option_values(between)))
 }
 
 /// Returns the options other than "against all", by decreasing votes.

@@ -81,7 +81,7 @@ pub(crate) fn reasons(record: &Record, words: &Words) -> Vec<String> {
             contest::is_open(determination) && record.progress_in(&contest.id, &determination.constituency).is_none()
         };
         for determination in result.determinations.iter().filter(counted) {
-            let names = Names::of(&record.election, &contest.id, &determination.constituency, words);
+            let names = Names::new(&record.election, &contest.id, &determination.constituency, words);
             let place = titles::place(&record.election, contest, &determination.constituency, words);
             reasons.push(format!("{place}: {}", wording::outcome(determination, &names, words)));
         }

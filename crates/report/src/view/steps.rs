@@ -126,7 +126,7 @@ impl Sentence {
             arithmetic: wording::arithmetic(comparison, words),
             met: comparison.met,
         });
-        Self { text, citation: citation::say(&step.citation, words), comparison }
+        Self { text, citation: citation::format(&step.citation, words), comparison }
     }
 }
 
@@ -154,7 +154,7 @@ fn comparisons(run: &[Step], names: &Names, words: &Words) -> Table<ComparisonRo
             met: comparison.met,
         })
     });
-    let bar = run.iter().find_map(|step| step.comparison).map(|comparison| wording::bar(comparison.bar, words));
+    let bar = run.iter().find_map(|step| step.comparison).map(|comparison| wording::threshold(comparison.bar, words));
     let regions = run.iter().any(|step| step.values.contains_key("region"));
     let list_caption = if run[0].key.starts_with("nation-") { "caption-nation-bar" } else { "caption-bar" };
     let (of, caption) = if regions { ("column-region", "caption-regions") } else { ("column-list", list_caption) };
@@ -205,7 +205,7 @@ fn averages(run: &[Step], names: &Names, words: &Words) -> Table<AverageRow> {
 }
 
 fn format_citation(run: &[Step], words: &Words) -> String {
-    run.first().map_or_default(|step| citation::say(&step.citation, words))
+    run.first().map_or_default(|step| citation::format(&step.citation, words))
 }
 
 fn format_value(step: &Step, name: &str, names: &Names, words: &Words) -> String {

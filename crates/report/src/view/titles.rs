@@ -59,7 +59,7 @@ pub(crate) fn contest(election: &Election, contest: &Contest, words: &Words) -> 
     let mut others =
         election.contests.iter().filter(|other| other.first_round().is_none() && other.id != first.id).peekable();
     if others.peek().is_none() {
-        return round.map_or_else(stored_title, |round| wording::capital(&round));
+        return round.map_or_else(stored_title, |round| wording::capitalize(&round));
     }
     let key = kind_key(election, first).filter(|_| !has_title(first));
     let name = match key.filter(|key| others.all(|other| kind_key(election, other) != Some(key))) {

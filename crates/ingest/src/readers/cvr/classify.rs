@@ -91,7 +91,8 @@ mod tests {
             Marks { votes: [0, 1].map(|choice| Vote { choice, rank: 1, number: 1 }).into(), ..Marks::default() };
         let counted = |revision, votes_each| {
             let mut rules = BallotRules::default();
-            (rules.blank, rules.flags) = (vec!["Abstain".to_owned()], saylau_manifest::SourceFlags::of(revision));
+            (rules.blank, rules.flags) =
+                (vec!["Abstain".to_owned()], saylau_manifest::SourceFlags::from_revision(revision));
             let cleared =
                 remove_void_marks(&marks, &rules, votes_each == 1, |choice| (choice == 1).then_some("Abstain"));
             classify_marks(&cleared.unwrap(), votes_each, Ok).unwrap()

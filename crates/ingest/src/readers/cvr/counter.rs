@@ -25,7 +25,7 @@ use crate::readers::mapping;
 use crate::readers::selection::{Selected, Selection};
 use crate::readers::source_rows::{CellPlace, IdentifiedBy, Mark, NumberedBallot, SourceRows, Tally, malformed};
 use crate::scope::{Locator, Scope};
-use saylau_manifest::{ContestsInFile, Layout, SourceSettings, WithoutContest};
+use saylau_manifest::{ContestMapping, Layout, SourceSettings, WithoutContest};
 use saylau_sources::ballots::Scanner;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::form::{Form, Keep};
@@ -40,7 +40,7 @@ const MAX_LISTED_CONTESTS: usize = 20;
 pub(super) struct CvrCounter<'a> {
     scope: &'a Scope<'a>,
     source: &'a SourceSettings,
-    contests_in_file: &'a ContestsInFile,
+    contests_in_file: &'a ContestMapping,
     choices: BTreeMap<String, String>,
     files: Vec<&'a str>,
     columns: Option<CvrColumns<'a>>,
@@ -184,7 +184,7 @@ impl<'a> CvrCounter<'a> {
     /// Returns the index of the election's contest for a contest in the file: as mapped in the source, or else by
     /// identifier or title.
     fn match_contest(&self, contest: &Contest) -> Option<usize> {
-        let ContestsInFile { positions, only, .. } = self.contests_in_file;
+        let ContestMapping { positions, only, .. } = self.contests_in_file;
         let named = [&contest.id, &contest.name].into_iter().find_map(|name| positions.get(name));
         if only.is_some() {
             return named.copied().or(only.filter(|_| positions.is_empty()));
@@ -640,7 +640,7 @@ impl Take for CvrCounter<'_> {
             }
             let is_votes_each_known = contest.ranked
                 || contest.votes_each.is_some()
-                || self.scope.settings.contests[matched.contest].votes_said;
+                || self.scope.settings.contests[matched.contest].has_votes_each;
             for (code, ballots) in [
                 (
                     Code::RanksSkipped,

@@ -45,7 +45,7 @@ pub(crate) fn count(
         Ok(each.collect::<Result<Vec<_>, Error>>()?.into_iter().flatten().collect())
     };
     let is_non_cvr =
-        |source: &SourceSettings| source.layout.is_of_ballots() && !matches!(source.layout, Layout::Cvr { .. });
+        |source: &SourceSettings| source.layout.contains_ballots() && !matches!(source.layout, Layout::Cvr { .. });
     if sources.is_empty() || scope.settings.sources.iter().any(is_non_cvr) {
         return all(NumberRetention::All, options);
     }

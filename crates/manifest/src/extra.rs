@@ -1,5 +1,5 @@
-//! What a result rests on besides its files: how the files came to be read, the control
-//! figures, the lower commissions and the party lists.
+//! The settings that are kept with the [`ElectionFile`]: the law, how the files were read, control figures, lower
+//! commissions and party lists.
 
 use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use toml::Spanned;
 
 use crate::commission::{self, StatedKey};
-use crate::format::{BarFormat, ElectionFormat};
+use crate::format::{ElectionFormat, ThresholdFormat};
 use crate::revision::{self, ElectionFlags};
 use crate::values::OneOrMany;
 use crate::{
@@ -20,39 +20,39 @@ use crate::{
 use saylau_tally::law::deputies::PartyList;
 use saylau_tally::replacement::Earlier;
 
-/// What `[[reading]]`, `[[expect]]`, `[[lower_commission]]` and `[[list]]` say.
+/// Validated settings that are available through [`ElectionFile::extra`].
 #[derive(Debug, Default)]
 #[non_exhaustive]
-pub struct Premises {
+pub struct ExtraSettings {
     /// The behaviour that the `revision` selects.
     pub flags: ElectionFlags,
-    /// Whether the role of any column was guessed; `None` if the file does not say.
+    /// Whether the role of any column was guessed, if recorded.
     pub has_guessed_columns: Option<bool>,
-    /// Whether any ballot paper was taken from the votes; `None` if the file does not say.
+    /// Whether any ballot paper was inferred from the votes, if recorded.
     pub has_found_paper: Option<bool>,
-    /// The figures that the count must have.
+    /// The control figures that the count must match.
     pub controls: Vec<ControlFigures>,
     /// The commissions whose results make up this one.
     pub lower_commissions: Vec<LowerCommission>,
     /// The public keys of this commission and of the lower ones.
     pub keys: Vec<StatedKey>,
-    /// The results that are held against them.
+    /// The lower results to verify against those commissions.
     pub parts: Vec<PartSettings>,
-    /// The results that came before this one.
+    /// The previous results of this election.
     pub earlier: Option<Earlier>,
     /// The result whose seats this election fills.
     pub completes: Option<crate::format::CompletesFormat>,
     /// The candidates of the party lists.
     pub lists: Vec<Spanned<PartyList>>,
-    /// The annulments, in the order of the file.
+    /// The annulments, in file order.
     pub annulments: Vec<StatedAnnulment>,
     /// The list settings of each contest.
     pub list_settings: Vec<StatedLists>,
-    /// Whether the file states that an input shows who cast each ballot.
+    /// Whether an input file identifies the voter of each ballot.
     pub names_voters: bool,
     /// The patterns of files in the folder that are deliberately not counted.
     pub ignore: Vec<String>,
-    /// The doubts about the reading that were answered with `--confirm`, such as `name=Kim`.
+    /// The questions about the files that were dismissed with `--confirm`, such as `name=Kim`.
     pub confirmed: Vec<String>,
     /// The check and text of each `[[warning]]`.
     pub warnings: Vec<(Option<Id>, Text)>,
@@ -66,12 +66,12 @@ pub struct Premises {
     pub unstated: Vec<Unstated>,
 }
 
-/// One `[[expect]]`: what the stations of a place add up to.
+/// An `[[expect]]` table: the expected totals of a place.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ControlFigures {
     pub contest: OneOrMany<String>,
-    /// The positions of the contests that are added up.
+    /// The indices of the contests to add up.
     #[serde(skip)]
     pub contests: Vec<usize>,
     /// Only this region.
@@ -89,8 +89,8 @@ pub struct ControlFigures {
 }
 
 impl ControlFigures {
-    /// Whether it names no place.
-    pub fn is_of_all_places(&self) -> bool {
+    /// Returns `true` if the figures are not restricted to a place.
+    pub fn covers_all_places(&self) -> bool {
         self.region.is_none() && self.constituency.is_none() && self.station.is_none()
     }
 }
@@ -99,7 +99,7 @@ impl ControlFigures {
 #[serde(deny_unknown_fields)]
 pub struct LawFormat {
     pub edition: Option<Spanned<String>>,
-    pub quorum: Option<Spanned<BarFormat>>,
+    pub quorum: Option<Spanned<ThresholdFormat>>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -139,11 +139,11 @@ pub(super) fn apply_law(file: &ElectionFile, format: &LawFormat, election: &mut 
     Ok(())
 }
 
-pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Election) -> Result<Premises, Error> {
-    let control = |written: &Spanned<ControlFigures>| {
-        let figures = written.get_ref();
+pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Election) -> Result<ExtraSettings, Error> {
+    let control = |raw: &Spanned<ControlFigures>| {
+        let figures = raw.get_ref();
         if figures.ballots.or(figures.invalid).or(figures.stations).is_none() {
-            return Err(file.complain(written.span(), msg!("expect-table-empty")));
+            return Err(file.complain(raw.span(), msg!("expect-table-empty")));
         }
         let contests = figures.contest.0.iter().map(|name| file.contest(name, election)).collect::<Result<_, _>>()?;
         Ok(ControlFigures { contests, ..figures.clone() })
@@ -152,8 +152,8 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
         lower.get_ref().keys.iter().map(|key| StatedKey { member: None, line: Spanned::new(lower.span(), key.clone()) })
     });
     let readings = || format.reading.iter();
-    Ok(Premises {
-        flags: ElectionFlags::of(revision::read(file, format.revision.as_ref(), ElectionFlags::LATEST)?),
+    Ok(ExtraSettings {
+        flags: ElectionFlags::from_revision(revision::read(file, format.revision.as_ref(), ElectionFlags::LATEST)?),
         earlier: format.earlier.clone(),
         completes: format.completes.clone(),
         names_voters: format.names_voters,
