@@ -145,9 +145,9 @@ fn audit_is_signed_and_verified() {
     let own = nation.0.path().join("nation/election.toml");
     fs::write(&own, format!("{}\n{commission}", fs::read_to_string(&own).unwrap())).unwrap();
     nation.run_ok(&["certify", "nation", "--out", "result"]);
-    let check = |words: &[&str]| serde_json::from_str::<Value>(&nation.run_ok(words)).unwrap();
-    let plan = run_in(&["audit", "plan", "result", "--json"]);
-    let drawn = run_in(&["audit", "draw", "result", "--seed", SEED, "--json"]);
+    let run_json = |words: &[&str]| serde_json::from_str::<Value>(&nation.run_ok(words)).unwrap();
+    let plan = run_json(&["audit", "plan", "result", "--json"]);
+    let drawn = run_json(&["audit", "draw", "result", "--seed", SEED, "--json"]);
     assert_eq!((&drawn["plan"], &drawn["written"][0]), (&plan["plan"], &json!("result-audit/counts.csv")));
     let rows = nation.read("counts.csv").lines().count() - 1;
     assert_eq!(drawn["needed"].as_array().map(Vec::len), Some(rows), "each row of the sheet is still to be counted");
