@@ -10,9 +10,11 @@ use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::Account;
 use saylau_tally::election::BallotOption;
+use saylau_tally::finding::Finding;
 use saylau_tally::text::{Id, Language};
 
 use crate::assemble::{Assembled, SourceGroup, StationEntry};
+use crate::described::FigureName;
 use crate::scope::Scope;
 use crate::unstated;
 use saylau_manifest::Constituencies;
@@ -26,6 +28,14 @@ const COLUMNS: [&str; 9] = ["date", "author", "reason", "contest", "station", "f
 
 /// The number of leading [`COLUMNS`] that are required.
 const REQUIRED_COLUMNS: usize = 8;
+
+/// A cell that is not a whole number. It counts as zero, and blocks the result until a correction replaces it.
+pub(crate) struct UnreadableCell {
+    pub finding: Finding,
+    pub name: Option<FigureName>,
+    /// Whether the cell repeats the whole figure. Otherwise it is added to the figure's other cells, if any.
+    pub repeats: bool,
+}
 
 /// An error in a correction, with the index in [`COLUMNS`] of the offending column.
 struct InvalidCorrection {
@@ -44,8 +54,14 @@ impl InvalidCorrection {
     }
 }
 
-/// Reads the corrections file, applies each line to the counted stations and returns the corrections made.
-pub(crate) fn apply(scope: &Scope, bytes: &Bytes, assembled: &mut Assembled) -> Result<Vec<Correction>, Error> {
+/// Reads the corrections file, applies each line to the counted stations and returns the corrections made. Removes
+/// the corrected cells from `unreadable`.
+pub(crate) fn apply(
+    scope: &Scope,
+    bytes: &Bytes,
+    assembled: &mut Assembled,
+    unreadable: &mut Vec<UnreadableCell>,
+) -> Result<Vec<Correction>, Error> {
     let mut sheet = Sheet::open(bytes, Shape { delimiter: b',', header_rows: 1 })?;
     let columns = resolve_columns(&sheet)?;
     let mut corrections = Vec::new();
@@ -57,7 +73,7 @@ pub(crate) fn apply(scope: &Scope, bytes: &Bytes, assembled: &mut Assembled) -> 
             return Err(sheet.bad_row(place, malformed));
         }
         let line = place.line;
-        let correction = apply_row(scope, assembled, &cells, line);
+        let correction = apply_row(scope, assembled, unreadable, &cells, line);
         corrections.push(correction.map_err(|invalid| to_error(&sheet, place, columns[invalid.column], invalid))?);
     }
     Ok(corrections)
@@ -97,6 +113,7 @@ fn resolve_columns(sheet: &Sheet) -> Result<[Option<usize>; 9], Error> {
 fn apply_row(
     scope: &Scope,
     assembled: &mut Assembled,
+    unreadable: &mut Vec<UnreadableCell>,
     cells: &[String; 9],
     line: u64,
 ) -> Result<Correction, InvalidCorrection> {
@@ -125,8 +142,15 @@ fn apply_row(
     let (entry, region) = corrected_station(scope, assembled, contest_index, (station, constituency), date)?;
     let options = ballot_options(scope, contest_index, &entry.count.constituency);
     let figure = parse_figure_name(figure, options)?;
-    let (old, new) = (parse_figure(6, old, &figure)?, parse_figure(7, new, &figure)?);
     let current = current_figure(entry, &figure, options);
+    let place = [scope.contest_id(contest_index), &entry.count.constituency, &entry.count.station].map(Id::clone);
+    let name = Some((place, figure.clone()));
+    let cell = unreadable.iter().position(|cell| cell.name == name && cell.finding.text("cell") == Some(old));
+    let cell = cell.map(|index| unreadable.remove(index));
+    let written = cell.is_some().then(|| old.clone());
+    let old = if cell.is_some() { current } else { parse_figure(6, old, &figure)? };
+    let other_cells = current.filter(|_| cell.is_some_and(|cell| !cell.repeats)).unwrap_or(0);
+    let new = parse_figure(7, new, &figure)?.map(|new| new.saturating_add(other_cells));
     // If the number of invalid ballots is assumed rather than reported, `old` may be either the assumed figure or
     // empty.
     let is_invalid = figure == Corrected::Account(Account::Invalid);
@@ -137,7 +161,7 @@ fn apply_row(
         let message = msg!("correction-old-figure-differs", current = describe(current), old = describe(old));
         return Err(InvalidCorrection::at(6, message).help(msg!("hint-correction-order")));
     }
-    if old == new {
+    if old == new && written.is_none() {
         return Err(InvalidCorrection::at(7, msg!("correction-changes-nothing")));
     }
     let correction = Correction {
@@ -152,6 +176,7 @@ fn apply_row(
         figure,
         // Confirming the assumed figure only changes it from unreported to reported.
         old: assumed.filter(|_| assumed != new).or(current),
+        unreadable: written,
         new,
     };
     set_figure(entry, &correction.figure, options, new);

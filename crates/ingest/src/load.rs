@@ -195,13 +195,15 @@ fn run_pipeline(
     findings.extend(selection::findings(&inputs, &readings));
     let selected: Vec<_> = readings.iter_mut().map(|reading| reading.selected.take()).collect();
     let mut totals: Vec<_> = readings.iter_mut().flat_map(|reading| reading.pending_mismatches.drain(..)).collect();
+    let mut unreadable: Vec<_> = readings.iter_mut().flat_map(|reading| reading.unreadable_cells.drain(..)).collect();
     let mut assembled = assemble(&scope, &inputs, readings)?;
     check_row_accounting(&inputs, &rows, &assembled)?;
     unstated::fill_in_present(&scope, &mut assembled)?;
     findings.extend(unstated::add_blank_to_invalid(&scope, &mut assembled));
-    let mut corrections = apply_corrections(folder, file, &scope, &mut assembled, &mut sources)?;
-    totals.retain(|total| !total.is_resolved_by(corrections.as_deref().unwrap_or_default()));
+    let mut corrections = apply_corrections(folder, file, &scope, &mut assembled, &mut unreadable, &mut sources)?;
+    totals.retain(|total| unreadable.is_empty() && !total.is_resolved_by(corrections.as_deref().unwrap_or_default()));
     findings.extend(totals.into_iter().map(|total| total.finding).chain(assembled.findings.drain(..)));
+    findings.extend(unreadable.into_iter().map(|cell| cell.finding));
     let (annulled, filled) = annul_and_fill_in(&scope, &inputs, &mut assembled, &mut corrections, &mut findings)?;
     let previous = read_previous(folder, file, &settings, &mut sources)?;
     let completes = read_completed(folder, file, &mut sources)?;
@@ -377,11 +379,12 @@ fn apply_corrections(
     file: &ElectionFile,
     scope: &Scope,
     assembled: &mut Assembled,
+    unreadable: &mut Vec<corrections::UnreadableCell>,
     sources: &mut Vec<Source>,
 ) -> Result<Option<Vec<Correction>>, Error> {
     let Some(name) = &scope.settings.corrections else { return Ok(None) };
     let bytes = folder.read(name.get_ref()).map_err(|error| error.spot_in(file, name.span()))?;
-    let applied = corrections::apply(scope, &bytes, assembled)?;
+    let applied = corrections::apply(scope, &bytes, assembled, unreadable)?;
     sources.push(source(&bytes, u64::try_from(applied.len()).unwrap_or(u64::MAX), 0));
     Ok(Some(applied))
 }

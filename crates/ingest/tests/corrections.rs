@@ -100,3 +100,44 @@ fn missing_corrections_file_is_reported_with_location() {
     assert_eq!(error.file(), "election.toml");
     assert_eq!(error.line(), Some(LISTS.lines().count() + 2));
 }
+
+/// Loads a table of totals whose unreadable cells may be corrected. Each row of `corrections` begins at the station.
+fn read_unreadable(columns: &str, table: &str, corrections: &[&str]) -> Result<Loaded, Error> {
+    let source = format!(
+        "[[source]]\nfiles = \"p.csv\"\ncontest = \"lists\"\n[source.columns]\nstation = \"station\"\n{columns}"
+    );
+    let toml = format!("{LISTS}[corrections]\nfile = \"c.csv\"\nunreadable_cells = true\n{source}");
+    let rows = corrections.iter().fold(HEADER.to_owned(), |rows, row| rows + "2004-09-21,C,r,lists," + row + "\n");
+    load(folder(&[("election.toml", toml.as_str()), ("p.csv", table), ("c.csv", &rows)]).path(), &Options::default())
+}
+
+fn unreadable_lines(loaded: &Loaded) -> Vec<u64> {
+    let findings = loaded.findings.iter().filter(|finding| finding.lacks_figures());
+    findings.map(|finding| finding.place.as_ref().unwrap().line).collect()
+}
+
+#[test]
+fn unreadable_cell_blocks_until_it_is_corrected() {
+    let read = |corrections| {
+        let columns = "[source.figures]\na = \"a\"\nb = \"b\"\nc = \"c\"\n";
+        read_unreadable(columns, "station,a,b,c\n1,4O,4O,3\n2,O,6,7\n", corrections)
+    };
+    assert_eq!(unreadable_lines(&read(&["1,b,4O,46"]).unwrap()), [2, 3]);
+    assert_eq!(unreadable_lines(&read(&["1,a,0,40", "1,b,4O,46", "2,a,O,0"]).unwrap()), [2]);
+    let loaded = read(&["1,b,4O,46", "1,a,4O,40", "2,a,O,0"]).unwrap();
+    assert_eq!(unreadable_lines(&loaded), [0; 0]);
+    let votes: Vec<_> = loaded.counts[0].stations.iter().map(|station| station.count.votes.clone()).collect();
+    assert_eq!(votes, [[40, 46, 3], [0, 6, 7]]);
+    assert_eq!(loaded.corrections.unwrap()[0].unreadable.as_deref(), Some("4O"));
+    for (wrong, line) in [(&["1,c,4O,40"][..], 2), (&["2,a,4O,40"], 2), (&["1,a,4O,40", "1,a,4O,40"], 3)] {
+        assert_eq!(read(wrong).unwrap_err().line(), Some(line), "{wrong:?}");
+    }
+}
+
+#[test]
+fn corrected_cell_is_added_to_other_parts_of_figure() {
+    let columns = "choice = \"list\"\nvotes = \"votes\"\nparts = \"way\"\n";
+    let table = "station,way,list,votes\n1,day,a,100\n1,post,a,4O\n1,day,b,4O\n1,day,c,7\n";
+    let loaded = read_unreadable(columns, table, &["1,a,4O,40"]).unwrap();
+    assert_eq!((&loaded.counts[0].stations[0].count.votes[..], unreadable_lines(&loaded)), (&[140, 0, 7][..], vec![4]));
+}

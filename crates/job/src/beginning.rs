@@ -137,7 +137,11 @@ impl Beginning {
         ElectionFormat {
             revision: Some(unspanned(2)),
             part: (!part.is_empty()).then(|| unspanned(Name(Text::same(part)))),
-            corrections: Some(CorrectionsFormat { file: unspanned(CORRECTIONS.to_owned()), settle_totals: false }),
+            corrections: Some(CorrectionsFormat {
+                file: unspanned(CORRECTIONS.to_owned()),
+                settle_totals: false,
+                unreadable_cells: false,
+            }),
             register: Some(self.register()),
             contest: contests().map(|(contest, id)| unspanned(contest.format(id))).collect(),
             source: self.contest_ids().into_iter().map(protocols_source).collect(),

@@ -62,6 +62,8 @@ pub struct ExtraSettings {
     pub originals: Vec<Original>,
     /// Whether a total row may match the corrected figures instead of the original ones.
     pub settles_totals: bool,
+    /// Whether corrections may replace cells that are not whole numbers.
+    pub corrects_cells: bool,
     /// For each contest, the figures that `election.toml` supplies because the files lack them.
     pub unstated: Vec<Unstated>,
 }
@@ -179,7 +181,8 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
             .collect::<Result<_, Error>>()?,
         notices: format.notice.iter().map(|notice| file.name(&notice.text)).collect::<Result<_, _>>()?,
         originals: format.original.clone(),
-        settles_totals: format.corrections.as_ref().is_some_and(|table| table.settle_totals),
+        settles_totals: format.corrections.as_ref().is_some_and(|table| table.settle_totals || table.unreadable_cells),
+        corrects_cells: format.corrections.as_ref().is_some_and(|table| table.unreadable_cells),
         unstated: format
             .contest
             .iter()

@@ -194,6 +194,8 @@ pub struct CorrectionsFormat {
     pub file: Spanned<String>,
     #[serde(default, skip_serializing_if = "crate::values::is_default")]
     pub settle_totals: bool,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub unreadable_cells: bool,
 }
 
 /// The result whose seats this election fills.

@@ -36,6 +36,9 @@ pub struct Correction {
     /// The old value, or `None` if the station had not reported the figure.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub old: Option<u64>,
+    /// The text of the corrected cell, if it was not a whole number. `old` counts such a cell as zero.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unreadable: Option<String>,
     /// The new value, or `None` if the figure now counts as not reported.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub new: Option<u64>,
@@ -240,6 +243,7 @@ mod tests {
             station: id("1"),
             figure,
             old,
+            unreadable: None,
             new,
         }
     }

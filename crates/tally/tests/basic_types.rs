@@ -64,6 +64,7 @@ fn correction() -> Correction {
         station: id("1"),
         figure: Corrected::Option(id("a")),
         old: Some(1),
+        unreadable: None,
         new: Some(2),
     }
 }

@@ -50,6 +50,7 @@ fn correct(reason: &str, contest: &str, constituency: &str, option: &str, old: u
         station: id("station"),
         figure: Corrected::Option(id(option)),
         old: Some(old),
+        unreadable: None,
         new: Some(new),
     }
 }

@@ -36,7 +36,7 @@ pub(crate) use self::profiles::matching_profiles;
 pub(crate) use self::rows::Extract;
 pub(crate) use self::select::match_wildcard;
 pub(crate) use self::strict::read_strictly;
-pub(crate) use self::totals::PendingMismatch;
+pub(crate) use self::totals::{FigureName, PendingMismatch};
 
 use crate::Options;
 use crate::grouped::DraftHints;

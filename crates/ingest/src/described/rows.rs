@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-use saylau_manifest::{ContestSelector, Description, ElectionFile, Settings, SourceSettings};
+use saylau_manifest::{ContestSelector, Description, ElectionFile, Purpose, Settings, SourceSettings};
 use saylau_sources::error::Error;
 use saylau_sources::folder::Bytes;
 use saylau_sources::reason::Reason;
@@ -64,6 +64,8 @@ pub(crate) struct Extract {
     pub(super) rejected: Vec<RejectedRow>,
     /// The rows in `found` whose figure is unreadable. Faults of their place or choice are reported first.
     pub(super) unreadable: BTreeMap<RowPlace, Reason>,
+    /// The cells that are not whole numbers and count as zero until they are corrected.
+    pub(super) pending: Vec<(RowPlace, PlaceKey, Figure, Reason)>,
 }
 
 impl Extract {
@@ -123,6 +125,7 @@ pub(super) struct TableReader<'a> {
     totals: PackedRows,
     pub rejected: Vec<RejectedRow>,
     pub unreadable: BTreeMap<RowPlace, Reason>,
+    pending: Vec<(RowPlace, PlaceKey, Figure, Reason)>,
     /// The place of the previous row. `figures` contains the figures of the last row that had any.
     pub previous: PlaceKey,
     pub figures: Vec<Figure>,
@@ -174,6 +177,7 @@ impl<'a> TableReader<'a> {
             totals: PackedRows::default(),
             rejected: Vec::new(),
             unreadable: BTreeMap::new(),
+            pending: Vec::new(),
             previous: PlaceKey::default(),
             figures: Vec::new(),
             name: String::new(),
@@ -237,6 +241,7 @@ impl<'a> TableReader<'a> {
         let Some(width) = sheet.width().filter(|width| *width <= table.columns().len()) else { return false };
         let data = table.lines().count_below(*lines.start())..table.lines().count_below(lines.end().saturating_add(1));
         if !(description.merged.is_empty() && source.rules.merged.is_empty() && source.rules.skip.is_empty())
+            || file.extra().corrects_cells
             || sheet.shares_first_line()
             || !table.stand_for(sheet.content(), source.opening.delimiter)
             || table.overlong().iter().any(|row| data.contains(row))
@@ -313,6 +318,9 @@ impl<'a> TableReader<'a> {
         if !is_selected {
             return if is_total { self.skip(location) } else { RowOutcome::Done };
         }
+        let is_correctable =
+            file.extra().corrects_cells && source.purpose == Purpose::Count && source.versions.is_none();
+        let mut pending = (is_correctable && !is_total).then(Vec::new);
         let result = match malformed(row) {
             Some(reason) => Err((None, reason)),
             // A total row needs no station.
@@ -324,7 +332,14 @@ impl<'a> TableReader<'a> {
                 let result = version
                     .map_or(Ok(()), |(settings, column)| parse_version(settings, row, column).map(drop))
                     .and_then(|()| {
-                        columns.figures(row, is_total && source.ballots.flags.checks_total_rows, texts, name, figures)
+                        columns.figures(
+                            row,
+                            is_total && source.ballots.flags.checks_total_rows,
+                            texts,
+                            name,
+                            figures,
+                            &mut pending,
+                        )
                     });
                 result.map_err(|reason| ((!is_total).then_some(place), reason))
             }
@@ -339,6 +354,9 @@ impl<'a> TableReader<'a> {
             }
             Ok(()) => {
                 self.found.push(location, place, figures);
+                for (figure, reason) in pending.into_iter().flatten() {
+                    self.pending.push((location, place, figure, reason));
+                }
                 if columns.groups.is_empty() {
                     assess_unused(self.given, texts, &mut self.unused, row, place, figures);
                 }
@@ -364,11 +382,14 @@ impl<'a> TableReader<'a> {
 
     /// Returns the reading, and the rows that are yet to be grouped by station.
     pub(super) fn finish(self, sheet: &Sheet) -> (SourceRows, Extract) {
-        let Self { columns, unused, mut reading, found, totals, rejected, unreadable, .. } = self;
+        let Self { columns, unused, mut reading, found, totals, rejected, unreadable, pending, .. } = self;
         reading.rows = found.rows + (rejected.len() + reading.protocols.len()) as u64;
         reading.unused = Some(unused.columns(sheet));
         let (usage, choice_column) = (reading.usage, columns.groups.first().map(|group| group.choice[0]));
-        (reading, Extract { usage, columns: columns.place, choice_column, found, totals, rejected, unreadable })
+        (
+            reading,
+            Extract { usage, columns: columns.place, choice_column, found, totals, rejected, unreadable, pending },
+        )
     }
 }
 
@@ -471,7 +492,8 @@ impl DescribedColumns {
     }
 
     /// Replaces the contents of `figures` with this row's figures. Figures repeated in every row of a station come
-    /// last. If `is_total` is set, the name or the figure may be missing.
+    /// last. If `is_total` is set, the name or the figure may be missing. If there is a list of `pending` cells, a cell
+    /// that is not a whole number is added to it instead of failing the row.
     fn figures(
         &self,
         row: &Row,
@@ -479,13 +501,25 @@ impl DescribedColumns {
         texts: &mut Interner,
         name: &mut String,
         figures: &mut Vec<Figure>,
+        pending: &mut Option<Vec<(Figure, Reason)>>,
     ) -> Result<(), Reason> {
+        // A correction cannot tell apart the cells of a sum. A repeated figure is left out, since zero would conflict
+        // with the station's other rows.
+        let mut defer = |reason, is_one_cell: bool, figure: Figure| match pending {
+            Some(pending) if is_one_cell => {
+                pending.push((figure, reason));
+                Ok((!figure.repeats).then_some(0))
+            }
+            _ => Err(reason),
+        };
         let last = figures.last().map_or((0, 0), |figure| (figure.part, figure.choice));
         figures.clear();
         let part = if self.parts.is_empty() { 0 } else { intern_cells(row, &self.parts, last.0, texts, name) };
         for ChoiceColumns { choice, votes } in &self.groups {
             let choice_id = intern_cells(row, choice, last.1, texts, name);
-            let Some(number) = self.sum(row, votes.iter().map(|column| (*column, false)), false)? else {
+            let figure = Figure { choice: choice_id, part, ..Figure::default() };
+            let sum = self.sum(row, votes.iter().map(|column| (*column, false)), false);
+            let Some(number) = sum.or_else(|reason| defer(reason, votes.len() == 1, figure))? else {
                 if self.groups.len() == 1 && !self.empty_is_zero && !is_total {
                     return Err(Reason::at(Code::CellEmpty, votes[0]));
                 }
@@ -494,13 +528,14 @@ impl DescribedColumns {
             if choice_id == 0 && !self.allows_empty_choice && !is_total {
                 return Err(Reason::at(Code::CellEmpty, choice[0]));
             }
-            figures.push(Figure { choice: choice_id, part, number, ..Figure::default() });
+            figures.push(Figure { number, ..figure });
         }
         let repeats = !self.groups.is_empty();
         for SummedColumns { choice, is_account, columns } in &self.sums {
-            if let Some(number) = self.sum(row, columns.iter().copied(), *is_account)? {
-                let part = if repeats { 0 } else { part };
-                figures.push(Figure { choice: *choice, part, number, repeats, is_unreported: false });
+            let figure = Figure { choice: *choice, part: if repeats { 0 } else { part }, repeats, ..Figure::default() };
+            let sum = self.sum(row, columns.iter().copied(), *is_account);
+            if let Some(number) = sum.or_else(|reason| defer(reason, matches!(columns[..], [(_, false)]), figure))? {
+                figures.push(Figure { number, ..figure });
             }
         }
         Ok(())

@@ -2,7 +2,7 @@
 //! contest.
 
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_manifest::{ContestSelector, Description, Layout, Purpose, Rank, SourceSettings, Version, VersionSource};
@@ -20,6 +20,7 @@ use super::protocol::{ProtocolBuilder, ProtocolLine};
 use super::rows::{Extract, RejectedRow, Rejection};
 use super::{Interner, totals};
 use crate::assemble::{SourceGroup, StationEntry, Usage, place, set_aside, station_finding};
+use crate::corrections::UnreadableCell;
 use crate::inputs::Inputs;
 use crate::readers::source_rows::{CellPlace, Origin, Protocol, SetAsideRow, SourceRows};
 use crate::readers::versions::select_version;
@@ -76,6 +77,9 @@ pub(super) fn build(
     }
     for row in aside {
         readings[row.origin.usage].aside.push(row);
+    }
+    for reader in readers.iter().filter(|reader| !reader.figures.pending.is_empty()) {
+        reader.add_unreadable_cells(&mut readings[reader.figures.usage]);
     }
 }
 
@@ -236,6 +240,17 @@ impl UsageReader<'_> {
             } else {
                 reading.findings.push(finding);
             }
+        }
+    }
+
+    /// Records the unreadable cells of the counted rows. Rows that were set aside have findings of their own.
+    fn add_unreadable_cells(&self, reading: &mut SourceRows) {
+        let aside: BTreeSet<RowPlace> = reading.aside.iter().map(|row| row.origin.place).collect();
+        for (row, place, figure, reason) in self.figures.pending.iter().filter(|(row, ..)| !aside.contains(row)) {
+            let Ok(Located { contest, station, .. }) = self.locate(*place) else { continue };
+            let finding = station_finding(self.scope, self.inputs, reading.origin(*row), (contest, &station), reason);
+            let name = self.figure_name(*place, figure.choice);
+            reading.unreadable_cells.push(UnreadableCell { finding, name, repeats: figure.repeats });
         }
     }
 

@@ -25,7 +25,7 @@ pub(super) struct Mismatch<'t> {
 }
 
 /// A figure identified as in a correction: by contest, constituency, station and protocol line.
-pub(super) type FigureName = ([Id; 3], Corrected);
+pub(crate) type FigureName = ([Id; 3], Corrected);
 
 /// A mismatched total with its figures, kept so that it can be checked again after corrections are applied.
 pub(crate) struct PendingMismatch {

@@ -265,6 +265,8 @@ pub(crate) struct SourceRows {
     pub findings: Vec<Finding>,
     /// Mismatched totals, which become findings unless corrections resolve them.
     pub pending_mismatches: Vec<crate::described::PendingMismatch>,
+    /// Cells that are not whole numbers, which become findings unless corrections replace them.
+    pub unreadable_cells: Vec<crate::corrections::UnreadableCell>,
     /// The numeric columns that a protocol source does not use. `None` for ballot sources.
     pub unused: Option<UnusedColumns>,
 }

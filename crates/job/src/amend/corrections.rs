@@ -33,6 +33,7 @@ const DATE: usize = 0;
 const CONTEST: usize = 3;
 const STATION: usize = 4;
 const FIGURE: usize = 5;
+const OLD: usize = 6;
 const CONSTITUENCY: usize = 8;
 
 /// One correction, with its cells in the order of [`HEADERS`].
@@ -75,9 +76,19 @@ impl Editor<'_> {
         }
         ensure_contests(&list, &new, &self.loaded.election)?;
         let has_wrong_total = self.has_wrong_total();
+        let mut cells = self
+            .loaded
+            .findings
+            .iter()
+            .filter(|finding| finding.lacks_figures())
+            .filter_map(|finding| finding.text("cell"));
+        let corrects_cell = cells.any(|cell| new.iter().any(|row| row.cells[OLD] == cell));
         let own = self.put_corrections(&name, &made.iter().chain(&new).collect::<Vec<_>>())?;
         if has_wrong_total {
             own["settle_totals"] = toml_edit::value(true);
+        }
+        if corrects_cell {
+            own["unreadable_cells"] = toml_edit::value(true);
         }
         self.count_corrected().map_err(|error| {
             let row = error.line().and_then(|line| new.get(line.checked_sub(made.len() + 2)?));

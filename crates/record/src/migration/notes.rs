@@ -125,6 +125,7 @@ fn correction(note: &Finding) -> Option<PartCorrection> {
         station: id(note, "station")?,
         figure: id(note, "option").map(Corrected::Option).or_else(account)?,
         old: note.number("old"),
+        unreadable: None,
         new: note.number("new"),
     };
     Some(PartCorrection { part: text(note, "part")?, correction })

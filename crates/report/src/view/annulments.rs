@@ -215,7 +215,7 @@ impl AnnulledFigures {
             let texts = [
                 ("station", correction.station.to_string()),
                 ("figure", figure_name(&correction.figure, &names, words)),
-                ("old", format_value(correction.old, words)),
+                ("old", super::corrections::format_old(correction, words)),
                 ("new", format_value(correction.new, words)),
                 ("author", correction.author.clone()),
                 ("date", numbers::date(correction.date, words.language())),

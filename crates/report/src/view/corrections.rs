@@ -204,7 +204,7 @@ fn row(correction: &Correction, changed: &[ChangedOutcome], record: &Record, wor
         place: place_name(election, &correction.contest, &correction.constituency, words),
         station: correction.station.to_string(),
         figure: corrected_figure_name(correction, election, words),
-        old: format_value(correction.old, words),
+        old: format_old(correction, words),
         new: format_value(correction.new, words),
         changed: changed
             .iter()
@@ -215,6 +215,15 @@ fn row(correction: &Correction, changed: &[ChangedOutcome], record: &Record, wor
                 format!("{place}: {outcome}")
             })
             .collect(),
+    }
+}
+
+/// Formats the figure before a correction. A cell that was not a number is shown as it was written.
+pub(crate) fn format_old(correction: &Correction, words: &Words) -> String {
+    match (&correction.unreadable, correction.old) {
+        (Some(cell), None | Some(0)) => visible(cell).into_owned(),
+        (Some(cell), old) => format!("{} + {}", format_value(old, words), visible(cell)),
+        (None, old) => format_value(old, words),
     }
 }
 
